@@ -175,7 +175,12 @@ Result<Grant> check_grant(
     const bool is_dated_by_ledger =
         not_after > ledger_time && not_after <= ledger_time + grant_life_max_ms;
     if (not_after > now + grant_life_max_ms + max_skew_ms && !is_dated_by_ledger) {
-        return refuse(ErrorCode::grant_invalid, "a read grant is valid for 15 minutes at most");
+        return refuse(
+            ErrorCode::grant_invalid,
+            "a read grant is valid for 15 minutes at most, but this one ends in {} minutes: check "
+            "the clock of the device that signed it",
+            (not_after - now) / 60'000
+        );
     }
     grant.key = *key_id;
     grant.not_after = not_after;

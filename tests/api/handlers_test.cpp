@@ -270,7 +270,9 @@ TEST_F(Handlers, AnAccountIsShownToItsHolderAndItsCustodianOnly) {
     EXPECT_EQ(desk_.get(path + "/history", grant(node_.now + 60'000)).status, 403);
     EXPECT_EQ(desk_.get(path + "/history", grant(node_.now + 60'000, "history")).status, 200);
     EXPECT_EQ(text(desk_.get(path, grant(node_.now)), "code"), "grant_expired");
-    EXPECT_EQ(text(desk_.get(path, grant(node_.now + 16 * 60'000)), "code"), "grant_invalid");
+    const Response too_long = desk_.get(path, grant(node_.now + 16 * 60'000));
+    EXPECT_EQ(text(too_long, "code"), "grant_invalid");
+    EXPECT_TRUE(text(too_long, "detail").contains("ends in 16 minutes: check the clock"));
     std::string broken = grant(node_.now + 60'000);
     broken.back() = broken.back() == 'A' ? 'Q' : 'A';
     EXPECT_EQ(text(desk_.get(path, broken), "code"), "grant_invalid");
