@@ -55,6 +55,13 @@ Result<Envelope> submission_of(const Reader& reader, const CommandId& batch, con
     if (!leaf) {
         return std::unexpected(leaf.error());
     }
+    if (leaf->leaf_class == LeafClass::sealed || !leaf->groups.empty()) {
+        return refuse(
+            ErrorCode::pruned,
+            "the records of batch {} are not needed: under rules 3, no batch comes back into use",
+            batch.hex()
+        );
+    }
     Envelope envelope = {
         .payload_type = std::string(command_payload_type),
         .payload = leaf->payload,
@@ -130,19 +137,21 @@ std::vector<MissingRecords> missing_after(
 }
 
 std::vector<MissingRecords> missing_for(
-    const Reader& reader, const BlockReader& blocks, const ParsedCommand& command, TimeMs now
+    const Reader& reader, const BlockReader& blocks, const ParsedCommand& command, TimeMs clock
 ) {
+    const Head head = load<Head>(reader, schema::head()).value_or(Head{});
+    // Ledger time never falls. A clock that is behind would ask for records that nobody needs.
+    const TimeMs now = std::max(clock, head.time);
     if (const auto* revoke = std::get_if<ActivityRevoke>(&command.body)) {
         const auto row = find_batch(reader, revoke->batch);
         return row && is_in_use(reader, *row, now)
                    ? find_missing(reader, blocks, {{row->block, row->position}})
                    : std::vector<MissingRecords>();
     }
-    const std::uint64_t rules = load<Head>(reader, schema::head()).value_or(Head{}).rules;
-    if (keep_correction_days(rules)) {
+    if (keep_correction_days(head.rules)) {
         return {};  // no decision brings a batch back
     }
-    const auto scheme = scheme_of(reader, command, rules);
+    const auto scheme = scheme_of(reader, command, head.rules);
     const auto before = scheme ? find_scheme(reader, scheme->scheme) : std::nullopt;
     const bool is_longer = before && scheme->correction_days > before->correction_days;
     if (!is_longer || !may_decide(reader, command)) {

@@ -43,7 +43,7 @@ std::vector<MissingRecords> missing_after(
 // The missing records without which a node should not take the command: those of a batch that it
 // revokes, and of batches that it would bring back into use, if necessary with more votes.
 std::vector<MissingRecords> missing_for(
-    const Reader& reader, const BlockReader& blocks, const ParsedCommand& command, TimeMs now
+    const Reader& reader, const BlockReader& blocks, const ParsedCommand& command, TimeMs clock
 );
 
 // Gives the records of a batch back to the store, in the form of an attachment. Refuses with

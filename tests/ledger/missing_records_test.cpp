@@ -5,6 +5,8 @@
 #include "ledger/store/schema.h"
 #include "tests/ledger/script.h"
 
+#include <utility>
+
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -197,6 +199,19 @@ TEST_F(MissingRecordsTest, OtherRecordsAreRefused) {
     EXPECT_EQ(put("B1", attachment_of("B1")), "ok");
 }
 
+TEST(MissingRecordsUnderRules3, ASealedBatchDoesNotTakeThemBack) {
+    Script script(3);
+    script.line("use city.world");
+    script.line("szmetro submit B1 ride G1 u1 9000 m   ok leaf sealed");
+    const Bytes records =
+        read_stored(*command_in_block(script.world().blocks().back(), 0))->attachment;
+    Node node(script.world());
+    EXPECT_FALSE(node.follow());
+    const auto done = put_records(node.store(), id_named("B1"), records);
+    ASSERT_FALSE(done);
+    EXPECT_THAT(done.error().detail, testing::HasSubstr("are not needed"));
+}
+
 TEST_F(MissingRecordsTest, ADecisionThatNeedsThemIsNoticedBeforeItIsTaken) {
     const std::vector<MissingRecords> b1 = {records_of("B1")};
     EXPECT_EQ(missing_for("scheme.publish", terms(365), {"acme"}), b1);
@@ -233,6 +248,10 @@ TEST_F(MissingRecordsTest, ARevocationNeedsThemOnlyWhileItIsPossible) {
         id_named("B1").hex()
     );
     EXPECT_THAT(missing_for("activity.revoke", body, {"verico"}), IsEmpty()) << "it is too late";
+    const TimeMs right_time = std::exchange(world().now, world().now - 2 * ms_per_day);
+    EXPECT_THAT(missing_for("activity.revoke", body, {"verico"}), IsEmpty())
+        << "also if the node's clock is behind";
+    world().now = right_time;
     script_.given("governors as scheme.publish " + terms(365));
     EXPECT_FALSE(node_->follow());
     EXPECT_THAT(

@@ -90,15 +90,14 @@ private:
     std::size_t drop_parts() {
         std::size_t dropped = 0;
         for (std::size_t i = 0; i < story_.moments.size(); ++i) {
-            const Moment& moment = story_.moments[i];
-            dropped +=
-                drop(moment.events.size(), [i](Story& story, std::size_t from, std::size_t to) {
-                    erase(story.moments[i].events, from, to);
-                });
-            dropped +=
-                drop(moment.acts.size(), [i](Story& story, std::size_t from, std::size_t to) {
-                    erase(story.moments[i].acts, from, to);
-                });
+            const std::size_t events = story_.moments[i].events.size();
+            const std::size_t acts = story_.moments[i].acts.size();
+            dropped += drop(events, [i](Story& story, std::size_t from, std::size_t to) {
+                erase(story.moments[i].events, from, to);
+            });
+            dropped += drop(acts, [i](Story& story, std::size_t from, std::size_t to) {
+                erase(story.moments[i].acts, from, to);
+            });
         }
         return dropped;
     }
