@@ -11,6 +11,7 @@ folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
 mkdir data
+ulimit -Sn 1024  # as in a shell of a new machine
 chmod 755 . data # PostgreSQL does not run as root, and has to get in
 
 fail() {
@@ -18,6 +19,9 @@ fail() {
     cat said ./*.log >&2 || true
     exit 1
 }
+
+(ulimit -n 100 && ! "$programs/tanji" bench submit --load none --connections 50 2> said) || fail "50 connections fit"
+grep -q "50 connections need 264 open files" said || fail "it does not name the limit of open files"
 
 # Ratios are 1, 2 and 3. The ratio of the medians would be 2.67.
 line() {

@@ -286,6 +286,7 @@ void take_mix(Subcommand& command, MixOptions& options) {
 }  // namespace
 
 Attempt<void> bench_submit(Tool& tool, const BenchOptions& options) {
+    must(allow_connections(options.connections));
     if (!options.load.empty()) {
         return send_file(tool, options, options.load);
     }

@@ -11,6 +11,7 @@
 #include <fstream>
 #include <thread>
 
+#include <sys/resource.h>
 #include <unistd.h>
 
 namespace tanji::tools {
@@ -125,6 +126,28 @@ std::uint64_t bytes_on_disk(const std::string& folder) {
         }
     }
     return bytes;
+}
+
+Attempt<void> allow_connections(unsigned connections) {
+    constexpr rlim_t files_each = 4;  // the socket, and three for waiting on it
+    constexpr rlim_t other_files = 64;
+    rlimit limit{};
+    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0) {
+        return {};
+    }
+    const rlim_t needed = connections * files_each + other_files;
+    if (needed > limit.rlim_max) {
+        return fail(
+            Exit::usage,
+            "{} connections need {} open files, but `ulimit -Hn` allows {}: use fewer",
+            connections,
+            needed,
+            limit.rlim_max
+        );
+    }
+    limit.rlim_cur = limit.rlim_max;
+    ::setrlimit(RLIMIT_NOFILE, &limit);
+    return {};
 }
 
 double verify_rate(

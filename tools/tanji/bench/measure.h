@@ -58,6 +58,10 @@ std::uint64_t peak_memory(int pid);
 double cpu_seconds(int pid);
 std::uint64_t bytes_on_disk(const std::string& folder);
 
+// Raises this process's limit of open files, which is often 1,024. Fails if even the highest limit
+// is too low for so many connections.
+Attempt<void> allow_connections(unsigned connections);
+
 // How many Ed25519 signatures this machine verifies per second on all cores. Verifies the given
 // signature repeatedly for `seconds`.
 double verify_rate(

@@ -283,6 +283,7 @@ VerifySample verify_sample(const MixWorld& world) {
 }  // namespace
 
 Attempt<void> bench_mix(Tool& tool, const MixOptions& options) {
+    must(allow_connections(options.connections));
     if (options.group > 0 && options.lines > 1) {
         return fail(Exit::usage, "give either --lines or --group");
     }

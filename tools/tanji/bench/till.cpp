@@ -184,6 +184,7 @@ void print_waits(const Tool& tool, const MixOptions& options, TillSeen& seen) {
 }  // namespace
 
 Attempt<void> bench_till(Tool& tool, const MixOptions& given) {
+    must(allow_connections(given.connections));
     MixOptions options = given;
     options.rate = given.rate > 0 ? given.rate : default_sales_per_s;
     options.seconds = given.seconds > 0 ? given.seconds : default_seconds;
