@@ -3,7 +3,7 @@
 # sandbox that has as little as a mini-program. Also its size, its types and its samples, and an erasure and
 # groups of commands on a second demo, whose rules know them.
 #     kit.sh BUILD_DIR
-# Skipped, with status 77, without Node.js. Without Chromium, the other surroundings are tested.
+# Skipped, with status 77, without Node.js. Without Chromium or Node.js 20, the other surroundings are tested.
 set -eu
 tests=$(cd "$(dirname "$0")/.." && pwd)
 kit=$tests/../api/js
@@ -65,10 +65,11 @@ done
 "$build/tanji" voucher secret >/dev/null 2>&1 # the tills of the shop share it
 
 CHROMIUM=$(command -v chromium || true)
+node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)' || CHROMIUM=
 export CHROMIUM
 surroundings='node sandbox chromium'
 if [ -z "$CHROMIUM" ]; then
-    echo "kit: no chromium here, so not tested in a browser" >&2
+    echo "kit: no chromium or no Node.js 20 here, so not tested in a browser" >&2
     surroundings='node sandbox'
 fi
 tested=
