@@ -175,7 +175,7 @@ tanji_library(ledger
 target_link_libraries(ledger PUBLIC proof PRIVATE cereal::cereal)
 
 # The store on disk. The command line and the simulator live without it.
-file(GLOB rocks_sources CONFIGURE_DEPENDS ledger/store/rocks_*.cpp)
+file(GLOB rocks_sources CONFIGURE_DEPENDS ledger/store/rocks_*.cpp ledger/journals/rocks_*.cpp)
 add_library(rocks_store STATIC ${rocks_sources})
 target_compile_options(rocks_store PRIVATE ${tanji_warnings})
 target_include_directories(rocks_store SYSTEM PRIVATE ${ROCKSDB_INCLUDE_DIRS})

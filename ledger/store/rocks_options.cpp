@@ -1,5 +1,6 @@
 #include "ledger/store/rocks_options.h"
 
+#include "ledger/journals/rocks_journals.h"
 #include "ledger/store/rocks_priority.h"
 #include "ledger/store/rocks_tables.h"
 
@@ -54,6 +55,7 @@ rocksdb::ColumnFamilyOptions family_options(const std::shared_ptr<rocksdb::Cache
 
 rocksdb::DBOptions database_options() {
     rocksdb::DBOptions made;
+    made.env = environment_for_journals();
     made.create_if_missing = true;
     made.create_missing_column_families = true;
     made.paranoid_checks = true;

@@ -1,5 +1,6 @@
 #include "node/reads/stored_reads.h"
 
+#include "ledger/journals/rocks_journals.h"
 #include "ledger/value/archive.h"
 #include "node/files/file.h"
 #include "node/threads/work_thread.h"
@@ -142,6 +143,7 @@ public:
 rocksdb::Options options_with(const DropOldDays& filter) {
     constexpr std::size_t mib = std::size_t{1} << 20U;
     rocksdb::Options made;
+    made.env = ledger::environment_for_journals();
     made.create_if_missing = true;
     made.compaction_filter = &filter;
     made.compression = rocksdb::kLZ4Compression;

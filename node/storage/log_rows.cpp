@@ -1,5 +1,7 @@
 #include "node/storage/log_rows.h"
 
+#include "ledger/journals/rocks_journals.h"
+
 #include <cstdarg>
 #include <memory>
 
@@ -51,6 +53,7 @@ ledger::BlockIndex index_of(ledger::ByteView key) {
 
 rocksdb::Options options_of(const LogOptions& options, bool create) {
     rocksdb::Options made;
+    made.env = ledger::environment_for_journals();
     made.create_if_missing = create;
     made.error_if_exists = create;
     made.wal_recovery_mode = rocksdb::WALRecoveryMode::kTolerateCorruptedTailRecords;

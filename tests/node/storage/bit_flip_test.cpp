@@ -83,6 +83,7 @@ protected:
     }
 
     void round(std::mt19937_64& random);
+    void flip(const std::string& name, std::size_t at, int bit, bool alone);
     void expect_promises(const Storage& storage) const;
     void expect_state(const Storage& storage);
 
@@ -133,8 +134,11 @@ void BitFlip::round(std::mt19937_64& random) {
     const auto& [name, bytes] = files_[random() % files_.size()];
     const std::size_t at = random() % bytes;
     const int bit = static_cast<int>(random() % 8);
-    const bool alone = random() % 4 == 0;
-    SCOPED_TRACE(fmt::format("{}, byte {} of {}, bit {}, alone {}", name, at, bytes, bit, alone));
+    flip(name, at, bit, random() % 4 == 0);
+}
+
+void BitFlip::flip(const std::string& name, std::size_t at, int bit, bool alone) {
+    SCOPED_TRACE(fmt::format("{}, byte {}, bit {}, alone {}", name, at, bit, alone));
     fs::remove_all(directory_.path);
     fs::copy(folder_ / "template", directory_.path, fs::copy_options::recursive);
     const std::string path = directory_.path + "/" + name;
@@ -180,6 +184,20 @@ TEST_F(BitFlip, InAnyFileIsRepairedOrRefused) {
         std::cout << outcome << ": " << count << "\n";
     }
     EXPECT_GT(outcomes_["fit"], 0);
+}
+
+// ledger/journals/rocks_journals.h says why this bit is special.
+TEST_F(BitFlip, InTheTypeOfAJournalsSecondRecordDoesNotHang) {
+    int flipped = 0;
+    for (const auto& [name, content] : contents(folder_ / "template")) {
+        if (content.size() > 7 && (name.contains("MANIFEST-") || name.ends_with(".log"))) {
+            const std::size_t length = static_cast<std::uint8_t>(content[4]) +
+                                       std::size_t{256} * static_cast<std::uint8_t>(content[5]);
+            flip(name, 7 + length + 6, 2, false);
+            ++flipped;
+        }
+    }
+    EXPECT_GE(flipped, 3);
 }
 
 }  // namespace
