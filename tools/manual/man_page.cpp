@@ -161,7 +161,7 @@ std::string man_page(const Command& program, std::string_view version) {
         "codes.\n",
         title,
         name,
-        escape(version),
+        version,  // groff 1.23 warns of an escaped tilde here
         name,
         escape(about),
         usage(program),
