@@ -164,7 +164,9 @@ void notice_changes(State& state) {
 
 }  // namespace
 
-Raft::Raft(const Settings& settings, const Restored& restored) : state_(settings, restored) {}
+Raft::Raft(const Settings& settings, const Restored& restored) : state_(settings, restored) {
+    commit_up_to(state_, restored.committed);
+}
 
 void Raft::tick() {
     state_.timing.tick();

@@ -109,6 +109,7 @@ struct Restored {
     Membership membership;  // in force at log.front()
     Index applied = 0;      // last block applied by the ledger
     Index floor = 0;        // block of the last cosigned checkpoint
+    Index committed = 0;    // a block that is known to be committed, or 0
 };
 
 enum class Role : std::uint8_t { follower, pre_candidate, candidate, leader };

@@ -4,6 +4,7 @@
 #include "ledger/proof/checkpoint.h"
 #include "ledger/value/rules.h"
 #include "node/node_parts.h"
+#include "node/replica/decided_block.h"
 #include "tools/version/version.h"
 
 #include <algorithm>
@@ -62,6 +63,10 @@ std::expected<void, NodeRefused> Node::Parts::start_replica(OpenedData data) {
     if (!found) {
         return refused(exit_storage, found.error().detail);
     }
+    found->restored.committed =
+        decided_block(found->restored, *roster, [this](consensus::Index index) {
+            return log->block(index).value_or(std::nullopt);
+        });
     make_writer(std::move(storage));
     make_signers();
     alliance = std::make_unique<AllianceKeeper>(basics, *current_view);

@@ -221,6 +221,17 @@ TEST(Raft, ARecoveringNodeVotesByItsMarkAndKeepsTheMark) {
     EXPECT_FALSE(ready.write->mark);
 }
 
+TEST(Raft, BlocksThatAreKnownAsCommittedAreAppliedWithoutALeader) {
+    Restored restored = after_damage();
+    restored.log.push_back(append_of(1, 2, 1).blocks.front());
+    restored.marked = id_of(restored.log.back());
+    restored.floor = 0;
+    restored.committed = 2;
+    Raft raft(Settings{}, restored);
+    EXPECT_EQ(raft.status().committed, 2U);
+    EXPECT_EQ(raft.take_ready().apply.last, 2U);
+}
+
 TEST(Raft, CosignedBlocksAreNeverCutEvenIfNotKnownAsCommitted) {
     Raft raft(Settings{}, after_damage());
     raft.step(2, 1, append_of(2, 2, 1));

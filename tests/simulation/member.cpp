@@ -4,6 +4,7 @@
 #include "ledger/store/schema.h"
 #include "ledger/value/rules.h"
 #include "node/replica/admission.h"
+#include "node/replica/decided_block.h"
 
 #include <algorithm>
 #include <cassert>
@@ -151,6 +152,9 @@ void Member::start() {
     });
     std::erase_if(restored.starts, [&](const consensus::Position& start) {
         return start.index > from;
+    });
+    restored.committed = node::decided_block(restored, *roster, [this](Index index) {
+        return std::optional(*disk_.blocks().at(index - 1));
     });
     node::ReplicaSettings settings;
     settings.raft.self = node_;
