@@ -177,7 +177,11 @@ Status Replay::feed_booking(
     if (booked.grams != taken) {
         return inconsistent("it states {} corrected grams, but books {}", booked.grams, taken);
     }
-    const bool needs_crowd = leaf.effects.booked && command.body.text_in("reason") != "false_data";
+    // A batch of older rules needed no crowd, and its sum is public already.
+    const bool is_old_and_whole =
+        !batch.proves_sample && batch.state == "revoked" && booked.batches == 1;
+    const bool needs_crowd =
+        leaf.effects.booked && !is_old_and_whole && command.body.text_in("reason") != "false_data";
     if (needs_crowd && booked.accounts < genesis_.k_anonymity) {
         return inconsistent("only {} people are behind its corrections", booked.accounts);
     }
