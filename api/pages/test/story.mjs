@@ -180,6 +180,9 @@ async function lieToBrowser(browser, proxy, pages, truth, leaves) {
     const failed = await believe(browser, proxy, hash, truth, `a lie in ${kind}`);
     must(failed.includes(check), `a lie in ${kind}: ${hash} names ${failed}, not ${check}`);
   }
+  // A list with a class that does not exist, in place of one that does.
+  proxy.lies = new Map([['/v1/classes', after(':4403')]]);
+  await believe(browser, proxy, '#/supply', truth, 'a lie in /v1/classes');
   // One byte anywhere in an answer: whatever the page makes of it, nothing false gets a tick.
   const anywhere = () => {
     const at = random(1_000_000);

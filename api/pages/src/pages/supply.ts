@@ -47,23 +47,30 @@ function together(all: Places[]): Places {
   return Object.fromEntries([...names].map((name) => [name, String(sum(all.map((each) => each[name] ?? 0)))]));
 }
 
-function Classes({ title, rows, books, link }: { title: string; rows: CreditClass[]; books: Sums['books']; link: string }): View {
-  const own = books && together(rows.map((row) => books.credits[row.class] ?? {}));
+const methodOf = (creditClass: string): string => creditClass.split(':')[1] ?? '';
+
+/** The sum of the wanted classes in this browser's books. The node's list chooses none, because it could leave one out. */
+function ownSum(books: Sums['books'], isWanted: (creditClass: string) => boolean): Places | undefined {
+  const found = Object.entries(books?.credits ?? {}).filter(([creditClass]) => isWanted(creditClass));
+  return found.length ? together(found.map(([, places]) => places)) : undefined;
+}
+
+function Classes({ title, rows, own, link }: { title: string; rows: CreditClass[]; own: Places | undefined; link: string }): View {
   return html`<section>
     <h2>${title}</h2>
-    <${Sum} begin="issued" places=${gramPlaces()} told=${together(rows.map(placesOf))} own=${own ?? undefined} />
+    <${Sum} begin="issued" places=${gramPlaces()} told=${together(rows.map(placesOf))} own=${own} />
     <p><a href=${link}>${say('这些减排量的来历', 'Where these grams come from')}</a></p>
   </section>`;
 }
 
 /** All regions and years of a way of saving together, because a city has dozens of classes. */
 function Ways({ rows, books }: { rows: CreditClass[]; books: Sums['books'] }): View {
-  const refs = [...new Set(rows.map((row) => row.class.split(':')[1] ?? ''))];
+  const refs = [...new Set(rows.map((row) => methodOf(row.class)))];
   return html`<div class="columns">
     ${refs.map((ref) => html`<${Classes}
       title=${wayOf(ref)}
-      rows=${rows.filter((row) => row.class.split(':')[1] === ref)}
-      books=${books}
+      rows=${rows.filter((row) => methodOf(row.class) === ref)}
+      own=${ownSum(books, (creditClass) => methodOf(creditClass) === ref)}
       link="${to('batches')}?methodology=${encodeURIComponent(ref)}"
     />`)}
   </div>`;
@@ -72,7 +79,7 @@ function Ways({ rows, books }: { rows: CreditClass[]; books: Sums['books'] }): V
 function OneClass({ row, books }: { row: CreditClass; books: Sums['books'] }): View {
   const [, method = '', region = '', year = ''] = row.class.split(':');
   const title = [wayOf(method), regionName(region), year].join(say('，', ', '));
-  return html`<${Classes} title=${title} rows=${[row]} books=${books} link=${batchesOf(row.class)} />`;
+  return html`<${Classes} title=${title} rows=${[row]} own=${books?.credits[row.class]} link=${batchesOf(row.class)} />`;
 }
 
 function Programme({ row, books }: { row: ProgrammeView; books: Sums['books'] }): View {

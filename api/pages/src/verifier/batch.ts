@@ -1,6 +1,7 @@
 // A batch on the verifier's desk: what was checked, the sample, the provider's files, and the verdict.
 import type { ActivitySubmit } from '../../../js/src/contract.js';
 import { daysOf } from '../batch/words.js';
+import type { Problem } from '../node.js';
 import { linkTo, useMembers } from '../parts/names.js';
 import { FailedCheck, Mark, Problems, Waiting } from '../parts/marks.js';
 import { to } from '../route.js';
@@ -218,12 +219,28 @@ function Desk({ verifier, review, signed }: Desk): View {
   </div>`;
 }
 
+/** From rules 3 on, a verifier reads records only while it has a task there. Trying again would not help. */
+const NotReadable = ({ id, problem }: { id: string; problem: Problem }): View =>
+  html`<div>
+    <p><a href=${to('verifier')}>← ${say('核查台', 'The desk')}</a></p>
+    <h1>${say('贵机构不能查看本批次的记录', 'Your organisation may not read these records')}</h1>
+    <p>
+      ${say(
+        '批次有了结论之后，只有出具结论的核查机构、报送方和登记机构可以收回本批次。核查机构只能在更正期内查看自己核查过的记录。',
+        'After a verdict, only its verifier, the provider and the registrar can take this batch back. That verifier can read the records as long as they can be corrected.',
+      )}
+    </p>
+    <p class="soft">${say(problem.detail_zh ?? '', problem.detail)}</p>
+    <p class="buttons"><a class="button quiet" href=${to('batches', id)}>${say('公开页面', 'Public page')}</a></p>
+  </div>`;
+
 export function VerifierBatch({ verifier, id }: { verifier: Verifier; id: string }): View {
   const [version, setVersion] = useState(0);
   const again = (): void => setVersion((now) => now + 1);
   const { value, check, problem } = useAnswer(`review ${id}`, () => readReview(verifier, id), version);
   if (value) return html`<${Desk} verifier=${verifier} review=${value} signed=${again} />`;
   if (problem?.code === 'draw_key') return html`<${OtherDrawKey} verifier=${verifier} batch=${id} problem=${problem} chosen=${again} />`;
+  if (problem?.status === 403) return html`<${NotReadable} id=${id} problem=${problem} />`;
   return html`<div>
     <h1>${say('批次', 'Batch')} <code>${id}</code></h1>
     ${check && html`<${FailedCheck} check=${check} />`}
