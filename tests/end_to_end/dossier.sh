@@ -112,7 +112,8 @@ while read -r command; do
     (cd batch && eval "$command") >said.log 2>&1 || fail "$command"
 done <commands
 
-if command -v chromium >/dev/null && [ -d "$here/../../api/pages/node_modules" ]; then
+if command -v chromium >/dev/null && [ -d "$here/../../api/pages/node_modules" ] &&
+    node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'; then
     node "$here/../../api/pages/test/dossier.mjs" "$PWD/batch" "$PWD/ride" "$PWD/retirement" "$PWD/purchase"
 fi
 
