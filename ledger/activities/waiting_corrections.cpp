@@ -66,12 +66,12 @@ bool had_all(const WaitingCorrection& correction) {
 // Whether the corrections of a whole batch can be published alone. The sums of the batch are public
 // already, so new ones may only tell of crowds.
 bool is_public_alone(const CorrectedAccounts& corrected, std::uint64_t least) {
+    if (std::ranges::all_of(corrected, [](const auto& each) { return had_all(each.second); })) {
+        return true;
+    }
     std::map<Look, CorrectedAccounts> alike;
     for (const auto& [account, correction] : corrected) {
         alike[look_of(correction)].emplace(account, correction);
-    }
-    if (alike.size() == 1 && had_all(corrected.begin()->second)) {
-        return true;
     }
     return std::ranges::all_of(alike, [&](const auto& each) {
         return is_public_together(each.second, least);
@@ -86,7 +86,7 @@ bool are_all_false(const CorrectedAccounts& before, const CorrectedAccounts& now
 }
 
 // What the accounts still have of the batch, for records that are part of no other figure.
-std::map<Account, Int128> untouched_part(const BatchEditor& batch) {
+std::map<Account, Int128> untouched_micrograms(const BatchEditor& batch) {
     std::map<Account, Int128> micrograms;
     for (std::uint32_t index = 0; index < batch.row().count; ++index) {
         if (batch.is_live(index) && !batch.was_issued_before(index)) {
@@ -94,6 +94,32 @@ std::map<Account, Int128> untouched_part(const BatchEditor& batch) {
         }
     }
     return micrograms;
+}
+
+// The same in grams. Who got none hides nobody: the account was closing, or had less than a gram
+// beside the reserve. Reads no more accounts once these are a crowd whatever the others have.
+std::map<Account, Amount> untouched_grams(
+    const Reader& state, const BatchEditor& batch, const CommandId& id, std::uint64_t least
+) {
+    const auto micrograms = untouched_micrograms(batch);
+    Int128 largest = 0;
+    for (const auto& [account, each] : micrograms) {
+        largest = std::max(largest, each / micrograms_per_gram);
+    }
+    std::map<Account, Amount> grams;
+    Int128 sum = 0;
+    for (const auto& [account, each] : micrograms) {
+        if (grams.size() >= least && sum >= 2 * largest) {
+            break;
+        }
+        const auto given = load<AllocationRow>(state, schema::allocation(account.text(), id));
+        const Amount all = given && given->held > 0 ? given->grams : 0;
+        if (const Int128 part = std::min<Int128>(all, each / micrograms_per_gram); part > 0) {
+            grams.emplace(account, static_cast<Amount>(part));
+            sum += part;
+        }
+    }
+    return grams;
 }
 
 }  // namespace
@@ -169,19 +195,21 @@ void WaitingCorrections::save(
     }
 }
 
-bool WaitingCorrections::keep_crowd(CorrectedAccounts& corrected) const {
-    const auto untouched = untouched_part(batch_);
+bool WaitingCorrections::keep_crowd(
+    const std::map<Account, Amount>& untouched, CorrectedAccounts& corrected
+) const {
     Crowd rest;
-    for (const auto& [account, micrograms] : untouched) {
-        rest.add(micrograms);
+    for (const auto& [account, grams] : untouched) {
+        rest.add(grams);
     }
     for (auto& [account, correction] : corrected) {
         if (correction.is_false) {
             continue;
         }
         correction.stays = least_ > 1 && (correction.issued_before || !rest.is_enough(least_));
-        if (correction.stays && !correction.issued_before && !untouched.contains(account)) {
-            rest.add(Int128{grams_of(correction)} * micrograms_per_gram);
+        const bool hides = !correction.issued_before && correction.held + correction.spent > 0;
+        if (correction.stays && hides && !untouched.contains(account)) {
+            rest.add(grams_of(correction));
         }
     }
     return rest.is_enough(least_);
@@ -201,9 +229,10 @@ Status WaitingCorrections::add(const CorrectedAccounts& lost, bool is_false) {
         }
         return book(all, 1);
     }
+    const auto untouched = untouched_grams(execution_.state, batch_, id_, least_);
     // False rides can be known if people are left to hide the others, or if there were none.
     const bool can_be_known =
-        is_false && (keep_crowd(waiting) || (is_whole && are_all_false(waiting, lost)));
+        is_false && (keep_crowd(untouched, waiting) || (is_whole && are_all_false(waiting, lost)));
     CorrectedAccounts at_once;
     for (const auto& [account, correction] : lost) {
         if (can_be_known && had_all(correction) && !correction.issued_before) {
@@ -213,9 +242,10 @@ Status WaitingCorrections::add(const CorrectedAccounts& lost, bool is_false) {
         const bool is_new = !waiting.contains(account);
         WaitingCorrection& sum = waiting[account];
         add_to(sum, correction);
-        sum.is_false = can_be_known && !correction.issued_before && (is_new || sum.is_false);
+        sum.is_false =
+            least_ > 1 && can_be_known && !correction.issued_before && (is_new || sum.is_false);
     }
-    keep_crowd(waiting);
+    keep_crowd(untouched, waiting);
     for (const auto& [account, correction] : waiting) {
         save(id_, account, correction);
     }

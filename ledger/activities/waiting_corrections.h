@@ -62,8 +62,8 @@ private:
     CorrectedAccounts waiting_in_batch() const;
     std::vector<Row> waiting_in_all() const;
     // Keeps so many corrections of the batch private that the rest of it is a crowd. Returns
-    // whether it is one.
-    bool keep_crowd(CorrectedAccounts& corrected) const;
+    // whether it is one. `untouched` has the grams that no correction names.
+    bool keep_crowd(const std::map<Account, Amount>& untouched, CorrectedAccounts& corrected) const;
     void save(const CommandId& batch, const Account& account, const WaitingCorrection& correction);
     // Books these corrections, and those that wait and have become a crowd.
     Status publish(CorrectedAccounts booked);

@@ -23,8 +23,7 @@ public:
     Result<std::vector<std::string>> allocations(const CommandId& batch) override;
 
     const Methodology& methodology(const std::string& ref);
-    // The ledgers of these tests have the same rules from their first block on.
-    std::uint64_t rules() const { return view_.head().rules; }
+    std::uint64_t first_rules() const { return view_.genesis().rules; }
 
     // Replies that differ from what the ledger has, by batch.
     std::map<CommandId, std::vector<Record>> false_records;

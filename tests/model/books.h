@@ -73,6 +73,8 @@ struct BatchState {
 using Parts = std::map<std::string, ledger::Int128>;
 // Enough people, and none with more than half.
 bool is_crowd(const Parts& parts);
+// What each account has of the batch, without records for which grams had been issued before.
+Parts new_grams(const BatchState& batch);
 
 // What an account lost by corrections of a batch that are not public yet.
 struct Waiting {

@@ -55,7 +55,8 @@ std::map<std::string, Share> shares_of(const BatchState& batch) {
     return shares;
 }
 
-// What each account gets, without records for which grams had been issued before.
+}  // namespace
+
 Parts new_grams(const BatchState& batch) {
     Parts parts;
     for (const RecordState& record : batch.records) {
@@ -68,8 +69,6 @@ Parts new_grams(const BatchState& batch) {
     }
     return parts;
 }
-
-}  // namespace
 
 void Model::free_events(BatchState& batch, bool only_live) {
     for (RecordState& record : batch.records) {

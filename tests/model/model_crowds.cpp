@@ -9,8 +9,6 @@
 namespace tanji::model {
 namespace {
 
-constexpr ledger::Int128 micrograms_per_gram = 1'000'000;
-
 // What people see of a correction: whether there was something left, spent, or spent in points.
 std::array<bool, 3> look_of(const Waiting& row) {
     return {row.held > 0, row.spent > 0, row.unbacked > 0};
@@ -41,10 +39,8 @@ bool tells_nothing_new(const std::map<std::string, Waiting>& batch) {
     for (const auto& [account, row] : batch) {
         alike[look_of(row)][account] = row;
     }
-    if (alike.size() == 1 && had_all(batch.begin()->second)) {
-        return true;
-    }
-    return std::ranges::all_of(alike, [](const auto& each) { return all_crowds(each.second); });
+    return std::ranges::all_of(batch, [](const auto& each) { return had_all(each.second); }) ||
+           std::ranges::all_of(alike, [](const auto& each) { return all_crowds(each.second); });
 }
 
 }  // namespace
@@ -85,12 +81,10 @@ Waitings& Model::waiting_with(const BatchState& batch) {
 // The accounts of the batch whose corrections stay private, so that the rest of it is a crowd.
 Model::Rest Model::rest_of(const BatchState& batch, const std::map<std::string, Waiting>& corrected)
     const {
-    Parts rest;
-    for (const RecordState& record : batch.records) {
-        if (record.live && !record.again) {
-            rest[record.event.account] += record.micrograms;
-        }
-    }
+    Parts rest = new_grams(batch);
+    std::erase_if(rest, [&](const auto& each) {
+        return each.second <= 0 || batch.shares.at(each.first).held == 0;
+    });
     std::vector<std::string> order;
     for (const auto& [account, row] : corrected) {
         order.push_back(account);
@@ -103,8 +97,8 @@ Model::Rest Model::rest_of(const BatchState& batch, const std::map<std::string, 
             continue;
         }
         kept.insert(account);
-        if (!row.again && !rest.contains(account)) {
-            rest[account] = micrograms_per_gram * (row.held + row.spent + row.reserved);
+        if (!row.again && row.held + row.spent > 0 && !rest.contains(account)) {
+            rest[account] = row.held + row.spent + row.reserved;
         }
     }
     return {.kept = std::move(kept), .is_crowd = is_crowd(rest)};
