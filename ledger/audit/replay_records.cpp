@@ -313,7 +313,7 @@ Status RecordsReplay::lower_by_erased(
     const Batch& batch, const Leaf& leaf, RecomputedBatch& computed
 ) {
     const auto is_unsure = [&](std::uint32_t i) {
-        return has_outcome(computed.results[i], Outcome::counted) &&
+        return still_counts(computed.results[i]) &&
                erased_people_.contains(computed.records[i].account);
     };
     const auto count = static_cast<std::uint32_t>(computed.records.size());

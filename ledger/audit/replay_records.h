@@ -128,6 +128,7 @@ private:
     std::set<std::pair<LeafIndex, std::uint64_t>> erased_;  // records: submission and index
     std::set<UserId> erased_people_;
     std::set<std::string, std::less<>> unread_schemes_;
+    bool has_unread_issue_ = false;  // a batch that was left out has been issued
 };
 
 }  // namespace tanji::ledger

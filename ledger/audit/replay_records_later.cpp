@@ -113,6 +113,7 @@ Status RecordsReplay::feed_attest(const Leaf& leaf, std::uint64_t rules) {
     }
     const auto found = batches_.find(attest->batch);
     if (found == batches_.end()) {
+        has_unread_issue_ = true;
         return {};
     }
     if (!attest->except.empty()) {
@@ -128,7 +129,14 @@ Status RecordsReplay::feed_attest(const Leaf& leaf, std::uint64_t rules) {
         }
         found->second.shares = shares_of(opened->records, opened->results);
     }
-    return check_issue(leaf, attest->batch, found->second, rules);
+    // A batch that was left out may have been submitted later, but issued first. Its losses are
+    // carried over to this one.
+    Batch& batch = found->second;
+    if (batch.methodology->net && has_unread_issue_ &&
+        unread_schemes_.contains(batch.header.scheme)) {
+        return {};
+    }
+    return check_issue(leaf, attest->batch, batch, rules);
 }
 
 // The grams of each account, which are rounded down once for the whole batch.
@@ -286,7 +294,10 @@ Status RecordsReplay::feed_revoke(const Leaf& leaf) {
             change(*opened, i, revoke->free ? Later::freed : Later::revoked);
         }
     }
-    if (!revoke->free || std::ranges::any_of(opened->results, still_counts)) {
+    // Only the leaf says whether an erased record still counts.
+    const bool is_whole = leaf.effects.batch->state == "revoked" &&
+                          std::ranges::none_of(opened->results, still_counts);
+    if (!revoke->free || !is_whole) {
         return {};
     }
     // Records that counted nothing took their events, too.

@@ -29,7 +29,7 @@ Script::Options Script::take_options(Words& words) {
             options.but[word.substr(0, equals)] = word.substr(equals + 1);
         } else if (word == "again" || word == "forged" || word == "free" || word == "keyless" ||
                    word == "venue" || word == "unproven" || word == "wrong_vector" ||
-                   word == "days") {
+                   word == "capped" || word == "days") {
             options.but[word] = "yes";
         } else {
             kept.push_back(word);
@@ -199,7 +199,11 @@ Order Script::order_publish(const std::string& actor, const Words& words, const 
         document = factors_text(variant.version, variant.status);
     } else {
         order.type = "methodology.publish";
-        const TestMethod& method = *find_test_method(words.at(2));
+        TestMethod method = *find_test_method(words.at(2));
+        if (options.has("capped")) {
+            method.caps =
+                R"([{"group":"day","per":"account","window":"day","records":null,"micrograms":"500000000"}])";
+        }
         document = methodology_text(method, variant);
         out.member(
             "scheme", options.has("scheme") ? options.but.at("scheme") : std::string(method.scheme)
