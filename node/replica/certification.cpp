@@ -11,6 +11,7 @@ namespace {
 
 constexpr std::uint32_t ticks_per_question = 20;
 constexpr std::uint32_t questions_max = 30;
+constexpr std::uint32_t ticks_per_reminder = 100;
 
 }  // namespace
 
@@ -162,12 +163,29 @@ void Certification::answered(consensus::NodeId from, const CosignReply& reply) {
 // Stores a certificate of this node's own rounds and sends it to all others.
 void Certification::publish(const ledger::CheckpointCertificate& certificate) {
     certificates_.kept(certificate, identity_.electorate);
+    keep(certificate);
+    greet_all();
+}
+
+void Certification::keep(const ledger::CheckpointCertificate& certificate) {
     newest_ = certificate;
+    uncertified_ticks_ = 0;
     ports_.applier.keep(certificate);
+}
+
+void Certification::greet_all() {
     for (const consensus::NodeId node : consensus::members_of(identity_.membership)) {
         if (node != identity_.node) {
-            ports_.wire.send(node, CertificateFound{.note = certificate.note});
+            greet(node);
         }
+    }
+}
+
+// Another node may have missed the newest certificate, and cannot offer a snapshot without it. The
+// next one may not come before others have taken that snapshot.
+void Certification::remind_others() {
+    if (!halted_ && newest_.size < head_.size && ++uncertified_ticks_ % ticks_per_reminder == 0) {
+        greet_all();
     }
 }
 
@@ -179,8 +197,7 @@ void Certification::greet(consensus::NodeId node) {
 
 void Certification::take(const Certificates::CheckResult& found) {
     if (found.certificate) {
-        newest_ = *found.certificate;
-        ports_.applier.keep(*found.certificate);
+        keep(*found.certificate);
     }
     if (found.against) {
         accuse(*found.against, found.own_root);
@@ -228,6 +245,7 @@ void Certification::tick(bool fit) {
         take(step);
     }
     ask_again();
+    remind_others();
 }
 
 void Certification::run(bool awaited) {

@@ -83,6 +83,9 @@ private:
     void take(const Certificates::CheckResult& found);
     void accuse(const ledger::CheckpointCertificate& against, const ledger::Hash& own_root);
     void publish(const ledger::CheckpointCertificate& certificate);
+    void keep(const ledger::CheckpointCertificate& certificate);
+    void greet_all();
+    void remind_others();
     void disagree(consensus::NodeId peer, ledger::TreeSize size, const ledger::Hash& root);
     void bisect_further();
     void begin_leaf_search();
@@ -103,6 +106,7 @@ private:
     CosignedHead head_;
     std::vector<ledger::PublicKey> faulty_;
     ledger::CheckpointCertificate newest_;  // last stored certificate; size 0: none
+    std::uint32_t uncertified_ticks_ = 0;   // since then, while the tree was larger
     bool fit_ = true;
     bool halted_ = false;
 };

@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # Five nodes. One is away until the others have deleted the blocks that it lacks. Then a second one loses its disk,
 # so the three that are left write on, but without certificates: those take four. When both come back, they need a
-# snapshot that has a certificate, and the three still have one.
+# snapshot that has a certificate, and the three still have one, also after a restart.
+# If one of the three has lost its snapshots, too few vouch. Then the governors remove one of the two.
 # The same with four nodes: the two that are left cannot even write, and vouch for their snapshot all the same.
 #
 #     tests/end_to_end/two_away.sh FOLDER_OF_THE_PROGRAMS
@@ -71,6 +72,9 @@ lose_two() {
 return_two() {
     start "$1"
     start "$2"
+    await_all
+}
+await_all() {
     for member in "${members[@]}"; do await is_ready "$member"; done
     open --until certified >/dev/null
     for member in "${members[@]}"; do stop "$member"; done
@@ -87,7 +91,23 @@ has_two_more() { open && [ "$(metric metro snapshot_block)" -gt $((before + 10))
 await has_two_more
 [ "$(metric metro certified_size)" -le $((certified + 1)) ] || fail "three of five made a certificate"
 echo "three nodes have written on without a certificate, and their newest snapshots have none"
+for member in metro wallet registry; do stop "$member" && start "$member"; done
 return_two ev certco
+
+found metro wallet registry certco ev
+lose_two ev certco
+stop registry
+rm -r city/registry/data/snapshots
+for member in registry certco ev; do start "$member"; done
+is_waiting() { grep -q "enough voters that name the same snapshot" <<<"$(tanjid status --admin "$(admin "$1")")"; }
+await is_waiting certco
+await is_waiting ev
+echo "two nodes wait for a snapshot that only two others have"
+tanji membership decide --remove 5 --key city/metro/metro.key \
+    --also-key city/wallet/wallet.key --also-key city/registry/registry.key --also-key city/certco/certco.key
+stop ev
+members=(metro wallet registry certco)
+await_all
 
 found metro wallet registry certco
 lose_two certco registry
