@@ -53,7 +53,7 @@ ledger::Result<void> Replica::has_room() const {
 // A node that does not know the new rules would take the command for a fault of the leader.
 ledger::Result<void> Replica::may_activate(const ledger::ParsedCommand& command) const {
     const std::uint64_t rules = ledger::rules_activated_by(command);
-    if (ledger::are_open(rules)) {
+    if (ledger::are_open(rules) && rules > settings_.rules) {
         return ledger::refuse(
             ErrorCode::rules_not_known,
             "the results of rules {} may still change, so no ledger goes on under them before a "

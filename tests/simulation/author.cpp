@@ -22,7 +22,9 @@ using model::Act;
 using Kind = Event::Kind;
 
 constexpr TimeMs hour = 3'600'000;
-constexpr std::uint64_t quiet_kinds = 8;  // of events in quiet lives, the first ones
+// Of the kinds of events, lives draw the first ones.
+constexpr std::uint64_t quiet_kinds = 8;
+constexpr std::uint64_t eventful_kinds = 17;
 
 // Collects the names of the keys that an act gives to members.
 struct NewKeys {
@@ -68,14 +70,7 @@ public:
 
     Story write_eventful() {
         story_.voters = std::array<std::uint64_t, 6>{1, 1, 3, 3, 4, 4}.at(draw_.below(6));
-        draw_sizes();
-        story_.delay_ms = std::array<std::uint64_t, 5>{1, 1, 1, 20, 100}.at(draw_.below(5));
-        if (model::city_rules == 1) {
-            story_.governors_until = 0;  // they have to be there for the step to rules 2
-            work(1);
-            add_moment({{.kind = Kind::new_rules}}, [](Moment&) {});
-        }
-        work(1);
+        begin_work();
         if (draw_.below(150) == 0) {
             found_programmes();
         }
@@ -105,7 +100,30 @@ public:
         return finish();
     }
 
+    // Five voters can commit without two of them, but they cannot certify.
+    Story write_outages() {
+        story_.voters = std::array<std::uint64_t, 5>{3, 4, 5, 5, 5}.at(draw_.below(5));
+        begin_work();
+        work(draw_.between(2, 6));
+        for (std::uint64_t outages = draw_.between(1, 3); outages > 0; --outages) {
+            lose_two_nodes(draw_.between(2, 6));
+            work(draw_.below(3));
+        }
+        return finish();
+    }
+
 private:
+    void begin_work() {
+        draw_sizes();
+        story_.delay_ms = std::array<std::uint64_t, 5>{1, 1, 1, 20, 100}.at(draw_.below(5));
+        if (model::city_rules == 1) {
+            story_.governors_until = 0;  // they have to be there for the step to rules 2
+            work(1);
+            add_moment({{.kind = Kind::new_rules}}, [](Moment&) {});
+        }
+        work(1);
+    }
+
     void draw_sizes() {
         story_.snapshot_every = std::array<std::uint64_t, 4>{4, 8, 16, 40}.at(draw_.below(4));
         story_.keep_blocks = std::array<std::uint64_t, 3>{1, 5, 30}.at(draw_.below(3));
@@ -188,6 +206,22 @@ private:
         }
     }
 
+    // One node is away for these moments. Just when it is back, another one loses its state.
+    void lose_two_nodes(std::uint64_t moments) {
+        Event away = draw_event(draw_.coin() ? Kind::away : Kind::cut_off);
+        away.count = moments;
+        add_moment({away}, [this](Moment& moment) { generate_useful(moment); });
+        for (; moments > 1; --moments) {
+            const std::uint64_t choice = draw_.below(4);
+            choice == 0 ? change_nodes(1) : choice == 1 ? suffer(1) : work(1);
+        }
+        std::vector<Event> events = {draw_event(Kind::state_lost)};
+        for (std::uint64_t i = draw_.below(3); i > 0; --i) {
+            events.push_back(draw_event(any_kind()));
+        }
+        add_moment(std::move(events), [this](Moment& moment) { generate_useful(moment); });
+    }
+
     // Takes a few seconds, so it is rare.
     void found_programmes() {
         for (const auto& step :
@@ -237,7 +271,7 @@ private:
         }
     }
 
-    Kind any_kind() { return static_cast<Kind>(draw_.below(event_kinds)); }
+    Kind any_kind() { return static_cast<Kind>(draw_.below(eventful_kinds)); }
 
     Event draw_event(Kind kind) {
         Event event = {
@@ -366,17 +400,33 @@ private:
     TimeMs before_ = model::city_founded;
 };
 
+// People do not notice it, and go on with the commands of their first rules.
+void add_step_to_newest_rules(Story& story, std::uint64_t seed) {
+    Draw draw(seed, "step");
+    Moment& moment = story.moments.at(draw.between(2, story.moments.size() - 1));
+    moment.events.push_back({.kind = Kind::newest_rules});
+}
+
 }  // namespace
 
 Story draw_story(std::uint64_t seed) {
     const bool is_eventful = seed >= first_eventful_seed;
-    model::city_rules = seed / 4 % 2 == 0 ? ledger::closed_rules : ledger::newest_rules;
+    model::city_rules = seed / 4 % 2 == 0 ? 2 : ledger::newest_rules;
     if (is_eventful && seed / 4 % 5 == 0) {
         model::city_rules = 1;  // and a step to rules 2
     }
+    const bool is_upgrading = seed >= first_upgrading_seed;
+    const bool begins_newest = model::city_rules == ledger::newest_rules;
+    model::city_crowd = is_upgrading && begins_newest && seed / 8 % 2 == 1 ? 3 : 1;
     Author author(seed);
-    Story story = is_eventful ? author.write_eventful() : author.write_quiet();
+    Story story = seed >= first_outage_seed ? author.write_outages()
+                  : is_eventful             ? author.write_eventful()
+                                            : author.write_quiet();
     story.rules = model::city_rules;
+    story.crowd = model::city_crowd;
+    if (is_upgrading && !begins_newest) {
+        add_step_to_newest_rules(story, seed);
+    }
     return story;
 }
 

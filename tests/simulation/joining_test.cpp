@@ -5,19 +5,19 @@
 
 #include <gtest/gtest.h>
 
-// Nodes that join when none of the nodes in the genesis file is left. They would find nobody, so
-// their operators copy alliance.json from a node that runs.
+// Nodes that join or come back, and need the help of people for it.
 namespace tanji::simulation {
 namespace {
 
 constexpr Micros joins_within = 60 * second;
 constexpr int blocks_until_pruned = 20;
 
-Story story_of_one_node() {
+Story story_of(std::uint64_t voters) {
     model::city_rules = ledger::closed_rules;
+    model::city_crowd = 1;
     Story story;
     story.rules = model::city_rules;
-    story.voters = 1;
+    story.voters = voters;
     story.snapshot_every = 4;
     story.keep_blocks = 1;
     for (const model::CityMember& member : model::city_members()) {
@@ -28,7 +28,9 @@ Story story_of_one_node() {
 
 class Joining : public testing::Test {
 protected:
-    Joining() : story_(story_of_one_node()), life_(story_, "") {}
+    explicit Joining(std::uint64_t voters = 1) : story_(story_of(voters)), life_(story_, "") {}
+
+    Life& life() { return life_; }
 
     void replace_the_only_node() {
         Decision decision = life_.newcomer(life_.judge().roster().node(1)->member, true);
@@ -66,7 +68,8 @@ private:
     Life life_;
 };
 
-// Some of them copy the file from a node that has just begun itself.
+// None of the nodes in the genesis file is left, so the operators of new ones copy alliance.json.
+// Some of them copy it from a node that has just begun itself.
 TEST_F(Joining, SeveralNodesJoinAtOnce) {
     replace_the_only_node();
     prune_the_first_block();
@@ -74,6 +77,45 @@ TEST_F(Joining, SeveralNodesJoinAtOnce) {
         add_learner();
     }
     EXPECT_TRUE(all_follow());
+}
+
+// Two of five voters lose their state, and the others can commit but not certify.
+class TwoOfFiveLost : public Joining {
+protected:
+    TwoOfFiveLost() : Joining(5) {}
+
+    void SetUp() override {
+        prune_the_first_block();
+        ASSERT_TRUE(all_follow());
+    }
+    void lose_two_states() {
+        for (Member* each : life().nodes()) {
+            each->crash();
+            if (each->id() > 3) {
+                each->lose_state();
+            }
+        }
+        life().calm();
+    }
+    bool certifies() {
+        Member& node = *life().nodes().front();
+        return life().ask(node, life().observation(node.id()), true, joins_within).has_value();
+    }
+};
+
+TEST_F(TwoOfFiveLost, BothComeBackAfterAllNodesCrashed) {
+    lose_two_states();
+    EXPECT_TRUE(certifies());
+    EXPECT_TRUE(all_follow());
+    EXPECT_EQ(life().judge().membership().voters.size(), 5U);
+}
+
+TEST_F(TwoOfFiveLost, TheGovernorsRemoveOneIfAThirdHasNoSnapshot) {
+    life().nodes().at(2)->lose_snapshots();
+    lose_two_states();
+    EXPECT_TRUE(certifies());
+    EXPECT_TRUE(all_follow());
+    EXPECT_EQ(life().judge().membership().voters, (NodeList{1, 2, 3, 5}));
 }
 
 }  // namespace

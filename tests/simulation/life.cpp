@@ -16,7 +16,7 @@ namespace tanji::simulation {
 namespace {
 
 constexpr Micros slice = 5'000;
-constexpr std::array<std::string_view, 4> founders = {"acme", "registry", "szmetro", "verico"};
+constexpr std::array founders = {"acme", "registry", "szmetro", "verico", "fund"};
 
 ledger::Genesis genesis_of(const Story& story) {
     ledger::Genesis genesis = model::city_genesis();
@@ -231,6 +231,7 @@ void Life::happen(const Event& event) {
         case Event::Kind::node_moves:
         case Event::Kind::new_rules:
         case Event::Kind::event_key:
+        case Event::Kind::newest_rules:
             govern(event);
             break;
         case Event::Kind::node_joins:

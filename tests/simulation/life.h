@@ -84,6 +84,8 @@ private:
     std::vector<Member*> guides_of(const Member& member) const;
     void start(Member& member);
     void help_election();
+    NodeList voters_without_snapshot() const;
+    void help_certificate();
     ledger::StoredCommand governed(std::string_view type, const std::string& body);
     std::optional<std::string> ask_governed(
         Member& node, std::string_view type, const std::string& body, Micros time

@@ -136,7 +136,10 @@ void Life::govern(const Event& event) {
         return;
     }
     std::string type = "rules.activate";
-    std::string body = R"({"rules":2,"block":null})";
+    std::string body = fmt::format(
+        R"({{"rules":{},"block":null}})",
+        event.kind == Event::Kind::newest_rules ? ledger::newest_rules : 2
+    );
     if (event.kind == Event::Kind::node_moves) {
         const std::vector<Member*> all = nodes();
         type = "node.move";

@@ -1,3 +1,4 @@
+#include "ledger/erasure/erased_blocks.h"
 #include "ledger/proof/checkpoint.h"
 #include "node/snapshot/shared_snapshots.h"
 #include "tests/model/city.h"
@@ -44,6 +45,7 @@ void Life::calm() {
     }
     start_newcomers();
     help_election();
+    help_certificate();
 }
 
 // Where all voters that it knows were replaced, its operator copies the decisions from another node
@@ -90,6 +92,40 @@ void Life::help_election() {
             nemesis_.start(each->id());
         }
     }
+}
+
+// The voters that need a snapshot which too few others have. None if the leader can offer none.
+NodeList Life::voters_without_snapshot() const {
+    const std::vector<Member*> all = nodes();
+    const auto leader = std::ranges::find_if(all, [](Member* each) {
+        return each->is_up() && each->replica().status().leader == each->id();
+    });
+    const auto offered = leader == all.end() ? std::set<Index>() : (*leader)->certified_snapshots();
+    NodeList found = offered.empty() ? NodeList() : judge_.membership().voters;
+    std::erase_if(found, [&](NodeId voter) {
+        const Member& node = *members_.at(voter - 1);
+        return !node.is_up() || node.head().block + 1 >= (*leader)->disk().first() ||
+               is_vouched_for(voter, *offered.rbegin());
+    });
+    return found;
+}
+
+// Without two such voters of five, no newer snapshot gets a certificate. Then the governors remove
+// one of them (docs/operating/recovery.md).
+void Life::help_certificate() {
+    if (run(30 * second, [this] { return voters_without_snapshot().size() < 2; }) ||
+        judge_.has_fault()) {
+        return;
+    }
+    ++counts_["voters removed for a certificate"];
+    const Decision decision = {
+        .base = judge_.roster().newest().membership.number,
+        .nodes = {},
+        .promote = {},
+        .remove = {voters_without_snapshot().front()},
+    };
+    const auto block_of = [](const Member* each) { return each->is_up() ? each->head().block : 0; };
+    decide(*std::ranges::max(nodes(), {}, block_of), decision, 60 * second);
 }
 
 void Life::start_newcomers() {
@@ -172,7 +208,7 @@ void Life::change_nodes(const Event& event) {
 bool Life::is_vouched_for(NodeId newcomer, Index snapshot) const {
     std::set<NodeId> named;
     for (const auto& member : members_) {
-        if (member->is_up() && member->has_snapshot(snapshot)) {
+        if (member->is_up() && member->certified_snapshots().contains(snapshot)) {
             named.insert(member->id());
         }
     }
@@ -191,10 +227,14 @@ bool Life::may_lose_state(const Member& node) const {
     }
     const auto block_of = [](const Member* each) { return each->head().block; };
     const Member& newest = *std::ranges::max(all, {}, block_of);
-    // An erasure deletes blocks that a node which is behind still needs.
+    // Any of them may lead. One that took a snapshot has fewer blocks, and erased ones go soon.
+    const auto first_of = [](const Member* each) {
+        return std::max(each->disk().first(), ledger::erased_until(each->store()) + 1);
+    };
+    const Index first = first_of(std::ranges::max(all, {}, first_of));
     const auto can_follow = [&](const Member* each) {
         return block_of(each) + story_.keep_blocks >= block_of(&newest) &&
-               block_of(each) + 1 >= newest.disk().first();
+               block_of(each) + 1 >= first;
     };
     std::set<NodeId> vouching;
     for (const Member* each : all) {
@@ -271,6 +311,7 @@ void Life::end_trouble(const Event& event, Member& node) {
             network_.heal(node.id(), other);
             network_.heal(other, node.id());
         }
+        nemesis_.connect_to_all(node.id());
     } else if (event.kind == Event::Kind::wrong_day) {
         node.set_clock(0, 0);
     } else {

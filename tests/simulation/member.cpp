@@ -165,8 +165,7 @@ void Member::start() {
     settings.certify.interval_ms = world_.weather.certify_interval_ms;
     settings.certify.refresh_ms = world_.weather.refresh_ms;
     settings.roster = roster;
-    settings.rules =
-        static_cast<std::uint16_t>(ledger::announced_rules(world_.alliance.genesis().rules));
+    settings.rules = ledger::newest_rules;  // so governors can activate them while they are open
     settings.last_header = disk_.blocks().at(end - 1)->substr(0, ledger::header_bytes);
     settings.last_block_time = ledger::decode_header(settings.last_header)->time_ms;
     for (const consensus::BlockRef& ref : restored.log) {
@@ -197,12 +196,15 @@ void Member::start() {
     );
     replica_->set_disk_space(space_);
     for (NodeId node = 1; node <= world_.alliance.nodes_max(); ++node) {
-        replica_->knows_rules(node, 1, ledger::closed_rules);  // all run the same program
+        replica_->knows_rules(node, 1, settings.rules);  // all run the same program
     }
     const ledger::Head& head = ledger_->head();
     ledger_reached(head.time);
     replica_->restore_head({.block = head.block, .size = head.size, .root = head.root, .time_s = 0}
     );
+    if (const auto certificate = ledger_->view()->certificate()) {
+        replica_->restore_certificate(*certificate);
+    }
     const consensus::Status status = replica_->status();
     trace(fmt::format(
         "starts, incarnation {}, term {}, last {}/{}, applied {}{}",

@@ -133,8 +133,9 @@ public:
 
     // Fetches a snapshot that the node needs and installs it at a restart.
     void fetch(const SnapshotPtr& snapshot);
-    // Whether it can offer that snapshot.
-    bool has_snapshot(Index block) const;
+    // The blocks of the snapshots that it can offer.
+    std::set<Index> certified_snapshots() const;
+    void lose_snapshots() { snapshots_.clear(); }
     // The oldest block and the oldest snapshot that it keeps, whichever is older.
     Index oldest_state() const;
     // The state as a snapshot. Nothing if records that it needs are missing.
@@ -190,6 +191,7 @@ private:
     void give_back(const std::vector<ledger::MissingRecords>& missing);
     void keep_snapshot(const ledger::Applied& applied);
     void drop_old_snapshots();
+    std::string snapshots_text() const;
     void drop_erased();
     bool may_prune() const;
     bool can_be_joined() const;

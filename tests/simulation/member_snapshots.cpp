@@ -1,5 +1,6 @@
 #include "ledger/erasure/erased_blocks.h"
 #include "ledger/governance/membership.h"
+#include "ledger/proof/checkpoint.h"
 #include "ledger/snapshot/kept_records.h"
 #include "ledger/snapshot/missing_records.h"
 #include "ledger/store/schema.h"
@@ -33,6 +34,7 @@ void Member::keep_snapshot(const ledger::Applied& applied) {
         snapshots_.push_back(taken);
         std::ranges::sort(snapshots_, {}, [](const SnapshotPtr& each) { return each->block; });
         drop_old_snapshots();
+        trace(snapshots_text());
     } else {
         complaint_ = fmt::format("no snapshot of block {}: blocks that it needs are pruned", block);
         ask_for_records();
@@ -86,14 +88,29 @@ void Member::drop_erased() {
     }
 }
 
+std::string Member::snapshots_text() const {
+    const auto certificate = ledger_->view()->certificate();
+    std::string text =
+        fmt::format("certified: {} leaves, snapshots:", certificate ? certificate->size : 0);
+    for (const SnapshotPtr& each : snapshots_) {
+        text += fmt::format(" block {} ({} leaves)", each->block, each->manifest.size);
+    }
+    return text;
+}
+
 Index Member::oldest_state() const {
     return snapshots_.empty() ? disk_.first() : std::min(disk_.first(), snapshots_.front()->block);
 }
 
-bool Member::has_snapshot(Index block) const {
-    return std::ranges::any_of(snapshots_, [&](const SnapshotPtr& each) {
-        return each->block == block;
-    });
+std::set<Index> Member::certified_snapshots() const {
+    const auto certificate = ledger_->view()->certificate();
+    std::set<Index> blocks;
+    for (const SnapshotPtr& each : snapshots_) {
+        if (certificate && each->manifest.size <= certificate->size) {
+            blocks.insert(each->block);
+        }
+    }
+    return blocks;
 }
 
 SnapshotPtr Member::take_snapshot() const {
@@ -193,13 +210,13 @@ void Member::needs_snapshot(NodeId node) {
         return;
     }
     const Micros now = world_.timeline.now();
-    if (const Micros again = offered_[node] + 3 * second; now < again && offered_[node] > 0) {
-        post(again - now, [this, node] { needs_snapshot(node); });
+    if (offered_[node] > 0 && now < offered_[node] + 3 * second) {
         return;
     }
     offered_[node] = now;
     // The newest one that a certificate covers, as Snapshots::offer.
     const auto view = ledger_->view();
+    trace(fmt::format("n{} needs a snapshot; {}", node, snapshots_text()));
     for (auto each = snapshots_.rbegin(); each != snapshots_.rend(); ++each) {
         const ledger::Bytes header = (*each)->blocks.back()->substr(0, ledger::header_bytes);
         if (const auto reply = node::offer_of((*each)->manifest, header, *view)) {
@@ -269,6 +286,12 @@ void Member::install(const SnapshotPtr& snapshot) {
     ++installed_;
     crash();
     load(*snapshot);
+    // As keep_certificate in node/snapshot/installing.cpp.
+    if (const auto checkpoint = ledger::checkpoint_in(snapshot->reply.note);
+        checkpoint && checkpoint->size == snapshot->manifest.size) {
+        store_.write({{ledger::schema::certificate(checkpoint->size), snapshot->reply.note}});
+        store_.flush();
+    }
     disk_.begin_after(snapshot->blocks);
     snapshots_ = {snapshot};
     world_.timeline.after(draw_.between(1'000, 2 * second), [this] {

@@ -265,6 +265,10 @@ void Nemesis::damage(NodeId node) {
 
 void Nemesis::start(NodeId node) {
     member(node).start();
+    connect_to_all(node);
+}
+
+void Nemesis::connect_to_all(NodeId node) {
     for (NodeId other = 1; other <= members_.size(); ++other) {
         if (other != node) {
             reconnect(node, other);

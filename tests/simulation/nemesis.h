@@ -25,6 +25,8 @@ public:
     // other.
     void split(const NodeList& one, const NodeList& other);
     const std::map<std::string, std::uint64_t>& counts() const { return counts_; }
+    // It greets every node that it reaches, and is greeted by them.
+    void connect_to_all(NodeId node);
 
 private:
     void storm_on();

@@ -32,6 +32,7 @@ constexpr std::array<std::string_view, event_kinds> names = {
     "gets another address",
     "the governors choose rules 2",
     "the governors add the event key of the next year",
+    "the governors choose the newest rules",
 };
 
 bool publishes_scheme(const Act& act) {
@@ -52,7 +53,7 @@ std::string text_of(const Event& event) {
         return fmt::format("node {} {} {}", event.which, name, event.count);
     }
     if (event.kind == Event::Kind::power_cut || event.kind == Event::Kind::new_rules ||
-        event.kind == Event::Kind::event_key) {
+        event.kind == Event::Kind::event_key || event.kind == Event::Kind::newest_rules) {
         return std::string(name);
     }
     const bool is_clock =
@@ -104,6 +105,9 @@ std::string text_of(const Story& story) {
         story.keep_blocks,
         story.delay_ms
     );
+    if (story.crowd > 1) {
+        text += fmt::format(", a crowd has {} people", story.crowd);
+    }
     if (story.governors_until != 0) {
         text += ", governor keys end at " + model::time_text(story.governors_until);
     }

@@ -118,7 +118,8 @@ private:
             life_.start_newcomers();  // a decision may have come late
             return !life_.judge().roster().decision && !life_.judge().membership().is_joint();
         };
-        if (life_.run(patience, is_over)) {
+        // In its last minute a decision is not begun any more, and then it has to be abandoned.
+        if (life_.run(3 * patience, is_over)) {
             return "";
         }
         return fmt::format(
