@@ -133,9 +133,8 @@ Result<bool> RecordsReplay::feed_submit(
     if (auto found = find_closed_accounts(leaf, computed); !found) {
         return refusal(found);
     }
-    apply_caps(batch, computed);
-    if (auto lowered = lower_by_erased(batch, leaf, computed); !lowered) {
-        return refusal(lowered);
+    if (auto capped = apply_caps(batch, leaf, computed); !capped) {
+        return refusal(capped);
     }
     for (std::uint32_t i = 0; i < alone.size(); ++i) {
         if (computed.results[i].outcome != alone[i].outcome ||
@@ -282,10 +281,42 @@ Status RecordsReplay::find_closed_accounts(const Leaf& leaf, RecomputedBatch& co
     return {};
 }
 
-void RecordsReplay::apply_caps(const Batch& batch, RecomputedBatch& computed) {
+// Records that a person had erased have used up a part of its caps. Only the ledger knows how much,
+// so this takes its word where it says that a cap was reached. That can only lower what the
+// person's other records give. Returns what they give at most, by record.
+Result<std::map<std::uint32_t, Amount>> RecordsReplay::told_caps(
+    const Leaf& leaf, const RecomputedBatch& computed
+) {
+    const auto is_unsure = [&](const Record& record) {
+        return !record.is_erased() && erased_people_.contains(record.account);
+    };
+    std::map<std::uint32_t, Amount> most;
+    if (std::ranges::none_of(computed.records, is_unsure)) {
+        return most;
+    }
+    const auto told = told_results(leaf);
+    if (!told) {
+        return std::unexpected(told.error());
+    }
+    for (std::uint32_t i = 0; i < std::min(told->size(), computed.results.size()); ++i) {
+        const RecordResult& stated = (*told)[i];
+        const bool is_capped = stated.outcome == Outcome::cut || stated.outcome == Outcome::capped;
+        if (is_unsure(computed.records[i]) && is_capped && stated.ug >= 0 &&
+            stated.ug < computed.results[i].micrograms) {
+            most.emplace(i, static_cast<Amount>(stated.ug));
+        }
+    }
+    return most;
+}
+
+Status RecordsReplay::apply_caps(const Batch& batch, const Leaf& leaf, RecomputedBatch& computed) {
     const Methodology& methodology = *batch.methodology;
     if (methodology.caps.empty()) {
-        return;
+        return {};
+    }
+    const auto most = told_caps(leaf, computed);
+    if (!most) {
+        return std::unexpected(most.error());
     }
     WindowMap& windows = windows_[batch.header.scheme];
     for (std::uint32_t i = 0; i < computed.records.size(); ++i) {
@@ -294,48 +325,20 @@ void RecordsReplay::apply_caps(const Batch& batch, RecomputedBatch& computed) {
             continue;
         }
         const Record& record = computed.records[i];
-        const Charged charged = charge(
+        const auto told = most->find(i);
+        Charged charged = charge(
             methodology,
-            result.micrograms,
+            told == most->end() ? result.micrograms : told->second,
             record.account.hex(),
             record.tag.hex(),
             date_of(methodology, record),
             windows
         );
+        if (told != most->end()) {
+            charged.outcome = charged.micrograms > 0 ? Outcome::cut : Outcome::capped;
+        }
         result.outcome = static_cast<std::uint8_t>(charged.outcome);
         result.micrograms = charged.micrograms;
-    }
-}
-
-// Records that a person had erased have used up a part of its caps. Only the ledger knows how much,
-// so this takes its word. It can only lower what the person's other records give.
-Status RecordsReplay::lower_by_erased(
-    const Batch& batch, const Leaf& leaf, RecomputedBatch& computed
-) {
-    const auto is_unsure = [&](std::uint32_t i) {
-        return still_counts(computed.results[i]) &&
-               erased_people_.contains(computed.records[i].account);
-    };
-    const auto count = static_cast<std::uint32_t>(computed.records.size());
-    bool is_any_unsure = false;
-    for (std::uint32_t i = 0; i < count && !is_any_unsure; ++i) {
-        is_any_unsure = is_unsure(i);
-    }
-    if (batch.methodology->caps.empty() || !is_any_unsure) {
-        return {};
-    }
-    const auto told = told_results(leaf);
-    if (!told) {
-        return std::unexpected(told.error());
-    }
-    for (std::uint32_t i = 0; i < std::min<std::size_t>(told->size(), count); ++i) {
-        const RecordResult& stated = (*told)[i];
-        StoredResult& result = computed.results[i];
-        const bool is_capped = stated.outcome == Outcome::cut || stated.outcome == Outcome::capped;
-        if (is_unsure(i) && is_capped && stated.ug < result.micrograms) {
-            result.outcome = static_cast<std::uint8_t>(stated.outcome);
-            result.micrograms = static_cast<Amount>(stated.ug);
-        }
     }
     return {};
 }

@@ -93,8 +93,10 @@ private:
     Result<std::vector<RecordResult>> told_results(const Leaf& leaf);
     Status claim(const Batch& batch, const Leaf& leaf, RecomputedBatch& computed);
     Status find_closed_accounts(const Leaf& leaf, RecomputedBatch& computed);
-    void apply_caps(const Batch& batch, RecomputedBatch& computed);
-    Status lower_by_erased(const Batch& batch, const Leaf& leaf, RecomputedBatch& computed);
+    Result<std::map<std::uint32_t, Amount>> told_caps(
+        const Leaf& leaf, const RecomputedBatch& computed
+    );
+    Status apply_caps(const Batch& batch, const Leaf& leaf, RecomputedBatch& computed);
     Status compare_results(const Leaf& leaf, const RecomputedBatch& computed);
 
     // What happens to a batch later (replay_records_later.cpp).
