@@ -5,6 +5,7 @@
 #include "ledger/command/sample.h"
 #include "ledger/parties/permission.h"
 #include "ledger/parties/scheme.h"
+#include "ledger/parties/shop.h"
 #include "ledger/points/programme.h"
 
 #include <algorithm>
@@ -105,6 +106,28 @@ void exclude(BatchEditor& batch, const IndexRanges& except) {
     }
 }
 
+Status check_independent(
+    const Execution& execution, const std::string& verifier, const BatchRow& batch
+) {
+    const auto is_tied_to = [&](std::string_view member) {
+        return tie_verifiers_to_shops(execution.rules)
+                   ? belong_together(execution.state, verifier, member)
+                   : verifier == member;
+    };
+    if (is_tied_to(batch.provider)) {
+        return refuse(
+            ErrorCode::verifier_not_independent, "{} provided the batch itself", verifier
+        );
+    }
+    const auto programme = find_programme(execution.state, batch.programme);
+    if (programme && is_tied_to(programme->sponsor)) {
+        return refuse(
+            ErrorCode::verifier_not_independent, "{} owes for the points of the batch", verifier
+        );
+    }
+    return {};
+}
+
 }  // namespace
 
 ActivityAttest ActivityAttest::read(JsonReader& body) {
@@ -171,16 +194,8 @@ Status ActivityAttest::apply(Execution& execution, const ActivityTools& tools) c
     if (found->state != BatchState::submitted) {
         return refuse(ErrorCode::batch_state, "the batch is {}", name_of(found->state));
     }
-    if (*verifier == found->provider) {
-        return refuse(
-            ErrorCode::verifier_not_independent, "{} provided the batch itself", *verifier
-        );
-    }
-    const auto programme = find_programme(execution.state, found->programme);
-    if (programme && programme->sponsor == *verifier) {
-        return refuse(
-            ErrorCode::verifier_not_independent, "{} owes for the points of the batch", *verifier
-        );
+    if (auto independent = check_independent(execution, *verifier, *found); !independent) {
+        return independent;
     }
     if (auto reviewed = check_people(execution, found->scheme, *verifier); !reviewed) {
         return reviewed;

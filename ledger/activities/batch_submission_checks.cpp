@@ -179,7 +179,13 @@ Status BatchSubmission::check_period() const {
     if (years > 0 && !is_over_new_year) {
         return refuse(ErrorCode::period_invalid, "the period crosses a local year");
     }
-    const TimeS latest = header_.period_end + methodology().report_within_days * 86'400;
+    // One record over New Year does not keep the old year open.
+    const Day new_year =
+        day_from_civil({.year = local_year(header_.period_start) + 1, .month = 1, .day = 1});
+    const TimeS end = std::min(
+        header_.period_end, start_of_day(new_year + 1, methodology().utc_offset_minutes) - 1
+    );
+    const TimeS latest = end + methodology().report_within_days * 86'400;
     if (now > latest) {
         return refuse(
             ErrorCode::period_too_old,

@@ -38,12 +38,12 @@ ByteView date_of_window(ByteView key) {
 }
 
 // When nobody can report a ride of that day or month any more. Reports are due some days after the
-// period of their batch, which can last until the end of the next year.
+// period of their batch, which counts until 1 January of the next year at most.
 TimeMs end_of_window(ByteView date, std::int64_t report_within_days) {
     const bool is_month = date.size() == std::string_view("2026-06").size();
     const auto first = parse_date(std::string(date) + (is_month ? "-01" : ""));
     assert(first.has_value());
-    const Day last = day_from_civil({.year = first->year + 1, .month = 12, .day = 31});
+    const Day last = day_from_civil({.year = first->year + 1, .month = 1, .day = 1});
     return (last + 2 + report_within_days) * ms_per_day;
 }
 
@@ -71,9 +71,13 @@ TimeMs AccountRows::drop_rest(ErasureBudget& left) {
     if (left.is_used_up()) {
         return now_;
     }
-    const TimeMs rest = std::max(
-        {drop_purchases(left), drop_allocations(left), drop_caps(), drop_offer_uses(), drop_keys()}
-    );
+    const TimeMs purchases = drop_purchases(left);
+    const TimeMs rest =
+        std::max({purchases, drop_allocations(left), drop_caps(), drop_offer_uses(), drop_keys()});
+    // Refunds end after days, and purchases do not wait for what ends after years.
+    if (purchases > now_ && purchases < rest) {
+        state_.put(schema::due(schema::Due::erase, purchases, account_.user().view()), {});
+    }
     return left.is_used_up() ? now_ : rest;
 }
 
@@ -135,8 +139,9 @@ TimeMs AccountRows::drop_allocations(ErasureBudget& left) {
 
 TimeMs AccountRows::drop_caps() {
     TimeMs rest = 0;
-    // What is newer than the request stays.
-    const std::string asked = to_text(civil_from_day(local_day(erasure_.asked_at / ms_per_s, 0)));
+    // What is newer than the request stays. Windows have local dates, so the latest one counts.
+    const std::string asked =
+        to_text(civil_from_day(local_day(erasure_.asked_at / ms_per_s, 14 * 60)));
     for (const auto& [group, days] : groups_of_accounts(state_, tools_.methods)) {
         Bytes prefix = schema::window(
             group.first,

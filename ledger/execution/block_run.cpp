@@ -9,6 +9,7 @@
 #include "ledger/parties/account.h"
 #include "ledger/parties/custody.h"
 #include "ledger/parties/permission.h"
+#include "ledger/points/offer.h"
 #include "ledger/store/schema.h"
 #include "ledger/value/crypto.h"
 #include "ledger/value/rules.h"
@@ -256,7 +257,10 @@ Status BlockRun::run(Execution& execution, const ParsedCommand& command) const {
                 done = body.apply(execution);
             }
             // What the holder of an account signs has its custodian sign where there is no key.
-            if constexpr (requires { body.instructed, body.account; }) {
+            if constexpr (requires { body.instructed, body.account, body.offer; }) {
+                done =
+                    done ? limit_custodian(execution, body.account, merchant_of(body.offer)) : done;
+            } else if constexpr (requires { body.instructed, body.account; }) {
                 done = done ? limit_custodian(execution, body.account) : done;
             }
             return done;

@@ -2,6 +2,7 @@
 
 #include "ledger/parties/account.h"
 #include "ledger/parties/permission.h"
+#include "ledger/parties/shop.h"
 
 namespace tanji::ledger {
 namespace {
@@ -21,7 +22,7 @@ Status require_inventory_signers(
     }
     const auto row = find_account(execution.state, account.text());
     const std::string owner = row ? custodian_of(execution.state, *row) : account.text();
-    if (owner == verifier) {
+    if (belong_together(execution.state, owner, verifier)) {
         return refuse(
             ErrorCode::verifier_not_independent,
             "{} owns the account, or has it in its custody",

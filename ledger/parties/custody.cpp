@@ -3,6 +3,7 @@
 #include "ledger/command/leaf.h"
 #include "ledger/parties/account_guard.h"
 #include "ledger/parties/member.h"
+#include "ledger/parties/shop.h"
 #include "ledger/store/schema.h"
 
 #include <algorithm>
@@ -31,11 +32,15 @@ Outflow outflow_of(const Execution& execution, const Account& account) {
 }
 
 // Whether a registrar signed that neither has the account in its custody nor receives anything.
-bool registrar_signed(const Execution& execution, std::string_view custodian) {
+bool registrar_signed(
+    const Execution& execution, std::string_view custodian, std::string_view seller
+) {
     const auto receives = [&](const std::string& member) {
-        return std::ranges::any_of(execution.postings, [&](const Line& line) {
-            return line.to_account && line.to_account->text() == member;
-        });
+        const auto is_to_it = [&](const Line& line) {
+            return line.to_account && answers_for(execution.state, member, line.to_account->text());
+        };
+        return answers_for(execution.state, member, seller) ||
+               std::ranges::any_of(execution.postings, is_to_it);
     };
     return std::ranges::any_of(execution.signers, [&](const Signer& signer) {
         const std::string& owner = signer.row.owner;
@@ -177,7 +182,7 @@ void CustodyCount::save() {
     ledger::save(state_, schema::custody_day(custodian_), all_);
 }
 
-Status limit_custodian(Execution& execution, const Account& account) {
+Status limit_custodian(Execution& execution, const Account& account, std::string_view seller) {
     State& state = execution.state;
     const Outflow more = outflow_of(execution, account);
     const auto row = account.is_member() || more == Outflow{} ? std::nullopt
@@ -188,7 +193,7 @@ Status limit_custodian(Execution& execution, const Account& account) {
     const std::string custodian = custodian_of(state, *row);
     const auto limits = find_custody_limits(state, custodian);
     if (!limits || !is_in_custody(state, *row, execution.now) ||
-        registrar_signed(execution, custodian)) {
+        registrar_signed(execution, custodian, seller)) {
         return {};
     }
     CustodyCount count(state, *limits, custodian, account.text(), execution.now);

@@ -94,9 +94,9 @@ private:
 };
 
 // Counts what the command takes from an account in custody, or refuses the command. One that an
-// independent registrar has signed, too, counts for nothing. REQUIRES: the command's postings are
-// complete.
-Status limit_custodian(Execution& execution, const Account& account);
+// independent registrar has signed, too, counts for nothing. `seller` is the merchant of a
+// reservation. REQUIRES: the command's postings are complete.
+Status limit_custodian(Execution& execution, const Account& account, std::string_view seller = {});
 // Reserved points have come back to the account. REQUIRES: they were counted for this custodian.
 void return_to_custody(
     Execution& execution,

@@ -43,6 +43,10 @@ bool answers_for(const Reader& reader, std::string_view member, std::string_view
     return member == merchant || acquirer_of(reader, merchant) == member;
 }
 
+bool belong_together(const Reader& reader, std::string_view one, std::string_view other) {
+    return answers_for(reader, one, other) || answers_for(reader, other, one);
+}
+
 bool is_suspended(const Reader& reader, std::string_view member) {
     // The acquirer of a shop can be a shop itself. Once one of them has taken over from the other,
     // they can answer for each other.

@@ -77,6 +77,11 @@ constexpr bool prove_samples(std::uint64_t rules) {
     return rules >= 3;
 }
 
+// Rules 3: a verifier is not independent of its own shops, nor of its acquirer.
+constexpr bool tie_verifiers_to_shops(std::uint64_t rules) {
+    return rules >= 3;
+}
+
 // Rules 3: a figure about activities becomes public only if enough people are behind it
 // (ledger/parties/crowd.h).
 constexpr bool publish_only_crowds(std::uint64_t rules) {

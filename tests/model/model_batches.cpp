@@ -117,7 +117,15 @@ std::string Model::submit(const Act& act, const Submit& body) {
         return "period_invalid";
     }
     // Records have whole seconds, so `now` is compared in seconds, too.
-    if (now / 1'000 > body.end + report_within_days * day_ms / 1'000) {
+    std::int64_t end = body.end;
+    if (years_touched == 2) {  // it counts until the end of 1 January
+        std::int64_t day = day_at(body.start * 1'000, city_offset);
+        while (month_of_day(day).year == year(body.start)) {
+            day = month_of_day(day).next_month;
+        }
+        end = std::min(end, start_of(day + 1, city_offset) / 1'000 - 1);
+    }
+    if (now / 1'000 > end + report_within_days * day_ms / 1'000) {
         return "period_too_old";
     }
     BatchState batch;
@@ -176,7 +184,12 @@ std::string Model::attest(const Signers& signers, const Attest& act) {
     }
     const std::string sponsor =
         batch.programme.empty() ? "" : books_.newest(batch.programme).sponsor;
-    if (verifier == batch.provider || verifier == sponsor) {
+    const auto is_tied = [&](const std::string& member) {
+        return city_rules < 3
+                   ? verifier == member
+                   : books_.is_or_has(verifier, member) || books_.is_or_has(member, verifier);
+    };
+    if (is_tied(batch.provider) || is_tied(sponsor)) {
         return "verifier_not_independent";
     }
     const std::string draw = check_draw(batch, act, verifier);

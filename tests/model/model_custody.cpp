@@ -34,11 +34,15 @@ bool Model::is_in_custody(const AccountState& account) const {
 
 bool Model::registrar_signed(const Act& act, const std::string& custodian) const {
     const auto* grams = std::get_if<Grams>(&act.body);
+    const auto* reserve = std::get_if<Reserve>(&act.body);
+    const std::string receiver = grams != nullptr ? grams->to
+                                 : reserve != nullptr
+                                     ? reserve->offer.substr(0, reserve->offer.find('.'))
+                                     : "";
     return std::ranges::any_of(act.signers, [&](const std::string& signer) {
         const auto key = books_.member_keys.find(signer);
         return key != books_.member_keys.end() && key->second.can("command") &&
-               key->second.owner != custodian &&
-               (grams == nullptr || key->second.owner != grams->to) &&
+               key->second.owner != custodian && !books_.is_or_has(key->second.owner, receiver) &&
                books_.has_role(key->second.owner, "registrar");
     });
 }

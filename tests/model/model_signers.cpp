@@ -86,6 +86,12 @@ std::vector<std::string> Books::line_of(const std::string& member) const {
     return line;
 }
 
+bool Books::is_or_has(const std::string& member, const std::string& other) const {
+    const auto found = members.find(other);
+    return member == other ||
+           (!member.empty() && found != members.end() && found->second.acquirer == member);
+}
+
 bool Books::is_suspended(const std::string& member) const {
     const std::vector<std::string> line = line_of(member);
     return std::ranges::any_of(line, [&](const std::string& each) {
