@@ -91,7 +91,8 @@ RecordsReplay::RecordsReplay(BatchReader& reader, const Hash& secret)
       events_(secret),
       intervals_(make_memory_store()) {}
 
-void RecordsReplay::leave_out(LeafIndex index, const BatchHeader& header) {
+void RecordsReplay::leave_out(LeafIndex index, const CommandId& id, const BatchHeader& header) {
+    unread_methodologies_.emplace(id, slug_of(header.methodology));
     unread_.insert(index);
     unread_schemes_.insert(header.scheme);
 }
@@ -105,14 +106,14 @@ Result<bool> RecordsReplay::feed_submit(
 ) {
     // All batches of a scheme share its caps, and losses are carried over from batch to batch.
     if ((!methodology.caps.empty() || methodology.net) && unread_schemes_.contains(header.scheme)) {
-        leave_out(index, header);
+        leave_out(index, leaf.id, header);
         return false;
     }
     // Nobody knows any more what an erased record left of a cap that several people share. The
     // results of batches of rules 1 and 2 cannot be proven without it.
     if (computed.erased > 0 &&
         (!computed.has_salts || methodology.net || is_capped_by_subject(methodology))) {
-        leave_out(index, header);
+        leave_out(index, leaf.id, header);
         return false;
     }
     Batch batch;

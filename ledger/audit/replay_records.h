@@ -57,7 +57,7 @@ public:
         RecomputedBatch computed
     );
     // Takes an activity.submit whose records cannot be read.
-    void leave_out(LeafIndex index, const BatchHeader& header);
+    void leave_out(LeafIndex index, const CommandId& id, const BatchHeader& header);
     // Takes any other leaf. Only those that change a batch matter. `rules` are those under which it
     // was executed.
     Status feed(const Leaf& leaf, std::uint64_t rules);
@@ -111,6 +111,7 @@ private:
         Int128 of_erased = 0;
     };
     static void drop_closing_accounts(const ToldAllocations& told, std::vector<Given>& given);
+    static Status check_issue_at_most(const Leaf& leaf, const CommandId& id, Batch& batch);
     Status check_issue(const Leaf& leaf, const CommandId& id, Batch& batch, std::uint64_t rules);
     Result<ToldAllocations> told_allocations(
         const Leaf& leaf, const CommandId& id, const Batch& batch
@@ -130,7 +131,9 @@ private:
     std::set<std::pair<LeafIndex, std::uint64_t>> erased_;  // records: submission and index
     std::set<UserId> erased_people_;
     std::set<std::string, std::less<>> unread_schemes_;
-    bool has_unread_issue_ = false;  // a batch that was left out has been issued
+    std::map<CommandId, std::string> unread_methodologies_;  // of batches that wait for a verdict
+    // Methodologies of which a batch was left out and issued.
+    std::set<std::string, std::less<>> unknown_losses_;
 };
 
 }  // namespace tanji::ledger

@@ -113,7 +113,9 @@ Status RecordsReplay::feed_attest(const Leaf& leaf, std::uint64_t rules) {
     }
     const auto found = batches_.find(attest->batch);
     if (found == batches_.end()) {
-        has_unread_issue_ = true;
+        if (auto unread = unread_methodologies_.extract(attest->batch)) {
+            unknown_losses_.insert(std::move(unread.mapped()));
+        }
         return {};
     }
     if (!attest->except.empty()) {
@@ -129,14 +131,29 @@ Status RecordsReplay::feed_attest(const Leaf& leaf, std::uint64_t rules) {
         }
         found->second.shares = shares_of(opened->records, opened->results);
     }
-    // A batch that was left out may have been submitted later, but issued first. Its losses are
-    // carried over to this one.
     Batch& batch = found->second;
-    if (batch.methodology->net && has_unread_issue_ &&
-        unread_schemes_.contains(batch.header.scheme)) {
-        return {};
+    return batch.methodology->net && unknown_losses_.contains(slug_of(batch.header.methodology))
+               ? check_issue_at_most(leaf, attest->batch, batch)
+               : check_issue(leaf, attest->batch, batch, rules);
+}
+
+// A batch that was left out may have been submitted later, but issued first. Its losses are carried
+// over to this one, and can only lower it.
+Status RecordsReplay::check_issue_at_most(const Leaf& leaf, const CommandId& id, Batch& batch) {
+    Int128 most = 0;
+    for (const AccountShare& share : std::exchange(batch.shares, {})) {
+        most += sum_up(share.micrograms).grams;
     }
-    return check_issue(leaf, attest->batch, batch, rules);
+    const auto& issue = leaf.effects.batch->issue;
+    if (issue && issue->grams > most) {
+        return inconsistent(
+            "it issues {} grams for batch {}, but its records give {}",
+            issue->grams,
+            id.hex(),
+            to_text(most)
+        );
+    }
+    return {};
 }
 
 // The grams of each account, which are rounded down once for the whole batch.

@@ -71,7 +71,7 @@ Status audit_records(
         }
         const BatchHeader header = *header_in(leaf);
         if (unreadable.contains(leaf.id)) {
-            replay.leave_out(index, header);
+            replay.leave_out(index, leaf.id, header);
             continue;
         }
         auto computed = batches.records(leaf.id, header);

@@ -126,7 +126,7 @@ Attempt<void> RecordsAudit::take_step(const Step& step, Read read) {
     const bool has_ended =
         read.batch && !*read.batch && read.batch->error().code == ErrorCode::forbidden;
     if (!step.readable || has_ended) {
-        replay_.leave_out(step.index, *step.header);
+        replay_.leave_out(step.index, step.leaf->id, *step.header);
         left_out_ += step.header->count;
         return {};
     }
