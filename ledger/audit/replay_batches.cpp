@@ -3,6 +3,7 @@
 #include "ledger/command/sample.h"
 #include "ledger/parties/draw_key.h"
 #include "ledger/parties/permission.h"
+#include "ledger/parties/shop.h"
 #include "ledger/value/rules.h"
 
 #include <algorithm>
@@ -22,10 +23,15 @@ Status Replay::feed_attest(const Leaf& leaf, const Command& command) {
         return inconsistent("batch {} was already {}", id->hex(), batch.state);
     }
     const Signed signing(governance_.state(), leaf);
+    const auto is_provider = [&](const std::string& member) {
+        return tie_verifiers_to_shops(governance_.rules())
+                   ? belong_together(governance_.state(), member, batch.provider)
+                   : member == batch.provider;
+    };
     const bool independent =
         std::ranges::any_of(signing.execution.signers, [&](const Signer& signer) {
             const auto member = find_member(governance_.state(), signer.row.owner);
-            return signer.row.command && member && member->member != batch.provider &&
+            return signer.row.command && member && !is_provider(member->member) &&
                    member->grant(Role::verifier, slug_of(batch.methodology), leaf.time) != nullptr;
         });
     if (!independent) {

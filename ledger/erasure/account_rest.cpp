@@ -38,12 +38,12 @@ ByteView date_of_window(ByteView key) {
 }
 
 // When nobody can report a ride of that day or month any more. Reports are due some days after the
-// period of their batch, which counts until 1 January of the next year at most.
+// end of its year. One more year is added, because a later methodology may allow more days.
 TimeMs end_of_window(ByteView date, std::int64_t report_within_days) {
     const bool is_month = date.size() == std::string_view("2026-06").size();
     const auto first = parse_date(std::string(date) + (is_month ? "-01" : ""));
     assert(first.has_value());
-    const Day last = day_from_civil({.year = first->year + 1, .month = 1, .day = 1});
+    const Day last = day_from_civil({.year = first->year + 1, .month = 12, .day = 31});
     return (last + 2 + report_within_days) * ms_per_day;
 }
 
@@ -151,10 +151,12 @@ TimeMs AccountRows::drop_caps() {
         std::vector<Bytes> over;
         state_.scan(prefix, schema::end_of(prefix), [&](ByteView key, ByteView) {
             const ByteView date = date_of_window(key.substr(0, key.size() - 1));
-            const TimeMs end = end_of_window(date, days);
-            if (end < now_) {
+            if (date > asked) {
+                return true;
+            }
+            if (const TimeMs end = end_of_window(date, days); end < now_) {
                 over.emplace_back(key);
-            } else if (date <= asked) {
+            } else {
                 rest = std::max(rest, end + 1);
             }
             return true;

@@ -37,16 +37,18 @@ bool registrar_signed(
 ) {
     const auto receives = [&](const std::string& member) {
         const auto is_to_it = [&](const Line& line) {
-            return line.to_account && answers_for(execution.state, member, line.to_account->text());
+            return line.to_account &&
+                   belong_together(execution.state, member, line.to_account->text());
         };
-        return answers_for(execution.state, member, seller) ||
+        return belong_together(execution.state, member, seller) ||
                std::ranges::any_of(execution.postings, is_to_it);
     };
     return std::ranges::any_of(execution.signers, [&](const Signer& signer) {
         const std::string& owner = signer.row.owner;
-        const auto member = signer.row.command && owner != custodian
-                                ? find_member(execution.state, owner)
-                                : std::nullopt;
+        const auto member =
+            signer.row.command && !belong_together(execution.state, owner, custodian)
+                ? find_member(execution.state, owner)
+                : std::nullopt;
         return member && member->grant(Role::registrar, {}, execution.now) != nullptr &&
                !receives(owner);
     });

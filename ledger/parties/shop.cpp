@@ -44,7 +44,9 @@ bool answers_for(const Reader& reader, std::string_view member, std::string_view
 }
 
 bool belong_together(const Reader& reader, std::string_view one, std::string_view other) {
-    return answers_for(reader, one, other) || answers_for(reader, other, one);
+    const std::string above_one = answering_member(reader, one);
+    const std::string above_other = answering_member(reader, other);
+    return above_one == above_other || above_one == other || one == above_other;
 }
 
 bool is_suspended(const Reader& reader, std::string_view member) {

@@ -33,7 +33,7 @@ std::string answering_member(const Reader& reader, std::string_view merchant);
 std::optional<std::string> acquirer_of(const Reader& reader, std::string_view member);
 // Whether `member` is this merchant, or its acquirer.
 bool answers_for(const Reader& reader, std::string_view member, std::string_view merchant);
-// Whether they are the same member, or one is a shop of the other.
+// Whether they are the same member, one is a shop of the other, or both have the same acquirer.
 bool belong_together(const Reader& reader, std::string_view one, std::string_view other);
 
 // Whether the member is suspended, or the acquirer that answers for it.

@@ -252,8 +252,8 @@ struct Books {
         const;
     // The member, its acquirer, the acquirer of that one, and so on.
     std::vector<std::string> line_of(const std::string& member) const;
-    // Whether `other` is that member, or a shop of it.
-    bool is_or_has(const std::string& member, const std::string& other) const;
+    // Whether they or their acquirers are the same.
+    bool are_tied(const std::string& one, const std::string& other) const;
     bool is_suspended(const std::string& member) const;
     // Members that can decide now.
     std::set<std::string> governors() const;

@@ -185,9 +185,7 @@ std::string Model::attest(const Signers& signers, const Attest& act) {
     const std::string sponsor =
         batch.programme.empty() ? "" : books_.newest(batch.programme).sponsor;
     const auto is_tied = [&](const std::string& member) {
-        return city_rules < 3
-                   ? verifier == member
-                   : books_.is_or_has(verifier, member) || books_.is_or_has(member, verifier);
+        return city_rules < 3 ? verifier == member : books_.are_tied(verifier, member);
     };
     if (is_tied(batch.provider) || is_tied(sponsor)) {
         return "verifier_not_independent";

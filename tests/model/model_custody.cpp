@@ -42,7 +42,8 @@ bool Model::registrar_signed(const Act& act, const std::string& custodian) const
     return std::ranges::any_of(act.signers, [&](const std::string& signer) {
         const auto key = books_.member_keys.find(signer);
         return key != books_.member_keys.end() && key->second.can("command") &&
-               key->second.owner != custodian && !books_.is_or_has(key->second.owner, receiver) &&
+               !books_.are_tied(key->second.owner, custodian) &&
+               !books_.are_tied(key->second.owner, receiver) &&
                books_.has_role(key->second.owner, "registrar");
     });
 }

@@ -107,9 +107,7 @@ std::string Model::check_inventory_signers(
     const auto account = books_.accounts.find(filed.account);
     const bool is_in_custody = account != books_.accounts.end();
     const std::string& owner = is_in_custody ? account->second.custodian : filed.account;
-    const bool is_tied =
-        books_.is_or_has(owner, filed.verifier) || books_.is_or_has(filed.verifier, owner);
-    return is_tied ? "verifier_not_independent" : "ok";
+    return books_.are_tied(owner, filed.verifier) ? "verifier_not_independent" : "ok";
 }
 
 std::string Model::file_inventory(const Act& act, const FileInventory& body) {

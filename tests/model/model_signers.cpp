@@ -86,10 +86,16 @@ std::vector<std::string> Books::line_of(const std::string& member) const {
     return line;
 }
 
-bool Books::is_or_has(const std::string& member, const std::string& other) const {
-    const auto found = members.find(other);
-    return member == other ||
-           (!member.empty() && found != members.end() && found->second.acquirer == member);
+bool Books::are_tied(const std::string& one, const std::string& other) const {
+    const auto with_acquirer = [this](const std::string& name) {
+        const auto found = members.find(name);
+        const bool is_shop = found != members.end() && !found->second.acquirer.empty();
+        return std::vector{name, is_shop ? found->second.acquirer : name};
+    };
+    const std::vector<std::string> others = with_acquirer(other);
+    return std::ranges::any_of(with_acquirer(one), [&](const std::string& each) {
+        return names(others, each);
+    });
 }
 
 bool Books::is_suspended(const std::string& member) const {
