@@ -63,7 +63,10 @@ void Replica::seal_what_waits() {
 void Replica::seal(const consensus::SealRequest& request) {
     // Ledger time must not fall when this clock was set back or is behind the last leader's.
     const ledger::TimeMs last = tail_.last_time();
-    const ledger::TimeMs now = holds_time_ ? last : std::max(ports_.clock.now_ms(), last);
+    // A joint block keeps the time, too. This process may have been paused since it began the step,
+    // and a later block would abandon the decision that it carries out.
+    const bool keeps_time = holds_time_ || (request.membership && request.membership->is_joint());
+    const ledger::TimeMs now = keeps_time ? last : std::max(ports_.clock.now_ms(), last);
     const bool has_rested = now > last + due_check_ms;
     const ledger::TimeMs time = has_rested ? std::max(ports_.applier.time_of_next(now), last) : now;
     SealedBlockPtr block = sealer_.seal(
