@@ -110,7 +110,7 @@ Status check_independent(
     const Execution& execution, const std::string& verifier, const BatchRow& batch
 ) {
     const auto is_tied_to = [&](std::string_view member) {
-        return tie_verifiers_to_shops(execution.rules)
+        return tie_shops_to_acquirers(execution.rules)
                    ? belong_together(execution.state, verifier, member)
                    : verifier == member;
     };

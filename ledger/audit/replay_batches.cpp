@@ -24,7 +24,7 @@ Status Replay::feed_attest(const Leaf& leaf, const Command& command) {
     }
     const Signed signing(governance_.state(), leaf);
     const auto is_provider = [&](const std::string& member) {
-        return tie_verifiers_to_shops(governance_.rules())
+        return tie_shops_to_acquirers(governance_.rules())
                    ? belong_together(governance_.state(), member, batch.provider)
                    : member == batch.provider;
     };

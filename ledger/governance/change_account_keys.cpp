@@ -2,7 +2,9 @@
 #include "ledger/governance/key_commands.h"
 #include "ledger/parties/account_keys.h"
 #include "ledger/parties/permission.h"
+#include "ledger/parties/shop.h"
 #include "ledger/value/crypto.h"
+#include "ledger/value/rules.h"
 
 #include <algorithm>
 
@@ -199,8 +201,12 @@ Status AccountSettle::apply(Execution& execution) const {
         return refuse(ErrorCode::signatures_insufficient, "no registrar signed");
     }
     const std::string custodian = custodian_of(execution.state, editor.row());
-    if (!registrars.empty() &&
-        std::ranges::count(registrars, custodian) == std::ssize(registrars)) {
+    const auto is_custodian = [&](const std::string& registrar) {
+        return tie_shops_to_acquirers(execution.rules)
+                   ? belong_together(execution.state, registrar, custodian)
+                   : registrar == custodian;
+    };
+    if (!registrars.empty() && std::ranges::all_of(registrars, is_custodian)) {
         return refuse(
             ErrorCode::settler_not_independent, "{} is the custodian of the account", custodian
         );

@@ -31,6 +31,12 @@ Outflow outflow_of(const Execution& execution, const Account& account) {
     return gone;
 }
 
+// The member itself, or the custodian of a venue's account.
+std::string member_behind(const Reader& reader, const Account& account) {
+    const auto row = account.is_member() ? std::nullopt : find_account(reader, account.text());
+    return row ? custodian_of(reader, *row) : account.text();
+}
+
 // Whether a registrar signed that neither has the account in its custody nor receives anything.
 bool registrar_signed(
     const Execution& execution, std::string_view custodian, std::string_view seller
@@ -38,7 +44,9 @@ bool registrar_signed(
     const auto receives = [&](const std::string& member) {
         const auto is_to_it = [&](const Line& line) {
             return line.to_account &&
-                   belong_together(execution.state, member, line.to_account->text());
+                   belong_together(
+                       execution.state, member, member_behind(execution.state, *line.to_account)
+                   );
         };
         return belong_together(execution.state, member, seller) ||
                std::ranges::any_of(execution.postings, is_to_it);

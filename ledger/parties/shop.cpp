@@ -5,6 +5,7 @@
 #include "ledger/store/row_lists.h"
 #include "ledger/store/schema.h"
 
+#include <algorithm>
 #include <ranges>
 #include <set>
 
@@ -19,6 +20,16 @@ std::vector<std::string> predecessors_of(const Reader& reader, std::string_view 
         if (present_member(reader, former) == member && former != member) {
             found.push_back(std::move(former));
         }
+    }
+    return found;
+}
+
+// The member, its acquirer, and so on. An acquirer can be a shop itself. Once one of them has taken
+// over from the other, they can answer for each other.
+std::set<std::string> with_acquirers(const Reader& reader, std::string_view member) {
+    std::set<std::string> found;
+    for (std::string each(member); found.insert(each).second;) {
+        each = answering_member(reader, each);
     }
     return found;
 }
@@ -44,24 +55,17 @@ bool answers_for(const Reader& reader, std::string_view member, std::string_view
 }
 
 bool belong_together(const Reader& reader, std::string_view one, std::string_view other) {
-    const std::string above_one = answering_member(reader, one);
-    const std::string above_other = answering_member(reader, other);
-    return above_one == above_other || above_one == other || one == above_other;
+    const auto others = with_acquirers(reader, other);
+    return std::ranges::any_of(with_acquirers(reader, one), [&](const std::string& each) {
+        return others.contains(each);
+    });
 }
 
 bool is_suspended(const Reader& reader, std::string_view member) {
-    // The acquirer of a shop can be a shop itself. Once one of them has taken over from the other,
-    // they can answer for each other.
-    std::set<std::string> seen;
-    std::string each(member);
-    while (seen.insert(each).second) {
+    return std::ranges::any_of(with_acquirers(reader, member), [&](const std::string& each) {
         const auto found = find_member(reader, each);
-        if (!found || found->suspended) {
-            return true;
-        }
-        each = answering_member(reader, each);
-    }
-    return false;
+        return !found || found->suspended;
+    });
 }
 
 bool may_sign_for(const Reader& reader, std::string_view shop) {

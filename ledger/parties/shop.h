@@ -34,6 +34,7 @@ std::optional<std::string> acquirer_of(const Reader& reader, std::string_view me
 // Whether `member` is this merchant, or its acquirer.
 bool answers_for(const Reader& reader, std::string_view member, std::string_view merchant);
 // Whether they are the same member, one is a shop of the other, or both have the same acquirer.
+// That also holds through several acquirers.
 bool belong_together(const Reader& reader, std::string_view one, std::string_view other);
 
 // Whether the member is suspended, or the acquirer that answers for it.

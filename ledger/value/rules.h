@@ -77,8 +77,8 @@ constexpr bool prove_samples(std::uint64_t rules) {
     return rules >= 3;
 }
 
-// Rules 3: a verifier is not independent of its own shops, nor of its acquirer.
-constexpr bool tie_verifiers_to_shops(std::uint64_t rules) {
+// Rules 3: a verifier or a registrar is not independent of its own shops, nor of its acquirer.
+constexpr bool tie_shops_to_acquirers(std::uint64_t rules) {
     return rules >= 3;
 }
 
