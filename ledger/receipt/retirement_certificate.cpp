@@ -65,7 +65,10 @@ Result<JsonValue> expected_of(const Verdict& verdict, LeafIndex index, const Pin
     const bool sealed = leaf.leaf_class == LeafClass::sealed;
     out.member("account_is", sealed ? "commitment" : "account");
     for (const std::string_view name : {"account", "purpose", "beneficiary", "commitment"}) {
-        if (const JsonValue* value = in.member(name)) {
+        const JsonValue* value = in.member(name);
+        if (name == "beneficiary" && leaf.effects.inventory) {
+            out.member(name, leaf.effects.inventory->title);
+        } else if (value != nullptr) {
             out.name(name).raw(printed_form(*value));
         }
     }

@@ -177,7 +177,9 @@ class Library:
         retire = ("retire", "--account", self.library, "--class", self.credit_class, "--purpose", "neutrality", *own)
         self.refused("inventory_unknown", *retire, "--amount", "1g", "--inventory", "a" * 32)
         self.refused("inventory_exceeded", *retire, "--amount", f"{EMITTED * 101 // 100}g", "--inventory", inventory)
-        self.tanji(*retire, "--amount", f"{EMITTED}g", "--inventory", inventory, "--until", "certified")
+        retired = self.sent(*retire, "--amount", f"{EMITTED}g", "--inventory", inventory, "--until", "certified")
+        self.tanji("certificate", retired["command"], "--key", "library.pem", "--save", "certificate.json")
+        self.run(0, "tanji", "verify", "certificate.json", "--policy", "city/metro/genesis.json")
         self.refused("inventory_state", *retire, "--amount", "1g", "--inventory", inventory)
         shown = self.ask(f"/v1/inventories/{inventory}")
         assert (shown["state"], shown["uncovered"], shown["retired"]) == ("neutral", "0", str(EMITTED)), shown

@@ -5,6 +5,7 @@
 //
 //     node test/door.mjs PROGRAMS FOLDER
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
@@ -66,7 +67,7 @@ async function fillIn(browser) {
   return id;
 }
 
-/** A reader covers all of it. */
+/** A reader covers all of it, and keeps the certificate. */
 async function retire(inventory) {
   const [{ account, class: unit }] = alliance.facts.accounts;
   const nothing = { beneficiary: null, commitment: null, instruction: null };
@@ -74,7 +75,10 @@ async function retire(inventory) {
   const envelope = alliance.envelope(alliance.payload('credit.retire', body, { v: 2 }), [alliance.key('wallet-1')]);
   const options = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: envelope };
   const answer = await fetch(`${url}/v1/commands?until=certified&wait=30`, options);
-  assert.ok(answer.ok, await answer.text());
+  const said = await answer.text();
+  assert.ok(answer.ok, said);
+  const saving = ['certificate', JSON.parse(said).command, '--save', at('certificate.json'), '--node', url];
+  execFileSync(join(programs, 'tanji'), saving, { env: { ...process.env, XDG_STATE_HOME: at('state'), XDG_CONFIG_HOME: at('config') } });
 }
 
 /** What a scanner reads from a picture of the print. */
@@ -112,6 +116,8 @@ async function verifyOffline(browser, code) {
   await page.fill('.reader textarea', code.slice(0, 300) + digit + code.slice(301));
   await page.click('.reader form button');
   await page.locator('[data-verdict=invalid]').waitFor();
+  await page.setInputFiles('.drop [type=file]', at('certificate.json'));
+  await page.locator('[data-verdict=certified]').waitFor();
   await context.close();
 }
 

@@ -70,7 +70,7 @@ export function checkDocuments(documents: string[], { leaf }: Proven, report: Re
 /** What the leaf of a retirement proves, in the words of a certificate. */
 function retirementIn({ ledger, leaf, index, checkpoint }: Proven): Members {
   must(leaf && checkpoint, 'the receipt is not proven');
-  const { retirement } = leaf.effects;
+  const { retirement, inventory } = leaf.effects;
   must(leaf.type === 'credit.retire' && retirement, 'its leaf is not a retirement');
   const isSealed = leaf.class === 'sealed';
   const { account, purpose, beneficiary, commitment, statement, ...request } = isSealed
@@ -82,7 +82,7 @@ function retirementIn({ ledger, leaf, index, checkpoint }: Proven): Members {
     ...(ledger ? { ledger } : {}),
     ...{ origin: checkpoint.origin, id: leaf.id, account: account as Json },
     account_is: isSealed ? 'commitment' : 'account',
-    ...{ purpose: purpose as Json, beneficiary: beneficiary || null },
+    ...{ purpose: purpose as Json, beneficiary: inventory ? inventory.title : beneficiary || null },
     commitment: /^0*$/.test((commitment as string | null) || '') ? null : (commitment as Json),
     ...(isSealed ? {} : { statement: statement || null }),
     ...{ class: request.class as Json, grams, first: retirement.first, last: retirement.last },

@@ -48,6 +48,7 @@ export interface Leaf {
   effects: {
     batch?: { id: string };
     retirement?: { first: string; last: string };
+    inventory?: { title: string };
     results_root?: string;
     conflicts?: CountRoot;
     allocations?: CountRoot;
