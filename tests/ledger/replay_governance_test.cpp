@@ -1,5 +1,8 @@
 #include "ledger/audit/replay.h"
 #include "tests/ledger/script.h"
+#include "tests/support/folders.h"
+
+#include <algorithm>
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -79,6 +82,21 @@ TEST_F(GovernanceReplayTest, RefusesAForgedSignatureOfAKeyThatGenesisDoesNotHave
     EXPECT_EQ(fault_in(script, leaves), "");
     leaves.back().signatures.front().bytes[3] ^= 1;
     EXPECT_NE(fault_in(script, leaves), "");
+}
+
+TEST(VerdictReplay, RefusesAVerdictOfAnAcquirerOnItsOwnShop) {
+    Script script(3);
+    script.run_file(
+        std::string(tests::data_folder) + "/ledger/rules/97_verdict_on_an_own_shop.txt"
+    );
+    std::vector<Leaf> leaves = all_leaves(script);
+    const auto batch = std::ranges::find(leaves, "activity.submit", &Leaf::type);
+    const auto verdict = std::ranges::find(leaves, "activity.attest", &Leaf::type);
+    ASSERT_TRUE(batch != leaves.end() && verdict != leaves.end());
+    verdict->applied = true;
+    verdict->code.reset();
+    verdict->effects.batch = {.id = batch->id, .state = "issued"};
+    EXPECT_THAT(fault_in(script, leaves), testing::HasSubstr("no independent verifier"));
 }
 
 }  // namespace

@@ -113,5 +113,24 @@ TEST_F(RecordsReplayTest, LeavesOutWhatItMayNotRead) {
     EXPECT_EQ(recomputed, 2U);
 }
 
+// The loss of a batch that the auditor may not read lowers what an earlier batch gives.
+TEST_F(RecordsReplayTest, FindsTooManyGramsWhereItDoesNotKnowTheLosses) {
+    script.given("utility submit M1 power H u1 11300 9000 2026-03-02");
+    script.given("utility submit M2 power H u1 11000 12100 2026-03-01");
+    script.given("verico attest M2 accept");
+    script.given("verico attest M1 accept");
+    view = script.world().view();
+    leaves = leaves_of(*view);
+    const auto with_grams = [&](Amount grams) {
+        of_type("activity.attest").back()->effects.batch->issue->grams = grams;
+        ViewedBatches batches(*view);
+        return audit_records(leaves, batches, {of_type("activity.submit").back()->id});
+    };
+    EXPECT_TRUE(with_grams(1'220)) << "what M1 gives without any loss";
+    const auto too_many = with_grams(1'221);
+    ASSERT_FALSE(too_many);
+    EXPECT_THAT(too_many.error().detail, HasSubstr("but its records give 1220"));
+}
+
 }  // namespace
 }  // namespace tanji::ledger::test

@@ -262,5 +262,21 @@ TEST_F(LeaderTest, AfterALongRestLedgerTimeGoesOnInSteps) {
     EXPECT_EQ(executed_, expected) << "the command is judged by the present time";
 }
 
+// A block after the deadline would abandon the decision that it carries out.
+TEST_F(LeaderTest, AJointBlockIsInTimeThoughTheLeaderWasPausedBeforeIt) {
+    const ledger::TimeMs until = now_ + 3'600'000;
+    roster_.decision = ledger::OpenDecision{
+        .id = {.bytes = {1}}, .base = 1, .voters = {1, 2}, .learners = {}, .leaf = 1, .until = until
+    };
+    lead();
+    ASSERT_EQ(replica_->status().membership.number, 1U);
+    const std::size_t before = executed_.size();
+    replica_->tick();
+    now_ = until + 1;
+    go_on();
+    ASSERT_GT(replica_->status().membership.number, 1U);
+    EXPECT_LT(executed_.at(before).first, until);
+}
+
 }  // namespace
 }  // namespace tanji::node
