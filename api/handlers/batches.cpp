@@ -72,7 +72,12 @@ private:
         if (figures == Figures::all || !has_private_corrections()) {
             return left_.of(view_, id, batch).grams;
         }
-        return batch.live == 0 ? 0 : batch.grams - published_as_taken_back(view_, id, batch).grams;
+        const ledger::Int128 told =
+            batch.live == 0 ? 0 : batch.grams - published_as_taken_back(view_, id, batch).grams;
+        // The leaves leave out what the provider owes, and the accounts forget what was erased.
+        return was_corrected_before_crowds(view_, batch)
+                   ? std::min(told, left_.of(view_, id, batch).grams)
+                   : told;
     }
 
     LeftOfBatches& left_;

@@ -5,6 +5,7 @@
 #include "ledger/activities/batch_row.h"
 #include "ledger/command/entry.h"
 #include "ledger/command/erased_entry.h"
+#include "ledger/parties/crowd.h"
 #include "ledger/store/schema.h"
 #include "ledger/value/rules.h"
 
@@ -50,6 +51,12 @@ std::optional<ledger::Amount> owed_after_payment(
 }
 
 }  // namespace
+
+bool was_corrected_before_crowds(const ledger::View& view, const ledger::BatchRow& batch) {
+    const auto last =
+        batch.leaves.size() > first_revocation ? leaf_at(view, batch.leaves.back()) : std::nullopt;
+    return last && last->block <= ledger::last_block_before_crowds(view);
+}
 
 GramsAndPoints published_as_taken_back(
     const ledger::View& view, const ledger::CommandId& id, const ledger::BatchRow& batch
@@ -173,7 +180,12 @@ const std::vector<TakenBack>& Revocations::of(
     const auto debt_from = [&](const Revocation& one) {
         return one.left_debt ? debt_of(view, {batch.provider, batch.scheme}, one.leaf) : 0;
     };
-    if (ledger::publish_only_crowds(view.head().rules)) {
+    // Under rules 1 and 2, the leaves of a scheme without credits have no grams.
+    const bool leaves_tell = std::ranges::any_of(known.revocations, [](const Revocation& one) {
+        return one.reversed != 0 || one.left_debt;
+    });
+    if (ledger::publish_only_crowds(view.head().rules) &&
+        (leaves_tell || !was_corrected_before_crowds(view, batch))) {
         for (const Revocation& one : known.revocations) {
             const ledger::Int128 grams = one.booked.value_or(one.reversed + debt_from(one));
             known.taken.push_back({.time = one.time, .grams = grams});

@@ -21,6 +21,10 @@ struct GramsAndPoints {
     ledger::Int128 points = 0;
 };
 
+// Whether the batch was corrected under rules 1 or 2, and not since. Then everybody may know what
+// is left of it. REQUIRES: rules 3 or later.
+bool was_corrected_before_crowds(const ledger::View& view, const ledger::BatchRow& batch);
+
 // What the leaves of a batch say about its revocations, so everybody may know it. From rules 3 on,
 // that is only what was published for this batch alone: other corrections stay private, or are
 // published together with those of other batches.

@@ -97,6 +97,7 @@ std::uint64_t rules_after(State& state, std::uint64_t rules, BlockIndex block) {
     }
     if (!publish_only_crowds(rules) && publish_only_crowds(activation->rules)) {
         store_least_crowd(state, read_genesis(*state.get(schema::genesis()))->k_anonymity);
+        save(state, schema::before_crowds(), block);
     }
     return activation->rules;
 }

@@ -48,4 +48,8 @@ void store_least_crowd(State& state, std::uint64_t least) {
     save(state, schema::crowd(), least);
 }
 
+BlockIndex last_block_before_crowds(const Reader& reader) {
+    return load<BlockIndex>(reader, schema::before_crowds()).value_or(0);
+}
+
 }  // namespace tanji::ledger

@@ -2,6 +2,7 @@
 
 #include "ledger/store/state.h"
 #include "ledger/value/amount.h"
+#include "ledger/value/ids.h"
 #include "ledger/value/result.h"
 
 #include <cstdint>
@@ -34,5 +35,9 @@ private:
 std::uint64_t least_crowd(const Reader& reader);
 // Stores it, so that nobody has to read the genesis file for each batch.
 void store_least_crowd(State& state, std::uint64_t least);
+
+// The last block whose figures became public without a crowd. 0 if the ledger began with rules 3.
+// REQUIRES: rules 3 or later.
+BlockIndex last_block_before_crowds(const Reader& reader);
 
 }  // namespace tanji::ledger

@@ -100,11 +100,12 @@ inline constexpr RowKey<Text> former_reserves_of{'7', "reserve"};         // sch
 // The same for its correction days, from rules 3 on.
 inline constexpr RowKey<Text, LeafIndex> former_correction{'7', "correction"};  // scheme, changed
 inline constexpr RowKey<Text> former_corrections_of{'7', "correction"};         // scheme
-inline constexpr RowKey<Text> reviewers{'7', "review"};  // scheme: people who sign a verdict
-inline constexpr RowKey<LeafIndex> decided_leaf{'9'};    // leaves that changed the alliance
-inline constexpr RowKey<> crowd{'7', "crowd"};           // least number of people in a crowd
-inline constexpr RowKey<Text> methodology{'D'};          // ref: published methodology
-inline constexpr RowKey<Text> factors{'F'};              // ref: published factor set
+inline constexpr RowKey<Text> reviewers{'7', "review"};         // scheme: people who sign a verdict
+inline constexpr RowKey<LeafIndex> decided_leaf{'9'};           // leaves that changed the alliance
+inline constexpr RowKey<> before_crowds{'7', "before-crowds"};  // the last block under rules 2
+inline constexpr RowKey<> crowd{'7', "crowd"};                  // least number of people in a crowd
+inline constexpr RowKey<Text> methodology{'D'};                 // ref: published methodology
+inline constexpr RowKey<Text> factors{'F'};                     // ref: published factor set
 // The first field is all_methodologies, all_factors or all_programmes.
 inline constexpr RowKey<Text, Text> newest_version{'v'};  // documents, slug
 inline constexpr RowKey<Text> account{'a'};
