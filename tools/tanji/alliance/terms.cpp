@@ -3,6 +3,7 @@
 
 #include "tools/tanji/command/sending.h"
 #include "tools/tanji/remote/day_option.h"
+#include "tools/tanji/remote/documents.h"
 #include "tools/tanji/remote/remote.h"
 #include "tools/tanji/terminal/input_faults.h"
 #include "tools/tanji/terminal/subcommand.h"
@@ -94,6 +95,17 @@ Attempt<void> withdraw_methodology(Tool& tool, const WithdrawOptions& options) {
     return decide(tool, "methodology.withdraw", body.close_object().text(), options.send);
 }
 
+// What providers and verifiers have to know, because there is no way back.
+void say_what_rules_3_demand(const Tool& tool, Remote& remote) {
+    if (const auto genesis = load_genesis(remote)) {
+        tool.say(fmt::format(
+            "rules 3 take only batches of at least {} people. This number never changes",
+            genesis->k_anonymity
+        ));
+    }
+    tool.say("once they are in force, each verifier runs `tanji key draw` before the next import");
+}
+
 Attempt<void> activate_rules(Tool& tool, const RulesOptions& options) {
     Remote remote(tool);
     const auto before = remote.get_json("/v1/ledger");
@@ -106,6 +118,9 @@ Attempt<void> activate_rules(Tool& tool, const RulesOptions& options) {
             std::string(ledger::name_of(ledger::ErrorCode::rules_not_next)),
             fmt::format("下一版规则为 {}，而不是 {}", next, options.rules),
         });
+    }
+    if (present != 0 && options.rules == 3) {
+        say_what_rules_3_demand(tool, remote);
     }
     JsonWriter body;
     body.open_object().member("rules", options.rules).name("block");
@@ -173,13 +188,13 @@ void describe_rules(Group& top) {
     Group rules = top.group({
         .name = "rules",
         .about = "go on under newer rules",
-        .examples = "  tanji rules activate 2 --key governor.pem",
+        .examples = "  tanji rules activate 3 --key governor.pem",
     });
     rules.add(
         {.name = "activate",
          .about = "vote for the next rules; they hold once enough governors have done so",
-         .examples = "  tanji rules activate 2 --key governor.pem\n"
-                     "  tanji rules activate 2 --block 90000 --valid 3d --key governor.pem "
+         .examples = "  tanji rules activate 3 --key governor.pem\n"
+                     "  tanji rules activate 3 --block 90000 --valid 3d --key governor.pem "
                      "--envelope rules.json"},
         activate_rules,
         [](Subcommand& command, RulesOptions& options) {

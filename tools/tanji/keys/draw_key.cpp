@@ -18,7 +18,13 @@ struct DrawKeyOptions {
     SendOptions send;
 };
 
-// Whether a batch waits for this verifier. The new key draws nothing from it.
+// A batch from before rules 3 needs no draw key.
+bool needs_draw(Remote& remote, const ledger::JsonValue& listed) {
+    const auto batch = remote.get_json("/v1/activities/" + text_of(listed, "id"));
+    return batch && text_of(*batch, "drawn_by") == "verifier";
+}
+
+// Whether a batch waits for a draw of this verifier. The new key draws nothing from it.
 bool has_waiting_batch(Remote& remote, const std::string& verifier) {
     const auto genesis = load_genesis(remote);
     const auto batches = remote.get_list("/v1/activities?state=submitted");
@@ -28,7 +34,8 @@ bool has_waiting_batch(Remote& remote, const std::string& verifier) {
                return text_of(batch, "provider") != verifier &&
                       member->grant(
                           ledger::Role::verifier, ledger::slug_of(methodology), ledger_now_ms()
-                      ) != nullptr;
+                      ) != nullptr &&
+                      needs_draw(remote, batch);
            });
 }
 
