@@ -69,15 +69,8 @@ private:
 
     ledger::Int128 left(Figures figures, const ledger::CommandId& id, const ledger::BatchRow& batch)
         const {
-        if (figures == Figures::all || !has_private_corrections()) {
-            return left_.of(view_, id, batch).grams;
-        }
-        const ledger::Int128 told =
-            batch.live == 0 ? 0 : batch.grams - published_as_taken_back(view_, id, batch).grams;
-        // The leaves leave out what the provider owes, and the accounts forget what was erased.
-        return was_corrected_before_crowds(view_, batch)
-                   ? std::min(told, left_.of(view_, id, batch).grams)
-                   : told;
+        return figures == Figures::all ? left_.of(view_, id, batch).grams
+                                       : left_.public_grams(view_, id, batch);
     }
 
     LeftOfBatches& left_;

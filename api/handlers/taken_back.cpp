@@ -3,15 +3,18 @@
 #include "api/leaf_times.h"
 #include "api/result_json.h"
 #include "ledger/activities/batch_row.h"
+#include "ledger/activities/grams_at_step.h"
 #include "ledger/command/entry.h"
 #include "ledger/command/erased_entry.h"
 #include "ledger/parties/crowd.h"
+#include "ledger/parties/scheme.h"
 #include "ledger/store/schema.h"
 #include "ledger/value/rules.h"
 
 #include <algorithm>
 #include <cassert>
 #include <iterator>
+#include <span>
 
 namespace tanji::api {
 namespace {
@@ -50,13 +53,33 @@ std::optional<ledger::Amount> owed_after_payment(
     }
 }
 
-}  // namespace
-
-bool was_corrected_before_crowds(const ledger::View& view, const ledger::BatchRow& batch) {
-    const auto last =
-        batch.leaves.size() > first_revocation ? leaf_at(view, batch.leaves.back()) : std::nullopt;
-    return last && last->block <= ledger::last_block_before_crowds(view);
+// Whether the leaf publishes corrections of this batch and of no other. It can also publish those
+// of another batch, and then none of this one.
+bool books_it_alone(
+    const ledger::View& view, const ledger::CommandId& id, const ledger::Leaf& leaf
+) {
+    const bool is_whole = leaf.effects.batch && leaf.effects.batch->state == "revoked";
+    return leaf.effects.booked && leaf.effects.booked->batches == 1 &&
+           (is_whole || view.get(ledger::schema::partly_booked(id)).has_value());
 }
+
+// What was left of the batch while corrections were public at once. `left` adds that up for a batch
+// that has not changed since.
+template <typename Left>
+ledger::Int128 left_in_public(
+    const ledger::View& view, const ledger::CommandId& id, const ledger::BatchRow& batch, Left left
+) {
+    if (!ledger::publish_only_crowds(view.head().rules)) {
+        return left();
+    }
+    if (!ledger::is_from_before_step(view, batch)) {
+        return batch.grams;
+    }
+    const auto kept = ledger::find_grams_at_step(view, id);
+    return kept ? *kept : left();
+}
+
+}  // namespace
 
 GramsAndPoints published_as_taken_back(
     const ledger::View& view, const ledger::CommandId& id, const ledger::BatchRow& batch
@@ -67,17 +90,11 @@ GramsAndPoints published_as_taken_back(
         if (!leaf) {
             continue;
         }
-        if (const auto& booked = leaf->effects.booked) {
-            // A leaf can publish the corrections of another batch, and then none of this one.
-            const bool is_whole = leaf->effects.batch && leaf->effects.batch->state == "revoked";
-            const bool is_of_this =
-                is_whole || view.get(ledger::schema::partly_booked(id)).has_value();
-            if (booked->batches == 1 && is_of_this) {
-                taken.grams += booked->grams;
-                taken.points += moved(leaf->effects.points, "", "revoked");
-            }
-        } else {
+        if (!leaf->effects.booked) {
             taken.grams += moved(leaf->effects.credits, "", "reversed");
+            taken.points += moved(leaf->effects.points, "", "revoked");
+        } else if (books_it_alone(view, id, *leaf)) {
+            taken.grams += leaf->effects.booked->grams;
             taken.points += moved(leaf->effects.points, "", "revoked");
         }
     }
@@ -127,6 +144,24 @@ GramsAndPoints LeftOfBatches::of(
     return left;
 }
 
+ledger::Int128 LeftOfBatches::public_grams(
+    const ledger::View& view, const ledger::CommandId& id, const ledger::BatchRow& batch
+) {
+    if (batch.live == 0) {
+        return 0;
+    }
+    ledger::Int128 grams =
+        left_in_public(view, id, batch, [&] { return of(view, id, batch).grams; });
+    if (!ledger::publish_only_crowds(view.head().rules)) {
+        return grams;
+    }
+    for (std::size_t i = first_revocation; i < batch.leaves.size(); ++i) {
+        const auto leaf = leaf_at(view, batch.leaves[i]);
+        grams -= leaf && books_it_alone(view, id, *leaf) ? leaf->effects.booked->grams : 0;
+    }
+    return grams;
+}
+
 bool Revocations::note(
     const ledger::View& view, const ledger::CommandId& id, const ledger::BatchRow& batch
 ) {
@@ -146,8 +181,9 @@ bool Revocations::note(
         }
         Revocation& revocation = known.revocations.emplace_back(index, leaf->time, 0, false);
         revocation.reversed = moved(leaf->effects.credits, "", "reversed");
-        if (const auto& booked = leaf->effects.booked) {
-            revocation.booked = booked->grams;
+        if (ledger::publish_only_crowds(view.head().rules) &&
+            leaf->block > ledger::last_block_before_crowds(view)) {
+            revocation.booked = leaf->effects.booked ? leaf->effects.booked->grams : 0;
         }
         if (const auto& owed = leaf->effects.obligation) {
             revocation.left_debt = true;
@@ -170,6 +206,40 @@ ledger::Int128 Revocations::debt_of(
     return now->second - owed_after_payment(view, debtor, last, leaf).value_or(owed);
 }
 
+// The revocations under rules 1 and 2. What could not be taken from anybody is a debt of the
+// provider.
+std::vector<TakenBack> Revocations::taken_in_public(
+    const ledger::View& view, const ledger::CommandId& id, const ledger::BatchRow& batch
+) const {
+    const auto& all = known_.at(id).revocations;
+    const std::span older(all.begin(), std::ranges::find_if(all, [](const Revocation& one) {
+                              return one.booked.has_value();
+                          }));
+    if (older.empty()) {
+        return {};
+    }
+    ledger::Int128 missing = batch.grams - left_in_public(view, id, batch, [&] {
+                                 return left_of(view, id, batch).grams;
+                             });
+    const Revocation* last_debt = &older.back();
+    for (const Revocation& one : older) {
+        missing -= one.reversed;
+        last_debt = one.left_debt ? &one : last_debt;
+    }
+    std::vector<TakenBack> taken;
+    for (const Revocation& one : older) {
+        // The last one has the rest, so that most batches need no other leaf. Schemes without
+        // credits take nothing from anybody, and their leaves do not say more.
+        const ledger::Int128 debt = &one == last_debt ? missing
+                                    : one.left_debt
+                                        ? debt_of(view, {batch.provider, batch.scheme}, one.leaf)
+                                        : 0;
+        missing -= debt;
+        taken.push_back({.time = one.time, .grams = one.reversed + debt});
+    }
+    return taken;
+}
+
 const std::vector<TakenBack>& Revocations::of(
     const ledger::View& view, const ledger::CommandId& id, const ledger::BatchRow& batch
 ) {
@@ -177,35 +247,17 @@ const std::vector<TakenBack>& Revocations::of(
     if (!known.taken.empty() || known.revocations.empty()) {
         return known.taken;
     }
-    const auto debt_from = [&](const Revocation& one) {
-        return one.left_debt ? debt_of(view, {batch.provider, batch.scheme}, one.leaf) : 0;
-    };
-    // Under rules 1 and 2, the leaves of a scheme without credits have no grams.
-    const bool leaves_tell = std::ranges::any_of(known.revocations, [](const Revocation& one) {
-        return one.reversed != 0 || one.left_debt;
-    });
-    if (ledger::publish_only_crowds(view.head().rules) &&
-        (leaves_tell || !was_corrected_before_crowds(view, batch))) {
-        for (const Revocation& one : known.revocations) {
-            const ledger::Int128 grams = one.booked.value_or(one.reversed + debt_from(one));
-            known.taken.push_back({.time = one.time, .grams = grams});
+    known.taken = taken_in_public(view, id, batch);
+    for (const Revocation& one : std::span(known.revocations).subspan(known.taken.size())) {
+        known.taken.push_back({.time = one.time, .grams = one.booked.value_or(0)});
+    }
+    // A scheme without credits books no grams. Once all records are gone, everybody knows the rest.
+    if (batch.live == 0 && !find_scheme(view, batch.scheme)->credits) {
+        ledger::Int128 rest = batch.grams;
+        for (const TakenBack& one : known.taken) {
+            rest -= one.grams;
         }
-        return known.taken;
-    }
-    // What could not be taken from anybody is a debt of the provider.
-    ledger::Int128 missing = batch.grams - left_of(view, id, batch).grams;
-    std::size_t last_debt = known.revocations.size() - 1;
-    for (std::size_t i = 0; i < known.revocations.size(); ++i) {
-        missing -= known.revocations[i].reversed;
-        last_debt = known.revocations[i].left_debt ? i : last_debt;
-    }
-    for (std::size_t i = 0; i < known.revocations.size(); ++i) {
-        const Revocation& one = known.revocations[i];
-        // The last one has the rest, so that most batches need no other leaf. Schemes without
-        // credits take nothing from anybody, and their leaves do not say more.
-        const ledger::Int128 debt = i == last_debt ? missing : debt_from(one);
-        missing -= debt;
-        known.taken.push_back({.time = one.time, .grams = one.reversed + debt});
+        known.taken.back().grams += rest;
     }
     return known.taken;
 }

@@ -21,10 +21,6 @@ struct GramsAndPoints {
     ledger::Int128 points = 0;
 };
 
-// Whether the batch was corrected under rules 1 or 2, and not since. Then everybody may know what
-// is left of it. REQUIRES: rules 3 or later.
-bool was_corrected_before_crowds(const ledger::View& view, const ledger::BatchRow& batch);
-
 // What the leaves of a batch say about its revocations, so everybody may know it. From rules 3 on,
 // that is only what was published for this batch alone: other corrections stay private, or are
 // published together with those of other batches.
@@ -42,6 +38,10 @@ GramsAndPoints left_of(
 class LeftOfBatches {
 public:
     GramsAndPoints of(
+        const ledger::View& view, const ledger::CommandId& id, const ledger::BatchRow& batch
+    );
+    // What everybody may know of it: from rules 3 on, corrections that are not public still count.
+    ledger::Int128 public_grams(
         const ledger::View& view, const ledger::CommandId& id, const ledger::BatchRow& batch
     );
 
@@ -81,7 +81,7 @@ private:
         ledger::TimeMs time = 0;
         ledger::Int128 reversed = 0;
         bool left_debt = false;
-        std::optional<ledger::Int128> booked = {};  // from rules 3 on, once it is public
+        std::optional<ledger::Int128> booked = {};  // what it published, from rules 3 on
     };
     struct Known {
         std::size_t leaves = 0;  // so many were read
@@ -91,6 +91,9 @@ private:
 
     ledger::Int128 debt_of(const ledger::View& view, const Debtor& debtor, ledger::LeafIndex leaf)
         const;
+    std::vector<TakenBack> taken_in_public(
+        const ledger::View& view, const ledger::CommandId& id, const ledger::BatchRow& batch
+    ) const;
 
     std::map<ledger::CommandId, Known> known_;
     // What each provider owed after each revocation that raised it.

@@ -1,5 +1,6 @@
 // Executes activity.revoke (docs/rules.md, "Correction").
 #include "ledger/activities/batch_editor.h"
+#include "ledger/activities/grams_at_step.h"
 #include "ledger/activities/issue.h"
 #include "ledger/activities/waiting_corrections.h"
 #include "ledger/credits/reserve.h"
@@ -276,6 +277,9 @@ Status ActivityRevoke::apply(Execution& execution, const ActivityTools& tools) c
         .is_false = reason == "false_data" &&
                     signer_with_role(execution, Role::registrar, found->scheme).has_value(),
     };
+    if (publish_only_crowds(execution.rules)) {
+        keep_grams_at_step(execution.state, batch, *found);
+    }
     const Status corrected = publish_only_crowds(execution.rules)
                                  ? correct_in_private(execution, editor, batch, lost, terms)
                                  : correct_in_public(execution, *found, batch, lost, terms);

@@ -59,7 +59,7 @@ bool GovernanceReplay::concerns(std::string_view type) {
 void GovernanceReplay::begin_block(BlockIndex block) {
     const auto activation = find_activation(*state_);
     if (activation && activation->block <= block) {
-        rules_ = rules_after(*state_, rules_, activation->block);
+        rules_ = rules_after(*state_, rules_, activation->block - 1);
     }
 }
 

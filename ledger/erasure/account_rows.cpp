@@ -1,6 +1,7 @@
 // Hides a person in texts that others need, too.
 #include "ledger/erasure/account_rows.h"
 
+#include "ledger/activities/grams_at_step.h"
 #include "ledger/command/erased_entry.h"
 #include "ledger/command/leaf.h"
 #include "ledger/credits/retirement.h"
@@ -110,21 +111,23 @@ bool AccountRows::hide_allocations(ErasureBudget& left) {
         }
         const auto batch = find_batch(state_, id);
         if (is_covered(*batch) && batch->leaves[1] >= erasure_.hidden_before) {
-            hide_allocation(*batch, left);
+            hide_allocation(id, *batch, left);
         }
         erasure_.hidden_until = id;
     }
     return batches.size() <= most;
 }
 
-void AccountRows::hide_allocation(const BatchRow& batch, ErasureBudget& left) {
+void AccountRows::hide_allocation(const CommandId& id, const BatchRow& batch, ErasureBudget& left) {
+    constexpr std::size_t bytes_like_one_read = 1'024;
+    const std::size_t kept = keep_grams_at_step(state_, id, batch) * bytes_like_one_read;
     const std::string named = "\"account\":\"" + account_.text() + "\"";
     const Bytes first = schema::allocations(batch.leaves[1]);
-    use(left, change_first_entry(state_, first, [&](ByteView text) {
-            const auto allocation =
-                text.contains(named) ? read_allocation(text) : Result<Allocation>(std::unexpect);
-            return allocation ? std::optional(erase_account(*allocation)) : std::nullopt;
-        }));
+    use(left, kept + change_first_entry(state_, first, [&](ByteView text) {
+                  const auto allocation = text.contains(named) ? read_allocation(text)
+                                                               : Result<Allocation>(std::unexpect);
+                  return allocation ? std::optional(erase_account(*allocation)) : std::nullopt;
+              }));
 }
 
 bool AccountRows::forget_refusals(ErasureBudget& left) {

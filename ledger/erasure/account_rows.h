@@ -49,7 +49,7 @@ private:
     void use(ErasureBudget& left, std::size_t bytes = 0);
     bool hide_lines(ErasureBudget& left);
     bool hide_allocations(ErasureBudget& left);
-    void hide_allocation(const BatchRow& batch, ErasureBudget& left);
+    void hide_allocation(const CommandId& id, const BatchRow& batch, ErasureBudget& left);
     void hide_retirement(LeafIndex index);
     bool forget_refusals(ErasureBudget& left);
 

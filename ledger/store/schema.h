@@ -130,6 +130,7 @@ inline constexpr RowKey<Text, Text, Text, CommandId, Text> waiting_correction{'7
 inline constexpr RowKey<Text, Text, Text> waiting_corrections_of{'7', "waiting"};
 inline constexpr RowKey<Text, Text, Text, CommandId> waiting_corrections_in{'7', "waiting"};
 inline constexpr RowKey<CommandId> partly_booked{'7', "booked"};  // a batch with public corrections
+inline constexpr RowKey<CommandId> grams_at_step{'7', "at-step"};  // batch: what was left of it
 inline constexpr RowKey<CommandId> results{'r'};  // batch: outcome and micrograms per record
 // What a person had erased, and those who did by the leaf of their request (erasure/erasure.h).
 inline constexpr RowKey<Text> erasure{'7', "erase"};                     // account
