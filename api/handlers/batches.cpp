@@ -50,10 +50,12 @@ public:
         Figures figures, const ledger::CommandId& id, const ledger::BatchRow& batch
     ) const {
         if (figures == Figures::open || !has_private_corrections()) {
-            return published_as_taken_back(view_, id, batch);
+            return published_as_taken_back(view_, batch);
         }
-        const GramsAndPoints left = left_.of(view_, id, batch);
-        return {.grams = batch.grams - left.grams, .points = batch.points - left.points};
+        return {
+            .grams = batch.grams - left(figures, id, batch),
+            .points = batch.points - left_.of(view_, id, batch).points
+        };
     }
 
 private:
@@ -69,8 +71,10 @@ private:
 
     ledger::Int128 left(Figures figures, const ledger::CommandId& id, const ledger::BatchRow& batch)
         const {
-        return figures == Figures::all ? left_.of(view_, id, batch).grams
-                                       : left_.public_grams(view_, id, batch);
+        const ledger::Int128 known = left_.public_grams(view_, id, batch);
+        // The accounts can seem to have more, because an erased person counts with all that was
+        // given.
+        return figures == Figures::all ? std::min(known, left_.of(view_, id, batch).grams) : known;
     }
 
     LeftOfBatches& left_;

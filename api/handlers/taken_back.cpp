@@ -8,7 +8,6 @@
 #include "ledger/command/erased_entry.h"
 #include "ledger/parties/crowd.h"
 #include "ledger/parties/scheme.h"
-#include "ledger/store/schema.h"
 #include "ledger/value/rules.h"
 
 #include <algorithm>
@@ -53,14 +52,9 @@ std::optional<ledger::Amount> owed_after_payment(
     }
 }
 
-// Whether the leaf publishes corrections of this batch and of no other. It can also publish those
-// of another batch, and then none of this one.
-bool books_it_alone(
-    const ledger::View& view, const ledger::CommandId& id, const ledger::Leaf& leaf
-) {
-    const bool is_whole = leaf.effects.batch && leaf.effects.batch->state == "revoked";
-    return leaf.effects.booked && leaf.effects.booked->batches == 1 &&
-           (is_whole || view.get(ledger::schema::partly_booked(id)).has_value());
+// Whether the leaf publishes corrections of the batch that it names, and of no other.
+bool books_it_alone(const ledger::Leaf& leaf) {
+    return leaf.effects.booked && leaf.effects.booked->batches == 1;
 }
 
 // What was left of the batch while corrections were public at once. `left` adds that up for a batch
@@ -81,9 +75,7 @@ ledger::Int128 left_in_public(
 
 }  // namespace
 
-GramsAndPoints published_as_taken_back(
-    const ledger::View& view, const ledger::CommandId& id, const ledger::BatchRow& batch
-) {
+GramsAndPoints published_as_taken_back(const ledger::View& view, const ledger::BatchRow& batch) {
     GramsAndPoints taken;
     for (std::size_t i = first_revocation; i < batch.leaves.size(); ++i) {
         const auto leaf = leaf_at(view, batch.leaves[i]);
@@ -93,7 +85,7 @@ GramsAndPoints published_as_taken_back(
         if (!leaf->effects.booked) {
             taken.grams += moved(leaf->effects.credits, "", "reversed");
             taken.points += moved(leaf->effects.points, "", "revoked");
-        } else if (books_it_alone(view, id, *leaf)) {
+        } else if (books_it_alone(*leaf)) {
             taken.grams += leaf->effects.booked->grams;
             taken.points += moved(leaf->effects.points, "", "revoked");
         }
@@ -157,7 +149,7 @@ ledger::Int128 LeftOfBatches::public_grams(
     }
     for (std::size_t i = first_revocation; i < batch.leaves.size(); ++i) {
         const auto leaf = leaf_at(view, batch.leaves[i]);
-        grams -= leaf && books_it_alone(view, id, *leaf) ? leaf->effects.booked->grams : 0;
+        grams -= leaf && books_it_alone(*leaf) ? leaf->effects.booked->grams : 0;
     }
     return grams;
 }

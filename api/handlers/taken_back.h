@@ -24,9 +24,7 @@ struct GramsAndPoints {
 // What the leaves of a batch say about its revocations, so everybody may know it. From rules 3 on,
 // that is only what was published for this batch alone: other corrections stay private, or are
 // published together with those of other batches.
-GramsAndPoints published_as_taken_back(
-    const ledger::View& view, const ledger::CommandId& id, const ledger::BatchRow& batch
-);
+GramsAndPoints published_as_taken_back(const ledger::View& view, const ledger::BatchRow& batch);
 
 // What accounts still have of a batch: what it gave, without what was taken back since.
 GramsAndPoints left_of(

@@ -284,7 +284,8 @@ Status WaitingCorrections::publish(CorrectedAccounts booked) {
         const bool had_people = load<bool>(execution_.state, key).value_or(false);
         ledger::save(execution_.state, key, had_people || has_people);
     }
-    return book(booked, batches.size());
+    // Its own batch always counts. So a leaf with one batch has booked the batch that it names.
+    return book(booked, batches.size() + (batches.contains(id_) ? 0 : 1));
 }
 
 Status WaitingCorrections::book(const CorrectedAccounts& corrected, std::uint64_t batches) {

@@ -186,6 +186,7 @@ RowResult Script::result_of(const Done& done) const {
         reversed += move.to == "reversed" ? move.amount : 0;
     }
     facts["reversed"] = std::to_string(reversed);
+    facts["batches"] = std::to_string(effects.booked ? effects.booked->batches : 0);
     facts["owed"] = effects.obligation ? std::to_string(effects.obligation->owed) : "none";
     return result;
 }
