@@ -13,10 +13,12 @@ namespace tanji::ledger {
 
 // The newest version that this program knows.
 inline constexpr std::uint64_t newest_rules = 3;
-// The newest version whose results never change any more. New ledgers begin with it. Rules 3 are
-// still open: no release has them, so only ledgers for trials begin with them, and governors cannot
-// activate them.
-inline constexpr std::uint64_t closed_rules = 2;
+// The newest version whose results never change any more. A later one is open: only ledgers for
+// trials begin with it, and governors cannot activate it.
+inline constexpr std::uint64_t closed_rules = 3;
+// A ledger begins with this version unless its founders choose one. Scripts of released versions
+// rely on it, because rules 3 refuse batches of few people and verdicts without a draw.
+inline constexpr std::uint64_t default_rules = 2;
 
 constexpr bool are_open(std::uint64_t rules) {
     return rules > closed_rules;

@@ -16,7 +16,7 @@ struct DemoOptions {
     std::uint64_t nodes = 4;  // the smallest number that tolerates one dishonest node
     std::uint16_t port = 8460;
     std::uint64_t seed = 1;
-    std::uint64_t rules = ledger::closed_rules;
+    std::uint64_t rules = ledger::default_rules;
     std::string keep;    // folder to keep; empty: a temporary one
     bool empty = false;  // members and keys, but no data
     bool json = false;   // print the facts as JSON instead of the banner

@@ -223,11 +223,27 @@ int run_found_from_member_files(ClusterRequest request, const std::vector<std::s
     return 0;
 }
 
-void add_rules_option(CLI::App* sub, std::uint64_t& rules) {
-    sub->add_option("--rules", rules, "version of the rules with which the ledger begins")
+CLI::Option* add_rules_option(CLI::App* sub, std::uint64_t& rules) {
+    return sub
+        ->add_option(
+            "--rules",
+            rules,
+            "version of the rules with which the ledger begins; the newest is best"
+        )
         ->check(CLI::Range(std::uint64_t{1}, ledger::newest_rules))
         ->each([](const std::string& chosen) { warn_of_open_rules(std::stoull(chosen)); })
         ->capture_default_str();
+}
+
+// Tells founders who chose no rules what they miss. Passes the exit status of the founding on.
+int advise_newer_rules(const CLI::App& command, int status) {
+    if (status == 0 && command.count("--rules") == 0) {
+        std::cerr << "tanjid: note: this ledger begins with rules " << ledger::default_rules
+                  << ", whose public log can show what one person did. Begin again with --rules "
+                  << ledger::closed_rules << ", or run `tanji rules activate "
+                  << ledger::closed_rules << "` before the first import\n";
+    }
+    return status;
 }
 
 void add_founding_options(CLI::App* sub, ClusterRequest& cluster) {
@@ -303,6 +319,8 @@ void add_init(CLI::App& app, int& status) {
     sub->add_option("--name-zh", init.request.name_zh, "its name in Chinese");
     sub->add_option("--region", init.request.region, "region of the member, GB/T 2260 or ISO 3166")
         ->capture_default_str();
+    add_rules_option(sub, init.request.rules)
+        ->excludes("--genesis", "--join", "--from", "--keys-only");
     sub->callback([&status, kept] { status = run_init(*kept); });
 }
 
@@ -333,7 +351,9 @@ void add_cluster(CLI::App& app, int& status) {
     made->add_option(
         "--address", cluster.addresses, "member=host:port at which others reach its node"
     );
-    made->callback([&status, kept] { status = run_cluster_new(kept->cluster); });
+    made->callback([&status, kept, made] {
+        status = advise_newer_rules(*made, run_cluster_new(kept->cluster));
+    });
     auto* join =
         sub->add_subcommand("join", "make the genesis file for members that made their own keys");
     join->add_option(
@@ -343,8 +363,10 @@ void add_cluster(CLI::App& app, int& status) {
     )
         ->required();
     add_founding_options(join, cluster);
-    join->callback([&status, kept] {
-        status = run_found_from_member_files(kept->cluster, kept->member_files);
+    join->callback([&status, kept, join] {
+        status = advise_newer_rules(
+            *join, run_found_from_member_files(kept->cluster, kept->member_files)
+        );
     });
 }
 

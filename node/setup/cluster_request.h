@@ -33,7 +33,7 @@ struct ClusterRequest {
     // The member with the role registrar keeps their register.
     std::vector<std::string> schemes = {};
     std::uint64_t snapshot_every_blocks = 65'536;
-    std::uint64_t rules = ledger::closed_rules;
+    std::uint64_t rules = ledger::default_rules;
     ledger::TimeMs time = 0;  // time of block 1
 };
 

@@ -64,6 +64,7 @@ ledger::Result<std::string> found_alone(
         std::move(founders),
         request.schemes
     );
+    genesis.rules = request.rules;
     add_node(genesis, public_part(request.member, request.address, keys));
     return genesis_text(genesis);
 }

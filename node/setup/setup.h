@@ -41,9 +41,10 @@ struct InitRequest {
     std::uint64_t join = 0;    // number of a node that the genesis file does not name; 0: it does
     bool learner = false;      // the new node never votes
     std::string listen = "127.0.0.1:8460";
-    std::string address = "127.0.0.1:8461";  // the address at which other nodes reach this one
-    ledger::TimeMs time = 0;                 // time of block 1 when a genesis file is made
-    Config settings = {};                    // all other settings for its node.toml
+    std::string address = "127.0.0.1:8461";       // the address at which other nodes reach this one
+    ledger::TimeMs time = 0;                      // time of block 1 when a genesis file is made
+    std::uint64_t rules = ledger::default_rules;  // for a genesis file that is made
+    Config settings = {};                         // all other settings for its node.toml
     // Fills the new data directory, which has block 1, for example from a backup. If it is refused,
     // nothing is created.
     std::function<ledger::Status(const DataDirectory&, const NodeIdentity&)> fill = {};

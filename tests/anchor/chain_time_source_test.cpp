@@ -60,7 +60,7 @@ private:
 // Three members with a node each.
 class ObservingAlliance {
 public:
-    explicit ObservingAlliance(std::uint64_t rules = ledger::closed_rules) {
+    explicit ObservingAlliance(std::uint64_t rules = ledger::default_rules) {
         ledger::Genesis genesis = made::empty_genesis(founded_at);
         genesis.rules = rules;
         for (const std::string member : {"bike", "mall", "metro"}) {

@@ -347,6 +347,16 @@ TEST_P(SavingsBooks, AgreeWithEveryMonthAndDistrict) {
     if (const char* file = std::getenv("TANJI_BOOKS")) {
         write_history(file);
     }
+
+    // Corrections are private under rules 3, but the earlier ones stay in all figures.
+    for (const std::string rules : {"2", "3"}) {
+        ASSERT_TRUE(
+            command(node_.metro(), "rules.activate", R"({"rules":)" + rules + R"(,"block":null})")
+        );
+    }
+    node_.pass(5'000);
+    ASSERT_EQ(node_.local()->head().rules, 3U);
+    EXPECT_TRUE(live_grams() == net()) << "the step to rules 3 changed what is left of batches";
 }
 
 INSTANTIATE_TEST_SUITE_P(Seeds, SavingsBooks, ::testing::Range<std::uint64_t>(1, 5));

@@ -123,14 +123,15 @@ class Story:
             self.book.keep(command, reply)
         return reply.json()
 
-    def stay_with_old_rules(self, node, lacking):
-        """While a released node takes part, the ledger cannot go on under rules 2."""
-        refused = self.decide(node, "rules.activate", {"rules": 2, "block": None})
+    def stay_with_old_rules(self, node, newer, lacking):
+        """While a released node takes part, the ledger cannot go on under newer rules."""
+        refused = self.decide(node, "rules.activate", {"rules": newer, "block": None})
         check(refused["code"] == "rules_not_known" and lacking in refused["detail"],
-              f"rules 2 with released nodes: {refused}")
+              f"rules {newer} with released nodes: {refused}")
 
-    def use_new_rules(self, node, activate):
-        decisions = [("rules.activate", {"rules": 2, "block": None})] if activate else []
+    def use_rules(self, node, rules):
+        is_new = node.ledger()["rules"] < rules
+        decisions = [("rules.activate", {"rules": rules, "block": None})] if is_new else []
         for kind, body in (*decisions,
                            ("member.suspend", {"member": "verify-b", "reason": "story"}),
                            ("member.restore", {"member": "verify-b"})):
@@ -170,12 +171,11 @@ class Story:
         begun = time.monotonic()
         self.prepare()
         first, second, third, fourth = self.cluster.nodes
-        has_old_rules = first.ledger().get("rules", 1) == 1  # what the released programs found
+        old_rules = first.ledger().get("rules", 1)  # what the released programs found
         with self.load("two are upgraded"):
             self.upgrade(fourth)
             self.upgrade(third)
-        if has_old_rules:
-            self.stay_with_old_rules(fourth, ": 1, 2.")
+        self.stay_with_old_rules(fourth, old_rules + 1, ": 1, 2.")
         with self.load("a released leader dies"):
             self.lose(first)
         with self.load("a new leader dies"):
@@ -186,8 +186,9 @@ class Story:
             self.upgrade(first)
         self.await_log_lines(NODES)
         self.check_with(self.released)
-        with self.load("the governors choose rules 2" if has_old_rules else "a member rests"):
-            self.use_new_rules(second, activate=has_old_rules)
+        with self.load("the governors choose rules 2" if old_rules == 1 else "a member rests"):
+            self.use_rules(second, 2)
+        self.use_rules(second, 3)  # without the load, whose batches are no crowds
         self.check_with(self.build)
         for node in self.cluster.nodes:
             node.stop()

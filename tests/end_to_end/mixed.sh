@@ -1,7 +1,7 @@
 #!/bin/sh
 # Operators upgrade node by node: four nodes of a released version become nodes of this one under
-# load, and in between, two and two, a leader of either kind dies. Nothing is lost. A ledger of the
-# first release has rules 1, and only then do the nodes let the governors choose rules 2.
+# load, and in between, two and two, a leader of either kind dies. Nothing is lost. Only then do
+# the nodes let the governors choose newer rules.
 #
 #     mixed.sh BUILD_DIR [RELEASED_DIR]
 #

@@ -50,6 +50,7 @@ close() {
 # sed with the places in which the release wrote them.
 here_and_now() { sed -i "s|\"/.*/$1/|\"$work/$1/|" "$2"; }
 rules() { curl -sf "$TANJI_NODE/v1/ledger" | jq .rules; }
+figures() { curl -sf "$TANJI_NODE/v1/activities?limit=500" | jq -c '.data[] | [.id, .state, .grams, .live_grams]'; }
 
 for release in "$here"/*/; do
     [ -f "$release/city.tar.xz" ] || continue  # it only closed rules
@@ -81,14 +82,25 @@ for release in "$here"/*/; do
     # Some metrics come with the first command.
     python3 "$here/interface.py" "$programs" "$TANJI_NODE" "$admin" "$release/interface.txt"
 
+    governors=(--key city/keys/metro.key)
+    for member in $(jq -r '.members[].member' city/genesis.json); do
+        [ "$member" = metro ] || governors+=(--also-key "city/keys/$member.key")
+    done
+
     # The governors of the first release move it to rules 2, and use them.
     if [ "$began" -eq 1 ]; then
-        tanji rules activate 2 --key city/keys/metro.key --also-key city/keys/ev.key \
-            --also-key city/keys/wallet.key --also-key city/keys/registry.key --also-key city/keys/shop.key
+        tanji rules activate 2 "${governors[@]}"
         [ "$(rules)" -eq 2 ] || fail "the ledger has its old rules"
     fi
     echo "the phone was stolen" >call.txt
     tanji account freeze "$account" --instruction call.txt --key city/keys/metro.key
+
+    # Rules 3 change no figure of the past, and their commands work.
+    figures >before.json
+    tanji rules activate 3 "${governors[@]}"
+    [ "$(rules)" -eq 3 ] || fail "the ledger did not go on under rules 3"
+    tanji scheme review sz-ph --people 2 "${governors[@]}"
+    figures | diff before.json - || fail "rules 3 changed figures of the past"
     tanji audit "$TANJI_NODE" --policy city/genesis.json
     close
     tanjid fsck --data-dir "$data"

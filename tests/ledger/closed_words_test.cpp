@@ -73,7 +73,14 @@ void add_lists(std::set<std::string>& lines) {
     const std::regex list("std::array<std::string_view, \\d+>\\s+(\\w+)\\s*(?:=\\s*)?\\{([^}]*)\\}"
     );
     for (const std::string_view folder :
-         {"command", "parties", "methodology", "credits", "points", "activities", "governance"}) {
+         {"command",
+          "parties",
+          "methodology",
+          "credits",
+          "points",
+          "activities",
+          "governance",
+          "inventories"}) {
         const auto ledger = std::filesystem::path(tests::data_folder).parent_path() / "ledger";
         for (const auto& entry : std::filesystem::directory_iterator(ledger / folder)) {
             const std::string code = source_of(entry.path().string());

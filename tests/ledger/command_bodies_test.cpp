@@ -36,7 +36,7 @@ std::vector<ValidBody> valid_bodies() {
     return bodies;
 }
 
-std::string fault_of(const ValidBody& body, std::uint64_t rules = closed_rules) {
+std::string fault_of(const ValidBody& body, std::uint64_t rules) {
     StoredCommand command;
     command.envelope.payload = fmt::format(
         R"({{"type":"{}","v":{},"ledger":"{}","id":"{}","not_after":0,"salt":"{}","body":{}}})",
@@ -54,15 +54,15 @@ std::string fault_of(const ValidBody& body, std::uint64_t rules = closed_rules) 
 // Makes faults in a body, one after another, and writes down what is said about each.
 class Spoiler {
 public:
-    explicit Spoiler(ValidBody body) : body_(std::move(body)) {
-        told_ = fmt::format("{} {}: {}\n", body_.type, body_.version, fault_of(body_));
+    Spoiler(ValidBody body, std::uint64_t rules) : body_(std::move(body)), rules_(rules) {
+        told_ = fmt::format("{} {}: {}\n", body_.type, body_.version, fault_of(body_, rules_));
         spoil(body_.value, "");
     }
     const std::string& told() const { return told_; }
 
 private:
     void tell(const std::string& what) {
-        told_ += fmt::format("  {}: {}\n", what, fault_of(body_));
+        told_ += fmt::format("  {}: {}\n", what, fault_of(body_, rules_));
     }
 
     void spoil(JsonValue& value, const std::string& place) {
@@ -98,22 +98,29 @@ private:
     static void make_wrong(JsonValue& value) { value.value = JsonValue::Array(1, JsonValue{}); }
 
     ValidBody body_;
+    std::uint64_t rules_;
     std::string told_;
 };
 
+std::string faults_under(std::uint64_t rules, const ValidBody& body) {
+    return is_known_command(body.type, std::stoull(body.version), rules)
+               ? Spoiler(body, rules).told()
+               : "";
+}
+
+// The golden file of rules 3 has only the commands about which they say something new.
 TEST(CommandBodies, FaultsAreFoundInTheSameOrderWithTheSameWords) {
-    std::string told;
+    std::string under_2;
+    std::string under_3;
     for (const ValidBody& body : valid_bodies()) {
-        if (is_known_command(body.type, std::stoull(body.version), closed_rules)) {
-            told += Spoiler(body).told();
-        } else {  // what is said about these can still change
-            const std::string fault = fault_of(body, newest_rules);
-            const bool only_lacks_records =
-                body.type == "activity.submit" && fault.contains("the number of records");
-            EXPECT_TRUE(fault == "ok" || only_lacks_records) << body.type << ": " << fault;
+        const std::string before = faults_under(2, body);
+        under_2 += before;
+        if (const std::string after = faults_under(3, body); after != before) {
+            under_3 += after;
         }
     }
-    tests::expect_golden("bodies.txt", told);
+    tests::expect_golden("bodies.txt", under_2);
+    tests::expect_golden("bodies-3.txt", under_3);
 }
 
 TEST(CommandBodies, EveryCommandHasAValidOne) {

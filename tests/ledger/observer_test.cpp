@@ -323,7 +323,7 @@ TEST(Observer, FindsTheSingleRideUnderRules2) {
     const auto found = observe(
         {"szmetro submit B1 giant r1 c1 3420 g, r2 c2 3430 g, r3 c3 3440 g",
          "rideco submit B2 giant r3 c3 3440 g, r4 c4 3450 g, r5 c5 3460 g, r6 c6 3470 g"},
-        closed_rules,
+        2,
         3
     );
     ASSERT_TRUE(found);

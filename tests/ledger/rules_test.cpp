@@ -9,6 +9,7 @@
 #include <set>
 #include <sstream>
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 // Runs the business rules that are written as text. Every file in tests/ledger/rules is one
@@ -47,10 +48,11 @@ std::string state_of(World& world) {
     return manifest ? sha256(encode_manifest(*manifest)).hex() : "no snapshot";
 }
 
-// The line of tests/golden/rules-2.txt for a file.
-std::string golden_state(const std::string& name) {
+// The line of tests/golden/rules-N.txt for a file.
+std::string golden_state(std::uint64_t rules, const std::string& name) {
     std::istringstream golden(
-        tests::read_file(std::string(tests::data_folder) + "/golden/rules-2.txt").value_or("")
+        tests::read_file(fmt::format("{}/golden/rules-{}.txt", tests::data_folder, rules))
+            .value_or("")
     );
     for (std::string file, state; golden >> file >> state;) {
         if (file == name) {
@@ -75,17 +77,24 @@ bool holds_under(std::uint64_t rules, const std::string& file) {
     return true;
 }
 
+void expect_golden_state(std::uint64_t rules, const std::string& file, World& world) {
+    const std::string name = std::filesystem::path(file).stem().string();
+    const std::string state = state_of(world);
+    EXPECT_EQ(golden_state(rules, name), state)
+        << "rules " << rules
+        << " are closed: a new result needs new rules. A new file needs this line: " << name << " "
+        << state;
+}
+
 class Rules : public ::testing::TestWithParam<std::string> {};
 
 TEST_P(Rules, Hold) {
-    if (!holds_under(closed_rules, GetParam())) {
+    if (!holds_under(2, GetParam())) {
         return;
     }
-    Script script;
+    Script script(2);
     script.run_file(GetParam());
-    const std::string name = std::filesystem::path(GetParam()).stem().string();
-    EXPECT_EQ(golden_state(name), state_of(script.world()))
-        << "rules 2 are closed: a new result needs new rules, and a new file a new line";
+    expect_golden_state(2, GetParam(), script.world());
     if (!holds_under(1, GetParam())) {
         return;
     }
@@ -96,10 +105,16 @@ TEST_P(Rules, Hold) {
     EXPECT_EQ(without_seller(script.world().refusals()), without_seller(first.world().refusals()));
 }
 
-TEST_P(Rules, HoldWhileTheNewestAreOpen) {
-    if (are_open(newest_rules) && holds_under(newest_rules, GetParam())) {
-        Script script(newest_rules);
+TEST_P(Rules, HoldUnderLaterRules) {
+    for (std::uint64_t rules = 3; rules <= newest_rules; ++rules) {
+        if (!holds_under(rules, GetParam())) {
+            continue;
+        }
+        Script script(rules);
         script.run_file(GetParam());
+        if (!are_open(rules)) {
+            expect_golden_state(rules, GetParam(), script.world());
+        }
     }
 }
 

@@ -34,11 +34,13 @@ CommandRow row_of(Script& script, const RowResult& result) {
     return *load<CommandRow>(script.world().store(), schema::command(leaf->id));
 }
 
-TEST(RulesVersion, ANewLedgerBeginsWithTheNewestClosedVersion) {
-    EXPECT_FALSE(are_open(Genesis().rules));
-    EXPECT_EQ(Genesis().rules, closed_rules);
+TEST(RulesVersion, ANewLedgerBeginsWithTheVersionThatReleasedScriptsExpect) {
+    EXPECT_EQ(Genesis().rules, 2U);
+}
+
+TEST(RulesVersion, ANodeAnnouncesOpenRulesOnlyInATrial) {
     EXPECT_EQ(announced_rules(1), closed_rules);
-    EXPECT_EQ(announced_rules(newest_rules), newest_rules) << "a trial";
+    EXPECT_EQ(announced_rules(closed_rules + 1), closed_rules + 1);
 }
 
 TEST(RulesVersion, EachBlockUsesTheVersionInForceBeforeIt) {

@@ -84,7 +84,7 @@ private:
     std::uint64_t before_;
 };
 
-TEST(OpenRules, ModelAndLedgerAgreeAboutEverything) {
+TEST(NewestRules, ModelAndLedgerAgreeAboutEverything) {
     const Under newest(ledger::newest_rules);
     Target();
     play_seeds(7'000, 6'000);
@@ -98,7 +98,7 @@ TEST(Crowds, ModelAndLedgerAgreeAboutEverything) {
 
 TEST(ChosenSeed, ModelAndLedgerAgreeAboutEverything) {
     const Under chosen(
-        from_environment("TANJI_MODEL_RULES", ledger::closed_rules),
+        from_environment("TANJI_MODEL_RULES", ledger::default_rules),
         from_environment("TANJI_MODEL_CROWD", 1)
     );
     Target();

@@ -13,7 +13,7 @@ constexpr Micros joins_within = 60 * second;
 constexpr int blocks_until_pruned = 20;
 
 Story story_of(std::uint64_t voters) {
-    model::city_rules = ledger::closed_rules;
+    model::city_rules = ledger::default_rules;
     model::city_crowd = 1;
     Story story;
     story.rules = model::city_rules;

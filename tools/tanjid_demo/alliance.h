@@ -31,7 +31,7 @@ struct DemoRequest {
     ledger::TimeMs time = 0;
     std::vector<std::string> addresses = {};  // peer addresses of the nodes
     ledger::TimeMs founded = 0;               // time of block 1; 0: `time`
-    std::uint64_t rules = ledger::closed_rules;
+    std::uint64_t rules = ledger::default_rules;
 };
 
 // Makes an alliance with the members metro 地铁, ev 充电, wallet 钱包, registry 登记, shop 商户,

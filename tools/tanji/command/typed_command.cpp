@@ -183,7 +183,7 @@ Attempt<void> read_documents(
 
 // The rules of the ledger, if they decide which version of the command it takes.
 Attempt<std::uint64_t> rules_for(const Tool& tool, std::span<const ledger::CommandForm> versions) {
-    if (versions.size() == 1 || !ledger::are_open(versions.back().rules)) {
+    if (versions.size() == 1 || versions.back().rules <= ledger::default_rules) {
         return ledger::newest_rules;
     }
     Remote remote(tool);
