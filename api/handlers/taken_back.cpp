@@ -204,15 +204,16 @@ std::vector<TakenBack> Revocations::taken_in_public(
     const ledger::View& view, const ledger::CommandId& id, const ledger::BatchRow& batch
 ) const {
     const auto& all = known_.at(id).revocations;
-    const std::span older(all.begin(), std::ranges::find_if(all, [](const Revocation& one) {
-                              return one.booked.has_value();
-                          }));
+    const auto is_newer = [](const Revocation& one) { return one.booked.has_value(); };
+    const std::span older(all.begin(), std::ranges::find_if(all, is_newer));
     if (older.empty()) {
         return {};
     }
-    ledger::Int128 missing = batch.grams - left_in_public(view, id, batch, [&] {
-                                 return left_of(view, id, batch).grams;
-                             });
+    const auto add_up = [&] { return left_of(view, id, batch).grams; };
+    const auto debt_from = [&](const Revocation& one) {
+        return one.left_debt ? debt_of(view, {batch.provider, batch.scheme}, one.leaf) : 0;
+    };
+    ledger::Int128 missing = batch.grams - left_in_public(view, id, batch, add_up);
     const Revocation* last_debt = &older.back();
     for (const Revocation& one : older) {
         missing -= one.reversed;
@@ -222,10 +223,7 @@ std::vector<TakenBack> Revocations::taken_in_public(
     for (const Revocation& one : older) {
         // The last one has the rest, so that most batches need no other leaf. Schemes without
         // credits take nothing from anybody, and their leaves do not say more.
-        const ledger::Int128 debt = &one == last_debt ? missing
-                                    : one.left_debt
-                                        ? debt_of(view, {batch.provider, batch.scheme}, one.leaf)
-                                        : 0;
+        const ledger::Int128 debt = &one == last_debt ? missing : debt_from(one);
         missing -= debt;
         taken.push_back({.time = one.time, .grams = one.reversed + debt});
     }
