@@ -163,11 +163,11 @@ private:
         return joined || code != "ok" ? "" : "a new node does not join" + complaints();
     }
 
-    // What people had erased is in no block and no snapshot after a week.
+    // What people had erased is in no block and no snapshot after a week. More can be erased in
+    // that week, for example when a batch lapses, and that has a week of its own.
     std::string erased_is_gone() {
-        const auto has_it = [](const Member* node) {
-            return node->oldest_state() <= ledger::erased_until(node->store());
-        };
+        const Index erased = ledger::erased_until(life_.nodes().front()->store());
+        const auto has_it = [erased](const Member* node) { return node->oldest_state() <= erased; };
         for (int day = 0; day < 7 && std::ranges::any_of(life_.nodes(), has_it); ++day) {
             life_.pass_day();
         }
