@@ -173,6 +173,16 @@ const noticed = (batch, retirement, [submitted]) => [
   ['/v1/retirements/{}/certificate', after('"grams":"'), retirement, 'figure'],
 ];
 
+/** A page that cannot read an answer says so, and does not wait for ever. */
+async function sendUnreadable(browser, proxy, batch, truth, kinds) {
+  const unreadable = (bytes) => flip(bytes, 0);
+  proxy.lies = new Map(kinds.map((kind) => [kind, unreadable]));
+  await believe(browser, proxy, '#/wall', truth, 'no answer can be read');
+  proxy.lies = new Map([['/log/tile/entries', unreadable]]);
+  const failed = await believe(browser, proxy, batch, truth, 'the entries cannot be read');
+  must(failed.length > 0, `${batch} does not say that the entries cannot be read`);
+}
+
 async function lieToBrowser(browser, proxy, pages, truth, leaves) {
   const [batch, retirement] = [pages[2], pages[9]];
   for (const [kind, lie, hash, check] of noticed(batch, retirement, leaves)) {
@@ -200,6 +210,7 @@ async function lieToBrowser(browser, proxy, pages, truth, leaves) {
     proxy.lies = new Map(others.map((kind) => [kind, anywhere()]));
     await believe(browser, proxy, hash, truth, 'a byte of every other kind');
   }
+  await sendUnreadable(browser, proxy, batch, truth, others);
   proxy.lies = new Map();
 }
 

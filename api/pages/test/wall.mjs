@@ -43,7 +43,13 @@ export async function watchWall(browser, url) {
   // The node is not there yet when the screen is switched on.
   await page.route(/\/(v1|log)\b/, (route) => route.abort());
   await page.goto(`${url}/#/wall`);
-  await page.locator('.code').waitFor();
+  await page.locator('[data-unanswered]', { hasText: '每分钟自己再试一次' }).waitFor();
+  // Then it gives an answer of the wrong form.
+  await page.route(/\/v1\/savings/, (route) => route.fulfill({ json: { months: [{ month: '2026-12' }] } }));
+  await page.clock.fastForward(minuteMs);
+  await page.locator('.code').waitFor({ state: 'detached' });
+  await page.locator('[data-unanswered]').waitFor();
+  await page.unroute(/\/v1\/savings/);
   await page.unroute(/\/(v1|log)\b/);
   await page.clock.fastForward(minuteMs);
   await page.locator('.finding[data-mark=checked]').waitFor();

@@ -47,11 +47,14 @@ const after = (month: string): string => {
   return number < 12 ? `${year}-${String(number + 1).padStart(2, '0')}` : `${year + 1}-01`;
 };
 
+/** A hundred years. A node could name any month. */
+const monthsMost = 1200;
+
 /** Months without savings are shown, too, or the others would stand too close together. */
 function withoutGaps(months: Month[]): Month[] {
   const [first, last] = [months[0], months.at(-1)];
   const all: Month[] = [];
-  for (let name = first?.name ?? ''; last && name <= last.name; name = after(name)) {
+  for (let name = first?.name ?? ''; last && name <= last.name && all.length < monthsMost; name = after(name)) {
     all.push(months.find((each) => each.name === name) ?? { name, grams: 0n });
   }
   return all;

@@ -57,8 +57,8 @@ function Finding({ batch, way, people, is }: Told): View {
 }
 
 /** Whether it is all that is left. A node could hide a later correction, so only the whole log shows that. */
-function wholeOf({ books, left: unread }: Sums, batch: Activity, { revocations }: Signed): Standing {
-  if (!books) return unread ? 'told' : 'waiting';
+function wholeOf({ books, left: unread, failed, problem }: Sums, batch: Activity, { revocations }: Signed): Standing {
+  if (!books) return unread || failed || problem ? 'told' : 'waiting';
   const taken = BigInt(books.taken[batch.id] ?? 0);
   if (taken && !revocations.length) return 'wrong';
   const left = batch.state === 'revoked' ? 0n : BigInt(batch.grams) - taken;

@@ -1,5 +1,6 @@
 // A large screen that people pass, such as in a town hall. It follows the ledger by itself for weeks. When the
 // node gives no answer, the last figures stay, with the time from which they are.
+import { useErrorBoundary } from 'preact/hooks';
 import { Months } from '../first/months.js';
 import { DarkCity, Opening } from '../first/opening.js';
 import { type Month, type Story, useStory } from '../first/story.js';
@@ -88,9 +89,15 @@ function Standing({ shown, is, answeredAt }: { shown: Shown | null; is: string; 
   </div>`;
 }
 
-export default function Wall(): View {
-  const version = usePulse();
-  const { story, sums, answer } = useStory(null, version);
+/** In place of figures that have not come. Nobody is there who could try again. */
+const NoAnswer = (): View =>
+  html`<div class="told" role="status" data-unanswered>
+    <h1 class="big">${say('现在读不到账本', 'The ledger cannot be read now')}</h1>
+    <p>${say('这块屏幕每分钟自己再试一次。', 'This screen tries again every minute.')}</p>
+  </div>`;
+
+function Screen({ version }: { version: number }): View {
+  const { story, sums, answer, problem } = useStory(null, version);
   const answeredAt = useAnsweredAt(answer);
   const address = nodeAddress();
   const power = usePower(story?.place || 'CN', { version, documents: sums.books?.documents ?? null });
@@ -104,9 +111,10 @@ export default function Wall(): View {
   return html`<main class="townhall" id="page" tabindex="-1">
     ${shown && html`<${Figures} ...${shown} />`}
     ${story && !story.month && html`<${Opening} /><${DarkCity} />`}
-    ${(!story || (story.month && !shown)) && Waiting()}
+    ${story?.month && !shown && Waiting()}
+    ${!story && (problem || sums.failed ? html`<${NoAnswer} />` : Waiting())}
     <div class="foot">
-      <${Standing} shown=${shown} is=${story?.is ?? 'waiting'} answeredAt=${answeredAt} />
+      <${Standing} shown=${shown} is=${story?.is ?? (sums.failed ? 'wrong' : 'waiting')} answeredAt=${answeredAt} />
       <p>
         ${say('用您的手机再核对一遍', 'Check it again with your phone')}<br />
         <small>${address.replace(/^https?:\/\/|\/$/g, '')}</small>
@@ -114,4 +122,12 @@ export default function Wall(): View {
       <${Code} text=${address} title=${address} />
     </div>
   </main>`;
+}
+
+/** An answer of the wrong form ends the screen only until the next pulse. */
+export default function Wall(): View {
+  const version = usePulse();
+  const [error, tryAgain] = useErrorBoundary() as [unknown, () => void];
+  useEffect(() => tryAgain(), [version]);
+  return error ? html`<main class="townhall" id="page" tabindex="-1"><${NoAnswer} /></main>` : html`<${Screen} version=${version} />`;
 }
