@@ -326,6 +326,13 @@ void LedgerThread::release_blocks_before(ledger::BlockIndex first, std::function
     });
 }
 
+void LedgerThread::flush_then(std::function<void()> done) {
+    thread_.post([this, done = std::move(done)] {
+        flush();
+        done();
+    });
+}
+
 void LedgerThread::stop() {
     thread_.stop();
     store_.flush();

@@ -70,6 +70,8 @@ public:
     // everything applied. Then calls `done` on this thread, unless records are missing. REQUIRES:
     // these blocks are applied.
     void release_blocks_before(ledger::BlockIndex first, std::function<void()> done);
+    // Flushes everything that is applied or kept, and then calls `done` on this thread.
+    void flush_then(std::function<void()> done);
 
     // Gives back the records of a batch, as an attachment. Calls `done` on this thread, with the
     // refusal of ledger::put_records if they are wrong. Then a block that waited for them is

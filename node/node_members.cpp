@@ -176,6 +176,7 @@ void Node::Parts::make_snapshots(const ledger::Roster& roster) {
                     ledger::load<std::uint8_t>(*store, ledger::schema::erased_snapshots());
                 return wanted.value_or(0) > 0;
             },
+        .flush = [this](std::function<void()> done) { ledger_thread->flush_then(std::move(done)); },
         .may_prune = [this](ledger::BlockIndex first) { prune(first); },
         .peers = [this] { return members->others(); },
         .learned =

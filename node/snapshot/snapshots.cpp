@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <thread>
 #include <utility>
 
 #include <fmt/format.h>
@@ -94,13 +95,8 @@ void Snapshots::make(const ledger::Reader& at) {
     }
     const auto begun = std::chrono::steady_clock::now();
     const std::uint64_t membership = ledger::read_roster(at).newest().membership.number;
-    const auto certificate = dependencies_.view()->certificate();
     const auto made = folder_.make(
-        at,
-        dependencies_.blocks,
-        membership,
-        [this] { return !stopping_; },
-        certificate ? certificate->size : 0
+        at, dependencies_.blocks, membership, [this] { return !stopping_; }, certified_on_disk()
     );
     if (!made) {
         note_fault(made.error().detail);
@@ -158,6 +154,28 @@ std::string Snapshots::fault() const {
     return fault_;
 }
 
+// How many leaves are certified, also after a crash. An older snapshot goes only for such a
+// certificate, or a crash of all nodes could leave none that they can offer. Flushes at most once
+// for each snapshot.
+ledger::TreeSize Snapshots::certified_on_disk() {
+    const auto certificate = dependencies_.view()->certificate();
+    const auto is_newly_covered = [&](const ledger::SnapshotManifest& manifest) {
+        return certified_on_disk_ < manifest.size && manifest.size <= certificate->size;
+    };
+    if (!certificate || std::ranges::none_of(folder_.kept(), is_newly_covered)) {
+        return certified_on_disk_;
+    }
+    const auto flushed = std::make_shared<std::atomic<bool>>(false);
+    dependencies_.flush([flushed] { *flushed = true; });
+    while (!*flushed && !stopping_) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(5));
+    }
+    if (*flushed) {
+        certified_on_disk_ = certificate->size;
+    }
+    return certified_on_disk_;
+}
+
 // Allows pruning up to the oldest kept snapshot, because a node that installs it continues with the
 // next block. A newer state that is still being written may need older blocks.
 void Snapshots::let_prune() {
@@ -182,12 +200,11 @@ void Snapshots::let_prune() {
 // Snapshots with what people have erased go when the two newer ones that the ledger wants are here.
 void Snapshots::drop_old_state() {
     const ledger::BlockIndex erased = dependencies_.erased_until();
-    const auto certificate = dependencies_.view()->certificate();
-    if (erased == 0 || !certificate) {
+    if (erased == 0 || oldest() > erased) {
         return;
     }
     const std::size_t newer = dependencies_.wants_snapshots() ? 2 : 1;
-    if (const auto dropped = folder_.drop_until(erased, newer, certificate->size); !dropped) {
+    if (const auto dropped = folder_.drop_until(erased, newer, certified_on_disk()); !dropped) {
         dependencies_.log(true, "snapshot.not_dropped", 0, dropped.error().detail);
     }
 }

@@ -49,6 +49,8 @@ public:
         std::function<ledger::BlockIndex()> erased_until = [] { return ledger::BlockIndex{0}; };
         // Whether the ledger still wants snapshots because of that.
         std::function<bool()> wants_snapshots = [] { return false; };
+        // Writes the ledger's store to the disk, and then calls `done` on any thread.
+        std::function<void(std::function<void()> done)> flush;
         // Called when snapshots no longer need the blocks below `first`.
         std::function<void(ledger::BlockIndex first)> may_prune;
         // All other nodes that this one accepts.
@@ -99,6 +101,7 @@ private:
     void make(const ledger::Reader& at);
     void note_fault(std::string why);
     void say_missing(const ledger::Reader& at, const ledger::Head& head);
+    ledger::TreeSize certified_on_disk();
     void let_prune();
     void drop_old_state();
     void offer(consensus::NodeId node);
@@ -122,6 +125,7 @@ private:
     std::atomic<std::uint64_t> newest_due_ = 0;
     std::atomic<std::uint64_t> readers_ = 0;
     std::map<consensus::NodeId, ledger::TimeMs> offered_;  // time of the last offer
+    ledger::TreeSize certified_on_disk_ = 0;               // used by writing_ only
     bool asked_for_restart_ = false;
     // Last, because they use all members above.
     WorkThread writing_;

@@ -66,6 +66,10 @@ public:
     std::vector<Member*> nodes() const;
     Judge& judge() { return judge_; }
     ledger::TimeMs now() const;
+    // How far a wrong clock has left the ledger's time ahead. It stands still for so long.
+    Micros ledger_ahead() const {
+        return static_cast<Micros>(std::max<ledger::TimeMs>(ledger_time_ - now(), 0)) * 1'000;
+    }
     std::map<std::string, std::uint64_t>& counts() { return counts_; }
 
 private:

@@ -190,6 +190,7 @@ private:
     ledger::Applied apply_block(const ledger::DecodedBlock& block);
     void give_back(const std::vector<ledger::MissingRecords>& missing);
     void keep_snapshot(const ledger::Applied& applied);
+    void flush_certificate();
     void drop_old_snapshots();
     std::string snapshots_text() const;
     void drop_erased();

@@ -49,6 +49,13 @@ void Member::ask_for_records() {
     give_back(ledger::find_missing(store_, blocks, ledger::batches_in_use(store_, head().time)));
 }
 
+// As Snapshots::certified_on_disk: a snapshot goes only for a certificate that outlasts a crash.
+void Member::flush_certificate() {
+    if (world_.weather.whole_snapshots) {
+        store_.flush();
+    }
+}
+
 // As SnapshotFolder::drop_old.
 void Member::drop_old_snapshots() {
     const auto certificate = ledger_->view()->certificate();
@@ -58,6 +65,7 @@ void Member::drop_old_snapshots() {
     };
     while (snapshots_.size() > 2) {
         if (can_be_offered(snapshots_.at(1))) {
+            flush_certificate();
             snapshots_.pop_front();
         } else if (snapshots_.size() > 3) {
             snapshots_.erase(snapshots_.begin() + 1);
@@ -81,6 +89,9 @@ void Member::drop_erased() {
         return is_newer(each) && each->manifest.size <= certificate->size;
     });
     if (is_certified && std::ranges::count_if(snapshots_, is_newer) >= (wanted > 0 ? 2 : 1)) {
+        if (!is_newer(snapshots_.front())) {
+            flush_certificate();
+        }
         std::erase_if(snapshots_, [&](const SnapshotPtr& each) { return !is_newer(each); });
     }
     if (!snapshots_.empty() && is_newer(snapshots_.front()) && may_prune()) {

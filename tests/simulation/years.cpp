@@ -119,7 +119,9 @@ private:
             return !life_.judge().roster().decision && !life_.judge().membership().is_joint();
         };
         // In its last minute a decision is not begun any more, and then it has to be abandoned.
-        if (life_.run(3 * patience, is_over)) {
+        // That takes longer if ledger time stands still.
+        if (life_.run(3 * patience, is_over) ||
+            life_.run(life_.ledger_ahead() + patience, is_over)) {
             return "";
         }
         return fmt::format(

@@ -17,50 +17,120 @@ struct StoppedClock : Clock {
     ledger::TimeMs now_ms() const override { return 0; }
 };
 
+class OwnSnapshots : public testing::Test {
+protected:
+    // A node at block 12. All its snapshots have one leaf.
+    OwnSnapshots() { state_->write({{ledger::schema::genesis(), demo_.file}}); }
+
+    Snapshots::Dependencies parts() {
+        return {
+            .folder = place_ / "snapshots",
+            .genesis = *genesis_,
+            .electorate = {},
+            .blocks = test::blocks_of(history_),
+            .clock = clock_,
+            .metrics = metrics_,
+            .view =
+                [this] {
+                    return std::make_shared<const ledger::View>(
+                        state_, genesis_, test::blocks_of(history_)
+                    );
+                },
+            .has_room = [](std::uint64_t) { return true; },
+            .send = [](consensus::NodeId, const PeerMessage&) {},
+            .log =
+                [this](bool is_alarm, std::string_view, consensus::NodeId, const std::string&) {
+                    alarms_ += is_alarm ? 1 : 0;
+                },
+            .flush = [](const std::function<void()>& done) { done(); },
+            .may_prune = [](ledger::BlockIndex) {},
+            .peers = [] { return std::vector<consensus::NodeId>(); },
+            .learned = [](consensus::NodeId, const AllianceHistory&) {},
+            .made = [](const ledger::SnapshotManifest&) {},
+            .wants_restart = [] {},
+        };
+    }
+
+    // Snapshots of blocks 4 and 8, and a certificate for them that a crash would take.
+    void have_two_and_a_new_certificate() {
+        SnapshotFolder folder(place_ / "snapshots");
+        test::make_snapshot(folder, history_, 4);
+        test::make_snapshot(folder, history_, 8);
+        state_->write({{ledger::schema::certificate(1), "a note\n"}});
+    }
+
+    // Notes the oldest snapshot at the time of each flush.
+    Snapshots::Dependencies parts_that_note_flushes() {
+        Snapshots::Dependencies noting = parts();
+        noting.flush = [this](const std::function<void()>& done) {
+            oldest_at_flush_.push_back(SnapshotFolder(place_ / "snapshots").kept().back().block);
+            done();
+        };
+        return noting;
+    }
+
+    const test::TemporaryDirectory place_;
+    test::History history_;
+    const std::shared_ptr<ledger::Store> state_ = test::state_at(history_, 12);
+    const DemoAlliance demo_ =
+        build_demo({.seed = 7, .nodes = 1, .time = 1'790'000'000'000, .addresses = {"127.0.0.1:1"}}
+        );
+    const std::shared_ptr<const ledger::Genesis> genesis_ =
+        std::make_shared<const ledger::Genesis>(demo_.genesis);
+    StoppedClock clock_;
+    Metrics metrics_ = Metrics("0", "0");
+    std::atomic<int> alarms_ = 0;
+    std::vector<ledger::BlockIndex> oldest_at_flush_;
+};
+
 // The operator has to know it before the disk is full of blocks that no snapshot lets the node
 // delete.
-TEST(Snapshots, SayWhyTheLastOneCouldNotBeWritten) {
-    const test::TemporaryDirectory place;
-    test::History history;
-    const std::shared_ptr<const ledger::Store> state = test::state_at(history, 8);
-    const auto genesis = std::make_shared<const ledger::Genesis>(
-        build_demo({.seed = 7, .nodes = 1, .time = 1, .addresses = {"127.0.0.1:1"}}).genesis
-    );
-    StoppedClock clock;
-    Metrics metrics("0", "0");
-    std::atomic<int> alarms = 0;
-    Snapshots snapshots({
-        .folder = place / "snapshots",
-        .genesis = *genesis,
-        .electorate = {},
-        .blocks = test::blocks_of(history),
-        .clock = clock,
-        .metrics = metrics,
-        .view =
-            [&] {
-                return std::make_shared<const ledger::View>(
-                    state, genesis, test::blocks_of(history)
-                );
-            },
-        .has_room = [](std::uint64_t) { return false; },
-        .send = [](consensus::NodeId, const PeerMessage&) {},
-        .log =
-            [&](bool is_alarm, std::string_view, consensus::NodeId, const std::string&) {
-                alarms += is_alarm ? 1 : 0;
-            },
-        .may_prune = [](ledger::BlockIndex) {},
-        .peers = [] { return std::vector<consensus::NodeId>(); },
-        .learned = [](consensus::NodeId, const AllianceHistory&) {},
-        .made = [](const ledger::SnapshotManifest&) {},
-        .wants_restart = [] {},
-    });
+TEST_F(OwnSnapshots, SayWhyTheLastOneCouldNotBeWritten) {
+    Snapshots::Dependencies full = parts();
+    full.has_room = [](std::uint64_t) { return false; };
+    Snapshots snapshots(full);
     EXPECT_EQ(snapshots.fault(), "");
-    snapshots.due(state);
+    snapshots.due(state_);
     EXPECT_TRUE(tests::holds_soon([&] { return !snapshots.fault().empty(); }));
     EXPECT_EQ(snapshots.fault(), "the disk has too little free space for it");
-    EXPECT_TRUE(metrics.exposition().contains("tanji_snapshot_failed 1"));
-    EXPECT_EQ(alarms, 1);
+    EXPECT_TRUE(metrics_.exposition().contains("tanji_snapshot_failed 1"));
+    EXPECT_EQ(alarms_, 1);
     snapshots.stop();
+}
+
+TEST_F(OwnSnapshots, TheOldestGoesAfterTheCertificateOfTheNextIsOnTheDisk) {
+    have_two_and_a_new_certificate();
+    Snapshots snapshots(parts_that_note_flushes());
+    snapshots.due(state_);
+    EXPECT_TRUE(tests::holds_soon([&] { return snapshots.oldest() == 8; }));
+    snapshots.stop();
+    EXPECT_THAT(oldest_at_flush_, testing::ElementsAre(4));
+}
+
+TEST_F(OwnSnapshots, OneWithErasedTextsGoesAfterTheCertificateOfTheNextIsOnTheDisk) {
+    have_two_and_a_new_certificate();
+    Snapshots::Dependencies erased = parts_that_note_flushes();
+    erased.erased_until = [] { return ledger::BlockIndex{6}; };
+    Snapshots snapshots(erased);
+    snapshots.drop_erased();
+    snapshots.drop_erased();
+    EXPECT_TRUE(tests::holds_soon([&] { return snapshots.oldest() == 8; }));
+    snapshots.stop();
+    EXPECT_THAT(oldest_at_flush_, testing::ElementsAre(4));
+}
+
+// The ledger may be in a block that never ends.
+TEST_F(OwnSnapshots, AStopDoesNotWaitForAFlushAndDropsNothing) {
+    have_two_and_a_new_certificate();
+    std::atomic<bool> is_asked = false;
+    Snapshots::Dependencies stuck = parts();
+    stuck.erased_until = [] { return ledger::BlockIndex{6}; };
+    stuck.flush = [&](const std::function<void()>&) { is_asked = true; };
+    Snapshots snapshots(stuck);
+    snapshots.drop_erased();
+    EXPECT_TRUE(tests::holds_soon([&] { return is_asked.load(); }));
+    snapshots.stop();
+    EXPECT_EQ(snapshots.oldest(), 4U);
 }
 
 }  // namespace
