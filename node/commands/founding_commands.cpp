@@ -321,7 +321,10 @@ void add_init(CLI::App& app, int& status) {
         ->capture_default_str();
     add_rules_option(sub, init.request.rules)
         ->excludes("--genesis", "--join", "--from", "--keys-only");
-    sub->callback([&status, kept] { status = run_init(*kept); });
+    sub->callback([&status, kept, sub] {
+        const bool founds = kept->genesis_file.empty() && kept->from.empty() && !kept->keys_only;
+        status = founds ? advise_newer_rules(*sub, run_init(*kept)) : run_init(*kept);
+    });
 }
 
 void add_cluster(CLI::App& app, int& status) {

@@ -68,7 +68,10 @@ unchanged_by() {
 }
 revoke() { run tanji revoke "$@" --reason wrong_method --key city/metro/metro.key --yes; }
 
+run tanjid init --member metro --data-dir unasked/data --out unasked
+has 'begins with rules 2, .* --rules 3'
 run tanjid init --member metro --data-dir own/data --out own --rules 3
+lacks 'begins with rules'
 [ "$(jq .rules own/genesis.json)" = 3 ] || fail "init did not take --rules"
 run tanjid cluster new --members metro --guests certco --origin log.example/newer --out city --loopback \
     --port "$port" --role metro:provider:metro-shenzhen:operator --role certco:verifier:metro-shenzhen
