@@ -105,8 +105,8 @@ file(GLOB stories CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/end_to_end/*.sh)
 # These stories have elections, kills or full disks, whose deadlines need a processor at once. But they
 # mostly wait, so they run beside other tests, one at a time. Stories start first, as they take longest.
 set(with_elections alarms away backup chain chain_contradiction chain_move cluster collusion erasure joining
-    kill_rounds membership mixed operate poison proxies race records rewritten snapshot stopped timestamps trust
-    two_away two_tills wrong_time)
+    kill_rounds membership mixed newer_rules_in_use operate poison proxies race records rewritten snapshot stopped
+    timestamps trust two_away two_tills wrong_time)
 # Each has its own ports, below those that Linux gives to clients.
 list(LENGTH stories story_count)
 math(EXPR ports_of_a_story "12000 / ${story_count}")

@@ -1,0 +1,175 @@
+#!/usr/bin/env bash
+# Four nodes go to rules 3 while people write, after they have deleted their first blocks. One node is away
+# meanwhile. Then the leader dies, an old batch is corrected, a new node joins, and all disks are lost.
+#
+#     tests/end_to_end/newer_rules_in_use.sh FOLDER_OF_THE_PROGRAMS
+set -euo pipefail
+here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+packs=$(cd "$here/../../packs" && pwd)
+programs=$(cd "${1:?usage: newer_rules_in_use.sh FOLDER_OF_THE_PROGRAMS}" && pwd)
+port=$(python3 "$here/ports.py" 50)
+work=$(mktemp -d)
+declare -A pid_of=()
+cleanup() {
+    rm -f "$work/writing"
+    for pid in "${pid_of[@]}"; do kill -9 "$pid" 2>/dev/null || true; done
+    wait 2>/dev/null || true
+    rm -rf "$work"
+}
+trap cleanup EXIT
+# shellcheck source=tests/end_to_end/one_year
+. "$here/one_year"
+export PATH="$programs:$PATH" HOME="$work" LC_ALL=C.UTF-8 NO_COLOR=1 TANJI_NODE=http://127.0.0.1:$port
+unset TANJI_KEY XDG_CONFIG_HOME XDG_DATA_HOME XDG_STATE_HOME
+cd "$work"
+
+fail() {
+    echo "newer_rules_in_use: $*" >&2
+    tail -n 5 "$work"/*.log "$work/said" >&2 || true
+    exit 1
+}
+# Runs a command that has to succeed. Its words are in `said`.
+run() { "$@" >said 2>&1 </dev/null || fail "$* ended with $?"; }
+await() {
+    until "$@" >/dev/null 2>&1; do
+        for node in "${!pid_of[@]}"; do
+            kill -0 "${pid_of[$node]}" 2>/dev/null || fail "$node ended while waiting for: $*"
+        done
+        sleep 0.2
+    done
+}
+
+declare -A place_of=([metro]=0 [wallet]=1 [registry]=2 [certco]=3 [newcomer]=4)
+address() { echo "127.0.0.1:$((port + 10 * place_of[$1] + $2))"; }
+metric() { curl -sf "http://$(address "$1" 2)/metrics" | sed -n "s/^tanji_$2 //p"; }
+is_ready() { tanjid status --ready --admin "http://$(address "$1" 2)"; }
+find_leader() {
+    for leader in "${!pid_of[@]}"; do [ "$(metric "$leader" raft_is_leader)" != 1 ] || return 0; done
+    return 1
+}
+start() { # LEDGER NODE...
+    for each in "${@:2}"; do
+        tanjid start -c "$1/$each/node.toml" --set storage.log_keep_blocks=1 --set drain.delay_s=0 >>"$each.log" 2>&1 &
+        pid_of[$each]=$!
+    done
+    for each in "${@:2}"; do await is_ready "$each"; done
+}
+end() { # SIGNAL NODE...
+    for each in "${@:2}"; do
+        kill "-$1" "${pid_of[$each]}"
+        wait "${pid_of[$each]}" 2>/dev/null || true
+        unset "pid_of[$each]"
+    done
+}
+init() { # LEDGER NODE MEMBER OPTIONS...
+    run tanjid init --member "$3" --data-dir "$work/$1/$2/data" --out "$work/$1/$2" --listen "$(address "$2" 0)" \
+        --address "$(address "$2" 1)" --peers "$(address "$2" 1)" --admin "$(address "$2" 2)" "${@:4}"
+}
+open() { tanji open --key city/wallet/wallet.key "$@"; }
+# has_pruned BLOCK NODE...: writes one more block, and says whether these nodes have deleted that one.
+has_pruned() {
+    open --until certified
+    for each in "${@:2}"; do [ "$(metric "$each" log_first_block)" -gt "$1" ] || return 1; done
+}
+# import DAYS_AGO: 20 rides of 350 g.
+import() {
+    local day keys=()
+    day=$(date -d "$1 days ago" +%F)
+    echo operator,rider,ride,start,end,km >"$day.csv"
+    for i in $(seq 20); do echo "SZMC,rider-$i,$1-$i,$day 08:00,$day 09:00,7.5"; done >>"$day.csv"
+    for key in city/event-*.hex; do keys+=(--event-key "$key"); done
+    run tanji import "$day.csv" --methodology metro-shenzhen@1 --region 440305 "${keys[@]}" \
+        --account-salt salt.hex --open-accounts --key city/metro/metro.key --yes
+}
+accept() { # LEDGER
+    (umask 077 && tanjid token add --member certco --scope read --data-dir "$1/metro/data" >token 2>/dev/null)
+    batch=$(tanji waiting "${certco[@]}" | grep -o '^[0-9a-f]\{32\}')
+    run tanji attest "$batch" --accept "${certco[@]}" --token-file token --yes
+}
+revoke() { run tanji revoke "$1" --reason wrong_method --key city/metro/metro.key --yes; }
+has_saved() { # NODE GRAMS
+    curl -sf "http://$(address "$1" 0)/v1/savings" | jq -e "[.months[].grams | tonumber] | add == $2"
+}
+all_have_saved() { for node in "${!pid_of[@]}"; do await has_saved "$node" "$1"; done; }
+
+run tanjid cluster new --members metro,wallet,registry,certco --origin log.example/in-use --out city --loopback \
+    --port "$port" --rules 2 --snapshot-every 8 --scheme city-ph --role registry:registrar \
+    --role metro:provider:metro-shenzhen:operator --role certco:verifier:metro-shenzhen
+certco=(--key city/certco/certco.key)
+governors=(--key city/metro/metro.key --also-key city/wallet/wallet.key --also-key city/registry/registry.key --yes)
+(umask 077 && openssl rand -hex 32 >salt.hex)
+start city metro wallet registry certco
+run tanji publish factors "$packs/factors.json" "${governors[@]}"
+run tanji publish methodology "$packs/metro-shenzhen.json" --scheme city-ph "${governors[@]}"
+import 6
+accept city
+first=$batch
+import 5
+accept city
+second=$batch
+import 4
+await has_pruned "$(metric metro raft_applied_index)" metro wallet registry certco
+echo "the blocks of three batches are deleted, and one of them waits for its verdict"
+
+end TERM certco
+touch writing
+(while [ -e writing ]; do open --json >>opened || echo "$?" >>not_opened; done) &
+writer=$!
+await test -s opened
+run tanji rules activate 3 "${governors[@]}"
+await has_pruned "$(metric metro raft_applied_index)" metro wallet registry
+rm writing
+wait "$writer"
+[ ! -e not_opened ] || fail "a command failed during the step"
+start city certco
+grep -aq snapshot.whole certco.log || fail "certco needed no snapshot"
+all_have_saved 14000
+echo "rules 3 came between $(wc -l <opened) commands, and a node that was away has them from a snapshot"
+
+run tanji key draw "${certco[@]}" --yes
+accept city
+await find_leader
+end KILL "$leader"
+start city "$leader"
+revoke "$first"
+import 3
+accept city
+all_have_saved 21000
+echo "batches from before the step were accepted and revoked"
+
+init city newcomer certco --genesis city/genesis.json --join 5
+run tanji membership decide --add city/newcomer/node-5.json --remove 4 "${governors[@]}"
+start city newcomer
+is_replaced() { tanji membership list --json | tail -n 1 | jq -e '.phase == "final" and [.voters[].node] == [1,2,3,5]'; }
+await is_replaced
+end TERM certco
+all_have_saved 21000
+run open --until certified
+run tanjid backup --data-dir city/newcomer/data --to backup
+end KILL metro wallet registry newcomer
+run tanjid fsck --data-dir city/newcomer/data
+echo "a new node has joined"
+
+members=(metro wallet registry certco)
+for member in "${members[@]}"; do
+    mkdir -p "next/$member"
+    cp "city/$member/$member.key" "next/$member/"
+    run tanjid init --keys-only --member "$member" --address "$(address "$member" 1)" \
+        --data-dir "next/$member/data" --out "next/$member"
+done
+run tanjid successor plan --from backup --origin log.example/in-use-2 --reason "all disks were lost" \
+    --out next.json next/*/*.member.json
+for member in metro wallet registry; do
+    run tanjid successor sign next.json --key "city/$member/$member.key" --disk-lost
+done
+for member in "${members[@]}"; do init next "$member" "$member" --genesis next.json --from backup; done
+start next "${members[@]}"
+run tanji trust add next.json
+revoke "$second"
+import 2
+accept next
+all_have_saved 21000
+run tanji audit "$TANJI_NODE" --policy next.json
+end TERM "${members[@]}"
+run tanjid fsck --data-dir next/metro/data
+echo "newer_rules_in_use: ok"
