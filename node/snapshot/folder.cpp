@@ -122,7 +122,7 @@ ledger::Result<std::optional<SnapshotManifest>> SnapshotFolder::make(
     const ledger::BlockReader& blocks,
     std::uint64_t membership,
     const std::function<bool()>& go_on,
-    ledger::TreeSize certified
+    const std::function<ledger::TreeSize()>& certified
 ) {
     ledger::Status written = remove_folder(making());
     std::uint32_t number = 0;
@@ -169,7 +169,7 @@ ledger::Result<std::optional<SnapshotManifest>> SnapshotFolder::make(
     if (auto done = rename_synced(making(), of(manifest->block)); !done) {
         return ledger::refusal(done);
     }
-    if (auto done = drop_old(certified); !done) {
+    if (auto done = drop_old(certified()); !done) {
         return ledger::refusal(done);
     }
     return manifest;

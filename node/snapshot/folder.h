@@ -36,14 +36,14 @@ public:
 
     // Writes the state at a block, reads it again from the disk, and keeps the two newest
     // snapshots. A new node can take only one whose tree has a certificate. So if neither of them
-    // has at most `certified` leaves, the newest that has is kept, too, or else the oldest. Empty
-    // if `go_on` returned false.
+    // has at most `certified` leaves, the newest that has is kept, too, or else the oldest.
+    // `certified` is asked when the new one is on the disk. Empty if `go_on` returned false.
     ledger::Result<std::optional<ledger::SnapshotManifest>> make(
         const ledger::Reader& at,
         const ledger::BlockReader& blocks,
         std::uint64_t membership,
         const std::function<bool()>& go_on,
-        ledger::TreeSize certified = UINT64_MAX
+        const std::function<ledger::TreeSize()>& certified = [] { return UINT64_MAX; }
     );
 
     // Deletes the snapshots of blocks up to `last`, once at least `newer` later ones are here and

@@ -95,8 +95,13 @@ void Snapshots::make(const ledger::Reader& at) {
     }
     const auto begun = std::chrono::steady_clock::now();
     const std::uint64_t membership = ledger::read_roster(at).newest().membership.number;
+    // The flush comes after the writing. Until then, a crash lets the node apply this block again.
     const auto made = folder_.make(
-        at, dependencies_.blocks, membership, [this] { return !stopping_; }, certified_on_disk()
+        at,
+        dependencies_.blocks,
+        membership,
+        [this] { return !stopping_; },
+        [this] { return certified_on_disk(); }
     );
     if (!made) {
         note_fault(made.error().detail);

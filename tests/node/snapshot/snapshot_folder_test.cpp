@@ -47,7 +47,7 @@ TEST_F(Folder, KeepsTheNewestWithACertificate) {
         head.size = block;
         state->write({{ledger::schema::head(), ledger::encode(head)}});
         EXPECT_TRUE(folder_.make(
-            *state, test::blocks_of(history_), 1, [] { return true; }, certified
+            *state, test::blocks_of(history_), 1, [] { return true; }, [=] { return certified; }
         ));
     };
     for (const BlockIndex block : {4U, 8U, 12U, 16U}) {

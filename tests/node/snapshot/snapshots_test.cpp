@@ -59,11 +59,13 @@ protected:
         state_->write({{ledger::schema::certificate(1), "a note\n"}});
     }
 
-    // Notes the oldest snapshot at the time of each flush.
+    // Notes which snapshots there are at each flush.
     Snapshots::Dependencies parts_that_note_flushes() {
         Snapshots::Dependencies noting = parts();
         noting.flush = [this](const std::function<void()>& done) {
-            oldest_at_flush_.push_back(SnapshotFolder(place_ / "snapshots").kept().back().block);
+            for (const auto& manifest : SnapshotFolder(place_ / "snapshots").kept()) {
+                kept_at_flush_.push_back(manifest.block);
+            }
             done();
         };
         return noting;
@@ -80,7 +82,7 @@ protected:
     StoppedClock clock_;
     Metrics metrics_ = Metrics("0", "0");
     std::atomic<int> alarms_ = 0;
-    std::vector<ledger::BlockIndex> oldest_at_flush_;
+    std::vector<ledger::BlockIndex> kept_at_flush_;
 };
 
 // The operator has to know it before the disk is full of blocks that no snapshot lets the node
@@ -98,13 +100,14 @@ TEST_F(OwnSnapshots, SayWhyTheLastOneCouldNotBeWritten) {
     snapshots.stop();
 }
 
+// An earlier flush would let a crash take the new snapshot for good.
 TEST_F(OwnSnapshots, TheOldestGoesAfterTheCertificateOfTheNextIsOnTheDisk) {
     have_two_and_a_new_certificate();
     Snapshots snapshots(parts_that_note_flushes());
     snapshots.due(state_);
     EXPECT_TRUE(tests::holds_soon([&] { return snapshots.oldest() == 8; }));
     snapshots.stop();
-    EXPECT_THAT(oldest_at_flush_, testing::ElementsAre(4));
+    EXPECT_THAT(kept_at_flush_, testing::ElementsAre(12, 8, 4));
 }
 
 TEST_F(OwnSnapshots, OneWithErasedTextsGoesAfterTheCertificateOfTheNextIsOnTheDisk) {
@@ -116,7 +119,7 @@ TEST_F(OwnSnapshots, OneWithErasedTextsGoesAfterTheCertificateOfTheNextIsOnTheDi
     snapshots.drop_erased();
     EXPECT_TRUE(tests::holds_soon([&] { return snapshots.oldest() == 8; }));
     snapshots.stop();
-    EXPECT_THAT(oldest_at_flush_, testing::ElementsAre(4));
+    EXPECT_THAT(kept_at_flush_, testing::ElementsAre(8, 4));
 }
 
 // The ledger may be in a block that never ends.
