@@ -50,12 +50,14 @@ function Head({ root, isOpen, toggle, redraw }: HeadProps): View {
 /** Shows the page of the address. A large one is loaded when it is opened. */
 function Opened({ route }: { route: Route }): View {
   const ready = readyPages.get(route.name);
-  const { value, problem } = useAnswer(`page ${route.name}`, async () => {
+  const { value, check, problem } = useAnswer(`page ${route.name}`, async () => {
     const load = laterPages.get(route.name);
     return ready ?? (load ? load() : askJson<never>(`pages/${route.name}`));
   });
   if (problem) return html`<h1>${say('没有这个页面', 'There is no such page')}</h1>
     <${Problems} problem=${problem} />`;
+  if (check) return html`<h1>${say('网页没有加载成功', 'The page could not be loaded')}</h1>
+    <p><button onClick=${() => location.reload()}>${say('重新加载', 'Load it again')}</button></p>`;
   const page = ready ?? value;
   if (!page) return Waiting();
   // With a key, the state of a page ends with it.
@@ -76,7 +78,7 @@ function Foot({ root, page }: { root: Root | null; page: string }): View {
         ${isSaved
           ? html`${say('节点', 'Node')} ${nodeAddress()}`
           : html`<a href="pages/tanji.html">${say('把这些网页存为一个文件', 'Save these pages as one file')}</a>`}
-        ${' · '}<a href="${nodeAddress()}v1/openapi.json">API</a>${' · '}Tanji ${root?.version.replace(/~.*/, '')}
+        ${' · '}<a href="${nodeAddress()}v1/openapi.json">API</a>${' · '}Tanji ${String(root?.version ?? '').replace(/~.*/, '')}
       </small>
     </p>
   </footer>`;

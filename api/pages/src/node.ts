@@ -44,6 +44,7 @@ export function chooseNode(text: string): boolean {
 }
 
 const attemptsMax = 4;
+const patienceMs = 300_000;
 const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 async function read(response: Response): Promise<Problem> {
@@ -55,13 +56,24 @@ async function read(response: Response): Promise<Problem> {
   }
 }
 
+/** A request whose answer never begins would hold up all that wait for it. */
+async function fetchInTime(path: string, headers: HeadersInit): Promise<Response> {
+  const ending = new AbortController();
+  const timer = setTimeout(() => ending.abort(), patienceMs);
+  try {
+    return await fetch(nodeAddress() + path, { headers, signal: ending.signal });
+  } finally {
+    clearTimeout(timer);
+  }
+}
+
 /** Gets `path`, such as `v1/ledger`. A busy node is asked again after the time that it names. */
 export async function ask(path: string, accept = 'application/json', more = {}): Promise<Response> {
   const headers = accept === '*/*' || EARLY.includes(path) ? more : { Accept: accept, ...more };
   for (let attempt = 1; ; attempt += 1) {
     let response: Response;
     try {
-      response = await fetch(nodeAddress() + path, { headers });
+      response = await fetchInTime(path, headers);
     } catch {
       throw new Refused({ status: 0, code: 'no_answer', detail: 'the node does not answer' });
     }

@@ -167,6 +167,7 @@ const noticed = (batch, retirement, [submitted]) => [
   ['/log/tile/entries', after('"amount":"'), '#/', 'total'],
   ['/v1/leaves/{}/receipt', after(`"proof":"c2sp.org/tlog-proof@v1\\nindex ${submitted}\\n`), batch, 'path'],
   ['/v1/leaves/{}/receipt', after('counted_ug\\":\\"'), batch, 'path'],
+  ['/v1/activities/{}', after('"methodology":"'), batch, 'answer'],
   ['/v1/activities/{}', after('"grams":"'), batch, 'answer'],
   ['/v1/methodologies/{}', after('"unit":"'), batch, 'document'],
   ['/v1/factors/{}', after('"value":"'), batch, 'document'],
@@ -193,6 +194,9 @@ async function lieToBrowser(browser, proxy, pages, truth, leaves) {
   // A list with a class that does not exist, in place of one that does.
   proxy.lies = new Map([['/v1/classes', after(':4403')]]);
   await believe(browser, proxy, '#/supply', truth, 'a lie in /v1/classes');
+  const revoked = (bytes) => JSON.stringify({ ...JSON.parse(bytes), state: 'revoked', live_grams: '0' });
+  proxy.lies = new Map([['/v1/activities/{}', revoked]]);
+  await believe(browser, proxy, batch, truth, 'a revocation that never was');
   // One byte anywhere in an answer: whatever the page makes of it, nothing false gets a tick.
   const anywhere = () => {
     const at = random(1_000_000);

@@ -36,7 +36,25 @@ const cutOff = (page) =>
       .map((each) => each.outerHTML.slice(0, 80)),
   );
 
+/** A long log takes many minutes, and the wall reads it once. A request without an answer is made again. */
+async function readSlowly(browser, url) {
+  const { page, context } = await openPages(browser, url, screen);
+  await page.clock.install();
+  let asked = 0;
+  const first = '**/log/tile/entries/000';
+  await page.route(first, (route) => ((asked += 1) > 1 ? route.continue() : undefined));
+  await Promise.all([page.waitForRequest(first), page.goto(`${url}/#/wall`)]);
+  for (let minute = 0; minute < 2; minute += 1) {
+    await Promise.all([page.waitForResponse('**/log/consistency*'), page.clock.fastForward(minuteMs)]);
+  }
+  assert.equal(asked, 1, 'each minute begins to read the log again');
+  await page.clock.fastForward(5 * minuteMs);
+  await page.locator('.finding[data-mark=checked]').waitFor();
+  await context.close();
+}
+
 export async function watchWall(browser, url) {
+  await readSlowly(browser, url);
   const window = await openPages(browser, url, { locale: 'zh-CN', colorScheme: 'light', ...screen });
   const { page, context } = window;
   await page.clock.install();

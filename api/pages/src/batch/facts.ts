@@ -14,6 +14,7 @@ function reported(batch: Activity, { header }: Signed): Fact[] {
   const told = batch.header;
   return [
     { name: say('报送单位', 'Reported by'), shown: batch.provider, told: batch.provider, proven: header.provider },
+    { name: say('算法', 'Methodology'), shown: html`<code>${batch.methodology}</code>`, told: batch.methodology, proven: header.methodology },
     { name: say('地区', 'Region'), shown: regionName(told?.region ?? ''), told: told?.region, proven: header.region },
     {
       name: say('日期', 'Days'),

@@ -13,6 +13,8 @@ export interface Signed {
   /** How many people got something, or would get it. 0 if no entry says so. */
   people: number;
   revocations: Revocation[];
+  /** After the newest of these entries. */
+  state: string | undefined;
 }
 
 export interface Revocation {
@@ -26,7 +28,7 @@ export interface Revocation {
 }
 
 interface Effects {
-  batch?: Signed['issued'] & { id: string };
+  batch?: Signed['issued'] & { id: string; state: string };
   allocations?: { count: number };
   credits?: { amount: string }[];
   obligation?: object;
@@ -68,6 +70,7 @@ export function signedOf(leaves: ProvenLeaf[], id: string): Signed {
   const [reported, given] = [submit && effectsOf(submit), attest && effectsOf(attest)];
   // From rules 3 on, a submission does not say how much was counted.
   const isPrivate = reported !== undefined && reported.counted_ug === undefined;
+  const [newest] = [...own].sort((a, b) => b.index - a.index);
   return {
     submit,
     header: (submit?.leaf.public ?? submit?.body ?? {}) as Partial<ActivitySubmit>,
@@ -76,6 +79,7 @@ export function signedOf(leaves: ProvenLeaf[], id: string): Signed {
     issued: given?.batch ?? {},
     people: given?.allocations?.count ?? reported?.accounts ?? 0,
     revocations: own.filter(({ leaf }) => leaf.type === 'activity.revoke').map((each) => revocation(each, isPrivate)),
+    state: newest && effectsOf(newest).batch?.state,
   };
 }
 

@@ -57,12 +57,12 @@ function Finding({ batch, way, people, is }: Told): View {
 }
 
 /** Whether it is all that is left. A node could hide a later correction, so only the whole log shows that. */
-function wholeOf({ books, left: unread, failed, problem }: Sums, batch: Activity, { revocations }: Signed): Standing {
+function wholeOf({ books, left: unread, failed, problem }: Sums, batch: Activity, { revocations, state }: Signed): Standing {
   if (!books) return unread || failed || problem ? 'told' : 'waiting';
   const taken = BigInt(books.taken[batch.id] ?? 0);
   if (taken && !revocations.length) return 'wrong';
   const left = batch.state === 'revoked' ? 0n : BigInt(batch.grams) - taken;
-  return gramsLeft(batch) === left ? 'checked' : 'told';
+  return batch.state === state && gramsLeft(batch) === left ? 'checked' : 'told';
 }
 
 const hidden = { kind: 'revocation', name: '', ok: false, why: 'the node hides that something of this batch was taken back' };

@@ -35,7 +35,7 @@ export interface Scale {
 export function scaleFor(largest: Amount, power: Pick<Power, 'gramsPerKwh'> | null): Scale {
   const grams = Number(largest);
   let lamp: Scale['lamp'] = null;
-  if (power) {
+  if (power && power.gramsPerKwh > 0) {
     const hourly = power.gramsPerKwh * kilowatts;
     const span = spans.find(({ hours }) => grams >= lampsLeast * hours * hourly) ?? hour;
     lamp = { grams: hourly * span.hours, span };

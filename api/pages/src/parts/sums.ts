@@ -2,7 +2,7 @@
 import type { Check } from '../../../js/src/proof/verify.js';
 import type { Problem } from '../node.js';
 import { type Books, addUp, recallBooks } from '../proof/books.js';
-import { renewTrust, trust } from '../proof/trust.js';
+import { type Trust, renewTrust, trust } from '../proof/trust.js';
 import { count, say } from '../text.js';
 import { type View, html, useAnswer, useLast, useState } from '../view.js';
 import { FailedCheck } from './marks.js';
@@ -23,6 +23,15 @@ export interface Sums {
   hint: View;
 }
 
+let adding: Promise<unknown> = Promise.resolve();
+
+/** One run at a time, so that each goes on from the sums of the one before. A long log takes many minutes. */
+function addUpInTurn(known: Trust, progress: (size: number) => void): Promise<Books> {
+  const run = adding.then(() => addUp(known, progress));
+  adding = run.catch(() => null);
+  return run;
+}
+
 export function useSums(version = 0): Sums {
   const [isWanted, setWanted] = useState(false);
   const [done, setDone] = useState(0);
@@ -35,7 +44,7 @@ export function useSums(version = 0): Sums {
       const { size } = known.checkpoint;
       const left = size - recallBooks(known.ledger).size;
       if (left > entriesUnasked && !isWanted) return { left, size, books: null };
-      return { left: 0, size, books: await addUp(known, setDone) };
+      return { left: 0, size, books: await addUpInTurn(known, setDone) };
     },
     version,
   );
