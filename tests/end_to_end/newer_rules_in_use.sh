@@ -30,14 +30,8 @@ fail() {
 }
 # Runs a command that has to succeed. Its words are in `said`.
 run() { "$@" >said 2>&1 </dev/null || fail "$* ended with $?"; }
-await() {
-    until "$@" >/dev/null 2>&1; do
-        for node in "${!pid_of[@]}"; do
-            kill -0 "${pid_of[$node]}" 2>/dev/null || fail "$node ended while waiting for: $*"
-        done
-        sleep 0.2
-    done
-}
+# shellcheck source=tests/end_to_end/await
+. "$here/await"
 
 declare -A place_of=([metro]=0 [wallet]=1 [registry]=2 [certco]=3 [newcomer]=4)
 address() { echo "127.0.0.1:$((port + 10 * place_of[$1] + $2))"; }
@@ -66,6 +60,7 @@ init() { # LEDGER NODE MEMBER OPTIONS...
         --address "$(address "$2" 1)" --peers "$(address "$2" 1)" --admin "$(address "$2" 2)" "${@:4}"
 }
 open() { tanji open --key city/wallet/wallet.key "$@"; }
+has_opened() { [ "$(wc -l <opened)" -ge "$1" ]; }
 # has_pruned BLOCK NODE...: writes one more block, and says whether these nodes have deleted that one.
 has_pruned() {
     open --until certified
@@ -108,19 +103,22 @@ import 5
 accept city
 second=$batch
 import 4
-await has_pruned "$(metric metro raft_applied_index)" metro wallet registry certco
+block=$(metric metro raft_applied_index)
+await has_pruned "$block" metro wallet registry certco
 echo "the blocks of three batches are deleted, and one of them waits for its verdict"
 
 end TERM certco
 touch writing
 (while [ -e writing ]; do open --json >>opened || echo "$?" >>not_opened; done) &
 writer=$!
-await test -s opened
+await has_opened 1
 run tanji rules activate 3 "${governors[@]}"
-await has_pruned "$(metric metro raft_applied_index)" metro wallet registry
+block=$(metric metro raft_applied_index)
+await has_opened "$(($(wc -l <opened) + 5))"
 rm writing
 wait "$writer"
 [ ! -e not_opened ] || fail "a command failed during the step"
+await has_pruned "$block" metro wallet registry
 start city certco
 grep -aq snapshot.whole certco.log || fail "certco needed no snapshot"
 all_have_saved 14000
@@ -144,8 +142,8 @@ is_replaced() { tanji membership list --json | tail -n 1 | jq -e '.phase == "fin
 await is_replaced
 end TERM certco
 all_have_saved 21000
-run open --until certified
-run tanjid backup --data-dir city/newcomer/data --to backup
+await open --until certified --node "http://$(address newcomer 0)"
+await tanjid backup --data-dir city/newcomer/data --to backup
 end KILL metro wallet registry newcomer
 run tanjid fsck --data-dir city/newcomer/data
 echo "a new node has joined"
@@ -169,6 +167,7 @@ revoke "$second"
 import 2
 accept next
 all_have_saved 21000
+await open --until certified
 run tanji audit "$TANJI_NODE" --policy next.json
 end TERM "${members[@]}"
 run tanjid fsck --data-dir next/metro/data
