@@ -175,11 +175,10 @@ const noticed = (batch, retirement, [submitted]) => [
 ];
 
 /** A page that cannot read an answer says so, and does not wait for ever. */
-async function sendUnreadable(browser, proxy, batch, truth, kinds) {
+async function sendUnreadable(browser, proxy, batch, truth) {
   const unreadable = (bytes) => flip(bytes, 0);
-  proxy.lies = new Map(kinds.map((kind) => [kind, unreadable]));
-  await believe(browser, proxy, '#/wall', truth, 'no answer can be read');
-  proxy.lies = new Map([['/log/tile/entries', unreadable]]);
+  proxy.lies = new Map(['/log/tile/entries', '/v1/savings'].map((kind) => [kind, unreadable]));
+  await believe(browser, proxy, '#/wall', truth, 'no figures can be read');
   const failed = await believe(browser, proxy, batch, truth, 'the entries cannot be read');
   must(failed.length > 0, `${batch} does not say that the entries cannot be read`);
 }
@@ -214,7 +213,7 @@ async function lieToBrowser(browser, proxy, pages, truth, leaves) {
     proxy.lies = new Map(others.map((kind) => [kind, anywhere()]));
     await believe(browser, proxy, hash, truth, 'a byte of every other kind');
   }
-  await sendUnreadable(browser, proxy, batch, truth, others);
+  await sendUnreadable(browser, proxy, batch, truth);
   proxy.lies = new Map();
 }
 
