@@ -8,6 +8,7 @@
 #include "node/service/service.h"
 #include "node/setup/genesis_file.h"
 #include "node/setup/setup.h"
+#include "tests/node/running/shared_store.h"
 #include "tests/node/storage/temporary_directory.h"
 #include "tests/support/soon.h"
 #include "tools/tanjid_demo/alliance.h"
@@ -40,7 +41,7 @@ public:
           read_book_(StoredReads::open({.folder = folder_ / "reads"}, 0).value()),
           metrics_("test", "test"),
           observer_(metrics_, *logger_),
-          store_(ledger::make_memory_store()),
+          store_(std::make_unique<SharedStore>()),
           ledger_(*store_, [this](ledger::BlockIndex index) { return blocks_.at(index); }),
           view_([this] { return ledger_.view(); }) {
         const ledger::Bytes genesis = ledger::genesis_block(alliance_.file, alliance_.genesis.time);

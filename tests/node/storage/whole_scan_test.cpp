@@ -290,7 +290,9 @@ void WholeScan::without_descriptors(const std::string& kind) {
         fresh_copy();
         count(scan(kind, more), fmt::format("{} more descriptors", more));
     }
-    EXPECT_GT(outcomes_[exit_error], 0);
+    if (kind == "log") {  // the ledger store keeps all its tables open
+        EXPECT_GT(outcomes_[exit_error], 0);
+    }
     fresh_copy();
     EXPECT_EQ(scan(kind, 1'000), exit_whole);
     std::cout << kind << " store, descriptors used up: " << outcomes_[exit_whole] << " whole, "
