@@ -117,7 +117,7 @@ async function verifyOffline(browser, code) {
   await page.click('.reader form button');
   await page.locator('[data-verdict=invalid]').waitFor();
   await page.setInputFiles('.drop [type=file]', at('certificate.json'));
-  await page.locator('[data-verdict=certified]').waitFor();
+  await page.locator('[data-verdict=certified]', { hasText: 'certificate.json' }).waitFor();
   await context.close();
 }
 
