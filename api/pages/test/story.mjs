@@ -137,7 +137,7 @@ async function readAll(browser, url, pages, options) {
 /** Without what a window stands for: the page says that in other words if it cannot read the factors. */
 const claim = (text) => text.replace(/One window is .*$/, '');
 
-/** A node that hides the metro's methodology gets the true figure of the bicycle's shown. */
+/** If a node hides the metro's methodology, the first page shows the bicycle's figure. That figure is true. */
 const isOfBicycle = (text) => text === 'A kilometre by bicycle saves 95.3 g';
 
 /** Opens a page of a lying node in a browser that has never seen the ledger. */
