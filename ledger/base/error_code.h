@@ -141,6 +141,7 @@ enum class ErrorCode : std::uint8_t {
     verifier_not_independent,
     index_invalid,
     sample_incomplete,
+    review_required,
     draw_key_missing,
     draw_not_proven,
     too_many_wrong,

@@ -294,6 +294,9 @@ TANJI_CODE(index_invalid, 422, leaf, "序号无效", "A record index is out of r
            "An index is out of range, the record no longer counts, or no record would be left.")
 TANJI_CODE(sample_incomplete, 422, leaf, "抽样不足", "Too few records were sampled",
            "Check more records: `GET /v1/activities/{batch}/sample` names them.")
+TANJI_CODE(review_required, 422, leaf, "需要人工核查", "The scheme requires a review by people",
+           "Attest with the method `sample` or `all`, or ask the governors to allow `program` with "
+           "`scheme.review`.")
 TANJI_CODE(draw_key_missing, 409, leaf, "缺少抽样密钥", "The verifier has no draw key for this batch",
            "Add one with `tanji key draw`. It counts for batches that come later. This batch can "
            "only be rejected, or accepted by another verifier.")

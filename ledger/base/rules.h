@@ -13,7 +13,7 @@
 namespace tanji {
 
 // The newest version that this program knows.
-inline constexpr std::uint64_t newest_rules = 3;
+inline constexpr std::uint64_t newest_rules = 4;
 // The newest version whose results never change any more. A later one is open: only ledgers for
 // trials begin with it, and governors cannot activate it.
 inline constexpr std::uint64_t closed_rules = 3;
@@ -39,7 +39,7 @@ constexpr bool stores_refusal_message(std::uint64_t rules) {
 }
 // The newest version of a command's body (its member "v") that is accepted.
 constexpr std::uint64_t newest_body(std::uint64_t rules) {
-    return rules == 1 ? 1 : 2;
+    return rules == 1 ? 1 : rules < 4 ? 2 : 3;
 }
 
 // Rules 2: members, shops and their keys come and go by commands.
@@ -109,6 +109,37 @@ constexpr bool limit_sweeps(std::uint64_t rules) {
 
 // Rules 3: one signature may sign a group of commands (ledger/log/envelope.h).
 inline constexpr std::uint64_t group_rules = 3;
+
+// Only rules 3: batches, corrections and points wait until k people share a public sum.
+constexpr bool wait_for_crowds(std::uint64_t rules) {
+    return rules == 3;
+}
+// Rules 4: credits and points are booked at once, and only their public figures wait for k people
+// (ledger/carbon/credits/figures.h).
+constexpr bool publish_figures(std::uint64_t rules) {
+    return rules >= 4;
+}
+// Rules 4: the attestation of a correction replaces each old record in one step.
+constexpr bool correct_atomically(std::uint64_t rules) {
+    return rules >= 4;
+}
+// Rules 4: an attestation names its method instead of the records that were checked.
+constexpr bool name_attestation_method(std::uint64_t rules) {
+    return rules >= 4;
+}
+// Rules 4: a member can have service keys, which sign only the command types that they name.
+constexpr bool have_service_keys(std::uint64_t rules) {
+    return rules >= 4;
+}
+// Rules 4: an account that gets its first key after its opening stays under its custodian's limit
+// until a registrar vouches for the key.
+constexpr bool vouch_for_keys(std::uint64_t rules) {
+    return rules >= 4;
+}
+// Rules 4: an inventory can claim certificate codes with letters, and credits of other registries.
+constexpr bool accept_outside_credits(std::uint64_t rules) {
+    return rules >= 4;
+}
 
 // --- The version that a ledger needs ---
 
