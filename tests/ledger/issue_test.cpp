@@ -1,4 +1,5 @@
-#include "ledger/carbon/activities/attest.h"
+#include "ledger/carbon/activities/issue.h"
+
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/double_counting.h"
 #include "ledger/carbon/credits/book.h"

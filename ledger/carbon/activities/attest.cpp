@@ -1,23 +1,20 @@
-#include "ledger/carbon/activities/attest.h"
+// Executes activity.attest. An independent verifier accepts a batch, which issues credits and
+// points (issue.h), or rejects it, which frees its events and caps. A batch that is not attested in
+// time lapses like a rejected one. The checks are in the order of docs/rules.md.
 
 #include "ledger/base/rules.h"
+#include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/batch_sample.h"
-#include "ledger/carbon/credits/book.h"
-#include "ledger/carbon/methodology/cap.h"
-#include "ledger/carbon/parties/account.h"
-#include "ledger/carbon/parties/anonymity_set.h"
+#include "ledger/carbon/activities/issue.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/carbon/parties/scheme.h"
-#include "ledger/carbon/points/lot.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/log/sample.h"
-#include "ledger/state/store/schema.h"
 
 #include <algorithm>
 #include <array>
 #include <cassert>
-#include <map>
 
 namespace tanji::ledger {
 namespace {
@@ -101,17 +98,6 @@ Status check_verdict(
     return {};
 }
 
-void exclude(BatchEditor& batch, const IndexRanges& except) {
-    for (const auto& [first, last] : except) {
-        for (std::uint32_t index = first; index <= last; ++index) {
-            batch.free_source(index);
-            batch.lower_caps(index);
-            batch.results()[index].later = StoredResult::Later::excluded;
-            --batch.row().live;
-        }
-    }
-}
-
 Status check_independent(
     const Execution& execution, const std::string& verifier, const BatchRow& batch
 ) {
@@ -132,109 +118,6 @@ Status check_independent(
         );
     }
     return {};
-}
-
-// The deficit of an account that is carried over to its next batch. Only methodologies with `net`
-// have one. It is kept when the methodology gets a new version.
-class Deficit {
-public:
-    Deficit(State& state, const Account& account, const Methodology& methodology)
-        : state_(state),
-          key_(schema::deficit(account.text(), slug_of(methodology.ref))) {}
-
-    Int128 read() const { return load<Stored>(state_, key_).value_or(Stored{}).micrograms; }
-    void write(Int128 micrograms) {
-        if (micrograms == 0) {
-            state_.erase(key_);
-        } else {
-            save(state_, key_, Stored{.micrograms = micrograms});
-        }
-    }
-
-private:
-    struct Stored {
-        Int128 micrograms = 0;
-
-        template <typename Archive>
-        void serialize(Archive& archive) {
-            archive(micrograms);
-        }
-    };
-
-    State& state_;
-    Bytes key_;
-};
-
-// Computes what the batch gives one account.
-AllocationRow allocate(
-    Execution& execution,
-    const Methodology& methodology,
-    const Account& account,
-    Int128 micrograms,
-    std::int64_t reserve_ppm
-) {
-    AllocationRow row;
-    row.micrograms = micrograms;
-    if (methodology.net) {
-        Deficit deficit(execution.state, account, methodology);
-        const Int128 carried = deficit.read();
-        const AccountSum sum = sum_up(micrograms, carried);
-        deficit.write(sum.deficit);
-        row.micrograms += carried;
-        row.grams = sum.grams;
-    } else {
-        row.grams = sum_up(micrograms).grams;
-    }
-    row.reserved = reserve_of(row.grams, reserve_ppm);
-    row.held = row.grams - row.reserved;
-    return row;
-}
-
-Status book_credits(
-    Execution& execution,
-    const std::string& credit_class,
-    const Account& account,
-    const AllocationRow& row
-) {
-    const CreditLocation source = {.bucket = CreditBucket::issued};
-    const CreditLocation held = {.bucket = CreditBucket::held, .account = account};
-    const CreditLocation reserved = {.bucket = CreditBucket::reserved};
-    if (row.held > 0) {
-        TRY(post_credits(execution, credit_class, source, held, row.held));
-    }
-    if (row.reserved > 0) {
-        return post_credits(execution, credit_class, source, reserved, row.reserved);
-    }
-    return {};
-}
-
-struct RecordSum {
-    Int128 micrograms = 0;
-    Int128 counted_first = 0;  // without records for which grams had been issued before
-};
-
-std::map<Account, RecordSum> sum_by_account(const BatchEditor& batch) {
-    std::map<Account, RecordSum> sums;
-    for (std::uint32_t index = 0; index < batch.row().count; ++index) {
-        if (batch.is_live(index)) {
-            const Amount micrograms = batch.results()[index].micrograms;
-            RecordSum& sum = sums[Account(batch.record(index).account)];
-            sum.micrograms += micrograms;
-            sum.counted_first += batch.was_issued_before(index) ? 0 : micrograms;
-        }
-    }
-    return sums;
-}
-
-// A closed account could never use its credits. So under rules 1 and 2 it goes to the reserve of
-// the class. From rules 3 on it is not issued, because the reserve would show it alone.
-void give_to_nobody(const Execution& execution, const Scheme& scheme, AllocationRow& given) {
-    if (enforce_k_anonymity(execution.rules)) {
-        given = {.micrograms = given.micrograms};
-    } else if (scheme.credits) {
-        given.reserved = given.grams;
-        given.held = 0;
-    }
 }
 
 }  // namespace
@@ -319,8 +202,7 @@ Status ActivityAttest::apply(Execution& execution, const ActivityTools& tools) c
         editor.row().state = BatchState::rejected;
         execution.effects.batch = BatchEffect{.id = batch, .state = "rejected", .issue = {}};
     } else {
-        exclude(editor, except);
-        TRY(issue(execution, editor, batch));
+        TRY(issue(execution, editor, batch, except));
     }
     editor.save_changes();
     return {};
@@ -338,82 +220,6 @@ void lapse(Execution& execution, const ActivityTools& tools, const CommandId& id
     batch->row().state = BatchState::lapsed;
     remove_deadline(execution, batch->methodology(), id, batch->row());
     batch->save_changes();
-}
-
-Amount reserve_of(Amount grams, std::int64_t reserve_ppm) {
-    return static_cast<Amount>(ceil_div(Int128{grams} * reserve_ppm, 1'000'000));
-}
-
-Status issue(Execution& execution, BatchEditor& batch, const CommandId& id) {
-    BatchRow& row = batch.row();
-    const auto scheme = find_scheme(execution.state, row.scheme);
-    assert(scheme.has_value());
-    const auto sums = sum_by_account(batch);
-    AnonymitySet crowd;
-    // Points are awarded by the version in force now, even if the batch was submitted under an
-    // older one.
-    const auto programme =
-        row.programme.empty() ? std::nullopt : find_programme(execution.state, row.programme);
-    row.programme_version = programme ? programme->version : 0;
-    const Amount issued_before =
-        find_class(execution.state, row.credit_class).value_or(ClassSupply{}).issued;
-    for (const auto& [account, sum] : sums) {
-        const std::int64_t reserve_ppm = scheme->credits ? scheme->reserve_ppm : 0;
-        AllocationRow given =
-            allocate(execution, batch.methodology(), account, sum.micrograms, reserve_ppm);
-        const bool leaves = is_leaving(execution.state, account.text());
-        if (leaves) {
-            give_to_nobody(execution, *scheme, given);
-        }
-        crowd.add(std::min<Int128>(given.grams, sum.counted_first / micrograms_per_gram));
-        if (scheme->credits) {
-            TRY(book_credits(execution, row.credit_class, account, given));
-        }
-        if (programme && !leaves) {
-            TRY_ASSIGN(
-                auto points, award_points(execution, *programme, row.provider, account, given.grams)
-            );
-            given.points = points;
-        }
-        row.points += given.points;  // no overflow: below the programme's total
-        row.grams += given.grams;    // no overflow: below the class's total
-        row.reserved += given.reserved;
-        save(execution.state, schema::allocation(account.text(), id), given);
-        if (enforce_k_anonymity(execution.rules) && given.grams == 0) {
-            continue;  // the number of allocations is that of the people behind the grams
-        }
-        execution.allocations.push_back({
-            .index = execution.allocations.size(),
-            .account = account,
-            .ug = given.micrograms,
-            .grams = given.grams,
-            .reserved = given.reserved,
-            .held = given.held,
-            .points = given.points,
-        });
-    }
-    if (!batch.has_public_sums()) {
-        TRY(crowd.check(anonymity_threshold(execution.state)));
-    }
-    if (scheme->credits && row.grams > 0) {
-        row.first = issued_before + 1;
-        row.last = issued_before + row.grams;
-    }
-    row.state = BatchState::issued;
-    row.issued_at = execution.now;
-    execution.effects.batch = BatchEffect{
-        .id = id,
-        .state = "issued",
-        .issue =
-            IssueEffect{
-                .grams = row.grams,
-                .reserved = row.reserved,
-                .points = row.points,
-                .first = row.first,
-                .last = row.last,
-            },
-    };
-    return {};
 }
 
 }  // namespace tanji::ledger

@@ -1,6 +1,6 @@
 // The commands of a batch's life cycle, which is the ledger's measurement, reporting and
 // verification (MRV). A provider submits records (submit.cpp), a verifier attests them and so
-// issues credits (attest.cpp), and a revocation takes credits back (revoke.cpp).
+// issues credits (attest.cpp, issue.h), and a revocation takes credits back (revoke.cpp).
 
 #pragma once
 

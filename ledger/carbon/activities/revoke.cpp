@@ -4,8 +4,8 @@
 // k-anonymous (queued_corrections.h).
 
 #include "ledger/base/rules.h"
-#include "ledger/carbon/activities/attest.h"
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/issue.h"
 #include "ledger/carbon/activities/queued_corrections.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/permission.h"
