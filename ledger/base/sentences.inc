@@ -238,6 +238,12 @@
 {"verdict_without_draw",
  "the verdict does not prove the draw: this batch needs version 2 of it",
  "核查结论没有证明抽样：该批次需要第 2 版的结论"},
+{"program_not_allowed", "{scheme} does not allow attestations by a program",
+ "方案 {scheme} 不允许由程序出具核查结论"},
+{"verdict_needs_method",
+ "version 2 of an attestation reveals the batch's total: under rules 4, send version 3, "
+ "which has method in place of looked",
+ "第 2 版核查结论会泄露批次总量：规则 4 下请提交第 3 版，用 method 代替 looked"},
 {"batch_before_draws", "the batch is older than rules 3 and needs version 1 of the verdict",
  "该批次早于规则 3，需要第 1 版的结论"},
 {"drawn_before", "record {record} was drawn from an earlier batch and needs a finding again",

@@ -1,5 +1,6 @@
 #include "ledger/governance/terms.h"
 
+#include "ledger/base/rules.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/parties/permission.h"
@@ -133,7 +134,8 @@ Status ThresholdSet::apply(Execution& execution) const {
 SchemeReview SchemeReview::read(JsonReader& body) {
     SchemeReview review;
     review.scheme = body.slug("scheme");
-    review.people = body.integer("people", 1, people_max);
+    review.people =
+        body.integer("people", name_attestation_method(body.rules()) ? 0 : 1, people_max);
     return review;
 }
 

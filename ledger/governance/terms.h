@@ -42,7 +42,8 @@ struct ThresholdSet : PublicCommand {
     Status apply(Execution& execution) const;
 };
 
-// Sets how many people of a verifier have to sign an attestation in this scheme.
+// Sets how many people of a verifier have to sign an attestation in this scheme. From rules 4 on,
+// 0 allows attestations by a program.
 struct SchemeReview : PublicCommand {
     std::string scheme;
     std::uint64_t people = 1;

@@ -100,6 +100,30 @@ SampleResult judge_sample(
     return result;
 }
 
+std::vector<std::uint32_t> planned_sample(
+    const Hash& seed,
+    std::span<const Amount> micrograms,
+    std::span<const std::uint32_t> earlier,
+    std::span<Finding> findings
+) {
+    std::vector<std::uint32_t> records;
+    std::set<std::uint32_t> known;
+    const auto add = [&](std::uint32_t record) {
+        if (record < micrograms.size() && micrograms[record] != 0 && known.insert(record).second) {
+            records.push_back(record);
+            findings[record] = std::max(findings[record], Finding::fine);
+        }
+    };
+    std::ranges::for_each(earlier, add);
+    for (const PlanStep& step : sample_plan) {
+        std::ranges::for_each(draw_grams(seed, micrograms, step.draws), add);
+        if (judge_sample(seed, micrograms, findings).says != SampleResult::Says::look_further) {
+            break;
+        }
+    }
+    return records;
+}
+
 Hash sampling_seed(const CommandId& batch, TreeSize size, const Hash& root) {
     Bytes seed = "tanji/sample@v1\n";
     seed.append(batch.view());

@@ -16,6 +16,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <span>
+#include <string_view>
 #include <vector>
 
 namespace tanji::ledger {
@@ -26,7 +27,7 @@ namespace tanji::ledger {
 // provider, who cannot predict the output.
 Bytes draw_text(const Hash& ledger, const CommandId& batch, const Hash& records_root);
 Hash draw_seed(const VrfOutput& output);
-// Derives a verifier's draw key from its signing key, so the verifier has to keep one file only.
+// Derives a draw key from a key file: the verifier's signing key, or a file kept apart from it.
 VrfKey draw_key_of(const SigningKey& signer);
 
 // The records in which the drawn grams are. `micrograms` has the part of each record in the batch,
@@ -60,6 +61,24 @@ struct SampleResult {
 SampleResult judge_sample(
     const Hash& seed, std::span<const Amount> micrograms, std::span<const Finding> findings
 );
+
+// The records that a verifier has to check, in the order of the draw: those of `earlier`, which are
+// from the sample of another batch, and then one stage of the plan after the other until it
+// decides. `findings` has the wrong records, and gets `fine` for the others of the sample.
+std::vector<std::uint32_t> planned_sample(
+    const Hash& seed,
+    std::span<const Amount> micrograms,
+    std::span<const std::uint32_t> earlier,
+    std::span<Finding> findings
+);
+
+// How a verifier reached its verdict, from rules 4 on: people checked the planned sample, people
+// checked all records, or a program recomputed the batch and no person checked a record.
+enum class AttestationMethod : std::uint8_t { sample, all, program };
+inline constexpr std::array<std::string_view, 3> attestation_methods = {"sample", "all", "program"};
+constexpr std::string_view name_of(AttestationMethod method) {
+    return attestation_methods.at(static_cast<std::size_t>(method));
+}
 
 // --- Under rules 1 and 2: the log draws records ---
 

@@ -93,7 +93,7 @@ protected:
 private:
     static std::string pack(const std::string& name);
     void publish();
-    std::string proven_verdict(const Batch& batch) const;
+    std::string proven_verdict(const Batch& batch);
 };
 
 }  // namespace tanji::api

@@ -171,11 +171,19 @@ std::string Script::proven_draw(const std::string& verifier, const CommandId& ba
     return draw_key_named(verifier).prove(draw_text(world_.ledger_id(), batch, root)).hex();
 }
 
-// From rules 3 on, the verifier looks at all records unless the row says how many.
+// From rules 3 on, the verifier looks at all records unless the row says how many. From rules 4
+// on it names a method instead: `all`, or `sample` if the row names a draw.
 Order Script::order_attest(const std::string& actor, const Words& words, const Options& options) {
     Order order;
     order.type = "activity.attest";
     order.version = prove_samples(genesis_.rules) && !options.has("unproven") ? 2 : 1;
+    if (order.version == 2 && name_attestation_method(genesis_.rules) && !options.has("sampled")) {
+        order.version = 3;
+    }
+    order.version = options.has("method") ? 3 : order.version;
+    const std::string method = options.has("method") ? options.but.at("method")
+                               : options.has("draw") ? "sample"
+                                                     : "all";
     const CommandId batch = id_named(words.at(0));
     JsonWriter out;
     out.open_object().member("batch", batch.hex()).member("verdict", words.at(1));
@@ -188,8 +196,15 @@ Order Script::order_attest(const std::string& actor, const Words& words, const O
         const auto header = submitted_.find(batch);
         const std::uint64_t all = header != submitted_.end() ? header->second.count : 1;
         const std::uint64_t count = sampled.empty() ? all : std::stoull(sampled);
-        out.name("looked").raw(count == 0 ? "[]" : fmt::format("[[0,{}]]", count - 1));
-        const std::string drawer = options.has("draw") ? options.but.at("draw") : actor;
+        if (order.version == 2) {
+            out.name("looked").raw(count == 0 ? "[]" : fmt::format("[[0,{}]]", count - 1));
+        } else {
+            out.member("method", method);
+        }
+        const bool draws = order.version == 2 || method == "sample";
+        const std::string drawer = options.has("draw") ? options.but.at("draw")
+                                   : draws             ? actor
+                                                       : "none";
         out.name("draw");
         drawer == "none" ? out.null() : out.string(proven_draw(drawer, batch));
         out.member("level", "reasonable").member("statement", "for tests");

@@ -29,6 +29,35 @@ IndexRanges read_ranges_or_none(JsonReader& body, std::string_view name) {
     return ranges;
 }
 
+// The first fields of the body, from version 2 on.
+ActivityAttest read_verdict(JsonReader& body) {
+    using Verdict = ActivityAttest::Verdict;
+    ActivityAttest attest;
+    attest.batch = body.id("batch");
+    attest.verdict = static_cast<Verdict>(body.word("verdict", verdicts));
+    if (attest.verdict == Verdict::accept) {
+        body.elements("except", 0, 0);
+    } else if (attest.verdict == Verdict::accept_except) {
+        attest.except = body.ranges("except");
+    } else {  // here they are the records that were found wrong
+        attest.except = read_ranges_or_none(body, "except");
+    }
+    body.describe("except", FieldKind::ranges, 0, ranges_max);
+    return attest;
+}
+
+// Its last fields.
+void read_draw_and_report(JsonReader& body, ActivityAttest& attest) {
+    if (!body.is_null("draw")) {
+        attest.draw = body.fixed<VrfProof>("draw");
+    }
+    attest.level = levels.at(body.word("level", levels));
+    if (body.document("statement", statement_bytes_max).empty()) {
+        body.error("statement", "is empty: everybody reads it");
+    }
+    attest.report = body.digest("report");
+}
+
 // The first signer that is a verifier of this methodology. It can only be found once the batch is
 // known.
 Result<std::string> find_verifier(const Execution& execution, std::string_view methodology) {
@@ -39,11 +68,24 @@ Result<std::string> find_verifier(const Execution& execution, std::string_view m
     return *verifier;
 }
 
-// Four-eyes principle: a scheme can require a second person of the verifier to sign.
+// Four-eyes principle: a scheme can require a second person of the verifier to sign. A scheme that
+// requires none allows attestations by a program; all others still need one person.
 Status check_people(
-    const Execution& execution, std::string_view scheme, const std::string& verifier
+    const Execution& execution,
+    const ActivityAttest& attest,
+    std::string_view scheme,
+    const std::string& verifier
 ) {
-    const std::uint64_t needed = reviewers_of(execution.state, scheme);
+    const std::uint64_t people = reviewers_of(execution.state, scheme);
+    if (attest.is_by_program()) {
+        if (people == 0) {
+            return {};
+        }
+        return refuse(
+            ErrorCode::review_required, "{} does not allow attestations by a program", scheme
+        );
+    }
+    const std::uint64_t needed = std::max<std::uint64_t>(people, 1);
     const auto signed_by = std::ranges::count_if(execution.signers, [&](const Signer& signer) {
         return signer.row.command && signer.row.owner == verifier;
     });
@@ -90,7 +132,7 @@ Status check_verdict(
         );
     }
     const std::uint64_t min = std::min<std::uint64_t>(row.count, sample_min);
-    if (!attest.looked && attest.sampled < min) {
+    if (attest.is_version_1() && attest.sampled < min) {
         return refuse(
             ErrorCode::sample_incomplete, "{} records sampled, {} are needed", attest.sampled, min
         );
@@ -142,26 +184,24 @@ ActivityAttest ActivityAttest::read(JsonReader& body) {
 }
 
 ActivityAttest ActivityAttest::read_2(JsonReader& body) {
-    ActivityAttest attest;
-    attest.batch = body.id("batch");
-    attest.verdict = static_cast<Verdict>(body.word("verdict", verdicts));
-    if (attest.verdict == Verdict::accept) {
-        body.elements("except", 0, 0);
-    } else if (attest.verdict == Verdict::accept_except) {
-        attest.except = body.ranges("except");
-    } else {  // here they are the records that were found wrong
-        attest.except = read_ranges_or_none(body, "except");
+    ActivityAttest attest = read_verdict(body);
+    attest.looked = read_ranges_or_none(body, "looked");
+    read_draw_and_report(body, attest);
+    return attest;
+}
+
+ActivityAttest ActivityAttest::read_3(JsonReader& body) {
+    ActivityAttest attest = read_verdict(body);
+    attest.method = static_cast<AttestationMethod>(body.word("method", attestation_methods));
+    read_draw_and_report(body, attest);
+    // Beside the proof of the draw, a list of drawn records would reveal the batch's total.
+    const bool is_drawn = attest.method == AttestationMethod::sample;
+    if (is_drawn && attest.verdict == Verdict::reject && !attest.except.empty()) {
+        body.error("except", "must be empty in a rejection by sample");
     }
-    body.describe("except", FieldKind::ranges, 0, ranges_max);
-    attest.looked = Looked{.records = read_ranges_or_none(body, "looked"), .draw = {}};
-    if (!body.is_null("draw")) {
-        attest.looked->draw = body.fixed<VrfProof>("draw");
+    if (!is_drawn && attest.draw) {
+        body.error("draw", "must be null unless the method is sample");
     }
-    attest.level = levels.at(body.word("level", levels));
-    if (body.document("statement", statement_bytes_max).empty()) {
-        body.error("statement", "is empty: everybody reads it");
-    }
-    attest.report = body.digest("report");
     return attest;
 }
 
@@ -184,12 +224,12 @@ Status ActivityAttest::apply(Execution& execution, const ActivityTools& tools) c
         return refuse(ErrorCode::batch_state, "the batch is {}", name_of(found->state));
     }
     TRY(check_independent(execution, verifier, *found));
-    TRY(check_people(execution, found->scheme, verifier));
+    TRY(check_people(execution, *this, found->scheme, verifier));
     TRY(check_verdict_form(execution, *this));
     TRY_ASSIGN(auto found_batch, BatchEditor::find(execution, tools, batch));
     BatchEditor& editor = found_batch;
     TRY(check_verdict(execution, *this, editor, editor.row()));
-    if (looked) {
+    if (!is_version_1()) {
         if (verdict != Verdict::reject) {
             TRY(check_sample(execution, *this, editor, verifier));
         }

@@ -32,7 +32,7 @@ void note_findings(std::vector<Finding>& findings, const IndexRanges& ranges, Fi
 
 // One finding for each record of the batch. Refuses records that do not exist.
 Result<std::vector<Finding>> read_findings(const ActivityAttest& attest, std::uint32_t count) {
-    const IndexRanges& looked = attest.looked->records;
+    const IndexRanges looked = attest.looked.value_or(IndexRanges());
     for (const IndexRanges* ranges : {&looked, &attest.except}) {
         if (!ranges->empty() && ranges->back().second >= count) {
             return refuse(
@@ -80,8 +80,7 @@ Result<Hash> proven_seed(
     for (const std::string& member : possible_verifiers(execution, row, verifier)) {
         const auto key = find_draw_key(execution.state, member, row.leaves.front());
         has_key = has_key || key;
-        const auto output =
-            key && attest.looked->draw ? check_vrf(*key, text, *attest.looked->draw) : std::nullopt;
+        const auto output = key && attest.draw ? check_vrf(*key, text, *attest.draw) : std::nullopt;
         if (output) {
             return draw_seed(*output);
         }
@@ -109,21 +108,36 @@ bool rejects_without_draw(
 ) {
     const auto key = find_draw_key(execution.state, verifier, row.leaves.front());
     const bool is_replaced = key != find_draw_key(execution.state, verifier, execution.leaf);
-    const bool says_lost = is_replaced && !attest.looked->draw;
+    const bool says_lost = is_replaced && !attest.draw;
     return attest.verdict == ActivityAttest::Verdict::reject && (!key || says_lost);
+}
+
+Status check_drawn_before(
+    const BatchEditor& batch, const BatchSample& sample, std::span<const Finding> findings
+) {
+    for (const std::uint32_t index : sample.drawn_before) {
+        if (batch.is_live(index) && findings[index] == Finding::none) {
+            return refuse(
+                ErrorCode::sample_incomplete,
+                "record {} was drawn from an earlier batch and needs a finding again",
+                index
+            );
+        }
+    }
+    return {};
 }
 
 }  // namespace
 
 Status check_verdict_form(const Execution& execution, const ActivityAttest& attest) {
     const bool proves_draw = find_batch_sample(execution.state, attest.batch).has_value();
-    if (proves_draw && !attest.looked) {
+    if (proves_draw && attest.is_version_1()) {
         return refuse(
             ErrorCode::draw_not_proven,
             "the verdict does not prove the draw: this batch needs version 2 of it"
         );
     }
-    if (!proves_draw && attest.looked) {
+    if (!proves_draw && !attest.is_version_1()) {
         return refuse(
             ErrorCode::draw_not_proven,
             "the batch is older than rules 3 and needs version 1 of the verdict"
@@ -138,22 +152,23 @@ Status check_sample(
     const BatchEditor& batch,
     std::string_view verifier
 ) {
-    TRY_ASSIGN(const auto findings, read_findings(attest, batch.row().count));
-    if (execution.assume_signed && !attest.looked->draw) {
-        return {};  // it is missing like the signatures
+    TRY_ASSIGN(auto findings, read_findings(attest, batch.row().count));
+    const auto sample = find_batch_sample(execution.state, attest.batch);
+    if (attest.is_by_program()) {
+        return check_drawn_before(batch, *sample, findings);
+    }
+    // In a dry run the proof can be missing like the signatures.
+    if (attest.method == AttestationMethod::all || (execution.assume_signed && !attest.draw)) {
+        return {};
     }
     TRY_ASSIGN(const auto seed, proven_seed(execution, attest, batch.row(), verifier));
-    const auto sample = find_batch_sample(execution.state, attest.batch);
-    for (const std::uint32_t index : sample->drawn_before) {
-        if (batch.is_live(index) && findings[index] == Finding::none) {
-            return refuse(
-                ErrorCode::sample_incomplete,
-                "record {} was drawn from an earlier batch and needs a finding again",
-                index
-            );
-        }
+    const auto micrograms = drawable_micrograms(batch);
+    if (attest.looked) {
+        TRY(check_drawn_before(batch, *sample, findings));
+    } else {
+        planned_sample(seed, micrograms, sample->drawn_before, findings);
     }
-    const SampleResult result = judge_sample(seed, drawable_micrograms(batch), findings);
+    const SampleResult result = judge_sample(seed, micrograms, findings);
     if (result.says == SampleResult::Says::look_further) {
         return refuse(
             ErrorCode::sample_incomplete,
@@ -179,24 +194,45 @@ Status store_sample(
     BatchEditor& batch,
     std::string_view verifier
 ) {
+    if (attest.method) {
+        const auto method = static_cast<std::uint8_t>(*attest.method);
+        save(execution.state, schema::batch_method(attest.batch), method);
+    }
     const bool is_rejected = attest.verdict == ActivityAttest::Verdict::reject;
     if (!is_rejected && attest.except.empty()) {
         return {};
     }
     TRY_ASSIGN(const auto findings, read_findings(attest, batch.row().count));
+    if (attest.method && attest.method != AttestationMethod::sample) {
+        for (std::uint32_t index = 0; index < findings.size() && !attest.is_by_program(); ++index) {
+            if (findings[index] == Finding::wrong && batch.is_live(index)) {
+                batch.remember_drawn(index);
+            }
+        }
+        return {};
+    }
     // A dry run keeps nothing.
     if (execution.assume_signed || rejects_without_draw(execution, attest, batch.row(), verifier)) {
         return {};
     }
     TRY_ASSIGN(const auto seed, proven_seed(execution, attest, batch.row(), verifier));
     const auto drawn = draw_grams(seed, drawable_micrograms(batch), sample_plan.back().draws);
-    const std::size_t kept_anyway = is_rejected ? sample_plan.front().draws : 0;
+    // A rejection of version 3 does not say which records were wrong, so all draws are kept.
+    const PlanStep& kept_step = attest.looked ? sample_plan.front() : sample_plan.back();
+    const std::size_t kept_anyway = is_rejected ? kept_step.draws : 0;
     for (std::size_t draw = 0; draw < drawn.size(); ++draw) {
         if (draw < kept_anyway || findings[drawn[draw]] == Finding::wrong) {
             batch.remember_drawn(drawn[draw]);
         }
     }
     return {};
+}
+
+std::optional<AttestationMethod> find_attestation_method(
+    const Reader& reader, const CommandId& batch
+) {
+    const auto method = load<std::uint8_t>(reader, schema::batch_method(batch));
+    return method ? std::optional(static_cast<AttestationMethod>(*method)) : std::nullopt;
 }
 
 }  // namespace tanji::ledger

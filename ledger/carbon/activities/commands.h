@@ -11,6 +11,7 @@
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/parties/execution.h"
 #include "ledger/log/batch.h"
+#include "ledger/log/sample.h"
 
 #include <functional>
 #include <memory>
@@ -63,22 +64,23 @@ struct ActivitySubmit {
 struct ActivityAttest {
     enum class Verdict : std::uint8_t { accept, accept_except, reject };
 
-    // The verifier's sample, from version 2 of the body on.
-    struct Looked {
-        IndexRanges records;           // those in `except` were wrong, the others right
-        std::optional<VrfProof> draw;  // by its draw key
-    };
-
     CommandId batch;
     Verdict verdict = Verdict::accept;
     IndexRanges except;
     std::string level;          // limited, reasonable
     std::uint64_t sampled = 0;  // version 1: so many, as the verifier says
-    std::optional<Looked> looked;
+    // Version 2: the checked records. Those in `except` were wrong, the others right.
+    std::optional<IndexRanges> looked;
+    std::optional<AttestationMethod> method;  // version 3
+    std::optional<VrfProof> draw;             // from version 2 on, by the verifier's draw key
     Hash report;
 
     static ActivityAttest read(JsonReader& body);
     static ActivityAttest read_2(JsonReader& body);
+    static ActivityAttest read_3(JsonReader& body);
+    bool is_version_1() const { return !looked && !method; }
+    // Whether a program made it. No other attestation may be signed by a service key.
+    bool is_by_program() const { return method == AttestationMethod::program; }
     bool is_sealed(const Reader&) const { return false; }
     Status apply(Execution& execution, const ActivityTools& tools) const;
 };

@@ -59,6 +59,22 @@ Status check_author(const Reader& reader, const ParsedCommand& command) {
     );
 }
 
+// The payload of an attestation is public even if the ledger refuses it, so only a node can keep
+// its list of drawn records out of the log.
+Status check_attestation_version(const Reader& reader, const ParsedCommand& command) {
+    const auto* attest = std::get_if<ActivityAttest>(&command.body);
+    if (attest == nullptr || !attest->looked ||
+        !name_attestation_method(load<Head>(reader, schema::head())->rules)) {
+        return {};
+    }
+    return refuse_at(
+        ErrorCode::command_malformed,
+        "/v",
+        "version 2 of an attestation reveals the batch's total: under rules 4, send version 3, "
+        "which has method in place of looked"
+    );
+}
+
 // The members that governed at the end of the last governor key.
 std::vector<std::string> last_governors(const Reader& reader) {
     const TimeMs end = governed_until(reader);
@@ -164,6 +180,7 @@ Result<bool> check_harm_at(
 
 Status check_safety_guards(const Store& store, const ParsedCommand& command, TimeMs now) {
     TRY(check_author(store, command));
+    TRY(check_attestation_version(store, command));
     const std::uint64_t step = rules_activated_by(command);
     if (step == 0 && !is_decided_by_governors(command)) {
         return {};

@@ -18,7 +18,8 @@ struct ParsedCommand;
 // the one of the newer rules, but nothing is recorded. REQUIRES: the signatures were verified.
 //
 // Also refuses an open command that no member or venue has signed, with signatures_insufficient:
-// the key of a wallet would be enough to put any text into the public log.
+// the key of a wallet would be enough to put any text into the public log. From rules 4 on it
+// refuses version 2 of an attestation, with command_malformed.
 //
 // Where all governor keys have ended, it lets those return who governed last: a key.add of a
 // governor key for one of them, signed with command keys of as many as had to sign it before.

@@ -76,6 +76,14 @@ Body read_body_2(const JsonValue& body, JsonErrors& errors) {
     return read;
 }
 
+template <typename Type>
+Body read_body_3(const JsonValue& body, JsonErrors& errors) {
+    JsonReader in(body, "/body", errors);
+    Type read = Type::read_3(in);
+    in.finish();
+    return read;
+}
+
 // One version of a command's body. Versions of the same command are next to each other, the oldest
 // first.
 struct CommandType {
@@ -109,6 +117,7 @@ constexpr std::array types = {
     since_rules_2<AccountThaw>("account.thaw"),
     CommandType{"activity.attest", read_body<ActivityAttest>},
     CommandType{"activity.attest", read_body_2<ActivityAttest>, 2, 3},
+    CommandType{"activity.attest", read_body_3<ActivityAttest>, 3, 4},
     CommandType{"activity.revoke", read_body<ActivityRevoke>},
     CommandType{"activity.submit", read_body<ActivitySubmit>},
     CommandType{"activity.submit", read_body_2<ActivitySubmit>, 2, 3},

@@ -120,6 +120,7 @@ inline constexpr RowKey<CommandId> batch{'B'};
 inline constexpr RowKey<LeafIndex> batch_of_leaf{'n'};  // id of the batch that it submitted
 // What a draw from the batch needs, from rules 3 on.
 inline constexpr RowKey<CommandId> batch_sample{'7', "sample"};
+inline constexpr RowKey<CommandId> batch_method{'7', "method"};  // how its verdict was reached
 // Kind, subject, start: what is remembered of an interval that was freed. And the prefix of these
 // rows.
 inline constexpr RowKey<Text, Tag, TimeS> known_interval{'7', "known"};

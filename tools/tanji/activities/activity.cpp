@@ -339,22 +339,9 @@ Amount drawable_micrograms(std::string_view outcome, Int128 micrograms) {
 std::vector<std::uint32_t> records_to_review(
     const Draw& draw, std::span<const Amount> micrograms, const IndexRanges& wrong
 ) {
-    std::vector<std::uint32_t> records;
-    std::set<std::uint32_t> known;
-    const auto add = [&](std::uint32_t record) {
-        if (record < micrograms.size() && micrograms[record] != 0 && known.insert(record).second) {
-            records.push_back(record);
-        }
-    };
-    std::ranges::for_each(draw.earlier, add);
-    for (const ledger::PlanStep& step : ledger::sample_plan) {
-        std::ranges::for_each(ledger::draw_grams(draw.seed, micrograms, step.draws), add);
-        if (judge(draw, micrograms, ranges_of(records), wrong).says !=
-            ledger::SampleResult::Says::look_further) {
-            break;
-        }
-    }
-    return records;
+    std::vector<Finding> findings(micrograms.size(), Finding::none);
+    note(findings, wrong, Finding::wrong);
+    return planned_sample(draw.seed, micrograms, draw.earlier, findings);
 }
 
 ledger::SampleResult judge(
