@@ -25,8 +25,6 @@
 namespace tanji::api {
 namespace {
 
-constexpr Amount grams_per_tonne = 1'000'000;
-
 // Lists the parts of a certificate that its receipt does not prove. A sealed leaf does not contain
 // the statement.
 void write_unproven(JsonWriter& out, const ledger::View& view, LeafIndex index) {

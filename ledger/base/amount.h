@@ -21,6 +21,7 @@ using Amount = std::int64_t;
 
 inline constexpr Amount amount_max = 999'999'999'999'999'999;
 inline constexpr Amount micrograms_per_gram = 1'000'000;
+inline constexpr Amount grams_per_tonne = 1'000'000;
 
 // Accepts `0` and `[1-9][0-9]{0,17}`.
 std::optional<Amount> parse_amount(std::string_view text);

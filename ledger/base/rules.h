@@ -115,7 +115,7 @@ constexpr bool wait_for_crowds(std::uint64_t rules) {
     return rules == 3;
 }
 // Rules 4: credits and points are booked at once, and only their public figures wait for k people
-// (ledger/carbon/credits/figures.h).
+// (ledger/carbon/activities/figures.h).
 constexpr bool publish_figures(std::uint64_t rules) {
     return rules >= 4;
 }

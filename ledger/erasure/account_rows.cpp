@@ -1,5 +1,6 @@
 #include "ledger/erasure/account_rows.h"
 
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/parties/account.h"
@@ -176,7 +177,8 @@ void AccountRows::redact_allocation(
     const CommandId& id, const BatchRow& batch, ErasureBudget& left
 ) {
     constexpr std::size_t bytes_like_one_read = 1'024;
-    const std::size_t kept = save_grams_at_upgrade(state_, id, batch) * bytes_like_one_read;
+    const std::size_t kept = save_grams_at_upgrade(state_, id, batch) * bytes_like_one_read +
+                             forget_fresh_share(state_, id, account_.user());
     const std::string named = "\"account\":\"" + account_.text() + "\"";
     const Bytes first = schema::allocations(batch.leaves[1]);
     use(left, kept + change_first_entry(state_, first, [&](ByteView text) {

@@ -185,14 +185,11 @@ Status check_is_active(const Execution& execution, const std::string& successor)
 Status check_obligations(const Execution& execution, const std::string& member) {
     for (const auto& [credit_class, holding] : find_holdings(execution.state, member)) {
         const std::string scheme = part_of(credit_class, ClassPart::scheme);
-        const Obligation owed = find_obligation(execution.state, member, scheme);
-        if (owed.owed > 0 && holding.held > 0) {
+        const Amount owed =
+            public_debt(find_obligation(execution.state, member, scheme), execution.rules);
+        if (owed > 0 && holding.held > 0) {
             return refuse(
-                ErrorCode::obligation_outstanding,
-                "{} owes {} grams in {}",
-                member,
-                owed.owed,
-                scheme
+                ErrorCode::obligation_outstanding, "{} owes {} grams in {}", member, owed, scheme
             );
         }
     }

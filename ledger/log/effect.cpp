@@ -113,6 +113,16 @@ void describe(auto& form, Is<BookedEffect> auto& booked) {
     form.amount_or_zero("grams", booked.grams);
 }
 
+void describe(auto& form, Is<FigureEffect> auto& figure) {
+    form.unit("class", figure.credit_class);
+    if (form.has("region", figure.region)) {
+        form.unit("region", *figure.region);
+        form.unit("month", figure.month);
+    }
+    form.signed_amount("grams", figure.grams);
+    form.word("basis", figure.basis);
+}
+
 void describe(auto& form, Is<InventoryEffect> auto& inventory) {
     form.id("id", inventory.id);
     form.unit("title", inventory.title);
@@ -165,6 +175,7 @@ void describe(auto& form, Is<Effects> auto& effects) {
     }
     form.object("booked", effects.booked);
     form.object("inventory", effects.inventory);
+    form.list("figures", effects.figures);
 }
 
 // --- Writing and reading them ---

@@ -96,7 +96,7 @@ struct OfferEffect {
 struct ObligationEffect {
     std::string member;
     std::string scheme;
-    Amount owed = 0;  // the total after the command
+    Amount owed = 0;  // the total after the command; from rules 4 on, its whole tonnes
 
     bool operator==(const ObligationEffect&) const = default;
 };
@@ -137,6 +137,17 @@ struct BookedEffect {
     Amount grams = 0;
 
     bool operator==(const BookedEffect&) const = default;
+};
+
+// A published change of a class's grams, from rules 4 on (ledger/carbon/activities/figures.h).
+struct FigureEffect {
+    std::string credit_class;
+    std::optional<std::string> region;  // nothing for whole tonnes
+    std::string month;                  // YYYY-MM; only with a region
+    Int128 grams = 0;
+    std::string basis;  // crowd, tonnes, venues, whole
+
+    bool operator==(const FigureEffect&) const = default;
 };
 
 // How much an inventory emitted, and what covers it after the command.
@@ -189,6 +200,7 @@ struct Effects {
     std::optional<std::uint64_t> accounts;  // how many have records that count, of a submission
     std::optional<BookedEffect> booked;
     std::optional<InventoryEffect> inventory;
+    std::vector<FigureEffect> figures;  // from rules 4 on
 
     bool operator==(const Effects&) const = default;
 };

@@ -67,6 +67,7 @@ const std::vector<PublicShape>& system_shapes() {
         {"points.expire", {"objects"}},
         {"membership.abandon", {"objects"}},
         {"proposal.expire", {"objects"}},
+        {"backlog.book", {"objects"}, 3},
         {"membership.change", {"number", "phase", "voters", "old_voters", "learners", "decision"}},
     };
     return shapes;
@@ -195,7 +196,7 @@ void check_public(const Leaf& leaf, JsonErrors& errors) {
 
 constexpr std::array<std::string_view, 3> classes{"open", "sealed", "system"};
 constexpr std::array<std::string_view, 2> outcomes{"applied", "refused"};
-constexpr std::uint64_t leaf_version_newest = 2;
+constexpr std::uint64_t leaf_version_newest = 3;
 
 // --- Reading ---
 
@@ -399,6 +400,9 @@ void put_envelope(Leaf& leaf, const Envelope& envelope) {
 }
 
 std::uint64_t leaf_version(const Leaf& leaf) {
+    if (!leaf.effects.figures.empty()) {
+        return 3;
+    }
     if (!leaf.groups.empty() || leaf.effects.accounts || leaf.effects.booked ||
         leaf.effects.inventory) {
         return 2;

@@ -57,7 +57,7 @@ struct Envelope;
 // Copies payload and signatures into an open leaf.
 void put_envelope(Leaf& leaf, const Envelope& envelope);
 
-// The version of the leaf's text, 1 or 2. Rules 3 added what readers of version 1 do not know.
+// The version of the leaf's text, 1 to 3. Rules 3 and 4 each added what older readers do not know.
 std::uint64_t leaf_version(const Leaf& leaf);
 std::string to_text(const Leaf& leaf);
 

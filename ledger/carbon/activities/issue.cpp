@@ -1,6 +1,7 @@
 #include "ledger/carbon/activities/issue.h"
 
 #include "ledger/base/rules.h"
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/methodology/cap.h"
 #include "ledger/carbon/parties/account.h"
@@ -13,6 +14,8 @@
 #include <algorithm>
 #include <cassert>
 #include <map>
+#include <utility>
+#include <vector>
 
 namespace tanji::ledger {
 namespace {
@@ -146,6 +149,7 @@ Status issue(
     assert(scheme.has_value());
     const auto sums = sum_by_account(batch);
     AnonymitySet crowd;
+    std::vector<FreshShare> shares;
     // Points are awarded by the version in force now, even if the batch was submitted under an
     // older one.
     const auto programme =
@@ -161,7 +165,16 @@ Status issue(
         if (leaves) {
             give_to_nobody(execution, *scheme, given);
         }
-        crowd.add(std::min<Int128>(given.grams, sum.counted_first / micrograms_per_gram));
+        const auto fresh = static_cast<Amount>(
+            std::clamp<Int128>(sum.counted_first / micrograms_per_gram, 0, given.grams)
+        );
+        if (publish_figures(execution.rules)) {
+            shares.push_back(
+                {.account = account.user(), .grams = batch.has_public_sums() ? 0 : fresh}
+            );
+        } else {
+            crowd.add(fresh);
+        }
         if (scheme->credits) {
             TRY(book_credits(execution, row.credit_class, account, given));
         }
@@ -188,6 +201,12 @@ Status issue(
             .points = given.points,
         });
     }
+    row.state = BatchState::issued;
+    row.issued_at = execution.now;
+    if (publish_figures(execution.rules)) {
+        execution.effects.batch = BatchEffect{.id = id, .state = "issued"};
+        return report_issue(execution, id, row, batch.methodology(), std::move(shares));
+    }
     if (!batch.has_public_sums()) {
         TRY(crowd.check(anonymity_threshold(execution.state)));
     }
@@ -195,8 +214,6 @@ Status issue(
         row.first = issued_before + 1;
         row.last = issued_before + row.grams;
     }
-    row.state = BatchState::issued;
-    row.issued_at = execution.now;
     execution.effects.batch = BatchEffect{
         .id = id,
         .state = "issued",

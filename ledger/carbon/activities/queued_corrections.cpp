@@ -1,5 +1,6 @@
 #include "ledger/carbon/activities/queued_corrections.h"
 
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/points/lot.h"
@@ -121,6 +122,34 @@ std::map<Account, Amount> untouched_grams(
     return grams;
 }
 
+// REQUIRES: the batch awarded points.
+std::string sponsor_of_batch(const Reader& reader, const BatchRow& row) {
+    const auto programme = find_programme(reader, row.programme, row.programme_version);
+    assert(programme.has_value());
+    return sponsor_of(*programme, row.provider);
+}
+
+Status book_sums(Execution& execution, const BatchRow& row, const QueuedCorrection& sum) {
+    if (grams_of(sum) > 0) {
+        const Correction correction = {
+            .scheme = row.scheme,
+            .credit_class = row.credit_class,
+            .provider = row.provider,
+            .reserved = sum.reserved,
+            .set_aside = sum.held,
+            .spent = sum.spent,
+        };
+        TRY(correct(execution, correction));
+    }
+    if (sum.unbacked > 0) {
+        add_unbacked(
+            execution.state, row.programme, sponsor_of_batch(execution.state, row), sum.unbacked
+        );
+        save(execution.state, schema::unbacked_by(execution.leaf), sum.unbacked);
+    }
+    return {};
+}
+
 }  // namespace
 
 bool QueuedCorrection::is_empty() const {
@@ -143,11 +172,7 @@ QueuedCorrections::QueuedCorrections(
       min_(anonymity_threshold(execution.state)) {
     const BatchRow& row = batch.row();
     if (row.programme_version != 0) {
-        const auto programme =
-            find_programme(execution.state, row.programme, row.programme_version);
-        assert(programme.has_value());
-        sponsor_ = sponsor_of(*programme, row.provider);
-        programme_ = fmt::format("{} {}", row.programme, sponsor_);
+        programme_ = fmt::format("{} {}", row.programme, sponsor_of_batch(execution.state, row));
     }
 }
 
@@ -288,7 +313,6 @@ Status QueuedCorrections::publish(CorrectedAccounts booked) {
 }
 
 Status QueuedCorrections::book(const CorrectedAccounts& corrected, std::uint64_t batches) {
-    const BatchRow& row = batch_.row();
     QueuedCorrection sum;
     for (const auto& [account, correction] : corrected) {
         add_to(sum, correction);
@@ -296,21 +320,7 @@ Status QueuedCorrections::book(const CorrectedAccounts& corrected, std::uint64_t
     if (sum.is_empty()) {
         return {};
     }
-    if (grams_of(sum) > 0) {
-        const Correction correction = {
-            .scheme = row.scheme,
-            .credit_class = row.credit_class,
-            .provider = row.provider,
-            .reserved = sum.reserved,
-            .set_aside = sum.held,
-            .spent = sum.spent,
-        };
-        TRY(correct(execution_, correction));
-    }
-    if (sum.unbacked > 0) {
-        add_unbacked(execution_.state, row.programme, sponsor_, sum.unbacked);
-        ledger::save(execution_.state, schema::unbacked_by(execution_.leaf), sum.unbacked);
-    }
+    TRY(book_sums(execution_, batch_.row(), sum));
     execution_.effects.booked = BookedEffect{
         .batches = batches,
         .records = sum.records,
@@ -320,6 +330,50 @@ Status QueuedCorrections::book(const CorrectedAccounts& corrected, std::uint64_t
         .grams = grams_of(sum),
     };
     return {};
+}
+
+std::optional<std::pair<CommandId, std::size_t>> book_queued(
+    Execution& execution, const ActivityTools& tools, std::size_t max
+) {
+    State& state = execution.state;
+    constexpr std::size_t account_bytes = 2 * UserId::length + 1;  // at the end of each key
+    Bytes batch_prefix;
+    std::vector<Bytes> keys;
+    QueuedCorrection sum;
+    const ByteView all = schema::all_queued_corrections;
+    state.scan(all, schema::end_of(all), [&](ByteView key, ByteView value) {
+        if (keys.empty()) {
+            batch_prefix = key.substr(0, key.size() - account_bytes);
+        } else if (!key.starts_with(batch_prefix)) {
+            return false;
+        }
+        keys.emplace_back(key);
+        add_to(sum, decoded<QueuedCorrection>(value));
+        return keys.size() < max;
+    });
+    if (keys.empty()) {
+        return std::nullopt;
+    }
+    const auto id = *CommandId::from(batch_prefix.substr(batch_prefix.size() - CommandId::length));
+    BatchRow row = *find_batch(state, id);
+    if (grams_of(sum) > amount_max - find_scheme_totals(state, row.scheme).revoked) {
+        return std::nullopt;  // the only way in which booking fails
+    }
+    const LoweredBatch lowered = {
+        .id = id,
+        .row = row,
+        .methodology = tools.methods.methodology(*find_methodology(state, row.methodology)),
+        .grams = grams_of(sum),
+        .accounts = {},
+    };
+    const bool is_booked = book_sums(execution, row, sum) && report_revocation(execution, lowered);
+    assert(is_booked);
+    for (const Bytes& key : keys) {
+        state.erase(key);
+    }
+    row.leaves.push_back(execution.leaf);
+    save(state, schema::batch(id), row);
+    return std::pair(id, keys.size());
 }
 
 }  // namespace tanji::ledger

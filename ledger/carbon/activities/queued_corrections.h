@@ -1,4 +1,4 @@
-// k-anonymous publication of corrections, from rules 3 on
+// k-anonymous publication of corrections, only under rules 3
 // (docs/rules.md, "Corrections and crowds"). Revoked credits become unusable at once, but their
 // sums are queued until a large enough anonymity set is behind them. Corrections are grouped or
 // withheld so that the difference of two published sums does not expose a few accounts (a
@@ -12,9 +12,12 @@
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/state/store/overlay.h"
 
+#include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
+#include <utility>
 
 namespace tanji::ledger {
 
@@ -79,10 +82,15 @@ private:
     Execution& execution_;
     const BatchEditor& batch_;
     CommandId id_;
-    std::string sponsor_;    // of the points; empty without a programme
-    std::string programme_;  // slug and sponsor
+    std::string programme_;  // slug and sponsor; empty without a programme
     std::uint64_t min_;
 };
+
+// After the upgrade to rules 4: books up to `max` queued corrections of one batch. Returns the
+// batch and how many they were, or nothing if none is left that can be booked. REQUIRES: max > 0.
+std::optional<std::pair<CommandId, std::size_t>> book_queued(
+    Execution& execution, const ActivityTools& tools, std::size_t max
+);
 
 // The class in the key of such a row.
 std::string class_of_queued(ByteView key);

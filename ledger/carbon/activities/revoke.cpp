@@ -1,10 +1,11 @@
 // Executes activity.revoke (docs/rules.md, "Correction"): claws back the credits and points that
 // records of an issued batch earned, within the scheme's correction period. Balances fall at once.
-// Rules 1 and 2 publish the sums in the same leaf; later rules queue them until they are
-// k-anonymous (queued_corrections.h).
+// Rules 1 and 2 publish the sums in the same leaf, rules 3 queue them until they are k-anonymous
+// (queued_corrections.h), and later rules publish only figures (figures.h).
 
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/activities/issue.h"
 #include "ledger/carbon/activities/queued_corrections.h"
 #include "ledger/carbon/credits/book.h"
@@ -150,14 +151,18 @@ std::optional<Programme> awarding_programme(const Execution& execution, const Ba
     return programme;
 }
 
-// Corrects the accounts and publishes the sums at once, under rules 1 and 2.
-Status correct_in_public(
+// Corrects the accounts, the reserve and the obligation at once.
+Status correct_at_once(
     Execution& execution,
-    const BatchRow& row,
+    const BatchEditor& editor,
     const CommandId& batch,
     const Losses& lost,
     const CorrectionTerms& terms
 ) {
+    const BatchRow& row = editor.row();
+    LoweredBatch lowered = {
+        .id = batch, .row = row, .methodology = editor.methodology(), .accounts = {}
+    };
     Correction correction = {
         .scheme = row.scheme,
         .credit_class = row.credit_class,
@@ -167,7 +172,10 @@ Status correct_in_public(
         correction.accounts.push_back(lower_allocation(
             execution, batch, account, loss.micrograms, terms.reserve_ppm, correction.reserved
         ));
+        lowered.grams += correction.accounts.back().held;
+        lowered.accounts.push_back(account.user());
     }
+    lowered.grams += correction.reserved;
     if (terms.credits) {
         TRY(correct(execution, correction));
     }
@@ -181,10 +189,10 @@ Status correct_in_public(
         add_unbacked(execution.state, programme->slug, sponsor, unbacked);
         save(execution.state, schema::unbacked_by(execution.leaf), unbacked);
     }
-    return {};
+    return publish_figures(execution.rules) ? report_revocation(execution, lowered) : Status();
 }
 
-// Corrects the accounts at once, but publishes the sums only when they are k-anonymous.
+// Under rules 3: corrects the accounts at once, but books the sums only when they are k-anonymous.
 Status correct_in_private(
     Execution& execution,
     const BatchEditor& editor,
@@ -274,9 +282,8 @@ Status ActivityRevoke::apply(Execution& execution, const ActivityTools& tools) c
     if (enforce_k_anonymity(execution.rules)) {
         save_grams_at_upgrade(execution.state, batch, *found);
     }
-    TRY(enforce_k_anonymity(execution.rules)
-            ? correct_in_private(execution, editor, batch, lost, terms)
-            : correct_in_public(execution, *found, batch, lost, terms));
+    TRY(wait_for_crowds(execution.rules) ? correct_in_private(execution, editor, batch, lost, terms)
+                                         : correct_at_once(execution, editor, batch, lost, terms));
     editor.save_changes();
     return {};
 }

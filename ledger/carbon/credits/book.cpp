@@ -1,6 +1,7 @@
 #include "ledger/carbon/credits/book.h"
 
 #include "ledger/base/outcome.h"
+#include "ledger/base/rules.h"
 #include "ledger/state/store/schema.h"
 
 #include <algorithm>
@@ -74,22 +75,6 @@ const CreditLocation set_aside_location = {.bucket = CreditBucket::held};  // of
 
 Amount reserved_of(const Reader& reader, std::string_view credit_class) {
     return find_class(reader, credit_class).value_or(ClassSupply{}).reserved;
-}
-
-// This cannot overflow, because `owed` is part of the revoked total, which was checked before.
-void add_obligation(Execution& execution, const Correction& correction, Amount owed) {
-    Obligation obligation =
-        find_obligation(execution.state, correction.provider, correction.scheme);
-    if (obligation.owed == 0) {
-        obligation.since = execution.now;
-    }
-    obligation.owed += owed;
-    save(execution.state, schema::obligation(correction.provider, correction.scheme), obligation);
-    execution.effects.obligation = ObligationEffect{
-        .member = correction.provider,
-        .scheme = correction.scheme,
-        .owed = obligation.owed,
-    };
 }
 
 }  // namespace
@@ -190,6 +175,36 @@ Obligation find_obligation(const Reader& reader, std::string_view member, std::s
     return load<Obligation>(reader, schema::obligation(member, scheme)).value_or(Obligation{});
 }
 
+Amount whole_tonnes(Amount grams) {
+    return grams - grams % grams_per_tonne;
+}
+
+Amount public_debt(const Obligation& obligation, std::uint64_t rules) {
+    return publish_figures(rules) ? whole_tonnes(obligation.owed) : obligation.owed;
+}
+
+void change_obligation(
+    Execution& execution, const std::string& member, const std::string& scheme, Amount by
+) {
+    Obligation obligation = find_obligation(execution.state, member, scheme);
+    const Amount before = public_debt(obligation, execution.rules);
+    const bool is_new = obligation.owed == 0;
+    obligation.owed += by;
+    const Amount after = public_debt(obligation, execution.rules);
+    if (is_new || (before == 0 && after > 0)) {
+        obligation.since = execution.now;
+    }
+    if (obligation.owed == 0) {
+        execution.state.erase(schema::obligation(member, scheme));
+    } else {
+        save(execution.state, schema::obligation(member, scheme), obligation);
+    }
+    if (after != before) {
+        execution.effects.obligation =
+            ObligationEffect{.member = member, .scheme = scheme, .owed = after};
+    }
+}
+
 Amount segregate_credits(
     Execution& execution, std::string_view credit_class, const Account& account, Amount grams
 ) {
@@ -258,7 +273,8 @@ Result<Corrected> correct(Execution& execution, const Correction& correction) {
     }
     corrected.owed = short_of - more;
     if (corrected.owed > 0) {
-        add_obligation(execution, correction, corrected.owed);
+        // No overflow: it is part of the revoked total.
+        change_obligation(execution, correction.provider, correction.scheme, corrected.owed);
     }
     totals.revoked += wanted;
     totals.reversed += corrected.reversed;

@@ -13,6 +13,7 @@
 #include "ledger/state/store/overlay.h"
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <string>
@@ -134,13 +135,24 @@ std::vector<std::pair<CommandId, Retirement>> find_retirements(
 // Grams that a provider owes in a scheme, because nothing else could cover a revocation.
 struct Obligation {
     Amount owed = 0;
-    TimeMs since = 0;  // when `owed` last rose from zero
+    TimeMs since = 0;  // when `owed` or public_debt() last rose from zero
 
     template <typename Archive>
     void serialize(Archive& archive) {
         archive(owed, since);
     }
 };
+
+// Rounds towards zero. The result is in grams.
+Amount whole_tonnes(Amount grams);
+// The part of an obligation that leaves show, and that refuses commands. From rules 4 on these are
+// its whole tonnes, because a smaller change can be one person's ride.
+Amount public_debt(const Obligation& obligation, std::uint64_t rules);
+// Changes an obligation, and sets effects.obligation if its public part changes. REQUIRES: `by` is
+// not 0, and the result is not negative.
+void change_obligation(
+    Execution& execution, const std::string& member, const std::string& scheme, Amount by
+);
 
 // All grams that were revoked in a scheme. They have been taken back (reversed) or are owed by
 // providers: revoked = reversed + owed (docs/rules.md, invariant 4).
@@ -167,14 +179,14 @@ struct TakeBack {
 
 // Covers revoked grams in the order of docs/rules.md, "Correction": from the batch's own reserve
 // (`reserved`), from the accounts, from the reserve of the class, and last as an obligation of the
-// provider. Sets effects.obligation if the provider owes something.
+// provider. Sets effects.obligation if the provider's public debt rises.
 struct Correction {
     std::string scheme;
     std::string credit_class;
     std::string provider;
     Amount reserved = 0;
     std::vector<TakeBack> accounts = {};  // in bytewise order
-    // From rules 3 on, the accounts have lost the grams before (segregate_credits).
+    // Under rules 3, the accounts have lost the grams before (segregate_credits).
     Amount set_aside = 0;
     Amount spent = 0;  // what the accounts had spent by then
 };

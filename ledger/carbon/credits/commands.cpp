@@ -27,12 +27,12 @@ Status require_no_obligation(
 ) {
     const Obligation obligation =
         find_obligation(execution.state, account.text(), part_of(credit_class, ClassPart::scheme));
-    if (obligation.owed > 0) {
+    if (const Amount owed = public_debt(obligation, execution.rules); owed > 0) {
         return refuse(
             ErrorCode::obligation_outstanding,
             "{} owes {} grams in {}",
             account.text(),
-            obligation.owed,
+            owed,
             part_of(credit_class, ClassPart::scheme)
         );
     }
@@ -165,15 +165,15 @@ CreditCancel CreditCancel::read(JsonReader& body) {
     return cancel;
 }
 
-bool CreditCancel::is_sealed(const Reader& reader) const {
-    return names_user(reader, account);
+bool CreditCancel::is_sealed(const Reader& reader, std::uint64_t rules) const {
+    return publish_figures(rules) || names_user(reader, account);
 }
 
 Status CreditCancel::apply(Execution& execution) const {
     TRY(require_payer(execution, account, instructed));
     TRY(require_class(execution, credit_class));
     const std::string scheme = part_of(credit_class, ClassPart::scheme);
-    Obligation obligation = find_obligation(execution.state, account.text(), scheme);
+    const Obligation obligation = find_obligation(execution.state, account.text(), scheme);
     if (amount > obligation.owed) {
         return refuse(
             ErrorCode::obligation_exceeded,
@@ -187,22 +187,11 @@ Status CreditCancel::apply(Execution& execution) const {
     TRY(require_held(execution, account, credit_class, amount));
     const CreditLocation reversed = {.bucket = CreditBucket::reversed};
     TRY(post_credits(execution, credit_class, held_by(account), reversed, amount));
-    obligation.owed -= amount;
-    const Bytes key = schema::obligation(account.text(), scheme);
-    if (obligation.owed == 0) {
-        execution.state.erase(key);
-    } else {
-        save(execution.state, key, obligation);
-    }
+    change_obligation(execution, account.text(), scheme, -amount);
     SchemeTotals totals = find_scheme_totals(execution.state, scheme);
     totals.reversed += amount;
     totals.owed -= amount;
     save(execution.state, schema::scheme_totals(scheme), totals);
-    execution.effects.obligation = ObligationEffect{
-        .member = account.text(),
-        .scheme = scheme,
-        .owed = obligation.owed,
-    };
     return {};
 }
 

@@ -75,7 +75,8 @@ struct CreditCancel {
     bool instructed = false;
 
     static CreditCancel read(JsonReader& body);
-    bool is_sealed(const Reader& reader) const;
+    // From rules 4 on always, because the amount can be that of one revoked ride.
+    bool is_sealed(const Reader& reader, std::uint64_t rules) const;
     Status apply(Execution& execution) const;
 };
 

@@ -84,9 +84,10 @@ private:
     bool is_stored_;
 };
 
-// Whether the points that leave one account may be public.
-bool shows_single_accounts(const Execution& execution) {
-    return !enforce_k_anonymity(execution.rules) || anonymity_threshold(execution.state) == 1;
+// Whether the points that leave one account can be booked at once. Under rules 3 the leaf would
+// show them.
+bool books_at_once(const Execution& execution) {
+    return !wait_for_crowds(execution.rules) || anonymity_threshold(execution.state) == 1;
 }
 
 // The account that gets the points which this one loses now. It was never opened. Others cannot
@@ -305,13 +306,13 @@ void return_redeemed(
 Amount take_back(
     Execution& execution, const Account& account, std::string_view programme, Amount points
 ) {
-    const bool is_public = shows_single_accounts(execution);
+    const bool is_booked = books_at_once(execution);
     Amount missing = points;
     const auto lots = lots_of(execution.state, account, programme);
     const auto take = [&](const LotId& id, Amount max, PointsBucket from, TimeMs available_at) {
         const Amount taken = std::min(missing, max);
         missing -= taken;
-        if (taken > 0 && is_public) {
+        if (taken > 0 && is_booked) {
             move_points(execution, id, from, PointsBucket::revoked, taken);
         } else if (taken > 0) {
             set_aside(execution, id, from, available_at, taken);
@@ -346,7 +347,7 @@ Amount take_back(
 
 void give_up(Execution& execution, const Lots& lots) {
     for (const auto& [id, lot] : lots) {
-        if (shows_single_accounts(execution)) {
+        if (books_at_once(execution)) {
             expire(execution, id);
             continue;
         }
@@ -417,6 +418,9 @@ Result<Amount> award_points(
         .sponsor = sponsor_of(programme, provider),
     };
     TRY(award(execution, programme, lot, points));
+    if (publish_figures(execution.rules) && before.awarded_month == 0) {
+        count_earner(execution.state, programme.slug, before.month);
+    }
     Purse purse = find_purse(execution.state, account, programme.slug);
     purse.day = before.day;
     purse.awarded_day = before.awarded_day + points;

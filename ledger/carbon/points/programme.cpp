@@ -5,6 +5,7 @@
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/carbon/parties/scheme.h"
+#include "ledger/carbon/points/points_book.h"
 #include "ledger/state/store/schema.h"
 
 #include <algorithm>
@@ -255,6 +256,36 @@ TimeMs expires_at(const Programme& programme, TimeMs awarded) {
 TimeMs grace_until(const Programme& programme, TimeMs now) {
     const TimeMs last = now + programme.refund_grace_days * ms_per_day;
     return start_of_programme_day(programme, day_of(programme, last) + 1);
+}
+
+std::vector<std::pair<Month, ProgrammeActivity>> find_programme_activity(
+    const Reader& reader, std::string_view slug
+) {
+    return numbered_rows<ProgrammeActivity, Month>(reader, schema::programme_activity_of(slug));
+}
+
+void count_programme_activity(Execution& execution, const std::vector<Move>& moves) {
+    for (const Move& move : moves) {
+        const auto total = move.from == name_of(PointsBucket::awarded) ? &ProgrammeActivity::awarded
+                           : move.to == name_of(PointsBucket::expired) ? &ProgrammeActivity::expired
+                           : move.to == name_of(PointsBucket::revoked) ? &ProgrammeActivity::revoked
+                                                                       : nullptr;
+        if (total == nullptr) {
+            continue;
+        }
+        const Month month = month_of(*find_programme(execution.state, move.unit), execution.now);
+        const Bytes key = schema::programme_activity(move.unit, month);
+        auto row = load<ProgrammeActivity>(execution.state, key).value_or(ProgrammeActivity{});
+        row.*total += move.amount;  // no overflow: at most what was ever awarded
+        save(execution.state, key, row);
+    }
+}
+
+void count_earner(State& state, std::string_view slug, Month month) {
+    Bytes key = schema::programme_activity(slug, month);
+    auto row = load<ProgrammeActivity>(state, key).value_or(ProgrammeActivity{});
+    ++row.earners;
+    save(state, std::move(key), row);
 }
 
 }  // namespace tanji::ledger

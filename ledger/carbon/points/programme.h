@@ -14,6 +14,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace tanji::ledger {
@@ -86,6 +87,27 @@ std::optional<Programme> find_programme(
 );
 // The newest version of each programme, sorted by slug.
 std::vector<Programme> find_programmes(const Reader& reader);
+
+// What a programme did in a local month, from rules 4 on. It is private, like the points supply.
+struct ProgrammeActivity {
+    Amount awarded = 0;
+    Amount expired = 0;
+    Amount revoked = 0;
+    std::uint64_t earners = 0;  // accounts that were awarded points
+
+    template <typename Archive>
+    void serialize(Archive& archive) {
+        archive(awarded, expired, revoked, earners);
+    }
+};
+// Sorted by month.
+std::vector<std::pair<Month, ProgrammeActivity>> find_programme_activity(
+    const Reader& reader, std::string_view slug
+);
+// Adds the totals of a leaf's postings of points to the present month.
+void count_programme_activity(Execution& execution, const std::vector<Move>& moves);
+// Counts an account's first award of the month.
+void count_earner(State& state, std::string_view slug, Month month);
 
 // Publishes the next version of a programme.
 struct ProgrammePublish {

@@ -3,10 +3,13 @@
 #include "ledger/base/crypto.h"
 #include "ledger/base/multi_hash.h"
 #include "ledger/base/rules.h"
+#include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/custody.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/carbon/points/offer.h"
+#include "ledger/carbon/points/points_book.h"
+#include "ledger/carbon/points/programme.h"
 #include "ledger/erasure/erased_history.h"
 #include "ledger/governance/genesis.h"
 #include "ledger/governance/membership_decide.h"
@@ -82,6 +85,20 @@ std::vector<Move> total_moves(const std::vector<Line>& lines, bool credits) {
 // Such a move changes no supply, and one person alone can be behind it.
 bool is_between_accounts(const Move& move) {
     return move.from == move.to;
+}
+
+// From rules 4 on, leaves show only the moves of retirements and redemptions. Any other amount
+// could be subtracted from a figure.
+void hide_moves(Effects& effects) {
+    const auto is_spending = [](std::string_view bucket) {
+        return bucket == name_of(PointsBucket::held) || bucket == name_of(PointsBucket::redeemed);
+    };
+    std::erase_if(effects.points, [&](const Move& move) {
+        return !is_spending(move.from) && !is_spending(move.to);
+    });
+    std::erase_if(effects.credits, [](const Move& move) {
+        return move.to != name_of(CreditBucket::retired);
+    });
 }
 
 // The salt of the command that opened the user's account. Zero if the account is a member, a venue
@@ -537,7 +554,10 @@ LeafEntries close_entries(Execution& execution) {
     entries.debts = texts_of(hidden_debts(execution));
     execution.effects.credits = total_moves(entries.lines, true);
     execution.effects.points = total_moves(entries.lines, false);
-    if (enforce_k_anonymity(execution.rules)) {
+    if (publish_figures(execution.rules)) {
+        count_programme_activity(execution, execution.effects.points);
+        hide_moves(execution.effects);
+    } else if (enforce_k_anonymity(execution.rules)) {
         std::erase_if(execution.effects.credits, is_between_accounts);
         std::erase_if(execution.effects.points, is_between_accounts);
     }

@@ -3,6 +3,7 @@
 #include "ledger/base/bytes.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/queued_corrections.h"
 #include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/points/lot.h"
 #include "ledger/carbon/points/redemption.h"
@@ -26,7 +27,7 @@ struct DueItem {
     Bytes what;
 };
 
-// The lots that a sweep books, from rules 3 on. Its leaf says how many points of each programme
+// The lots that a sweep books, under rules 3. Its leaf says how many points of each programme
 // matured or expired, so they need an anonymity set (ledger/carbon/parties/anonymity_set.h).
 struct DueLots {
     // The lots of one programme each. Those that stay due, if any, form an anonymity set.
@@ -234,16 +235,16 @@ void carry_out_due(
         case schema::Due::proposal:
             expire_proposal(execution.state, *CommandId::from(item.what), execution.leaf);
             break;
-        case schema::Due::erase:
-            break;  // makes no leaf (ledger/erasure/erasure.h)
+        case schema::Due::erase:    // makes no leaf (ledger/erasure/erasure.h)
+        case schema::Due::backlog:  // has a sweep of its own
+            break;
     }
 }
 
-// From rules 3 on, if the points that mature or expire need an anonymity set.
+// Under rules 3, if the points that mature or expire need an anonymity set.
 bool needs_k_anonymity(const Execution& execution, schema::Due kind) {
     const bool has_lots = kind == schema::Due::mature || kind == schema::Due::expire;
-    return has_lots && enforce_k_anonymity(execution.rules) &&
-           anonymity_threshold(execution.state) > 1;
+    return has_lots && wait_for_crowds(execution.rules) && anonymity_threshold(execution.state) > 1;
 }
 
 void set_due(State& state, schema::Due kind, const DueItem& item, TimeMs later) {
@@ -276,11 +277,44 @@ Swept sweep_lots(
     return swept;
 }
 
+// After the upgrade from rules 3, ends what waited for an anonymity set. Expired lots become due
+// again, and queued corrections are booked, with one leaf for each batch.
+Swept sweep_backlog(Execution& execution, const ActivityTools& tools, SweepBudget& left) {
+    State& state = execution.state;
+    std::vector<DueItem> lots;
+    const Bytes from = schema::due(schema::Due::expire, lots_wait_until, {});
+    const Bytes end = schema::end_of(schema::all_due(schema::Due::expire));
+    state.scan(from, end, [&](ByteView key, ByteView) {
+        if (lots.size() < left.items) {
+            lots.push_back(item_of(key));
+        }
+        return lots.size() < left.items;
+    });
+    for (const DueItem& lot : lots) {
+        set_due(state, schema::Due::expire, lot, lot_of_key(lot.what).expires_at);
+    }
+    left.items -= lots.size();
+    if (left.items == 0) {
+        return {};
+    }
+    if (const auto booked = book_queued(execution, tools, left.items)) {
+        left.items -= booked->second;
+        return {.items = booked->second, .objects = {booked->first}, .is_leaf_full = true};
+    }
+    for (const DueItem& item : items_due(state, schema::Due::backlog, execution.now, 1)) {
+        state.erase(schema::due(schema::Due::backlog, item.due, item.what));
+    }
+    return {};
+}
+
 }  // namespace
 
 Swept sweep(
     Execution& execution, const ActivityTools& tools, const SweepKind& kind, SweepBudget& left
 ) {
+    if (kind.due == schema::Due::backlog) {
+        return sweep_backlog(execution, tools, left);
+    }
     if (needs_k_anonymity(execution, kind.due)) {
         return sweep_lots(execution, tools, kind, left);
     }

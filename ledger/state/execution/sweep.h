@@ -1,7 +1,7 @@
 // Sweeps, the ledger's deterministic timers: holds, points, batches and proposals that are due by
 // ledger time are processed at the start of a block, from an index ordered by deadline. A budget
 // bounds the work per block. Expired points and holds are refused by ledger time, not by the sweep,
-// so nothing expired can be used while sweeps are behind. From rules 3 on, points are swept in
+// so nothing expired can be used while sweeps are behind. Under rules 3, points are swept in
 // anonymity sets, because the leaf publishes their totals (k-anonymity).
 
 #pragma once
@@ -36,13 +36,14 @@ struct SweepKind {
     std::string_view type;
     bool names_objects;  // whether the leaf lists the ids; lots are not public
 };
-inline constexpr std::array<SweepKind, 6> sweep_kinds = {{
+inline constexpr std::array<SweepKind, 7> sweep_kinds = {{
     {schema::Due::hold, "redemption.expire", true},
     {schema::Due::mature, "points.mature", false},
     {schema::Due::expire, "points.expire", false},
     {schema::Due::lapse, "activity.lapse", true},
     {schema::Due::abandon, "membership.abandon", true},
     {schema::Due::proposal, "proposal.expire", true},
+    {schema::Due::backlog, "backlog.book", true},
 }};
 
 // Books the items of one kind that are due at or before the execution's time, in the order of (due

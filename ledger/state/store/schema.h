@@ -132,6 +132,18 @@ inline constexpr RowKey<Text, Text, Text> queued_corrections_of{'7', "waiting"};
 inline constexpr RowKey<Text, Text, Text, CommandId> queued_corrections_in{'7', "waiting"};
 inline constexpr RowKey<CommandId> partly_booked{'7', "booked"};  // a batch with public corrections
 inline constexpr RowKey<CommandId> grams_at_upgrade{'7', "at-step"};  // batch: what was left of it
+// Figures, from rules 4 on (ledger/carbon/activities/figures.h). A cell is class, region and month.
+inline constexpr RowKey<Text> class_figures{'7', "class-figures"};
+inline constexpr RowKey<> all_class_figures{'7', "class-figures"};
+inline constexpr RowKey<Text> unpublished{'7', "unpublished"};  // class
+inline constexpr RowKey<> all_unpublished{'7', "unpublished"};
+inline constexpr RowKey<Text, Text, Text> cell_figures{'7', "figures"};  // their sum
+inline constexpr RowKey<Text> cell_figures_of{'7', "figures"};           // class
+inline constexpr RowKey<> all_cell_figures{'7', "figures"};
+inline constexpr RowKey<Text, Text, Text> cell_gap{'7', "gap"};
+inline constexpr RowKey<> all_cell_gaps{'7', "gap"};
+inline constexpr RowKey<CommandId> batch_figure{'7', "batch-figure"};
+inline constexpr RowKey<> all_batch_figures{'7', "batch-figure"};
 inline constexpr RowKey<CommandId> results{'r'};  // batch: outcome and micrograms per record
 // What a person had erased, and those who did by the leaf of their request
 // (ledger/erasure/erasure.h).
@@ -192,6 +204,9 @@ inline constexpr RowKey<Text, CommandId> voucher_asked{'7', "voucher"};  // merc
 inline constexpr RowKey<Text, LeafIndex> sale{'#'};                      // merchant, leaf
 // The points that a programme redeemed in a month.
 inline constexpr RowKey<Text, std::int64_t> programme_month{'='};
+// Programme, month: the points that it awarded and ended, from rules 4 on.
+inline constexpr RowKey<Text, std::int64_t> programme_activity{'7', "activity"};
+inline constexpr RowKey<Text> programme_activity_of{'7', "activity"};  // programme
 // The programme, the month and the two members.
 inline constexpr RowKey<Text, std::int64_t, Text, Text> clearing_month{'&'};
 Bytes clearing_row(ByteView month, std::uint64_t row);       // canonical text, from row 1 on
@@ -199,8 +214,8 @@ inline constexpr RowKey<CommandId> closing{'$'};             // the clearing mon
 inline constexpr RowKey<CommandId, LeafIndex> payment{'+'};  // closing, leaf
 // The programme, the month, debtor and creditor.
 inline constexpr RowKey<Text, std::int64_t, Text, Text> position{'W'};
-// Things that fall due at a time. The sweep handles one kind after the other, in this order.
-enum class Due : std::uint8_t { hold, mature, expire, lapse, abandon, proposal, erase };
+// Things that fall due at a time. The sweep handles one kind after the other.
+enum class Due : std::uint8_t { hold, mature, expire, lapse, abandon, proposal, erase, backlog };
 inline constexpr std::array due_kinds = {
     Due::hold,
     Due::mature,
@@ -209,6 +224,7 @@ inline constexpr std::array due_kinds = {
     Due::abandon,
     Due::proposal,
     Due::erase,
+    Due::backlog,
 };
 Bytes due(Due kind, TimeMs time, ByteView what);
 Bytes due_until(Due kind, TimeMs time);  // above all keys that are due at or before `time`

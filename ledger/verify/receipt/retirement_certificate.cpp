@@ -12,7 +12,6 @@ namespace tanji::ledger {
 namespace {
 
 constexpr std::size_t certificate_bytes_max = 2 * receipt_bytes_max;
-constexpr Amount grams_per_tonne = 1'000'000;
 constexpr std::size_t person_name_bytes_max = 256;
 
 // Members that are not compared with the leaf. `opening` is checked by itself.
