@@ -88,7 +88,7 @@ std::string scheme_json(const ledger::View& view, const ledger::Scheme& scheme) 
         .member("obligation_days", static_cast<std::uint64_t>(scheme.obligation_days));
     write_text_or_null(out, "registrar", scheme.registrar);
     out.member("recovery_days", static_cast<std::uint64_t>(recovery_days_of(view, scheme.scheme)));
-    if (const std::uint64_t people = reviewers_of(view, scheme.scheme); people > 1) {
+    if (const std::uint64_t people = reviewers_of(view, scheme.scheme); people != 1) {
         out.member("reviewers", people);
     }
     return out.close_object().take();

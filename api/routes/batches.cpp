@@ -150,6 +150,9 @@ Response show_batch(BatchRemainderCache& left, const Request& request, const led
     if (find_batch_sample(view, id)) {
         out.member("drawn_by", "verifier");
     }
+    if (const auto method = find_attestation_method(view, id)) {
+        out.member("method", name_of(*method));
+    }
     reading.write_erased(out, batch);
     return json_reply(view, out.close_object().take());
 }

@@ -180,8 +180,8 @@ export interface Activity {
   header: ActivitySubmit | ActivitySubmit2 | null;
   corrections?: { live: Index; reversed: Amount; points_revoked: Amount };
   /**
-   * Only for a single batch that came under rules 3: the verifier draws the sample with its own
-   * key, and the verdict has version 2
+   * Only for a single batch that came under rules 3 or later: the verifier draws the sample
+   * with its own key, and the verdict has version 2, or under rules 4 version 3
    */
   drawn_by?: 'verifier';
   /**
@@ -189,6 +189,12 @@ export interface Activity {
    * have had erased
    */
   erased?: Index[];
+  /**
+   * Only for a single batch with a verdict of version 3. `sample`: people checked every record
+   * that the sampling plan draws. `all`: people checked every record. `program`: a program
+   * recomputed the batch, and no person checked a record
+   */
+  method?: 'sample' | 'all' | 'program';
 }
 
 /** Signed by a verifier of the methodology */
@@ -1343,6 +1349,7 @@ export type ProblemCode =
   | 'verifier_not_independent'
   | 'index_invalid'
   | 'sample_incomplete'
+  | 'review_required'
   | 'draw_key_missing'
   | 'draw_not_proven'
   | 'too_many_wrong'
@@ -1922,7 +1929,10 @@ export interface Scheme {
   registrar: Slug | null;
   /** Waiting time for changes of an account's keys. The longest of all schemes counts */
   recovery_days: number;
-  /** How many people of a verifier sign a verdict. Only there if it is more than one */
+  /**
+   * How many people of a verifier sign a verdict. Only there if it is not 1. 0 allows the
+   * method `program`
+   */
   reviewers?: number;
 }
 
@@ -2386,12 +2396,12 @@ export interface AccountThawCommand {
 
 export interface ActivityAttestCommand {
   type: 'activity.attest';
-  v: 1 | 2;
+  v: 1 | 2 | 3;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: ActivityAttest | ActivityAttest2;
+  body: ActivityAttest | ActivityAttest2 | ActivityAttest3;
 }
 
 export interface ActivityRevokeCommand {
@@ -3438,7 +3448,7 @@ export interface NoticePage {
   caught_up: boolean;
 }
 
-/** Signed by a verifier of the methodology, from rules 3 on */
+/** Signed by a verifier of the methodology under rules 3. Under rules 4 a node refuses it */
 export interface ActivityAttest2 {
   batch: Id;
   verdict: 'accept' | 'accept_except' | 'reject';
@@ -3478,7 +3488,10 @@ export interface DrawKeyAddCommand {
 /** Signed by governors */
 export interface SchemeReview {
   scheme: Slug;
-  /** How many people of a verifier sign a verdict, each with a command key of their own */
+  /**
+   * How many people of a verifier sign a verdict, each with a command key of their own. 0, from
+   * rules 4 on, allows the method `program`; other verdicts then need one person
+   */
   people: number;
 }
 
@@ -3704,6 +3717,32 @@ export interface InventoryView {
   filed: InventoryFile;
 }
 
+/** Signed by a verifier of the methodology, from rules 4 on */
+export interface ActivityAttest3 {
+  batch: Id;
+  verdict: 'accept' | 'accept_except' | 'reject';
+  /**
+   * Records that were wrong. Unless the batch is rejected, they are left out. Empty in a
+   * rejection by `sample`
+   */
+  except: [number, number][];
+  /**
+   * `sample`: people checked every record that the sampling plan draws. `all`: people checked
+   * every record. `program`: a program recomputed the batch, and no person checked a record
+   */
+  method: 'sample' | 'all' | 'program';
+  /**
+   * For `sample`, the proof of the draw (RFC 9381) by the verifier’s draw key. null for the
+   * other methods, and to reject a batch that is older than this key
+   */
+  draw: string | null;
+  level: 'limited' | 'reasonable';
+  /** What the verifier did and found, for everybody to read */
+  statement: string;
+  /** Digest of the full report or the working papers */
+  report: Digest;
+}
+
 /** Each command with its body and with the `result` of the answer to it. */
 export interface Commands {
   'account.close': { body: AccountClose; result: AccountResult };
@@ -3715,7 +3754,7 @@ export interface Commands {
   'account.rekey': { body: AccountRekey; result: AccountResult };
   'account.settle': { body: AccountSettle; result: AccountResult };
   'account.thaw': { body: AccountThaw; result: AccountResult };
-  'activity.attest': { body: ActivityAttest | ActivityAttest2; result: AttestationResult };
+  'activity.attest': { body: ActivityAttest | ActivityAttest2 | ActivityAttest3; result: AttestationResult };
   'activity.revoke': { body: ActivityRevoke; result: RevocationResult };
   'activity.submit': { body: ActivitySubmit | ActivitySubmit2; result: SubmissionResult };
   'chain.observe': { body: ChainObserve; result: PlainResult };
