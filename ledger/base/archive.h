@@ -199,6 +199,21 @@ inline void CEREAL_LOAD_FUNCTION_NAME(BinaryReader& archive, Texts& value) {
 
 // --- What callers use ---
 
+// A field that newer rules add at the end of a row. It is stored only if it is not zero, so the
+// rows of older rules keep their bytes. Returns whether it is stored. REQUIRES: the row is encoded
+// alone.
+template <typename Archive, std::integral Value>
+bool trailing(Archive& archive, Value& value) {
+    bool is_stored = value != Value{};
+    if constexpr (std::same_as<Archive, BinaryReader>) {
+        is_stored = !archive.left().empty();
+    }
+    if (is_stored) {
+        archive(value);
+    }
+    return is_stored;
+}
+
 template <typename Value>
 Bytes encode(const Value& value) {
     Bytes out;

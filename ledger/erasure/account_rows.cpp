@@ -345,6 +345,7 @@ TimeMs AccountRows::drop_keys() {
     if (is_closed) {
         gone.insert(gone.end(), row->keys.begin(), row->keys.end());
         row->keys.clear();
+        row->vouched.clear();
         row->owner = {};
         save(state_, schema::account(account_.text()), *row);
         state_.erase(schema::custody_day(account_.text()));

@@ -22,7 +22,7 @@ Body read_as(JsonReader& body) {
 }  // namespace
 
 const Action::Kind* Action::find_kind(std::string_view type, std::uint64_t rules) {
-    static constexpr std::array<Kind, 19> kinds = {{
+    static constexpr std::array<Kind, 20> kinds = {{
         {"credit.cancel", "member", read_as<Body, CreditCancel>},
         {"event_key.add", "key", read_as<Body, EventKeyAdd>},
         {"factors.publish", "factors", read_as<Body, FactorsPublish>},
@@ -30,6 +30,7 @@ const Action::Kind* Action::find_kind(std::string_view type, std::uint64_t rules
         {"key.revoke", "key", read_as<Body, KeyRevoke>},
         {"member.admit", "member", read_as<Body, MemberAdmit>},
         {"member.remove", "member", read_as<Body, MemberRemove>},
+        {"member.rename", "member", read_as<Body, MemberRename>, 4},
         {"member.restore", "member", read_as<Body, MemberRestore>},
         {"member.suspend", "member", read_as<Body, MemberSuspend>},
         {"membership.decide", "membership", read_as<Body, MembershipDecide>},

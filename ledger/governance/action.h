@@ -55,6 +55,7 @@ private:
         MemberSuspend,
         MemberRestore,
         MemberRemove,
+        MemberRename,
         GrantRole,
         EndRole,
         LimitRole,

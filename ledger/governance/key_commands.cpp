@@ -2,6 +2,7 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/rules.h"
+#include "ledger/base/text.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/account_keys.h"
 #include "ledger/carbon/parties/member.h"
@@ -49,6 +50,25 @@ std::vector<std::string> registrars_of(const Execution& execution) {
         }
     }
     return found;
+}
+
+Status require_independent_registrar(const Execution& execution, const AccountRow& row) {
+    const auto registrars = registrars_of(execution);
+    if (registrars.empty() && !execution.assume_signed) {
+        return refuse(ErrorCode::signatures_insufficient, "no registrar signed");
+    }
+    const std::string custodian = custodian_of(execution.state, row);
+    const auto is_custodian = [&](const std::string& registrar) {
+        return tie_shops_to_acquirers(execution.rules)
+                   ? are_affiliated(execution.state, registrar, custodian)
+                   : registrar == custodian;
+    };
+    if (!registrars.empty() && std::ranges::all_of(registrars, is_custodian)) {
+        return refuse(
+            ErrorCode::settler_not_independent, "{} is the custodian of the account", custodian
+        );
+    }
+    return {};
 }
 
 std::vector<KeyId> read_removed(JsonReader& body) {
@@ -242,21 +262,7 @@ AccountSettle AccountSettle::read(JsonReader& body) {
 Status AccountSettle::apply(Execution& execution) const {
     TRY(require_account(execution, account));
     KeyEditor editor(execution, account);
-    const auto registrars = registrars_of(execution);
-    if (registrars.empty() && !execution.assume_signed) {
-        return refuse(ErrorCode::signatures_insufficient, "no registrar signed");
-    }
-    const std::string custodian = custodian_of(execution.state, editor.row());
-    const auto is_custodian = [&](const std::string& registrar) {
-        return tie_shops_to_acquirers(execution.rules)
-                   ? are_affiliated(execution.state, registrar, custodian)
-                   : registrar == custodian;
-    };
-    if (!registrars.empty() && std::ranges::all_of(registrars, is_custodian)) {
-        return refuse(
-            ErrorCode::settler_not_independent, "{} is the custodian of the account", custodian
-        );
-    }
+    TRY(require_independent_registrar(execution, editor.row()));
     if (editor.guard().change != Change::disputed) {
         return refuse(ErrorCode::change_unknown, "the account's keys are not disputed");
     }
@@ -266,6 +272,31 @@ Status AccountSettle::apply(Execution& execution) const {
         editor.stop();
     }
     editor.freeze(0);
+    editor.save();
+    return {};
+}
+
+AccountVouch AccountVouch::read(JsonReader& body) {
+    AccountVouch vouch;
+    vouch.account = read_personal_account(body);
+    vouch.key = body.fixed<KeyId>("key");
+    body.digest("evidence");
+    return vouch;
+}
+
+Status AccountVouch::apply(Execution& execution) const {
+    TRY(require_account(execution, account));
+    KeyEditor editor(execution, account);
+    const AccountRow& row = editor.row();
+    TRY(require_independent_registrar(execution, row));
+    const auto found = contains(row.keys, key) ? find_key(execution.state, key) : std::nullopt;
+    if (!row.needs_vouching || !found || !found->valid_at(execution.now) ||
+        contains(row.vouched, key)) {
+        return refuse(
+            ErrorCode::key_not_found, "the account has no key {} that needs vouching", key.hex()
+        );
+    }
+    editor.vouch(key);
     editor.save();
     return {};
 }
@@ -320,6 +351,13 @@ KeyAdd KeyAdd::read(JsonReader& body) {
     KeyAdd add;
     add.member = body.slug("member");
     body.object("key", [&](JsonReader& entry) { add.key.push_back(NewKey::read(entry)); });
+    return add;
+}
+
+KeyAdd KeyAdd::read_2(JsonReader& body) {
+    KeyAdd add;
+    add.member = body.slug("member");
+    body.object("key", [&](JsonReader& entry) { add.key.push_back(NewKey::read_service(entry)); });
     return add;
 }
 

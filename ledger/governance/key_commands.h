@@ -16,12 +16,13 @@ namespace tanji::ledger {
 
 // --- Keys of members (docs/rules.md, "Members") ---
 
-// Adds a key to a member.
+// Adds a key to a member. Version 2 adds a service key.
 struct KeyAdd : PublicCommand {
     std::string member;
     std::vector<NewKey> key;  // one
 
     static KeyAdd read(JsonReader& body);
+    static KeyAdd read_2(JsonReader& body);
     Status apply(Execution& execution) const;
 };
 
@@ -73,6 +74,15 @@ struct AccountSettle : PersonalCommand {
     bool recovers = false;  // the new keys hold, otherwise the old ones
 
     static AccountSettle read(JsonReader& body);
+    Status apply(Execution& execution) const;
+};
+
+// A registrar confirms that a key belongs to the holder, and not to the custodian. Commands that it
+// signs are free of the custodian's limits (ledger/carbon/parties/custody.h).
+struct AccountVouch : PersonalCommand {
+    KeyId key;
+
+    static AccountVouch read(JsonReader& body);
     Status apply(Execution& execution) const;
 };
 

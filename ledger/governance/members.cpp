@@ -403,6 +403,25 @@ Status MemberRestore::apply(Execution& execution) const {
     return {};
 }
 
+MemberRename MemberRename::read(JsonReader& body) {
+    MemberRename rename;
+    rename.member = body.slug("member");
+    read_bilingual(body, "name", rename.name_en, rename.name_zh);
+    return rename;
+}
+
+Status MemberRename::apply(Execution& execution) const {
+    auto found = find_member(execution.state, member);
+    if (!found || find_former_member(execution.state, member)) {
+        return refuse(ErrorCode::member_unknown, "no member {}", member);
+    }
+    TRY(decided_by(execution, member));
+    found->name_en = name_en;
+    found->name_zh = name_zh;
+    save(execution.state, schema::member(member), *found);
+    return {};
+}
+
 MemberRemove MemberRemove::read(JsonReader& body) {
     MemberRemove remove;
     remove.member = body.slug("member");

@@ -36,6 +36,16 @@ struct MemberRestore : PublicCommand {
     Status apply(Execution& execution) const;
 };
 
+// Changes the names that people read. The slug never changes.
+struct MemberRename : PublicCommand {
+    std::string member;
+    std::string name_en;
+    std::string name_zh;
+
+    static MemberRename read(JsonReader& body);
+    Status apply(Execution& execution) const;
+};
+
 struct MemberRemove : PublicCommand {
     std::string member;
     std::string successor;  // may be empty

@@ -12,6 +12,27 @@ namespace {
 
 constexpr std::array<std::string_view, 4> purposes = {"governor", "command", "till", "reader"};
 
+// From rules 4 on.
+constexpr std::array<std::string_view, 17> service_types = {
+    "account.freeze",
+    "account.open",
+    "account.recover",
+    "activity.attest",
+    "activity.revoke",
+    "activity.submit",
+    "offer.close",
+    "offer.publish",
+    "offer.restock",
+    "offer.revise",
+    "redemption.confirm",
+    "redemption.refund",
+    "redemption.release",
+    "redemption.reserve",
+    "redemption.unpaid",
+    "voucher.send",
+    "voucher.use",
+};
+
 void read_purposes(JsonReader& entry, KeyRow& row) {
     entry.describe("purposes/0", FieldKind::word, purposes);
     for (const JsonValue& each : entry.elements("purposes", 1, purposes.size())) {
@@ -43,6 +64,10 @@ bool is_key_of_node(const Reader& reader, const PublicKey& key) {
 
 }  // namespace
 
+std::span<const std::string_view> service_key_types() {
+    return service_types;
+}
+
 NewKey NewKey::read(JsonReader& entry) {
     NewKey key;
     key.row.key = entry.public_key("public");
@@ -58,6 +83,26 @@ NewKey NewKey::read(JsonReader& entry) {
         if (!key.row.till) {
             entry.error("refund_limit", "is set, but the key is not for a till");
         }
+    }
+    key.proof = entry.signature("proof");
+    return key;
+}
+
+NewKey NewKey::read_service(JsonReader& entry) {
+    NewKey key;
+    key.row.key = entry.public_key("public");
+    entry.describe("types/0", FieldKind::word, service_types);
+    for (const JsonValue& each : entry.elements("types", 1, service_types.size())) {
+        const std::string type = each.string() != nullptr ? *each.string() : "";
+        if (!std::ranges::binary_search(service_types, type)) {
+            entry.error("types", "has a type that a service key may not sign");
+        } else if (key.row.is_service() && key.row.types.back() >= type) {
+            entry.error("types", "is not an ascending list of different types");
+        }
+        key.row.types.push_back(type);
+    }
+    if (!entry.is_null("until")) {
+        key.row.until = entry.time("until");
     }
     key.proof = entry.signature("proof");
     return key;

@@ -9,6 +9,7 @@
 #include "ledger/carbon/parties/execution.h"
 #include "ledger/carbon/parties/member.h"
 
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -20,12 +21,17 @@ struct PublicCommand {
     static bool is_sealed(const Reader&) { return false; }
 };
 
+// The types of commands that a service key can be given, sorted. None of them transfers or retires
+// credits, changes a member's keys, or governs.
+std::span<const std::string_view> service_key_types();
+
 // A key that is to become one of a member (docs/rules.md, "Members").
 struct NewKey {
     KeyRow row;  // without `owner` and `from`
     Signature proof;
 
     static NewKey read(JsonReader& entry);
+    static NewKey read_service(JsonReader& entry);
 };
 // Reads a list of keys.
 std::vector<NewKey> read_new_keys(JsonReader& body, std::size_t min, std::size_t max);

@@ -64,7 +64,7 @@ Status check_power_months(const Inventory& inventory) {
 }
 
 // Refuses with inventory_exceeded if the certificates stand for more than the power in the lines,
-// or if more is covered than was emitted.
+// or if more is covered than was emitted, apart from the rest of the last outside credit.
 Status check_certificates(const Inventory& inventory) {
     Int128 watt_hours = 0;
     for (const UsedPower& line : inventory.power) {
@@ -84,6 +84,16 @@ Status check_certificates(const Inventory& inventory) {
             "{} grams were emitted, and {} would be covered",
             inventory.emitted,
             inventory.green() + inventory.retired
+        );
+    }
+    const Amount rest = inventory.emitted - inventory.green() - inventory.retired;
+    const Int128 needed = ceil_div(Int128{rest}, outside_credit_grams);
+    if (Int128{inventory.credits} > needed) {
+        return refuse(
+            ErrorCode::inventory_exceeded,
+            "{} grams are left for outside credits, and {} tonnes would be claimed",
+            rest,
+            inventory.credits
         );
     }
     return {};
@@ -237,6 +247,7 @@ Status take_over(const Execution& execution, const CommandId& id, Inventory& inv
     inventory.replaces = id;
     inventory.retired = before->retired;
     inventory.certificates = before->certificates;
+    inventory.credits = before->credits;
     inventory.oldest_power = before->oldest_power;
     inventory.newest_power = before->newest_power;
     TRY(check_power_months(inventory));
@@ -244,20 +255,25 @@ Status take_over(const Execution& execution, const CommandId& id, Inventory& inv
 }
 
 constexpr std::size_t codes_max = 1'000;
-constexpr std::size_t code_digits = 32;
+constexpr std::size_t green_code_length = 32;
+constexpr std::size_t credit_code_length_max = 64;
+// From rules 4 on.
+constexpr std::array<std::string_view, 2> claim_kinds = {"green", "credit"};
 
-bool is_code(const JsonValue& value) {
-    const std::string* text = value.string();
-    return text != nullptr && text->size() == code_digits && std::ranges::all_of(*text, is_digit);
+bool is_capitals_and_digits(std::string_view text) {
+    return std::ranges::all_of(text, [](char c) { return is_digit(c) || (c >= 'A' && c <= 'Z'); });
 }
 
-std::vector<std::string> read_codes(JsonReader& body) {
+// `is_code` tests a text, and `complaint` is the error if one fails.
+std::vector<std::string> read_codes(
+    JsonReader& body, fmt::format_string<> complaint, auto is_code
+) {
     std::vector<std::string> codes;
     const auto& elements = body.elements("codes", 1, codes_max);
     body.describe("codes/0", FieldKind::other);
     for (const JsonValue& element : elements) {
-        if (!is_code(element)) {
-            body.error("codes", "has something that is not a code of 32 digits");
+        if (element.string() == nullptr || !is_code(*element.string())) {
+            body.error("codes", complaint);
             return {};
         }
         codes.push_back(*element.string());
@@ -380,10 +396,49 @@ InventoryGreen InventoryGreen::read(JsonReader& body) {
     InventoryGreen green;
     green.inventory = body.id("inventory");
     green.month = read_first_of_month(body);
-    green.codes = read_codes(body);
+    green.codes = read_codes(
+        body,
+        "has something that is not a code of 32 digits",
+        [](std::string_view code) {
+            return code.size() == green_code_length && std::ranges::all_of(code, is_digit);
+        }
+    );
     body.digest("proof");
     green.instructed = read_instructed(body);
     return green;
+}
+
+InventoryGreen InventoryGreen::read_2(JsonReader& body) {
+    InventoryGreen claim;
+    claim.inventory = body.id("inventory");
+    claim.is_credit = body.word("kind", claim_kinds) == 1;
+    const auto registry = body.optional_text("registry", 16);
+    if (registry && (registry->size() < 2 || !is_capitals_and_digits(*registry))) {
+        body.error("registry", "is not 2 to 16 capital letters and digits");
+    }
+    const bool has_month = !body.is_null("month");
+    if (has_month) {
+        claim.month = read_first_of_month(body);
+    }
+    if (registry.has_value() != claim.is_credit || has_month == claim.is_credit) {
+        body.error(
+            "kind", "does not fit: green needs a month, credit a registry, and neither has both"
+        );
+    }
+    claim.codes = read_codes(
+        body,
+        "has a code that is not capital letters and digits: 32 for a green certificate, and for a "
+        "credit at most 64 that begin with its registry",
+        [&](std::string_view code) {
+            return is_capitals_and_digits(code) &&
+                   (registry ? code.starts_with(*registry) && code != *registry &&
+                                   code.size() <= credit_code_length_max
+                             : code.size() == green_code_length);
+        }
+    );
+    body.digest("proof");
+    claim.instructed = read_instructed(body);
+    return claim;
 }
 
 Status InventoryGreen::apply(Execution& execution) const {
@@ -394,7 +449,11 @@ Status InventoryGreen::apply(Execution& execution) const {
     const Account account = *Account::parse(found->account);
     TRY(require_inventory_signers(execution, account, found->verifier, instructed));
     TRY_ASSIGN(auto open, require_open_inventory(execution, inventory));
-    add_certificates(open, month, codes.size());
+    if (is_credit) {
+        open.credits += codes.size();
+    } else {
+        add_certificates(open, month, codes.size());
+    }
     TRY(check_power_months(open));
     TRY(check_unclaimed(execution.state, codes));
     TRY(check_certificates(open));

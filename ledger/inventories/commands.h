@@ -1,7 +1,8 @@
 // The commands for emission inventories, from rules 3 on. inventory.file records emissions as
 // activity data times emission factors, rounded up, optionally cosigned by an independent verifier.
-// inventory.green covers electricity with green certificates (renewable energy certificates); each
-// code can be claimed only once on this ledger.
+// inventory.green covers electricity with green certificates (renewable energy certificates), and
+// from rules 4 on any emissions with credits of other registries. Each code can be claimed only
+// once on this ledger.
 
 #pragma once
 
@@ -46,14 +47,17 @@ struct InventoryFile {
     Status apply(Execution& execution) const;
 };
 
-// Covers the electricity of an inventory with green certificates.
+// Covers the electricity of an inventory with green certificates. Version 2 takes codes with
+// letters, and outside credits.
 struct InventoryGreen {
     CommandId inventory;
-    Date month;  // in which the power was made: its first day
+    bool is_credit = false;
+    Date month;  // in which the power of green certificates was made: its first day
     std::vector<std::string> codes;
     bool instructed = false;
 
     static InventoryGreen read(JsonReader& body);
+    static InventoryGreen read_2(JsonReader& body);
     bool is_sealed(const Reader&) const { return false; }
     Status apply(Execution& execution) const;
 };

@@ -20,6 +20,7 @@ InventoryEffect effect_of(const CommandId& id, const Inventory& inventory) {
         .emitted = inventory.emitted,
         .green = inventory.green(),
         .retired = inventory.retired,
+        .outside = inventory.credits > 0 ? std::optional(inventory.outside()) : std::nullopt,
         .state = std::string(name_of(inventory.state)),
     };
 }
@@ -42,6 +43,11 @@ Amount Inventory::green() const {
         left -= covered;
     }
     return static_cast<Amount>(grams);
+}
+
+Amount Inventory::outside() const {
+    const Amount rest = std::max<Amount>(0, emitted - green() - retired);
+    return static_cast<Amount>(std::min<Int128>(Int128{outside_credit_grams} * credits, rest));
 }
 
 std::optional<Inventory> find_inventory(const Reader& reader, const CommandId& id) {

@@ -1,6 +1,6 @@
 // An emission inventory (排放清单) is the carbon footprint of a place, an event or a company in a
-// period. Green certificates (绿证) and retired credits offset it. It is carbon neutral once all is
-// covered, and it can never be covered by more than was emitted.
+// period. Green certificates (绿证), retired credits and outside credits, such as CCERs, offset it.
+// It is carbon neutral once all is covered, and it can never be covered by more than was emitted.
 
 #pragma once
 
@@ -27,6 +27,8 @@ inline constexpr std::string_view inventory_scope = "inventory";
 
 // Each certificate stands for 1,000 kWh.
 inline constexpr Amount certificate_wh = 1'000'000;
+// Each outside credit stands for a tonne.
+inline constexpr Amount outside_credit_grams = 1'000'000;
 
 enum class InventoryState : std::uint8_t { filed, neutral, replaced };
 std::string_view name_of(InventoryState state);
@@ -64,11 +66,14 @@ struct Inventory {
     LeafIndex leaf = 0;          // that filed it
     LeafIndex shown = 0;         // the newest one that says what covers it
     TimeMs time = 0;
+    std::uint64_t credits = 0;  // of other registries, from rules 4 on
 
     // The grams that the certificates cover: the electricity of one line after the other.
     Amount green() const;
+    // The grams that outside credits cover. The last tonne covers only what is left.
+    Amount outside() const;
     // Below 0 if more is covered than was emitted, which the checks refuse.
-    Amount uncovered() const { return emitted - green() - retired; }
+    Amount uncovered() const { return emitted - green() - retired - outside(); }
 
     template <typename Archive>
     void serialize(Archive& archive) {
@@ -76,6 +81,7 @@ struct Inventory {
         archive(text(verifier), emitted, retired, certificates, oldest_power, newest_power);
         archive(counted<std::uint8_t>(power, 60));
         archive(state, replaces, replaced_by, leaf, shown, time);
+        trailing(archive, credits);
     }
 };
 
@@ -87,7 +93,7 @@ std::vector<std::pair<CommandId, Inventory>> find_inventories(
     std::size_t limit,
     const std::function<bool(const Inventory&)>& wanted
 );
-// The inventory for which the certificate with this code was claimed first.
+// The inventory for which the certificate or outside credit with this code was claimed first.
 std::optional<CommandId> find_claim(const Reader& reader, std::string_view code);
 // The retirements that name this inventory, in the order of their leaves. Those of the inventories
 // that it replaces are not among them.

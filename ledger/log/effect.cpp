@@ -134,6 +134,9 @@ void describe(auto& form, Is<InventoryEffect> auto& inventory) {
     form.amount("emitted", inventory.emitted);
     form.amount_or_zero("green", inventory.green);
     form.amount_or_zero("retired", inventory.retired);
+    if (form.has("outside", inventory.outside)) {
+        form.amount("outside", *inventory.outside);
+    }
     form.word("state", inventory.state);
 }
 

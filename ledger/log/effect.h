@@ -158,8 +158,9 @@ struct InventoryEffect {
     Date to;
     std::optional<std::string> verifier;
     Amount emitted = 0;
-    Amount green = 0;    // covered by green certificates
-    Amount retired = 0;  // covered by retirements
+    Amount green = 0;                    // covered by green certificates
+    Amount retired = 0;                  // covered by retirements
+    std::optional<Amount> outside = {};  // covered by credits of other registries, if there are any
     std::string state;
 
     bool operator==(const InventoryEffect&) const = default;

@@ -68,10 +68,11 @@ Words units_of(std::uint64_t rules) {
     return {found.begin(), found.end()};
 }
 
-// The lists of words in the code, which are the same under all rules.
+// The lists of words in the code, which are the same under all rules. A list directly below the
+// comment `// From rules N on.` is left out while those rules are open.
 void add_lists(std::set<std::string>& lines) {
-    const std::regex list("std::array<std::string_view, \\d+>\\s+(\\w+)\\s*(?:=\\s*)?\\{([^}]*)\\}"
-    );
+    const std::regex list(R"((?:// From rules (\d+) on[^\n]*\n\s*(?:inline )?constexpr )?)"
+                          R"(std::array<std::string_view, \d+>\s+(\w+)\s*(?:=\s*)?\{([^}]*)\})");
     const auto ledger = std::filesystem::path(tests::data_folder).parent_path() / "ledger";
     Words files = {"log/batch.cpp", "log/entry.cpp", "log/leaf.cpp"};
     for (const std::string_view folder : {"carbon", "governance", "inventories"}) {
@@ -84,8 +85,11 @@ void add_lists(std::set<std::string>& lines) {
     for (const std::string& file : files) {
         const std::string code = source_of(file);
         for (std::sregex_iterator each(code.begin(), code.end(), list), end; each != end; ++each) {
+            if ((*each)[1].matched && are_open(std::stoull((*each)[1]))) {
+                continue;
+            }
             lines.insert(fmt::format(
-                "all rules, {}: {}", (*each)[1].str(), fmt::join(literals_in((*each)[2]), " ")
+                "all rules, {}: {}", (*each)[2].str(), fmt::join(literals_in((*each)[3]), " ")
             ));
         }
     }

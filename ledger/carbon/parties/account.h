@@ -30,10 +30,16 @@ struct AccountRow {
     Hash owner;                    // commitment, or zero
     Salt salt;  // of the command that opened it; hides the account in the salts of its entries
     LeafIndex leaf = 0;
+    // From rules 4 on: its first key came after its opening, so it may be the custodian's own.
+    bool needs_vouching = false;
+    std::vector<KeyId> vouched = {};  // the keys that a registrar has traced to the holder
 
     template <typename Archive>
     void serialize(Archive& archive) {
         archive(kind, text(custodian), counted<std::uint8_t>(keys, 255), owner, salt, leaf);
+        if (trailing(archive, needs_vouching)) {
+            archive(counted<std::uint8_t>(vouched, 255));
+        }
     }
 };
 

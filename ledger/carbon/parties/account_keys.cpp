@@ -89,6 +89,9 @@ void KeyEditor::put(const PublicKey& key, TimeMs from) {
 }
 
 void KeyEditor::add(const PublicKey& key) {
+    if (row_.keys.empty() && vouch_for_keys(execution_.rules)) {
+        row_.needs_vouching = true;
+    }
     row_.keys.push_back(key_id(key));
     put(key, execution_.now);
 }
@@ -107,9 +110,10 @@ void KeyEditor::forget(const std::vector<KeyId>& keys) {
             execution_.state.put(schema::former_key(account_.text(), key), {});
         }
     }
-    std::erase_if(row_.keys, [&](const KeyId& key) {
-        return std::ranges::find(keys, key) != keys.end();
-    });
+    for (const KeyId& key : keys) {
+        std::erase(row_.keys, key);
+        std::erase(row_.vouched, key);
+    }
 }
 
 // Removes keys that never counted, so that they can be used in another attempt.

@@ -38,6 +38,8 @@ public:
     bool has_change() const { return guard_.change != AccountGuard::Change::none; }
 
     void add(const PublicKey& key);
+    // REQUIRES: the account needs vouching, and has this key.
+    void vouch(const KeyId& key) { row_.vouched.push_back(key); }
     // The keys are removed at this time, barring an objection.
     void schedule_removal(const std::vector<KeyId>& keys, TimeMs at);
     // These keys replace all others at this time, barring an objection. Replaces a removal that is

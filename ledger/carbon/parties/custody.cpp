@@ -1,5 +1,6 @@
 #include "ledger/carbon/parties/custody.h"
 
+#include "ledger/base/text.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/log/leaf.h"
 #include "ledger/state/store/schema.h"
@@ -16,6 +17,27 @@ TimeMs opened_at(const Reader& reader, const AccountRow& row) {
     const auto leaf = read_leaf(reader.get(schema::leaf(row.leaf)).value_or(""));
     assert(leaf.has_value());
     return leaf->time;
+}
+
+// Whether only the custodian stands behind this command. A custodian can add a key of its own to an
+// account without keys, so there only a key that a registrar has vouched for counts. In other
+// accounts, a key that the custodian has brought counts after the waiting time for changes of keys.
+bool is_in_custody(const Execution& execution, const AccountRow& row) {
+    const Reader& reader = execution.state;
+    if (row.needs_vouching) {
+        const auto is_vouched = [&](const Signer& each) { return contains(row.vouched, each.id); };
+        return execution.assume_signed ? row.vouched.empty()
+                                       : std::ranges::none_of(execution.signers, is_vouched);
+    }
+    if (row.keys.empty()) {
+        return true;
+    }
+    const TimeMs old = execution.now - recovery_days(reader) * ms_per_day;
+    const TimeMs opened = opened_at(reader, row);
+    return std::ranges::none_of(row.keys, [&](const KeyId& id) {
+        const auto key = find_key(reader, id);
+        return key && key->valid_at(execution.now) && (key->from <= old || key->from == opened);
+    });
 }
 
 Outflow outflow_of(const Execution& execution, const Account& account) {
@@ -50,7 +72,8 @@ bool registrar_signed(
     };
     return std::ranges::any_of(execution.signers, [&](const Signer& signer) {
         const std::string& owner = signer.row.owner;
-        const auto member = signer.row.command && !are_affiliated(execution.state, owner, custodian)
+        const bool is_command_key = signer.row.command && !signer.row.is_service();
+        const auto member = is_command_key && !are_affiliated(execution.state, owner, custodian)
                                 ? find_member(execution.state, owner)
                                 : std::nullopt;
         return member && member->grant(Role::registrar, {}, execution.now) != nullptr &&
@@ -75,18 +98,6 @@ Day CustodyLimits::day_of(TimeMs time) const {
 
 std::optional<CustodyLimits> find_custody_limits(const Reader& reader, std::string_view member) {
     return load<CustodyLimits>(reader, schema::custody_limits(member));
-}
-
-bool is_in_custody(const Reader& reader, const AccountRow& row, TimeMs now) {
-    if (row.keys.empty()) {
-        return true;
-    }
-    const TimeMs old = now - recovery_days(reader) * ms_per_day;
-    const TimeMs opened = opened_at(reader, row);
-    return std::ranges::none_of(row.keys, [&](const KeyId& id) {
-        const auto key = find_key(reader, id);
-        return key && key->valid_at(now) && (key->from <= old || key->from == opened);
-    });
 }
 
 CustodyCount::CustodyCount(
@@ -187,7 +198,7 @@ Status limit_custodian(Execution& execution, const Account& account, std::string
     }
     const std::string custodian = custodian_of(state, *row);
     const auto limits = find_custody_limits(state, custodian);
-    if (!limits || !is_in_custody(state, *row, execution.now) ||
+    if (!limits || !is_in_custody(execution, *row) ||
         registrar_signed(execution, custodian, seller)) {
         return {};
     }

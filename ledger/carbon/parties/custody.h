@@ -61,11 +61,6 @@ struct CustodyDay {
     }
 };
 
-// Whether only the custodian vouches for what is signed for the account: it has no key, or the
-// custodian has brought all its keys and the waiting time for changes of keys is not over since.
-// Otherwise a custodian could add a key of its own and spend everything with it.
-bool is_in_custody(const Reader& reader, const AccountRow& row, TimeMs now);
-
 // Counts what leaves an account in custody, for the account and for its custodian.
 class CustodyCount {
 public:

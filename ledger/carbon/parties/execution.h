@@ -18,7 +18,8 @@
 
 namespace tanji::ledger {
 
-// A key that signed the command, and its owner.
+// A key that signed the command, and its owner. A service key that may sign this command has
+// `row.command` set, and so counts as a command key.
 struct Signer {
     KeyId id;
     KeyRow row;

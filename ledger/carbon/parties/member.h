@@ -91,9 +91,12 @@ struct KeyRow {
     bool till = false;        // hands out redemptions
     bool reader = false;      // signs read grants, and no command
     Amount refund_limit = 0;  // points that a till may refund in a local day
+    // From rules 4 on: the types of commands that a service key signs. It has no other purpose.
+    std::vector<std::string> types = {};
 
     bool of_member() const { return command || governor || is_limited(); }
-    bool is_limited() const { return till || reader; }
+    bool is_service() const { return !types.empty(); }
+    bool is_limited() const { return till || reader || is_service(); }
     bool valid_at(TimeMs now) const { return from <= now && now < until; }
 
     template <typename Archive>
@@ -101,6 +104,9 @@ struct KeyRow {
         archive(text(owner), command, governor, key, from, until);
         if (!command && !governor && !UserId::from_hex(owner)) {
             archive(till, reader, refund_limit);
+            if (!till && !reader) {
+                archive(texts(types));
+            }
         }
     }
 };

@@ -46,6 +46,13 @@ Status check_signers(const Execution& execution) {
         if (signer.row.of_member() && is_suspended(execution.state, signer.row.owner)) {
             return refuse(ErrorCode::member_suspended, "member {} is suspended", signer.row.owner);
         }
+        if (signer.row.is_service() && !signer.row.command) {
+            return refuse(
+                ErrorCode::signatures_insufficient,
+                "key {} is a service key, and may not sign this command",
+                signer.id.hex()
+            );
+        }
     }
     return {};
 }

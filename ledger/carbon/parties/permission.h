@@ -15,9 +15,9 @@
 
 namespace tanji::ledger {
 
-// Checks that every signing key is valid now and that its member is not suspended. Otherwise
-// refuses with `key_revoked` or `member_suspended`. One of the checks for every command
-// (docs/rules.md).
+// Checks that every signing key is valid now, that its member is not suspended, and that a service
+// key may sign the command. Otherwise refuses with `key_revoked`, `member_suspended` or
+// `signatures_insufficient`. One of the checks for every command (docs/rules.md).
 Status check_signers(const Execution& execution);
 
 // Whether a valid command key of the member signed, or for a shop one of its acquirer.

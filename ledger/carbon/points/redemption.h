@@ -56,6 +56,7 @@ struct Redemption {
     TimeMs confirmed_at = 0;
     Amount micro_per_point = 0;  // rate of clearing when it was confirmed
     std::optional<Hash> voucher;
+    std::uint32_t returned = 0;  // units that refunds of version 2 put back on sale
 
     bool is_held() const { return state == RedemptionState::reserved; }
     // Whether it was confirmed and not fully refunded.
@@ -159,9 +160,11 @@ struct RedemptionRefund {
     CommandId redemption;
     Amount points = 0;
     bool returns_stock = false;  // `return` in the command; otherwise `write_off`
+    std::uint32_t units = 0;     // version 2, in place of `stock`: go back on sale now
     std::string reason;
 
     static RedemptionRefund read(JsonReader& body);
+    static RedemptionRefund read_2(JsonReader& body);
     bool is_sealed(const Reader&) const { return true; }
     void write_public(JsonWriter& out, const Reader& reader, const Salt& salt) const;
     Status apply(Execution& execution) const;
@@ -179,6 +182,7 @@ void Redemption::serialize(Archive& archive) {
     archive(counted<std::uint32_t>(parts, 1'000'000), reserved_at, day, month, hold_until);
     archive(refund_days);
     archive(confirmed, refunded, confirmed_at, micro_per_point, vouched, commitment);
+    trailing(archive, returned);
     account = Account::parse(holder).value_or(Account{});
     voucher = vouched ? std::optional(commitment) : std::nullopt;
 }

@@ -172,11 +172,11 @@ void forget_hold(State& state, const CommandId& id, const Redemption& redemption
     state.erase(schema::hold(redemption.account.text(), redemption.hold_until, id));
 }
 
-void return_stock(State& state, const Redemption& redemption) {
+void return_stock(State& state, const Redemption& redemption, std::uint32_t units) {
     auto offer = find_offer(state, redemption.offer);
     assert(offer.has_value());
-    offer->returned += redemption.quantity;
-    offer->remaining += offer->limited ? redemption.quantity : 0;
+    offer->returned += units;
+    offer->remaining += offer->limited ? units : 0;
     save(state, schema::offer(redemption.offer), *offer);
 }
 
@@ -188,7 +188,7 @@ void undo_reservation(Execution& execution, const CommandId& id, const Redemptio
     }
     forget_hold(execution.state, id, redemption);
     return_held(execution, redemption.account, redemption.programme, redemption.parts);
-    return_stock(execution.state, redemption);
+    return_stock(execution.state, redemption, redemption.quantity);
     restore_limit(execution.state, redemption);
 }
 
@@ -342,6 +342,15 @@ RedemptionRefund RedemptionRefund::read(JsonReader& body) {
     return refund;
 }
 
+RedemptionRefund RedemptionRefund::read_2(JsonReader& body) {
+    RedemptionRefund refund;
+    refund.redemption = body.id("redemption");
+    refund.points = body.amount("points");
+    refund.units = static_cast<std::uint32_t>(body.integer("units", 0, UINT32_MAX));
+    refund.reason = body.text("reason", 64);
+    return refund;
+}
+
 void RedemptionRefund::write_public(JsonWriter& out, const Reader&, const Salt&) const {
     out.member("redemption", redemption.hex());
     out.amount_member("points", points);
@@ -364,6 +373,16 @@ Status RedemptionRefund::apply(Execution& execution) const {
             ErrorCode::refund_exceeds, "/body/points", "{} points are left, not {}", left, points
         );
     }
+    const std::uint32_t units_left = found.quantity - found.returned;
+    if (units > units_left) {
+        return refuse_at(
+            ErrorCode::refund_exceeds,
+            "/body/units",
+            "{} units can be returned, not {}",
+            units_left,
+            units
+        );
+    }
     const Programme programme = programme_of(execution.state, found.programme);
     TRY(use_refund_limit(execution, merchant_of(found), programme, points));
     auto [kept, returned] = split(found.parts, left - points);
@@ -380,10 +399,11 @@ Status RedemptionRefund::apply(Execution& execution) const {
     found.state = whole ? RedemptionState::refunded : RedemptionState::partly_refunded;
     if (whole) {
         restore_limit(execution.state, found);
-        if (returns_stock) {
-            return_stock(execution.state, found);
-        }
     }
+    if (const std::uint32_t back = whole && returns_stock ? units_left : units; back > 0) {
+        return_stock(execution.state, found, back);
+    }
+    found.returned += units;
     save_step(execution, redemption, found, "redemption.refund");
     return record_sale(execution, programme, redemption, found, SaleKind::refund, points);
 }

@@ -19,7 +19,7 @@ void save_step(
 );
 // Removes a hold that has ended from the account's holds and from the due times.
 void forget_hold(State& state, const CommandId& id, const Redemption& redemption);
-void return_stock(State& state, const Redemption& redemption);
+void return_stock(State& state, const Redemption& redemption, std::uint32_t units);
 // Gives back everything that a reservation took.
 void undo_reservation(Execution& execution, const CommandId& id, const Redemption& redemption);
 // Checks that the redemption can still be confirmed or released: reservation_expired, then

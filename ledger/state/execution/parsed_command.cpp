@@ -2,6 +2,7 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/rules.h"
+#include "ledger/base/text.h"
 #include "ledger/governance/action.h"
 
 #include <algorithm>
@@ -115,6 +116,7 @@ constexpr std::array types = {
     since_rules_2<AccountRekey>("account.rekey"),
     since_rules_2<AccountSettle>("account.settle"),
     since_rules_2<AccountThaw>("account.thaw"),
+    CommandType{"account.vouch", read_body<AccountVouch>, 1, 4},
     CommandType{"activity.attest", read_body<ActivityAttest>},
     CommandType{"activity.attest", read_body_2<ActivityAttest>, 2, 3},
     CommandType{"activity.attest", read_body_3<ActivityAttest>, 3, 4},
@@ -134,10 +136,13 @@ constexpr std::array types = {
     CommandType{"factors.publish", read_body<FactorsPublish>},
     since_rules_3<InventoryFile>("inventory.file"),
     since_rules_3<InventoryGreen>("inventory.green"),
+    CommandType{"inventory.green", read_body_2<InventoryGreen>, 2, 4},
     since_rules_2<KeyAdd>("key.add"),
+    CommandType{"key.add", read_body_2<KeyAdd>, 2, 4},
     since_rules_2<KeyRevoke>("key.revoke"),
     since_rules_2<MemberAdmit>("member.admit"),
     since_rules_2<MemberRemove>("member.remove"),
+    CommandType{"member.rename", read_body<MemberRename>, 1, 4},
     since_rules_2<MemberRestore>("member.restore"),
     since_rules_2<MemberSuspend>("member.suspend"),
     CommandType{"membership.decide", read_body<MembershipDecide>},
@@ -157,6 +162,7 @@ constexpr std::array types = {
     CommandType{"redemption.confirm", read_body<RedemptionConfirm>},
     second_body<RedemptionConfirm>("redemption.confirm"),
     CommandType{"redemption.refund", read_body<RedemptionRefund>},
+    CommandType{"redemption.refund", read_body_2<RedemptionRefund>, 2, 4},
     CommandType{"redemption.release", read_body<RedemptionRelease>},
     CommandType{"redemption.reserve", read_body<RedemptionReserve>},
     second_body<RedemptionReserve>("redemption.reserve"),
@@ -248,6 +254,16 @@ std::span<const PublicKey> keys_given(const Body& body) {
         return recover->keys;
     }
     return {};
+}
+
+// A service key signs the types that it names, and its own revocation. It never states that people
+// checked a batch.
+bool service_key_may_sign(const KeyId& id, const KeyRow& key, const ParsedCommand& command) {
+    if (const auto* revoke = std::get_if<KeyRevoke>(&command.body)) {
+        return revoke->key == id;
+    }
+    const auto* attest = std::get_if<ActivityAttest>(&command.body);
+    return contains(key.types, command.head.type) && (attest == nullptr || attest->is_by_program());
 }
 
 Status attach_records(ParsedCommand& parsed) {
@@ -348,6 +364,9 @@ std::optional<KeyRow> signing_key(
         return find_log_key(reader, id);
     }
     if (auto row = find_key(reader, id)) {
+        if (row->is_service()) {
+            row->command = service_key_may_sign(id, *row, command);
+        }
         return row;
     }
     const auto given = keys_given(command.body);

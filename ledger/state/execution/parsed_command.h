@@ -66,6 +66,7 @@ using Body = std::variant<
     MemberSuspend,
     MemberRestore,
     MemberRemove,
+    MemberRename,
     GrantRole,
     EndRole,
     LimitRole,
@@ -83,6 +84,7 @@ using Body = std::variant<
     AccountRecover,
     AccountObject,
     AccountSettle,
+    AccountVouch,
     AccountFreeze,
     AccountThaw,
     AccountClose,
@@ -130,6 +132,7 @@ bool is_decision(const ParsedCommand& command);
 
 // The key with this id, if it may sign such a command: a key of the ledger, or one that the command
 // gives to an account. A chain.observe is signed with log keys of nodes, and with no other keys.
+// A service key comes with `command` set if it may sign this command.
 std::optional<KeyRow> signing_key(
     const Reader& reader, const ParsedCommand& command, const KeyId& id
 );

@@ -136,7 +136,8 @@ std::vector<std::string> recount_inventories(const Reader& store) {
             const auto id = *CommandId::from(key);
             const Cover cover = cover_of(store, covers, id);
             if (cover.retired != inventory.retired ||
-                cover.certificates != inventory.certificates || !has_right_state(inventory)) {
+                cover.certificates != inventory.certificates + inventory.credits ||
+                !has_right_state(inventory)) {
                 violations.push_back(
                     fmt::format("inventory {}: what covers it does not add up", id.hex())
                 );

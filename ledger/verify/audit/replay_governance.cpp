@@ -1,6 +1,7 @@
 #include "ledger/verify/audit/replay_governance.h"
 
 #include "ledger/base/crypto.h"
+#include "ledger/base/text.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/governance/membership_decide.h"
 #include "ledger/governance/successor_state.h"
@@ -33,6 +34,20 @@ constexpr std::array<std::string_view, 15> decided_nouns = {
     "shop",
     "threshold",
 };
+
+// What signing_key() decides, from a leaf. Sealed leaves do not show their body, and are neither
+// attestations nor revocations of keys.
+bool may_sign(const Signer& service, const Leaf& leaf) {
+    const auto command = read_command(leaf.payload);
+    const auto says = [&](std::string_view field, std::string_view value) {
+        return command && command->body.text_in(field) == value;
+    };
+    if (leaf.type == "key.revoke") {
+        return says("key", service.id.hex());
+    }
+    return contains(service.row.types, leaf.type) &&
+           (leaf.type != "activity.attest" || says("method", "program"));
+}
 
 }  // namespace
 
@@ -80,6 +95,9 @@ Status GovernanceReplay::feed(const Leaf& leaf, LeafIndex index) {
 
 Status GovernanceReplay::check_signers(const Leaf& leaf) const {
     Signed signing(*state_, leaf);
+    for (Signer& signer : signing.execution.signers) {
+        signer.row.command = signer.row.is_service() ? may_sign(signer, leaf) : signer.row.command;
+    }
     if (auto valid = ledger::check_signers(signing.execution); !valid) {
         return inconsistent("its signature does not count: {}", valid.error().detail);
     }

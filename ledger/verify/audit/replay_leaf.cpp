@@ -57,6 +57,8 @@ Signed::Signed(const Reader& state, const Leaf& leaf)
     for (const std::string& signer : leaf.signers) {
         const auto id = KeyId::from_hex(signer);
         if (auto key = id ? find_key(state, *id) : std::nullopt) {
+            // GovernanceReplay::check_signers() refuses a service key that may not sign the leaf.
+            key->command = key->command || key->is_service();
             execution.signers.push_back({.id = *id, .row = std::move(*key)});
         }
     }
