@@ -25,7 +25,9 @@ constexpr std::array<std::string_view, 2> key_purposes = {"command", "governor"}
 
 class GenesisReader {
 public:
-    GenesisReader(const JsonValue& value, JsonErrors& errors) : in_(value, "", errors) {}
+    GenesisReader(const JsonValue& value, JsonErrors& errors)
+        : in_(value, "", errors),
+          has_draw_keys_(value.find("draw_keys") != nullptr) {}
 
     Genesis read();
 
@@ -34,6 +36,7 @@ private:
     void read_member(JsonReader& in);
     void read_key(JsonReader& in, const std::string& member);
     RoleGrant read_grant(JsonReader& in);
+    void read_draw_key(JsonReader& in);
     void read_node(JsonReader& in);
     void read_scheme(JsonReader& in);
     void read_thresholds();
@@ -44,6 +47,7 @@ private:
     bool is_member(std::string_view slug) const;
 
     JsonReader in_;
+    bool has_draw_keys_;
     Genesis genesis_;
     std::set<PublicKey> public_keys_;
 };
@@ -118,6 +122,19 @@ void GenesisReader::read_member(JsonReader& in) {
         member.roles.push_back(read_grant(role));
     });
     genesis_.members.push_back(std::move(member));
+}
+
+void GenesisReader::read_draw_key(JsonReader& in) {
+    const std::string member = in.slug("member");
+    if (!is_member(member)) {
+        in.error("member", "is not a member");
+    }
+    if (!genesis_.draw_keys.empty() && genesis_.draw_keys.rbegin()->first >= member) {
+        in.error("member", "does not ascend");
+    }
+    const PublicKey key = in.public_key("key");
+    claim(in, "key", key);
+    genesis_.draw_keys.emplace(member, key);
 }
 
 std::string GenesisReader::read_vkey(JsonReader& in, std::string_view name, NoteKeyType type) {
@@ -225,6 +242,9 @@ Genesis GenesisReader::read() {
     if (keep_governors(genesis_.rules) && !genesis_.keeps_governors()) {
         in_.error("members", "have no governor key without an end");
     }
+    if (has_draw_keys_ && name_attestation_method(genesis_.rules)) {
+        in_.each_object("draw_keys", 1, 1'000, [&](JsonReader& in) { read_draw_key(in); });
+    }
     in_.each_object("nodes", 0, 64, [&](JsonReader& in) { read_node(in); });
     in_.each_object("schemes", 0, 64, [&](JsonReader& in) { read_scheme(in); });
     read_thresholds();
@@ -298,6 +318,9 @@ void store_genesis(State& state, const Genesis& genesis) {
     }
     for (const KeyRow& key : genesis.keys) {
         save(state, schema::key(key_id(key.key)), key);
+    }
+    for (const auto& [member, key] : genesis.draw_keys) {
+        save_draw_key(state, member, 0, key);
     }
     if (let_members_change(genesis.rules)) {
         list_member_keys(state);

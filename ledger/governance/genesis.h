@@ -52,6 +52,7 @@ struct Genesis {
     int utc_offset_minutes = 480;
     std::vector<Member> members;  // sorted
     std::vector<KeyRow> keys;
+    std::map<std::string, PublicKey> draw_keys = {};  // of verifiers, by member; from rules 4 on
     std::vector<GenesisNode> nodes;
     std::vector<Scheme> schemes;                               // sorted
     std::map<std::string, Threshold, std::less<>> thresholds;  // per governed action

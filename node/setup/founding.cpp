@@ -348,6 +348,13 @@ std::string genesis_text(const ledger::Genesis& genesis) {
     for (const ledger::Member& member : genesis.members) {
         write_member(out, genesis, member);
     }
+    if (!genesis.draw_keys.empty() && name_attestation_method(genesis.rules)) {
+        out.close_array().name("draw_keys").open_array();
+        for (const auto& [member, key] : genesis.draw_keys) {
+            out.open_object().member("member", member).member("key", to_base64(key.view()));
+            out.close_object();
+        }
+    }
     out.close_array().name("nodes").open_array();
     for (const ledger::GenesisNode& node : genesis.nodes) {
         write_node(out, node);
@@ -396,6 +403,9 @@ ledger::Genesis make_genesis(
     for (Founder& founder : founders) {
         for (ledger::RoleGrant& grant : founder.roles) {
             grant.from = time;
+            if (grant.role == ledger::Role::verifier && founder.draw_key) {
+                genesis.draw_keys.emplace(founder.member, *founder.draw_key);
+            }
         }
         ledger::KeyRow row;
         row.owner = founder.member;

@@ -15,6 +15,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -37,6 +38,8 @@ struct Founder {
     std::string region;
     PublicKey key;
     std::vector<ledger::RoleGrant> roles;  // valid from the founding on
+    // Its sampling key. The genesis file lists it for a verifier, from rules 4 on.
+    std::optional<PublicKey> draw_key = {};
 };
 
 // Makes a genesis with default settings. Founders and schemes may come in any order.

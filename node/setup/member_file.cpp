@@ -34,6 +34,9 @@ JsonWriter write_fields(const MemberFile& file) {
         .member("cosign", to_base64(file.node.cosign.view()))
         .member("peer", to_base64(file.node.peer.view()))
         .close_object();
+    if (file.draw_key) {
+        out.member("draw_key", to_base64(file.draw_key->view()));
+    }
     return out;
 }
 
@@ -62,6 +65,9 @@ MemberFile read_fields(JsonReader& in, const JsonValue& value) {
         file.node.cosign = keys.public_key("cosign");
         file.node.peer = keys.public_key("peer");
         keys.finish();
+    }
+    if (value.find("draw_key") != nullptr) {
+        file.draw_key = in.public_key("draw_key");
     }
     file.node.member = file.member;
     if (!in.errors().any() && value.object() != nullptr && !is_peer_address(file.node.address)) {

@@ -28,6 +28,7 @@ struct MemberFile {
     std::string region;
     PublicKey key;  // for commands and votes
     FoundingNode node;
+    std::optional<PublicKey> draw_key = {};  // its sampling key; files of older releases have none
 };
 
 // REQUIRES: the keys are those named in `file`.

@@ -2,6 +2,7 @@
 
 #include "ledger/governance/successor.h"
 #include "ledger/log/checkpoint.h"
+#include "ledger/log/sample.h"
 #include "ledger/state/execution/decoded_block.h"
 #include "node/base/file.h"
 #include "node/setup/member_file.h"
@@ -327,6 +328,7 @@ Result<InitDone> prepare_member(const InitRequest& request) {
         .region = request.region,
         .key = key.public_key(),
         .node = public_part(request.member, request.address, keys),
+        .draw_key = ledger::draw_key_of(key).public_key(),
     };
     // The file can be made again from the keys and this request, so an old one is replaced.
     const std::string path = fmt::format("{}/{}.member.json", request.out, request.member);

@@ -69,13 +69,13 @@ unchanged_by() {
 revoke() { run tanji revoke "$@" --reason wrong_method --key city/metro/metro.key --yes; }
 
 run tanjid init --member metro --data-dir unasked/data --out unasked
-has 'begins with rules 2, .* --rules 3'
+has 'begins with rules 2, .* --rules latest'
 run tanjid init --member metro --data-dir own/data --out own --rules 3
 lacks 'begins with rules'
 [ "$(jq .rules own/genesis.json)" = 3 ] || fail "init did not take --rules"
 run tanjid cluster new --members metro --guests certco --origin log.example/newer --out city --loopback \
     --port "$port" --role metro:provider:metro-shenzhen:operator --role certco:verifier:metro-shenzhen
-has 'begins with rules 2, .* --rules 3'
+has 'begins with rules 2, .* --rules latest'
 start
 certco=(--key city/certco/certco.key)
 governors=(--key city/metro/metro.key --also-key city/certco/certco.key --yes)
@@ -99,7 +99,7 @@ revoke "$second" --records 0
 import 3 2
 figures >before
 
-run tanji rules activate 3 "${governors[@]}"
+run tanji rules activate latest "${governors[@]}"
 has 'at least 20 people'
 has 'rules 3 are in force'
 unchanged_by "the step"

@@ -258,8 +258,12 @@ std::string drawn_verdict_body(
     JsonWriter body;
     body.open_object().member("batch", batch.id.hex()).member("verdict", "accept");
     body.name("except").open_array().close_array();
-    body.name("looked").raw(fmt::format("[[0,{}]]", count - 1));
-    body.member("draw", ledger::draw_key_of(verifier).prove(drawn).hex());
+    if (name_attestation_method(world.facts.rules)) {
+        body.member("method", "all").name("draw").null();
+    } else {
+        body.name("looked").raw(fmt::format("[[0,{}]]", count - 1));
+        body.member("draw", ledger::draw_key_of(verifier).prove(drawn).hex());
+    }
     body.member("level", "limited").member("statement", "SYNTHETIC");
     body.member("report", sha256("SYNTHETIC").hex());
     return body.close_object().take();
@@ -295,9 +299,9 @@ void earn_points(
         const bool is_drawn = prove_samples(world.facts.rules);
         const std::string body = is_drawn ? drawn_verdict_body(world, batch, count, keys.verifier)
                                           : verdict_body(batch.id, count);
-        execute(
-            tool, remote, world.facts, "activity.attest", body, keys.verifier, is_drawn ? 2 : 1
-        );
+        const bool has_method = name_attestation_method(world.facts.rules);
+        const std::uint64_t version = has_method ? 3 : is_drawn ? 2 : 1;
+        execute(tool, remote, world.facts, "activity.attest", body, keys.verifier, version);
     }
 }
 

@@ -160,8 +160,8 @@ DemoAlliance build_demo(const DemoRequest& request) {
         {demo_scheme()}
     );
     demo.genesis.rules = request.rules;
-    if (enforce_k_anonymity(request.rules)) {
-        demo.genesis.k_anonymity = 1;  // the demo has 50 people in nine districts
+    if (wait_for_crowds(request.rules)) {
+        demo.genesis.k_anonymity = 1;  // or these rules would refuse the batches of small districts
     }
     for (std::size_t i = 0; i < request.nodes; ++i) {
         NodeKeys keys{

@@ -244,6 +244,7 @@ private:
     Status publish_documents();
     Status publish_programmes();
     Status add_draw_keys();
+    Status allow_programs();
     Status open_accounts();
     Result<std::string> report(const DemoReport& report);
     Status report_everything();
@@ -447,9 +448,17 @@ Status Seeder::add_draw_keys() {
     return {};
 }
 
+Status Seeder::allow_programs() {
+    if (name_attestation_method(sender_.genesis().rules)) {
+        TRY(sender_.send("scheme.review", R"({"scheme":"sz-ph","people":0})", sender_.governors()));
+    }
+    return {};
+}
+
 Status Seeder::found() {
     for (const auto step :
          {&Seeder::add_draw_keys,
+          &Seeder::allow_programs,
           &Seeder::publish_documents,
           &Seeder::publish_programmes,
           &Seeder::open_accounts}) {

@@ -1,6 +1,8 @@
 #include "tools/demo_program/history.h"
 
 #include "ledger/base/json.h"
+#include "ledger/base/json_fields.h"
+#include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/batch_sample.h"
 #include "ledger/carbon/credits/book.h"
@@ -42,6 +44,12 @@ constexpr std::array<District, 9> districts = {{
     {"440308", 1},   // Yantian
     {"440310", 1},   // Pingshan
 }};
+
+// From rules 4 on, a district's figures become public only with 20 people. So each district gets
+// more residents, who share its rides, and the larger ones get more meters.
+constexpr std::size_t residents_min = 26;
+constexpr std::size_t rides_per_resident_min = 3;
+constexpr std::size_t people_of_large_district = 9;
 
 // In percent of a good month, from January on. Shenzhen travels home at the Spring Festival, cycles
 // when it is dry and not hot, and can save most power while the air conditioning runs.
@@ -116,6 +124,7 @@ public:
     Result<DemoMonths> run();
 
 private:
+    Status open_districts();
     Status play(Day day);
     Status report(const Way& way, std::size_t district, Day day, TimeMs hour);
     std::vector<ledger::Record> records_of(const Way& way, std::size_t district, DemoDays days);
@@ -127,6 +136,7 @@ private:
     const DemoRecords& records_;
     std::span<const UserId> accounts_;
     std::span<const SigningKey> holders_;
+    std::array<std::vector<UserId>, districts.size()> residents_;
     Day begin_;
     Day yesterday_;
     std::string to_correct_;  // a batch of Futian's metro rides
@@ -141,8 +151,11 @@ std::vector<ledger::Record> Months::records_of(
         static_cast<std::size_t>(months_of(date) - months_of(civil_from_day(begin_)));
     const std::uint64_t percent = (since < joined.size() ? joined[since] : 100) *
                                   way.season[static_cast<std::size_t>(date.month - 1)];
+    const std::size_t people = districts[district].people;
+    const bool is_filled = days.people.size() > people;
     const auto count = [&](std::uint64_t rides) {
-        return std::max<std::uint64_t>(1, days.people.size() * rides * percent / 10'000);
+        const std::uint64_t min = is_filled ? rides_per_resident_min * residents_min : 1;
+        return std::max<std::uint64_t>(min, people * rides * percent / 10'000);
     };
     const std::string label = fmt::format("{} {} {}", way.methodology, days.region, days.last);
     if (&way == &metro) {
@@ -154,9 +167,9 @@ std::vector<ledger::Record> Months::records_of(
     if (&way == &bus) {
         return records_.trips(days, "bus.tap", label, count(bus_rides), 14'000);
     }
-    return records_.meter_days(
-        days, first_person_of(district), days.people.size(), saved_max_wh * percent / 10'000
-    );
+    const std::size_t meters = people >= people_of_large_district ? days.people.size() : people;
+    const std::size_t first = is_filled ? district * residents_min : first_person_of(district);
+    return records_.meter_days(days, first, meters, saved_max_wh * percent / 10'000);
 }
 
 // Reports the month before this day, at `hour`. The verifier answers two hours later.
@@ -164,7 +177,7 @@ Status Months::report(const Way& way, std::size_t district, Day day, TimeMs hour
     const Day last = day - civil_from_day(day).day;
     const DemoDays days = {
         .region = districts[district].region,
-        .people = accounts_.subspan(first_person_of(district), districts[district].people),
+        .people = residents_[district],
         .first = last - civil_from_day(last).day + 1,
         .last = last,
     };
@@ -250,7 +263,25 @@ Status Months::play(Day day) {
     return {};
 }
 
+Status Months::open_districts() {
+    for (std::size_t district = 0; district < districts.size(); ++district) {
+        const auto own = accounts_.subspan(first_person_of(district), districts[district].people);
+        std::vector<UserId>& residents = residents_[district];
+        residents.assign(own.begin(), own.end());
+        while (publish_figures(sender_.genesis().rules) && residents.size() < residents_min) {
+            residents.push_back(*UserId::from(sender_.draw_hash().view().substr(0, UserId::length))
+            );
+            const std::string body = fmt::format(
+                R"({{"account":"{}","kind":"user","keys":[],"owner":null}})", residents.back().hex()
+            );
+            TRY(sender_.send("account.open", body, {sender_.key_of("wallet")}));
+        }
+    }
+    return {};
+}
+
 Result<DemoMonths> Months::run() {
+    TRY(open_districts());
     for (Day day = begin_; day < yesterday_; ++day) {
         TRY(play(day));
     }
@@ -360,7 +391,12 @@ Status accept(
     DemoSender& sender, const std::string& batch, const std::string& verifier, std::uint64_t except
 ) {
     const auto id = *CommandId::from_hex(batch);
-    const std::uint64_t count = find_batch(*sender.view(), id)->count;
+    const ledger::BatchRow row = *find_batch(*sender.view(), id);
+    const std::uint64_t count = row.count;
+    const bool has_method = name_attestation_method(sender.genesis().rules);
+    const std::string_view method = except > 0                ? "all"
+                                    : row.provider == "metro" ? "sample"
+                                                              : "program";
     const auto sample = find_batch_sample(*sender.view(), id);  // from rules 3 on
     const SigningKey* key = sender.key_of(verifier);
     JsonWriter out;
@@ -373,8 +409,13 @@ Status accept(
     if (sample) {
         const Hash& ledger = sender.genesis().ledger;
         const auto text = ledger::draw_text(ledger, id, sample->records_root);
-        out.name("looked").raw(fmt::format("[[0,{}]]", count - 1));
-        out.member("draw", ledger::draw_key_of(*key).prove(text).hex());
+        if (has_method) {
+            out.member("method", method);
+        } else {
+            out.name("looked").raw(fmt::format("[[0,{}]]", count - 1));
+        }
+        const bool draws = !has_method || method == "sample";
+        write_text_or_null(out, "draw", draws ? ledger::draw_key_of(*key).prove(text).hex() : "");
         out.member("statement", "演示：合成数据。\nA demo with SYNTHETIC data.");
     } else {
         out.member("sampled", std::min(count, max_sampled));
@@ -383,8 +424,8 @@ Status accept(
     if (!sample) {
         out.name("reason").null();
     }
-    auto sent =
-        sender.send("activity.attest", out.close_object().take(), {key}, {}, {}, sample ? 2 : 1);
+    const std::uint64_t version = has_method ? 3 : sample ? 2 : 1;
+    auto sent = sender.send("activity.attest", out.close_object().take(), {key}, {}, {}, version);
     return sent ? Status() : refusal(sent);
 }
 

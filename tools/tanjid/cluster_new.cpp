@@ -2,6 +2,7 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/log/checkpoint.h"
+#include "ledger/log/sample.h"
 #include "node/base/file.h"
 #include "node/setup/member_file.h"
 #include "node/setup/setup.h"
@@ -51,7 +52,8 @@ Result<Alliance> make_alliance(
              .name_zh = member,
              .region = "CN",
              .key = made.members.back().public_key(),
-             .roles = {{.role = ledger::Role::operator_, .scope = {}}}}
+             .roles = {{.role = ledger::Role::operator_, .scope = {}}},
+             .draw_key = ledger::draw_key_of(made.members.back()).public_key()}
         );
     }
     std::vector<FoundingNode> nodes;
@@ -280,7 +282,8 @@ Result<FoundedAlliance> found_from_member_files(
              .name_zh = file.name_zh,
              .region = file.region,
              .key = file.key,
-             .roles = {{.role = ledger::Role::operator_, .scope = {}}}}
+             .roles = {{.role = ledger::Role::operator_, .scope = {}}},
+             .draw_key = file.draw_key}
         );
     }
     TRY_ASSIGN(auto founding, found_alliance(request, std::move(founders), nodes));

@@ -128,6 +128,24 @@ std::expected<LoadedConfig, int> configured(const ConfigSelection& choice) {
     return std::move(*loaded);
 }
 
+CLI::Option* add_rules_option(CLI::App& command, std::uint64_t& rules) {
+    return command
+        .add_option("--rules", rules, "rules version of the new ledger: latest, or a number")
+        ->transform([](const std::string& word) {
+            return word == "latest" ? std::to_string(newest_rules) : word;
+        })
+        ->check(CLI::Range(std::uint64_t{1}, newest_rules))
+        ->type_name("VERSION")
+        ->capture_default_str();
+}
+
+void warn_of_default_rules() {
+    std::cerr << "tanjid: warning: this ledger begins with rules " << default_rules
+              << ", whose public log shows the exact grams, kilometres and points of every batch "
+                 "and correction, even of one person's ride. Begin again with --rules latest, or "
+                 "run `tanji rules activate latest` before the first import\n";
+}
+
 void warn_of_inactive_rules(std::uint64_t rules) {
     if (are_open(rules)) {
         std::cerr << "tanjid: warning: rules " << rules

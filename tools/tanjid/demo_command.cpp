@@ -59,10 +59,7 @@ void add_demo_options(CLI::App& command, DemoOptions& options) {
         ->type_name("[ADDRESS]");
     command.add_option("--seed", options.seed, "the same seed gives the same keys and data")
         ->capture_default_str();
-    command
-        .add_option("--rules", options.rules, "version of the rules with which the ledger begins")
-        ->check(CLI::Range(std::uint64_t{1}, newest_rules))
-        ->capture_default_str();
+    add_rules_option(command, options.rules);
     command.add_option("--keep", options.keep, "a new folder for the data, which is kept");
     command.add_flag("--empty", options.empty, "only members and keys, no data");
     command.add_flag("--json", options.json, "print addresses and keys as JSON, then wait");
@@ -76,7 +73,10 @@ void add_demo(CLI::App& app, int& status, char** arguments) {
     const auto options = std::make_shared<DemoOptions>();
     add_demo_options(*sub, *options);
     // The program reads the same words again.
-    sub->callback([&status, options, arguments] {
+    sub->callback([&status, options, arguments, sub] {
+        if (sub->count("--rules") == 0) {
+            warn_of_default_rules();
+        }
         warn_of_inactive_rules(options->rules);
         status = run_demo_program(arguments);
     });

@@ -227,27 +227,18 @@ int run_found_from_member_files(ClusterRequest request, const std::vector<std::s
     return 0;
 }
 
-CLI::Option* add_rules_option(CLI::App* sub, std::uint64_t& rules) {
-    return sub
-        ->add_option(
-            "--rules",
-            rules,
-            "version of the rules with which the ledger begins; the newest is best"
-        )
-        ->check(CLI::Range(std::uint64_t{1}, newest_rules))
-        ->each([](const std::string& chosen) { warn_of_inactive_rules(std::stoull(chosen)); })
-        ->capture_default_str();
-}
-
-// Tells founders who chose no rules what they miss. Passes the exit status of the founding on.
+// Passes the exit status of the founding on.
 int advise_newer_rules(const CLI::App& command, int status) {
     if (status == 0 && command.count("--rules") == 0) {
-        std::cerr << "tanjid: note: this ledger begins with rules " << default_rules
-                  << ", whose public log can show what one person did. Begin again with --rules "
-                  << closed_rules << ", or run `tanji rules activate " << closed_rules
-                  << "` before the first import\n";
+        warn_of_default_rules();
     }
     return status;
+}
+
+CLI::Option* add_founding_rules(CLI::App* sub, std::uint64_t& rules) {
+    return add_rules_option(*sub, rules)->each([](const std::string& chosen) {
+        warn_of_inactive_rules(std::stoull(chosen));
+    });
 }
 
 void add_founding_options(CLI::App* sub, ClusterRequest& cluster) {
@@ -264,7 +255,7 @@ void add_founding_options(CLI::App* sub, ClusterRequest& cluster) {
     )
         ->check(CLI::Range(1, 1'000'000'000))
         ->capture_default_str();
-    add_rules_option(sub, cluster.rules);
+    add_founding_rules(sub, cluster.rules);
 }
 
 }  // namespace
@@ -323,7 +314,7 @@ void add_init(CLI::App& app, int& status) {
     sub->add_option("--name-zh", init.request.name_zh, "its name in Chinese");
     sub->add_option("--region", init.request.region, "region of the member, GB/T 2260 or ISO 3166")
         ->capture_default_str();
-    add_rules_option(sub, init.request.rules)
+    add_founding_rules(sub, init.request.rules)
         ->excludes("--genesis", "--join", "--from", "--keys-only");
     sub->callback([&status, shared_options, sub] {
         const bool founds = shared_options->genesis_file.empty() && shared_options->from.empty() &&

@@ -79,6 +79,23 @@ TEST_F(FoundFromMemberFiles, FourMembersFoundAnAllianceWithTheirOwnKeys) {
     }
 }
 
+TEST_F(FoundFromMemberFiles, AVerifierHasItsSamplingKeyFromRules4On) {
+    const std::vector<std::string> files{introduce("metro", 9001), introduce("certco", 9002)};
+    for (const std::uint64_t rules : {3U, 4U}) {
+        ClusterRequest request = together();
+        request.roles.emplace_back("certco:verifier:metro-shenzhen");
+        request.rules = rules;
+        request.out += std::to_string(rules);
+        const auto joined = found_from_member_files(request, files);
+        ASSERT_TRUE(joined) << joined.error().detail;
+        std::map<std::string, PublicKey> expected;
+        if (rules == 4) {
+            expected.emplace("certco", *read_member_file_at(files.back())->draw_key);
+        }
+        EXPECT_EQ(joined->founding.genesis.draw_keys, expected);
+    }
+}
+
 TEST_F(FoundFromMemberFiles, AFileThatWasChangedIsRefused) {
     const std::string path = introduce("metro", 9001);
     std::string text = content_of(path);
