@@ -326,7 +326,7 @@ TEST_F(RecheckTest, TheVerifiersKeyDrawsTheSample) {
     EXPECT_TRUE(check_vrf(ledger::draw_key_of(key).public_key(), text, *proof));
     EXPECT_THAT(only_command(), HasSubstr(R"("except":[],"looked":[[0,4]])"));
     EXPECT_THAT(
-        command->body.text_in("statement"), HasSubstr("Records looked at: 5. All 5 records ")
+        command->body.text_in("statement"), HasSubstr("no check by a person. All 5 records ")
     );
 }
 
@@ -385,6 +385,49 @@ TEST_F(RecheckTest, ReasonableAssuranceNeedsManualReview) {
     EXPECT_THAT(err.str(), HasSubstr("records of the first 73 draws have no finding"));
     EXPECT_THAT(sent(), IsEmpty());
     EXPECT_EQ(attest({"--accept", "--level", "reasonable", "--looked", "drawn"}), 0) << err.str();
+}
+
+TEST_F(RecheckTest, UnderRules4OnlyTheVerifierSaysThatPeopleChecked) {
+    rules = 4;
+    earlier = "[]";
+    EXPECT_EQ(attest(), 2);
+    EXPECT_THAT(err.str(), HasSubstr("small requires a review by people"));
+    EXPECT_THAT(sent(), IsEmpty());
+    const auto body_with = [&](const std::vector<std::string>& words) {
+        EXPECT_EQ(attest(words), 0) << err.str();
+        const auto command = ledger::read_command(sent().back().payload);
+        EXPECT_EQ(command->version, 3U);
+        return to_canonical_text(command->body);
+    };
+    EXPECT_THAT(body_with({"--accept", "--method", "sample"}), HasSubstr(R"("sample","draw":")"));
+    EXPECT_THAT(body_with({"--accept", "--looked", "drawn"}), HasSubstr(R"("sample","draw":")"));
+    EXPECT_THAT(body_with({"--accept", "--looked", "0-4"}), HasSubstr(R"("all","draw":null)"));
+    const std::string rejection = body_with({"--reject", "--wrong", "1-3"});
+    EXPECT_THAT(rejection, HasSubstr(R"("except":[],"method":"sample")"));
+    EXPECT_THAT(rejection, testing::Not(HasSubstr("Wrong")));
+    draw_key.clear();
+    EXPECT_THAT(body_with({"--accept", "--method", "all"}), HasSubstr("People checked every"));
+    review = R"(,"reviewers":0)";
+    const std::string recomputed = body_with({"--accept"});
+    EXPECT_THAT(recomputed, HasSubstr(R"("program","draw":null)"));
+    EXPECT_THAT(recomputed, HasSubstr("no check by a person. All 5 records were recomputed."));
+}
+
+TEST_F(RecheckTest, AProgramSignsOnlyWhatItHasRecomputed) {
+    rules = 4;
+    earlier = "[2]";
+    review = R"(,"reviewers":0)";
+    EXPECT_EQ(attest(), 4);
+    EXPECT_THAT(err.str(), HasSubstr("first number 2, were drawn from an earlier batch"));
+    earlier = "[]";
+    EXPECT_EQ(attest({"--accept", "--level", "reasonable"}), 2);
+    EXPECT_EQ(run({"attest", batch, "--accept", "--evidence", std::string(64, 'e'), "-y"}), 2);
+    EXPECT_THAT(err.str(), HasSubstr("--method program recomputes the records"));
+    micrograms[2] += 1;
+    EXPECT_EQ(attest(), 4);
+    rules = 3;
+    EXPECT_EQ(attest({"--accept", "--method", "program"}), 2);
+    EXPECT_THAT(sent(), IsEmpty());
 }
 
 TEST_F(RecheckTest, TooManyWrongDrawsAreNotSigned) {

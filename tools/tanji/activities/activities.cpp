@@ -18,10 +18,21 @@ namespace tanji::tools {
 namespace {
 
 void add_attest_options(Subcommand& command, AttestOptions& options) {
-    command.option("BATCH", &options.batch).required();
+    command.option("BATCH", &options.batch);
+    command.option(
+        "--all", &options.all, "every waiting batch, signed as one group; with --accept"
+    );
     command.option("--accept", &options.accept, "accept all records");
     command.option("--reject", &options.reject, "reject all records");
     command.option("--except", &options.except, "accept all records but these: 3,10-14");
+    command
+        .option(
+            "--method",
+            &options.method,
+            "people checked the drawn sample, or all records, or only this program recomputed "
+            "them. Default under rules 4: program, if the scheme allows it"
+        )
+        .one_of({ledger::attestation_methods.begin(), ledger::attestation_methods.end()});
     command.option("--level", &options.level, "how closely you looked")
         .one_of({"limited", "reasonable"});
     command.option(
@@ -33,8 +44,7 @@ void add_attest_options(Subcommand& command, AttestOptions& options) {
     command.option(
         "--looked",
         &options.looked,
-        "records that you looked at: 3,10-14, or drawn for the whole sample. Default for limited "
-        "assurance: the sample, which is recomputed"
+        "records that you looked at: 3,10-14, or drawn for the whole sample"
     );
     command.option("--wrong", &options.wrong, "with --reject: the records that were wrong");
     command.option(
@@ -42,9 +52,7 @@ void add_attest_options(Subcommand& command, AttestOptions& options) {
         &options.statement,
         "file with what you did and found, which everybody can read; default: a summary"
     );
-    command.option(
-        "--draw-key", &options.draw_key, "key with which tanji key draw was run, if it is not --key"
-    );
+    command.option("--draw-key", &options.draw_key, "file of the sampling key, if it is not --key");
     command.option(
         "--no-draw",
         &options.has_no_draw,
@@ -208,6 +216,23 @@ std::vector<Waiting> with_days(Remote& remote, std::vector<JsonValue> batches) {
     return all;
 }
 
+std::vector<Waiting> waiting_for(
+    const CliContext& tool,
+    Remote& remote,
+    const ledger::Genesis& genesis,
+    const std::string& verifier
+) {
+    const auto member = present_member(remote, genesis, verifier);
+    if (!member) {
+        fail(Exit::not_found, "there is no member {}", verifier);
+    }
+    // From rules 3 on, the amount that a batch would issue is not public.
+    const Fields reader = member_credential(tool, remote);
+    auto batches = remote.get_list("/v1/activities?state=submitted", reader);
+    std::erase_if(batches, [&](const JsonValue& batch) { return !may_attest(*member, batch); });
+    return with_days(remote, std::move(batches));
+}
+
 std::string local_day_text(TimeMs time) {
     return local_time_text(time).substr(0, 10);
 }
@@ -245,8 +270,10 @@ void register_activities(Group& top) {
         .examples(
             "tanji show sample 01a1fb67180070008000000000000002 --key verifier.pem \\\n"
             "      --token-file verifier.token",
-            "tanji attest 01a1fb67180070008000000000000002 --accept --evidence report.pdf \\\n"
-            "      --key verifier.pem --token-file verifier.token"
+            "tanji attest 01a1fb67180070008000000000000002 --accept --method sample \\\n"
+            "      --evidence report.pdf --key verifier.pem --token-file verifier.token",
+            "tanji attest --all --accept --method program --key service.pem \\\n"
+            "      --token-file verifier.token --yes"
         )
         .run(attest, add_attest_options);
     register_list_waiting(top);
@@ -300,19 +327,23 @@ void show_sample(const CliContext& tool, const std::string& batch, const std::st
     }
 }
 
+std::vector<std::string> acceptable_batches(const CliContext& tool, Remote& remote) {
+    const auto genesis = load_genesis(remote);
+    std::vector<std::string> ids;
+    for (const Waiting& each :
+         waiting_for(tool, remote, genesis, whose(tool, remote, genesis, ""))) {
+        if (each.settled <= ledger_now_ms() && ledger_now_ms() < each.lapses) {
+            ids.push_back(text_of(each.batch, "id"));
+        }
+    }
+    return ids;
+}
+
 void list_waiting(CliContext& tool, const WaitingOptions& options) {
     Remote remote(tool);
     auto genesis = load_genesis(remote);
     auto verifier = whose(tool, remote, genesis, options.verifier);
-    const auto member = present_member(remote, genesis, verifier);
-    if (!member) {
-        fail(Exit::not_found, "there is no member {}", verifier);
-    }
-    // From rules 3 on, the amount that a batch would issue is not public.
-    const Fields reader = member_credential(tool, remote);
-    auto batches = remote.get_list("/v1/activities?state=submitted", reader);
-    std::erase_if(batches, [&](const JsonValue& batch) { return !may_attest(*member, batch); });
-    auto waiting = with_days(remote, std::move(batches));
+    const auto waiting = waiting_for(tool, remote, genesis, verifier);
     if (tool.json) {
         print_json(tool, waiting);
         return;

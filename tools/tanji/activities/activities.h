@@ -9,16 +9,19 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 namespace tanji::tools {
 
 struct AttestOptions {
     std::string batch;
+    bool all = false;  // in place of `batch`: all that can be accepted now
     bool accept = false;
     bool reject = false;
     std::string except;
     std::string level = "limited";
     std::uint32_t sampled = 0;  // 0: as many as the rules require
+    std::string method;         // sample, all, program; empty: it follows from the other options
     // From rules 3 on.
     std::string looked;     // records that were reviewed: ranges, or `drawn` for the whole sample
     std::string wrong;      // with `reject`: the records that were wrong
@@ -46,6 +49,8 @@ void show_sample(const CliContext& tool, const std::string& batch, const std::st
 struct WaitingOptions {
     std::string verifier;  // empty: the member that owns --key
 };
+// The ids of the batches that the member of --key can accept now, the most urgent first.
+std::vector<std::string> acceptable_batches(const CliContext& tool, Remote& remote);
 void list_waiting(CliContext& tool, const WaitingOptions& options);
 
 }  // namespace tanji::tools

@@ -1,10 +1,12 @@
 // `tanji attest`: a verifier's verdict on a batch. With a token it recomputes every record
 // (recheck.h), and refuses to accept differing records or a sample that fails the sampling plan.
 // Without one, the verifier has to state what was checked. The verdict carries the SHA-256 of a
-// report; a generated report is salted, and saved before the verdict is sent.
+// report; a generated report is salted, and saved before the verdict is sent. From rules 4 on it
+// names its method, which says that people checked records only if the verifier says so.
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
+#include "ledger/base/rules.h"
 #include "ledger/carbon/parties/scheme.h"
 #include "tools/tanji/activities/activities.h"
 #include "tools/tanji/activities/activity.h"
@@ -17,9 +19,12 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <iterator>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace tanji::tools {
 namespace {
@@ -27,7 +32,7 @@ namespace {
 // What a verdict is based on.
 struct Findings {
     std::uint64_t sampled = 0;       // number of reviewed records
-    std::optional<Draw> draw;        // from rules 3 on
+    std::optional<Draw> draw;        // from rules 3 on; from rules 4 on only for a sample
     IndexRanges looked;              // then these are the records
     IndexRanges wrong;               // and these of them were wrong
     std::optional<Recheck> checked;  // empty if the verifier checked without this program
@@ -54,16 +59,25 @@ std::uint64_t number_of_records(const IndexRanges& ranges) {
 Findings accept_own_findings(
     const CliContext& tool, const AttestOptions& options, std::uint64_t count, Findings findings
 ) {
-    const bool has_looked = findings.draw ? !options.looked.empty() : options.sampled > 0;
+    const bool has_method = !options.method.empty();
+    if (options.method == "program") {
+        fail("--method program recomputes the records: give the verifier's token with --token-file"
+        );
+    }
+    const bool has_looked =
+        has_method || (findings.draw ? !options.looked.empty() : options.sampled > 0);
     const bool said = has_looked && !options.evidence.empty();
     if (!said && !options.send.dry_run) {
         fail(
             "no record was read: give the verifier's token with --token-file, or say what you have "
             "checked yourself with {} and --evidence REPORT",
-            findings.draw ? "--looked RECORDS" : "--sampled NUMBER"
+            has_method      ? "--method"
+            : findings.draw ? "--looked RECORDS"
+                            : "--sampled NUMBER"
         );
     }
-    if (options.looked == "drawn") {
+    if (has_method ? options.method == "sample" && !options.reject && options.looked != "drawn"
+                   : options.looked == "drawn") {
         fail(
             "which records are drawn depends on their grams: give the verifier's token with "
             "--token-file"
@@ -158,7 +172,7 @@ Findings read_batch(
     findings.checked = std::move(*checked);
     if (findings.draw) {
         follow_plan(options, findings);
-    } else {
+    } else if (options.method.empty()) {
         findings.checked->sample = draw_sample_of(remote, options.batch, options.sampled);
         findings.sampled = findings.checked->sample.size();
     }
@@ -195,6 +209,35 @@ std::string text_of_ranges(const IndexRanges& ranges, std::string_view between) 
     return text;
 }
 
+// A program cannot accept records that people drew or found wrong in an earlier batch.
+void check_no_review_is_due(
+    Remote& remote, const AttestOptions& options, const Findings& findings
+) {
+    const auto sample = remote.get_json("/v1/activities/" + options.batch + "/sample");
+    std::vector<std::uint32_t> due;
+    for (const JsonValue& each : list_of(sample, "earlier")) {
+        const std::uint64_t index = each.integer() != nullptr ? *each.integer() : UINT64_MAX;
+        const auto& records = findings.checked->records;
+        const auto has_it = [&](const auto& range) {
+            return range.first <= index && index <= range.second;
+        };
+        if (index < records.size() && std::ranges::none_of(findings.wrong, has_it) &&
+            (records[index].outcome == "counted" || records[index].outcome == "cut")) {
+            due.push_back(records[index].index);
+        }
+    }
+    if (!due.empty()) {
+        fail(
+            Exit::unproven,
+            "not signed: {} records, first number {}, were drawn from an earlier batch. People "
+            "have "
+            "to check them: tanji show sample lists them, then use --method sample",
+            due.size(),
+            due.front()
+        );
+    }
+}
+
 // Reads and recomputes the batch if there is a token. Fails if the findings do not allow the
 // verdict. `batch` is the node's reply about the batch.
 Findings gather_findings(
@@ -202,12 +245,16 @@ Findings gather_findings(
 ) {
     const JsonValue& header = header_of(batch);
     Findings findings;
-    findings.draw =
-        draw_from(tool, remote, batch, {.file = options.draw_key, .is_lost = options.has_no_draw});
+    if (options.method.empty() || options.method == "sample") {
+        findings.draw = draw_from(
+            tool, remote, batch, {.file = options.draw_key, .is_lost = options.has_no_draw}
+        );
+    }
     if (findings.draw && !findings.draw->proof && !options.reject) {
         fail(
             "your member had no draw key when this batch came, so another verifier has to accept "
-            "it. Or use --reject, and the provider sends its records again"
+            "it. Or use --reject, and the provider sends its records again{}",
+            options.method.empty() ? "" : ". Or check every record, and use --method all"
         );
     }
     findings.wrong =
@@ -215,21 +262,43 @@ Findings gather_findings(
     if (findings.draw && options.sampled > 0) {
         fail("this batch needs to know which records you looked at: --looked RECORDS");
     }
-    return tool.token_file.empty()
-               ? accept_own_findings(tool, options, number_of(header, "count"), std::move(findings))
-               : read_batch(tool, remote, options, header, std::move(findings));
+    if (tool.token_file.empty()) {
+        return accept_own_findings(tool, options, number_of(header, "count"), std::move(findings));
+    }
+    findings = read_batch(tool, remote, options, header, std::move(findings));
+    if (options.method == "program" && !options.reject) {
+        check_no_review_is_due(remote, options, findings);
+    }
+    return findings;
+}
+
+// The wrong records that a verdict names. Beside the proof of the draw, those of a rejected sample
+// would reveal the batch's total.
+IndexRanges published_wrong(const AttestOptions& options, const Findings& findings) {
+    return options.reject && options.method == "sample" ? IndexRanges() : findings.wrong;
+}
+
+// What people checked, as far as the verifier said so.
+Message review_of(const AttestOptions& options, const Findings& findings) {
+    if (options.method == "program" || (options.method.empty() && options.looked.empty())) {
+        return tr("The verifier reports no check by a person.");
+    }
+    return options.method.empty()       ? tr("Records looked at: {}.", findings.sampled)
+           : options.reject             ? tr("The verifier's staff rejected the batch.")
+           : options.method == "sample" ? tr("People checked every record of the random sample.")
+                                        : tr("People checked every record.");
 }
 
 // The public statement of what the verifier did and found, in Chinese and English.
 std::string statement_of(const AttestOptions& options, const Findings& findings) {
-    Message statement = tr("Records looked at: {}.", findings.sampled);
+    Message statement = review_of(options, findings);
     if (findings.checked) {
         statement += tr(" All {} records were recomputed.", findings.checked->records.size());
     }
     if (!findings.error.empty()) {
         statement += tr(" The records could not be recomputed.");
     }
-    if (!findings.wrong.empty()) {
+    if (!published_wrong(options, findings).empty()) {
         const Message comma = tr_in("list", ", ");
         statement +=
             tr(" Wrong: {}.",
@@ -246,10 +315,6 @@ std::string statement_of(const AttestOptions& options, const Findings& findings)
 
 // The report that a verdict refers to if the verifier has none of its own. The ledger stores its
 // digest. The report contains a salt, so its content cannot be guessed from the digest.
-
-std::string report_text(const std::string& batch, const Recheck& checked);
-// The report if the records could not be recomputed at all.
-std::string report_text(const std::string& batch, const std::string& error);
 
 JsonWriter begin_report(const std::string& batch) {
     JsonWriter out;
@@ -271,8 +336,12 @@ void write(JsonWriter& out, const RecheckedRecord& record) {
         .close_object();
 }
 
-std::string report_text(const std::string& batch, const Recheck& checked) {
-    JsonWriter out = begin_report(batch);
+std::string report_text(const AttestOptions& options, const Recheck& checked) {
+    JsonWriter out = begin_report(options.batch);
+    if (!options.method.empty()) {
+        out.member("method", options.method);
+        out.member("wrong", options.reject ? options.wrong : options.except);
+    }
     out.member("records", checked.records.size())
         .member("records_are_those_signed", checked.root_matches)
         .member("documents_are_those_signed", checked.documents_match);
@@ -298,6 +367,7 @@ std::string report_text(const std::string& batch, const Recheck& checked) {
     return out.close_array().close_object().take() + "\n";
 }
 
+// The report if the records could not be recomputed at all.
 std::string report_text(const std::string& batch, const std::string& error) {
     JsonWriter out = begin_report(batch);
     return out.member("fault", error).close_object().take() + "\n";
@@ -318,7 +388,7 @@ Report report_of(const AttestOptions& options, const Findings& findings) {
     if (own) {
         return Report{.digest = *own, .text = {}};
     }
-    std::string text = findings.checked ? report_text(options.batch, *findings.checked)
+    std::string text = findings.checked ? report_text(options, *findings.checked)
                                         : report_text(options.batch, findings.error);
     return Report{.digest = sha256(text), .text = std::move(text)};
 }
@@ -342,6 +412,10 @@ std::string question(const AttestOptions& options, const Findings& findings) {
             ": {} g are issued", with_separators(findings.checked->grams_without(except))
         );
     }
+    if (!options.method.empty()) {
+        const std::string review = review_of(options, findings).english;
+        return fmt::format("{}; assurance {}. {} Sign this verdict?", text, options.level, review);
+    }
     return fmt::format(
         "{}; assurance {}, {} records sampled. Sign this verdict?",
         text,
@@ -350,12 +424,24 @@ std::string question(const AttestOptions& options, const Findings& findings) {
     );
 }
 
-// Prints what the verdict issued, or would issue.
-void print_issued(const CliContext& tool, const Delivered& attested) {
+// Prints what the verdict issued, or would issue. From rules 4 on its outcome has no sums, but the
+// verifier may read them from the batch.
+void print_issued(
+    const CliContext& tool, Remote& remote, const std::string& batch, const Delivered& attested
+) {
     const JsonValue* result = attested.outcome.find("result");
-    if (attested.applied() && result != nullptr && result->find("grams") != nullptr && !tool.json) {
-        const bool simulated = flag_of(attested.outcome, "simulated");
+    if (!attested.applied() || result == nullptr || tool.json) {
+        return;
+    }
+    const bool simulated = flag_of(attested.outcome, "simulated");
+    if (!text_of(*result, "grams").empty()) {
         tool.log_info((simulated ? "it would issue " : "issued: ") + issued_text(*result));
+    } else if (!simulated && text_of(*result, "state") == "issued") {
+        const auto after =
+            remote.try_json("/v1/activities/" + batch, member_credential(tool, remote));
+        if (after && flag_of(*after, "exact")) {
+            tool.log_info("issued: " + issued_text(*after));
+        }
     }
 }
 
@@ -367,18 +453,23 @@ std::string public_statement(const AttestOptions& options, const Findings& findi
 
 Draft draft_of(const AttestOptions& options, const Findings& findings, const Hash& report) {
     Json body = json_object({{"batch", options.batch}, {"verdict", verdict_of(options)}});
-    body.add("except", findings.wrong);
-    if (!findings.draw) {
+    body.add("except", published_wrong(options, findings));
+    const bool has_method = !options.method.empty();
+    if (!findings.draw && !has_method) {
         body.add("level", options.level).add("sampled", findings.sampled);
         body.add("report", report.hex()).add("reason", or_null(options.reason));
         return {.type = "activity.attest", .body = body.text()};
     }
-    body.add("looked", findings.looked);
-    body.add("draw", or_null(findings.draw->proof ? findings.draw->proof->hex() : ""));
+    if (has_method) {
+        body.add("method", options.method);
+    } else {
+        body.add("looked", findings.looked);
+    }
+    const bool is_proven = findings.draw && findings.draw->proof;
+    body.add("draw", or_null(is_proven ? findings.draw->proof->hex() : ""));
     body.add("level", options.level).add("statement", public_statement(options, findings));
-    return {
-        .type = "activity.attest", .version = 2, .body = body.add("report", report.hex()).text()
-    };
+    body.add("report", report.hex());
+    return {.type = "activity.attest", .version = has_method ? 3U : 2U, .body = body.text()};
 }
 
 // Does a dry run without signatures, for a verdict without findings. The node never gets a command
@@ -410,6 +501,17 @@ void check_room(std::string_view option, const std::string& records, std::string
 }
 
 void check_words(const AttestOptions& options) {
+    if (options.batch.empty() != options.all) {
+        fail("give either BATCH or --all");
+    }
+    const SendOptions& send = options.send;
+    if (options.all && (!options.accept || !options.looked.empty() || !send.envelope.empty() ||
+                        !send.save.empty() || send.until != "committed")) {
+        fail("--all needs --accept, and takes no --looked, --envelope, --save or --until");
+    }
+    if (!options.method.empty() && (!options.looked.empty() || options.sampled > 0)) {
+        fail("--method says what was checked: leave out --looked and --sampled");
+    }
     if ((options.accept ? 1 : 0) + (options.reject ? 1 : 0) + (options.except.empty() ? 0 : 1) !=
         1) {
         fail("give exactly one of --accept, --reject and --except 3,10-14");
@@ -441,46 +543,233 @@ void check_words(const AttestOptions& options) {
     check_room("--looked", options.looked, "Name those of the sample: --looked drawn");
 }
 
-// A verdict with too few signatures would be refused, and the refusal stays public forever.
-void check_people(Remote& remote, const AttestOptions& options, const JsonValue& batch) {
+// How many people of the verifier the batch's scheme requires. 0: a program may attest.
+std::uint64_t reviewers_for(Remote& remote, const JsonValue& batch) {
     const auto schemes = remote.try_list("/v1/schemes");
-    const std::size_t people = 1 + options.send.other_keys.size();
-    if (!schemes || !options.send.is_final()) {
-        return;
-    }
-    for (const JsonValue& scheme : *schemes) {
-        const std::uint64_t needed = number_of(scheme, "reviewers");
-        if (text_of(scheme, "scheme") == text_of(batch, "scheme") && people < needed) {
-            fail(
-                "{} wants {} people of the verifier to sign: add --also-key COLLEAGUE.KEY, or save "
-                "the verdict with --envelope FILE, which a colleague signs with tanji cosign",
-                text_of(scheme, "scheme"),
-                needed
-            );
+    for (const JsonValue& scheme : schemes.value_or(JsonValue::Array())) {
+        if (text_of(scheme, "scheme") == text_of(batch, "scheme") &&
+            scheme.find("reviewers") != nullptr) {
+            return number_of(scheme, "reviewers");
         }
+    }
+    return 1;
+}
+
+// A verdict with too few signatures would be refused, and the refusal stays public forever.
+void check_people(const AttestOptions& options, const JsonValue& batch, std::uint64_t needed) {
+    if (options.method == "program" && needed > 0) {
+        fail(
+            "{} requires a review by people. If they checked the records of tanji show sample, or "
+            "all records, say so with --method sample or --method all. The governors can allow "
+            "--method program with tanji scheme review --people 0",
+            text_of(batch, "scheme")
+        );
+    }
+    if (options.send.is_final() && 1 + options.send.other_keys.size() < needed) {
+        fail(
+            "{} wants {} people of the verifier to sign: add --also-key COLLEAGUE.KEY, or save "
+            "the verdict with --envelope FILE, which a colleague signs with tanji cosign",
+            text_of(batch, "scheme"),
+            needed
+        );
+    }
+}
+
+// Adapts the options to the version of the verdict that the batch needs: afterwards `method` is set
+// exactly for version 3. Unless the verifier says that people checked records, it is `program`.
+AttestOptions adapted(AttestOptions options, const JsonValue& batch, std::uint64_t rules) {
+    const std::uint64_t count = number_of(header_of(batch), "count");
+    const bool is_drawn = text_of(batch, "drawn_by") == "verifier";
+    if (is_drawn && options.method == "sample") {
+        options.looked = "drawn";
+    }
+    if (!is_drawn || !name_attestation_method(rules)) {
+        if (options.method == "program") {
+            fail("--method program needs rules 4, and a batch that came under rules 3 or later");
+        }
+        if (options.method == "all" && is_drawn) {
+            options.looked = fmt::format("0-{}", count - 1);
+        } else if (options.method == "all") {
+            options.sampled = static_cast<std::uint32_t>(count);
+        }
+        options.method.clear();
+        return options;
+    }
+    if (options.sampled > 0) {
+        fail("this batch needs to know how it was checked: --method sample, all or program");
+    }
+    if (options.method.empty()) {
+        const IndexRanges looked = parse_ranges(options.looked).value_or(IndexRanges{});
+        const bool is_all =
+            !looked.empty() && looked.back().second < count && number_of_records(looked) == count;
+        options.method = is_all                                      ? "all"
+                         : options.reject || !options.looked.empty() ? "sample"
+                                                                     : "program";
+    }
+    if (options.method == "program" && options.level == "reasonable") {
+        fail("reasonable assurance needs a review by people: --method sample or --method all");
+    }
+    return options;
+}
+
+// A verdict that is ready to be signed.
+struct PreparedVerdict {
+    AttestOptions options;
+    Findings findings;
+    Report report;
+    Draft draft;
+};
+
+PreparedVerdict prepare_verdict(
+    const CliContext& tool, Remote& remote, const LedgerInfo& facts, const AttestOptions& given
+) {
+    const auto batch = read_batch_facts(tool, remote, given.batch);
+    AttestOptions options = adapted(given, batch, facts.rules);
+    check_people(options, batch, reviewers_for(remote, batch));
+    Findings findings = gather_findings(tool, remote, options, batch);
+    Report report = report_of(options, findings);
+    Draft draft = draft_of(options, findings, report.digest);
+    return {std::move(options), std::move(findings), std::move(report), std::move(draft)};
+}
+
+void confirm_signing(const CliContext& tool, const SendOptions& send, const std::string& asked) {
+    if (send.is_final() && !tool.no_input && !tool.json && !tool.confirm(asked)) {
+        fail("not signed: answer y, or add -y in a script");
+    }
+}
+
+// Sends the verdicts as groups, each within the 1 MiB that a node takes. A dry run simulates each.
+std::vector<CommandReply> send_verdicts(
+    const CliContext& tool,
+    Remote& remote,
+    const LedgerInfo& facts,
+    const SendOptions& send,
+    std::span<const Draft> drafts
+) {
+    constexpr std::size_t payload_bytes_of_group = 600'000;
+    const auto keys = load_keys(tool, send.other_keys);
+    std::vector<const SigningKey*> colleagues;  // they sign each verdict alone
+    for (const SigningKey& key : std::span(keys).subspan(1)) {
+        colleagues.push_back(&key);
+    }
+    std::vector<CommandReply> replies;
+    std::vector<ledger::Envelope> group;
+    std::size_t bytes = 0;
+    for (const Draft& draft : drafts) {
+        std::string payload = compose(draft.type, facts, draft.body, ttl_of(send), draft.version);
+        if (send.dry_run) {
+            const auto tried = simulate(
+                remote, ledger::sign_command(payload, {}), member_credential(tool, remote)
+            );
+            replies.push_back({static_cast<std::uint64_t>(tried.status), tried.code, tried.detail});
+            continue;
+        }
+        bytes += payload.size();
+        group.push_back(ledger::sign_command(payload, colleagues));
+        if (bytes > payload_bytes_of_group || &draft == &drafts.back()) {
+            std::ranges::move(
+                sign_and_send_many(tool, remote, facts, group, keys.front()),
+                std::back_inserter(replies)
+            );
+            group.clear();
+            bytes = 0;
+        }
+    }
+    return replies;
+}
+
+// Accepts each waiting batch that passes its checks. The others keep waiting, and fail the command
+// at its end.
+void attest_all(
+    const CliContext& tool, Remote& remote, const LedgerInfo& facts, AttestOptions options
+) {
+    if (tool.token_file.empty()) {
+        fail("--all recomputes the records: give the verifier's token with --token-file");
+    }
+    CliContext brief = tool;
+    brief.quiet = true;
+    std::vector<std::string> batches;
+    std::vector<Report> reports;
+    std::vector<Draft> drafts;
+    std::optional<Exit> failed;
+    std::string review;
+    for (const std::string& batch : acceptable_batches(tool, remote)) {
+        options.batch = batch;
+        auto made = try_call([&] { return prepare_verdict(brief, remote, facts, options); });
+        if (!made) {
+            tool.err << batch << ": " << to_text(made.error()) << '\n';
+            failed = failed.value_or(made.error().exit);
+            continue;
+        }
+        const Recheck& checked = *made->findings.checked;
+        tool.log_info(fmt::format(
+            "{}: {} records recomputed, {} g{}",
+            batch,
+            checked.records.size(),
+            with_separators(checked.grams_recomputed),
+            checked.doubles.empty() ? ""
+                                    : fmt::format("; {} could be double", checked.doubles.size())
+        ));
+        review = made->options.method.empty()
+                     ? review
+                     : " " + review_of(made->options, made->findings).english;
+        batches.push_back(batch);
+        reports.push_back(std::move(made->report));
+        drafts.push_back(std::move(made->draft));
+    }
+    if (!drafts.empty()) {
+        confirm_signing(
+            tool, options.send, fmt::format("Accept {} batches.{} Sign?", drafts.size(), review)
+        );
+    }
+    for (std::size_t i = 0; i < reports.size() && !options.send.dry_run; ++i) {
+        if (!reports[i].text.empty()) {
+            save_report(tool, batches[i], reports[i]);
+        }
+    }
+    const auto replies = send_verdicts(tool, remote, facts, options.send, drafts);
+    std::vector<std::vector<std::string>> rows{{"BATCH", "OUTCOME"}};
+    for (std::size_t i = 0; i < replies.size(); ++i) {
+        const std::string outcome = !replies[i].applied()  ? replies[i].code
+                                    : options.send.dry_run ? "would be issued"
+                                                           : "issued";
+        rows.push_back({batches[i], outcome});
+        if (tool.json) {
+            tool.print(json_object({{"batch", batches[i]},
+                                    {"outcome", replies[i].applied() ? "applied" : "refused"},
+                                    {"code", or_null(replies[i].code)}}
+            ).text());
+        }
+        failed = replies[i].applied() ? failed : failed.value_or(Exit::refused);
+    }
+    if (!tool.json && !replies.empty()) {
+        tool.out << to_table(rows);
+    }
+    if (failed) {
+        fail(*failed, "some batches were not accepted");
+    }
+    if (replies.empty()) {
+        tool.log_info("no batch can be accepted now");
     }
 }
 
 }  // namespace
 
-void attest(CliContext& tool, const AttestOptions& options) {
-    check_words(options);
+void attest(CliContext& tool, const AttestOptions& given) {
+    check_words(given);
+    if (!given.all && !CommandId::from_hex(given.batch)) {
+        fail("{} is not a batch id: expected 32 hexadecimal digits", given.batch);
+    }
     Remote remote(tool);
-    auto batch = read_batch_facts(tool, remote, options.batch);
-    check_people(remote, options, batch);
-    const auto findings = gather_findings(tool, remote, options, batch);
-    auto report = report_of(options, findings);
-    auto facts = fetch_ledger_info(remote);
-    const Draft draft = draft_of(options, findings, report.digest);
+    const auto facts = fetch_ledger_info(remote);
+    if (given.all) {
+        return attest_all(tool, remote, facts, given);
+    }
+    const auto [options, findings, report, draft] = prepare_verdict(tool, remote, facts, given);
     if (findings.is_supposed) {
         return simulate_verdict(tool, remote, facts, draft);
     }
-    const bool is_asked = options.send.is_final();
-    if (is_asked && !tool.no_input && !tool.json) {
-        if (!tool.confirm(question(options, findings))) {
-            fail("not signed: answer y, or add -y in a script");
-        }
-    }
+    confirm_signing(tool, options.send, question(options, findings));
     if (!report.text.empty() && !options.send.dry_run) {
         save_report(tool, options.batch, report);
     }
@@ -489,7 +778,7 @@ void attest(CliContext& tool, const AttestOptions& options) {
         return;
     }
     print_outcomes(tool, {*sent});
-    print_issued(tool, *sent);
+    print_issued(tool, remote, options.batch, *sent);
     conclude({*sent});
 }
 

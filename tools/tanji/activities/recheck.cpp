@@ -245,7 +245,9 @@ void print_recheck(const CliContext& tool, const Recheck& checked) {
             add_row(record);
         }
     }
-    tool.err << to_table(rows) << '\n';
+    if (rows.size() > 1) {
+        tool.err << to_table(rows) << '\n';
+    }
     const auto report_check = [&](bool good, const std::string& message) {
         tool.err << (good ? "  ✓ " : "  ✗ ") << message << '\n';
     };
@@ -256,10 +258,10 @@ void print_recheck(const CliContext& tool, const Recheck& checked) {
     report_check(
         checked.differences() == 0,
         fmt::format(
-            "{} records recomputed, {} differ; {} are the sample",
+            "{} records recomputed, {} differ{}",
             checked.records.size(),
             checked.differences(),
-            checked.sample.size()
+            checked.sample.empty() ? "" : fmt::format("; {} are the sample", checked.sample.size())
         )
     );
     if (checked.reduction_reported) {

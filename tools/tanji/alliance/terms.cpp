@@ -5,6 +5,8 @@
 
 #include "ledger/governance/terms.h"
 
+#include "ledger/base/rules.h"
+#include "ledger/base/text.h"
 #include "tools/tanji/command/sending.h"
 #include "tools/tanji/remote/day_option.h"
 #include "tools/tanji/remote/documents.h"
@@ -122,19 +124,35 @@ void register_activate_rules(Group& group) {
         "activate", "vote for the next rules version; it activates once enough governors have voted"
     );
     command.examples(
-        "tanji rules activate 3 --key governor.pem",
+        "tanji rules activate latest --key governor.pem",
         "tanji rules activate 3 --block 90000 --valid 3d --key governor.pem --envelope rules.json"
     );
-    const auto& rules = command.number<std::uint64_t>("RULES", "the next version of the rules");
-    command.required();
+    const auto& wanted = command.required(
+        "RULES", "the next version of the rules, or latest for the newest one that is closed"
+    );
     const auto& block =
         command.number<std::uint64_t>("--block", "first block under them; default: the next");
     const auto& send = command.include(add_send_options);
     command.run([&](CliContext& tool) {
+        const bool is_latest = wanted == "latest";
+        const auto named = parse_int<std::uint64_t>(wanted);
+        if (!is_latest && !named) {
+            fail("{} is not a rules version: give a number, or latest", wanted);
+        }
         Remote remote(tool);
-        const auto before = remote.try_json("/v1/ledger");
+        const auto before =
+            is_latest ? remote.get_json("/v1/ledger") : remote.try_json("/v1/ledger");
         const std::uint64_t present = before ? number_of(*before, "rules") : 0;
         const std::uint64_t next = present + 1;
+        if (is_latest && present >= closed_rules) {
+            return print_vote_status(tool, *before, present);
+        }
+        const std::uint64_t rules = is_latest ? next : *named;
+        if (is_latest && next < closed_rules) {
+            tool.log_info(
+                fmt::format("rules {} come first: run this again once they are in force", next)
+            );
+        }
         if (present != 0 && rules != next) {
             fail(
                 Exit::refused,
@@ -328,12 +346,19 @@ void register_review(Group& schemes) {
         schemes.add("review", "set how many people of a verifier sign a verdict; from rules 3 on");
     command.examples("tanji scheme review sz-ph --people 2 --key governor.pem --propose");
     const auto& scheme = command.required("SCHEME");
-    const auto& people =
-        command.number<unsigned>("--people", "each signs with a command key of their own");
+    const auto& people = command.number<unsigned>(
+        "--people",
+        "each signs with a command key of their own; 0 allows attestations by a program, from "
+        "rules 4 on"
+    );
     command.required();
-    command.between(1, max_people);
+    command.between(0, max_people);
     const auto& send = command.include(add_decision_options);
     command.run([&](CliContext& tool) {
+        if (Remote remote(tool);
+            people == 0 && !name_attestation_method(fetch_ledger_info(remote).rules)) {
+            fail("attestations by a program need rules 4");
+        }
         decide(tool, "scheme.review", json_object({{"scheme", scheme}, {"people", people}}), send);
     });
 }
@@ -409,7 +434,7 @@ void register_terms(Group& top) {
 
 void register_rules(Group& top) {
     Group rules = top.group("rules", "vote to activate the next rules version");
-    rules.examples("tanji rules activate 3 --key governor.pem");
+    rules.examples("tanji rules activate latest --key governor.pem");
     register_activate_rules(rules);
 }
 

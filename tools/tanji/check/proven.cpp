@@ -154,8 +154,9 @@ private:
         }
     }
 
-    // From rules 3 on, a verdict names the records. Before that it has their number.
+    // Version 3 of a verdict has a method, version 2 names records, and version 1 has their number.
     void looked_at(const JsonValue& verdict) {
+        text("attested_by", std::string(verdict.text_in("method")));
         if (verdict.find("looked") == nullptr) {
             return;
         }

@@ -1,5 +1,6 @@
 #include "tools/tanji/keys/keys.h"
 
+#include "ledger/base/rules.h"
 #include "ledger/log/sample.h"
 #include "tools/tanji/command/sending.h"
 #include "tools/tanji/keys/key_request.h"
@@ -450,13 +451,18 @@ void show_key(CliContext& tool, const KeyOptions& options) {
 }
 
 void register_draw_key(Group& keys) {
-    Subcommand command = keys.add(
-        "draw", "register a verifier's sampling key; required once, before the first batch"
+    Subcommand command =
+        keys.add("draw", "register a verifier's sampling key, which applies to later batches");
+    command.examples(
+        "tanji key draw --key verifier.pem",
+        "tanji key draw --draw-key sampling.pem --key verifier.pem"
     );
-    command.examples("tanji key draw --key verifier.pem");
+    const auto& file = command.text(
+        "--draw-key", "a key file from tanji key new that only draws samples; default: --key"
+    );
     const auto& send = command.include(add_send_options);
     command.run([&](CliContext& tool) {
-        const auto key = load_keys(tool, {}).front();
+        const auto key = file.empty() ? load_keys(tool, {}).front() : load_key(file);
         Remote remote(tool);
         const auto facts = fetch_ledger_info(remote);
         if (facts.rules < first_rules_with_draws) {
@@ -471,6 +477,13 @@ void register_draw_key(Group& keys) {
         const PublicKey drawing = ledger::draw_key_of(key).public_key();
         const std::string verifier = own_member(tool, remote);
         const Json body = json_object({{"member", verifier}, {"key", to_base64(drawing.view())}});
+        if (name_attestation_method(facts.rules)) {  // the founding may have registered it
+            const auto tried =
+                ledger::sign_command(compose("draw_key.add", facts, body.text()), {});
+            if (simulate(remote, tried).code == name_of(ErrorCode::key_exists)) {
+                return tool.log_info("this is already the sampling key of " + verifier);
+            }
+        }
         const auto sent = send_command(tool, remote, facts, "draw_key.add", body, send);
         if (sent && sent->applied() && !send.dry_run) {
             tool.log_info(
