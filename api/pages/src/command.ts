@@ -17,11 +17,15 @@ export interface Command {
 const isSecondVersion = (type: CommandType, body: object): boolean =>
   type === 'redemption.confirm' || type === 'offer.publish' || type === 'offer.revise' || 'looked' in body;
 
+/** A verdict that names its method has version 3. */
+const versionOf = (type: CommandType, body: object): number =>
+  type === 'activity.attest' && 'method' in body ? 3 : isSecondVersion(type, body) ? 2 : 1;
+
 export const fresh = (): string => toHex(crypto.getRandomValues(new Uint8Array(16)));
 
 /** A command, which the ledger takes for so many milliseconds. It executes each id once. */
 export function compose<T extends CommandType>(ledger: string, type: T, body: BodyOf<T>, validMs: number, id = fresh()): Command {
-  const [signed, v] = [client.now(), isSecondVersion(type, body) ? 2 : 1];
+  const [signed, v] = [client.now(), versionOf(type, body)];
   const not_after = signed + validMs;
   const text = JSON.stringify({ type, v, ledger, id, not_after, salt: fresh(), body });
   return { id, signed, not_after, text };

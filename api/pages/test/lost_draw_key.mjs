@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// A verifier has lost the key that draws, before a demo of one node under rules 3:
+// A verifier has lost the key that draws, before a demo of one node under the latest rules:
 //
 //     node test/lost_draw_key.mjs PROGRAMS FOLDER
 //
@@ -13,7 +13,7 @@ import { look, openDesk } from './at_desk.mjs';
 import { openBrowser } from './browser.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const alliance = await Alliance.start(programs, folder, '--rules', '3', '--nodes', '1');
+const alliance = await Alliance.start(programs, folder, '--rules', 'latest', '--nodes', '1');
 const { url } = alliance;
 const keyFile = (name) => `${alliance.folder}/keys/${name}.key`;
 const answer = async (path) => (await fetch(`${url}/v1/${path}`)).json();

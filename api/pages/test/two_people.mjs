@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Two people sign a verdict at the desk in Chromium, before a demo of one node under rules 3:
+// Two people sign a verdict at the desk in Chromium, before a demo of one node under the latest rules:
 //
 //     node test/two_people.mjs PROGRAMS FOLDER
 //
@@ -15,7 +15,7 @@ import { look, openDesk } from './at_desk.mjs';
 import { openBrowser } from './browser.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const alliance = await Alliance.start(programs, folder, '--rules', '3', '--nodes', '1');
+const alliance = await Alliance.start(programs, folder, '--rules', 'latest', '--nodes', '1');
 const { url } = alliance;
 const keyFile = (name) => `${alliance.folder}/keys/${name}.key`;
 const answer = async (path) => (await fetch(`${url}/v1/${path}`)).json();
@@ -96,6 +96,11 @@ async function signSecond(window, verdict) {
   await page.waitForSelector('[data-verdict=accept]');
 }
 
+async function showsMethod({ page }, batch, words) {
+  await page.evaluate((id) => (location.hash = `#/batches/${id}`), batch);
+  await page.locator('p', { hasText: words }).waitFor();
+}
+
 const browser = await openBrowser();
 try {
   await wantTwo();
@@ -109,6 +114,12 @@ try {
   assert.equal(state, 'issued');
   const { value } = await answer(`leaves/${leaves[1]}`);
   assert.equal(value.signers.length, 2);
+  const { v, body } = JSON.parse(value.payload);
+  assert.deepEqual([v, body.method, 'looked' in body], [3, 'sample', false]);
+  await showsMethod(second, batch, 'People checked a random sample');
+  const issued = (await answer('activities?state=issued&provider=ev')).data[0].id;
+  const { method } = await answer(`activities/${issued}`);
+  await showsMethod(second, issued, { program: 'no person checked one', all: 'People checked every record' }[method]);
   assert.deepEqual([...first.faults, ...second.faults], []);
   console.log('two people: the desk stopped at a wrong key, and a second signature completed the verdict');
 } finally {

@@ -6,7 +6,7 @@ import { regionName } from '../regions.js';
 import { to } from '../route.js';
 import { count, say } from '../text.js';
 import { html } from '../view.js';
-import { lookedAt } from './looked.js';
+import { methodText } from './looked.js';
 import type { Signed } from './steps.js';
 import { daysOf } from './words.js';
 
@@ -44,7 +44,7 @@ function checked({ verdict }: Signed): Fact[] {
   const levels = { limited: say('有限保证', 'limited assurance'), reasonable: say('合理保证', 'reasonable assurance') };
   return [
     { name: say('核查的保证程度', 'Assurance'), shown: verdict.level && levels[verdict.level], ...fromEntry },
-    { name: say('抽查的记录', 'Records looked at'), shown: count(lookedAt(verdict)), ...fromEntry },
+    { name: say('核查方式', 'Method'), shown: methodText(verdict), ...fromEntry },
     ...(verdict.statement
       ? [{ name: say('核查说明', 'What was done and found'), shown: html`<pre>${verdict.statement}</pre>`, ...fromEntry }]
       : []),

@@ -1,7 +1,7 @@
 // What happened to a batch, in sentences.
 import type { Activity, Counts } from '../../../js/src/contract.js';
 import { countOf } from '../activities.js';
-import { lookedAt } from './looked.js';
+import { methodText } from './looked.js';
 import { type Revocation, type Signed, lessCounted } from './steps.js';
 import { count, dayNames, say } from '../text.js';
 
@@ -35,11 +35,11 @@ export function computedText({ methodology, counts }: Activity): string {
 export function checkedText({ state, methodology }: Activity, { verdict }: Signed, verifier: string): string {
   if (state === 'lapsed') return say('到期也没有人核查，全部不算。', 'Nobody checked it in time, so nothing counts.');
   if (state === 'rejected') return say(`${verifier}没有通过，全部不算。`, `${verifier} did not accept it, so nothing counts.`);
-  const looked = say(`${verifier}抽查了 ${count(lookedAt(verdict))} 条`, `${verifier} looked closely at ${count(lookedAt(verdict))} records`);
   const excluded = (verdict.except ?? []).reduce((sum, [first, last]) => sum + last - first + 1, 0);
-  return excluded
-    ? say(`${looked}，去掉了 ${countOf(methodology, excluded)}。`, `${looked} and left out ${countOf(methodology, excluded)}.`)
-    : say(`${looked}，没有发现问题。`, `${looked} and found nothing wrong.`);
+  const found = excluded
+    ? say(`${verifier}去掉了 ${countOf(methodology, excluded)}。`, `${verifier} left out ${countOf(methodology, excluded)}.`)
+    : say(`${verifier}没有发现问题。`, `${verifier} found nothing wrong.`);
+  return verdict.verdict ? joined([found, methodText(verdict) + say('。', '.')]) : found;
 }
 
 /** `31 人`, or `31 people`. One person can have several accounts, but nobody sees that. */

@@ -20,7 +20,7 @@ import type { Verifier } from './session.js';
 import { Sign } from './sign.js';
 import { isTableOf, readSource } from './source.js';
 import { Verdict, rangeText } from './verdict.js';
-import { findingsIn, handedFor } from './handed.js';
+import { type Handed, findingsIn, handedFor } from './handed.js';
 import { NoDrawKey, OtherDrawKey } from './other_draw_key.js';
 import { Revoke } from './revoke.js';
 import { Second } from './second.js';
@@ -88,6 +88,15 @@ function lookedAt(review: Review, notes: Notes): Looked {
   const first = judged(review, notes)?.sample ?? draw(sample, records.length, drawn);
   const more = records.filter(({ agrees, index }) => !first.includes(index) && (!agrees || others.includes(index)));
   return { sample: first.map((index) => records[index] as Reviewed), others: more };
+}
+
+/** The notes of the colleague who signed first. Version 3 of a verdict names only the wrong records. */
+function notesOf(handed: Handed, review: Review, own: Notes): Notes {
+  const named = { ...own, findings: findingsIn(handed) };
+  const { body } = handed;
+  if (!('method' in body) || body.method === 'program' || body.verdict === 'reject') return named;
+  const checked = body.method === 'all' ? review.records.map(({ index }) => index) : judged(review, named)?.sample;
+  return { ...own, findings: findingsIn(handed, checked) };
 }
 
 function More({ work }: { work: Work }): View {
@@ -181,7 +190,7 @@ function Desk({ verifier, review, signed }: Desk): View {
   const isOpen = batch.state === 'submitted';
   const handed = isOpen ? handedFor(batch.id) : null;
   // A colleague looks at what the first person found, and cannot change it.
-  const notes = handed ? { ...own, findings: findingsIn(handed) } : own;
+  const notes = handed ? notesOf(handed, review, own) : own;
   const looked = lookedAt(review, notes);
   const wanted = [...looked.sample, ...looked.others].map(({ index }) => index);
   const table = kept.findLast(({ name }) => isTableOf(name, notes.rows));
@@ -207,7 +216,7 @@ function Desk({ verifier, review, signed }: Desk): View {
       ${' · '}<a href=${to('batches', batch.id)}>${say('公开页面', 'public page')}</a>
     </p>
     ${isOpen && review.whyNot && html`<p class="alarm" role="status">${hindrance(review)}</p>`}
-    ${isOpen && !review.whyNot && review.draw?.proof === null && html`<${NoDrawKey} />`}
+    ${isOpen && !review.whyNot && !handed && review.draw?.proof === null && html`<${NoDrawKey} ...${review} />`}
     ${!isOpen && verdict}
     <${Revoke} verifier=${verifier} review=${review} signed=${signed} />
     <${ChecksOf} review=${review} />

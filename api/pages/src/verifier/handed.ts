@@ -33,7 +33,7 @@ interface Text {
 /** How many people of the verifier have to sign a verdict in this scheme. */
 export async function peopleFor(scheme: string): Promise<number> {
   const { data } = await askJson<Page<Scheme>>('v1/schemes?limit=500');
-  return data.find((each) => each.scheme === scheme)?.reviewers ?? 1;
+  return data.find((each) => each.scheme === scheme)?.reviewers || 1; // 0 is for programs
 }
 
 /** Reads the file, and refuses what should not be signed. */
@@ -61,15 +61,15 @@ export function readHanded(envelope: string, { ledger, member, key, keys }: Veri
   return { envelope, command: { id, signed: 0, not_after, text }, body, signatures: signatures.length };
 }
 
-/** What the first person found, record by record. */
-export function findingsIn({ body }: Handed): { [record: number]: Finding } {
+/** What the first person found, record by record. `checked` has the records that the verdict's method stands for. */
+export function findingsIn({ body }: Handed, checked: number[] = []): { [record: number]: Finding } {
   const findings: { [record: number]: Finding } = {};
   const note = (ranges: [number, number][], is: Finding['is']): void => {
     for (const [first, last] of ranges) {
       for (let record = first; record <= last; record += 1) findings[record] = { is, note: '', at: 0 };
     }
   };
-  if ('looked' in body) note(body.looked, 'fine');
+  note('looked' in body ? body.looked : checked.map((record) => [record, record]), 'fine');
   note(body.except, 'except');
   return findings;
 }

@@ -1,7 +1,7 @@
 // Reads a batch for its verifier. Everything that can be proven or computed is: the records are those
 // that the provider signed, the results those of the log, and every record is computed again.
 import { toHex } from '../../../js/src/bytes.js';
-import type { Activity, ActivitySubmit, Record, RecordEntry, Sample } from '../../../js/src/contract.js';
+import type { Activity, ActivitySubmit, Ledger, Record, RecordEntry, Sample } from '../../../js/src/contract.js';
 import { leafHash } from '../../../js/src/proof/tree.js';
 import type { FactorRow, FactorSet, Methodology } from '../formula.js';
 import { Refused } from '../node.js';
@@ -45,6 +45,8 @@ export interface Review extends Waiting {
   sample: Sample;
   /** Null for batches of rules 1 and 2, where the log draws. */
   draw: Draw | null;
+  /** From rules 4 on, the verdict names its method instead of the checked records. */
+  hasMethod: boolean;
   /** So many people of the verifier have to sign the verdict. */
   people: number;
   records: Reviewed[];
@@ -123,8 +125,8 @@ function seedOf(verifier: Verifier, batch: Activity, recordsRoot: string, expect
   }
   if (expected === seed.key) return seed;
   return refuseDraw(
-    '您的密钥抽取的样本不是本批次的有效样本。请选择本批次报送之前运行 tanji key draw 时所用的密钥文件。',
-    'Your key draws another sample than the one that counts. Choose the key file with which tanji key draw was run before the batch came.',
+    '您的密钥抽取的样本不是本批次的有效样本。请选择本批次报送之前登记的抽样密钥文件。',
+    'Your key draws another sample than the one that counts. Choose the file of the sampling key that was registered before the batch came.',
   );
 }
 
@@ -157,5 +159,7 @@ export async function readReview(verifier: Verifier, id: string): Promise<Review
   const waiting = await waitingOf(batch, verifier);
   const draw = seed && { ...seed, drawn: drawGrams(seed.seed, weightsOf(records)), earlier: sample.earlier ?? [] };
   const people = await peopleFor(batch.scheme);
-  return { ...waiting, ...documents, header, submission, sample, draw, people, records };
+  const { rules } = await verifier.read<Ledger>('/v1/ledger');
+  const hasMethod = draw !== null && rules >= 4;
+  return { ...waiting, ...documents, header, submission, sample, draw, hasMethod, people, records };
 }

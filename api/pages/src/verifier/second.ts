@@ -1,6 +1,6 @@
 // A second person signs a verdict: the first one gets a file, and a colleague opens it at the desk.
 import type { Scheme } from '../../../js/src/contract.js';
-import { lookedAt } from '../batch/looked.js';
+import { methodText } from '../batch/looked.js';
 import { chosen } from '../inventory/fields.js';
 import type { Page } from '../node.js';
 import { save } from '../parts/save.js';
@@ -12,7 +12,7 @@ import { digestOf } from './files.js';
 import { type Handed, dropHanded, keepHanded, readHanded } from './handed.js';
 import type { Review } from './review.js';
 import type { Verifier } from './session.js';
-import { issuedText, levelName, verdictText } from './verdict.js';
+import { issuesText, levelName, verdictText } from './verdict.js';
 
 interface HandOver {
   batch: string;
@@ -112,8 +112,8 @@ export function Second({ verifier, review, handed, signed }: Second): View {
   return html`<div class="preview" role="group" aria-label=${say('同事的结论', "Your colleague's verdict")}>
     <h3>${say('同事已签署这个结论', 'Your colleague has signed this verdict')}</h3>
     <p>
-      <b>${verdictText(body)}</b>, ${levelName(body.level)}, ${say(`抽查 ${lookedAt(body)} 条记录。`, `${lookedAt(body)} records looked at.`)}
-      ${value && body.verdict !== 'reject' && say(`将签发 ${issuedText(value.result)}。`, ` This issues ${issuedText(value.result)}.`)}
+      <b>${verdictText(body)}</b>, ${levelName(body.level)}${say('。', '. ')}${methodText(body)}${say('。', '.')}
+      ${value && body.verdict !== 'reject' && issuesText(value.result)}
     </p>
     ${text && html`<pre>${text}</pre>`}
     <${Report} digest=${body.report} />

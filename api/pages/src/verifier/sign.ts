@@ -2,7 +2,7 @@
 // then asks for the signature.
 import type { Refusal } from '../../../js/src/client.js';
 import type { ActivityAttest, AttestationOutcome } from '../../../js/src/contract.js';
-import { type AnyVerdict, lookedAt } from '../batch/looked.js';
+import { type AnyVerdict, methodText } from '../batch/looked.js';
 import type { Command } from '../command.js';
 import { client } from '../shop/client.js';
 import { count, day, say } from '../text.js';
@@ -13,10 +13,11 @@ import { weekMs } from './handed.js';
 import { judged } from './judged.js';
 import { findingOf, rangesOf, recordsWith } from './notes.js';
 import { type Looked, savePapers } from './papers.js';
+import { weightsOf } from './review.js';
 import { sampleLeast } from './sample.js';
 import { HandOver } from './second.js';
 import type { Verifier } from './session.js';
-import { issuedText, levelName, verdictText } from './verdict.js';
+import { issuesText, levelName, verdictText } from './verdict.js';
 import type { Work } from './work.js';
 
 interface Signing {
@@ -45,7 +46,11 @@ const bytesIn = (text: string): number => new TextEncoder().encode(text).length;
 const sampledIn = ({ work, looked }: Signing): number =>
   looked.sample.filter(({ index }) => findingOf(work.notes, index).is).length;
 
-/** What the errors of the sample say about the batch. Only batches of rules 3 have a plan. */
+/** Whether the verdict can have the method `all`: each record that counts has a finding. */
+const isAllChecked = ({ review, notes }: Work): boolean =>
+  review.hasMethod && weightsOf(review.records).every((weight, record) => !weight || findingOf(notes, record).is);
+
+/** What the errors of the sample say about the batch. Batches of rules 1 and 2 have no plan. */
 function againstPlan({ review, notes }: Work): string[] {
   const found = judged(review, notes);
   return found?.says === 'reject'
@@ -73,7 +78,7 @@ function missing(signing: Signing, isRejected: boolean, report: Report | null): 
   const found: string[] = [];
   if (review.whyNot) found.push(say(`贵机构不能核查本批次：${review.whyNot}。`, `You may not verify this batch: ${review.whyNot}.`));
   if (left > 0) found.push(say(`样本中还有 ${left} 条记录没有结论。`, `${left} more records of the sample need a finding.`));
-  if (review.draw?.proof === null && !isRejected) {
+  if (review.draw?.proof === null && !isRejected && !isAllChecked(signing.work)) {
     found.push(say('没有本批次的抽样密钥，只能否决。', 'Without the draw key for this batch you can only reject it.'));
   }
   if (!report) found.push(say('还没有核查报告。', 'The report is missing.'));
@@ -141,8 +146,8 @@ function Preview({ signing, tried, back }: { signing: Signing; tried: Tried; bac
   return html`<div class="preview" role="group" tabindex="-1" ref=${setPlace} aria-label=${say('将要签署的内容', 'What you sign')}>
     <h3>${say('将要签署的内容', 'What you sign')}</h3>
     <p>
-      <b>${verdictText(body)}</b>, ${levelName(body.level)}, ${say(`抽查 ${lookedAt(body)} 条记录。`, `${lookedAt(body)} records looked at.`)}
-      ${body.verdict !== 'reject' && say(`将签发 ${issuedText(outcome.result)}。`, ` This issues ${issuedText(outcome.result)}.`)}
+      <b>${verdictText(body)}</b>, ${levelName(body.level)}${say('。', '. ')}${methodText(body)}${say('。', '.')}
+      ${body.verdict !== 'reject' && issuesText(outcome.result)}
     </p>
     <details><summary>${say('逐字内容', 'Word for word')}</summary><pre>${JSON.stringify(JSON.parse(command.text), null, 1)}</pre></details>
     <p class="soft">
@@ -174,6 +179,14 @@ function bodyOf(signing: Signing, form: FormData, report: string): AnyVerdict {
   const level = form.get('level') as ActivityAttest['level'];
   const begin = { batch: review.batch.id, verdict } as const;
   const text = String(form.get('reason')).trim();
+  if (isAllChecked(signing.work)) {
+    return { ...begin, except: rangesIn(excepted, signing), method: 'all', draw: null, level, statement: text, report };
+  }
+  if (review.draw && review.hasMethod) {
+    // Beside the proof, the wrong records of a rejected sample would reveal the batch's total.
+    const except = isRejected ? [] : rangesOf(excepted);
+    return { ...begin, except, method: 'sample', draw: review.draw.proof, level, statement: text, report };
+  }
   if (review.draw) {
     const looked = [...excepted, ...recordsWith(notes, 'fine')].sort((a, b) => a - b);
     const [except, all] = [rangesIn(excepted, signing), rangesIn(looked, signing)];

@@ -1,6 +1,6 @@
 // The verdict of the ledger on record: who signed what about a batch, and what it issued.
 import type { ActivityAttest } from '../../../js/src/contract.js';
-import { type SignedVerdict, lookedAt } from '../batch/looked.js';
+import { type SignedVerdict, methodText } from '../batch/looked.js';
 import { askText } from '../node.js';
 import { type Fact, Facts, fromEntry, useProof } from '../parts/facts.js';
 import { FailedCheck, Mark } from '../parts/marks.js';
@@ -26,8 +26,17 @@ export function verdictText({ verdict, except }: Pick<ActivityAttest, 'verdict' 
   return say(`接受，但剔除记录 ${records}`, `Accept without record ${records}`);
 }
 
-export const issuedText = ({ grams = '0', points = '0' }: { grams?: string; points?: string }): string =>
-  massText(grams) + (points === '0' ? '' : say(` 和 ${count(points)} 积分`, ` and ${count(points)} points`));
+interface Issued {
+  grams?: string | null;
+  points?: string | null;
+}
+
+const issuedText = ({ grams, points }: Issued): string =>
+  massText(grams ?? '0') + (!points || points === '0' ? '' : say(` 和 ${count(points)} 积分`, ` and ${count(points)} points`));
+
+/** From rules 4 on, a dry run does not tell the sums. */
+export const issuesText = (result: Issued): string =>
+  result.grams ? say(`将签发 ${issuedText(result)}。`, ` This issues ${issuedText(result)}.`) : '';
 
 async function saveReceipt({ index }: ProvenLeaf): Promise<void> {
   save(`verdict-${index}.json`, 'application/json', await askText(`v1/leaves/${index}/receipt`));
@@ -53,17 +62,21 @@ export function Verdict({ review }: { review: Review }): View {
     return html`<p role="status" data-verdict=${batch.state}>${text} <${Mark} is="told" /></p>`;
   }
   const body = entry.body as unknown as ActivityAttest & SignedVerdict;
-  const { grams = '0', points = '0' } = (entry.leaf.effects.batch ?? {}) as { grams?: string; points?: string };
+  const proven = (entry.leaf.effects.batch ?? {}) as Issued;
+  // From rules 4 on the entry has no sums, and the node tells them to the verifier.
+  const issued = proven.grams || body.verdict === 'reject'
+    ? { shown: issuedText(proven), ...fromEntry }
+    : { shown: issuedText(batch), told: batch.grams };
   const facts: Fact[] = [
     { name: say('结论', 'Verdict'), shown: html`<b>${verdictText(body)}</b>`, ...fromEntry },
     { name: say('核查方', 'Verifier'), shown: batch.verifier, told: batch.verifier },
     { name: say('时间', 'Time'), shown: time(entry.leaf.time), ...fromEntry },
     { name: say('保证程度', 'Assurance'), shown: levelName(body.level), ...fromEntry },
-    { name: say('抽查记录', 'Records looked at'), shown: count(lookedAt(body)), ...fromEntry },
+    { name: say('核查方式', 'Method'), shown: methodText(body), ...fromEntry },
     ...(body.statement ? [{ name: say('核查说明', 'Statement'), shown: html`<pre>${body.statement}</pre>`, ...fromEntry }] : []),
     { name: say('核查报告的哈希', 'Digest of the report'), shown: html`<code>${body.report}</code>`, ...fromEntry },
     ...(body.reason ? [{ name: say('理由', 'Reason'), shown: body.reason, ...fromEntry }] : []),
-    { name: say('签发', 'Issued'), shown: issuedText({ grams, points }), ...fromEntry },
+    { name: say('签发', 'Issued'), ...issued },
   ];
   const taken = takenBackIn(proof.leaves, batch.id);
   const live = batch.corrections?.live;
