@@ -276,7 +276,8 @@ TANJI_CODE(batch_totals_mismatch, 422, leaf, "合计不符", "The totals do not 
            "Count, sums or `reduction_ug` differ from the recomputation: `tanji recompute`.")
 TANJI_CODE(record_invalid, 422, leaf, "记录无效", "A record is invalid",
            "`index` and `reason`: account_unknown, in_future, region_not_covered, outside_period, "
-           "source_kind, input_out_of_range, key_value, quality.")
+           "source_kind, input_out_of_range, key_value, quality; in a correction also erased, "
+           "not_in_batch.")
 TANJI_CODE(factor_missing, 422, leaf, "缺少因子", "There is no factor for a record",
            "The factor set has no row for that record, or the factor is above the declared "
            "maximum.")

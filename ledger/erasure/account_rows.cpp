@@ -4,7 +4,6 @@
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/parties/account.h"
-#include "ledger/carbon/parties/scheme.h"
 #include "ledger/carbon/points/offer.h"
 #include "ledger/carbon/points/pickup_code.h"
 #include "ledger/carbon/points/redemption.h"
@@ -264,12 +263,8 @@ TimeMs AccountRows::drop_allocations(ErasureBudget& left) {
         if (!is_covered(*batch)) {
             continue;
         }
-        const auto scheme = find_scheme(state_, batch->scheme);
         const TimeMs end =
-            batch->live == 0
-                ? 0
-                : batch->issued_at +
-                      correction_days_at(state_, *scheme, batch->leaves[1]) * ms_per_day;
+            is_correctable(state_, *batch) ? correctable_until(state_, id, *batch) : 0;
         if (end < now_) {
             use(left);
             state_.erase(schema::allocation(account_.text(), id));

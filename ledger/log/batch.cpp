@@ -120,7 +120,8 @@ BatchHeader read_batch_header(JsonReader& in, std::uint64_t version) {
     if (header.evidence_count == 0 && header.evidence_root != empty_root()) {
         in.error("evidence_root", "is not that of no evidence");
     }
-    if (!in.is_null("corrects")) {
+    header.replaces = version == 3;
+    if (header.replaces || !in.is_null("corrects")) {
         header.corrects = in.id("corrects");
     }
     return header;

@@ -30,7 +30,7 @@ inline constexpr std::size_t container_bytes_max = 4 * 1024 * 1024;
 inline constexpr std::size_t ndjson_bytes_max = container_bytes_max;
 
 // The body of activity.submit, which the provider signs. Version 2 has no sums, because they would
-// identify individuals.
+// identify individuals. Version 3 is a correction, with the members of version 2.
 struct BatchHeader {
     struct Input {
         std::string name;
@@ -51,15 +51,17 @@ struct BatchHeader {
     TimeS period_start = 0;
     TimeS period_end = 0;
     std::uint32_t count = 0;
-    std::vector<Input> inputs;  // version 1; empty in version 2
+    std::vector<Input> inputs;  // version 1; empty in later ones
     Int128 reduction_ug = 0;    // version 1
     Hash records_root;
     std::uint64_t evidence_count = 0;
     Hash evidence_root;
     std::optional<CommandId> corrects;
+    // Version 3: each record replaces one of the batch `corrects`. Otherwise that is only a label.
+    bool replaces = false;
 
     // The version of the command's body.
-    std::uint64_t version() const { return inputs.empty() ? 2 : 1; }
+    std::uint64_t version() const { return replaces ? 3 : inputs.empty() ? 2 : 1; }
 
     bool operator==(const BatchHeader&) const = default;
 };

@@ -123,6 +123,12 @@ void describe(auto& form, Is<FigureEffect> auto& figure) {
     form.word("basis", figure.basis);
 }
 
+void describe(auto& form, Is<ReplacedEffect> auto& replaced) {
+    form.id("batch", replaced.batch);
+    form.number("records", replaced.records);
+    form.word("state", replaced.state);
+}
+
 void describe(auto& form, Is<InventoryEffect> auto& inventory) {
     form.id("id", inventory.id);
     form.unit("title", inventory.title);
@@ -179,6 +185,7 @@ void describe(auto& form, Is<Effects> auto& effects) {
     form.object("booked", effects.booked);
     form.object("inventory", effects.inventory);
     form.list("figures", effects.figures);
+    form.object("replaced", effects.replaced);
 }
 
 // --- Writing and reading them ---

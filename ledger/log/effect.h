@@ -150,6 +150,15 @@ struct FigureEffect {
     bool operator==(const FigureEffect&) const = default;
 };
 
+// What an accepted correction did to the batch that it corrects.
+struct ReplacedEffect {
+    CommandId batch;
+    std::uint64_t records = 0;  // how many were replaced
+    std::string state;          // of that batch afterwards
+
+    bool operator==(const ReplacedEffect&) const = default;
+};
+
 // How much an inventory emitted, and what covers it after the command.
 struct InventoryEffect {
     CommandId id;
@@ -201,7 +210,9 @@ struct Effects {
     std::optional<std::uint64_t> accounts;  // how many have records that count, of a submission
     std::optional<BookedEffect> booked;
     std::optional<InventoryEffect> inventory;
-    std::vector<FigureEffect> figures;  // from rules 4 on
+    // From rules 4 on:
+    std::vector<FigureEffect> figures;
+    std::optional<ReplacedEffect> replaced;
 
     bool operator==(const Effects&) const = default;
 };

@@ -56,12 +56,14 @@ private:
     std::map<std::string, Days> days_;
 };
 
-bool needs_records(const BatchRow& row, TimeMs now, CorrectionPeriod& correction) {
+bool needs_records(
+    const Reader& reader, const BatchRow& row, TimeMs now, CorrectionPeriod& correction
+) {
     switch (row.state) {
         case BatchState::submitted:
             return true;
         case BatchState::issued:
-            return row.live > 0 && now <= row.issued_at + correction.ms_of(row);
+            return now <= row.issued_at + correction.ms_of(row) && is_correctable(reader, row);
         case BatchState::rejected:
         case BatchState::lapsed:
         case BatchState::revoked:
@@ -161,7 +163,7 @@ std::set<CommandPosition> batches_in_use(const Reader& reader, TimeMs now) {
     std::set<CommandPosition> positions;
     CorrectionPeriod correction(reader);
     for_each_row<BatchRow>(reader, schema::all_batches, [&](ByteView, const BatchRow& row) {
-        if (needs_records(row, now, correction)) {
+        if (needs_records(reader, row, now, correction)) {
             positions.emplace(row.block, row.position);
         }
     });
@@ -170,7 +172,7 @@ std::set<CommandPosition> batches_in_use(const Reader& reader, TimeMs now) {
 
 bool is_in_use(const Reader& reader, const BatchRow& row, TimeMs now) {
     CorrectionPeriod correction(reader);
-    return needs_records(row, now, correction);
+    return needs_records(reader, row, now, correction);
 }
 
 std::optional<Bytes> find_stored_command(
@@ -328,8 +330,11 @@ std::vector<MissingRecords> missing_for(
     const Head head = load<Head>(reader, schema::head()).value_or(Head{});
     // Ledger time never falls. A clock that is behind would ask for records that are not needed.
     const TimeMs now = std::max(clock, head.time);
-    if (const auto* revoke = std::get_if<ActivityRevoke>(&command.body)) {
-        const auto row = find_batch(reader, revoke->batch);
+    const auto* revoke = std::get_if<ActivityRevoke>(&command.body);
+    const auto* submit = std::get_if<ActivitySubmit>(&command.body);
+    if (revoke != nullptr || (submit != nullptr && submit->header.replaces)) {
+        const auto row =
+            find_batch(reader, revoke != nullptr ? revoke->batch : *submit->header.corrects);
         return row && is_in_use(reader, *row, now)
                    ? find_missing(reader, blocks, {{row->block, row->position}})
                    : std::vector<MissingRecords>();

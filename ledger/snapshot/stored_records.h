@@ -102,7 +102,8 @@ std::vector<MissingRecords> missing_after(
 );
 
 // The missing records without which a node should not take the command: those of a batch that it
-// revokes, and of batches that it would bring back into use, if necessary with more votes.
+// revokes or corrects, and of batches that it would bring back into use, if necessary with more
+// votes.
 std::vector<MissingRecords> missing_for(
     const Reader& reader, const BlockReader& blocks, const ParsedCommand& command, TimeMs clock
 );

@@ -71,7 +71,8 @@ Order Script::order_submit(const std::string& actor, const Words& words, const O
     std::vector<Words> items(1);
     for (std::size_t i = 2; i < words.size(); ++i) {
         std::string word = words[i];
-        if (word == "corrects") {
+        if (word == "corrects" || word == "replaces") {
+            header.replaces = word == "replaces";
             header.corrects = id_named(words.at(++i));
             continue;
         }
@@ -120,7 +121,8 @@ Order Script::order_submit(const std::string& actor, const Words& words, const O
     header.region = but("region", "440300");
     header.period_start = std::ranges::min(order.records, {}, &Record::start).start;
     header.period_end = std::ranges::max(order.records, {}, &Record::end).end;
-    if (options.has("days")) {
+    const bool has_days = options.has("days") || header.replaces;
+    if (has_days) {
         const auto days = whole_days(header.period_start, header.period_end, city_offset_minutes);
         header.period_start = days.start;
         header.period_end = days.end;
@@ -150,7 +152,7 @@ Order Script::order_submit(const std::string& actor, const Words& words, const O
             }
         }
     }
-    if (options.has("days")) {  // version 2 has no sums
+    if (has_days) {  // only version 1 has sums
         header.inputs.clear();
         header.reduction_ug = 0;
     }

@@ -242,7 +242,7 @@ Status ActivityAttest::apply(Execution& execution, const ActivityTools& tools) c
         editor.row().state = BatchState::rejected;
         execution.effects.batch = BatchEffect{.id = batch, .state = "rejected", .issue = {}};
     } else {
-        TRY(issue(execution, editor, batch, except));
+        TRY(issue(execution, tools, editor, batch, except));
     }
     editor.save_changes();
     return {};

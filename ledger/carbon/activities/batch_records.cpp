@@ -98,7 +98,7 @@ Status check_batch_totals(
     if (header.count != records.size()) {
         return mismatch("count");
     }
-    if (header.version() == 2) {
+    if (header.version() != 1) {
         return {};
     }
     const auto& inputs = methodology.inputs;

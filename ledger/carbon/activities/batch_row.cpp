@@ -2,7 +2,9 @@
 
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/cap_windows.h"
+#include "ledger/carbon/activities/issue.h"
 #include "ledger/carbon/parties/anonymity_set.h"
+#include "ledger/carbon/parties/scheme.h"
 #include "ledger/log/entry.h"
 #include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
@@ -33,6 +35,34 @@ bool used_caps(const StoredResult& result) {
            result.outcome == static_cast<std::uint8_t>(Outcome::cut);
 }
 
+// Records of a batch for which a verifier drew a correction and did not accept it. The batch still
+// owns their events, so their rows cannot remember the draw.
+struct DrawnInCorrections {
+    std::vector<std::uint32_t> records;  // sorted
+
+    template <typename Archive>
+    void serialize(Archive& archive) {
+        archive(counted<std::uint16_t>(records, 10'000));
+    }
+};
+
+std::vector<std::uint32_t> find_drawn_in_corrections(const Reader& reader, const CommandId& batch) {
+    const auto row = load<DrawnInCorrections>(reader, schema::drawn_in_corrections(batch));
+    return row.value_or(DrawnInCorrections{}).records;
+}
+
+void remember_drawn_in_correction(
+    State& state, const CorrectionRow& correction, const std::set<std::uint32_t>& drawn
+) {
+    const auto before = find_drawn_in_corrections(state, correction.corrects);
+    std::set<std::uint32_t> all(before.begin(), before.end());
+    for (const std::uint32_t index : drawn) {
+        all.insert(correction.replaces[index]);
+    }
+    const DrawnInCorrections row = {.records = std::vector(all.begin(), all.end())};
+    save(state, schema::drawn_in_corrections(correction.corrects), row);
+}
+
 }  // namespace
 
 std::string_view name_of(BatchState state) {
@@ -53,6 +83,15 @@ RecordResult result_entry(
         .ug = stored.micrograms,
         .salt = has_salt ? std::optional(result_salt(record.salt)) : std::nullopt,
     };
+}
+
+AllocationRow AllocationRow::lowered_to(Int128 sum, std::int64_t reserve_ppm) const {
+    AllocationRow lowered = {.micrograms = sum, .points = points};
+    lowered.grams = static_cast<Amount>(std::clamp<Int128>(sum / micrograms_per_gram, 0, grams));
+    // An account that was closing got nothing, and all its grams went to the reserve.
+    lowered.reserved = held == 0 ? lowered.grams : reserve_of(lowered.grams, reserve_ppm);
+    lowered.held = lowered.grams - lowered.reserved;
+    return lowered;
 }
 
 std::optional<BatchRow> find_batch(const Reader& reader, const CommandId& batch) {
@@ -98,6 +137,24 @@ std::vector<std::pair<CommandId, AllocationRow>> find_allocations(
         rows.emplace_back(*CommandId::from(id), row);
     });
     return rows;
+}
+
+std::optional<CorrectionRow> find_correction(const Reader& reader, const CommandId& batch) {
+    return load<CorrectionRow>(reader, schema::correction(batch));
+}
+
+TimeMs correctable_until(const Reader& reader, const CommandId& id, const BatchRow& row) {
+    const auto scheme = find_scheme(reader, row.scheme);
+    assert(scheme.has_value());
+    const LeafIndex issued = row.leaves.at(1);  // the attestation follows the submission
+    const TimeMs own = row.issued_at + correction_days_at(reader, *scheme, issued) * ms_per_day;
+    const auto correction = find_correction(reader, id);
+    return correction ? std::min(own, correction->until) : own;
+}
+
+bool is_correctable(const Reader& reader, const BatchRow& row) {
+    return row.state == BatchState::issued &&
+           (row.live > 0 || reader.get(schema::keeps_records(row.leaves.front())).has_value());
 }
 
 std::optional<BatchSample> find_batch_sample(const Reader& reader, const CommandId& batch) {
@@ -161,6 +218,8 @@ BatchEditor::BatchEditor(
       row_(std::move(row)),
       results_(must_load<StoredResults>(execution.state, schema::results(id))),
       sample_(find_batch_sample(execution.state, id)),
+      correction_(find_correction(execution.state, id)),
+      drawn_in_corrections_(find_drawn_in_corrections(execution.state, id)),
       batch_(std::move(batch)),
       methodology_(tools.methods.methodology(
           must_load<DocumentRow>(execution.state, schema::methodology(row_.methodology))
@@ -215,12 +274,17 @@ SourceMemory BatchEditor::memory_of(std::uint32_t index) const {
     const bool was_issued = row_.issued_at != 0 && used_caps(results_.records[index]);
     return {
         .drawn = drawn_.contains(index) ||
+                 std::ranges::binary_search(drawn_in_corrections_, index) ||
                  (sample_ && std::ranges::binary_search(sample_->drawn_before, index)),
-        .issued = was_issued || was_issued_before(index),
+        .issued = was_issued || was_issued_before(index) ||
+                  (publish_figures(execution_.rules) && has_public_sums()),
     };
 }
 
 void BatchEditor::free_source(std::uint32_t index) {
+    if (!owns_sources()) {
+        return;
+    }
     const ClaimedBy by = {.leaf = row_.leaves.front(), .index = index};
     release_source(execution_.state, methodology_, record(index), by, memory_of(index));
 }
@@ -233,6 +297,14 @@ void BatchEditor::lower_caps(std::uint32_t index) {
     lower_windows(methodology_, record(index), results_.records[index].micrograms, windows);
 }
 
+void BatchEditor::withdraw(std::uint32_t index, StoredResult::Later later) {
+    if (is_live(index)) {
+        lower_caps(index);
+        --row_.live;
+    }
+    results_.records[index].later = later;
+}
+
 void BatchEditor::free_all_records() {
     // Reading all events at once takes much less time than one by one.
     const auto taken = events_claimed(execution_.state, batch_->records);
@@ -241,7 +313,7 @@ void BatchEditor::free_all_records() {
         if (result.outcome == static_cast<std::uint8_t>(Outcome::conflict)) {
             continue;
         }
-        if (record(index).source == Source::event) {
+        if (record(index).source == Source::event && owns_sources()) {
             const ClaimedBy by = {.leaf = row_.leaves.front(), .index = index};
             release_event(execution_.state, record(index), by, taken[index], memory_of(index));
         } else {
@@ -259,6 +331,14 @@ void BatchEditor::save_changes() {
     row_.leaves.push_back(execution_.leaf);
     save(execution_.state, schema::batch(id_), row_);
     save(execution_.state, schema::results(id_), results_);
+    if (correction_ && !drawn_.empty()) {
+        remember_drawn_in_correction(execution_.state, *correction_, drawn_);
+    }
+    // A reading that was reported as zero can be corrected, too.
+    if (correct_atomically(execution_.rules) && row_.state == BatchState::issued &&
+        row_.live == 0) {
+        execution_.state.put(schema::keeps_records(row_.leaves.front()), {});
+    }
 }
 
 TimeMs deadline_of(const Methodology& methodology, const BatchRow& row) {

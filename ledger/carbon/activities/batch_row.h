@@ -1,7 +1,7 @@
 // The stored form of a batch: its state (submitted, then issued, rejected or lapsed; an issued one
 // can be revoked), each record's result, each account's allocation, and its sampling history. The
 // records themselves are stored only in their block. BatchEditor loads both for an attestation, a
-// revocation or a lapse.
+// revocation, a correction or a lapse.
 
 #pragma once
 
@@ -78,7 +78,8 @@ struct BatchRow {
 struct StoredResult {
     std::uint8_t outcome = 0;  // an Outcome as a number
     // What happened to the record after the submission.
-    enum class Later : std::uint8_t { nothing, excluded, revoked, freed } later = Later::nothing;
+    enum class Later : std::uint8_t { nothing, excluded, revoked, freed, replaced };
+    Later later = Later::nothing;
     Amount micrograms = 0;
 
     template <typename Archive>
@@ -114,6 +115,9 @@ struct AllocationRow {
     Amount held = 0;
     Amount points = 0;
 
+    // The allocation once its sum is `sum`. Its grams never rise, and its points stay.
+    AllocationRow lowered_to(Int128 sum, std::int64_t reserve_ppm) const;
+
     template <typename Archive>
     void serialize(Archive& archive) {
         archive(micrograms, grams, reserved, held, points);
@@ -141,6 +145,28 @@ std::optional<AllocationRow> find_allocation(
 std::vector<std::pair<CommandId, AllocationRow>> find_allocations(
     const Reader& reader, std::string_view account
 );
+
+// What makes a batch a correction (replacement.h).
+struct CorrectionRow {
+    CommandId corrects;
+    TimeMs until = 0;  // correctable_until() of that batch
+    // For each record, the index of the one that it replaces.
+    std::vector<std::uint32_t> replaces;
+
+    template <typename Archive>
+    void serialize(Archive& archive) {
+        archive(corrects, until, counted<std::uint16_t>(replaces, 10'000));
+    }
+};
+
+// Nothing unless the batch was submitted with version 3 of the body.
+std::optional<CorrectionRow> find_correction(const Reader& reader, const CommandId& batch);
+// The last moment at which the batch can be revoked or corrected. A correction does not extend that
+// of the batch that it corrects. REQUIRES: the batch was issued.
+TimeMs correctable_until(const Reader& reader, const CommandId& id, const BatchRow& row);
+// Whether the batch is issued, and nodes keep its records until that moment. Before rules 4 they
+// dropped those of a batch in which no record counts.
+bool is_correctable(const Reader& reader, const BatchRow& row);
 
 // What the ledger stores about the records of a batch besides their results, from rules 3 on. The
 // lists are sorted.
@@ -200,6 +226,7 @@ public:
     const std::vector<StoredResult>& results() const { return results_.records; }
     const Record& record(std::uint32_t index) const { return batch_->records[index]; }
     const Methodology& methodology() const { return methodology_; }
+    const std::optional<CorrectionRow>& correction() const { return correction_; }
 
     // Whether the record still counts: its outcome is counted or cut, and it was neither excluded
     // nor revoked.
@@ -215,11 +242,17 @@ public:
     // Remembers that the verifier drew the record, once its source is freed.
     void remember_drawn(std::uint32_t index) { drawn_.insert(index); }
 
-    // Frees the record's event or interval, so that another record can claim it. REQUIRES: the
-    // record is not in conflict and was not freed before.
+    // What the ledger remembers of the record's source when it is freed or corrected.
+    SourceMemory memory_of(std::uint32_t index) const;
+
+    // Frees the record's event or interval, so that another record can claim it. A correction has
+    // none before its issue. REQUIRES: the record is not in conflict and was not freed before.
     void free_source(std::uint32_t index);
     // Gives back what the record used of its caps. REQUIRES: its outcome is counted or cut.
     void lower_caps(std::uint32_t index);
+    // Gives back the record's caps, if it counts, and notes why it no longer does. Its source
+    // stays.
+    void withdraw(std::uint32_t index, StoredResult::Later later);
     // Frees the source and gives back the caps of all records that are neither in conflict nor
     // freed.
     void free_all_records();
@@ -236,15 +269,16 @@ private:
         std::shared_ptr<const DecodedBatch> batch
     );
 
-    // What the ledger remembers of the record's source when it is freed.
-    SourceMemory memory_of(std::uint32_t index) const;
+    bool owns_sources() const { return !correction_ || row_.issued_at != 0; }
 
     Execution& execution_;
     CommandId id_;
     BatchRow row_;
     StoredResults results_;
     std::optional<BatchSample> sample_;
+    std::optional<CorrectionRow> correction_;
     std::set<std::uint32_t> drawn_;
+    std::vector<std::uint32_t> drawn_in_corrections_;  // sorted
     std::shared_ptr<const DecodedBatch> batch_;
     const Methodology& methodology_;
 };

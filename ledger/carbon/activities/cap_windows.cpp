@@ -4,6 +4,7 @@
 #include "ledger/state/store/schema.h"
 
 #include <algorithm>
+#include <vector>
 
 namespace tanji::ledger {
 namespace {
@@ -17,6 +18,22 @@ struct StoredUse {
         archive(records, micrograms);
     }
 };
+
+// Each of them once.
+std::vector<WindowKey> windows_used(
+    const Methodology& methodology, const Record& record, Amount micrograms
+) {
+    if (micrograms <= 0) {
+        return {};  // a loss does not use any cap
+    }
+    auto keys = windows_of(
+        methodology, record.account.hex(), record.tag.hex(), date_of(methodology, record)
+    );
+    std::ranges::sort(keys);
+    const auto repeated = std::ranges::unique(keys);
+    keys.erase(repeated.begin(), repeated.end());
+    return keys;
+}
 
 }  // namespace
 
@@ -50,20 +67,20 @@ Date date_of(const Methodology& methodology, const Record& record) {
 void lower_windows(
     const Methodology& methodology, const Record& record, Amount micrograms, Windows& windows
 ) {
-    if (micrograms <= 0) {
-        return;  // a loss does not use any cap
-    }
-    auto keys = windows_of(
-        methodology, record.account.hex(), record.tag.hex(), date_of(methodology, record)
-    );
-    std::ranges::sort(keys);
-    const auto repeated = std::ranges::unique(keys);
-    keys.erase(repeated.begin(), repeated.end());
-    for (const WindowKey& key : keys) {
+    for (const WindowKey& key : windows_used(methodology, record, micrograms)) {
         WindowUse use = windows.read(key);
         use.records -= std::min<std::uint64_t>(use.records, 1);
         use.micrograms -= std::min<Int128>(use.micrograms, micrograms);
         windows.write(key, use);
+    }
+}
+
+void raise_windows(
+    const Methodology& methodology, const Record& record, Amount micrograms, Windows& windows
+) {
+    for (const WindowKey& key : windows_used(methodology, record, micrograms)) {
+        const WindowUse use = windows.read(key);
+        windows.write(key, {.records = use.records + 1, .micrograms = use.micrograms + micrograms});
     }
 }
 

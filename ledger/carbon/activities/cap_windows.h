@@ -35,5 +35,9 @@ Date date_of(const Methodology& methodology, const Record& record);
 void lower_windows(
     const Methodology& methodology, const Record& record, Amount micrograms, Windows& windows
 );
+// Adds them, even beyond the caps.
+void raise_windows(
+    const Methodology& methodology, const Record& record, Amount micrograms, Windows& windows
+);
 
 }  // namespace tanji::ledger

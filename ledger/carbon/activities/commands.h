@@ -54,6 +54,7 @@ struct ActivitySubmit {
 
     static ActivitySubmit read(JsonReader& body);
     static ActivitySubmit read_2(JsonReader& body);
+    static ActivitySubmit read_3(JsonReader& body);
     // From rules 3 on, the sums in version 1 are not public.
     bool is_sealed(const Reader&, std::uint64_t rules) const;
     void write_public(JsonWriter& out, const Reader& reader, const Salt&) const;

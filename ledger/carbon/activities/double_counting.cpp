@@ -212,6 +212,31 @@ void release_source(
     }
 }
 
+std::optional<ClaimedBy> owner_of_source(
+    const Reader& reader, const Methodology& methodology, const Record& record
+) {
+    if (record.source == Source::event) {
+        const auto taken = load<ClaimedBy>(reader, schema::event(record.tag));
+        return taken && !taken->is_free() ? taken : std::nullopt;
+    }
+    const Interval interval = interval_claimed(record.start, record.end, methodology.tolerance_s);
+    const Bytes key = schema::interval(methodology.kind, record.tag, interval.start);
+    const auto taken = load<ClaimedInterval>(reader, key);
+    return taken && taken->end == interval.end ? std::optional(taken->by) : std::nullopt;
+}
+
+void take_over_source(
+    State& state, const Methodology& methodology, const Record& record, const ClaimedBy& by
+) {
+    if (record.source == Source::event) {
+        save(state, schema::event(record.tag), by);
+        return;
+    }
+    const Interval interval = interval_claimed(record.start, record.end, methodology.tolerance_s);
+    const Bytes key = schema::interval(methodology.kind, record.tag, interval.start);
+    save(state, key, ClaimedInterval{.end = interval.end, .by = by});
+}
+
 SourceMemory memory_of(
     const Reader& reader,
     const Methodology& methodology,

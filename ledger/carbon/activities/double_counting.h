@@ -1,7 +1,7 @@
 // Prevents double counting by deduplication: the first record in ledger order claims its source
 // event, or the time interval of its subject. Every later record for that event or an overlapping
 // interval is in conflict, and its conflict receipt names the first one. A rejection, a lapse or a
-// revocation can release the claim.
+// revocation can release the claim, and a correction takes it over.
 //
 // Events and subjects are known only by their deduplication tags, which are keyed hashes. Two apps
 // that report the same ride derive the same tag from the same text, such as the operator, the date
@@ -99,6 +99,15 @@ void release_source(
     const Record& record,
     const ClaimedBy& by,
     const SourceMemory& memory = {}
+);
+
+// The record that has exactly this event or interval, if any.
+std::optional<ClaimedBy> owner_of_source(
+    const Reader& reader, const Methodology& methodology, const Record& record
+);
+// Passes the event or interval on to `by`. REQUIRES: it has an owner.
+void take_over_source(
+    State& state, const Methodology& methodology, const Record& record, const ClaimedBy& by
 );
 
 // What is remembered of the record's event or interval. `row` is what events_claimed() returned for

@@ -2,6 +2,7 @@
 
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/figures.h"
+#include "ledger/carbon/activities/replacement.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/methodology/cap.h"
 #include "ledger/carbon/parties/account.h"
@@ -14,6 +15,7 @@
 #include <algorithm>
 #include <cassert>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
@@ -141,20 +143,31 @@ Amount reserve_of(Amount grams, std::int64_t reserve_ppm) {
 }
 
 Status issue(
-    Execution& execution, BatchEditor& batch, const CommandId& id, const IndexRanges& except
+    Execution& execution,
+    const ActivityTools& tools,
+    BatchEditor& batch,
+    const CommandId& id,
+    const IndexRanges& except
 ) {
     exclude(batch, except);
     BatchRow& row = batch.row();
     const auto scheme = find_scheme(execution.state, row.scheme);
     assert(scheme.has_value());
-    const auto sums = sum_by_account(batch);
+    Replacement replacement(execution, batch);
+    TRY(batch.correction() ? replacement.replace_records(tools) : Status());
+    auto sums = sum_by_account(batch);
+    for (const auto& [account, share] : replacement.shares()) {
+        sums[account].micrograms += share.rest;
+    }
     AnonymitySet crowd;
     std::vector<FreshShare> shares;
     // Points are awarded by the version in force now, even if the batch was submitted under an
     // older one.
     const auto programme =
         row.programme.empty() ? std::nullopt : find_programme(execution.state, row.programme);
-    row.programme_version = programme ? programme->version : 0;
+    const std::optional<Programme>& old_programme = replacement.old_programme();
+    const std::optional<Programme>& rated_by = old_programme ? old_programme : programme;
+    row.programme_version = rated_by ? rated_by->version : 0;
     const Amount issued_before =
         find_class(execution.state, row.credit_class).value_or(ClassSupply{}).issued;
     for (const auto& [account, sum] : sums) {
@@ -178,7 +191,10 @@ Status issue(
         if (scheme->credits) {
             TRY(book_credits(execution, row.credit_class, account, given));
         }
-        if (programme && !leaves) {
+        if (old_programme) {
+            TRY_ASSIGN(auto points, replacement.settle_points(*programme, account, given.grams));
+            given.points = points;
+        } else if (programme && !leaves) {
             TRY_ASSIGN(
                 auto points, award_points(execution, *programme, row.provider, account, given.grams)
             );
@@ -205,7 +221,9 @@ Status issue(
     row.issued_at = execution.now;
     if (publish_figures(execution.rules)) {
         execution.effects.batch = BatchEffect{.id = id, .state = "issued"};
-        return report_issue(execution, id, row, batch.methodology(), std::move(shares));
+        return batch.correction()
+                   ? replacement.finish(id, std::move(shares))
+                   : report_issue(execution, id, row, batch.methodology(), std::move(shares));
     }
     if (!batch.has_public_sums()) {
         TRY(crowd.check(anonymity_threshold(execution.state)));

@@ -8,6 +8,7 @@
 #include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/activities/issue.h"
 #include "ledger/carbon/activities/queued_corrections.h"
+#include "ledger/carbon/activities/replacement.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/carbon/parties/scheme.h"
@@ -17,6 +18,7 @@
 
 #include <array>
 #include <map>
+#include <set>
 
 namespace tanji::ledger {
 namespace {
@@ -89,6 +91,22 @@ Losses remove_records(BatchEditor& batch, const IndexRanges& ranges, bool free) 
     return lost;
 }
 
+// A correction's allocation can have a rest of the corrected batch. It goes with the account's last
+// valid record.
+void add_rests(const Reader& reader, const BatchEditor& batch, const CommandId& id, Losses& lost) {
+    std::set<UserId> with_records;
+    for (std::uint32_t index = 0; index < batch.row().count; ++index) {
+        if (batch.is_live(index)) {
+            with_records.insert(batch.record(index).account);
+        }
+    }
+    for (auto& [account, loss] : lost) {
+        if (!with_records.contains(account.user())) {
+            loss.micrograms = find_allocation(reader, account.text(), id)->micrograms;
+        }
+    }
+}
+
 // Frees the records that counted nothing, too. They also claimed their events, and a corrected
 // batch has to report those again.
 void free_uncounted_records(BatchEditor& batch) {
@@ -115,14 +133,7 @@ TakeBack lower_allocation(
     const Bytes key = schema::allocation(account.text(), batch);
     auto row = load<AllocationRow>(execution.state, key);
     assert(row.has_value());
-    AllocationRow lowered;
-    lowered.micrograms = row->micrograms - lost;
-    const Int128 grams = std::max<Int128>(0, lowered.micrograms) / micrograms_per_gram;
-    lowered.grams = static_cast<Amount>(std::min<Int128>(row->grams, grams));
-    // An account that was closing got nothing, and all its grams went to the reserve.
-    lowered.reserved = row->held == 0 ? lowered.grams : reserve_of(lowered.grams, reserve_ppm);
-    lowered.held = lowered.grams - lowered.reserved;
-    lowered.points = row->points;
+    const AllocationRow lowered = row->lowered_to(row->micrograms - lost, reserve_ppm);
     reserved += row->reserved - lowered.reserved;
     save(execution.state, key, lowered);
     return {.account = account, .held = row->held - lowered.held};
@@ -256,13 +267,19 @@ Status ActivityRevoke::apply(Execution& execution, const ActivityTools& tools) c
             days
         );
     }
+    if (const auto correction = find_correction(execution.state, batch)) {
+        TRY(check_correction_period(execution, *correction));
+    }
     TRY_ASSIGN(auto found_batch, BatchEditor::find(execution, tools, batch));
     BatchEditor& editor = found_batch;
     if (records) {
         TRY(editor.check_ranges(*records));
     }
-    const auto lost =
+    auto lost =
         remove_records(editor, records ? *records : live_records(editor, found->count), free);
+    if (editor.correction()) {
+        add_rests(execution.state, editor, batch, lost);
+    }
     if (editor.row().live == 0) {
         editor.row().state = BatchState::revoked;
         if (free) {

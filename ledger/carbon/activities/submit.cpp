@@ -2,7 +2,8 @@
 // Merkle root, and evaluates every record, in the order of docs/rules.md. One invalid record
 // rejects the whole batch. Then each record claims its event or interval (deduplication) and is
 // charged to its caps. The leaf commits to the outcomes by a Merkle root. Nothing is issued before
-// the attestation.
+// the attestation. The records of a correction claim nothing: each is matched with the record that
+// it will replace (replacement.h).
 
 #include "ledger/base/multi_hash.h"
 #include "ledger/base/rules.h"
@@ -12,6 +13,7 @@
 #include "ledger/carbon/activities/cap_windows.h"
 #include "ledger/carbon/activities/commands.h"
 #include "ledger/carbon/activities/double_counting.h"
+#include "ledger/carbon/activities/replacement.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/anonymity_set.h"
@@ -22,6 +24,7 @@
 #include "ledger/state/store/schema.h"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 #include <vector>
 
@@ -37,6 +40,7 @@ public:
           batch_(*submit.batch) {}
 
     Status check_provider() const;
+    Status find_corrected();
     Status find_documents();
     Status check_programme() const;
     Status check_obligation() const;
@@ -46,7 +50,7 @@ public:
     Status check_totals() const;
     void count();
     bool all_in_conflict() const { return execution_.conflicts.size() == batch_.records.size(); }
-    // From rules 3 on, the leaf's totals have to be k-anonymous.
+    // Counts the accounts from rules 3 on. Only under rules 3 they have to be k-anonymous.
     Status check_anonymity_set();
     void store();
 
@@ -54,10 +58,9 @@ private:
     // Whether there is such an account. Closed ones are remembered in `closed_`.
     bool is_known(const UserId& account);
     Status check_each(const Record& record);
-    // `before` is the record that had claimed its event before this batch.
-    StoredResult count_record(
-        std::uint32_t index, const std::optional<ClaimedBy>& before, CapWindowStore& windows
-    );
+    // The result of a record that is not in conflict.
+    StoredResult count_record(std::uint32_t index, CapWindowStore& windows) const;
+    void count_correction();
     const Methodology& methodology() const { return evaluator_->methodology(); }
     // The year of `at` in the methodology's local time.
     int local_year(TimeS at) const;
@@ -71,6 +74,7 @@ private:
     const BatchHeader& header_;
     const DecodedBatch& batch_;
     Evaluator* evaluator_ = nullptr;
+    std::optional<CorrectedBatch> corrected_;
     std::set<UserId> closed_;
     std::vector<Evaluated> evaluated_;
     std::vector<SourceMemory> memories_;  // of each record's source, from rules 3 on
@@ -78,9 +82,7 @@ private:
     std::optional<std::uint64_t> accounts_;  // with records that count; from rules 3 on
 };
 
-StoredResult BatchSubmission::count_record(
-    std::uint32_t index, const std::optional<ClaimedBy>& before, CapWindowStore& windows
-) {
+StoredResult BatchSubmission::count_record(std::uint32_t index, CapWindowStore& windows) const {
     const Record& record = batch_.records[index];
     const auto outcome = [](Outcome value, Amount micrograms) {
         return StoredResult{
@@ -89,14 +91,6 @@ StoredResult BatchSubmission::count_record(
             .micrograms = micrograms,
         };
     };
-    const ClaimedBy by = {.leaf = execution_.leaf, .index = index};
-    const auto conflict = record.source == Source::event
-                              ? claim_event(execution_.state, record, by, before)
-                              : claim_interval(execution_.state, methodology(), record, by);
-    if (conflict) {
-        execution_.conflicts.push_back(*conflict);
-        return outcome(Outcome::conflict, 0);
-    }
     if (!evaluated_[index].required || closed_.contains(record.account)) {
         return outcome(Outcome::ineligible, 0);
     }
@@ -115,18 +109,46 @@ StoredResult BatchSubmission::count_record(
     return outcome(charged.outcome, charged.micrograms);
 }
 
+// The caps apply as if the old records were gone, but the windows hold both until the attestation.
+void BatchSubmission::count_correction() {
+    const Reader& present = execution_.state;
+    State without_old(present);
+    corrected_->lower_caps(without_old);
+    CapWindowStore scratch(without_old, header_.scheme);
+    for (std::uint32_t i = 0; i < batch_.records.size(); ++i) {
+        memories_.push_back(corrected_->memory_of(i));
+        results_.records.push_back(count_record(i, scratch));
+    }
+    CapWindowStore windows(execution_.state, header_.scheme);
+    for (std::uint32_t i = 0; i < batch_.records.size(); ++i) {
+        raise_windows(methodology(), batch_.records[i], results_.records[i].micrograms, windows);
+    }
+}
+
 void BatchSubmission::count() {
+    if (corrected_) {
+        count_correction();
+        return;
+    }
     CapWindowStore windows(execution_.state, header_.scheme);
     const auto taken = events_claimed(execution_.state, batch_.records);
     results_.records.reserve(batch_.records.size());
     memories_.reserve(batch_.records.size());
     for (std::uint32_t i = 0; i < batch_.records.size(); ++i) {
+        const Record& record = batch_.records[i];
         if (prove_samples(execution_.rules)) {
-            memories_.push_back(
-                memory_of(execution_.state, methodology(), batch_.records[i], taken[i])
-            );
+            memories_.push_back(memory_of(execution_.state, methodology(), record, taken[i]));
         }
-        results_.records.push_back(count_record(i, taken[i], windows));
+        const ClaimedBy by = {.leaf = execution_.leaf, .index = i};
+        const auto conflict = record.source == Source::event
+                                  ? claim_event(execution_.state, record, by, taken[i])
+                                  : claim_interval(execution_.state, methodology(), record, by);
+        if (conflict) {
+            execution_.conflicts.push_back(*conflict);
+            results_.records.push_back({.outcome = static_cast<std::uint8_t>(Outcome::conflict)});
+        } else {
+            results_.records.push_back(count_record(i, windows));
+        }
     }
 }
 
@@ -140,7 +162,8 @@ Status BatchSubmission::check_anonymity_set() {
         crowd.add(share.micrograms);
     }
     accounts_ = shares.size();
-    return crowd.check(anonymity_threshold(execution_.state));
+    return wait_for_crowds(execution_.rules) ? crowd.check(anonymity_threshold(execution_.state))
+                                             : Status();
 }
 
 std::string BatchSubmission::credit_class() const {
@@ -215,6 +238,9 @@ void BatchSubmission::store() {
     if (prove_samples(execution_.rules)) {
         save_batch_sample(state, execution_.id, batch_.root, memories_);
     }
+    if (corrected_) {
+        save(state, schema::correction(execution_.id), corrected_->correction());
+    }
     state.put(schema::batch_of_leaf(execution_.leaf), Bytes(execution_.id.view()));
     state.put(schema::due(schema::Due::lapse, due, execution_.id.view()), {});
 }
@@ -249,6 +275,14 @@ Status BatchSubmission::check_provider() const {
             slug,
             header_.rank
         );
+    }
+    return {};
+}
+
+Status BatchSubmission::find_corrected() {
+    if (header_.replaces) {
+        TRY_ASSIGN(auto corrected, CorrectedBatch::find(execution_, tools_, header_));
+        corrected_.emplace(std::move(corrected));
     }
     return {};
 }
@@ -304,6 +338,7 @@ Status BatchSubmission::find_documents() {
 }
 
 Status BatchSubmission::check_programme() const {
+    TRY(corrected_ ? corrected_->check_terms(header_, methodology()) : Status());
     if (!header_.programme) {
         return {};
     }
@@ -326,13 +361,14 @@ Status BatchSubmission::check_programme() const {
 Status BatchSubmission::check_obligation() const {
     const auto scheme = find_scheme(execution_.state, header_.scheme);
     assert(scheme.has_value());
-    const Obligation owed = find_obligation(execution_.state, header_.provider, header_.scheme);
-    if (owed.owed > 0 && execution_.now > owed.since + scheme->obligation_days * ms_per_day) {
+    const Obligation debt = find_obligation(execution_.state, header_.provider, header_.scheme);
+    const Amount owed = public_debt(debt, execution_.rules);
+    if (owed > 0 && execution_.now > debt.since + scheme->obligation_days * ms_per_day) {
         return refuse(
             ErrorCode::obligation_overdue,
             "{} has owed {} grams for more than {} days",
             header_.provider,
-            owed.owed,
+            owed,
             scheme->obligation_days
         );
     }
@@ -353,7 +389,7 @@ Status BatchSubmission::check_period() const {
         return refuse(ErrorCode::period_invalid, "the period does not start before it ends");
     }
     TimeS latest_end = now + clock_tolerance_s;
-    if (header_.version() == 2) {
+    if (header_.version() != 1) {
         const int offset = methodology().utc_offset_minutes;
         const WholeDays days = whole_days(header_.period_start, header_.period_end, offset);
         if (header_.period_start != days.start || header_.period_end != days.end) {
@@ -388,7 +424,7 @@ Status BatchSubmission::check_period() const {
         header_.period_end, start_of_day(new_year + 1, methodology().utc_offset_minutes) - 1
     );
     const TimeS latest = end + methodology().report_within_days * 86'400;
-    if (now > latest) {
+    if (now > latest && !corrected_) {
         return refuse(
             ErrorCode::period_too_old,
             "{} accepts reports within {} days",
@@ -423,12 +459,13 @@ Status BatchSubmission::check_each(const Record& record) {
         );
     }
     // In version 1, the period ends before that.
-    if (header_.version() == 2 && record.end > execution_.now / 1000 + clock_tolerance_s) {
+    if (header_.version() != 1 && record.end > execution_.now / 1000 + clock_tolerance_s) {
         return refuse_because(
             ErrorCode::record_invalid, "in_future", "the record ends in the future"
         );
     }
-    return check_record(methodology(), header_, record);
+    TRY(check_record(methodology(), header_, record));
+    return corrected_ ? corrected_->match(methodology(), record) : Status();
 }
 
 // Reports the first invalid record.
@@ -480,6 +517,10 @@ ActivitySubmit ActivitySubmit::read_2(JsonReader& body) {
     return {.header = read_batch_header(body, 2), .batch = {}};
 }
 
+ActivitySubmit ActivitySubmit::read_3(JsonReader& body) {
+    return {.header = read_batch_header(body, 3), .batch = {}};
+}
+
 bool ActivitySubmit::is_sealed(const Reader&, std::uint64_t rules) const {
     return enforce_k_anonymity(rules) && header.version() == 1;
 }
@@ -501,6 +542,7 @@ Status ActivitySubmit::apply(Execution& execution, const ActivityTools& tools) c
     BatchSubmission submission(execution, tools, *this);
     for (auto test : {
              +[](BatchSubmission& s) { return s.check_provider(); },
+             +[](BatchSubmission& s) { return s.find_corrected(); },
              +[](BatchSubmission& s) { return s.find_documents(); },
              +[](BatchSubmission& s) { return s.check_programme(); },
              +[](BatchSubmission& s) { return s.check_obligation(); },

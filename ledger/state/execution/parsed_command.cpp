@@ -123,6 +123,7 @@ constexpr std::array types = {
     CommandType{"activity.revoke", read_body<ActivityRevoke>},
     CommandType{"activity.submit", read_body<ActivitySubmit>},
     CommandType{"activity.submit", read_body_2<ActivitySubmit>, 2, 3},
+    CommandType{"activity.submit", read_body_3<ActivitySubmit>, 3, 4},
     since_rules_2<ChainObserve>("chain.observe"),
     since_rules_2<ClearingClose>("clearing.close"),
     since_rules_2<ClearingPaid>("clearing.paid"),
@@ -274,8 +275,9 @@ Status attach_records(ParsedCommand& parsed) {
         }
         return {};
     }
-    // Version 2 is valid only where results have salts. This spares the ledger's thread that work.
-    const bool has_salts = submit->header.version() == 2;
+    // Later versions are valid only where results have salts. This spares the ledger's thread that
+    // work.
+    const bool has_salts = submit->header.version() != 1;
     TRY_ASSIGN(
         auto batch,
         decode_batch(parsed.attachment, has_salts ? ResultSalts::now : ResultSalts::later)

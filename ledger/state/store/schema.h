@@ -121,6 +121,11 @@ inline constexpr RowKey<LeafIndex> batch_of_leaf{'n'};  // id of the batch that 
 // What a draw from the batch needs, from rules 3 on.
 inline constexpr RowKey<CommandId> batch_sample{'7', "sample"};
 inline constexpr RowKey<CommandId> batch_method{'7', "method"};  // how its verdict was reached
+// From rules 4 on: what a batch corrects; a batch's records whose correction was drawn and not
+// accepted; and the submission of a batch that can be corrected although no record counts.
+inline constexpr RowKey<CommandId> correction{'7', "corrects"};
+inline constexpr RowKey<CommandId> drawn_in_corrections{'7', "drawn"};
+inline constexpr RowKey<LeafIndex> keeps_records{'7', "keeps-records"};
 // Kind, subject, start: what is remembered of an interval that was freed. And the prefix of these
 // rows.
 inline constexpr RowKey<Text, Tag, TimeS> known_interval{'7', "known"};

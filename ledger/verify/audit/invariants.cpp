@@ -539,7 +539,7 @@ void Recount::check_classes() {
 }
 
 // Counts the events and intervals that must be taken. Every record has one, unless it was in
-// conflict or its event was freed.
+// conflict, its event was freed or taken over, or it waits in a correction.
 void Recount::check_records(const CommandId& id, const BatchRow& row) {
     const auto results = load<StoredResults>(store_, schema::results(id));
     require(
@@ -550,14 +550,15 @@ void Recount::check_records(const CommandId& id, const BatchRow& row) {
     if (!results) {
         return;
     }
+    const bool waits = row.state == BatchState::submitted && find_correction(store_, id);
     std::uint32_t live = 0;
     for (const StoredResult& result : results->records) {
         const auto outcome = static_cast<Outcome>(result.outcome);
         const bool counts = outcome == Outcome::counted || outcome == Outcome::cut;
         live += counts && result.later == StoredResult::Later::nothing ? 1 : 0;
-        const bool holds = outcome != Outcome::conflict &&
-                           result.later != StoredResult::Later::freed &&
-                           result.later != StoredResult::Later::excluded;
+        const bool holds = outcome != Outcome::conflict && !waits &&
+                           (result.later == StoredResult::Later::nothing ||
+                            result.later == StoredResult::Later::revoked);
         taken_ += holds ? 1 : 0;
     }
     require(live == row.live, "batch {}: {} live records, not {}", id.hex(), live, row.live);

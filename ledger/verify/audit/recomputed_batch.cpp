@@ -94,7 +94,7 @@ Result<RecomputedBatch> recompute_batch(
     for (std::size_t i = 0; i < whole.indexes.size(); ++i) {
         batch.results[whole.indexes[i]] = result_alone(evaluated[i]);
     }
-    batch.has_salts = header.version() == 2;  // leaves show no sums under the same rules
+    batch.has_salts = header.version() != 1;  // leaves show no sums under the same rules
     batch.results_root = results_root(batch);
     return batch;
 }
