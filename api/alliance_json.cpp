@@ -18,6 +18,7 @@ void write_key(JsonWriter& out, const ledger::KeyRow& key) {
              std::pair(key.governor, "governor"),
              std::pair(key.till, "till"),
              std::pair(key.reader, "reader"),
+             std::pair(key.is_service(), "service"),
          }) {
         if (has) {
             out.string(purpose);
@@ -30,6 +31,9 @@ void write_key(JsonWriter& out, const ledger::KeyRow& key) {
         out.amount_member("refund_limit", key.refund_limit);
     } else {
         out.name("refund_limit").null();
+    }
+    if (key.is_service()) {
+        write_texts(out, "types", key.types);
     }
 }
 
@@ -69,7 +73,7 @@ void write_obligations(
 ) {
     out.name("obligations").open_array();
     for (const ledger::MemberObligation& debt : debts) {
-        if (debt.member == member) {
+        if (debt.member == member && debt.obligation.owed > 0) {
             out.open_object()
                 .member("scheme", debt.scheme)
                 .amount_member("owed", debt.obligation.owed);
@@ -190,7 +194,10 @@ std::vector<std::string> members_json(
     const ledger::View& view, std::span<const ledger::Member> members
 ) {
     const ledger::MembershipHistory membership_history = view.membership_history();
-    const auto debts = find_obligations(view);
+    auto debts = find_obligations(view);
+    for (ledger::MemberObligation& debt : debts) {
+        debt.obligation.owed = public_debt(debt.obligation, view.head().rules);
+    }
     std::vector<std::string> texts;
     texts.reserve(members.size());
     for (const ledger::Member& member : members) {

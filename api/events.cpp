@@ -28,6 +28,7 @@ constexpr std::size_t lines_at_once = 100;
 // Entries that no command leaves, and signed checkpoints.
 constexpr auto other_types = std::to_array<std::string_view>({
     "activity.lapse",
+    "backlog.book",
     "checkpoint.certified",
     "ledger.genesis",
     "membership.abandon",

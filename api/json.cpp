@@ -1,12 +1,15 @@
 #include "api/json.h"
 
 #include "api/log_json.h"
+#include "ledger/base/rules.h"
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/methodology/document.h"
 #include "ledger/carbon/methodology/methodology.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/log/command.h"
 
+#include <algorithm>
 #include <array>
 
 namespace tanji::api {
@@ -27,11 +30,14 @@ std::optional<JsonValue> header_json_in(const ledger::Leaf& leaf) {
 
 // From rules 3 on, the micrograms are no public figure. Programs of earlier releases look for them.
 Int128 counted_ug(
-    const ledger::BatchRow& batch, const std::optional<ledger::Leaf>& submitted, Figures figures
+    const ledger::BatchRow& batch,
+    const std::optional<ledger::Leaf>& submitted,
+    Figures figures,
+    Amount shown_grams
 ) {
     const bool is_public = submitted && submitted->effects.counted_ug;
     return is_public || figures == Figures::all ? batch.counted_ug
-                                                : Int128{batch.grams} * micrograms_per_gram;
+                                                : Int128{shown_grams} * micrograms_per_gram;
 }
 
 }  // namespace
@@ -94,20 +100,49 @@ std::string scheme_json(const ledger::View& view, const ledger::Scheme& scheme) 
     return out.close_object().take();
 }
 
-std::string class_json(std::string_view credit_class, const ledger::ClassSupply& supply) {
+bool is_limited_to_figures(const ledger::View& view, Figures figures) {
+    return figures == Figures::open && publish_figures(view.head().rules);
+}
+
+void write_amount_or_null(JsonWriter& out, std::string_view name, bool is_shown, Int128 amount) {
+    is_shown ? out.amount_member(name, amount) : out.name(name).null();
+}
+
+ledger::ClassSupply public_supply(
+    const ledger::View& view, std::string_view credit_class, const ledger::ClassSupply& exact
+) {
+    if (!publish_figures(view.head().rules)) {
+        return exact;
+    }
+    const auto figures = find_class_figures(view, credit_class).value_or(ledger::ClassFigures{});
+    return {
+        .issued = figures.issued,
+        .held = std::max<Amount>(0, figures.grams() - exact.retired),
+        .retired = exact.retired,
+        .reversed = figures.revoked,
+    };
+}
+
+std::string class_json(
+    const ledger::View& view,
+    std::string_view credit_class,
+    const ledger::ClassSupply& supply,
+    Figures figures
+) {
+    const bool is_exact = !is_limited_to_figures(view, figures);
     JsonWriter out;
     out.open_object()
         .member("class", credit_class)
         .amount_member("issued", supply.issued)
         .amount_member("held", supply.held)
         .amount_member("locked", supply.locked)
-        .amount_member("frozen", supply.frozen)
-        .amount_member("reserved", supply.reserved)
-        .amount_member("retired", supply.retired)
+        .amount_member("frozen", supply.frozen);
+    write_amount_or_null(out, "reserved", is_exact, supply.reserved);
+    out.amount_member("retired", supply.retired)
         .amount_member("cancelled", supply.cancelled)
         .amount_member("exported", supply.exported)
         .amount_member("reversed", supply.reversed)
-        .member("conserved", supply.conserved());
+        .member("conserved", !is_exact || supply.conserved());  // retirements can exceed figures
     return out.close_object().take();
 }
 
@@ -137,11 +172,17 @@ void write_batch(
         .member("class", batch.credit_class)
         .member("count", static_cast<std::uint64_t>(batch.count));
     write_counts(out, batch);
-    out.amount_member("counted_ug", counted_ug(batch, submitted, figures));
+    const auto figure =
+        is_limited_to_figures(view, figures) ? find_batch_figure(view, id) : std::nullopt;
+    const bool is_exact = !figure || figure->is_older;
+    const bool has_grams = is_exact || figure->has_own_figure;
+    out.amount_member(
+        "counted_ug", counted_ug(batch, submitted, figures, has_grams ? batch.grams : 0)
+    );
     write_text_or_null(out, "verifier", batch.verifier);
-    out.amount_member("grams", batch.grams)
-        .amount_member("reserved", batch.reserved)
-        .amount_member("points", batch.points);
+    write_amount_or_null(out, "grams", has_grams, batch.grams);
+    write_amount_or_null(out, "reserved", is_exact, batch.reserved);
+    write_amount_or_null(out, "points", is_exact, batch.points);
     write_text_or_null(out, "programme", batch.programme);
     out.name("serials");
     if (batch.last == 0) {

@@ -52,10 +52,25 @@ void write_objects(JsonWriter& out, std::string_view name, const Rows& rows, Wri
 void write_as_of(JsonWriter& out, const ledger::View& view, bool local);
 
 std::string scheme_json(const ledger::View& view, const ledger::Scheme& scheme);
-std::string class_json(std::string_view credit_class, const ledger::ClassSupply& supply);
-// Which figures of a batch an answer has: the public ones, or also those for members that may read
-// its records.
+// Which amounts an answer has: the public ones, or also those that need a credential.
 enum class Figures : std::uint8_t { open, all };
+// Whether the answer may use only the published figures of rules 4. An amount that does not follow
+// from them is null: any second number could be subtracted from a figure.
+bool is_limited_to_figures(const ledger::View& view, Figures figures);
+void write_amount_or_null(JsonWriter& out, std::string_view name, bool is_shown, Int128 amount);
+
+// What the log shows of a class. From rules 4 on that is its figures and retirements, and `held`
+// includes the reserve.
+ledger::ClassSupply public_supply(
+    const ledger::View& view, std::string_view credit_class, const ledger::ClassSupply& exact
+);
+// REQUIRES: for Figures::open, `supply` is from public_supply().
+std::string class_json(
+    const ledger::View& view,
+    std::string_view credit_class,
+    const ledger::ClassSupply& supply,
+    Figures figures
+);
 void write_batch(
     JsonWriter& out,
     const ledger::View& view,

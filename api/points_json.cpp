@@ -195,28 +195,37 @@ std::string programme_json(const ledger::Programme& programme) {
     return out.close_object().take();
 }
 
-void write_supply(JsonWriter& out, const ledger::PointsSupply& supply) {
-    out.amount_member("awarded", supply.awarded)
-        .amount_member("pending", supply.pending)
-        .amount_member("available", supply.available)
-        .amount_member("held", supply.held)
-        .amount_member("frozen", supply.frozen)
-        .amount_member("redeemed", supply.redeemed)
-        .amount_member("expired", supply.expired)
-        .amount_member("revoked", supply.revoked)
-        .member("conserved", supply.conserved());
+void write_supply(
+    JsonWriter& out, const ledger::View& view, std::string_view programme, Figures figures
+) {
+    const auto supply = find_points(view, programme).value_or(ledger::PointsSupply{});
+    const bool is_exact = !is_limited_to_figures(view, figures);
+    write_amount_or_null(out, "awarded", is_exact, supply.awarded);
+    write_amount_or_null(out, "pending", is_exact, supply.pending);
+    write_amount_or_null(out, "available", is_exact, supply.available);
+    out.amount_member("held", supply.held);
+    write_amount_or_null(out, "frozen", is_exact, supply.frozen);
+    out.amount_member("redeemed", supply.redeemed);
+    write_amount_or_null(out, "expired", is_exact, supply.expired);
+    write_amount_or_null(out, "revoked", is_exact, supply.revoked);
+    out.member("conserved", supply.conserved());
 }
 
 std::string programme_with_supply_json(
-    const ledger::View& view, const ledger::Programme& programme
+    const ledger::View& view,
+    const ledger::Programme& programme,
+    Figures figures,
+    const std::function<bool(const std::string&)>& shows_sponsor
 ) {
     JsonWriter out;
     out.open_object();
     write_programme(out, programme);
     out.name("supply").open_object();
-    write_supply(out, find_points(view, programme.slug).value_or(ledger::PointsSupply{}));
+    write_supply(out, view, programme.slug, figures);
     out.close_object();
-    write_objects(out, "unbacked", find_unbacked(view, programme.slug), [&](const auto& each) {
+    auto unbacked = find_unbacked(view, programme.slug);
+    std::erase_if(unbacked, [&](const auto& each) { return !shows_sponsor(each.first); });
+    write_objects(out, "unbacked", unbacked, [&](const auto& each) {
         out.member("sponsor", each.first).amount_member("points", each.second);
     });
     return out.close_object().take();
@@ -279,7 +288,9 @@ std::string redemption_json(
         .member("quantity", std::uint64_t{redemption.quantity})
         .amount_member("points", redemption.points)
         .amount_member("confirmed", redemption.confirmed)
-        .amount_member("refunded", redemption.refunded);
+        .amount_member("refunded", redemption.refunded)
+        .member("returned", std::uint64_t{redemption.returned})
+        .member("remaining", remaining_units(redemption));
     write_time(out, "reserved_at", redemption.reserved_at);
     write_time(out, "hold_until", redemption.hold_until);
     write_time_or_null(out, "confirmed_at", redemption.confirmed_at);
@@ -326,7 +337,7 @@ std::string voucher_json(
     out.open_object()
         .member("commitment", commitment.hex())
         .member("offer", redemption.offer)
-        .member("quantity", std::uint64_t{redemption.quantity})
+        .member("quantity", remaining_units(redemption))
         .member("merchant", merchant_of(redemption))
         .amount_member("points", redemption.confirmed - redemption.refunded)
         .member("leaf_index", confirming_leaf(steps))
@@ -335,6 +346,17 @@ std::string voucher_json(
     out.member("used", handover.used_at != 0);
     write_use(out, view, merchant_of(redemption), handover);
     return out.close_object().take();
+}
+
+std::uint64_t remaining_units(const ledger::Redemption& redemption) {
+    if (redemption.confirmed == 0) {
+        return redemption.quantity;
+    }
+    const Int128 paid = Int128{redemption.confirmed - redemption.refunded} * redemption.quantity;
+    return std::min<std::uint64_t>(
+        redemption.quantity - redemption.returned,
+        static_cast<std::uint64_t>(ceil_div(paid, redemption.confirmed))
+    );
 }
 
 std::string month_text(ledger::Month month) {

@@ -4,11 +4,13 @@
 
 #pragma once
 
+#include "api/json.h"
 #include "ledger/base/json.h"
 #include "ledger/carbon/points/offer.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/view.h"
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -22,11 +24,17 @@ using RedemptionSteps = std::vector<std::pair<LeafIndex, ledger::RedemptionStep>
 // One version as published, with its position in the log. It never changes.
 std::string programme_json(const ledger::Programme& programme);
 // The newest version, with the programme's points by state, and the unbacked points of each
-// sponsor.
+// sponsor that `shows_sponsor` admits.
 std::string programme_with_supply_json(
-    const ledger::View& view, const ledger::Programme& programme
+    const ledger::View& view,
+    const ledger::Programme& programme,
+    Figures figures,
+    const std::function<bool(const std::string&)>& shows_sponsor
 );
-void write_supply(JsonWriter& out, const ledger::PointsSupply& supply);
+// From rules 4 on, the log shows only the points that are held or redeemed.
+void write_supply(
+    JsonWriter& out, const ledger::View& view, std::string_view programme, Figures figures
+);
 
 // The field `title` with the present titles of an offer.
 void write_offer_title(JsonWriter& out, const ledger::View& view, std::string_view offer);
@@ -69,6 +77,10 @@ std::string voucher_json(
     const CommandId& id,
     const ledger::Redemption& redemption
 );
+
+// The units that the customer still has after refunds: those that are not returned, and for which
+// some points are still paid.
+std::uint64_t remaining_units(const ledger::Redemption& redemption);
 
 // A clearing month as text: 2026-11.
 std::string month_text(ledger::Month month);

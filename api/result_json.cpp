@@ -1,6 +1,7 @@
 #include "api/result_json.h"
 
 #include "api/json.h"
+#include "ledger/base/rules.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/erasure/erasure.h"
 #include "ledger/log/entry.h"
@@ -137,7 +138,17 @@ Int128 moved(const std::vector<ledger::Move>& moves, std::string_view from, std:
     return sum;
 }
 
-std::string result_json(const ledger::Leaf& leaf, const JsonValue* body, const Recorded* recorded) {
+void write_figure(JsonWriter& out, const ledger::FigureEffect& figure) {
+    out.member("class", figure.credit_class);
+    if (figure.region) {
+        out.member("region", *figure.region).member("month", figure.month);
+    }
+    out.amount_member("grams", figure.grams).member("basis", figure.basis);
+}
+
+std::string result_json(
+    const ledger::Leaf& leaf, const JsonValue* body, const Recorded* recorded, std::uint64_t rules
+) {
     const ledger::Effects& effects = leaf.effects;
     JsonWriter out;
     out.open_object();
@@ -180,7 +191,16 @@ std::string result_json(const ledger::Leaf& leaf, const JsonValue* body, const R
         }
         out.close_array();
     }
-    if (leaf.type == "activity.revoke") {
+    if (recorded != nullptr && !effects.figures.empty()) {
+        write_objects(out, "figures", effects.figures, [&](const ledger::FigureEffect& figure) {
+            write_figure(out, figure);
+        });
+    }
+    if (effects.replaced) {
+        out.member("replaced", effects.replaced->records);
+    }
+    // Any caller can repeat a revocation, because its command is public.
+    if (leaf.type == "activity.revoke" && !publish_figures(rules)) {
         out.amount_member("reversed", moved(effects.credits, "", "reversed"))
             .amount_member("owed", effects.obligation ? effects.obligation->owed : 0)
             .amount_member("points_revoked", moved(effects.points, "", "revoked"));

@@ -8,6 +8,7 @@
 #include "ledger/log/leaf.h"
 #include "ledger/view.h"
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -29,8 +30,12 @@ struct Recorded {
 Int128 moved(const std::vector<ledger::Move>& moves, std::string_view from, std::string_view to);
 
 // The `result` of a command, made from the effects in its leaf. `recorded` is null if the leaf is
-// not in the tree, as after a dry run.
-std::string result_json(const ledger::Leaf& leaf, const JsonValue* body, const Recorded* recorded);
+// not in the tree, as after a dry run. A dry run shows neither figures nor obligations of rules 4:
+// varying it would reveal the unpublished grams of a cell.
+std::string result_json(
+    const ledger::Leaf& leaf, const JsonValue* body, const Recorded* recorded, std::uint64_t rules
+);
+void write_figure(JsonWriter& out, const ledger::FigureEffect& figure);
 
 // What a dry run warns of, though the ledger would accept the command: a list in JSON.
 std::string warnings_json(const ledger::View& view, const ledger::Command& command);

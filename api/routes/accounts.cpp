@@ -179,6 +179,7 @@ std::string counted_json(
         return out.null().close_object().take();  // this node has pruned them
     }
     out.open_array();
+    const RecordLinks links(view, id, *batch, results);
     for (std::size_t n = 0; n < records->size(); ++n) {
         const ledger::Record& record = (*records)[n];
         if (record.is_erased() || record.account.hex() != account || n >= results.records.size()) {
@@ -188,8 +189,9 @@ std::string counted_json(
         out.open_object()
             .member("index", n)
             .member("outcome", name_of(static_cast<Outcome>(result.outcome)))
-            .amount_member("ug", result.micrograms)
-            .close_object();
+            .amount_member("ug", result.micrograms);
+        links.write_with_later(out, n);
+        out.close_object();
     }
     return out.close_array().close_object().take();
 }
@@ -377,6 +379,9 @@ public:
             if (const auto* rides = found ? find_rides(*found, account_) : nullptr) {
                 out.open_object();
                 write_rides(out, titles_, id, *find_batch(view_, id), rides);
+                if (const auto correction = find_correction(view_, id)) {
+                    out.member("corrects", correction->corrects.hex());
+                }
                 out.close_object();
             }
         }
@@ -482,6 +487,7 @@ std::string order_json(
         .amount_member("points", redemption.points)
         .amount_member("confirmed", redemption.confirmed)
         .amount_member("refunded", redemption.refunded)
+        .member("remaining", remaining_units(redemption))
         .member("state", name_of(redemption.state));
     write_time(out, "reserved_at", redemption.reserved_at);
     write_time(out, "hold_until", redemption.hold_until);

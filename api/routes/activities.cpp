@@ -4,6 +4,7 @@
 #include "api/routes/charging.h"
 #include "api/routes/command_request.h"
 #include "api/routes/receipts.h"
+#include "api/routes/revocations.h"
 #include "api/server/admission_control.h"
 #include "ledger/base/json.h"
 #include "ledger/base/json_fields.h"
@@ -131,7 +132,10 @@ Response show_conflicts(const Request&, const ledger::View& view, const FoundBat
 }
 
 std::string record_line(
-    std::size_t n, const ledger::Record& record, const std::vector<std::string>* results
+    std::size_t n,
+    const ledger::Record& record,
+    const std::vector<std::string>* results,
+    const RecordLinks& links
 ) {
     JsonWriter out;
     out.open_object().member("index", n).name("record").raw(to_text(record)).name("result");
@@ -140,6 +144,7 @@ std::string record_line(
     } else {
         out.null();
     }
+    links.write_with_later(out, n);
     return out.close_object().take();
 }
 
@@ -194,9 +199,11 @@ Response show_records(const Request& request, const ledger::View& view, const Fo
         return page.reply_as(form, ledger::to_attachment(shown));
     }
     const auto results = view.result_texts(batch.id, batch.row);
+    const ledger::StoredResults stored = find_results(view, batch.id);
+    const RecordLinks links(view, batch.id, batch.row, stored);
     std::vector<std::string> lines;
     for (std::size_t n = part.first; n < part.end; ++n) {
-        lines.push_back(record_line(n, (*records)[n], results ? &*results : nullptr));
+        lines.push_back(record_line(n, (*records)[n], results ? &*results : nullptr, links));
     }
     return lines_reply(page, form, lines);
 }
@@ -204,14 +211,7 @@ Response show_records(const Request& request, const ledger::View& view, const Fo
 Response show_allocations(
     const Request& request, const ledger::View& view, const FoundBatch& batch
 ) {
-    // Only the leaf that issued the batch has allocations.
-    std::vector<std::string> texts;
-    for (const LeafIndex leaf : batch.row.leaves) {
-        texts = view.allocations(leaf);
-        if (!texts.empty()) {
-            break;
-        }
-    }
+    const std::vector<std::string> texts = allocations_of(view, batch.row);
     const auto form = or_refuse(negotiate(request, {"application/json", ndjson_type}));
     Page page = page_or_all(request, view, form);
     const Page::Part part = page.part_of(texts.size());

@@ -1,6 +1,8 @@
 #include "api/routes/batches.h"
 
 #include "api/json.h"
+#include "api/log_json.h"
+#include "api/result_json.h"
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
 #include "api/routes/receipts.h"
@@ -9,6 +11,7 @@
 #include "ledger/carbon/activities/batch_records.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/batch_sample.h"
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/methodology/evaluate.h"
 #include "ledger/carbon/methodology/factor_set.h"
@@ -31,6 +34,40 @@ bool is_state(std::string_view name) {
     });
 }
 
+using Later = ledger::StoredResult::Later;
+
+void write_later(JsonWriter& out, Later later) {
+    constexpr std::array names = {"", "excluded", "revoked", "freed", "replaced"};
+    write_text_or_null(out, "later", names.at(static_cast<std::size_t>(later)));
+}
+
+// The accepted corrections of a batch, oldest first.
+std::vector<CommandId> corrections_of(
+    const ledger::View& view, const CommandId& id, const ledger::BatchRow& batch
+) {
+    std::vector<CommandId> found;
+    for (std::size_t i = first_revocation; i < batch.leaves.size(); ++i) {
+        const auto leaf = leaf_at(view, batch.leaves[i]);
+        if (leaf && leaf->effects.replaced && leaf->effects.replaced->batch == id) {
+            found.push_back(leaf->effects.batch->id);
+        }
+    }
+    return found;
+}
+
+// What the leaves of a batch published. A figure can include other batches.
+void write_figures(JsonWriter& out, const ledger::View& view, const ledger::BatchRow& batch) {
+    out.name("figures").open_array();
+    for (const LeafIndex index : batch.leaves) {
+        const ledger::Leaf leaf = leaf_at(view, index).value_or(ledger::Leaf{});
+        for (const ledger::FigureEffect& figure : leaf.effects.figures) {
+            write_figure(out.open_object().member("leaf_index", index), figure);
+            out.close_object();
+        }
+    }
+    out.close_array();
+}
+
 // What one caller may see of batches.
 class Reading {
 public:
@@ -44,20 +81,35 @@ public:
     Figures write(JsonWriter& out, const CommandId& id, const ledger::BatchRow& batch) const {
         const Figures figures = figures_of(batch);
         write_batch(out, view_, id, batch, figures);
-        out.amount_member("live_grams", left(figures, id, batch));
+        const auto grams = left(figures, id, batch);
+        write_amount_or_null(out, "live_grams", grams.has_value(), grams.value_or(0));
+        if (correct_atomically(view_.head().rules)) {
+            const auto correction = find_correction(view_, id);
+            out.member("exact", figures == Figures::all);
+            write_text_or_null(out, "corrects", correction ? correction->corrects.hex() : "");
+            const TimeMs until = batch.issued_at != 0 ? correctable_until(view_, id, batch) : 0;
+            write_time_or_null(out, "correctable_until", until);
+        }
         return figures;
     }
 
-    // What revocations took back.
-    GramsAndPoints taken_back(Figures figures, const CommandId& id, const ledger::BatchRow& batch)
-        const {
-        if (figures == Figures::open || !has_private_corrections()) {
-            return published_clawback(view_, batch);
+    // How many records still count, and what revocations and corrections took back.
+    void write_corrections(
+        JsonWriter& out, Figures figures, const CommandId& id, const ledger::BatchRow& batch
+    ) const {
+        out.name("corrections").open_object().member("live", std::uint64_t{batch.live});
+        const auto figure = figures == Figures::open ? find_batch_figure(view_, id) : std::nullopt;
+        if (figure) {
+            const auto grams = left(figures, id, batch);
+            const bool is_public = grams && figure->has_own_figure;
+            write_amount_or_null(out, "reversed", is_public, batch.grams - grams.value_or(0));
+            out.name("points_revoked").null();
+        } else {
+            const GramsAndPoints taken = taken_back(figures, id, batch);
+            out.amount_member("reversed", taken.grams);
+            out.amount_member("points_revoked", taken.points);
         }
-        return {
-            .grams = batch.grams - left(figures, id, batch),
-            .points = batch.points - left_.of(view_, id, batch).points
-        };
+        out.close_object();
     }
 
     // Tells the provider which records are erased, so that a correction does not send them again.
@@ -89,8 +141,26 @@ private:
         return Figures::all;
     }
 
-    Int128 left(Figures figures, const CommandId& id, const ledger::BatchRow& batch) const {
-        const Int128 known = left_.public_grams(view_, id, batch);
+    GramsAndPoints taken_back(Figures figures, const CommandId& id, const ledger::BatchRow& batch)
+        const {
+        if (figures == Figures::open || !has_private_corrections()) {
+            return published_clawback(view_, batch);
+        }
+        return {
+            .grams = batch.grams - *left(figures, id, batch),
+            .points = batch.points - left_.of(view_, id, batch).points
+        };
+    }
+
+    // Nothing if the public figures do not tell.
+    std::optional<Int128> left(Figures figures, const CommandId& id, const ledger::BatchRow& batch)
+        const {
+        const auto figure = batch.live > 0 ? find_batch_figure(view_, id) : std::nullopt;
+        if (figure && figures == Figures::open && (figure->is_changed || !figure->has_own_figure)) {
+            return std::nullopt;
+        }
+        const Int128 known =
+            figure ? batch.grams - figure->revoked : left_.public_grams(view_, id, batch);
         // The accounts can seem to have more, because an erased person counts with all that was
         // given.
         return figures == Figures::all ? std::min(known, left_.of(view_, id, batch).grams) : known;
@@ -140,13 +210,15 @@ Response show_batch(BatchRemainderCache& left, const Request& request, const led
     JsonWriter out;
     out.open_object();
     const Figures figures = reading.write(out, id, batch);
-    const GramsAndPoints taken = reading.taken_back(figures, id, batch);
-    out.name("corrections")
-        .open_object()
-        .member("live", std::uint64_t{batch.live})
-        .amount_member("reversed", taken.grams)
-        .amount_member("points_revoked", taken.points)
-        .close_object();
+    reading.write_corrections(out, figures, id, batch);
+    if (publish_figures(view.head().rules)) {
+        write_figures(out, view, batch);
+        out.name("corrected_by").open_array();
+        for (const CommandId& correction : corrections_of(view, id, batch)) {
+            out.string(correction.hex());
+        }
+        out.close_array();
+    }
     if (find_batch_sample(view, id)) {
         out.member("drawn_by", "verifier");
     }
@@ -245,17 +317,10 @@ Response show_record(const Request& request, const ledger::View& view) {
         .raw(to_text(found.record()));
     if (found.n < results.records.size()) {
         const ledger::StoredResult& result = results.records[found.n];
-        using Later = ledger::StoredResult::Later;
         out.member("outcome", name_of(static_cast<Outcome>(result.outcome)))
             .amount_member("ug", result.micrograms);
-        write_text_or_null(
-            out,
-            "later",
-            result.later == Later::nothing    ? ""
-            : result.later == Later::excluded ? "excluded"
-            : result.later == Later::revoked  ? "revoked"
-                                              : "freed"
-        );
+        write_later(out, result.later);
+        RecordLinks(view, found.id, found.batch, results).write(out, found.n);
     }
     out.member("state", name_of(found.batch.state));
     write_reduction(out, view, found);
@@ -265,7 +330,6 @@ Response show_record(const Request& request, const ledger::View& view) {
 // The leaf that revoked the record, or nothing.
 std::optional<LeafIndex> revoked_by(const ledger::View& view, const FoundRecord& found) {
     const ledger::StoredResults results = find_results(view, found.id);
-    using Later = ledger::StoredResult::Later;
     const Later later =
         found.n < results.records.size() ? results.records[found.n].later : Later::nothing;
     if (later != Later::revoked && later != Later::freed) {
@@ -325,12 +389,10 @@ std::optional<Allocated> find_allocation(
     const ledger::View& view, const ledger::BatchRow& batch, const std::string& account
 ) {
     const std::string named = "\"account\":\"" + account + "\"";
-    for (const LeafIndex leaf : batch.leaves) {
-        std::vector<std::string> texts = view.allocations(leaf);
-        for (std::size_t n = 0; n < texts.size(); ++n) {
-            if (texts[n].contains(named)) {
-                return Allocated{.leaf = leaf, .texts = std::move(texts), .n = n};
-            }
+    std::vector<std::string> texts = allocations_of(view, batch);
+    for (std::size_t n = 0; n < texts.size(); ++n) {
+        if (texts[n].contains(named)) {
+            return Allocated{.leaf = batch.leaves[1], .texts = std::move(texts), .n = n};
         }
     }
     return std::nullopt;
@@ -339,6 +401,13 @@ std::optional<Allocated> find_allocation(
 // 碳身份证: proves the result of the record, and what the batch gave to its account.
 Response prove_result(Context& context, const Request& request, const ledger::View& view) {
     const FoundRecord found = find_own_record(request, view);
+    // No leaf names such a record, so its certificate would look valid.
+    const Later later = find_results(view, found.id).records.at(found.n).later;
+    if (later == Later::replaced || (later == Later::excluded && find_correction(view, found.id))) {
+        throw Refused(refuse(
+            ErrorCode::batch_state, "the record does not count: see `later` and `replaced_by` in it"
+        ));
+    }
     const auto results = view.result_texts(found.id, found.batch);
     if (!results || found.n >= results->size()) {
         throw Refused(
@@ -434,6 +503,46 @@ void add_record_routes(Router& router, Context& context) {
     own.show(
         "proveResult", "/v1/records/{batch}/{n}/result-proof", {}, bound(context, prove_result)
     );
+}
+
+RecordLinks::RecordLinks(
+    const ledger::View& view,
+    const CommandId& id,
+    const ledger::BatchRow& batch,
+    const ledger::StoredResults& results
+)
+    : are_known_(correct_atomically(view.head().rules)),
+      results_(results),
+      correction_(find_correction(view, id)) {
+    for (const CommandId& later : corrections_of(view, id, batch)) {
+        const std::vector<std::uint32_t> replaces = find_correction(view, later)->replaces;
+        const ledger::StoredResults theirs = find_results(view, later);
+        for (std::size_t n = 0; n < replaces.size(); ++n) {
+            if (theirs.records.at(n).later != Later::excluded) {
+                replaced_by_.try_emplace(replaces[n], later, n);
+            }
+        }
+    }
+}
+
+void RecordLinks::write(JsonWriter& out, std::size_t n) const {
+    const auto write_link = [&](std::string_view name, const Link& link) {
+        out.name(name).open_object().member("batch", link.first.hex());
+        out.member("index", link.second).close_object();
+    };
+    if (correction_) {
+        write_link("replaces", {correction_->corrects, correction_->replaces.at(n)});
+    }
+    if (const auto found = replaced_by_.find(n); found != replaced_by_.end()) {
+        write_link("replaced_by", found->second);
+    }
+}
+
+void RecordLinks::write_with_later(JsonWriter& out, std::size_t n) const {
+    if (are_known_) {
+        write_later(out, results_.records.at(n).later);
+        write(out, n);
+    }
 }
 
 const AccountRides* find_rides(const RidesOfBatch& batch, const UserId& account) {

@@ -13,10 +13,37 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <utility>
 #include <vector>
 
 namespace tanji::api {
+
+// Which records a correction replaces, and which ones have replaced those of a batch. Only callers
+// that may read a record learn this: the log has just their number.
+class RecordLinks {
+public:
+    using Link = std::pair<CommandId, std::size_t>;  // a batch and an index in it
+
+    // Keeps a reference to `results`.
+    RecordLinks(
+        const ledger::View& view,
+        const CommandId& id,
+        const ledger::BatchRow& batch,
+        const ledger::StoredResults& results
+    );
+
+    // Writes `replaces` and `replaced_by` where the record has them.
+    void write(JsonWriter& out, std::size_t n) const;
+    // The same after `later`, for lists. Writes nothing before rules 4.
+    void write_with_later(JsonWriter& out, std::size_t n) const;
+
+private:
+    bool are_known_;
+    const ledger::StoredResults& results_;
+    std::optional<ledger::CorrectionRow> correction_;
+    std::map<std::size_t, Link> replaced_by_;
+};
 
 // The records that one account has in a batch.
 struct AccountRides {

@@ -82,9 +82,9 @@ std::string outcome_json(
         const Recorded recorded =
             in_tree ? recorded_besides(view, outcome.leaf, *leaf, submitted.has_records)
                     : Recorded{};
-        out.name("result").raw(
-            result_json(*leaf, &command.payload.body, in_tree ? &recorded : nullptr)
-        );
+        out.name("result").raw(result_json(
+            *leaf, &command.payload.body, in_tree ? &recorded : nullptr, view.head().rules
+        ));
     }
     if (with_receipt && in_tree && !submitted.simulated) {
         ledger::Receipt receipt =

@@ -1,14 +1,17 @@
-// Public routes for credits: schemes, classes, obligations, retirements with their certificates,
-// and emission inventories with the retirements that cover them. A user's retirement is readable by
-// id, with a commitment in place of the account, but is left out of /v1/retirements. The number of
-// an inventory's donors is shown only from the k-anonymity threshold on.
+// Public routes for credits: schemes, classes, figures, obligations, retirements with their
+// certificates, and emission inventories with the retirements that cover them. A user's retirement
+// is readable by id, with a commitment in place of the account, but is left out of /v1/retirements.
+// The number of an inventory's donors is shown only from the k-anonymity threshold on. From rules 4
+// on, only the registrar reads a class exactly, and only the debtor an obligation.
 
 #include "api/http/conditions.h"
 #include "api/json.h"
 #include "api/routes/handlers.h"
+#include "api/routes/read_access.h"
 #include "api/routes/receipts.h"
 #include "ledger/base/json.h"
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/parties/account.h"
@@ -20,6 +23,7 @@
 #include "ledger/verify/receipt/retirement_certificate.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 namespace tanji::api {
@@ -46,11 +50,24 @@ Response list_schemes(const Request& request, const ledger::View& view) {
     return page.reply();
 }
 
+std::string shown_class(
+    const Request& request,
+    const ledger::View& view,
+    const std::string& name,
+    const ledger::ClassSupply& exact
+) {
+    const auto scheme = find_scheme(view, part_of(name, ClassPart::scheme));
+    const Figures figures = exact_for(request, view, {scheme->registrar}, "classes");
+    return class_json(
+        view, name, figures == Figures::all ? exact : public_supply(view, name, exact), figures
+    );
+}
+
 Response list_classes(const Request& request, const ledger::View& view) {
     Page page(request, view);
     for (const auto& [name, supply] : find_classes(view)) {
         if (page.wants(name)) {
-            page.add(class_json(name, supply));
+            page.add(shown_class(request, view, name, supply));
         }
     }
     return page.reply();
@@ -59,7 +76,38 @@ Response list_classes(const Request& request, const ledger::View& view) {
 Response show_class(const Request& request, const ledger::View& view) {
     const std::string& name = request.path_param("credit_class");
     const auto supply = or_404(find_class(view, name), "there is no class {}", name);
-    return json_reply(view, class_json(name, supply));
+    return json_reply(view, shown_class(request, view, name, supply));
+}
+
+// The sum of each cell's figures. Whole tonnes of a class have neither region nor month.
+Response list_figures(const Request& request, const ledger::View& view) {
+    Page page(request, view);
+    month_parameter(request);  // refuses other text
+    std::map<std::string, std::pair<ledger::FigureCell, Amount>> sums;
+    const auto add = [&](const ledger::FigureCell& cell, Amount grams) {
+        if (admits(request, "class", cell.credit_class) && admits(request, "region", cell.region) &&
+            admits(request, "month", cell.month)) {
+            sums[cell.credit_class + " " + cell.region + " " + cell.month] = {cell, grams};
+        }
+    };
+    for (const auto& [cell, grams] : find_cell_figures(view)) {
+        add(cell, grams);
+    }
+    for (const auto& [name, figures] : find_class_figures(view)) {
+        if (figures.tonnes != 0) {
+            add({.credit_class = name, .region = {}, .month = {}}, figures.tonnes);
+        }
+    }
+    for (const auto& [sort_key, sum] : sums) {
+        if (page.wants(sort_key)) {
+            JsonWriter out;
+            out.open_object().member("class", sum.first.credit_class);
+            write_text_or_null(out, "region", sum.first.region);
+            write_text_or_null(out, "month", sum.first.month);
+            page.add(out.amount_member("grams", sum.second).close_object().text());
+        }
+    }
+    return page.reply();
 }
 
 Response list_retirements(const Request& request, const ledger::View& view) {
@@ -186,14 +234,17 @@ Response show_certificate(Context& context, const Request& request, const ledger
 Response list_obligations(const Request& request, const ledger::View& view) {
     Page page(request, view);
     for (const ledger::MemberObligation& debt : find_obligations(view)) {
-        if (!page.wants(debt.member + "/" + debt.scheme)) {
+        const Amount owed = exact_for(request, view, {debt.member}, "obligations") == Figures::all
+                                ? debt.obligation.owed
+                                : public_debt(debt.obligation, view.head().rules);
+        if (owed == 0 || !page.wants(debt.member + "/" + debt.scheme)) {
             continue;
         }
         JsonWriter out;
         out.open_object()
             .member("member", debt.member)
             .member("scheme", debt.scheme)
-            .amount_member("owed", debt.obligation.owed);
+            .amount_member("owed", owed);
         write_time(out, "since", debt.obligation.since);
         page.add(out.close_object().text());
     }
@@ -225,6 +276,7 @@ void write_inventory(JsonWriter& out, const CommandId& id, const Inventory& inve
     write_text_or_null(out, "verifier", inventory.verifier);
     out.amount_member("emitted", inventory.emitted).amount_member("green", inventory.green());
     out.amount_member("retired", inventory.retired);
+    out.amount_member("outside", inventory.outside()).member("credits", inventory.credits);
     out.amount_member("uncovered", inventory.uncovered());
     out.member("certificates", inventory.certificates);
     out.member("state", name_of(inventory.state)).member("due", due_date(inventory));
@@ -362,6 +414,7 @@ void add_credit_routes(Router& router, Context& context) {
     routes.list("listSchemes", "/v1/schemes", {}, list_schemes);
     routes.list("listClasses", "/v1/classes", {}, list_classes);
     routes.show("getClass", "/v1/classes/{credit_class}", {}, show_class);
+    routes.list("listFigures", "/v1/figures", {"class", "region", "month"}, list_figures);
     routes.list(
         "listRetirements", "/v1/retirements", {"class", "account", "purpose"}, list_retirements
     );

@@ -82,6 +82,9 @@ constexpr auto kind_titles = std::to_array<KindTitle>({
 });
 
 std::string_view kind_of(const ledger::Leaf& leaf) {
+    if (leaf.effects.replaced) {
+        return "correction";
+    }
     const auto* found =
         std::ranges::find(source_kinds, leaf.type, &decltype(source_kinds)::value_type::first);
     return found != source_kinds.end() ? found->second : "other";

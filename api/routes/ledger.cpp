@@ -12,7 +12,6 @@
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/member.h"
-#include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/governance/rules_version.h"
 #include "ledger/log/checkpoint.h"
@@ -124,7 +123,8 @@ Response summary(const Request&, const ledger::View& view) {
         return false;  // only counts them
     });
     ledger::ClassSupply total;
-    for (const auto& [name, supply] : find_classes(view)) {
+    for (const auto& [name, exact] : find_classes(view)) {
+        const ledger::ClassSupply supply = public_supply(view, name, exact);
         total.issued += supply.issued;
         total.held += supply.held;
         total.locked += supply.locked;
@@ -140,10 +140,11 @@ Response summary(const Request&, const ledger::View& view) {
     for (std::size_t i = 0; i < states.size(); ++i) {
         out.member(batch_states[i], states[i]);
     }
-    out.close_object().member("records", records).name("grams").raw(class_json("*", total));
+    out.close_object().member("records", records);
+    out.name("grams").raw(class_json(view, "*", total, Figures::open));
     write_objects(out, "points", find_programmes(view), [&](const ledger::Programme& programme) {
         out.member("programme", programme.slug);
-        write_supply(out, find_points(view, programme.slug).value_or(ledger::PointsSupply{}));
+        write_supply(out, view, programme.slug, Figures::open);
     });
     out.member("members", find_members(view).size());
     write_as_of(out, view, false);

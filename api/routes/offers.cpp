@@ -38,12 +38,54 @@ Response show_offer(const Request& request, const ledger::View& view) {
 }
 
 // Points programmes: each version as published, and the newest version with its supply of points.
+// From rules 4 on, only the owner and a named sponsor read awards and expiry.
+
+Figures figures_of_programme(
+    const Request& request, const ledger::View& view, const ledger::Programme& programme
+) {
+    return exact_for(request, view, {programme.owner, programme.sponsor}, programme.slug);
+}
+
+std::string shown_programme(
+    const Request& request, const ledger::View& view, const ledger::Programme& programme
+) {
+    const Figures figures = figures_of_programme(request, view, programme);
+    return programme_with_supply_json(view, programme, figures, [&](const std::string& sponsor) {
+        return !is_limited_to_figures(view, figures) ||
+               exact_for(request, view, {sponsor}, programme.slug) == Figures::all;
+    });
+}
+
+Response list_report(const Request& request, const ledger::View& view) {
+    const std::string& slug = request.path_param("programme");
+    const auto programme = or_404(find_programme(view, slug), "there is no programme {}", slug);
+    or_refuse(authorize_member(request, view));
+    if (is_limited_to_figures(view, figures_of_programme(request, view, programme))) {
+        throw Refused(
+            refuse(ErrorCode::forbidden, "only the programme's owner and sponsor read its report")
+        );
+    }
+    Page page(request, view);
+    for (const auto& [month, activity] : find_programme_activity(view, slug)) {
+        if (page.wants(month_text(month))) {
+            JsonWriter out;
+            out.open_object()
+                .member("month", month_text(month))
+                .amount_member("awarded", activity.awarded)
+                .amount_member("expired", activity.expired)
+                .amount_member("revoked", activity.revoked)
+                .member("earners", activity.earners);
+            page.add(out.close_object().text());
+        }
+    }
+    return page.reply();
+}
 
 Response list_programmes(const Request& request, const ledger::View& view) {
     Page page(request, view);
     for (const ledger::Programme& programme : find_programmes(view)) {
         if (page.wants(programme.slug)) {
-            page.add(programme_with_supply_json(view, programme));
+            page.add(shown_programme(request, view, programme));
         }
     }
     return page.reply();
@@ -67,7 +109,10 @@ Response show_version(const Request& request, const ledger::View& view) {
 Response show_newest(const Request& request, const ledger::View& view) {
     const std::string& slug = request.path_param("ref");
     const auto programme = or_404(find_programme(view, slug), "there is no programme {}", slug);
-    return etag_reply(request, view, programme_with_supply_json(view, programme));
+    std::string body = shown_programme(request, view, programme);
+    const bool is_private = !request.reads.empty();
+    return is_private ? json_reply(view, std::move(body))
+                      : etag_reply(request, view, std::move(body));
 }
 
 Handler show_programme(Context& context) {
@@ -241,6 +286,8 @@ void add_programme_routes(Router& router, Context& context) {
     Routes routes(router, context);
     routes.list("listProgrammes", "/v1/programmes", {}, list_programmes);
     routes.add("getProgramme", "/v1/programmes/{ref}", {"consistency"}, show_programme(context));
+    Routes(router, context, Access::member)
+        .list("listProgrammeReport", "/v1/programmes/{programme}/report", {}, list_report);
 }
 
 void add_redemption_routes(Router& router, Context& context) {

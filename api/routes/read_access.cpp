@@ -26,7 +26,8 @@ enum class Grantors : std::uint8_t { readers, tills_too };
 // Whether the key may sign read grants now. Of a member's keys, those of governors may not, those
 // of tills only on point-of-sale routes, and a suspended member signs nothing.
 bool may_grant(const ledger::View& view, const ledger::KeyRow& key, TimeMs now, Grantors grantors) {
-    const bool reads = key.command || key.reader || (key.till && grantors == Grantors::tills_too);
+    const bool reads = key.command || key.reader || key.is_service() ||
+                       (key.till && grantors == Grantors::tills_too);
     const bool has_purpose = !key.of_member() || (reads && !is_suspended(view, key.owner));
     return has_purpose && key.valid_at(now);
 }
@@ -118,7 +119,7 @@ Result<PosReader> authorize_pos(const Request& request, const ledger::View& view
     TRY_ASSIGN(auto reader, authenticated_member(request, view, Grantors::tills_too));
     const auto id = KeyId::from_hex(reader.credential);
     const auto key = request.grant.empty() || !id ? std::nullopt : find_key(view, *id);
-    const bool is_till = key && !key->command && !key->reader;
+    const bool is_till = key && key->till && !key->reader;
     return PosReader{.reader = reader, .till = is_till ? id : std::nullopt};
 }
 
@@ -279,6 +280,10 @@ Decided decided(const ledger::View& view, const ledger::BatchRow& batch) {
     const std::int64_t days = scheme ? correction_days_at(view, *scheme, leaf) : 0;
     const TimeMs at =
         batch.issued_at != 0 ? batch.issued_at : leaf_at(view, leaf).value_or(ledger::Leaf{}).time;
+    if (batch.issued_at != 0 && correct_atomically(view.head().rules)) {
+        const CommandId id = leaf_at(view, batch.leaves.front()).value_or(ledger::Leaf{}).id;
+        return {.at = at, .correctable_until = correctable_until(view, id, batch)};
+    }
     return {.at = at, .correctable_until = at + days * ms_per_day};
 }
 
@@ -353,6 +358,24 @@ Result<Task> task_in_batch(
     return is_audit(request)                ? Task::auditor
            : decided_it || !roles.registers ? Task::verifier
                                             : Task::registrar;
+}
+
+Figures exact_for(
+    const Request& request,
+    const ledger::View& view,
+    std::initializer_list<std::string_view> members,
+    std::string_view object
+) {
+    if (!publish_figures(view.head().rules)) {
+        return Figures::open;
+    }
+    const auto reader = authorize_member(request, view);
+    if (!reader || std::ranges::count(members, reader->member) == 0 ||
+        !check_active(view, reader->member)) {
+        return Figures::open;
+    }
+    log_read(request, *reader, object);
+    return Figures::all;
 }
 
 Status check_custody(

@@ -8,12 +8,15 @@
 
 #include "api/disclosure_log.h"
 #include "api/http/exchange.h"
+#include "api/json.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/view.h"
 
+#include <initializer_list>
 #include <string>
+#include <string_view>
 
 namespace tanji::api {
 
@@ -27,6 +30,15 @@ Result<Task> task_in_batch(
     const ledger::View& view,
     const ledger::BatchRow& batch,
     const std::string& member
+);
+
+// Figures::all if, from rules 4 on, the caller has the credential of one of these members and that
+// member is active. It then gets exact amounts, and `object` gets a line in the access log.
+Figures exact_for(
+    const Request& request,
+    const ledger::View& view,
+    std::initializer_list<std::string_view> members,
+    std::string_view object
 );
 
 // Refuses with forbidden unless the member has the account in its custody now.

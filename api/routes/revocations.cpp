@@ -4,6 +4,7 @@
 #include "api/result_json.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/parties/scheme.h"
 #include "ledger/log/entry.h"
@@ -16,8 +17,6 @@
 namespace tanji::api {
 namespace {
 
-// The first leaf of an issued batch submitted it, and the second issued it.
-constexpr std::size_t first_revocation = 2;
 constexpr std::size_t lines_per_read = 100;
 
 // What the provider still owed after its last payment between two leaves. Nothing if it paid
@@ -68,10 +67,19 @@ Int128 public_remainder(
         return batch.grams;
     }
     const auto grams_at_upgrade = ledger::find_grams_at_upgrade(view, id);
-    return grams_at_upgrade ? *grams_at_upgrade : left();
+    if (grams_at_upgrade) {
+        return *grams_at_upgrade;
+    }
+    const auto figure = find_batch_figure(view, id);
+    return left() + (figure ? figure->revoked : 0);
 }
 
 }  // namespace
+
+std::vector<std::string> allocations_of(const ledger::View& view, const ledger::BatchRow& batch) {
+    return batch.issued_at != 0 ? view.allocations(batch.leaves.at(first_revocation - 1))
+                                : std::vector<std::string>();
+}
 
 GramsAndPoints published_clawback(const ledger::View& view, const ledger::BatchRow& batch) {
     GramsAndPoints taken;
@@ -99,7 +107,7 @@ GramsAndPoints remainder_of(
         return {.grams = batch.grams, .points = batch.points};
     }
     GramsAndPoints left;
-    for (const std::string& text : view.allocations(batch.leaves.at(first_revocation - 1))) {
+    for (const std::string& text : allocations_of(view, batch)) {
         if (ledger::is_erased(text)) {
             const ledger::GivenToErased given = ledger::given_to_erased(text);
             left.grams += given.grams;
@@ -236,7 +244,9 @@ const std::vector<TakenBack>& Revocations::of(
         known.taken.push_back({.time = one.time, .grams = one.booked.value_or(0)});
     }
     // A scheme without credits books no grams. Once all records are gone, the rest is public.
-    if (batch.live == 0 && !find_scheme(view, batch.scheme)->credits) {
+    // Under rules 4 it has figures instead.
+    if (batch.live == 0 && !find_scheme(view, batch.scheme)->credits &&
+        !find_batch_figure(view, id)) {
         Int128 rest = batch.grams;
         for (const TakenBack& one : known.taken) {
             rest -= one.grams;

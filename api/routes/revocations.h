@@ -19,6 +19,13 @@
 
 namespace tanji::api {
 
+// The first leaf of an issued batch submitted it, and the second issued it. Later ones revoked
+// records or, from rules 4 on, accepted a correction.
+inline constexpr std::size_t first_revocation = 2;
+
+// The allocations as they were issued. Those in later leaves belong to corrections.
+std::vector<std::string> allocations_of(const ledger::View& view, const ledger::BatchRow& batch);
+
 struct GramsAndPoints {
     Int128 grams = 0;
     Int128 points = 0;

@@ -1,22 +1,26 @@
 // Public totals of a month's reductions, by scheme, methodology, region and day. A clawback counts
-// in the month of its revocation, so a month can be below zero. /v1/savings sums this node's state
-// and caches the result: one request refreshes it while others get the stale sums. /log/savings
-// returns the totals that the members have signed.
+// in the month of its revocation, so a month can be below zero. From rules 4 on, only figures
+// count, on the day of their leaf. /v1/savings sums this node's state and caches the result: one
+// request refreshes it while others get the stale sums. /log/savings returns the totals that the
+// members have signed.
 
 #include "ledger/verify/audit/savings.h"
 
 #include "api/http/headers.h"
 #include "api/json.h"
+#include "api/log_json.h"
 #include "api/routes/handlers.h"
 #include "api/routes/revocations.h"
 #include "api/titles.h"
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/figures.h"
 
 #include <algorithm>
 #include <chrono>
 #include <map>
 #include <memory>
 #include <mutex>
+#include <set>
 
 namespace tanji::api {
 namespace {
@@ -34,8 +38,8 @@ struct Saved {
     std::uint64_t batches = 0;  // issued then, and not revoked since
     std::uint64_t records = 0;  // of them
 
-    void add(const ledger::BatchRow& batch) {
-        grams += batch.grams;
+    void add(const ledger::BatchRow& batch, Amount public_grams) {
+        grams += public_grams;
         batches += batch.live > 0 ? 1U : 0U;
         records += batch.live;
     }
@@ -67,21 +71,44 @@ std::string local_date(const ledger::View& view, TimeMs time) {
     return to_text(civil_from_day(local_day(time / ms_per_s, offset)));
 }
 
+// The figures of the first `size` leaves, so that each leaf is read once.
+struct FigureSums {
+    TreeSize size = 0;
+    std::map<std::pair<std::string, std::string>, Int128> grams;  // by day and class
+
+    // REQUIRES: `leaves` includes all of this view that have figures.
+    void add(const ledger::View& view, const std::set<LeafIndex>& leaves) {
+        for (auto index = leaves.lower_bound(size); index != leaves.end(); ++index) {
+            const ledger::Leaf leaf = leaf_at(view, *index).value_or(ledger::Leaf{});
+            for (const ledger::FigureEffect& figure : leaf.effects.figures) {
+                grams[{local_date(view, leaf.time), figure.credit_class}] += figure.grams;
+            }
+        }
+        size = std::max(size, view.head().size);
+    }
+};
+
 std::shared_ptr<const Savings> add_up(
-    const ledger::View& view, Revocations& revocations, TimeMs now
+    const ledger::View& view, Revocations& revocations, FigureSums& figures, TimeMs now
 ) {
     using std::chrono::steady_clock;
     const auto begin = steady_clock::now();
     auto saved = std::make_shared<Savings>();
     std::vector<std::pair<CommandId, ledger::BatchRow>> revoked;
+    std::set<LeafIndex> leaves;
     find_batches(view, {}, SIZE_MAX, [&](const CommandId& id, const ledger::BatchRow& batch) {
-        if (batch.grams == 0) {
+        const auto figure = find_batch_figure(view, id);
+        if (figure) {
+            leaves.insert(std::ranges::lower_bound(batch.leaves, figures.size), batch.leaves.end());
+        }
+        const bool is_older = !figure || figure->is_older;
+        if (is_older && batch.grams == 0) {
             return false;
         }
         saved->add(local_date(view, batch.issued_at), batch.credit_class, [&](Saved& sum) {
-            sum.add(batch);
+            sum.add(batch, is_older ? batch.grams : 0);
         });
-        if (revocations.note(view, id, batch)) {
+        if (is_older && revocations.note(view, id, batch)) {
             revoked.emplace_back(id, batch);
         }
         return false;  // only adds them up
@@ -92,6 +119,11 @@ std::shared_ptr<const Savings> add_up(
                 sum.grams -= taken.grams;
             });
         }
+    }
+    figures.add(view, leaves);
+    for (const auto& each : figures.grams) {
+        const auto& [day, credit_class] = each.first;
+        saved->add(day, credit_class, [&](Saved& sum) { sum.grams += each.second; });
     }
     JsonWriter as_of;
     write_as_of(as_of, view, true);
@@ -158,7 +190,7 @@ public:
         if (is_fresh(newest)) {
             return newest;
         }
-        newest = add_up(view, revocations_, now);
+        newest = add_up(view, revocations_, figures_, now);
         const std::lock_guard lock(mutex_);
         newest_ = newest;
         return newest;
@@ -172,6 +204,7 @@ private:
 
     std::mutex adding_;  // only one request adds up at a time
     Revocations revocations_;
+    FigureSums figures_;
     mutable std::mutex mutex_;
     std::shared_ptr<const Savings> newest_;
 };

@@ -1,5 +1,6 @@
 #include "node/service/observers.h"
 
+#include "api/json.h"
 #include "ledger/base/outcome.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/state/store/schema.h"
@@ -137,7 +138,8 @@ void count_records(
 void measure_grams(Metrics& metrics, const ledger::View& view) {
     constexpr auto last = std::to_underlying(ledger::CreditBucket::reversed);
     std::array<double, last + 1> grams{};
-    for (auto [name, supply] : find_classes(view)) {
+    for (const auto& [name, exact] : find_classes(view)) {
+        ledger::ClassSupply supply = api::public_supply(view, name, exact);
         for (std::uint8_t i = 0; i <= last; ++i) {
             grams.at(i) += static_cast<double>(supply[static_cast<ledger::CreditBucket>(i)]);
         }

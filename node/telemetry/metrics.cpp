@@ -150,8 +150,9 @@ struct Metrics::Inside {
     );
     prometheus::Family<prometheus::Gauge>& ready_checks =
         gauge("ready_check", "1 while this check of /readyz passes");
-    prometheus::Family<prometheus::Gauge>& grams =
-        gauge("grams", "Credits of all classes. issued is the sum of the other buckets");
+    prometheus::Family<prometheus::Gauge>& grams = gauge(
+        "grams", "Credits of all classes. From rules 4 on, as published: held includes reserved"
+    );
     prometheus::Family<prometheus::Gauge>& rocksdb_bytes =
         gauge("rocksdb_bytes", "Size of log and ledger");
     prometheus::Family<prometheus::Gauge>& anchor_size =

@@ -112,6 +112,8 @@ City::Batch City::batch(int n, const std::vector<Ride>& rides) {
     header.factors = "public-factors-core@1";
     header.factors_digest = sha256(factors_);
     header.programme = programme_;
+    header.corrects = corrects_;
+    header.replaces = corrects_.has_value();
     header.rank = "operator";
     header.region = "440300";
     header.period_start = yesterday - 86'400;

@@ -81,6 +81,7 @@ protected:
     const std::string token_ = member_token_text("00000001", std::string(32, 's'));
     std::optional<std::string> programme_;  // the programme of all further batches
     std::uint64_t header_version_ = 1;      // of all further batches. Version 2 has no sums
+    std::optional<CommandId> corrects_;     // the batch that all further ones correct
     const std::string mall_token_ = member_token_text("00000003", std::string(32, 'u'));
     const std::string verifier_token_ = member_token_text("00000002", std::string(32, 't'));
     SigningKey alice_key_ = SigningKey::from_seed(std::string(32, 'w'));

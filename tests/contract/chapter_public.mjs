@@ -34,6 +34,7 @@ async function readEverything(stage) {
     '/livez',
     '/readyz',
     '/v1/obligations',
+    '/v1/figures',
     '/v1/schemes',
     '/log/checkpoint',
     '/log/checkpoint/tip',

@@ -210,6 +210,8 @@ async function readMonths(stage, bearer) {
   await stage.get(`/v1/leaves/${rows.data[0].leaf_index}/debts`, { bearer });
   await stage.get('/v1/debts?limit=5', { bearer });
   await stage.get(`/v1/programmes/${programme}/months`);
+  const { owner } = (await stage.get(`/v1/programmes/${programme}`)).json;
+  await stage.get(`/v1/programmes/${programme}/report`, { bearer: stage.alliance.token(owner) });
 }
 
 // Who reads what of redemptions, and what the shop is owed.

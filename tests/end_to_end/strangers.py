@@ -1,7 +1,8 @@
 """The differential test of strangers.sh. Routes and command types come from api/openapi.json.
 
 Each private fact has a pair of people. The first ledger applies it to one of them and the second ledger to the
-other, so the two logs differ only in hashes and times.
+other, so the two logs differ only in hashes and times. Under rules 4 the ledgers also differ in the amounts of a
+small batch, a correction, a revocation and an obligation.
 """
 
 import base64
@@ -135,13 +136,15 @@ class Node:
 
 
 class Strangers:
-    def __init__(self, programs):
+    def __init__(self, programs, rules):
+        self.rules = rules
         self.programs = pathlib.Path(programs).resolve()
         self.folder = pathlib.Path(tempfile.mkdtemp(prefix="tanji-strangers-"))
         self.dice = random.Random(SEED)
         self.port = free_ports(6)
         self.nodes = []
         self.commands = []  # the ids of the commands that differ
+        self.small_batches = []
         self.compared = 0
         self.leaks = collections.defaultdict(list)
 
@@ -171,19 +174,20 @@ class Strangers:
     def new_id(self):
         return self.dice.randbytes(16).hex()
 
-    def apply(self, kind, bodies, *signers):
+    def apply(self, kind, bodies, *signers, version=1):
         """One body for each node, under the same id. A signer is a key, or a list with one for each node."""
         number = self.new_id()
         for side, (node, body) in enumerate(zip(self.nodes, bodies)):
             keys = [each[side] if isinstance(each, list) else each for each in signers]
-            node.json("/v1/commands?until=certified", body=envelope(self.payload(kind, body, number=number), *keys))
+            node.json("/v1/commands?until=certified", body=envelope(self.payload(kind, body, version, number), *keys))
         self.commands.append(number)
         return number
 
-    def upload(self, records, number, *keys):
+    def upload(self, records, number, *keys, corrects=None):
         texts = [compact(each) for each in records]
-        header = {**self.header, "records_root": tree_root(texts).hex()}
-        return b"\n".join([envelope(self.payload("activity.submit", header, 2, number), *keys), *texts, b""])
+        header = {**self.header, "count": len(texts), "records_root": tree_root(texts).hex(), "corrects": corrects}
+        payload = self.payload("activity.submit", header, 3 if corrects else 2, number)
+        return b"\n".join([envelope(payload, *keys), *texts, b""])
 
     def other_rides(self):
         return [{**each, "tag": self.dice.randbytes(32).hex()} for each in self.records]
@@ -196,7 +200,7 @@ class Strangers:
                  "certco:verifier:metro-shenzhen", "bar:merchant", "pharmacy:merchant", "rival:merchant")
         self.run("tanjid", "cluster", "new", "--members", members[0], "--guests", ",".join(members[1:]), "--origin",
                  "log.example/city", "--out", "first", "--loopback", "--port", self.port, "--scheme", "sz-ph",
-                 "--rules", 3, *(word for each in roles for word in ("--role", each)))
+                 "--rules", self.rules, *(word for each in roles for word in ("--role", each)))
         self.keys = {each: SigningKey.read_pem(self.key_file(each)) for each in members}
         self.tokens = {each: self.run("tanjid", "token", "add", "--member", each, "--data-dir",
                                       "first/metro/data").strip() for each in members}
@@ -235,7 +239,8 @@ class Strangers:
         node = self.nodes[0]
         batch, = node.json("/v1/activities")["data"]
         self.batch, self.credit_class = batch["id"], batch["class"]
-        self.tanji("attest", self.batch, "--accept", "--token-file", "certco.token", by="certco")
+        method = ["--method", "all"] if self.rules > 3 else []
+        self.tanji("attest", self.batch, "--accept", *method, "--token-file", "certco.token", by="certco")
         leaf = node.json(f"/v1/leaves/{node.json(f'/v1/commands/{self.batch}')['leaf_index']}")["value"]
         self.header = json.loads(leaf["payload"])["body"]
         self.records = [each["record"] for each in
@@ -278,8 +283,36 @@ class Strangers:
         self.for_holders("credit.assign", accounts, self.keys["metro"], to="metro", amount=amount, purpose="assign",
                          consent=None, consideration=None, **{"class": self.credit_class})
 
+    def issue(self, records, metres, corrects=None):
+        """A batch below the k-anonymity threshold. `metres` has the distances of its rides for each ledger."""
+        batch = self.new_id()
+        for node, distances in zip(self.nodes, metres):
+            rides = [{**each, "inputs": [str(distance)]} for each, distance in zip(records, distances)]
+            node.json("/v1/activities", body=self.upload(rides, batch, self.keys["metro"], corrects=corrects),
+                      media=NDJSON)
+        self.commands.append(batch)
+        self.small_batches.append(batch)
+        verdict = {"batch": batch, "verdict": "accept", "except": [], "method": "all", "draw": None,
+                   "level": "reasonable", "statement": "All rides are right.", "report": DIGEST}
+        self.apply("activity.attest", [verdict] * 2, self.keys["certco"], version=3)
+        return batch
+
+    def change_amounts(self):
+        """A ride is revoked after its grams were given away, so that its provider owes less than a tonne."""
+        rides = self.other_rides()[10:12]
+        small = self.issue(rides, [(30_000, 900), (45_000, 12_000)])
+        self.issue(self.records[12:13], [(21_000,), (38_000,)], corrects=self.batch)
+        self.issue(rides[1:], [(400,), (7_000,)], corrects=small)
+        giver = rides[0]["account"]
+        held = [node.json(f"/v1/accounts/{giver}/home", self.tokens["wallet"])["grams"] for node in self.nodes]
+        self.give([giver] * 2, tuple(held))
+        revocation = {"batch": small, "records": [[0, 0]], "reason": "false_data", "free": False, "evidence": None}
+        self.revocation = self.apply("activity.revoke", [revocation] * 2, self.keys["metro"])
+
     def diverge(self):
         pairs, self.vouchers = self.pairs, []
+        if self.rules > 3:
+            self.change_amounts()
         self.redemptions = [self.buy(pair[0]) for pair in pairs.values()] + [self.buy(pairs["frozen"][0], False)]
         self.retirements = [
             self.for_holders("credit.retire", [pairs[fact][0]] * 2, amount="100", purpose="voluntary", beneficiary=None,
@@ -337,7 +370,8 @@ class Strangers:
         head = self.nodes[0].json("/v1/ledger")
         leaves = range(head["size"] - len(self.commands) - 1, head["size"])
         known = {
-            "account": [*self.people, self.opened[0], "metro"], "batch": [self.batch, self.waiting],
+            "account": [*self.people, self.opened[0], "metro"],
+            "batch": [self.batch, self.waiting, *self.small_batches],
             "id": self.commands, "index": range(head["index"] - len(self.commands) - 2, head["index"] + 1),
             "n": range(2 * len(FACTS)) if "{batch}" in path else leaves, "leaf": leaves[-1:],
             "merchant": ["bar"], "member": ["bar"], "offer": OFFERS, "first": ["bar"], "second": ["metro"],
@@ -411,8 +445,10 @@ class Strangers:
             rides = self.other_rides()
             for account in (self.pairs["closed"][0], self.opened[0]):
                 crowd = [{**rides[0], "account": account}, *rides[-19:]]
-                self.header["count"] = len(crowd)
                 compare("/v1/activities", "an upload", bearer, self.upload(crowd, None, *keys), NDJSON)
+            if self.rules > 3:  # one of the two ledgers has erased this record
+                sent = self.upload(self.records[2:3], None, *keys, corrects=self.batch)
+                compare("/v1/activities", "a correction", bearer, sent, NDJSON)
             compare("/v1/recompute", "a batch", bearer, compact({"batch": self.batch, "records": [2]}))
         check(asked == set(posts), f"nothing is sent to {set(posts) - asked}")
 
@@ -451,6 +487,24 @@ class Strangers:
         found = codes("account.open", None, account=self.opened[0], kind="user", keys=[], owner=None)
         check(found == ["account_exists", None], f"account.open gets {found}")
 
+    def check_amounts(self):
+        """Each private amount differs for the member that may read it, and for no other."""
+        for target, reader in (("/v1/classes", "wallet"), ("/v1/programmes/green-points", "wallet"),
+                               ("/v1/programmes/green-points/report", "wallet"), ("/v1/obligations", "metro")):
+            first, second = (masked(compact(node.json(target, self.tokens[reader]))) for node in self.nodes)
+            check(first != second, f"{reader} reads the same in both ledgers: {target} {first}")
+            for other in sorted({"metro", "wallet", "certco"} - {reader}):
+                self.compare(f"GET {target} by {other}", target, self.tokens[other])
+        for batch in self.small_batches:
+            grams = {node.json(f"/v1/activities/{batch}", self.tokens["metro"])["grams"] for node in self.nodes}
+            check(len(grams) == 2, f"the provider reads {grams}")
+        # The log has the whole command, so any caller can repeat it and read its result.
+        results = []
+        for node in self.nodes:
+            leaf = node.json(f"/v1/leaves/{node.json(f'/v1/commands/{self.revocation}')['leaf_index']}")["value"]
+            results.append(node.json("/v1/commands", body=envelope(leaf["payload"].encode(), self.keys["metro"])))
+        check(results[0]["replayed"] and results[0]["result"] == results[1]["result"], f"a retry gets {results}")
+
     def check_log(self):
         """A wallet's key puts no text into the log, alone or in a group."""
         node = self.nodes[0]
@@ -483,6 +537,8 @@ class Strangers:
             self.fork()
             self.diverge()
             self.check_differences()
+            if self.rules > 3:
+                self.check_amounts()
             grant, rival = self.grant(), self.tokens["rival"]
             self.read([None, grant, rival])
             self.try_commands([(None, []), (grant, []), (grant, [self.eve_key]), (rival, [self.keys["rival"]])])
@@ -494,12 +550,13 @@ class Strangers:
                 node.stop()
         for topic, found in self.leaks.items():
             print(f"{topic}: {len(found)} answers differ, such as {found[0]}")
-        print(f"seed {SEED}: {self.compared} requests to both ledgers, "
+        print(f"rules {self.rules}, seed {SEED}: {self.compared} requests to both ledgers, "
               f"{sum(map(len, self.leaks.values()))} answers differ")
         check(not self.leaks, f"strangers can tell the ledgers apart; they are in {self.folder}")
         shutil.rmtree(self.folder)
-        print("strangers: ok")
 
 
 if __name__ == "__main__":
-    Strangers(sys.argv[1]).tell()
+    for version in sys.argv[2:] or (3, 4):
+        Strangers(sys.argv[1], int(version)).tell()
+    print("strangers: ok")

@@ -15,6 +15,15 @@ export interface AccountBatch {
     index: Index;
     outcome: 'counted' | 'cut' | 'capped' | 'zero' | 'ineligible' | 'conflict';
     ug: SignedAmount;
+    /**
+     * What became of the record: null, `excluded`, `revoked`, `freed` or, from rules 4 on,
+     * `replaced`
+     */
+    later?: string | null;
+    /** In a correction: the record that this one is meant to replace */
+    replaces?: RecordLink;
+    /** The record of a correction that has replaced this one */
+    replaced_by?: RecordLink;
   }[] | null;
 }
 
@@ -163,14 +172,20 @@ export interface Activity {
   class: string;
   count: Index;
   counts: Counts;
-  /** Without a credential, from rules 3 on: grams × 10⁶ */
+  /** Without a task in the batch, from rules 3 on: `grams` × 10⁶, or 0 while no grams are public */
   counted_ug: SignedAmount;
   verifier: Slug | null;
-  grams: Amount;
-  /** What is left of `grams` after revocations */
-  live_grams?: Amount;
-  reserved: Amount;
-  points: Amount;
+  /** null if `exact` is false and the batch had no figure of its own */
+  grams: Amount | null;
+  /**
+   * What is left of `grams` after revocations and corrections. null if `exact` is false and the
+   * public figures do not tell
+   */
+  live_grams?: Amount | null;
+  /** null if `exact` is false and the batch was issued under rules 4 */
+  reserved: Amount | null;
+  /** null if `exact` is false and the batch was issued under rules 4 */
+  points: Amount | null;
   programme: Slug | null;
   serials: { first: Amount; last: Amount } | null;
   submitted_at: Time | null;
@@ -178,7 +193,16 @@ export interface Activity {
   index: Index;
   leaves: Index[];
   header: ActivitySubmit | ActivitySubmit2 | null;
-  corrections?: { live: Index; reversed: Amount; points_revoked: Amount };
+  corrections?: {
+    live: Index;
+    /** Includes replaced records. null if `exact` is false and the public figures do not tell */
+    reversed: Amount | null;
+    /**
+     * Includes points that a correction carried over. null if `exact` is false and the batch was
+     * issued or changed under rules 4
+     */
+    points_revoked: Amount | null;
+  };
   /**
    * Only for a single batch that came under rules 3 or later: the verifier draws the sample
    * with its own key, and the verdict has version 2, or under rules 4 version 3
@@ -195,6 +219,22 @@ export interface Activity {
    * recomputed the batch, and no person checked a record
    */
   method?: 'sample' | 'all' | 'program';
+  /** From rules 4 on: whether the caller has a task in the batch, and so reads its exact amounts */
+  exact?: boolean;
+  /** From rules 4 on: the batch whose records this correction replaces */
+  corrects?: Id | null;
+  /** From rules 4 on: until when it can be corrected or revoked. null unless it was issued */
+  correctable_until?: Time | null;
+  /**
+   * Only for a single batch, from rules 4 on: what its leaves published. A figure can include
+   * other batches
+   */
+  figures?: { leaf_index: Index } & Figure[];
+  /**
+   * Only for a single batch, from rules 4 on: the accepted corrections that replaced its
+   * records
+   */
+  corrected_by?: Id[];
 }
 
 /** Signed by a verifier of the methodology */
@@ -614,13 +654,19 @@ export interface CreditCancel {
   instruction: Digest | null;
 }
 
+/**
+ * The supply of a class. From rules 4 on, only the scheme's registrar reads it exactly. Other
+ * callers get the published figures, within a tonne: `issued` and `reversed` are their rises
+ * and falls, `held` is what remains after retirements, including the reserve, and `reserved`
+ * is null
+ */
 export interface CreditClass {
   class: string;
   issued: Amount;
   held: Amount;
   locked: Amount;
   frozen: Amount;
-  reserved: Amount;
+  reserved: Amount | null;
   retired: Amount;
   cancelled: Amount;
   exported: Amount;
@@ -766,7 +812,7 @@ export interface EstimateRequest {
  */
 export interface Event {
   id: EventId | null;
-  type: 'account.close' | 'account.erase' | 'account.freeze' | 'account.object' | 'account.open' | 'account.recover' | 'account.rekey' | 'account.settle' | 'account.thaw' | 'activity.attest' | 'activity.lapse' | 'activity.revoke' | 'activity.submit' | 'chain.observe' | 'checkpoint.certified' | 'clearing.close' | 'clearing.paid' | 'credit.assign' | 'credit.cancel' | 'credit.retire' | 'credit.transfer' | 'draw_key.add' | 'event_key.add' | 'factors.publish' | 'inventory.file' | 'inventory.green' | 'key.add' | 'key.revoke' | 'ledger.genesis' | 'member.admit' | 'member.remove' | 'member.restore' | 'member.suspend' | 'membership.abandon' | 'membership.change' | 'membership.decide' | 'methodology.publish' | 'methodology.withdraw' | 'node.move' | 'offer.close' | 'offer.publish' | 'offer.restock' | 'offer.revise' | 'points.expire' | 'points.mature' | 'programme.publish' | 'proposal.expire' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.confirm' | 'redemption.expire' | 'redemption.refund' | 'redemption.release' | 'redemption.reserve' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
+  type: 'account.close' | 'account.erase' | 'account.freeze' | 'account.object' | 'account.open' | 'account.recover' | 'account.rekey' | 'account.settle' | 'account.thaw' | 'activity.attest' | 'activity.lapse' | 'activity.revoke' | 'activity.submit' | 'backlog.book' | 'chain.observe' | 'checkpoint.certified' | 'clearing.close' | 'clearing.paid' | 'credit.assign' | 'credit.cancel' | 'credit.retire' | 'credit.transfer' | 'draw_key.add' | 'event_key.add' | 'factors.publish' | 'inventory.file' | 'inventory.green' | 'key.add' | 'key.revoke' | 'ledger.genesis' | 'member.admit' | 'member.remove' | 'member.restore' | 'member.suspend' | 'membership.abandon' | 'membership.change' | 'membership.decide' | 'methodology.publish' | 'methodology.withdraw' | 'node.move' | 'offer.close' | 'offer.publish' | 'offer.restock' | 'offer.revise' | 'points.expire' | 'points.mature' | 'programme.publish' | 'proposal.expire' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.confirm' | 'redemption.expire' | 'redemption.refund' | 'redemption.release' | 'redemption.reserve' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
   leaf_index?: Index;
   index?: Index;
   time?: Time;
@@ -1075,6 +1121,10 @@ export interface NodeMove {
   address: string;
 }
 
+/**
+ * From rules 4 on, only the debtor reads `owed` exactly. Other callers get whole tonnes, and
+ * no row below a tonne
+ */
 export interface Obligation { member: Slug; scheme: Slug; owed: Amount; since: Time }
 
 /**
@@ -1187,20 +1237,20 @@ export interface OwnedKey {
 }
 
 /**
- * All points of a programme, by their state, as the public log books them. From rules 3 on,
- * points that were taken back or given up stay in `pending` and `available` until they
- * expire, although they cannot be spent: a separate sum would reveal single rides. Members
- * with a task in a batch read what was taken back in its `corrections.points_revoked`
+ * All points of a programme, by their state. From rules 4 on, only `held` and `redeemed` are
+ * public; the others are null, except for the programme's owner and named sponsor. Under
+ * rules 3, points that were taken back or given up stay in `pending` and `available` until
+ * they expire, because a separate sum would reveal single rides
  */
 export interface PointsSupply {
-  awarded: Amount;
-  pending: Amount;
-  available: Amount;
+  awarded: Amount | null;
+  pending: Amount | null;
+  available: Amount | null;
   held: Amount;
-  frozen: Amount;
+  frozen: Amount | null;
   redeemed: Amount;
-  expired: Amount;
-  revoked: Amount;
+  expired: Amount | null;
+  revoked: Amount | null;
   conserved: boolean;
 }
 
@@ -1468,7 +1518,8 @@ export type ProgrammeRef = string;
 
 /**
  * The newest version, all points of the programme, and the unbacked points of each sponsor:
- * those that were spent before they could be revoked
+ * those that were spent before they could be revoked. From rules 4 on, `unbacked` lists a
+ * sponsor only for that sponsor and the programme's owner
  */
 export interface ProgrammeView {
   ref: Ref;
@@ -1632,7 +1683,20 @@ export interface Record {
  */
 export interface RecordCertificate { certificate?: 1; receipts?: Receipt[]; revocations?: Receipt[] }
 
-export interface RecordEntry { index: Index; record: Record; result: RecordResult | null }
+export interface RecordEntry {
+  index: Index;
+  record: Record;
+  result: RecordResult | null;
+  /**
+   * What became of the record: null, `excluded`, `revoked`, `freed` or, from rules 4 on,
+   * `replaced`
+   */
+  later?: string | null;
+  /** In a correction: the record that this one is meant to replace */
+  replaces?: RecordLink;
+  /** The record of a correction that has replaced this one */
+  replaced_by?: RecordLink;
+}
 
 export interface RecordResult {
   result: 1 | 2;
@@ -1650,9 +1714,17 @@ export interface RecordView {
   record: Record;
   outcome?: string;
   ug?: SignedAmount;
+  /**
+   * What became of the record: null, `excluded`, `revoked`, `freed` or, from rules 4 on,
+   * `replaced`
+   */
   later?: string | null;
   state: string;
   reduction: Explanation | null;
+  /** In a correction: the record that this one is meant to replace */
+  replaces?: RecordLink;
+  /** The record of a correction that has replaced this one */
+  replaced_by?: RecordLink;
 }
 
 /** One redemption with all its steps. `account` is null for the merchant, who may not learn it */
@@ -1779,6 +1851,10 @@ export interface Result {
   points_revoked?: SignedAmount;
   unbacked?: Amount;
   erased_by?: Time;
+  /** From rules 4 on. Never in a dry run */
+  figures?: Figure[];
+  /** How many records the correction replaced */
+  replaced?: Index;
 }
 
 export interface Retirement {
@@ -1888,7 +1964,8 @@ export interface Sample {
 /**
  * `data` and `days` belong to the month, `months` has all of them. What was revoked or
  * corrected is subtracted in the month of the correction, so sums can be negative. `batches`
- * and `records` are those of the month that still count
+ * and `records` are those of the month that still count. From rules 4 on, grams are the
+ * published figures, each on the day of its leaf
  */
 export interface Savings {
   month: Month;
@@ -2185,6 +2262,11 @@ export interface Rides {
   day: Date;
   records: number;
   ug: SignedAmount;
+  /**
+   * These records replace earlier ones of that batch, so only the difference will change the
+   * account
+   */
+  corrects?: Id;
 }
 
 /** What the first screen of a wallet shows */
@@ -2913,7 +2995,7 @@ export interface SubmissionResult {
   conflicts?: Conflict[];
 }
 
-/** The amounts are missing if the batch was rejected */
+/** The amounts are missing if the batch was rejected, and from rules 4 on */
 export interface AttestationResult {
   id: Id;
   state: string;
@@ -2922,15 +3004,25 @@ export interface AttestationResult {
   points?: Amount;
   first?: Amount;
   last?: Amount;
+  /** From rules 4 on. Never in a dry run */
+  figures?: Figure[];
+  /** How many records the correction replaced */
+  replaced?: Index;
 }
 
+/**
+ * The amounts are always there under rules 1 to 3, and never from rules 4 on. Members with a
+ * task in the batch read them in its `corrections`
+ */
 export interface RevocationResult {
   id: Id;
   state: string;
-  reversed: SignedAmount;
-  owed: Amount;
-  points_revoked: SignedAmount;
+  reversed?: SignedAmount;
+  owed?: Amount;
+  points_revoked?: SignedAmount;
   unbacked?: Amount;
+  /** From rules 4 on. Never in a dry run */
+  figures?: Figure[];
 }
 
 export interface RetirementResult {
@@ -3049,6 +3141,13 @@ export interface Effects {
     retired: Amount;
     state: 'filed' | 'neutral';
   };
+  /** From rules 4 on, in place of a batch's amounts and of its moves */
+  figures?: Figure[];
+  /**
+   * An accepted correction, from rules 4 on: the corrected batch, how many of its records were
+   * replaced, and its state afterwards
+   */
+  replaced?: { batch: Id; records: Index; state: string };
 }
 
 /** A node with its keys */
@@ -3113,7 +3212,7 @@ export interface PublicPart {
 
 /** What `text` says */
 export interface LeafContent {
-  leaf: 1 | 2;
+  leaf: 1 | 2 | 3;
   class: 'open' | 'sealed' | 'system';
   block: Index;
   pos: Index;
@@ -3743,6 +3842,46 @@ export interface ActivityAttest3 {
   report: Digest;
 }
 
+/**
+ * Grams that a leaf published, from rules 4 on. `crowd`: all that waited in a cell, once it
+ * covers k people. `tonnes`: whole tonnes that wait in the cells of a class, without region
+ * and month. `venues`: a change that concerns no person. `whole`: an unchanged batch with a
+ * figure of its own was revoked
+ */
+export interface Figure {
+  class: string;
+  region?: string;
+  month?: Month;
+  grams: SignedAmount;
+  basis: 'crowd' | 'tonnes' | 'venues' | 'whole';
+}
+
+/**
+ * The sum of the figures of a class, district and month of the activity. Without region and
+ * month: whole tonnes of the class that still wait in its cells
+ */
+export interface FigureSum {
+  class: string;
+  region: string | null;
+  month: Month | null;
+  grams: SignedAmount;
+}
+
+/**
+ * What happened to a programme's points in a local month, from rules 4 on. `earners` is the
+ * number of accounts that were awarded points
+ */
+export interface ProgrammeReport {
+  month: Month;
+  awarded: Amount;
+  expired: Amount;
+  revoked: Amount;
+  earners: Index;
+}
+
+/** A record of another batch */
+export interface RecordLink { batch: Id; index: Index }
+
 /** Each command with its body and with the `result` of the answer to it. */
 export interface Commands {
   'account.close': { body: AccountClose; result: AccountResult };
@@ -4110,6 +4249,17 @@ export interface Routes {
     path: { credit_class: Class };
     query: { consistency?: 'linearizable' | 'local' };
     answer: CreditClass;
+  };
+  'GET /v1/figures': {
+    query: {
+      class?: string;
+      region?: string;
+      month?: Month;
+      limit?: number;
+      cursor?: string;
+      consistency?: 'linearizable' | 'local';
+    };
+    answer: { data: FigureSum[]; next: string | null };
   };
   'POST /v1/transfers': {
     query: {
@@ -4724,6 +4874,15 @@ export interface Routes {
       consistency?: 'linearizable' | 'local';
     };
     answer: { data: ProgrammeMonth[]; next: string | null };
+  };
+  'GET /v1/programmes/{programme}/report': {
+    path: { programme: Slug };
+    query: {
+      limit?: number;
+      cursor?: string;
+      consistency?: 'linearizable' | 'local';
+    };
+    answer: { data: ProgrammeReport[]; next: string | null };
   };
   'GET /v1/accounts/{account}/lots': {
     path: { account: Account };

@@ -1,5 +1,5 @@
 // What happened, in words that everybody understands.
-import type { Event } from '../../js/src/contract.js';
+import type { Event, Figure } from '../../js/src/contract.js';
 import { to } from './route.js';
 import { say } from './text.js';
 
@@ -20,6 +20,7 @@ const titles: { [type in EntryType]: [string, string] } = {
   'activity.lapse': ['有的批次到期没有核查', 'Batches were not checked in time'],
   'activity.revoke': ['收回了算错的', 'What was wrong was taken back'],
   'activity.submit': ['报来了一批', 'A batch was reported'],
+  'backlog.book': ['规则升级前等待入账的更正已入账', 'Corrections from before the new rules were booked'],
   'chain.observe': ['记下了公共区块链的一个区块', 'A block of a public chain was noted'],
   'checkpoint.certified': ['各单位签了名', 'The members signed'],
   'clearing.close': ['两家单位对完了一个月的账', 'Two members closed a month'],
@@ -89,6 +90,8 @@ export const titleOfEntry = (type: string, outcome: string | undefined): string 
 
 export interface Effects {
   batch?: { id: string; state: string; grams?: string };
+  figures?: Figure[];
+  replaced?: { batch: string; records: number };
   retirement?: { id: string };
   offer?: { id: string };
   document?: { ref: string };
@@ -100,9 +103,10 @@ export interface Effects {
 
 /** The pages of what an entry is about. */
 export function subjects(type: string, effects: Effects): [string, string][] {
-  const { batch, retirement, offer, document, proposal } = effects;
+  const { batch, replaced, retirement, offer, document, proposal } = effects;
   const found: [string, string][] = [];
   if (batch) found.push([say('这一批的来历', 'The story of this batch'), to('batches', batch.id)]);
+  if (replaced) found.push([say('被更正的批次', 'The batch that it corrects'), to('batches', replaced.batch)]);
   if (retirement) found.push([say('证书', 'The certificate'), to('retirements', retirement.id)]);
   if (offer) found.push([say('这样权益', 'The offer'), to('offers', offer.id)]);
   if (proposal) found.push([say('提案', 'The proposal'), to('proposals', proposal.id)]);

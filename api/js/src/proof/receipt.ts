@@ -110,7 +110,7 @@ export function splitProof(proof: string): [string[], string] {
   return [lines, proof.slice(end + 2)];
 }
 
-const newestLeaf = 2;
+const newestLeaf = 3;
 
 const members = {
   open: 'id,digest,signers,payload,signatures',

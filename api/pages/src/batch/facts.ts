@@ -7,7 +7,7 @@ import { to } from '../route.js';
 import { count, say } from '../text.js';
 import { html } from '../view.js';
 import { methodText } from './looked.js';
-import type { Signed } from './steps.js';
+import { type Signed, issuedGrams } from './steps.js';
 import { daysOf } from './words.js';
 
 function reported(batch: Activity, { header }: Signed): Fact[] {
@@ -52,12 +52,15 @@ function checked({ verdict }: Signed): Fact[] {
   ];
 }
 
-function issued(batch: Activity, { issued: signed }: Signed): Fact[] {
+function issued(batch: Activity, entries: Signed): Fact[] {
+  const signed = entries.issued;
   const { first, last } = batch.serials ?? {};
+  const shown = (amount: string | null, unit = ''): string => (amount === null ? say('不公开', 'not public') : count(amount) + unit);
+  const grams = say(' 克', ' g');
   return [
-    { name: say('发放', 'Issued'), shown: `${count(batch.grams)} ${say('克', 'g')}`, told: batch.grams, proven: signed.grams },
-    { name: say('其中留作更正', 'Of it kept for corrections'), shown: `${count(batch.reserved)} ${say('克', 'g')}`, told: batch.reserved, proven: signed.reserved },
-    { name: say('积分', 'Points'), shown: count(batch.points), told: batch.points, proven: signed.points },
+    { name: say('发放', 'Issued'), shown: shown(batch.grams, grams), ...issuedGrams(batch, entries) },
+    { name: say('其中留作更正', 'Of it kept for corrections'), shown: shown(batch.reserved, grams), told: batch.reserved, proven: signed.reserved },
+    { name: say('积分', 'Points'), shown: shown(batch.points), told: batch.points, proven: signed.points },
     {
       name: say('每克的序号', 'Numbers of the grams'),
       shown: batch.serials ? `${count(first ?? 0)} – ${count(last ?? 0)}` : '–',

@@ -1,5 +1,5 @@
 // The story of a batch as a sum: what was issued, and what each correction took back.
-import type { Activity, ActivityRevoke, ActivitySubmit, Counts } from '../../../js/src/contract.js';
+import type { Activity, ActivityRevoke, ActivitySubmit, Counts, Figure } from '../../../js/src/contract.js';
 import type { ProvenLeaf } from '../proof/leaf.js';
 import type { SignedVerdict } from './looked.js';
 
@@ -10,6 +10,8 @@ export interface Signed {
   attest: ProvenLeaf | undefined;
   verdict: SignedVerdict;
   issued: { grams?: string; reserved?: string; points?: string; first?: string; last?: string };
+  /** From rules 4 on: what the verdict published for the district and month. It can include earlier batches. */
+  figure: Figure | undefined;
   /** How many people got something, or would get it. 0 if no entry says so. */
   people: number;
   revocations: Revocation[];
@@ -21,6 +23,8 @@ export interface Revocation {
   time: number;
   signers: string[];
   reason: string;
+  /** The correction that replaced the records, from rules 4 on. */
+  replacedBy?: string;
   /** Null for all that were left. */
   records: number | null;
   /** Null if it is published later, together with other corrections. */
@@ -35,6 +39,8 @@ interface Effects {
   counted_ug?: string;
   accounts?: number;
   booked?: Booked;
+  figures?: Figure[];
+  replaced?: { batch: string; records: number; state: string };
 }
 
 /** Corrections that were published together. */
@@ -51,41 +57,62 @@ function takenBack({ credits, obligation, booked }: Effects, isPrivate: boolean)
   return (credits ?? []).reduce((sum, { amount }) => sum + BigInt(amount), 0n);
 }
 
-function revocation(entry: ProvenLeaf, isPrivate: boolean): Revocation {
+/** From rules 4 on, only these figures are about one batch alone. */
+function takenByFigure({ figures = [] }: Effects): bigint | null {
+  const own = figures.find(({ basis }) => basis === 'whole' || basis === 'venues');
+  return own ? -BigInt(own.grams) : null;
+}
+
+function revocation(entry: ProvenLeaf, isPrivate: boolean, hasFigures: boolean): Revocation {
+  const effects = effectsOf(entry);
+  const { time, signers = [] } = entry.leaf;
+  if (effects.replaced) {
+    return { time, signers, reason: '', replacedBy: effects.batch?.id ?? '', records: effects.replaced.records, grams: takenByFigure(effects) };
+  }
   const { reason, records } = entry.body as unknown as ActivityRevoke;
   return {
-    time: entry.leaf.time,
-    signers: entry.leaf.signers ?? [],
-    reason,
+    ...{ time, signers, reason },
     records: records && records.reduce((sum, [first = 0, last = 0]) => sum + last - first + 1, 0),
-    grams: takenBack(effectsOf(entry), isPrivate),
+    grams: hasFigures && !effects.credits && !effects.booked ? takenByFigure(effects) : takenBack(effects, isPrivate),
   };
 }
 
 /** Entries of other batches say nothing about this one. */
-export function signedOf(leaves: ProvenLeaf[], id: string): Signed {
+export function signedOf(leaves: ProvenLeaf[], { id, exact }: Activity): Signed {
   const own = leaves.filter((each) => effectsOf(each).batch?.id === id && each.leaf.outcome === 'applied');
   const submit = own.find(({ leaf }) => leaf.type === 'activity.submit' && leaf.id === id);
   const attest = own.find(({ leaf }) => leaf.type === 'activity.attest');
   const [reported, given] = [submit && effectsOf(submit), attest && effectsOf(attest)];
   // From rules 3 on, a submission does not say how much was counted.
   const isPrivate = reported !== undefined && reported.counted_ug === undefined;
-  const [newest] = [...own].sort((a, b) => b.index - a.index);
+  const replacing = leaves.filter((each) => effectsOf(each).replaced?.batch === id);
+  const changes = [...own.filter(({ leaf }) => leaf.type === 'activity.revoke'), ...replacing].sort((a, b) => a.index - b.index);
+  const [newest] = [...own, ...replacing].sort((a, b) => b.index - a.index).map(effectsOf);
+  const figure = given?.figures?.filter(({ basis }) => basis !== 'tonnes').pop();
   return {
     submit,
     header: (submit?.leaf.public ?? submit?.body ?? {}) as Partial<ActivitySubmit>,
     attest,
     verdict: (attest?.body ?? {}) as SignedVerdict,
-    issued: given?.batch ?? {},
+    issued: { ...(figure && { grams: figure.grams }), ...given?.batch },
+    figure,
     people: given?.allocations?.count ?? reported?.accounts ?? 0,
-    revocations: own.filter(({ leaf }) => leaf.type === 'activity.revoke').map((each) => revocation(each, isPrivate)),
-    state: newest && effectsOf(newest).batch?.state,
+    revocations: changes.map((each) => revocation(each, isPrivate, exact !== undefined)),
+    state: newest?.replaced?.batch === id ? newest.replaced.state : newest?.batch?.state,
   };
 }
 
-/** The grams that still count. Nodes of earlier releases say only what was taken from accounts. */
-export const gramsLeft = ({ grams, live_grams: left, corrections }: Activity & { live_grams?: string }): bigint =>
-  left === undefined ? BigInt(grams) - BigInt(corrections?.reversed ?? 0) : BigInt(left);
+/** The grams that still count. Null if that is not public. Nodes of earlier releases say only what was taken from accounts. */
+export function gramsLeft({ grams, live_grams: left, corrections }: Activity): bigint | null {
+  if (left === undefined) return BigInt(grams ?? 0) - BigInt(corrections?.reversed ?? 0);
+  return left === null ? null : BigInt(left);
+}
+
+/** The grams as the node tells them and as the verdict proves them. A node may hide them only if the verdict has none. */
+export function issuedGrams({ grams }: Activity, { attest, issued, figure }: Signed, otherwise?: string): { told: unknown; proven: unknown } {
+  const isHidden = grams === null && attest && (figure || issued.grams === undefined);
+  return { told: grams, proven: isHidden ? null : (issued.grams ?? otherwise) };
+}
 
 /** Records that were not counted in full, by what became of them. */
 export const lessCounted = (counts: Counts): [keyof Counts, number][] =>

@@ -9,8 +9,8 @@ import { Mark, type Standing } from '../parts/marks.js';
 import { to } from '../route.js';
 import { dayName, massText, say } from '../text.js';
 import { type View, html, useJson } from '../view.js';
-import { type Signed, gramsLeft } from './steps.js';
-import { checkedText, computedText, correctedText, issuedText } from './words.js';
+import { type Signed, gramsLeft, issuedGrams } from './steps.js';
+import { checkedText, computedText, correctedText, issuedText, publicMass, unpublishedText } from './words.js';
 
 const dayMs = 86_400_000;
 
@@ -41,9 +41,10 @@ const Step = ({ title, time, amount = '', is, children }: Step): View =>
 function Reported({ batch, nameOf }: Shown): View {
   const [who, what] = [nameOf(batch.provider), countOf(batch.methodology, batch.count)];
   const corrects = batch.header?.corrects;
+  const link = batch.corrects ? say('它们更正这一批中的记录', 'They correct records of this batch') : say('它代替了这一批', 'They replace these');
   return html`<p>
     ${say(`${who}报来 ${what}。`, `${who} reported ${what}.`)}
-    ${corrects && html` <a href=${to('batches', corrects)}>${say('它代替了这一批', 'They replace these')}</a>`}
+    ${corrects && html` <a href=${to('batches', corrects)}>${link}</a>`}
   </p>`;
 }
 
@@ -56,18 +57,25 @@ function useOwners(): Map<string, string> {
 function Corrections({ batch, signed, nameOf, whole }: Shown & { whole: Standing }): View {
   const { revocations } = signed;
   const owners = useOwners();
-  let left = BigInt(batch.grams);
+  const hasFigures = batch.exact !== undefined;
+  let left = BigInt(batch.grams ?? 0);
+  const later = hasFigures
+    ? say('减排量的变化不单独公布，和其他批次合并公布。', 'The change in grams is published only together with other batches.')
+    : say('收回多少克，以后和其他更正一起公布。', 'How many grams will be published together with other corrections.');
   return revocations.map((each, i) => {
     const before = left;
     // What could not be taken back from anybody is owed by the provider, and counts no more either.
-    left = i === revocations.length - 1 ? gramsLeft(batch) : before - (each.grams ?? 0n);
+    left = i === revocations.length - 1 && !hasFigures ? (gramsLeft(batch) ?? 0n) : before - (each.grams ?? 0n);
     const taken = before - left;
     const who = nameOf(owners.get(each.signers[0] ?? '') ?? batch.provider);
     const amount = taken ? `−${massText(taken)}` : each.grams === null ? '–' : say('没变', 'same');
     const is = taken === each.grams ? 'checked' : whole;
     return html`<${Step} title=${say('更正', 'Corrected')} time=${each.time} amount=${amount} is=${is}>
-      <p>${correctedText(batch, each, who)}</p>
-      ${!taken && each.grams === null && html`<p>${say('收回多少克，以后和其他更正一起公布。', 'How many grams will be published together with other corrections.')}</p>`}
+      <p>
+        ${correctedText(batch, each, who)}
+        ${each.replacedBy && html` <a href=${to('batches', each.replacedBy)}>${say('查看更正', 'Show the correction')}</a>`}
+      </p>
+      ${!taken && each.grams === null && html`<p>${later}</p>`}
     <//>`;
   }) as View;
 }
@@ -92,7 +100,7 @@ export function Sum({ proof, whole, ...shown }: Shown & { proof: Proof; whole: S
   const { batch, signed, nameOf, method } = shown;
   const isIssued = batch.grams !== '0';
   const reported = standingOf({ told: batch.count, proven: signed.header.count }, proof);
-  const issued = standingOf({ told: batch.grams, proven: signed.issued.grams ?? (isIssued ? undefined : '0') }, proof);
+  const issued = standingOf(issuedGrams(batch, signed, isIssued ? undefined : '0'), proof);
   const counts = reported === 'checked' && issued === 'checked' ? whole : proof.isDone ? 'told' : 'waiting';
   return html`<ol class="tally">
     <${Step} title=${say('报送', 'Reported')} time=${batch.submitted_at} is=${reported}><${Reported} ...${shown} /><//>
@@ -109,13 +117,14 @@ export function Sum({ proof, whole, ...shown }: Shown & { proof: Proof; whole: S
           <p>${checkedText(batch, signed, nameOf(batch.verifier))}</p>
         <//>`}
     ${isIssued &&
-    html`<${Step} title=${say('发放', 'Issued')} time=${batch.issued_at} amount=${massText(batch.grams)} is=${issued}>
+    html`<${Step} title=${say('发放', 'Issued')} time=${batch.issued_at} amount=${batch.grams === null ? '–' : massText(batch.grams)} is=${issued}>
         <p>${issuedText(signed)}</p>
+        ${batch.grams === null && html`<p>${unpublishedText(signed)}</p>`}
       <//>
       ${signed.revocations.length > 0 && html`<${Corrections} ...${shown} whole=${whole} />`}`}
     <li class="total">
       <h2>${say('现在算数', 'What counts now')}</h2>
-      <b class="amount" data-fact data-mark=${counts}>${massText(gramsLeft(batch))}</b>
+      <b class="amount" data-fact data-mark=${counts}>${publicMass(gramsLeft(batch))}</b>
       <div>
         ${batch.corrections && isIssued && html`<p>${say(`${countOf(batch.methodology, batch.corrections.live)}。`, `${countOf(batch.methodology, batch.corrections.live)}.`)}</p>`}
         <p><${Mark} is=${counts} full /></p>

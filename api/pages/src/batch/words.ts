@@ -3,7 +3,7 @@ import type { Activity, Counts } from '../../../js/src/contract.js';
 import { countOf } from '../activities.js';
 import { methodText } from './looked.js';
 import { type Revocation, type Signed, lessCounted } from './steps.js';
-import { count, dayNames, say } from '../text.js';
+import { count, dayNames, massText, say } from '../text.js';
 
 const joined = (parts: string[]): string => parts.join(say('', ' '));
 
@@ -51,6 +51,16 @@ export function issuedText({ people }: Signed): string {
   return who + say('每人不满一克的零头舍去。', 'Each amount is rounded down to whole grams.');
 }
 
+/** Why a batch shows no amount. */
+export function unpublishedText({ figure }: Signed): string {
+  return figure
+    ? say(`和同区同月的其他记录合并公布，合计 ${massText(figure.grams)}。`, `It was published together with other records of its district and month: ${massText(figure.grams)} in all.`)
+    : say('为保护个人隐私，这一批的减排量不单独公布，人数足够时再合并公布。', 'For privacy, its amount is published only together with other batches, once they cover enough people.');
+}
+
+/** An amount, or that it is not public. */
+export const publicMass = (grams: bigint | string | null): string => (grams === null ? say('不单独公布', 'not public') : massText(grams));
+
 const causes: { [reason: string]: [string, string] } = {
   false_data: ['数据有误', 'the data was wrong'],
   double_counted: ['重复计算', 'they were counted twice'],
@@ -59,7 +69,11 @@ const causes: { [reason: string]: [string, string] } = {
   other: ['其他原因', 'for another reason'],
 };
 
-export function correctedText({ methodology }: Activity, { records, reason }: Revocation, who: string): string {
+export function correctedText({ methodology }: Activity, { records, reason, replacedBy }: Revocation, who: string): string {
+  if (replacedBy) {
+    const replaced = countOf(methodology, records ?? 0);
+    return say(`一批更正通过了核查，替换了 ${replaced}。`, `A verified correction replaced ${replaced}.`);
+  }
   const [zh, en] = causes[reason] ?? [reason, reason];
   const what = records === null ? say('剩下的全部', 'all that was left') : countOf(methodology, records);
   return say(`${who}收回了${what}：${zh}。`, `${who} took back ${what}: ${en}.`);

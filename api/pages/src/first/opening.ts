@@ -15,7 +15,7 @@ export function Opening(): View {
       <span>${say('第一盏灯还没有亮。', 'Its first lamp is still dark.')}</span>
     </h1>
     <p class="big">
-      ${say('第一批绿色出行核实以后，', 'It goes on when the first rides ')}<wbr />${say('它就会亮起来。', 'have been reported and verified.')}
+      ${say('第一批绿色出行核实并公布以后，', 'It goes on when the first rides ')}<wbr />${say('它就会亮起来。', 'have been verified and published.')}
     </p>
   </div>`;
 }

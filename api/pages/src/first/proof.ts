@@ -97,7 +97,10 @@ function Reasons({ known, is, sums, signed, power }: Shown & { known: Trust }): 
             ${list}${say('。', '.')}
           </p>`}
     <p>
-      ${say('每一批都先由另一家核查机构抽查，核实以后才算进当月。', 'Before a batch counts, a verifier from another organisation looks at a sample of it. It counts in the month of that check.')}
+      ${say(
+        '每一批都先经另一家机构核查，核查方式见该批次的页面。减排量算在公布的那个月；为保护个人隐私，涉及人数太少的部分可能暂不公布。',
+        'A verifier from another organisation attests each batch, whose page says how. Savings count in the month of their publication. For privacy, those of too few people may not be published yet.',
+      )}
     </p>
     <h2>${say('什么情况下它还会是假的', 'How it could still be false')}</h2>
     <ul>

@@ -2,7 +2,7 @@
 import type { Activity } from '../../../js/src/contract.js';
 import { countOf, wayOf } from '../activities.js';
 import { factsOf } from '../batch/facts.js';
-import { type Signed, gramsLeft, signedOf } from '../batch/steps.js';
+import { type Signed, gramsLeft, issuedGrams, signedOf } from '../batch/steps.js';
 import { type Shown, Sum } from '../batch/sum.js';
 import { daysOf, peopleText } from '../batch/words.js';
 import type { FactorSet, Methodology } from '../formula.js';
@@ -38,6 +38,17 @@ function Finding({ batch, way, people, is }: Told): View {
     </h1>`;
   }
   const left = gramsLeft(batch);
+  if (left === null) {
+    const what = countOf(batch.methodology, batch.corrections?.live ?? batch.count);
+    return html`<h1 data-fact data-mark=${is}>
+      ${say(`${where}：`, `${where}: `)}<wbr />${say(`${what}，已核实并入账。`, `${what}, verified and credited.`)}
+    </h1>`;
+  }
+  if (!left && batch.corrected_by?.length) {
+    return html`<h1 data-fact data-mark=${is}>
+      ${say(`${where}：`, `${where}. `)}${say('这一批已被更正，请以更正后的记录为准。', 'It was corrected, and the new records count in its place.')}
+    </h1>`;
+  }
   if (!left) {
     const causes: { [state: string]: string } = {
       revoked: say('后来全部收回。', 'All of it was taken back.'),
@@ -60,8 +71,10 @@ function Finding({ batch, way, people, is }: Told): View {
 function wholeOf({ books, left: unread, failed, problem }: Sums, batch: Activity, { revocations, state }: Signed): Standing {
   if (!books) return unread || failed || problem ? 'told' : 'waiting';
   const taken = BigInt(books.taken[batch.id] ?? 0);
-  if (taken && !revocations.length) return 'wrong';
-  const left = batch.state === 'revoked' ? 0n : BigInt(batch.grams) - taken;
+  const isChanged = batch.id in books.taken;
+  if (isChanged && !revocations.length) return 'wrong';
+  const isHidden = batch.grams === null || (isChanged && batch.exact !== undefined);
+  const left = batch.state === 'revoked' ? 0n : isHidden ? null : BigInt(batch.grams ?? 0) - taken;
   return batch.state === state && gramsLeft(batch) === left ? 'checked' : 'told';
 }
 
@@ -70,7 +83,7 @@ const hidden = { kind: 'revocation', name: '', ok: false, why: 'the node hides t
 function Story({ batch, proof }: { batch: Activity; proof: Proof }): View {
   const members = useMembers();
   const sums = useSums();
-  const signed = signedOf(proof.leaves, batch.id);
+  const signed = signedOf(proof.leaves, batch);
   const { methodology_digest: methodDigest, factors_digest: factorsDigest } = signed.header;
   const when = (ref: string): string | null => (proof.isDone ? ref : null);
   const method = useDocument<Methodology>('methodologies', when(batch.methodology), methodDigest);
@@ -84,7 +97,7 @@ function Story({ batch, proof }: { batch: Activity; proof: Proof }): View {
   const believed = failed ? { ...proof, leaves: [] } : doubted(facts, proof);
   const left = gramsLeft(batch);
   const whole = proof.leaves.length ? wholeOf(sums, batch, signed) : proof.isDone ? 'told' : 'waiting';
-  const issued = standingOf({ told: batch.grams, proven: signed.issued.grams ?? (signed.attest ? '0' : undefined) }, believed);
+  const issued = standingOf(issuedGrams(batch, signed, signed.attest && '0'), believed);
   const is = issued === 'checked' ? whole : issued;
   return html`<article>
     <${Contradiction} facts=${facts} proof=${proof} />
@@ -94,7 +107,7 @@ function Story({ batch, proof }: { batch: Activity; proof: Proof }): View {
     <div class="story">
       <div>
         <${Finding} batch=${batch} way=${wayOf(batch.methodology, shown.method?.title as Bilingual)} people=${signed.people} is=${is} />
-        ${left > 0n && html`<${Lamps} grams=${left} region=${batch.header?.region ?? ''} is=${is} />`}
+        ${left !== null && left > 0n && html`<${Lamps} grams=${left} region=${batch.header?.region ?? ''} is=${is} />`}
       </div>
       <${Sum} ...${shown} proof=${believed} whole=${whole} />
     </div>

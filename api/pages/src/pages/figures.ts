@@ -62,8 +62,8 @@ export default function Figures(): View {
       <h1>${say('下载数字', 'Get the figures')}</h1>
       <p>
         ${say(
-          '每个月、每种方式、每个地区少排了多少克。更正已经扣除，算在更正的那个月。',
-          'What was saved in each month, in each way and region. Corrections are taken off in the month in which they were made.',
+          '每个月、每种方式、每个地区少排了多少克。更正已经扣除。每个数都算在公布的那个月。',
+          'What was saved in each month, in each way and region. Corrections are taken off. Each amount counts in the month of its publication.',
         )}
       </p>
       ${hint}
@@ -78,7 +78,9 @@ export default function Figures(): View {
     <section>
       <h2>${say('给程序用', 'For programs')}</h2>
       <p>
-        ${say('同样的数字也有 JSON：', 'The same figures as JSON: ')}<a href="${nodeAddress()}v1/savings">v1/savings</a>${say('。所有接口见 ', '. All others are in ')}
+        ${say('同样的数字也有 JSON：', 'The same figures as JSON: ')}<a href="${nodeAddress()}v1/savings">v1/savings</a>${say('。', '. ')}
+        ${say('按区和行为发生月份统计（规则 4 起）：', 'By district and month of the activity, from rules 4 on: ')}
+        <a href="${nodeAddress()}v1/figures">v1/figures</a>${say('。所有接口见 ', '. All others are in ')}
         <a href="${nodeAddress()}v1/openapi.json"><code>openapi.json</code></a>${say('。', '.')}
       </p>
     </section>

@@ -1,12 +1,15 @@
 // One entry of the log, as the members have signed it.
+import type { Figure } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
 import { type Effects, subjects, titleOfEntry } from '../entries.js';
+import { monthWords } from '../first/words.js';
 import { askText } from '../node.js';
 import { type Fact, FactList, Sources, fromEntry, useProof } from '../parts/facts.js';
 import { Instead } from '../parts/marks.js';
 import { save } from '../parts/tables.js';
 import { placeName } from '../places.js';
 import type { ProvenLeaf } from '../proof/leaf.js';
+import { regionName } from '../regions.js';
 import { type Place, to } from '../route.js';
 import { count, massText, moment, say } from '../text.js';
 import { type View, html, useJson } from '../view.js';
@@ -26,6 +29,18 @@ const moves = (of: Effects['credits'], isPoints: boolean): View =>
     })}
   </div>`;
 
+function figureText({ class: unit, region, month, grams, basis }: Figure): string {
+  const reasons = {
+    crowd: say('人数已足够，含此前未公布的部分', 'it covers enough people, and includes what was not published before'),
+    tonnes: say('尚未分区公布的部分，按整吨计', 'whole tonnes of what is not yet published by district'),
+    venues: say('只涉及场所，不涉及个人', 'it concerns only venues'),
+    whole: say('整批收回', 'a whole batch was taken back'),
+  };
+  const cell = [wayOf(unit.split(':')[1] ?? ''), region && regionName(region), month && monthWords(month, '')];
+  const where = cell.filter(Boolean).join(say('，', ', '));
+  return say(`${massText(grams)}（${where}）：${reasons[basis]}`, `${massText(grams)} (${where}): ${reasons[basis]}`);
+}
+
 // Anybody can write anything into a command that the ledger refuses.
 const notShown = (): string =>
   say('没有执行的指令，内容不在这里显示。回执里有全文。', 'What a refused command says is not shown here. The receipt has all of it.');
@@ -35,6 +50,8 @@ function plainFacts({ leaf }: ProvenLeaf): Fact[] {
   const { effects } = leaf as unknown as Content;
   const facts: Fact[] = [];
   if (leaf.outcome !== 'applied') facts.push({ name: say('结果', 'Outcome'), shown: say('没有执行，什么也没有改变', 'refused, so nothing has changed') });
+  if (effects?.figures) facts.push({ name: say('公布的减排量', 'Published'), shown: effects.figures.map((each) => html`<div>${figureText(each)}</div>`) });
+  if (effects?.replaced) facts.push({ name: say('替换的记录', 'Records replaced'), shown: count(effects.replaced.records) });
   if (effects?.credits) facts.push({ name: say('减排量', 'Grams'), shown: moves(effects.credits, false) });
   if (effects?.points) facts.push({ name: say('积分', 'Points'), shown: moves(effects.points, true) });
   return facts.map((fact) => ({ ...fact, ...fromEntry }));

@@ -32,7 +32,8 @@ interface Content {
 }
 
 /** Grams if it is about grams, else points. */
-function amountOf({ batch, credits, points }: Effects): string {
+function amountOf({ batch, figures, credits, points }: Effects): string {
+  if (figures) return massText(figures.reduce((sum, { grams }) => sum + BigInt(grams), 0n));
   if (batch?.grams) return massText(batch.grams);
   if (credits?.length) return massText(credits.reduce((sum, { amount }) => sum + BigInt(amount), 0n));
   const [first] = points ?? [];

@@ -1,5 +1,6 @@
-// Where every gram and every point is. The parts have to add up to what was issued.
-import type { CreditClass, ProgrammeView } from '../../../js/src/contract.js';
+// Where every gram and every point is. The parts have to add up to what was issued. From rules 4 on, only published
+// figures, retirements and purchases are public.
+import type { CreditClass, Ledger, ProgrammeView } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
 import type { Page as ListPage } from '../node.js';
 import { Instead, Mark, type Standing } from '../parts/marks.js';
@@ -38,8 +39,34 @@ function Sum({ begin, places, told, own }: Shown): View {
   </div>`;
 }
 
+/** Amounts that are public by themselves, and add up to no total. */
+function Amounts({ amounts, isOwn }: { amounts: [string, bigint][]; isOwn: boolean }): View {
+  const is: Standing = isOwn ? 'checked' : 'told';
+  return html`<dl class="parts" data-fact data-mark=${is}>
+    ${amounts.map(([title, amount], i) => html`<div><dt>${title} ${i === 0 && html`<${Mark} is=${is} />`}</dt><dd>${count(amount)}</dd></div>`)}
+  </dl>`;
+}
+
+function PublishedGrams({ told, own }: { told: Places; own: Places | undefined }): View {
+  const { issued = 0, reversed = 0, retired = 0 } = own ?? told;
+  const amounts = [
+    [say('已公布的减排量', 'published savings'), BigInt(issued) - BigInt(reversed)],
+    [say('已注销', 'retired'), BigInt(retired)],
+  ];
+  return html`<${Amounts} amounts=${amounts} isOwn=${Boolean(own)} />`;
+}
+
+function SpentPoints({ row, books }: { row: ProgrammeView; books: Sums['books'] }): View {
+  const { held = 0, redeemed = 0 } = books ? (books.points[row.slug] ?? {}) : row.supply;
+  const amounts = [
+    [say('已兑换', 'spent'), BigInt(redeemed)],
+    [say('等着取货', 'reserved'), BigInt(held)],
+  ];
+  return html`<${Amounts} amounts=${amounts} isOwn=${Boolean(books)} />`;
+}
+
 const placesOf = (row: CreditClass): Places =>
-  Object.fromEntries(['issued', ...gramPlaces().map(([name]) => name)].map((name) => [name, String(row[name as keyof CreditClass])]));
+  Object.fromEntries(['issued', ...gramPlaces().map(([name]) => name)].map((name) => [name, String(row[name as keyof CreditClass] ?? 0)]));
 
 /** The places of several classes together. */
 function together(all: Places[]): Places {
@@ -56,9 +83,12 @@ function ownSum(books: Sums['books'], isWanted: (creditClass: string) => boolean
 }
 
 function Classes({ title, rows, own, link }: { title: string; rows: CreditClass[]; own: Places | undefined; link: string }): View {
+  const told = together(rows.map(placesOf));
   return html`<section>
     <h2>${title}</h2>
-    <${Sum} begin="issued" places=${gramPlaces()} told=${together(rows.map(placesOf))} own=${own} />
+    ${rows.some(({ reserved }) => reserved === null)
+      ? html`<${PublishedGrams} told=${told} own=${own} />`
+      : html`<${Sum} begin="issued" places=${gramPlaces()} told=${told} own=${own} />`}
     <p><a href=${link}>${say('这些减排量的来历', 'Where these grams come from')}</a></p>
   </section>`;
 }
@@ -89,26 +119,46 @@ function Programme({ row, books }: { row: ProgrammeView; books: Sums['books'] })
     <p class="soft">
       ${say(`少排 ${count(rate.grams)} 克得 ${count(rate.points)} 分。`, `${count(rate.grams)} g give ${count(rate.points)} ${rate.points === '1' ? 'point' : 'points'}.`)}
     </p>
-    <${Sum} begin="awarded" places=${pointPlaces()} told=${supply} own=${books?.points[slug]} />
+    ${supply.awarded === null
+      ? html`<${SpentPoints} row=${row} books=${books} />`
+      : html`<${Sum} begin="awarded" places=${pointPlaces()} told=${supply} own=${books?.points[slug]} />`}
     <p><a href="${to('offers')}?programme=${slug}">${say('这些积分能换什么', 'What they buy')}</a></p>
   </section>`;
 }
 
+const exactWords = () => ({
+  grams: say('每一克现在在哪里', 'Where every gram is'),
+  note: say('单位是克。各部分加起来，正好是发放过的总数。', 'In grams. The parts add up to all that was ever issued.'),
+  points: say('每一个积分在哪里', 'Where every point is'),
+});
+
+const publishedWords = () => ({
+  grams: say('公布了多少，注销了多少', 'What was published and retired'),
+  note: say(
+    '单位是克。为保护个人隐私，减排量要等涉及的人数足够多才公布；每种方式、每个城市、每一年的误差不到一吨。发放了多少积分不公开。',
+    'In grams. For privacy, savings are published once they cover enough people. The total of each method, city and year is within a tonne. Points awarded are not public.',
+  ),
+  points: say('兑换了多少积分', 'How many points were spent'),
+});
+
 export default function Supply({ rest: [wanted] }: Place): View {
   const classes = useJson<ListPage<CreditClass>>('v1/classes?limit=500');
   const programmes = useJson<ListPage<ProgrammeView>>('v1/programmes?limit=500');
+  const ledger = useJson<Ledger>('v1/ledger');
   const { books, hint } = useSums();
   if (!classes.value) return Instead(classes);
   if (!programmes.value) return Instead(programmes);
+  if (!ledger.value) return Instead(ledger);
+  const words = ledger.value.rules < 4 ? exactWords() : publishedWords();
   const rows = classes.value.data.filter((row) => !wanted || row.class === wanted);
   return html`<article>
-    <h1>${say('每一克现在在哪里', 'Where every gram is')}</h1>
-    <p class="soft">${say('单位是克。各部分加起来，正好是发放过的总数。', 'In grams. The parts add up to all that was ever issued.')}</p>
+    <h1>${words.grams}</h1>
+    <p class="soft">${words.note}</p>
     ${hint}
     ${!rows.length && html`<${Nothing} />`}
     ${wanted ? rows.map((row) => html`<${OneClass} row=${row} books=${books} />`) : html`<${Ways} rows=${rows} books=${books} />`}
     ${!wanted &&
-    html`<h1>${say('每一个积分在哪里', 'Where every point is')}</h1>
+    html`<h1>${words.points}</h1>
       <div class="columns">${programmes.value.data.map((row) => html`<${Programme} row=${row} books=${books} />`)}</div>`}
   </article>`;
 }

@@ -2,11 +2,11 @@
 import type { Activity } from '../../../js/src/contract.js';
 import { countOf } from '../activities.js';
 import { gramsLeft } from '../batch/steps.js';
-import { daysOf } from '../batch/words.js';
+import { daysOf, publicMass } from '../batch/words.js';
 import { type Page, askJson, listPath } from '../node.js';
 import { regionName } from '../regions.js';
 import { to } from '../route.js';
-import { massText, say, titleOf } from '../text.js';
+import { say, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import { troubleOf } from './marks.js';
 import { useMembers } from './names.js';
@@ -63,7 +63,7 @@ async function readNewest(filters: Filters, begin: number, keep: (row: Activity)
 
 function amountOf(batch: Activity): string {
   if (batch.state === 'submitted') return '–';
-  return batch.state === 'issued' ? massText(gramsLeft(batch)) : '0';
+  return batch.state === 'issued' ? publicMass(gramsLeft(batch)) : '0';
 }
 
 const fields = (): Field<Activity>[] => [
@@ -74,7 +74,7 @@ const fields = (): Field<Activity>[] => [
   { name: say('状态', 'State'), plain: ({ state }) => state },
   { name: say('记录', 'Records'), plain: ({ count }) => count },
   { name: say('发放（克）', 'Issued (g)'), plain: ({ grams }) => grams },
-  { name: say('还算数（克）', 'Still counts (g)'), plain: (batch) => `${gramsLeft(batch)}` },
+  { name: say('还算数（克）', 'Still counts (g)'), plain: (batch) => `${gramsLeft(batch) ?? ''}` },
   { name: say('报送时间', 'Submitted'), plain: ({ submitted_at: at }) => new Date(at ?? 0).toISOString() },
 ];
 

@@ -1,6 +1,7 @@
 // Adds up every entry of the log, so that totals do not depend on what the node says. The sums are
 // remembered, and the next visit reads only what is new.
 import { fromBase64, toBase64, toHex } from '../../../js/src/bytes.js';
+import type { Figure } from '../../../js/src/contract.js';
 import { leafHash } from '../../../js/src/proof/tree.js';
 import { recallJson, remember } from '../memory.js';
 import { askBytes } from '../node.js';
@@ -22,19 +23,21 @@ export interface Books {
   points: { [unit: string]: Places };
   /**
    * Grams by local month and class, and by local day. What was taken back is subtracted in the month
-   * of its revocation.
+   * of its revocation. From rules 4 on, only figures count, on the day of their entry.
    */
   months: { [month: string]: { [unit: string]: string } };
   days: { [day: string]: string };
   /** Grams that providers owe for revoked batches, by provider and scheme. */
   owed: { [providerAndScheme: string]: string };
+  /** Whether an entry of rules 3 or later has come. From then on, a debt counts only in a booking of corrections. */
+  hasPrivateDebts?: boolean;
   /** Titles of methodologies, from the published documents. */
   titles: { [ref: string]: Bilingual };
   /** Digests of all published documents. */
   documents: { [ref: string]: string };
   /**
    * The grams that were taken back from batches, also where the provider owes them. Without those that were published
-   * together with other batches.
+   * together with other batches: such a batch has 0.
    */
   taken: { [batch: string]: string };
   /** The batches of each class: the last digits of their ids, one behind the other. */
@@ -48,6 +51,7 @@ interface Move {
   amount: string;
 }
 interface Entry {
+  leaf: number;
   time: number;
   type: string;
   outcome: string;
@@ -59,6 +63,8 @@ interface Entry {
     document?: { ref: string; digest: string };
     batch?: { id: string };
     booked?: { batches: number };
+    figures?: Figure[];
+    replaced?: { batch: string; records: number };
   };
 }
 
@@ -85,12 +91,12 @@ function readTitle(books: Books, payload: string): void {
 }
 
 /** By how much the entry raised what a provider owes. */
-function newDebt(books: Books, { obligation }: Entry['effects']): bigint {
+function newDebt(books: Books, { obligation, booked }: Entry['effects']): bigint {
   if (!obligation) return 0n;
   const name = `${obligation.member} ${obligation.scheme}`;
   const before = BigInt(books.owed[name] ?? 0);
   books.owed[name] = obligation.owed;
-  return BigInt(obligation.owed) - before;
+  return books.hasPrivateDebts && !booked ? 0n : BigInt(obligation.owed) - before;
 }
 
 /** The class of a batch, for a revocation that could take nothing from anybody: no move names it then. */
@@ -106,6 +112,7 @@ function classOf({ batches }: Books, id = ''): string {
 
 /** What the entry added to the savings of a class, or took from them. */
 function savedBy(books: Books, { type, effects }: Entry): [string, bigint][] {
+  if (effects.figures) return effects.figures.map(({ class: unit, grams }) => [unit, BigInt(grams)]);
   const debt = newDebt(books, effects);
   if (type !== 'activity.revoke') {
     const issued = (effects.credits ?? []).filter(({ from }) => from === 'issued');
@@ -123,14 +130,18 @@ function enter(books: Books, text: string, offsetMinutes: number): void {
   const { time, effects, type, outcome, payload } = entry;
   if (type === 'methodology.publish' && outcome === 'applied' && payload) readTitle(books, payload);
   const day = new Date(time + offsetMinutes * 60_000).toISOString().slice(0, 10);
+  if (entry.leaf > 1) books.hasPrivateDebts = true;
   const isOfOne = type === 'activity.revoke' && (effects.booked?.batches ?? 1) === 1;
   const { id } = (isOfOne && effects.batch) || {};
+  const changed = effects.replaced?.records ? effects.replaced.batch : id;
+  if (changed) add(books.taken, changed, 0n);
   for (const [unit, grams] of savedBy(books, entry)) {
     add((books.months[day.slice(0, 7)] ??= {}), unit, grams);
     add(books.days, day, grams);
-    if (id) add(books.taken, id, -grams);
+    if (id && !effects.figures) add(books.taken, id, -grams);
   }
   if (effects.document) books.documents[effects.document.ref] = effects.document.digest;
+  for (const { class: unit, grams } of effects.figures ?? []) move(books.credits, { unit, from: 'issued', to: 'held', amount: grams });
   for (const each of effects.credits ?? []) move(books.credits, each);
   for (const each of effects.points ?? []) move(books.points, each);
 }

@@ -10,9 +10,9 @@ import { rangeText } from './verdict.js';
 /** The ledger takes so many ranges of records at once. */
 const rangesMost = 1000;
 
-/** The records that can still be taken back: they counted, and were neither left out nor taken back. */
+/** The records that can still be taken back: they counted, and were not left out, taken back or replaced. */
 export function countingIn({ batch, records }: Review, leaves: ProvenLeaf[]): Set<number> {
-  const counted = records.filter(({ outcome }) => outcome === 'counted' || outcome === 'cut');
+  const counted = records.filter(({ outcome, isGone }) => !isGone && (outcome === 'counted' || outcome === 'cut'));
   const counting = new Set(counted.map(({ index }) => index));
   const verdict = leaves.find(({ leaf }) => leaf.type === 'activity.attest' && leaf.outcome === 'applied');
   const { except = [] } = (verdict?.body ?? {}) as Partial<ActivityAttest>;

@@ -1,12 +1,12 @@
 // Finds a batch that this member verified, to look at it again or to take records back.
 import type { Activity } from '../../../js/src/contract.js';
 import { countOf } from '../activities.js';
-import { daysOf } from '../batch/words.js';
+import { daysOf, publicMass } from '../batch/words.js';
 import { type Page, askJson, listPath } from '../node.js';
 import { stateName } from '../parts/batch_list.js';
 import { useMembers } from '../parts/names.js';
 import { to } from '../route.js';
-import { massText, say, titleOf } from '../text.js';
+import { say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { fieldsOf, useWork } from '../wallet/work.js';
 import { startOfDay } from '../zone.js';
@@ -44,7 +44,7 @@ function Found({ batches }: { batches: Activity[] }): View {
       (batch) => html`<li>
         <a href=${to('verifier', batch.id)}>${daysOf(batch)}: ${countOf(batch.methodology, batch.count)}</a>
         <span>${stateName(batch.state)}</span>
-        <small>${titleOf(members.get(batch.provider), batch.provider)} · ${massText(batch.grams)} · <code>${batch.id}</code></small>
+        <small>${titleOf(members.get(batch.provider), batch.provider)} · ${publicMass(batch.grams)} · <code>${batch.id}</code></small>
       </li>`,
     )}
   </ol>`;

@@ -33,6 +33,8 @@ export interface Reviewed {
   hash: string;
   outcome: string;
   ug: bigint;
+  /** From rules 4 on: whether it was excluded, revoked or replaced. The log does not name replaced records. */
+  isGone: boolean;
   computed: Computed;
   /** Whether the ledger's result is possible, given what was computed here. */
   agrees: boolean;
@@ -149,12 +151,12 @@ export async function readReview(verifier: Verifier, id: string): Promise<Review
   const [failed] = failedExamples(method.json);
   if (failed) fail('calculator', `this page computes the example "${failed}" in another way`);
   const documents = { method: method.json, factors: factors.json };
-  const records = entries.map(({ record, result }, index) => {
+  const records = entries.map(({ record, result, later }, index) => {
     const { computed } = explain(documents, record);
     const { outcome = '', ug: said = '0' } = result ?? {};
     const ug = BigInt(said);
     const agrees = isPossible(outcome, ug, computed);
-    return { index, record, hash: toHex(hashes[index] as Uint8Array), outcome, ug, computed, agrees };
+    return { index, record, hash: toHex(hashes[index] as Uint8Array), outcome, ug, isGone: Boolean(later), computed, agrees };
   });
   const waiting = await waitingOf(batch, verifier);
   const draw = seed && { ...seed, drawn: drawGrams(seed.seed, weightsOf(records)), earlier: sample.earlier ?? [] };

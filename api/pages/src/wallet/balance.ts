@@ -32,6 +32,7 @@ export function Waiting({ home }: { home: Home }): View {
     <span>${countOf(ride.methodology, ride.records)}</span>
     <span class="amount">${gramsOf(ride.ug)}</span>
     <small>
+      ${ride.corrects && `${say('更正此前的记录，只补扣差额', 'corrects earlier records: only the difference will count')} · `}
       ${titleOf(ride.provider_name, ride.provider)} · ${dayName(ride.day)} ·${' '}
       <a href=${to('batches', ride.batch)}>${say('看怎么算的', 'See how it was computed')}</a>
     </small>
