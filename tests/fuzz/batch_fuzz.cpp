@@ -7,14 +7,14 @@ using tanji::fuzz::require;
 
 namespace {
 
-void read_header(ByteView payload) {
+void read_header(ByteView payload, std::uint64_t version) {
     const auto json = parse_json(payload);
     const JsonValue* body = json ? json->find("body") : nullptr;
     if (body == nullptr) {
         return;
     }
     JsonErrors errors;
-    const BatchHeader header = read_batch_header(*body, "/body", errors);
+    const BatchHeader header = read_batch_header(*body, "/body", errors, version);
     if (errors.any()) {
         return;
     }
@@ -22,7 +22,13 @@ void read_header(ByteView payload) {
     write(out, header);
     const auto again = parse_json(out.text());
     JsonErrors none;
-    require(again && read_batch_header(*again, "", none) == header && !none.any());
+    require(again && read_batch_header(*again, "", none, version) == header && !none.any());
+}
+
+void read_header(ByteView payload) {
+    for (const std::uint64_t version : {1U, 2U, 3U}) {
+        read_header(payload, version);
+    }
 }
 
 }  // namespace

@@ -126,6 +126,31 @@ TEST(Batch, HeaderIsReadFromItsPayloadAndWrittenInTheSameOrder) {
     }
 }
 
+TEST(Batch, ACorrectionHasToNameItsBatch) {
+    BatchHeader header;
+    header.provider = header.scheme = "metro";
+    header.methodology = header.factors = "ride@1";
+    header.rank = "app";
+    header.region = "440300";
+    header.count = 1;
+    header.evidence_root = empty_root();
+    header.replaces = true;
+    const auto read_again = [&](JsonErrors& errors) {
+        JsonWriter out;
+        write(out, header);
+        return read_batch_header(*parse_json(out.text()), "/body", errors, 3);
+    };
+    JsonErrors without_batch;
+    read_again(without_batch);
+    ASSERT_TRUE(without_batch.any());
+    EXPECT_EQ(without_batch.refusal().error().pointer, "/body/corrects");
+
+    header.corrects = CommandId::from_hex(std::string(32, 'a'));
+    JsonErrors none;
+    EXPECT_TRUE(read_again(none) == header);
+    EXPECT_FALSE(none.any());
+}
+
 TEST(Batch, RefusesInvalidContainersOfTheTestVectors) {
     TANJI_VECTORS(vectors, "vectors/tanji/batch.json");
     std::size_t count = 0;
