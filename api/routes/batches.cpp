@@ -112,8 +112,9 @@ public:
         out.close_object();
     }
 
-    // Tells the provider which records are erased, so that a correction does not send them again.
-    void write_erased(JsonWriter& out, const ledger::BatchRow& batch) const {
+    // Tells the provider which records a correction cannot replace.
+    void write_irreplaceable(JsonWriter& out, const CommandId& id, const ledger::BatchRow& batch)
+        const {
         const bool is_provider = reader_ && reader_->member == batch.provider &&
                                  task_in_batch(request_, view_, batch, batch.provider);
         const auto records =
@@ -125,6 +126,15 @@ public:
         for (std::size_t i = 0; i < records->size(); ++i) {
             if ((*records)[i].is_erased()) {
                 out.integer(i);
+            }
+        }
+        if (correct_atomically(view_.head().rules)) {
+            out.close_array().name("released").open_array();
+            const auto results = find_results(view_, id).records;
+            for (std::size_t i = 0; i < results.size(); ++i) {
+                if (results[i].later != ledger::StoredResult::Later::nothing) {
+                    out.integer(i);
+                }
             }
         }
         out.close_array();
@@ -225,7 +235,7 @@ Response show_batch(BatchRemainderCache& left, const Request& request, const led
     if (const auto method = find_attestation_method(view, id)) {
         out.member("method", name_of(*method));
     }
-    reading.write_erased(out, batch);
+    reading.write_irreplaceable(out, id, batch);
     return json_reply(view, out.close_object().take());
 }
 

@@ -214,6 +214,11 @@ export interface Activity {
    */
   erased?: Index[];
   /**
+   * Only for a single batch and its provider, from rules 4 on: the records that were excluded,
+   * revoked or replaced, and that a correction therefore cannot name
+   */
+  released?: Index[];
+  /**
    * Only for a single batch with a verdict of version 3. `sample`: people checked every record
    * that the sampling plan draws. `all`: people checked every record. `program`: a program
    * recomputed the batch, and no person checked a record
