@@ -22,9 +22,20 @@ std::string amount_text(const JsonValue& result, std::string_view member) {
     return with_separators(parse_signed(text_of(result, member)).value_or(0));
 }
 
-// What a revocation takes back. `provider` owes the grams that holders have already spent. Under
-// rules 3 the result has only the sums that become public now, so the caller knows what was `lost`.
-std::string revoked_text(const JsonValue& result, const std::string& provider, std::string lost) {
+// From rules 4 on, a reader without a task in the batch gets only its public figures.
+bool hides_amounts(const JsonValue& facts) {
+    return facts.find("exact") != nullptr && !flag_of(facts, "exact");
+}
+
+// The member that owes the grams which holders have already spent.
+struct BatchDebtor {
+    std::string provider;
+    bool is_rounded = false;  // results show its debt in whole tonnes
+};
+
+// What a revocation takes back. From rules 3 on the result has only the sums that become public
+// now, so the caller knows what was `lost`.
+std::string revoked_text(const JsonValue& result, const BatchDebtor& debtor, std::string lost) {
     if (lost.empty() && result.find("reversed") == nullptr) {
         return std::string(unknown_loss);
     }
@@ -35,7 +46,12 @@ std::string revoked_text(const JsonValue& result, const std::string& provider, s
                                            amount_text(result, "points_revoked")
                                        );
     if (const std::string owed = amount_text(result, "owed"); owed != "0") {
-        text += fmt::format("; {} then owes {} g, which holders have spent", provider, owed);
+        text += fmt::format(
+            "; {} then owes {}{} g, which holders have spent",
+            debtor.provider,
+            debtor.is_rounded ? "at least " : "",
+            owed
+        );
     }
     return text;
 }
@@ -63,7 +79,7 @@ JsonValue price_of(
 void print_revoked(
     const CliContext& tool,
     const Delivered& revoked,
-    const std::string& provider,
+    const BatchDebtor& debtor,
     const std::string& lost
 ) {
     const JsonValue* result = revoked.outcome.find("result");
@@ -72,7 +88,7 @@ void print_revoked(
     }
     const bool simulated = flag_of(revoked.outcome, "simulated");
     tool.log_info(
-        (simulated ? "it would take back " : "taken back: ") + revoked_text(*result, provider, lost)
+        (simulated ? "it would take back " : "taken back: ") + revoked_text(*result, debtor, lost)
     );
 }
 
@@ -98,9 +114,15 @@ JsonValue read_batch_facts(const CliContext& tool, Remote& remote, const std::st
             {"methodology", text_of(said, "methodology")},
             {"records", with_separators(static_cast<std::int64_t>(number_of(said, "count")))},
             {"counted",
-             with_separators(micrograms.value_or(0) / tanji::micrograms_per_gram) + " g at most"},
+             hides_amounts(facts)
+                 ? "not public"
+                 : with_separators(micrograms.value_or(0) / tanji::micrograms_per_gram) +
+                       " g at most"},
             {"state", text_of(facts, "state")}
         };
+        if (const std::string old = text_of(facts, "corrects"); !old.empty()) {
+            rows.push_back({"corrects", old});
+        }
         if (const std::string taken = clawback_text(remote, facts); !taken.empty()) {
             rows.push_back({"taken back", taken});
         }
@@ -133,13 +155,13 @@ void revoke(CliContext& tool, const RevokeOptions& options) {
         {"free", options.free},
         {"evidence", or_null(evidence)},
     });
-    const std::string provider = text_of(header_of(batch), "provider");
+    const BatchDebtor debtor{text_of(header_of(batch), "provider"), publish_figures(facts.rules)};
     const bool is_private = enforce_k_anonymity(facts.rules);
     std::string lost(is_private ? unknown_loss : "");
     if (options.send.is_final()) {
         const JsonValue price = price_of(tool, remote, facts, body.text());
         const std::string what =
-            price.is_null() ? "what was issued for it" : revoked_text(price, provider, lost);
+            price.is_null() ? "what was issued for it" : revoked_text(price, debtor, lost);
         if (!tool.confirm(fmt::format("Take back {}? This cannot be undone.", what))) {
             fail("not revoked: answer y, or add -y in a script");
         }
@@ -151,15 +173,16 @@ void revoke(CliContext& tool, const RevokeOptions& options) {
     if (is_private && !options.send.dry_run) {
         const auto after =
             remote.try_json("/v1/activities/" + options.batch, member_credential(tool, remote));
-        lost = after ? lost_between(batch, *after, true).english : lost;
+        lost = after && !hides_amounts(*after) ? lost_between(batch, *after, true).english : lost;
     }
-    print_revoked(tool, *revoked, provider, lost);
+    print_revoked(tool, *revoked, debtor, lost);
     conclude({*revoked});
 }
 
 namespace {
 
-// The first leaf of an issued batch submitted it, and the second issued it.
+// The first leaf of an issued batch submitted it, and the second issued it. Later ones revoked or
+// replaced records.
 constexpr std::size_t first_correction = 2;
 constexpr std::size_t day_letters = 10;  // of `2026-12-23`
 

@@ -185,12 +185,17 @@ private:
         }
         // What a later entry took back of a record, and this one of a batch.
         out.name("revocations").raw(to_canonical_text(*said.find("revocations")));
-        if (entry.leaf.type == "activity.revoke") {
+        // The leaf has no moves if the amount is not public.
+        if (entry.leaf.type == "activity.revoke" && !entry.leaf.effects.credits.empty()) {
             Int128 taken = 0;
             for (const ledger::Move& move : entry.leaf.effects.credits) {
                 taken += move.amount;
             }
             out.amount_member("taken", taken);
+        }
+        const auto& replaced = entry.leaf.effects.replaced;
+        if (replaced && replaced->batch == dossier_.entries.front().leaf.id) {
+            out.member("replaced", fmt::to_string(replaced->records));
         }
         return out.close_object().take();
     }

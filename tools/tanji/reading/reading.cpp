@@ -136,7 +136,7 @@ struct Kind {
     std::string_view one;   // route of one object; its id follows
     std::string_view many;  // route of the list, or empty
 };
-constexpr std::array<Kind, 23> kinds{{
+constexpr std::array<Kind, 24> kinds{{
     {"account", "/v1/accounts/", ""},
     {"anchor", "/v1/anchors/", "/v1/anchors"},
     {"batch", "/v1/activities/", "/v1/activities"},
@@ -147,6 +147,7 @@ constexpr std::array<Kind, 23> kinds{{
     {"command", "/v1/commands/", ""},
     {"envelope", "/", ""},  // a file
     {"factors", "/v1/factors/", "/v1/factors"},
+    {"figure", "", "/v1/figures"},
     {"inventory", "/v1/inventories/", "/v1/inventories"},
     {"leaf", "/v1/leaves/", "/v1/leaves"},
     {"member", "/v1/members/", "/v1/members"},
