@@ -1,12 +1,14 @@
 #!/usr/bin/env python3
-"""A metro imports and corrects files from December to February, under rules 3 with k = 20. Meanwhile the verifier
-rejects batches, the registrar revokes some, and people have their records erased.
+"""A metro imports and corrects files from December to February, with k = 20. Meanwhile the verifier rejects batches,
+the registrar revokes some, and people have their records erased. Odd seeds play under rules 3. Even seeds play under
+rules 4, where people also spend their points.
 
 Property: in the end each person has the points of their last valid rows. A ride may instead keep what was last
 issued for it, or have nothing if nothing was issued, but only if a dry run named its row before the import sent
-anything. So a correction never costs a ride its points.
+anything. So a correction never costs a ride its points. Under rules 4 no ride waits for other people, and an
+attestation changes a balance by the difference alone, so spent points are never awarded twice.
 
-    no_lost_points.py FOLDER_OF_THE_PROGRAMS [--seed 1] [--seeds 1] [--steps 24] [--verbose]
+    no_lost_points.py FOLDER_OF_THE_PROGRAMS [--seed 1] [--seeds 2] [--steps 24] [--verbose]
 """
 
 import argparse
@@ -29,6 +31,7 @@ from programs import PATIENCE_S, Release, ask  # noqa: E402
 ZONE = datetime.timezone(datetime.timedelta(hours=8))
 DAY_S = 86_400
 POINTS_PER_10_KM = 467  # whole grams, so that no batch rounds
+PRICE = 400
 PEOPLE = [f"88{i:04}" for i in range(50)]
 # Each import says these again for as long as they hold.
 REPEATED_REASONS = ("waiting", "replacement_waiting", "batch_rejected")
@@ -51,7 +54,7 @@ class Ride:
 class Story:
     def __init__(self, programs, folder, seed, verbose):
         self.city, self.dice, self.verbose = Release(programs, folder), random.Random(seed), verbose
-        self.folder = folder
+        self.folder, self.rules = folder, 3 if seed % 2 else 4
         self.files = {}  # first name: the rides, also removed ones
         self.newest = {}  # first name: the name of its last version
         self.rows = {}  # (name, line): ride
@@ -60,6 +63,9 @@ class Story:
         self.submitted, self.accepted = [], []
         self.accounts = {}
         self.done = collections.Counter()
+        # Under rules 4, by card: the points of issued records, those that were spent, and the expected balance.
+        self.worth, self.spent, self.balance = (collections.Counter() for _ in range(3))
+        self.listed, self.later = {}, {}  # by batch: its entry in the list, and what became of each record
 
     def found(self):
         city, packs = self.city, ROOT / "packs"
@@ -68,15 +74,17 @@ class Story:
         city.clock.shift(first.timestamp() - city.clock.now())
         (self.folder / "node.log").touch()
         city.run("tanjid", "cluster", "new", "--members", "wallet", "--guests", "metro,certco", "--out", "city",
-                 "--origin", "log.example/points", "--loopback", "--port", city.port, "--rules", 3,
+                 "--origin", "log.example/points", "--loopback", "--port", city.port, "--rules", self.rules,
                  "--scheme", "sz-ph", "--role", "wallet:registrar", "--role", "wallet:programme:green-points",
-                 "--role", "metro:provider:metro-shenzhen:operator", "--role", "certco:verifier:metro-shenzhen")
+                 "--role", "metro:provider:metro-shenzhen:operator", "--role", "certco:verifier:metro-shenzhen",
+                 "--role", "metro:merchant")
         city.start("start", "-c", "city/wallet/node.toml", "--set", "drain.delay_s=0", "--set", "rate.ip=[0,0]")
         governors = [*self.key("wallet"), "--also-key", self.key("metro")[1], "--also-key", self.key("certco")[1]]
         self.tanji("publish", "factors", packs / "factors.json", *governors)
         self.tanji("publish", "methodology", packs / "metro-shenzhen.json", "--scheme", "sz-ph", *governors)
         self.tanji("publish", "programme", packs / "green-points.json", *governors)
-        self.tanji("key", "draw", *self.key("certco"))
+        if self.rules < 4:
+            self.tanji("key", "draw", *self.key("certco"))
         self.tokens = {member: city.run("tanjid", "token", "add", "--member", member, "--days", 365, "--data-dir",
                                         "city/wallet/data").strip() for member in ("wallet", "metro", "certco")}
         for name, secret in (("salt.hex", self.dice.randbytes(32).hex()), ("certco.token", self.tokens["certco"])):
@@ -95,6 +103,23 @@ class Story:
             print(done.stdout)
         assert done.returncode in statuses, f"{words}: status {done.returncode}\n{done.stdout}"
         return done
+
+    def follow_batches(self):
+        """Under rules 4, after each command that can change what records are worth."""
+        if self.rules < 4:
+            return
+        worth = collections.Counter()
+        for listed in self.city.rows("/v1/activities", self.tokens["metro"]):
+            batch = listed["id"]
+            if self.listed.get(batch) != listed:
+                lines = self.get(f"/v1/activities/{batch}/records", "metro").splitlines()
+                self.listed[batch], self.later[batch] = listed, [json.loads(line)["later"] for line in lines]
+            for counted, later in zip(self.batches[batch], self.later[batch]):
+                if counted and not later and listed["state"] == "issued":
+                    worth[counted[0].card] += counted[1] * POINTS_PER_10_KM
+        for card in self.accounts:
+            self.balance[card] = max(0, self.balance[card] + worth[card] - self.worth[card])
+        self.worth = worth
 
     def get(self, path, member):
         status, text = ask(self.city.url + path, self.tokens[member])
@@ -133,11 +158,13 @@ class Story:
             for row in csv.DictReader(listed.read_text().splitlines() if listed.exists() else []):
                 self.rows[row["file"], int(row["line"])].named = row["reason"]
                 self.done["named: " + row["reason"]] += 1
+                assert self.rules < 4 or not row["reason"].startswith(("waiting", "replacement", "crowd")), row
         status = self.tanji(*words, statuses=(0, 1, 8) if "--corrects" in words else (0, 8)).returncode
         for batch in (each["id"] for each in self.city.rows("/v1/activities") if each["id"] not in self.batches):
             lines = map(json.loads, self.get(f"/v1/activities/{batch}/records", "metro").splitlines())
             self.batches[batch] = [self.counted_in(line) for line in lines]
             self.submitted.append(batch)
+        self.follow_batches()
         return status
 
     def counted_in(self, line):
@@ -170,6 +197,9 @@ class Story:
         for ride in rides:
             ride.named = ""
         name = self.write(first)
+        self.correct(name, before)
+
+    def correct(self, name, before):
         if self.run_import(name, "--corrects", before) == 1:  # as the manual has it, without a programme
             self.give_verdicts(hurries=True)
             assert self.run_import(name, "--corrects", before) != 1
@@ -177,7 +207,10 @@ class Story:
     def import_again(self, batch):
         rides = {each[0] for each in self.batches[batch] if each}
         for first in (first for first, listed in self.files.items() if rides & set(listed)):
-            self.run_import(self.newest[first], "--programme", "green-points")
+            if self.listed.get(batch, {}).get("corrects") and self.listed[batch]["state"] == "rejected":
+                self.correct(self.newest[first], self.newest[first])
+            else:
+                self.run_import(self.newest[first], "--programme", "green-points")
 
     # --- the others ---
 
@@ -187,9 +220,14 @@ class Story:
             if verdict == "later" or batch not in self.submitted:
                 continue
             self.submitted.remove(batch)
-            self.tanji("attest", batch, f"--{verdict}", *self.key("certco"), "--token-file", "certco.token")
-            self.done[verdict] += 1
-            for ride, tens_of_km in filter(None, self.batches[batch]):
+            method = ("--method", "all") if self.rules > 3 else ()
+            self.tanji("attest", batch, f"--{verdict}", *method, *self.key("certco"), "--token-file", "certco.token")
+            self.follow_batches()
+            is_atomic = bool(self.listed.get(batch, {}).get("corrects"))
+            self.done[verdict + " a correction" * is_atomic] += 1
+            for i, (ride, tens_of_km) in ((i, each) for i, each in enumerate(self.batches[batch]) if each):
+                if is_atomic and self.later[batch][i]:  # the old record is as it was
+                    continue
                 ride.issued, ride.batch = (tens_of_km, batch) if verdict == "accept" else (0, "")
                 ride.was_removed = not ride.tens_of_km
             if verdict == "accept":
@@ -207,10 +245,12 @@ class Story:
             if self.tanji("revoke", batch, "--records", index, "--reason", "false_data", *self.key("wallet"),
                           statuses=(0, 1)).returncode == 0:  # a correction may have been first
                 ride.is_false, ride.issued, ride.batch = True, 0, ""
+                self.follow_batches()
         elif self.tanji("revoke", batch, "--reason", "wrong_method", "--free", *self.key("metro"),
                         statuses=(0, 1)).returncode == 0:
             for _, ride in live:
                 ride.issued, ride.batch = 0, ""
+            self.follow_batches()
             self.import_again(batch)
 
     def erase(self):
@@ -218,15 +258,31 @@ class Story:
             account = self.accounts[self.dice.choice(sorted(self.accounts))]
             self.tanji("account", "erase", account, "--instruction", "11" * 32, *self.key("wallet"))
 
+    def spend(self):
+        """Some people spend all but a few of their points."""
+        rich = [card for card in sorted(self.accounts) if self.balance[card] >= PRICE]
+        for card in self.dice.sample(rich, min(len(rich), 3)):
+            quantity = min(10, self.balance[card] // PRICE)
+            made = self.city.json("tanji", "redeem", "metro.ticket", "--quantity", quantity, "--account",
+                                  self.accounts[card], "--instruction", "11" * 32, *self.key("wallet"))
+            self.tanji("confirm", made["result"]["id"], *self.key("metro"))
+            self.spent[card] += quantity * PRICE
+            self.balance[card] -= quantity * PRICE
+            self.done["purchases"] += 1
+
     def wait(self, days):
         self.city.clock.shift(self.city.clock.ahead + days * DAY_S)
 
     # --- the property ---
 
     def play(self, steps):
+        if self.rules > 3:
+            self.tanji("offer", "publish", "metro.ticket", "--title", "Ticket", "--price", PRICE, "--no-pickup",
+                       *self.key("metro"))
         self.import_a_day(45)
         for _ in range(steps):
             self.give_verdicts()
+            self.spend()
             self.wait(self.dice.randint(0, round(80 / steps)))
             step = self.dice.choice((self.import_a_day,) * 4 + (self.correct_a_file,) * 4 + (self.revoke, self.erase))
             self.done[step.__name__] += 1
@@ -250,6 +306,10 @@ class Story:
                     told += [ride] if valid != ride.issued else []
             purses = json.loads(self.get(f"/v1/accounts/{account}", "wallet"))["points"]
             points = sum(int(purse["available"]) for purse in purses)
+            if self.rules > 3:
+                if points != self.balance[card]:
+                    yield f"{card} has {points} points, not {self.balance[card]}, after spending {self.spent[card]}"
+                points = self.worth[card]
             self.done["people with exact points" if len(possible) == 1 else "people who were named"] += 1
             if points not in {each * POINTS_PER_10_KM for each in possible}:
                 yield f"{card} has {points} points, not {sorted(each * POINTS_PER_10_KM for each in possible)}: {told}"
@@ -259,7 +319,7 @@ def main():
     options = argparse.ArgumentParser(description=__doc__)
     options.add_argument("programs")
     options.add_argument("--seed", type=int, default=1)
-    options.add_argument("--seeds", type=int, default=1)
+    options.add_argument("--seeds", type=int, default=2)
     options.add_argument("--steps", type=int, default=24)
     options.add_argument("--verbose", action="store_true")
     given = options.parse_args()

@@ -26,12 +26,15 @@ const Day start_of_june = day_from_civil({.year = 2026, .month = 6, .day = 1});
 
 using Tags = std::set<Tag>;
 
-// What a ledger under rules 3 does with batches.
+// What a ledger under rules 3 or 4 does with batches.
 struct CrowdLedger {
     Day today = start_of_june;
     Tags counted;
     std::vector<Tags> batches;
     std::map<std::string, std::string> states;
+    std::vector<JsonValue> headers;  // of the batches
+    std::uint64_t min = crowd;
+    int revocations = 0;
     int refused = 0;
     bool has_expired = false;  // the next request
 
@@ -45,7 +48,10 @@ struct CrowdLedger {
     }
     FakeReply answer(const FakeRequest& request) {
         FakeReply reply{.status = 200, .body = "{}", .date = date()};
-        if (request.method == "POST") {
+        if (request.method == "POST" && !request.target.starts_with("/v1/activities")) {
+            revocations += request.target.contains("dry_run=true") ? 0 : 1;
+            reply.body = R"({"outcome":"applied"})";
+        } else if (request.method == "POST") {
             take(request.body, reply);
         } else if (request.target != "/v1/ledger") {
             const auto batch = states.find(request.target.substr(request.target.rfind('/') + 1));
@@ -63,19 +69,20 @@ struct CrowdLedger {
         const auto container = ledger::read_container(body);
         ASSERT_TRUE(container) << container.error().detail;
         const auto command = ledger::read_command(container->payload);
-        EXPECT_EQ(command->version, 2U);
+        const bool replaces = !text_of(command->body, "corrects").empty();
+        EXPECT_EQ(command->version, replaces ? 3U : 2U);
         const auto end = static_cast<TimeS>(number_of(command->body, "period_end"));
-        EXPECT_LE(today, local_day(end, offset_minutes) + 31) << "too old";
+        EXPECT_TRUE(replaces || today <= local_day(end, offset_minutes) + 31) << "too old";
         std::map<UserId, Amount> people;
         Tags tags;
         for (const ledger::Record& record : container->records) {
-            if (!counted.contains(record.tag) && tags.insert(record.tag).second) {
+            if ((replaces || !counted.contains(record.tag)) && tags.insert(record.tag).second) {
                 people[record.account] += record.inputs[0];
             }
         }
         ledger::AnonymitySet figure;
         std::ranges::for_each(people, [&](const auto& person) { figure.add(person.second); });
-        if (!figure.is_enough(crowd)) {
+        if (!figure.is_enough(min)) {
             ++refused;
             reply.status = 409;
             reply.body =
@@ -90,6 +97,7 @@ struct CrowdLedger {
             tags.size()
         );
         batches.push_back(std::move(tags));
+        headers.push_back(command->body);
     }
 };
 
@@ -168,6 +176,24 @@ protected:
             rejected.insert(std::stoi(rejected_rows.substr(comma + 1)) - 2);
         }
     }
+    void activate_rules_4() {
+        setup.rules.ledger_rules = setup.facts->rules = 4;
+        ledger.min = 1;
+    }
+    // The region, the last day and the number of records of each batch.
+    std::vector<std::string> headers() const {
+        std::vector<std::string> found;
+        for (const JsonValue& header : ledger.headers) {
+            const auto end = static_cast<TimeS>(number_of(header, "period_end"));
+            found.push_back(fmt::format(
+                "{} {} {}",
+                text_of(header, "region"),
+                to_text(civil_from_day(local_day(end, offset_minutes))),
+                number_of(header, "count")
+            ));
+        }
+        return found;
+    }
     // Removes what an import has saved, by the ends of its names.
     void forget(const std::vector<std::string>& endings) const {
         std::vector<std::filesystem::path> found;
@@ -220,6 +246,67 @@ TEST_F(RecordPoolTest, RidesWaitUntilEnoughPeopleHaveRidden) {
     EXPECT_THAT(waiting(), IsEmpty());
     // Each row is found again, also that of the earlier file.
     EXPECT_THAT(read(path("lists/rows.csv")), HasSubstr("june-1.csv"));
+}
+
+TEST_F(RecordPoolTest, Rules4SendTheQueueAndSingleRides) {
+    ledger.today = start_of_june + 1;
+    import("june-1.csv", rides_of(start_of_june, 1, 3, "US-NJ"));
+    ASSERT_THAT(waiting(), SizeIs(3));
+    activate_rules_4();
+    options.batch = 2;
+    import("other.csv", rides_of(start_of_june, 1, 1, "US-NY"));
+    EXPECT_THAT(
+        headers(),
+        testing::ElementsAre("US-NJ 2026-06-01 2", "US-NJ 2026-06-01 1", "US-NY 2026-06-01 1")
+    );
+    EXPECT_THAT(waiting(), IsEmpty());
+}
+
+TEST_F(RecordPoolTest, UnderRules4ABatchEndsInTheMonthOfItsRidesUnlessTheyAreLate) {
+    activate_rules_4();
+    const Day july = start_of_june + 30;
+    ledger.today = july + 4;
+    std::vector<ImportedRecord> rides;
+    for (const Day day : {july - 80, july - 35, july - 20, july - 1, july - 1, july + 2}) {
+        rides.push_back(rides_of(day, 1, 1, "US-NJ").front());
+    }
+    rides[4].record.end += day_s;  // in July
+    import("summer.csv", rides);
+    // The ride of May is past its deadline, and goes with those of June.
+    EXPECT_THAT(headers(), testing::ElementsAre("US-NJ 2026-06-30 3", "US-NJ 2026-07-03 2"));
+    EXPECT_THAT(rejected, testing::ElementsAre(1));
+    import("late.csv", rides_of(july - 35, 1, 1, "US-NJ"));
+    EXPECT_THAT(ledger.batches, SizeIs(2));
+    EXPECT_THAT(read(path("rejects.csv")), HasSubstr("period_too_old"));
+}
+
+TEST_F(RecordPoolTest, AReplacementThatRules3QueuedBecomesAnAtomicCorrectionAfterItsDeadline) {
+    tool.key_file = write("metro.pem", setup.key->to_pem());
+    ledger.today = start_of_june + 1;
+    std::vector<ImportedRecord> rides = rides_of(start_of_june, 1, 4, "US-NJ");
+    import("june-1.csv", rides);
+    const std::string old = ledger.states.begin()->first;
+    ledger.states[old] = "issued";
+    rides[2].record.inputs = {1'500};
+    const std::string list = path("lists");
+    QueueFolder(options.waiting_folder, setup)
+        .write({{
+            .record = ledger::to_wire(rides[2].record),
+            .again = 2,
+            .earlier_tags = {},
+            .file = path("june-1.csv"),
+            .line = 5,
+            .list = list,
+            .replaces = {{*CommandId::from_hex(old), 2, list}},
+        }});
+    activate_rules_4();
+    ledger.today += 100;
+    import("september.csv", {});
+    ASSERT_THAT(ledger.batches, SizeIs(2));
+    EXPECT_EQ(ledger.batches[1], Tags{rides[2].record.tag});
+    EXPECT_EQ(text_of(ledger.headers[1], "corrects"), old);
+    EXPECT_EQ(ledger.revocations, 0);
+    EXPECT_THAT(waiting(), IsEmpty());
 }
 
 TEST_F(RecordPoolTest, TimeRunsOutForTheRidesOfThreePeople) {

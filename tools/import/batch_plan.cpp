@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <numeric>
 #include <span>
+#include <tuple>
 
 namespace tanji::tools {
 
@@ -302,6 +303,42 @@ bool AnonymityRules::is_urgent(Day day) const {
 
 BatchPlan plan_batches(const std::vector<Partition>& partitions, const AnonymityRules& rules) {
     return Planner(partitions, rules).plan();
+}
+
+BatchPlan plan_by_month(
+    const std::vector<Partition>& partitions, const AnonymityRules& rules, std::uint64_t max
+) {
+    BatchPlan plan;
+    std::
+        map<std::tuple<std::optional<CommandId>, std::string, int>, std::multimap<Day, std::size_t>>
+            years;
+    for (std::size_t i = 0; i < partitions.size(); ++i) {
+        const Partition& each = partitions[i];
+        if (!each.corrects && rules.is_lost(each.end)) {
+            plan.others.push_back({each.region, {i}, {}});
+        } else {
+            years[{each.corrects, each.region, year_of(each.end)}].emplace(each.end, i);
+        }
+    }
+    for (const auto& [year, days] : years) {
+        PartitionGroup open{std::get<1>(year), {}, {}};
+        std::uint64_t records = 0;
+        for (auto at = days.begin(); at != days.end();) {
+            const auto [day, i] = *at++;
+            open.partitions.push_back(i);
+            records += partitions[i].records;
+            const bool is_late = !partitions[i].corrects && rules.is_late(day);
+            const bool is_complete = at == days.end() ||
+                                     civil_from_day(at->first).month != civil_from_day(day).month ||
+                                     records + partitions[at->second].records > max;
+            if (is_late ? at == days.end() : is_complete) {
+                (is_late ? plan.others : plan.batches).push_back(open);
+                open.partitions.clear();
+                records = 0;
+            }
+        }
+    }
+    return plan;
 }
 
 std::vector<std::vector<Slice>> split_group(

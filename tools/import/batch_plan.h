@@ -1,7 +1,8 @@
-// Groups records into k-anonymous batches, as the ledger requires from rules 3 on
-// (ledger/carbon/parties/anonymity_set.h). A greedy planner joins the days of one region and year,
-// and generalises to the parent region when the reporting deadline is near. What stays below the
-// threshold is queued for more people. The planner reads neither a clock nor a file.
+// Groups records into batches. From rules 4 on, a batch has the records of one region and month,
+// however few. Rules 3 require k-anonymous batches (ledger/carbon/parties/anonymity_set.h): a
+// greedy planner joins the days of one region and year, and generalises to the parent region when
+// the reporting deadline is near. What stays below the threshold is queued for more people. Neither
+// planner reads a clock or a file.
 
 #pragma once
 
@@ -12,6 +13,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <utility>
@@ -28,6 +30,9 @@ struct Partition {
     Day day = 0;
     std::uint64_t records = 0;
     People people;
+    // From rules 4 on, its records also have these in common.
+    Day end = 0;  // the local day on which they end, at most 31 December
+    std::optional<CommandId> corrects = {};
 };
 
 // The people with most micrograms, as few as show that there are `min` of them and that nobody
@@ -68,6 +73,13 @@ struct BatchPlan {
 // Joins the days of a region, and regions if time runs out. The order of the partitions makes no
 // difference. REQUIRES: one partition for each region and day.
 BatchPlan plan_batches(const std::vector<Partition>& partitions, const AnonymityRules& rules);
+
+// Joins the days of a region and a month up to `max` records, because the ledger publishes a batch
+// under the month in which it ends. Only days past the deadline join a later month. Replacements
+// have no deadline, and get batches for each batch that they correct. `others` are too late.
+BatchPlan plan_by_month(
+    const std::vector<Partition>& partitions, const AnonymityRules& rules, std::uint64_t max
+);
 
 // Some of the records of a partition, in their order.
 struct Slice {

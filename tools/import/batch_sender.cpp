@@ -111,8 +111,12 @@ Hash BatchSender::root_of_content(std::vector<ledger::Record> records) const {
 }
 
 std::uint64_t min_people(const ImportSetup& setup) {
-    const bool is_told = setup.genesis && enforce_k_anonymity(setup.rules.ledger_rules);
+    const bool is_told = setup.genesis && wait_for_crowds(setup.rules.ledger_rules);
     return is_told ? setup.genesis->k_anonymity : 1;
+}
+
+bool pools_records(const ImportSetup& setup) {
+    return min_people(setup) > 1 || publish_figures(setup.rules.ledger_rules);
 }
 
 BatchSender::BatchSender(
@@ -136,7 +140,7 @@ BatchSender::BatchSender(
         const fs::path place = options.home.empty() ? file : options.home / file.filename();
         // Queued records remember both.
         sources_.push_back(
-            {fs::absolute(place).string(), min_people(setup) > 1 ? fs::absolute(list) : list}
+            {fs::absolute(place).string(), pools_records(setup) ? fs::absolute(list) : list}
         );
     }
     if (setup_.operator_key) {
@@ -153,9 +157,9 @@ std::uint32_t BatchSender::add_source(const RowSource& source) {
     return place;
 }
 
-// K-anonymous batches also have records of earlier files, so each gets a name of its own.
+// Pooled batches also have records of earlier files, so each gets a name of its own.
 fs::path BatchSender::batch_stem(const BatchDraft& draft) const {
-    return folder_ / (min_people(setup_) > 1
+    return folder_ / (pools_records(setup_)
                           ? "batch-" + root_of_content(draft.records).hex().substr(0, 16)
                           : fmt::format("batch-{:04}", report_.batches() + 1));
 }
@@ -294,7 +298,7 @@ BatchOutcome BatchSender::send(BatchDraft& draft) {
         revocations_.revoke_replaced(draft.imported);
     }
     const auto count = [&](const BatchDraft& asked) { return count_conflicts(asked); };
-    if (min_people(setup_) > 1) {
+    if (pools_records(setup_)) {
         restore_earlier_tags_in_bulk(draft, count);
     } else {
         restore_earlier_tags(draft, count);
@@ -400,7 +404,10 @@ bool ClosedAccounts::search(std::vector<ImportedRecord> records, const CountInel
     });
     std::ranges::sort(records, {}, [](const ImportedRecord& each) { return each.record.account; });
     for (ImportedRecord& each : records) {
-        each.record.tag.bytes.front() ^= 0xFFU;  // a conflict would hide the closed account
+        // A conflict would hide the closed account. A replacement has none, and needs its tag.
+        if (!each.corrects) {
+            each.record.tag.bytes.front() ^= 0xFFU;
+        }
     }
     const auto count_without = [&](std::size_t begin, std::size_t end) {
         std::vector<ImportedRecord> rest = records;

@@ -46,8 +46,10 @@ private:
     std::set<std::string> digests_;
 };
 
-// How many people a batch needs: one until rules 2, and in a dry run without a node.
+// How many people a batch needs: more than one only under rules 3.
 std::uint64_t min_people(const ImportSetup& setup);
+// Whether a RecordPool makes the batches. Otherwise they follow the order of the rows.
+bool pools_records(const ImportSetup& setup);
 
 // A file with rows, and the folder of the list that leads back to them.
 struct RowSource {

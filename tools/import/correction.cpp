@@ -2,6 +2,7 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
+#include "ledger/base/rules.h"
 #include "tools/import/table/number_column.h"
 #include "tools/import/table_map.h"
 #include "tools/import/zone.h"
@@ -10,6 +11,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <ranges>
 
 namespace tanji::tools {
 
@@ -143,16 +145,25 @@ void Correction::open(const fs::path& folder) {
     bool too_many = false;
     read_row_list(folder_, [&](const ListedRow& row) {
         too_many = old_.size() >= records_max;
-        if (!too_many) {
-            // A later line is about a later correction of the same event.
-            old_[key_of(row.tag, row.content)] = {
-                row.batch,
-                row.record,
-                content_digest(row.account, row.content),
-                UserId::from_hex(row.account).value_or(UserId{}),
-                span_of(row).value_or(std::pair<TimeS, TimeS>()).first
-            };
+        if (too_many) {
+            return;
         }
+        const auto [start, end] = span_of(row).value_or(std::pair<TimeS, TimeS>());
+        const Tag key = key_of(row.tag, row.content);
+        // A later line is about a later correction of the same event.
+        const auto [line, is_new] = old_.try_emplace(key);
+        if (!is_new && correct_atomically(ledger_.rules()) && line->second.batch != row.batch) {
+            before_.emplace(key, line->second);
+        }
+        line->second = {
+            row.batch,
+            row.record,
+            content_digest(row.account, row.content),
+            UserId::from_hex(row.account).value_or(UserId{}),
+            row.tag,
+            start,
+            end
+        };
     });
     if (too_many) {
         fail("more than {} records can only be corrected in parts", records_max);
@@ -164,6 +175,9 @@ void Correction::ask(const CliContext& tool, bool has_key) {
     for (const auto& [tag, old] : old_) {
         batches.insert(old.batch);
     }
+    for (const auto& [tag, old] : before_) {
+        batches.insert(old.batch);
+    }
     Progress progress(tool, "asked about", "batches", batches.size());
     for (std::uint64_t asked = 0; const CommandId& batch : batches) {
         standings_[batch] =
@@ -171,6 +185,7 @@ void Correction::ask(const CliContext& tool, bool has_key) {
         progress.at(++asked);
     }
     progress.end();
+    choose_lines();
     for (auto at = old_.begin(); at != old_.end();) {
         auto& [key, old] = *at;
         const Standing standing = standing_of(old.batch);
@@ -189,6 +204,30 @@ void Correction::ask(const CliContext& tool, bool has_key) {
         }
         at = old_.erase(at);
     }
+}
+
+// A correction that was rejected, or whose record was excluded, has left the old record as it was.
+// So the file is compared with the newest line that owns its event or waits for it.
+void Correction::choose_lines() {
+    const auto holds = [&](const OldRecord& line) {
+        const Standing standing = standing_of(line.batch);
+        return standing != Standing::gone && standing != Standing::revoked &&
+               ledger_.is_replaceable(line.batch, line.record);
+    };
+    for (auto& [key, line] : std::views::reverse(before_)) {
+        OldRecord& chosen = old_.at(key);
+        // The verdict excludes every record that corrects a revoked batch.
+        const bool is_void = standing_of(line.batch) == Standing::revoked &&
+                             (standing_of(chosen.batch) == Standing::waiting || !holds(chosen)) &&
+                             ledger_.corrects(chosen.batch, line.batch);
+        if (is_void || (holds(line) && !holds(chosen))) {
+            std::swap(line, chosen);
+        }
+        if (is_void || !holds(line)) {
+            superseded_[line.batch].insert(line.record);
+        }
+    }
+    before_.clear();
 }
 
 Standing Correction::standing_of(const CommandId& batch) const {
@@ -245,7 +284,10 @@ Earlier Correction::compare(const ImportedRecord& imported) {
         old.changed = old.content != content_digest(record.account.hex(), content);
         old.is_erased =
             old.is_erased || (corrects_ && old.changed && ledger_.is_erased(old.batch, old.record));
-        old.is_too_old = old.changed && !old.is_erased && record.start < oldest_start_;
+        old.is_atomic = corrects_ && old.changed && (!by_interval_ || old.end == record.end) &&
+                        ledger_.is_replaceable(old.batch, old.record);
+        old.is_too_old =
+            old.changed && !old.is_erased && !old.is_atomic && record.start < oldest_start_;
         old.successor = tools::key_of(record);
     }
     if (old.is_erased || !old.changed) {
@@ -253,6 +295,16 @@ Earlier Correction::compare(const ImportedRecord& imported) {
     }
     const bool can_change = standing_of(old.batch) == Standing::open && !old.is_too_old;
     return can_change ? Earlier::different : Earlier::left_out;
+}
+
+ImportedRecord Correction::as_replacement(ImportedRecord imported) {
+    const OldRecord& old = find(imported)->second;
+    if (old.is_atomic && (!by_interval_ || old.end == imported.record.end)) {
+        imported.corrects = old.batch;
+        imported.record.tag = old.tag;
+        imported.earlier_tags.clear();
+    }
+    return imported;
 }
 
 void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
@@ -265,7 +317,7 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
                 old.successor = added->second;
             }
         }
-        if (corrects_ && old.successor && is_outdated(old) &&
+        if (corrects_ && old.successor && !old.is_atomic && is_outdated(old) &&
             standing_of(old.batch) == Standing::open) {
             ledger_.postpone(*old.successor, {old.batch, old.record, list});
         }
@@ -295,11 +347,19 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
         warnings.name_rows(folder_, kept, "still_counts");
     }
     if (const BatchRecords lost = irreversible(); !lost.empty()) {
-        warnings.add(
-            "{} records have no row and are revoked at once. They are of a past year or past the "
-            "reporting deadline, so restoring their rows may not bring their points back",
-            count_of(lost)
-        );
+        if (correct_atomically(ledger_.rules())) {
+            warnings.add(
+                "{} records have no row and are revoked at once. They are past the reporting "
+                "deadline, so restoring their rows may not bring their points back",
+                count_of(lost)
+            );
+        } else {
+            warnings.add(
+                "{} records have no row and are revoked at once. They are of a past year or past "
+                "the reporting deadline, so restoring their rows may not bring their points back",
+                count_of(lost)
+            );
+        }
         warnings.name_rows(folder_, lost, "revoked_for_good");
     }
     warnings.name_rows(folder_, too_old(), "too_old_to_correct");
@@ -324,6 +384,13 @@ bool Correction::is_outdated(const OldRecord& old) const {
 BatchRecords Correction::outdated(Standing standing) const {
     return records_that([&](const OldRecord& old) {
         return is_outdated(old) && standing_of(old.batch) == standing;
+    });
+}
+
+BatchRecords Correction::outdated_with(bool is_atomic) const {
+    return records_that([&](const OldRecord& old) {
+        return is_outdated(old) && standing_of(old.batch) == Standing::open &&
+               old.is_atomic == is_atomic;
     });
 }
 
@@ -406,7 +473,15 @@ void Correction::print(const CliContext& tool) const {
             batch.hex()
         ));
     }
-    for (const auto& [batch, records] : outdated()) {
+    for (const auto& [batch, records] : outdated_with(true)) {
+        tool.log_info(
+            tr("batch {}: {} records will be replaced when the verifier accepts the correction. "
+               "They count until then, and only the difference changes points",
+               batch.hex(),
+               records.size())
+        );
+    }
+    for (const auto& [batch, records] : to_revoke()) {
         const std::vector<std::uint32_t> numbers(records.begin(), records.end());
         const std::string ranges = ranges_text(numbers).substr(0, 200);
         tool.log_info(
@@ -448,6 +523,12 @@ void Correction::revoke_missing() const {
          records_that([&](const OldRecord& old) { return is_revoked_at_once(old); })) {
         ledger_.take_back(batch, records);
         dropped.emplace(batch, records);
+    }
+    for (const auto& [batch, records] : superseded_) {
+        // The lines of a rejected correction remind later imports to repeat it.
+        if (corrects_ || standing_of(batch) != Standing::gone) {
+            dropped[batch].insert(records.begin(), records.end());
+        }
     }
     if (!dropped.empty()) {
         drop_rows(folder_, dropped);

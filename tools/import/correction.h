@@ -1,8 +1,10 @@
 // Corrects an earlier import. It compares a file with the list of what was sent, by deduplication
-// tag and content hash, revokes the records that changed or are gone, and selects the changed and
-// new rows for sending. A record with a replacement is revoked only when that is about to be sent,
-// and an erased record is never sent again. Batches that the ledger does not let it correct are
-// left out, and the next run tries them again.
+// tag and content hash, revokes the records that are gone, and selects the changed and new rows for
+// sending. From rules 4 on, the ledger replaces a changed record when the verifier accepts the
+// correction, so the list keeps both lines until the ledger has decided. Where that is impossible,
+// the old record is revoked when the new one is about to be sent. An erased record is never sent
+// again. Batches that the ledger does not let it correct are left out, and the next run tries them
+// again.
 
 #pragma once
 
@@ -54,15 +56,20 @@ public:
     // Asks which batches of the list can be corrected. Otherwise all count as such. If the ledger
     // has nothing of a batch any more, its rows are unknown. REQUIRES: called before compare().
     void ask(const CliContext& tool, bool has_key);
-    // The ledger takes no record again that began before that. So an old one that has changed stays
-    // as it is: without another in its place, the person would lose it.
-    // A record from before `year_start` can only be sent again with others of its year.
+    // Lines of the list whose event belongs to another line. REQUIRES: after ask().
+    const BatchRecords& superseded() const { return superseded_; }
+    // No ordinary batch can have a record that began before that. So an old one that has changed
+    // stays as it is: without another in its place, the person would lose it. A record from before
+    // `year_start` can only be sent again with others of its year.
     void retain_older_than(TimeS start, TimeS year_start = 0) {
         oldest_start_ = start;
         year_start_ = year_start;
     }
 
     Earlier compare(const ImportedRecord& record);
+    // The record as a part of an atomic correction, if it can be one. REQUIRES: compare() has
+    // found it different.
+    ImportedRecord as_replacement(ImportedRecord record);
     // What was sent for this row stays, whatever the row says.
     void skip(const ImportedRecord& record);
     // Decides about records without a row, after the last compare(). Postpones the revocation of
@@ -81,8 +88,10 @@ public:
     void warn_if_changed(const CliContext& tool, const std::string& file) const;
     // How many records differ from what was sent.
     std::uint64_t changed() const;
-    // What is to be revoked in batches with that standing.
+    // What is to be replaced or revoked in batches with that standing.
     BatchRecords outdated(Standing standing = Standing::open) const;
+    // What this run revokes.
+    BatchRecords to_revoke() const { return outdated_with(false); }
     // What is revoked at once and probably cannot be sent again.
     BatchRecords irreversible() const;
     // Whether the revocations in one batch concern fewer people than that.
@@ -104,18 +113,23 @@ private:
         std::uint32_t record = 0;
         Hash content;
         UserId account;
+        Tag tag;
         TimeS start = 0;
+        TimeS end = 0;
         bool seen = false;
         bool changed = false;
         bool is_too_old = false;  // to be sent again
         bool is_erased = false;
+        bool is_atomic = false;  // the ledger replaces it at the attestation
         std::optional<EventKey> successor = {};
     };
 
     Tag key_of(const Tag& tag, std::string_view content) const;
     Standing standing_of(const CommandId& batch) const;
     std::map<Tag, OldRecord>::iterator find(const ImportedRecord& imported);
+    void choose_lines();
     bool is_outdated(const OldRecord& old) const;
+    BatchRecords outdated_with(bool is_atomic) const;
     bool is_revoked_at_once(const OldRecord& old) const;
     BatchRecords records_that(const std::function<bool(const OldRecord&)>& holds) const;
     BatchRecords too_old() const { return records_that(&OldRecord::is_too_old); }
@@ -131,6 +145,8 @@ private:
     BatchRecords gone_;            // the ledger has them no more
     std::set<Tag> issued_before_;  // keys of those for which grams were issued
     std::map<Tag, OldRecord> old_;
+    std::multimap<Tag, OldRecord> before_;  // earlier lines of the same events, the oldest first
+    BatchRecords superseded_;
     std::set<Hash> erased_contents_;
     TimeS oldest_start_ = 0;
     TimeS year_start_ = 0;

@@ -225,7 +225,7 @@ std::optional<RejectedRow> RecordMaker::evaluate(ImportedRecord& made) {
 }
 
 void ExpectedGrams::add(const ImportedRecord& imported) {
-    if (imported.required && !imported.repeated) {
+    if (imported.required && !imported.repeated && !imported.corrects) {
         micrograms_[imported.record.account] += imported.micrograms;
     }
 }
@@ -315,6 +315,10 @@ ledger::BatchHeader header_of(
         header.period_end = days.end;
         header.inputs.clear();
         header.reduction_ug = 0;
+    }
+    if (draft.corrects()) {
+        header.corrects = draft.corrects();
+        header.replaces = true;
     }
     header.evidence_count = evidence.size();
     header.evidence_root = ledger::tree_root(evidence);

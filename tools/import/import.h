@@ -114,6 +114,8 @@ struct ImportedRecord {
     bool repeated = false;  // an earlier record of this import has the same event
     // The tags that earlier imports may have given this event.
     std::vector<Tag> earlier_tags = {};
+    // From rules 4 on: the batch whose record of this event it replaces at the attestation.
+    std::optional<CommandId> corrects = {};
 };
 
 // Turns rows into records. Use one object per import, because it remembers the tags. Until rules 2,
@@ -145,7 +147,7 @@ private:
     std::map<std::string, std::string> regions_;
 };
 
-// The grams that would be issued for the records of one batch.
+// The grams that would be issued for the records of one batch, without those that replace others.
 class ExpectedGrams {
 public:
     void add(const ImportedRecord& imported);
@@ -177,6 +179,11 @@ struct BatchDraft {
     Int128 reduction_ug = 0;
     std::uint64_t repeated = 0;
     ExpectedGrams expected;
+
+    // The records of a batch all replace those of one other batch, or none does.
+    std::optional<CommandId> corrects() const {
+        return imported.empty() ? std::nullopt : imported.front().corrects;
+    }
 };
 
 // Collects records into batches, one for each local year. add() returns a batch when it has `max`

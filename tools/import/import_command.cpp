@@ -152,7 +152,7 @@ void add_import_options(Subcommand& command, ImportOptions& options) {
     command.option(
         "--corrects",
         &options.corrects,
-        "a file that was imported: take back what changed since, and send it again"
+        "a file that was imported: replace the records that changed, and revoke missing ones"
     );
     command.option(
         "--revoke-missing",
@@ -163,7 +163,9 @@ void add_import_options(Subcommand& command, ImportOptions& options) {
         "--operator-key", &options.operator_key, "key that opens accounts; default: --key"
     );
     command.option(
-        "--waiting", &options.waiting, "list the records that wait until they are of enough people"
+        "--waiting",
+        &options.waiting,
+        "list the records that were queued for more people under rules 3"
     );
     command
         .option(
@@ -347,7 +349,7 @@ void register_import(Group& top) {
             "tanji import july.xlsx --programme green-points --account-salt salt.hex --event-key "
             "2026.hex --key metro.key",
             "tanji import --make-map june.xlsx > gates.toml",
-            "tanji import --waiting            what waits for more people, and until when",
+            "tanji import --waiting            what rules 3 have queued, and until when",
             "tanji import csv june.csv …       as release 0.1.0 did: no question, and only tables",
             "tanji import citibike rides.csv …  with a map, or rides of Citi Bike"
         )

@@ -103,7 +103,7 @@ public:
         sender_.emplace(tool_, remote_, options_, setup_, folder_, list_);
         warnings_.emplace(tool_, folder_);
         warnings_->look_around(remote_, options_, setup_, sender_->revocations(), list_);
-        if (min_people(setup_) > 1) {
+        if (pools_records(setup_)) {
             record_pool_.emplace(tool_, remote_, options_, setup_, *sender_, folder_);
         }
         if (is_released()) {
@@ -144,7 +144,7 @@ public:
             fail("nothing was sent: add --yes to send it without a question");
         }
         ask_about_losses();
-        const bool only_queues = record_pool_ && !record_pool_->has_batches();
+        const bool only_queues = has_threshold() && !record_pool_->has_batches();
         if (!tool_.confirm(
                 only_queues ? tr("Keep these records until there are enough people?")
                             : tr("Sign and send these records?")
@@ -163,6 +163,7 @@ private:
         return earlier == Earlier::erased ||
                (is_correction() && (earlier == Earlier::same || earlier == Earlier::left_out));
     }
+    bool has_threshold() const { return record_pool_ && record_pool_->has_threshold(); }
     bool is_released() const { return is_released_format(options_.format); }
 
     // Without its lists, a correction would move rides to other accounts and send those of cards
@@ -263,10 +264,13 @@ private:
         if (setup_.facts) {
             earlier_->ask(tool_, setup_.key.has_value());
         }
+        if (record_pool_) {
+            record_pool_->forget_sent(earlier_->superseded());
+        }
         if (is_correction()) {
             if (record_pool_) {
                 earlier_->retain_older_than(
-                    record_pool_->oldest_start(), record_pool_->year_start()
+                    record_pool_->oldest_start(), has_threshold() ? record_pool_->year_start() : 0
                 );
             }
             continue_list(list_, folder_);
@@ -329,7 +333,7 @@ private:
         const std::uint64_t spenders =
             setup_.key && setup_.programme() != nullptr
                 ? sender_->revocations().count_spenders(
-                      is_correction() ? earlier_->outdated() : BatchRecords(), *setup_.programme()
+                      is_correction() ? earlier_->to_revoke() : BatchRecords(), *setup_.programme()
                   )
                 : 0;
         if (spenders > 0) {
@@ -390,13 +394,17 @@ private:
         std::uint64_t unchanged = 0;
         read_rows({
             .take =
-                [&](const ImportedRecord& record, const SourceRow& source) {
+                [&](const ImportedRecord& read, const SourceRow& source) {
                     progress.at(++rows);
-                    note_.add(setup_.rules, record, source);
+                    note_.add(setup_.rules, read, source);
                     if (renamed_) {
-                        renamed_->take(record, source);
+                        renamed_->take(read, source);
                     }
-                    const Earlier earlier = earlier_ ? earlier_->compare(record) : Earlier::unknown;
+                    const Earlier earlier = earlier_ ? earlier_->compare(read) : Earlier::unknown;
+                    const auto changed = earlier == Earlier::different
+                                             ? std::optional(earlier_->as_replacement(read))
+                                             : std::nullopt;
+                    const ImportedRecord& record = changed ? *changed : read;
                     if (source.is_reused) {
                         ++reused_;
                         warnings_->name_row(
@@ -437,6 +445,8 @@ private:
         }
         if (record_pool_) {
             record_pool_->plan(rejects, std::bind_front(&Preview::reject_record, &shown));
+        }
+        if (has_threshold()) {
             shown.add_queued(queued_groups(record_pool_->record_queue(), ledger_now_ms() / 1'000));
         }
         if (is_correction()) {
@@ -453,14 +463,13 @@ private:
         if (earlier_ && !is_correction()) {
             earlier_->warn_if_changed(tool_, options_.files.front());
         }
-        if (record_pool_) {
+        if (has_threshold()) {
             print_queue_status(tool_, record_pool_->record_queue());
         }
         warnings_->print();
         rejects.finish();
     }
 
-    // Under rules 3, records are pooled until they are k-anonymous.
     void gather(const ImportedRecord& record, Earlier earlier) {
         sender_->report().count_row();
         if (stays(earlier)) {
@@ -484,9 +493,9 @@ private:
     void send() {
         if (is_correction()) {
             if (record_pool_) {
-                record_pool_->forget_sent(earlier_->outdated());
+                record_pool_->forget_sent(earlier_->to_revoke());
             }
-            // Under rules 3, changed rows go with others that correct nothing.
+            // In a pool, only atomic corrections name a batch.
             setup_.header.corrects = record_pool_ ? std::nullopt : earlier_->first_batch();
         }
         if (earlier_) {
@@ -520,7 +529,9 @@ private:
                     },
             });
             record_pool_->plan(rejects);
-            print_queue_status(tool_, record_pool_->record_queue());
+            if (has_threshold()) {
+                print_queue_status(tool_, record_pool_->record_queue());
+            }
             record_pool_->send();
         } else {
             send_in_order(reject);
@@ -605,7 +616,7 @@ private:
     RenamedRecords found_;
     ImportMetadata note_;
     std::optional<BatchSender> sender_;
-    std::optional<RecordPool> record_pool_;  // if a batch needs more than one person
+    std::optional<RecordPool> record_pool_;  // if pools_records()
     std::uint64_t records_ = 0;
     std::uint64_t rejected_ = 0;
     std::uint64_t valid_rows_ = 0;

@@ -139,7 +139,8 @@ void Preview::show(const ImportedRecord& imported, const SourceRow& source) {
     begin_ = records_ == 0 ? record.start : std::min(begin_, record.start);
     end_ = std::max(end_, record.end);
     ++records_;
-    micrograms_ += counted_in(imported);
+    replacements_ += imported.corrects && !imported.repeated ? 1U : 0U;
+    micrograms_ += imported.corrects ? 0 : counted_in(imported);
     Tag account;
     std::ranges::copy(record.account.bytes, account.bytes.begin());
     if (accounts_.insert(account)) {
@@ -230,6 +231,9 @@ void Preview::print(const CliContext& tool) const {
     }
     auto sums = others_.lines(tool, {tool.text(tr("rows")), with_separators(rows_)}, false);
     sums.push_back({tool.text(tr("records")), with_separators(records_)});
+    if (replacements_ > 0) {
+        sums.push_back({tool.text(tr("of these replacements")), with_separators(replacements_)});
+    }
     if (late_ > 0) {
         sums.push_back({tool.text(tr("of these too late")), with_separators(late_)});
     }
@@ -239,12 +243,15 @@ void Preview::print(const CliContext& tool) const {
              tool.text(tr("{} to {}", minute_text(begin_, zone_), minute_text(end_, zone_)))}
         );
     }
-    sums.push_back({tool.text(tr("expected")), with_separators(grams_) + " g"});
+    const auto add_sum = [&](const Message& name, const std::string& amount) {
+        sums.push_back({tool.text(name), besides_replacements(tool, amount, replacements_)});
+    };
+    add_sum(tr("expected"), with_separators(grams_) + " g");
     if (setup_ != nullptr) {
         const auto* const programme = setup_->programme();
-        sums.push_back(
-            {tool.text(tr_in("preview", "points")),
-             with_separators(points_) + (programme != nullptr ? " (" + programme->slug + ")" : "")}
+        add_sum(
+            tr_in("preview", "points"),
+            with_separators(points_) + (programme != nullptr ? " (" + programme->slug + ")" : "")
         );
     }
     tool.out << to_table(sums);
@@ -377,6 +384,9 @@ void Preview::print_json(const CliContext& tool) const {
     write_remarks(tool, out);
     others_.write(out);
     out.member("late", late_);
+    if (replacements_ > 0) {
+        out.member("replacements", replacements_);
+    }
     if (records_ > 0) {
         out.member("from", minute_text(begin_, zone_)).member("to", minute_text(end_, zone_));
     }

@@ -132,6 +132,7 @@ private:
     OtherRows others_;
     std::uint64_t rows_ = 0;
     std::uint64_t records_ = 0;
+    std::uint64_t replacements_ = 0;
     std::uint64_t people_ = 0;
     std::vector<Int128> sums_;  // of the inputs, without repeated events
     Amount grams_ = 0;

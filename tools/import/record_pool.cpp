@@ -1,6 +1,7 @@
 #include "tools/import/record_pool.h"
 
 #include "ledger/base/archive.h"
+#include "ledger/carbon/activities/batch_records.h"
 #include "tools/import/import_rows.h"
 #include "tools/tanji/activities/row_list.h"
 
@@ -17,7 +18,7 @@ constexpr std::uint64_t records_for_each = 20;
 std::uint64_t records_in_batch(const ImportOptions& options, std::uint64_t people) {
     const std::uint64_t min =
         std::min<std::uint64_t>(ledger::batch_records_max, records_for_each * people);
-    if (options.batch < min) {
+    if (people > 1 && options.batch < min) {
         fail(
             "a batch needs {} people on this ledger: allow it at least {} records with --batch",
             people,
@@ -46,6 +47,8 @@ constexpr std::uint64_t records_reviewed = 100'000;
 struct StoredRecord {
     std::uint32_t day = 0;
     std::uint64_t region = 0;  // its letters
+    CommandId corrects;        // zero: none
+    std::uint32_t end_day = 0;
     Tag tag;
     TimeS start = 0;
     TimeS end = 0;
@@ -60,7 +63,8 @@ struct StoredRecord {
 
     template <typename Archive>
     void serialize(Archive& archive) {
-        archive(day, region, tag, start, end, account, tanji::text(record), file, line);
+        archive(day, region, corrects, end_day, tag, start, end, account);
+        archive(tanji::text(record), file, line);
         archive(micrograms, required, again, tanji::counted<std::uint8_t>(earlier_tags, 255));
     }
 };
@@ -91,7 +95,10 @@ PooledRecord read_stored(ByteView text) {
     }
     PooledRecord pooled;
     pooled.again = stored.again != 0;
+    pooled.end = stored.end_day;
     ImportedRecord& imported = pooled.imported;
+    imported.corrects =
+        stored.corrects == CommandId{} ? std::nullopt : std::optional(stored.corrects);
     imported.row = {stored.file, stored.line};
     imported.year = civil_from_day(stored.day).year;
     imported.record = std::move(*record);
@@ -176,18 +183,59 @@ void RecordPool::take(const ImportedRecord& imported, bool again) {
         }
         earlier_.erase(found);
     }
-    partitions_.add({imported, again});
+    add({imported, again});
 }
 
-// The old record may have been erased while its replacement waited, or its batch closed.
-bool RecordPool::can_replace(const EventKey& event, const QueuedRecord& waiting) {
+void RecordPool::add(PooledRecord pooled) {
+    const ledger::Record& record = pooled.imported.record;
+    if (!has_threshold()) {
+        pooled.end = ledger::counted_day(*setup_.methodology, record.start, record.end);
+    }
+    partitions_.add(pooled);
+}
+
+// The rows of the records that queued ones replace, from rules 4 on.
+RecordPool::OldRows RecordPool::replaced_rows() const {
+    OldRows rows;
+    std::set<std::string> lists;
+    for (const auto& [event, waiting] : earlier_) {
+        for (const ReplacedRecord& old : waiting.replaces) {
+            rows.try_emplace({old.batch, old.record});
+            lists.insert(old.list);
+        }
+    }
+    for (const std::string& list : has_threshold() ? std::set<std::string>() : lists) {
+        read_intact_rows(list, [&](const ListedRow& row) {
+            if (const auto wanted = rows.find({row.batch, row.record}); wanted != rows.end()) {
+                wanted->second = row;
+            }
+        });
+    }
+    return rows;
+}
+
+// The old record may have been erased while its replacement waited, or its batch closed. From
+// rules 4 on, one with the same event or interval is replaced atomically.
+bool RecordPool::can_replace(
+    const QueuedRecord& waiting, const OldRows& rows, ImportedRecord& imported
+) {
+    const ledger::Record& record = imported.record;
     for (const ReplacedRecord& old : waiting.replaces) {
         Revocations& ledger = sender_.revocations();
         if (ledger.standing_of(old.batch) == Standing::closed ||
             ledger.is_erased(old.batch, old.record)) {
             return false;
         }
-        ledger.postpone(event, old);
+        const std::optional<ListedRow>& row = rows.at({old.batch, old.record});
+        if (row && row->tag == record.tag && ledger.standing_of(old.batch) == Standing::open &&
+            (!setup_.methodology->by_interval ||
+             span_of(*row) == std::pair(record.start, record.end)) &&
+            ledger.is_replaceable(old.batch, old.record)) {
+            imported.corrects = old.batch;
+            imported.earlier_tags.clear();
+        } else {
+            ledger.postpone(key_of(record), old);
+        }
     }
     return true;
 }
@@ -219,6 +267,7 @@ void RecordPool::reject(RejectsFile& rejects, const RowLocation& row, const Reje
 // What is queued and is not in the files of this import.
 void RecordPool::load_queued(RejectsFile& rejects) {
     const std::set<UserId> missing = missing_accounts();
+    const OldRows old_rows = replaced_rows();
     RecordMaker maker(setup_.rules);
     for (auto& [event, waiting] : earlier_) {
         PooledRecord pooled;
@@ -229,16 +278,16 @@ void RecordPool::load_queued(RejectsFile& rejects) {
         imported.earlier_tags = waiting.earlier_tags;
         if (const auto refused = maker.evaluate(imported)) {
             reject(rejects, imported.row, *refused);
-        } else if (!can_replace(event, waiting)) {
+        } else if (!can_replace(waiting, old_rows, imported)) {
             dropped_.push_back(std::move(waiting));
         } else if (!missing.contains(imported.record.account)) {
-            partitions_.add(pooled);
+            add(pooled);
             taken_.push_back(std::move(waiting));
         } else if (rules_.is_late(local_day(imported.record.start, waiting_.utc_offset_minutes))) {
             reject(rejects, imported.row, {0, "account_unknown", tr("the card has no account")});
         } else {
             ++without_account_;
-            enqueue(pooled);
+            imported.corrects ? waiting_.records.push_back(waiting) : enqueue(pooled);
         }
     }
     sender_.report().others().waited = earlier_.size() - dropped_.size();
@@ -253,7 +302,7 @@ void RecordPool::plan(RejectsFile& rejects, OnReject on_reject) {
             return false;
         }
         const EventKey event = key_of(pooled.imported.record);
-        if (!sender_.revocations().replaced_by(event).empty()) {
+        if (pooled.imported.corrects || !sender_.revocations().replaced_by(event).empty()) {
             pooled.again = true;
             return false;
         }
@@ -262,7 +311,8 @@ void RecordPool::plan(RejectsFile& rejects, OnReject on_reject) {
         pooled.again = pooled.again || sent_->was_revoked(day, event);
         return is_old_row || sent_->has(day, event);
     });
-    plan_ = plan_batches(partitions_.partitions(), rules_);
+    plan_ = has_threshold() ? plan_batches(partitions_.partitions(), rules_)
+                            : plan_by_month(partitions_.partitions(), rules_, records_in_batch_);
     for (const PartitionGroup& group : plan_.others) {
         triage(group, rejects);
     }
@@ -270,12 +320,12 @@ void RecordPool::plan(RejectsFile& rejects, OnReject on_reject) {
     on_reject_ = {};
     sender_.report().count_known(partitions_.known());
     sender_.report().count_repeated(partitions_.repeated());
-    sender_.report().count_waiting(waiting());
+    sender_.report().count_waiting(waiting(), has_threshold());
 }
 
 // Queues the records of a group that is not sent, or rejects those whose last day is over.
 void RecordPool::triage(const PartitionGroup& group, RejectsFile& rejects) {
-    const bool is_k_anonymous = rules_.is_k_anonymous(group.people);
+    const bool is_k_anonymous = !has_threshold() || rules_.is_k_anonymous(group.people);
     for (const std::size_t i : group.partitions) {
         const Partition& partition = partitions_.partitions()[i];
         const bool is_too_old = is_k_anonymous || rules_.is_lost(partition.day);
@@ -350,7 +400,7 @@ void RecordPool::warn(ImportWarnings& warnings) const {
         );
     }
     if (const auto count = std::ranges::count(waiting_.records, 1, &QueuedRecord::again);
-        count > 0) {
+        count > 0 && has_threshold()) {
         warnings.add(
             "{} revoked records earn nothing until they are sent again, in a batch with {} other "
             "people of the same year. Their rows are in warnings.csv",
@@ -359,7 +409,7 @@ void RecordPool::warn(ImportWarnings& warnings) const {
         );
     }
     if (const auto count = std::ranges::count(waiting_.records, 2, &QueuedRecord::again);
-        count > 0) {
+        count > 0 && has_threshold()) {
         warnings.add(
             "{} corrected records wait for a batch with {} people of the same year. The old "
             "records count until then, and stay if there is no such batch in time",
@@ -391,7 +441,7 @@ void RecordPool::send() {
         }
     }
     queue_folder_->write(waiting_.records);
-    sender_.report().count_waiting(waiting());
+    sender_.report().count_waiting(waiting(), has_threshold());
 }
 
 void RecordPool::send_part(const PartitionGroup& group, const std::vector<Slice>& part) {
@@ -408,11 +458,12 @@ void RecordPool::send_part(const PartitionGroup& group, const std::vector<Slice>
             }
         });
     }
-    if (!rules_.is_k_anonymous(people)) {  // only possible if few people have very many records
+    // Only possible if few people have very many records.
+    if (has_threshold() && !rules_.is_k_anonymous(people)) {
         std::ranges::for_each(records, [&](const PooledRecord& pooled) { enqueue(pooled); });
         return;
     }
-    if (!rules_.is_k_anonymous(with_old)) {
+    if (has_threshold() && !rules_.is_k_anonymous(with_old)) {
         const auto old = std::ranges::partition(records, std::not_fn(&PooledRecord::again));
         std::ranges::for_each(old, [&](const PooledRecord& pooled) { enqueue(pooled); });
         records.erase(old.begin(), old.end());
@@ -427,10 +478,9 @@ void RecordPool::send_part(const PartitionGroup& group, const std::vector<Slice>
     BatchDraft draft = std::move(batcher.finish().front());
     draft.region = group.region;
     // The ledger takes old days with newer ones, and not every part has a record of the last day.
-    draft.reaches = start_of_day(
-        partitions_.partitions()[group.partitions.back()].day,
-        setup_.methodology->utc_offset_minutes
-    );
+    const Partition& last = partitions_.partitions()[group.partitions.back()];
+    draft.reaches =
+        start_of_day(std::max(last.day, last.end), setup_.methodology->utc_offset_minutes);
     switch (sender_.send(draft)) {
         case BatchOutcome::applied:
             sent_->add(sender_.last_batch(), draft.imported);
@@ -464,6 +514,8 @@ void PartitionedRecords::add(const PooledRecord& pooled) {
     sort_.add(encode(StoredRecord{
         .day = static_cast<std::uint32_t>(local_day(record.start, utc_offset_minutes_)),
         .region = letters_of(record.region),
+        .corrects = imported.corrects.value_or(CommandId{}),
+        .end_day = static_cast<std::uint32_t>(pooled.end),
         .tag = record.tag,
         .start = record.start,
         .end = record.end,
@@ -506,9 +558,10 @@ void PartitionedRecords::finish(const std::function<bool(Day, PooledRecord&)>& i
 void PartitionedRecords::put(Day day, const PooledRecord& pooled, ByteView text) {
     const ledger::Record& record = pooled.imported.record;
     if (partitions_.empty() || partitions_.back().day != day ||
-        partitions_.back().region != record.region) {
+        partitions_.back().region != record.region || partitions_.back().end != pooled.end ||
+        partitions_.back().corrects != pooled.imported.corrects) {
         finish_partition();
-        partitions_.push_back({.region = record.region, .day = day, .records = 0, .people = {}});
+        partitions_.push_back({record.region, day, 0, {}, pooled.end, pooled.imported.corrects});
         first_.push_back(count_);
     }
     Partition& partition = partitions_.back();

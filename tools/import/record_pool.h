@@ -1,8 +1,8 @@
-// Pools the records of an import with those queued by earlier ones, when the ledger has a
-// k-anonymity threshold. An external sort partitions them by region and local day and removes
-// duplicates, so a year of rides needs little memory. batch_plan.h then decides what is sent; the
-// rest is queued (queued_records.h), or rejected if its deadline has passed. The queue is saved
-// before the first batch is sent, so a killed run loses no queued record.
+// Pools the records of an import with those queued by earlier ones. An external sort partitions
+// them by region and local day and removes duplicates, so a year of rides needs little memory.
+// batch_plan.h then decides what is sent; the rest is rejected if its deadline has passed, or under
+// rules 3 queued (queued_records.h). Later rules only empty the queue. It is saved before the first
+// batch is sent, so a killed run loses no queued record.
 
 #pragma once
 
@@ -31,6 +31,7 @@ struct PooledRecord {
     ImportedRecord imported;
     // The ledger had it before, so it does not count towards the threshold.
     bool again = false;
+    Day end = 0;  // see Partition
 
     // What it adds to the anonymity set.
     Amount weight() const { return again || !imported.required ? 0 : imported.micrograms; }
@@ -76,7 +77,7 @@ private:
 // only the records of its files.
 class RecordPool {
 public:
-    // Keeps large files in `folder`. REQUIRES: min_people(setup) > 1, and the references outlive
+    // Keeps large files in `folder`. REQUIRES: pools_records(setup), and the references outlive
     // this object.
     RecordPool(
         const CliContext& tool,
@@ -91,7 +92,13 @@ public:
     // none.
     bool drop_queued(const std::filesystem::path& list);
     // A correction changes or removes these records.
-    void forget_sent(const BatchRecords& records) { sent_->forget(records); }
+    void forget_sent(const BatchRecords& records) {
+        if (sent_) {
+            sent_->forget(records);
+        }
+    }
+    // Whether records wait for more people.
+    bool has_threshold() const { return rules_.min > 1; }
     // Earlier records can only go with newer ones, and so perhaps never.
     TimeS oldest_start() const;
     TimeS year_start() const;
@@ -120,7 +127,10 @@ private:
     void load_queued(RejectsFile& rejects);
     std::set<UserId> missing_accounts();
     void reject(RejectsFile& rejects, const RowLocation& row, const RejectedRow& why);
-    bool can_replace(const EventKey& event, const QueuedRecord& waiting);
+    void add(PooledRecord pooled);
+    using OldRows = std::map<std::pair<CommandId, std::uint32_t>, std::optional<ListedRow>>;
+    OldRows replaced_rows() const;
+    bool can_replace(const QueuedRecord& waiting, const OldRows& rows, ImportedRecord& imported);
     void triage(const PartitionGroup& group, RejectsFile& rejects);
     void hold_back();
     void enqueue(const PooledRecord& pooled);

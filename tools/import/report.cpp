@@ -69,11 +69,26 @@ std::vector<std::vector<std::string>> OtherRows::lines(
     return table;
 }
 
+std::string besides_replacements(
+    const CliContext& tool, const std::string& amount, std::uint64_t replacements
+) {
+    return replacements == 0
+               ? amount
+               : tool.text(tr("{}, plus or minus the difference of the replacements", amount));
+}
+
 void ImportReport::expect(const BatchDraft& draft) {
     ++batches_;
     pending_ = draft.records.size();
     records_ += draft.records.size();
     repeated_ += draft.repeated;
+    if (const auto old = draft.corrects()) {
+        replacements_ += pending_;
+        tool_.log_info(
+            tr("batch {}: {} replacements for records of batch {}", batches_, pending_, old->hex())
+        );
+        return;
+    }
     const Amount grams = draft.expected.sum();
     expected_grams_ += grams;
     tool_.log_info(
@@ -145,6 +160,9 @@ void ImportReport::finish(bool strict, bool demo, const std::string& rejects_fil
         if (waiting_ && known_) {
             out.member("waiting", *waiting_).member("sent_before", *known_);
         }
+        if (replacements_ > 0) {
+            out.member("replacements", replacements_);
+        }
         out.member("counted", counted()).amount_member("expected_grams", expected_grams_);
         others_.write(out);
         out.member("left_out", others_.left_out).member("waited_before", others_.waited);
@@ -161,6 +179,9 @@ void ImportReport::finish(bool strict, bool demo, const std::string& rejects_fil
             table.push_back({tool_.text(tr("rejected: {}", reason)), with_separators(count)});
         }
         table.push_back({"records", with_separators(records_)});
+        if (replacements_ > 0) {
+            table.push_back({"of these replacements", with_separators(replacements_)});
+        }
         for (const auto& [word, count] : outcomes_) {
             if (count > 0) {
                 table.push_back({word, with_separators(count)});
@@ -170,10 +191,16 @@ void ImportReport::finish(bool strict, bool demo, const std::string& rejects_fil
             table.push_back({"sent before", with_separators(*known_)});
         }
         if (waiting_.value_or(0) > 0) {
-            table.push_back({"waiting for a crowd", with_separators(*waiting_)});
+            table.push_back(
+                {waits_for_people_ ? "waiting for a crowd" : "waiting for an account",
+                 with_separators(*waiting_)}
+            );
         }
         table.push_back({"repeated in the file", with_separators(repeated_)});
-        table.push_back({"expected", with_separators(expected_grams_) + " g"});
+        table.push_back(
+            {"expected",
+             besides_replacements(tool_, with_separators(expected_grams_) + " g", replacements_)}
+        );
         table.push_back({"rejects", rejects_file});
         for (auto& row : table) {
             row.front() = tool_.text(look_up(row.front()));

@@ -39,6 +39,11 @@ struct OtherRows {
     ) const;
 };
 
+// An amount of a summary, which leaves out what an atomic correction changes.
+std::string besides_replacements(
+    const CliContext& tool, const std::string& amount, std::uint64_t replacements
+);
+
 class ImportReport {
 public:
     explicit ImportReport(const CliContext& tool) : tool_(tool) {}
@@ -47,8 +52,12 @@ public:
     void count_row() { ++rows_; }
     void count_reject(const std::string& reason) { ++rejected_[reason]; }
     void count_accounts(std::uint64_t opened) { accounts_ += opened; }
-    // Under rules 3: records that are queued, and others that the ledger has already.
-    void count_waiting(std::uint64_t records) { waiting_ = records; }
+    // From rules 3 on: records that are queued, for more people or else for their accounts, and
+    // others that the ledger has already.
+    void count_waiting(std::uint64_t records, bool for_people) {
+        waiting_ = records;
+        waits_for_people_ = for_people;
+    }
     void count_known(std::uint64_t records) { known_ = records; }
     void count_repeated(std::uint64_t records) { repeated_ += records; }
 
@@ -75,7 +84,9 @@ private:
     std::uint64_t repeated_ = 0;
     std::uint64_t accounts_ = 0;
     std::optional<std::uint64_t> waiting_;
+    bool waits_for_people_ = true;
     std::optional<std::uint64_t> known_;
+    std::uint64_t replacements_ = 0;
     std::uint64_t batches_ = 0;
     Amount expected_grams_ = 0;
     std::uint64_t pending_ = 0;                      // records of the last expected batch

@@ -100,20 +100,42 @@ JsonValue Revocations::read_own(const CommandId& batch) {
     return own.get_json("/v1/activities/" + batch.hex(), member_credential(tool_, remote_));
 }
 
-bool Revocations::is_erased(const CommandId& batch, std::uint32_t record) {
-    const auto [erased, is_new] = erased_.try_emplace(batch);
-    if (is_new && erase_on_request(facts_.rules)) {
-        if (auto facts = try_call([&] { return read_own(batch); });
-            facts || facts.error().exit != Exit::not_found) {
-            const JsonValue said = unwrap(std::move(facts));
-            for (const JsonValue& index : list_of(said, "erased")) {
-                erased->second.insert(
-                    static_cast<std::uint32_t>(index.integer() != nullptr ? *index.integer() : 0)
-                );
-            }
+void Revocations::read_records(const CommandId& batch) {
+    if (!erased_.try_emplace(batch).second || !erase_on_request(facts_.rules)) {
+        return;
+    }
+    auto facts = try_call([&] { return read_own(batch); });
+    if (!facts && facts.error().exit == Exit::not_found) {
+        return;
+    }
+    const JsonValue said = unwrap(std::move(facts));
+    corrected_[batch] = text_of(said, "corrects");
+    for (const auto& [name, records] :
+         {std::pair("erased", &erased_[batch]), std::pair("released", &released_[batch])}) {
+        for (const JsonValue& index : list_of(said, name)) {
+            records->insert(
+                static_cast<std::uint32_t>(index.integer() != nullptr ? *index.integer() : 0)
+            );
         }
     }
-    return erased->second.contains(record);
+}
+
+bool Revocations::is_erased(const CommandId& batch, std::uint32_t record) {
+    read_records(batch);
+    return erased_[batch].contains(record);
+}
+
+bool Revocations::is_replaceable(const CommandId& batch, std::uint32_t record) {
+    if (!correct_atomically(facts_.rules)) {
+        return false;
+    }
+    read_records(batch);
+    return !released_[batch].contains(record);
+}
+
+bool Revocations::corrects(const CommandId& batch, const CommandId& old) {
+    read_records(batch);
+    return corrected_[batch] == old.hex();
 }
 
 // Halves the records until the ledger would revoke all of a part, or its only one not.

@@ -1,7 +1,7 @@
 // Revokes records that an import has sent. A rejected command stays public for ever, so the ledger
 // is asked with dry runs first, and bisection finds the records that still count. Repeating a
-// revocation after an interruption is therefore safe. A record that has a replacement is revoked
-// only when the replacement's batch is about to be sent.
+// revocation after an interruption is therefore safe. A record whose replacement goes into an
+// ordinary batch is revoked only when that batch is about to be sent.
 
 #pragma once
 
@@ -56,6 +56,12 @@ public:
     Standing state_of(const CommandId& batch);
     // Whether the person has had this record erased.
     bool is_erased(const CommandId& batch, std::uint32_t record);
+    // From rules 4 on: whether a correction can replace this record at its attestation, as far as
+    // the record decides. False if it was excluded, revoked or replaced.
+    bool is_replaceable(const CommandId& batch, std::uint32_t record);
+    // Whether the batch is an atomic correction of the old one.
+    bool corrects(const CommandId& batch, const CommandId& old);
+    std::uint64_t rules() const { return facts_.rules; }
     // Revokes those of the records that still count. Others may have been revoked before, by an
     // interrupted run or by another party. REQUIRES: the batch is open.
     void take_back(const CommandId& batch, const std::set<std::uint32_t>& records);
@@ -78,6 +84,8 @@ private:
 
     // The batch as its provider sees it.
     JsonValue read_own(const CommandId& batch);
+    // Fills `erased_`, `released_` and `corrected_`, once for each batch.
+    void read_records(const CommandId& batch);
     struct Holder {
         Int128 micrograms = 0;  // of the records
         Int128 points = 0;      // that a revocation can take
@@ -102,6 +110,8 @@ private:
     std::string token_file_;  // for balances only
     std::map<CommandId, Standing> standings_;
     BatchRecords erased_;
+    BatchRecords released_;  // they no longer own their events
+    std::map<CommandId, std::string> corrected_;
     std::map<EventKey, std::vector<ReplacedRecord>> postponed_;
     std::map<std::string, BatchRecords> replaced_;  // by list
 };

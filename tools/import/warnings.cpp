@@ -53,7 +53,13 @@ void ImportWarnings::look_around(
         add("these records earn no points. To award points, add --programme {}",
             fmt::join(std::views::transform(setup.programmes, &ledger::Programme::slug), " / "));
     }
-    if (prove_samples(setup.facts->rules) && needs_draw_key(remote)) {
+    const bool lacks_draw_key = prove_samples(setup.facts->rules) &&
+                                (!setup.genesis || setup.genesis->draw_keys.empty()) &&
+                                needs_draw_key(remote);
+    if (lacks_draw_key && name_attestation_method(setup.facts->rules)) {
+        add("no verifier has a draw key, so a batch that is sent now cannot be attested by a "
+            "sample. The verifier has to run tanji key draw first");
+    } else if (lacks_draw_key) {
         add("no verifier has a draw key, so a batch that is sent now can only be rejected. The "
             "verifier has to run tanji key draw first");
     }
@@ -119,12 +125,20 @@ void ImportWarnings::find_rejected(
                 });
             }
             for (const auto& [file, rows] : files) {
+                if (!text_of(batch, "corrects").empty()) {
+                    add("correction {} was rejected or has lapsed, so {} rows keep their old "
+                        "records. Import their file again with --corrects: {}",
+                        text_of(batch, "id"),
+                        rows,
+                        file);
+                    continue;
+                }
                 add("batch {} was rejected or has lapsed, so {} rows do not count. Import their "
                     "file again: {}",
                     text_of(batch, "id"),
                     rows,
                     file);
-                if (was_joined) {
+                if (was_joined && wait_for_crowds(ledger.rules())) {
                     add("import {} before this file, so that their rows go into one batch again. "
                         "Afterwards its rows may have to wait for other people, without points",
                         file);
