@@ -78,6 +78,7 @@ void describe(auto& form, Is<ObligationEffect> auto& obligation) {
     form.slug("member", obligation.member);
     form.slug("scheme", obligation.scheme);
     form.amount_or_zero("owed", obligation.owed);
+    form.flag("rounded", obligation.is_rounded);
 }
 
 void describe(auto& form, Is<CountsEffect> auto& counts) {
@@ -208,6 +209,11 @@ public:
     void amount(Name name, Amount amount) { out_.amount_member(name, amount); }
     void amount_or_zero(Name name, Amount amount) { out_.amount_member(name, amount); }
     void signed_amount(Name name, Int128 amount) { out_.amount_member(name, amount); }
+    void flag(Name name, bool is_set) {
+        if (is_set) {
+            out_.member(name, true);
+        }
+    }
 
     template <typename Value>
     bool has(Name, const std::optional<Value>& value) {
@@ -270,6 +276,9 @@ public:
     void amount(Name name, Amount& amount) { amount = in_.amount(name); }
     void amount_or_zero(Name name, Amount& amount) { amount = in_.amount_or_zero(name); }
     void signed_amount(Name name, Int128& amount) { amount = in_.signed_amount(name); }
+    void flag(Name name, bool& is_set) {
+        is_set = value_.find(name) != nullptr && in_.boolean(name);
+    }
 
     template <typename Value>
     bool has(Name name, std::optional<Value>& value) {

@@ -96,7 +96,8 @@ struct OfferEffect {
 struct ObligationEffect {
     std::string member;
     std::string scheme;
-    Amount owed = 0;  // the total after the command; from rules 4 on, its whole tonnes
+    Amount owed = 0;          // the total after the command
+    bool is_rounded = false;  // down to whole tonnes, from rules 4 on
 
     bool operator==(const ObligationEffect&) const = default;
 };

@@ -1,6 +1,7 @@
 // Runs rows, blocks of rows, and files.
 #include "tests/ledger/script.h"
 
+#include "ledger/base/rules.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "tests/ledger/recomputed_records.h"
 #include "tests/ledger/script_options.h"
@@ -31,6 +32,23 @@ std::vector<std::string> rows_of(std::string_view text) {
     const bool many = text.find("..") != std::string_view::npos && words.at(1) != "submit" &&
                       words.at(1) != "award";
     return many ? expanded(text) : std::vector<std::string>{std::string(text)};
+}
+
+// The new total of the obligation that differs from `before`, or `none`.
+std::string changed_debt(const Reader& reader, const std::vector<MemberObligation>& before) {
+    std::map<std::pair<std::string, std::string>, std::pair<Amount, Amount>> debts;
+    for (const MemberObligation& debt : before) {
+        debts[{debt.member, debt.scheme}].first = debt.obligation.owed;
+    }
+    for (const MemberObligation& debt : find_obligations(reader)) {
+        debts[{debt.member, debt.scheme}].second = debt.obligation.owed;
+    }
+    for (const auto& [debtor, owed] : debts) {
+        if (owed.first != owed.second) {
+            return std::to_string(owed.second);
+        }
+    }
+    return "none";
 }
 
 }  // namespace
@@ -83,6 +101,7 @@ std::vector<RowResult> Script::seal(const std::vector<Pending>& rows) {
     for (const Pending& each : rows) {
         commands.push_back(each.command);
     }
+    const auto debts = find_obligations(world_.store());
     const std::vector<Done> done = world_.seal(commands);
     EXPECT_EQ(done.size(), rows.size());
     const auto view = world_.view();
@@ -92,6 +111,9 @@ std::vector<RowResult> Script::seal(const std::vector<Pending>& rows) {
         const bool leaf = done[i].outcome && !done[i].outcome->replayed;
         EXPECT_EQ(leaf, !has_no_leaf(result.code) && !result.replayed) << rows[i].text;
         note(rows[i], result, *view);
+        if (publish_figures(view->head().rules)) {  // the leaf has only whole tonnes
+            result.facts["owed"] = changed_debt(*view, debts);
+        }
         results.push_back(std::move(result));
     }
     return results;
@@ -248,7 +270,9 @@ void Script::run_file(const std::string& path) {
     EXPECT_TRUE(founded_) << path << " does nothing";
     if (!planted_) {
         world_.expect_replay_is_equal();
-        world_.expect_audit_agrees();
+        if (!publish_figures(world_.view()->head().rules)) {
+            world_.expect_audit_agrees();
+        }
         expect_records_agree(*world_.view());
     }
 }

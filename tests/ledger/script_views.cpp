@@ -1,5 +1,7 @@
 // Reads leaves and the state as pairs of words.
+#include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/points/clearing.h"
 #include "ledger/carbon/points/lot.h"
@@ -14,6 +16,7 @@
 #include "tests/ledger/script_text.h"
 
 #include <algorithm>
+#include <array>
 
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
@@ -37,6 +40,57 @@ void add_issue(Facts& facts, const IssueEffect& issue) {
     facts["reserved"] = std::to_string(issue.reserved);
     facts["points"] = std::to_string(issue.points);
     facts["serials"] = fmt::format("{}-{}", issue.first, issue.last);
+}
+
+// From rules 4 on, most leaves hide their moves and what they issued. The stories still name these
+// amounts, so they are taken from the private postings and the batch.
+Effects with_private_amounts(const View& view, LeafIndex index, const Leaf& leaf) {
+    Effects effects = leaf.effects;
+    if (!publish_figures(view.head().rules)) {
+        return effects;
+    }
+    std::map<std::array<std::string, 3>, Amount> totals;
+    for (const std::string& text : view.lines(index)) {
+        const auto line = visible_line(text);
+        if (line && line->from != line->to) {
+            totals[{line->unit, line->from, line->to}] += line->amount;
+        }
+    }
+    effects.credits.clear();
+    effects.points.clear();
+    for (const auto& [key, amount] : totals) {
+        (is_class_unit(key[0]) ? effects.credits : effects.points)
+            .push_back({.unit = key[0], .from = key[1], .to = key[2], .amount = amount});
+    }
+    EXPECT_TRUE(
+        leaf.effects.points ==
+        (leaf.type.starts_with("redemption.") ? effects.points : std::vector<Move>())
+    ) << leaf.type;
+    EXPECT_TRUE(
+        leaf.effects.credits ==
+        (leaf.type == "credit.retire" ? effects.credits : std::vector<Move>())
+    ) << leaf.type;
+    if (leaf.type == "activity.attest" && effects.batch && effects.batch->state == "issued") {
+        EXPECT_FALSE(effects.batch->issue);
+        const BatchRow row = *find_batch(view, effects.batch->id);
+        effects.batch->issue = IssueEffect{
+            .grams = row.grams,
+            .reserved = row.reserved,
+            .points = row.points,
+            .first = row.first,
+            .last = row.last,
+        };
+    }
+    return effects;
+}
+
+// BASIS:GRAMS of each figure, joined by `+`.
+std::string figures_text(const Effects& effects) {
+    std::vector<std::string> figures;
+    for (const FigureEffect& figure : effects.figures) {
+        figures.push_back(figure.basis + ":" + to_decimal(figure.grams));
+    }
+    return figures.empty() ? "none" : fmt::format("{}", fmt::join(figures, "+"));
 }
 
 // Adds the points by the bucket they went to, and what members owe each other for them. From rules
@@ -144,7 +198,7 @@ std::string sweep_text(const Leaf& leaf, const std::map<std::string, std::string
     for (const Move& move : leaf.effects.points) {
         text += fmt::format(", {} {} {}>{}", move.amount, move.unit, move.from, move.to);
     }
-    return text;
+    return leaf.effects.figures.empty() ? text : text + ", " + figures_text(leaf.effects);
 }
 
 }  // namespace
@@ -168,7 +222,9 @@ RowResult Script::result_of(const Done& done) const {
     if (leaf.index) {
         facts["index"] = std::to_string(*leaf.index);
     }
-    const Effects& effects = leaf.effects;
+    const Effects effects =
+        outcome.replayed ? leaf.effects : with_private_amounts(*world_.view(), outcome.leaf, leaf);
+    facts["figures"] = figures_text(effects);
     if (effects.counts) {
         add_counts(facts, *effects.counts);
     }
@@ -187,6 +243,7 @@ RowResult Script::result_of(const Done& done) const {
     facts["reversed"] = std::to_string(reversed);
     facts["batches"] = std::to_string(effects.booked ? effects.booked->batches : 0);
     facts["owed"] = effects.obligation ? std::to_string(effects.obligation->owed) : "none";
+    facts["shown"] = facts["owed"];
     return result;
 }
 
@@ -201,8 +258,9 @@ void Script::check_sweep(std::string_view expected) const {
     ASSERT_TRUE(block);
     std::string seen;
     for (LeafIndex index = block->first; index < block->first + block->count; ++index) {
-        const auto leaf = read_leaf(*view->leaf_text(index));
+        auto leaf = read_leaf(*view->leaf_text(index));
         if (leaf && leaf->leaf_class == LeafClass::system) {
+            leaf->effects = with_private_amounts(*view, index, *leaf);
             seen += (seen.empty() ? "" : "; ") + sweep_text(*leaf, names);
         }
     }
@@ -220,6 +278,16 @@ Facts Script::view_of_class(const std::string& credit_class) const {
         const auto bucket = static_cast<CreditBucket>(i);
         seen[std::string(name_of(bucket))] = std::to_string(supply[bucket]);
     }
+    const auto view = world_.view();
+    const auto figures = find_class_figures(*view, credit_class).value_or(ClassFigures{});
+    seen["published"] = std::to_string(figures.grams());
+    seen["serial"] = std::to_string(figures.issued);
+    seen["unpublished"] = std::to_string(find_unpublished(*view, credit_class));
+    std::vector<std::string> cells;
+    for (const auto& [cell, grams] : find_cell_figures(*view, credit_class)) {
+        cells.push_back(fmt::format("{}/{}:{}", cell.region, cell.month, grams));
+    }
+    seen["cells"] = cells.empty() ? "none" : fmt::format("{}", fmt::join(cells, "+"));
     return seen;
 }
 
@@ -291,6 +359,10 @@ Facts Script::view_of_programme(const std::string& slug) const {
         unbacked += points;
     }
     seen["unbacked"] = std::to_string(unbacked);
+    for (const auto& [month, row] : find_programme_activity(*view, slug)) {
+        seen[month_text(month)] =
+            fmt::format("{}:{}:{}:{}", row.awarded, row.expired, row.revoked, row.earners);
+    }
     return seen;
 }
 

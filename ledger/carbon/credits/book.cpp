@@ -200,8 +200,12 @@ void change_obligation(
         save(execution.state, schema::obligation(member, scheme), obligation);
     }
     if (after != before) {
-        execution.effects.obligation =
-            ObligationEffect{.member = member, .scheme = scheme, .owed = after};
+        execution.effects.obligation = ObligationEffect{
+            .member = member,
+            .scheme = scheme,
+            .owed = after,
+            .is_rounded = publish_figures(execution.rules),
+        };
     }
 }
 

@@ -6,8 +6,10 @@
 #include "ledger/base/json.h"
 #include "ledger/base/json_fields.h"
 #include "ledger/base/outcome.h"
+#include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/double_counting.h"
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/activities/queued_corrections.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/points/clearing.h"
@@ -22,6 +24,7 @@
 #include <algorithm>
 #include <array>
 #include <cassert>
+#include <iterator>
 #include <map>
 #include <ranges>
 #include <utility>
@@ -475,6 +478,96 @@ void check_points(const Reader& store, const State& state) {
     assert(sums.violations().empty());
 }
 
+bool is_below_a_tonne(Amount grams) {
+    return whole_tonnes(grams) == 0;
+}
+
+// By how much a block changes the sum of `value` over one kind of rows.
+template <typename Row>
+Int128 change_of(const Reader& store, const State& state, ByteView prefix, const auto& value) {
+    Int128 change = 0;
+    for (const auto& [key, after] : changes_with(state, prefix)) {
+        const std::string name = text_at_end(ByteView(key).substr(prefix.size()));
+        const auto before = load<Row>(store, key);
+        change += after ? value(name, decoded<Row>(*after)) : 0;
+        change -= before ? value(name, *before) : 0;
+    }
+    return change;
+}
+
+// Checks that the figures and the unpublished grams change by what was issued and revoked. Classes
+// of points-only schemes have no supply to compare with.
+void check_figures(const Reader& store, const State& state) {
+    check_each<Amount>(state, schema::all_unpublished(), is_below_a_tonne);
+    const auto if_credits = [&](const std::string& name, Amount grams) {
+        return find_class(state, name) ? grams : 0;
+    };
+    const auto figures = [&](const std::string& name, const ClassFigures& row) {
+        return if_credits(name, row.grams());
+    };
+    const auto issued = [](const std::string&, const ClassSupply& row) { return row.issued; };
+    const auto revoked = [](const std::string&, const SchemeTotals& row) { return row.revoked; };
+    assert(
+        change_of<ClassFigures>(store, state, schema::all_class_figures(), figures) +
+            change_of<Amount>(store, state, schema::all_unpublished(), if_credits) ==
+        change_of<ClassSupply>(store, state, schema::all_classes, issued) -
+            change_of<SchemeTotals>(store, state, "s", revoked)
+    );
+}
+
+// Adds up the batches, figures and gaps of each cell and class again. Returns one sentence for each
+// that says something else.
+std::vector<std::string> recount_figures(const Reader& store) {
+    std::map<FigureCell, Int128> cells;  // issued − revoked − figures − gap
+    // What the cells have as figures and as gaps, less what the class says of them.
+    std::map<std::string, std::pair<Int128, Int128>> classes;
+    std::vector<std::string> violations;
+    for_each_row<BatchFigure>(
+        store,
+        schema::all_batch_figures(),
+        [&](ByteView id, const BatchFigure& batch) {
+            const auto row = find_batch(store, *CommandId::from(id));
+            cells[batch.cell] += (row && !batch.is_older ? row->grams : 0) - batch.revoked;
+        }
+    );
+    for (const auto& [cell, grams] : find_cell_figures(store)) {
+        cells[cell] -= grams;
+        classes[cell.credit_class].first += grams;
+    }
+    for_each_row<CellGap>(store, schema::all_cell_gaps(), [&](ByteView key, const CellGap& gap) {
+        const FigureCell cell = cell_of_key(key);
+        cells[cell] -= gap.grams;
+        classes[cell.credit_class].second += gap.grams;
+    });
+    for (const auto& [name, total] : find_class_figures(store)) {
+        const Amount before = total.issued_before - total.revoked_before;
+        classes[name].first -= total.grams() - before - total.tonnes;
+        classes[name].second -= total.tonnes;
+    }
+    for (const auto& [name, grams] : named_rows<Amount>(store, schema::all_unpublished())) {
+        classes[name].second -= grams;
+        if (!is_below_a_tonne(grams)) {
+            violations.push_back(fmt::format("class {}: a tonne or more is unpublished", name));
+        }
+    }
+    for (const auto& [name, rest] : classes) {
+        if (rest.first != 0 || rest.second != 0) {
+            violations.push_back(fmt::format("class {}: its cells do not add up", name));
+        }
+    }
+    for (const auto& [cell, rest] : cells) {
+        if (rest != 0) {
+            violations.push_back(fmt::format(
+                "class {}: the batches of {} in {} do not add up to their figures and gap",
+                cell.credit_class,
+                cell.region,
+                cell.month
+            ));
+        }
+    }
+    return violations;
+}
+
 class Recount {
 public:
     explicit Recount(const Reader& store) : store_(store) {}
@@ -485,6 +578,7 @@ public:
         check_schemes();
         check_intervals();
         check_points();
+        std::ranges::move(recount_figures(store_), std::back_inserter(violations_));
         return std::move(violations_);
     }
 
@@ -569,7 +663,8 @@ void Recount::check_batches() {
         const auto id = *CommandId::from(key);
         require(is_plausible(row), "batch {}: its counts do not add up", id.hex());
         check_records(id, row);
-        if (row.first != 0) {
+        // From rules 4 on, only a batch with a figure of its own has serial numbers.
+        if (row.first != 0 || find_class(store_, row.credit_class)) {
             issued_[row.credit_class] += row.grams;
         }
     });
@@ -648,6 +743,9 @@ void check_invariants(
     assert(std::cmp_equal(leaves, after.size - before.size));
     check_holdings(store, state);
     check_points(store, state);
+    if (publish_figures(before.rules)) {
+        check_figures(store, state);
+    }
 }
 
 std::vector<std::string> recount(const Reader& store) {
