@@ -400,7 +400,7 @@ void put_envelope(Leaf& leaf, const Envelope& envelope) {
 }
 
 std::uint64_t leaf_version(const Leaf& leaf) {
-    if (!leaf.effects.figures.empty() ||
+    if (!leaf.effects.figures.empty() || leaf.effects.replaced ||
         (leaf.effects.obligation && leaf.effects.obligation->is_rounded)) {
         return 3;
     }

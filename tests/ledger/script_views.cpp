@@ -224,6 +224,9 @@ RowResult Script::result_of(const Done& done) const {
     }
     const Effects effects =
         outcome.replayed ? leaf.effects : with_private_amounts(*world_.view(), outcome.leaf, leaf);
+    if (effects.replaced) {
+        facts["replaced"] = std::to_string(effects.replaced->records);
+    }
     facts["figures"] = figures_text(effects);
     if (effects.counts) {
         add_counts(facts, *effects.counts);
