@@ -2503,12 +2503,12 @@ export interface ActivityRevokeCommand {
 
 export interface ActivitySubmitCommand {
   type: 'activity.submit';
-  v: 1 | 2;
+  v: 1 | 2 | 3;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: ActivitySubmit | ActivitySubmit2;
+  body: ActivitySubmit | ActivitySubmit2 | ActivitySubmit3;
 }
 
 export interface ChainObserveCommand {
@@ -3887,6 +3887,25 @@ export interface ProgrammeReport {
 /** A record of another batch */
 export interface RecordLink { batch: Id; index: Index }
 
+export interface ActivitySubmit3 {
+  provider: Slug;
+  scheme: Slug;
+  methodology: Ref;
+  methodology_digest: Digest;
+  factors: Ref;
+  factors_digest: Digest;
+  programme: Slug | null;
+  rank: 'operator' | 'payer' | 'app';
+  region: string;
+  period_start: Seconds;
+  period_end: Seconds;
+  count: number;
+  records_root: Digest;
+  evidence_count: number;
+  evidence_root: Digest;
+  corrects: Id;
+}
+
 /** Each command with its body and with the `result` of the answer to it. */
 export interface Commands {
   'account.close': { body: AccountClose; result: AccountResult };
@@ -3900,7 +3919,7 @@ export interface Commands {
   'account.thaw': { body: AccountThaw; result: AccountResult };
   'activity.attest': { body: ActivityAttest | ActivityAttest2 | ActivityAttest3; result: AttestationResult };
   'activity.revoke': { body: ActivityRevoke; result: RevocationResult };
-  'activity.submit': { body: ActivitySubmit | ActivitySubmit2; result: SubmissionResult };
+  'activity.submit': { body: ActivitySubmit | ActivitySubmit2 | ActivitySubmit3; result: SubmissionResult };
   'chain.observe': { body: ChainObserve; result: PlainResult };
   'clearing.close': { body: ClearingClose; result: PlainResult };
   'clearing.paid': { body: ClearingPaid; result: PlainResult };
