@@ -64,21 +64,24 @@ private:
     Bytes key_;
 };
 
-// Computes what the batch gives one account.
+// Computes what the batch gives one account. A correction names the micrograms that the old batch
+// takes back. A deficit offsets only what exceeds them, or an unchanged record would cost grams.
 AllocationRow allocate(
     Execution& execution,
     const Methodology& methodology,
     const Account& account,
     Int128 micrograms,
+    std::optional<Int128> returned,
     std::int64_t reserve_ppm
 ) {
     AllocationRow row;
     row.micrograms = micrograms;
     if (methodology.net) {
         Deficit deficit(execution.state, account, methodology);
-        const Int128 carried = deficit.read();
+        const Int128 all = deficit.read();
+        const Int128 carried = returned ? std::clamp<Int128>(*returned - micrograms, all, 0) : all;
         const AccountSum sum = sum_up(micrograms, carried);
-        deficit.write(sum.deficit);
+        deficit.write(all - carried + sum.deficit);
         row.micrograms += carried;
         row.grams = sum.grams;
     } else {
@@ -110,6 +113,7 @@ Status book_credits(
 struct RecordSum {
     Int128 micrograms = 0;
     Int128 counted_first = 0;  // without records for which grams had been issued before
+    Int128 returned = 0;       // what a correction takes back of the old batch
 };
 
 std::map<Account, RecordSum> sum_by_account(const BatchEditor& batch) {
@@ -158,6 +162,8 @@ Status issue(
     auto sums = sum_by_account(batch);
     for (const auto& [account, share] : replacement.shares()) {
         sums[account].micrograms += share.rest;
+        sums[account].returned =
+            Int128{share.before.grams - share.after.grams} * micrograms_per_gram;
     }
     AnonymitySet crowd;
     std::vector<FreshShare> shares;
@@ -172,8 +178,10 @@ Status issue(
         find_class(execution.state, row.credit_class).value_or(ClassSupply{}).issued;
     for (const auto& [account, sum] : sums) {
         const std::int64_t reserve_ppm = scheme->credits ? scheme->reserve_ppm : 0;
-        AllocationRow given =
-            allocate(execution, batch.methodology(), account, sum.micrograms, reserve_ppm);
+        const auto returned = batch.correction() ? std::optional(sum.returned) : std::nullopt;
+        AllocationRow given = allocate(
+            execution, batch.methodology(), account, sum.micrograms, returned, reserve_ppm
+        );
         const bool leaves = is_leaving(execution.state, account.text());
         if (leaves) {
             give_to_nobody(execution, *scheme, given);
