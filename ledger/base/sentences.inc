@@ -328,7 +328,7 @@
 {"refunds_taken", "refunds are possible for {days} days", "只能在 {days} 天内退款"},
 {"points_left", "{left} points are left, not {points}",
  "剩余 {left} 积分可退，少于所需的 {points} 积分"},
-{"units_left", "{left} units can be returned, not {units}", "最多可退回 {left} 件，不能退回 {units} 件"},
+{"units_to_return", "{left} units can be returned, not {units}", "最多可退回 {left} 件，不能退回 {units} 件"},
 {"till_limit", "the till may refund {limit} points a day, and has refunded {refunded}",
  "收银端每天最多退还 {limit} 积分，今天已退还 {refunded}"},
 {"pickup_code_missing", "this offer needs the customer's pickup code", "此权益须出示顾客的取货码"},
