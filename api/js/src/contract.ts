@@ -3109,7 +3109,13 @@ export interface Effects {
   document?: { ref: Ref; digest: Digest };
   programme?: { slug: Slug; version: Index };
   offer?: { id: OfferId; revision: Index; state: string };
-  obligation?: { member: Slug; scheme: Slug; owed: Amount };
+  obligation?: {
+    member: Slug;
+    scheme: Slug;
+    owed: Amount;
+    /** From rules 4 on: `owed` is rounded down to whole tonnes */
+    rounded?: true;
+  };
   counts?: Counts;
   /** Only under rules 1 and 2 */
   counted_ug?: SignedAmount;

@@ -29,8 +29,6 @@ export interface Books {
   days: { [day: string]: string };
   /** Grams that providers owe for revoked batches, by provider and scheme. */
   owed: { [providerAndScheme: string]: string };
-  /** Whether an entry of rules 3 or later has come. From then on, a debt counts only in a booking of corrections. */
-  hasPrivateDebts?: boolean;
   /** Titles of methodologies, from the published documents. */
   titles: { [ref: string]: Bilingual };
   /** Digests of all published documents. */
@@ -51,7 +49,6 @@ interface Move {
   amount: string;
 }
 interface Entry {
-  leaf: number;
   time: number;
   type: string;
   outcome: string;
@@ -59,7 +56,7 @@ interface Entry {
   effects: {
     credits?: Move[];
     points?: Move[];
-    obligation?: { member: string; scheme: string; owed: string };
+    obligation?: { member: string; scheme: string; owed: string; rounded?: boolean };
     document?: { ref: string; digest: string };
     batch?: { id: string };
     booked?: { batches: number };
@@ -90,13 +87,13 @@ function readTitle(books: Books, payload: string): void {
   books.titles[methodology] = title;
 }
 
-/** By how much the entry raised what a provider owes. */
-function newDebt(books: Books, { obligation, booked }: Entry['effects']): bigint {
-  if (!obligation) return 0n;
+/** By how much the entry raised what a provider owes. The rounded debts of rules 4 are part of figures. */
+function newDebt(books: Books, { obligation }: Entry['effects']): bigint {
+  if (!obligation || obligation.rounded) return 0n;
   const name = `${obligation.member} ${obligation.scheme}`;
   const before = BigInt(books.owed[name] ?? 0);
   books.owed[name] = obligation.owed;
-  return books.hasPrivateDebts && !booked ? 0n : BigInt(obligation.owed) - before;
+  return BigInt(obligation.owed) - before;
 }
 
 /** The class of a batch, for a revocation that could take nothing from anybody: no move names it then. */
@@ -130,7 +127,6 @@ function enter(books: Books, text: string, offsetMinutes: number): void {
   const { time, effects, type, outcome, payload } = entry;
   if (type === 'methodology.publish' && outcome === 'applied' && payload) readTitle(books, payload);
   const day = new Date(time + offsetMinutes * 60_000).toISOString().slice(0, 10);
-  if (entry.leaf > 1) books.hasPrivateDebts = true;
   const isOfOne = type === 'activity.revoke' && (effects.booked?.batches ?? 1) === 1;
   const { id } = (isOfOne && effects.batch) || {};
   const changed = effects.replaced?.records ? effects.replaced.batch : id;
