@@ -49,6 +49,7 @@ Script::Facts Script::view_of_member(const std::string& member) const {
         {"successor", former && !former->successor.empty() ? former->successor : "none"},
         {"acquirer", shop ? responsible_member(store, member) : "none"},
         {"roles", joined_or_none(roles)},
+        {"name", find_member(store, member)->name_en},
         {"keys",
          std::to_string(std::ranges::count_if(
              keys, [&](const KeyRow& key) { return key.valid_at(world_.now); }

@@ -9,7 +9,7 @@
 namespace tanji::ledger::test {
 
 // `$key(rail/rail-2 command+governor)` is a new key of the member rail. A number behind it is the
-// limit of a till for refunds.
+// limit of a till for refunds. With types of commands in place of purposes it is a service key.
 std::string Script::key_entry(const Words& words) const {
     const std::size_t slash = words.at(0).find('/');
     const std::string member = words[0].substr(0, slash);
@@ -17,13 +17,17 @@ std::string Script::key_entry(const Words& words) const {
     const Bytes claim =
         key_proof_bytes(world_.ledger_id(), member, member_key_purpose, key.public_key());
     JsonWriter out;
-    out.open_object().member("public", to_base64(key.public_key().view())).name("purposes");
-    out.open_array();
+    const bool is_service = words.at(1).contains('.');
+    out.open_object().member("public", to_base64(key.public_key().view()));
+    out.name(is_service ? "types" : "purposes").open_array();
     for (const std::string& purpose : parts_of(words.at(1), '+')) {
         out.string(purpose);
     }
-    out.close_array().name("until").null().name("refund_limit");
-    words.size() > 2 ? out.string(words[2]) : out.null();
+    out.close_array().name("until").null();
+    if (!is_service) {
+        out.name("refund_limit");
+        words.size() > 2 ? out.string(words[2]) : out.null();
+    }
     return out.member("proof", to_base64(key.sign(claim).view())).close_object().take();
 }
 
