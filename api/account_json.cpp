@@ -2,6 +2,7 @@
 
 #include "api/json.h"
 #include "ledger/base/crypto.h"
+#include "ledger/base/text.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/state/execution/command_outcome.h"
@@ -31,6 +32,7 @@ std::vector<ledger::KeyRow> keys_of_account(const ledger::View& view, std::strin
 
 // The keys that count now or later.
 void write_keys(JsonWriter& out, const ledger::View& view, std::string_view account) {
+    const auto row = find_account(view, account);
     out.name("keys").open_array();
     for (const ledger::KeyRow& key : keys_of_account(view, account)) {
         if (key.until <= view.head().time) {
@@ -41,6 +43,9 @@ void write_keys(JsonWriter& out, const ledger::View& view, std::string_view acco
             .member("public", to_base64(key.key.view()));
         write_time_or_null(out, "from", key.from);
         write_time_or_null(out, "until", key.until);
+        if (row && row->needs_vouching) {
+            out.member("vouched", contains(row->vouched, key_id(key.key)));
+        }
         out.close_object();
     }
     out.close_array();

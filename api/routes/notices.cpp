@@ -197,7 +197,7 @@ std::string_view news_of(std::string_view type, const JsonValue& body) {
 }
 
 bool changes_keys(std::string_view type) {
-    return type.starts_with("account.") && type != "account.open";
+    return type.starts_with("account.") && type != "account.open" && type != "account.vouch";
 }
 
 Bytes expiry_at(TimeMs time) {

@@ -72,6 +72,23 @@ TEST(CertificateList, RefusesCodesThatASpreadsheetCut) {
     }
 }
 
+TEST(CertificateList, ReadsCodesWithLettersIfAsked) {
+    CertificateOptions options = of_may();
+    options.letters = true;
+    const std::string first = "PPC2309440305001H2505000000009AB";
+    const std::string last = "PPC2309440305001H2505000000011AB";
+    EXPECT_THAT(
+        certificates_in(first + "-" + last, options).value().codes.at("2025-05"),
+        ElementsAre(first, "PPC2309440305001H2505000000010AB", last)
+    );
+    EXPECT_THAT(counted(first + "-W" + last.substr(1), options), HasSubstr("not a block"));
+    EXPECT_THAT(
+        counted(first + "-PPC2309440305002H2505000000009AB", options), HasSubstr("not a block")
+    );
+    EXPECT_THAT(counted("p" + first.substr(1), options), HasSubstr("is not a code"));
+    EXPECT_THAT(counted(first), HasSubstr("is not a code"));
+}
+
 TEST(CertificateList, OtherColumnsAreNotCodes) {
     for (const char* text :
          {"订单编号,绿证编码\n20250701123456789012345678901234,<1>\n",

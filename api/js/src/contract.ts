@@ -128,6 +128,11 @@ export interface AccountView {
     /** null while a dispute about new keys is open */
     from: Time | null;
     until: Time | null;
+    /**
+     * Only if the account got its first key after its opening. Until a registrar vouches for the
+     * key, the custodian's daily limit applies to it
+     */
+    vouched?: boolean;
   }[];
   frozen_until: Time | null;
   /** May be in the future: until then a key can object */
@@ -545,6 +550,7 @@ export type Command =
   | AccountRekeyCommand
   | AccountSettleCommand
   | AccountThawCommand
+  | AccountVouchCommand
   | ActivityAttestCommand
   | ActivityRevokeCommand
   | ActivitySubmitCommand
@@ -564,6 +570,7 @@ export type Command =
   | KeyRevokeCommand
   | MemberAdmitCommand
   | MemberRemoveCommand
+  | MemberRenameCommand
   | MemberRestoreCommand
   | MemberSuspendCommand
   | MembershipDecideCommand
@@ -817,7 +824,7 @@ export interface EstimateRequest {
  */
 export interface Event {
   id: EventId | null;
-  type: 'account.close' | 'account.erase' | 'account.freeze' | 'account.object' | 'account.open' | 'account.recover' | 'account.rekey' | 'account.settle' | 'account.thaw' | 'activity.attest' | 'activity.lapse' | 'activity.revoke' | 'activity.submit' | 'backlog.book' | 'chain.observe' | 'checkpoint.certified' | 'clearing.close' | 'clearing.paid' | 'credit.assign' | 'credit.cancel' | 'credit.retire' | 'credit.transfer' | 'draw_key.add' | 'event_key.add' | 'factors.publish' | 'inventory.file' | 'inventory.green' | 'key.add' | 'key.revoke' | 'ledger.genesis' | 'member.admit' | 'member.remove' | 'member.restore' | 'member.suspend' | 'membership.abandon' | 'membership.change' | 'membership.decide' | 'methodology.publish' | 'methodology.withdraw' | 'node.move' | 'offer.close' | 'offer.publish' | 'offer.restock' | 'offer.revise' | 'points.expire' | 'points.mature' | 'programme.publish' | 'proposal.expire' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.confirm' | 'redemption.expire' | 'redemption.refund' | 'redemption.release' | 'redemption.reserve' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
+  type: 'account.close' | 'account.erase' | 'account.freeze' | 'account.object' | 'account.open' | 'account.recover' | 'account.rekey' | 'account.settle' | 'account.thaw' | 'account.vouch' | 'activity.attest' | 'activity.lapse' | 'activity.revoke' | 'activity.submit' | 'backlog.book' | 'chain.observe' | 'checkpoint.certified' | 'clearing.close' | 'clearing.paid' | 'credit.assign' | 'credit.cancel' | 'credit.retire' | 'credit.transfer' | 'draw_key.add' | 'event_key.add' | 'factors.publish' | 'inventory.file' | 'inventory.green' | 'key.add' | 'key.revoke' | 'ledger.genesis' | 'member.admit' | 'member.remove' | 'member.rename' | 'member.restore' | 'member.suspend' | 'membership.abandon' | 'membership.change' | 'membership.decide' | 'methodology.publish' | 'methodology.withdraw' | 'node.move' | 'offer.close' | 'offer.publish' | 'offer.restock' | 'offer.revise' | 'points.expire' | 'points.mature' | 'programme.publish' | 'proposal.expire' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.confirm' | 'redemption.expire' | 'redemption.refund' | 'redemption.release' | 'redemption.reserve' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
   leaf_index?: Index;
   index?: Index;
   time?: Time;
@@ -1007,12 +1014,14 @@ export interface MemberAdmit {
 /** A key of a member. `until` is the end or the time of its revocation */
 export interface MemberKey {
   keyid: Id;
-  purposes: ('command' | 'governor' | 'till' | 'reader')[];
+  purposes: ('command' | 'governor' | 'till' | 'reader' | 'service')[];
   public: Base64;
   from: Time | null;
   until: Time | null;
   /** Points that a till may refund in a local day; null for other keys */
   refund_limit: Amount | null;
+  /** Only for a service key: the types of commands that it signs */
+  types?: string[];
 }
 
 /** `from` and `until` are the first memberships with and without it */
@@ -1232,12 +1241,14 @@ export interface Outcome {
 /** A key of a member, with its owner */
 export interface OwnedKey {
   keyid: Id;
-  purposes: ('command' | 'governor' | 'till' | 'reader')[];
+  purposes: ('command' | 'governor' | 'till' | 'reader' | 'service')[];
   public: Base64;
   from: Time | null;
   until: Time | null;
   /** Points that a till may refund in a local day; null for other keys */
   refund_limit: Amount | null;
+  /** Only for a service key: the types of commands that it signs */
+  types?: string[];
   owner: Slug;
 }
 
@@ -1747,6 +1758,10 @@ export interface Redemption {
   points: Amount;
   confirmed: Amount;
   refunded: Amount;
+  /** Units that refunds of version 2 put back on sale */
+  returned: number;
+  /** Units that the customer has after refunds: not returned, and at least partly paid for */
+  remaining: number;
   reserved_at: Time;
   hold_until: Time;
   confirmed_at: Time | null;
@@ -2097,7 +2112,7 @@ export interface Version {
 export interface Voucher {
   commitment: Digest;
   offer: OfferId;
-  /** Units of the offer that were bought. One code stands for all of them */
+  /** Units of the offer that remain after refunds. One code stands for all of them */
   quantity: number;
   merchant: Slug;
   points: Amount;
@@ -2354,6 +2369,8 @@ export interface Order {
   points: Amount;
   confirmed: Amount;
   refunded: Amount;
+  /** Units that the customer has after refunds: not returned, and at least partly paid for */
+  remaining: number;
   state: 'reserved' | 'confirmed' | 'partly_refunded' | 'refunded' | 'released' | 'expired';
   reserved_at: Time;
   hold_until: Time;
@@ -2603,12 +2620,12 @@ export interface FactorsPublishCommand {
 
 export interface KeyAddCommand {
   type: 'key.add';
-  v: 1;
+  v: 1 | 2;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: KeyAdd;
+  body: KeyAdd | KeyAdd2;
 }
 
 export interface KeyRevokeCommand {
@@ -2793,12 +2810,12 @@ export interface RedemptionConfirmCommand {
 
 export interface RedemptionRefundCommand {
   type: 'redemption.refund';
-  v: 1;
+  v: 1 | 2;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: RedemptionRefund;
+  body: RedemptionRefund | RedemptionRefund2;
 }
 
 export interface RedemptionReleaseCommand {
@@ -3050,12 +3067,12 @@ export interface OfferResult {
 }
 
 export interface PlainOutcome extends Outcome {
-  type: 'chain.observe' | 'clearing.close' | 'clearing.paid' | 'draw_key.add' | 'event_key.add' | 'key.add' | 'key.revoke' | 'member.admit' | 'member.remove' | 'member.restore' | 'member.suspend' | 'membership.decide' | 'methodology.withdraw' | 'node.move' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
+  type: 'chain.observe' | 'clearing.close' | 'clearing.paid' | 'draw_key.add' | 'event_key.add' | 'key.add' | 'key.revoke' | 'member.admit' | 'member.remove' | 'member.rename' | 'member.restore' | 'member.suspend' | 'membership.decide' | 'methodology.withdraw' | 'node.move' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
   result: PlainResult;
 }
 
 export interface AccountOutcome extends Outcome {
-  type: 'account.close' | 'account.freeze' | 'account.object' | 'account.open' | 'account.recover' | 'account.rekey' | 'account.settle' | 'account.thaw' | 'credit.assign' | 'credit.cancel' | 'credit.transfer';
+  type: 'account.close' | 'account.freeze' | 'account.object' | 'account.open' | 'account.recover' | 'account.rekey' | 'account.settle' | 'account.thaw' | 'account.vouch' | 'credit.assign' | 'credit.cancel' | 'credit.transfer';
   result: AccountResult;
 }
 
@@ -3150,6 +3167,7 @@ export interface Effects {
     emitted: Amount;
     green: Amount;
     retired: Amount;
+    outside?: Amount;
     state: 'filed' | 'neutral';
   };
   /** From rules 4 on, in place of a batch's amounts and of its moves */
@@ -3514,6 +3532,7 @@ export type Action =
   | { type: 'key.revoke'; v: 1; body: KeyRevoke }
   | { type: 'member.admit'; v: 1; body: MemberAdmit }
   | { type: 'member.remove'; v: 1; body: MemberRemove }
+  | { type: 'member.rename'; v: 1; body: MemberRename }
   | { type: 'member.restore'; v: 1; body: MemberRestore }
   | { type: 'member.suspend'; v: 1; body: MemberSuspend }
   | { type: 'membership.decide'; v: 1; body: MembershipDecide }
@@ -3756,12 +3775,12 @@ export interface InventoryGreen {
 
 export interface InventoryGreenCommand {
   type: 'inventory.green';
-  v: 1;
+  v: 1 | 2;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: InventoryGreen;
+  body: InventoryGreen | InventoryGreen2;
 }
 
 /** What a place, an event or a company emitted, and what covers it */
@@ -3780,6 +3799,10 @@ export interface Inventory {
   green: Amount;
   /** Grams that retirements cover */
   retired: Amount;
+  /** Grams that credits of other registries cover */
+  outside: Amount;
+  /** The number of these credits, one tonne each */
+  credits: Index;
   uncovered: Amount;
   certificates: Index;
   state: 'filed' | 'neutral' | 'replaced';
@@ -3809,6 +3832,10 @@ export interface InventoryView {
   green: Amount;
   /** Grams that retirements cover */
   retired: Amount;
+  /** Grams that credits of other registries cover */
+  outside: Amount;
+  /** The number of these credits, one tonne each */
+  credits: Index;
   uncovered: Amount;
   certificates: Index;
   state: 'filed' | 'neutral' | 'replaced';
@@ -3912,6 +3939,84 @@ export interface ActivitySubmit3 {
   corrects: Id;
 }
 
+export interface AccountVouchCommand {
+  type: 'account.vouch';
+  v: 1;
+  ledger: Digest;
+  id: Id;
+  not_after: Time;
+  salt: Id;
+  body: AccountVouch;
+}
+
+/**
+ * Signed by a registrar that is independent of the custodian. Frees the key from the
+ * custodian's daily limit
+ */
+export interface AccountVouch {
+  account: Id;
+  key: Id;
+  /** Digest of what was shown. Its signer keeps the papers */
+  evidence: Digest;
+}
+
+/** Signed by governors, or for a shop by its acquirer. The slug stays */
+export interface MemberRename { member: Slug; name: { en: string; zh: string } }
+
+/**
+ * Version 2 of the body, from rules 4 on. Adds a service key, which signs read grants and the
+ * commands in `types`, given in ascending order. A command key of the member suffices
+ */
+export interface KeyAdd2 {
+  member: Slug;
+  key: {
+    public: string;
+    types: ('account.freeze' | 'account.open' | 'account.recover' | 'activity.attest' | 'activity.revoke' | 'activity.submit' | 'offer.close' | 'offer.publish' | 'offer.restock' | 'offer.revise' | 'redemption.confirm' | 'redemption.refund' | 'redemption.release' | 'redemption.reserve' | 'redemption.unpaid' | 'voucher.send' | 'voucher.use')[];
+    until: Time | null;
+    proof: string;
+  };
+}
+
+/** Version 2 of the body, from rules 4 on */
+export interface RedemptionRefund2 {
+  redemption: Id;
+  points: Amount;
+  /** How many units go back on sale now */
+  units: number;
+  reason: string;
+}
+
+/**
+ * Version 2 of the body, from rules 4 on. Claims green certificates (`month` is set) or
+ * credits of another registry (`registry` is set)
+ */
+export interface InventoryGreen2 {
+  inventory: Id;
+  kind: 'green' | 'credit';
+  /** 2 to 16 capital letters and digits: CCER */
+  registry: string | null;
+  /** In which the power was made */
+  month: string | null;
+  /**
+   * Sorted. A green certificate has 32 characters and stands for 1,000 kWh. A credit begins
+   * with its registry and stands for one tonne
+   */
+  codes: string[];
+  /** Digest of what the national system says about the cancellation */
+  proof: Digest;
+  instruction: Digest | null;
+}
+
+export interface MemberRenameCommand {
+  type: 'member.rename';
+  v: 1;
+  ledger: Digest;
+  id: Id;
+  not_after: Time;
+  salt: Id;
+  body: MemberRename;
+}
+
 /** Each command with its body and with the `result` of the answer to it. */
 export interface Commands {
   'account.close': { body: AccountClose; result: AccountResult };
@@ -3923,6 +4028,7 @@ export interface Commands {
   'account.rekey': { body: AccountRekey; result: AccountResult };
   'account.settle': { body: AccountSettle; result: AccountResult };
   'account.thaw': { body: AccountThaw; result: AccountResult };
+  'account.vouch': { body: AccountVouch; result: AccountResult };
   'activity.attest': { body: ActivityAttest | ActivityAttest2 | ActivityAttest3; result: AttestationResult };
   'activity.revoke': { body: ActivityRevoke; result: RevocationResult };
   'activity.submit': { body: ActivitySubmit | ActivitySubmit2 | ActivitySubmit3; result: SubmissionResult };
@@ -3937,11 +4043,12 @@ export interface Commands {
   'event_key.add': { body: EventKeyAdd; result: PlainResult };
   'factors.publish': { body: FactorsPublish; result: DocumentResult };
   'inventory.file': { body: InventoryFile; result: PlainResult };
-  'inventory.green': { body: InventoryGreen; result: PlainResult };
-  'key.add': { body: KeyAdd; result: PlainResult };
+  'inventory.green': { body: InventoryGreen | InventoryGreen2; result: PlainResult };
+  'key.add': { body: KeyAdd | KeyAdd2; result: PlainResult };
   'key.revoke': { body: KeyRevoke; result: PlainResult };
   'member.admit': { body: MemberAdmit; result: PlainResult };
   'member.remove': { body: MemberRemove; result: PlainResult };
+  'member.rename': { body: MemberRename; result: PlainResult };
   'member.restore': { body: MemberRestore; result: PlainResult };
   'member.suspend': { body: MemberSuspend; result: PlainResult };
   'membership.decide': { body: MembershipDecide; result: PlainResult };
@@ -3957,7 +4064,7 @@ export interface Commands {
   'proposal.vote': { body: ProposalVote; result: PlainResult };
   'proposal.withdraw': { body: ProposalWithdraw; result: PlainResult };
   'redemption.confirm': { body: RedemptionConfirm | RedemptionConfirm2; result: ConfirmationResult };
-  'redemption.refund': { body: RedemptionRefund; result: RefundResult };
+  'redemption.refund': { body: RedemptionRefund | RedemptionRefund2; result: RefundResult };
   'redemption.release': { body: RedemptionRelease; result: ReleaseResult };
   'redemption.reserve': { body: RedemptionReserve | RedemptionReserve2; result: ReservationResult };
   'redemption.unpaid': { body: RedemptionUnpaid; result: PlainResult };

@@ -10,6 +10,7 @@ const titles: { [type in Action['type']]: [string, string] } = {
   'key.revoke': ['作废成员的密钥', 'Revoke a key of a member'],
   'member.admit': ['接纳成员', 'Admit a member'],
   'member.remove': ['移除成员', 'Remove a member'],
+  'member.rename': ['成员更名', 'Rename a member'],
   'member.restore': ['恢复成员', 'Restore a member'],
   'member.suspend': ['暂停成员', 'Suspend a member'],
   'membership.decide': ['变更节点', 'Change the nodes'],

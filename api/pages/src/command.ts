@@ -15,7 +15,8 @@ export interface Command {
 
 /** These bodies are those of version 2. A verdict has it if it names the records that were looked at. */
 const isSecondVersion = (type: CommandType, body: object): boolean =>
-  type === 'redemption.confirm' || type === 'offer.publish' || type === 'offer.revise' || 'looked' in body;
+  type === 'redemption.confirm' || type === 'offer.publish' || type === 'offer.revise' || 'looked' in body ||
+  (type === 'redemption.refund' && 'units' in body);
 
 /** A verdict that names its method has version 3. */
 const versionOf = (type: CommandType, body: object): number =>

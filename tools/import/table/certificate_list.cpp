@@ -1,6 +1,7 @@
 #include "tools/import/table/certificate_list.h"
 
 #include "ledger/base/amount.h"
+#include "ledger/base/text.h"
 #include "tools/import/table/csv.h"
 #include "tools/import/table/encoding.h"
 #include "tools/import/table/table_finder.h"
@@ -23,12 +24,22 @@ using OpenRows = std::function<RowsPtr()>;
 constexpr std::size_t code_digits = 32;
 constexpr std::string_view decimal_digits = "0123456789";
 
+// A letter counts as 0.
 Int128 value_of_digits(std::string_view digits) {
     Int128 value = 0;
     for (const char digit : digits) {
-        value = 10 * value + (digit - '0');
+        value = 10 * value + (is_digit(digit) ? digit - '0' : 0);
     }
     return value;
+}
+
+// The code with the letters of `pattern`, and in its other places the digits of `value`.
+std::string with_digits(std::string_view pattern, Int128 value) {
+    std::string code = fmt::format("{:032}", value);
+    for (std::size_t i = 0; i < pattern.size(); ++i) {
+        code[i] = is_digit(pattern[i]) ? code[i] : pattern[i];
+    }
+    return code;
 }
 
 // The words of a text that are codes or were codes: those with 20 digits, and `1.2E+31`.
@@ -45,7 +56,10 @@ std::vector<std::string_view> long_numbers(std::string_view text) {
         const auto others = static_cast<std::size_t>(std::ranges::count_if(word, [](char sign) {
             return !decimal_digits.contains(sign);
         }));
-        if ((word.size() >= 20 && others <= 4) || word.contains("E+3") || word.contains("e+3")) {
+        // By the published description, six places of a code stand for kinds and a check.
+        const std::size_t others_max = word.size() == code_digits ? 6 : 4;
+        if ((word.size() >= 20 && others <= others_max) || word.contains("E+3") ||
+            word.contains("e+3")) {
             found.push_back(word);
         }
         at = text.find_first_of(decimal_digits, end);
@@ -55,10 +69,13 @@ std::vector<std::string_view> long_numbers(std::string_view text) {
 
 // A spreadsheet keeps 15 to 17 digits and writes zeros for the rest. Other programs print the
 // nearest double, which at this size is a multiple of 2^48.
-bool is_whole_code(std::string_view word) {
-    return word.size() == code_digits &&
-           word.find_first_not_of(decimal_digits) == std::string_view::npos &&
-           !word.ends_with("0000000000000") && value_of_digits(word) % (Int128{1} << 48) != 0;
+bool is_whole_code(std::string_view word, bool takes_letters) {
+    if (!std::ranges::all_of(word, is_digit)) {
+        const auto fits = [](char c) { return is_digit(c) || (c >= 'A' && c <= 'Z'); };
+        return takes_letters && word.size() == code_digits && std::ranges::all_of(word, fits);
+    }
+    return word.size() == code_digits && !word.ends_with("0000000000000") &&
+           value_of_digits(word) % (Int128{1} << 48) != 0;
 }
 
 // `2026-03` for `2026年3月`, `202603`, `2026/3/1` or `03/2026`. Empty for any other text.
@@ -150,7 +167,7 @@ public:
             );
         }
         for (const auto& [code, month] : months_) {
-            list.codes[month].push_back(fmt::format("{:032}", code));
+            list.codes[month].push_back(code);
         }
         if (list.codes.empty()) {
             stop(
@@ -515,15 +532,15 @@ private:
         order_ = {};
     }
 
-    Int128 code_value(std::string_view word) const {
-        if (!is_whole_code(word)) {
+    std::string_view checked_code(std::string_view word) const {
+        if (!is_whole_code(word, options_.letters)) {
             stop(
                 "{} is not a code of 32 digits. If a spreadsheet has cut it, format the column as "
                 "text and paste the codes again",
                 word.substr(0, 2 * code_digits)
             );
         }
-        return value_of_digits(word);
+        return word;
     }
 
     // Adds the codes and the blocks FIRST-LAST of a text, and returns how many certificates they
@@ -535,23 +552,24 @@ private:
         const std::vector<std::string_view> codes = long_numbers(text);
         const Int128 before = listed_;
         for (std::size_t i = 0; i < codes.size(); ++i) {
-            const Int128 first = code_value(codes[i]);
+            const std::string_view first = checked_code(codes[i]);
             reconcile_month(codes[i], month);
             const std::string_view behind(
                 codes[i].end(), i + 1 < codes.size() ? codes[i + 1].begin() : text.end()
             );
             if (i + 1 < codes.size() && !behind.contains('\n') &&
                 through.contains(trimmed(behind))) {
-                add_range(first, code_value(codes[++i]), codes.size() == 2 ? quantity : 0, month);
+                add_range(first, checked_code(codes[++i]), codes.size() == 2 ? quantity : 0, month);
             } else if (std::ranges::any_of(through, [&](std::string_view sign) {
                            return behind.find_first_of(decimal_digits) == sign.size() &&
                                   behind.starts_with(sign);
                        })) {
                 stop("write the last code of the block with all 32 digits");
             } else if (options_.consecutive && codes.size() == 1 && quantity > 1) {
-                add_range(first, first + (quantity - 1) * usual_step, 0, month);
+                const Int128 last = value_of_digits(first) + (quantity - 1) * usual_step;
+                add_range(first, with_digits(first, last), 0, month);
             } else {
-                add(first, month);
+                add(std::string(first), month);
             }
         }
         return listed_ - before;
@@ -571,16 +589,28 @@ private:
     }
 
     // The running number is not at the end of a code. A quantity proves where it is.
-    void add_range(Int128 first, Int128 last, Int128 quantity, const std::string& month) {
+    void add_range(
+        std::string_view from, std::string_view to, Int128 quantity, const std::string& month
+    ) {
+        const Int128 first = value_of_digits(from);
+        const Int128 last = value_of_digits(to);
         const Int128 step = quantity > 1 ? (last - first) / (quantity - 1) : usual_step;
         const Int128 count = step > 0 && (last - first) % step == 0 ? (last - first) / step + 1 : 0;
-        if (count < 1 || (quantity != 0 && count != quantity) ||
+        // Only digits differ between the ends, and no letter stands among them.
+        const std::string_view changing(std::ranges::mismatch(from, to).in1, from.end());
+        const std::size_t fixed = to_decimal(step).size() - 1;
+        const bool counts_in_digits =
+            with_digits(from, last) == to &&
+            std::ranges::all_of(
+                changing.substr(0, changing.size() - std::min(fixed, changing.size())), is_digit
+            );
+        if (count < 1 || (quantity != 0 && count != quantity) || !counts_in_digits ||
             to_decimal(step).find_first_not_of('0', 1) != std::string::npos ||
             !to_decimal(step).starts_with('1')) {
             stop(
-                "{:032} to {:032} is not a block of consecutive codes{}",
-                first,
-                last,
+                "{} to {} is not a block of consecutive codes{}",
+                from,
+                to,
                 quantity != 0 ? said(" with the quantity {}", quantity)
                               : said(". Add a column with its quantity")
             );
@@ -590,7 +620,7 @@ private:
         }
         check_room(count);
         for (Int128 code = first; code <= last; code += step) {
-            add(code, month);
+            add(with_digits(from, code), month);
         }
     }
 
@@ -600,7 +630,7 @@ private:
         }
     }
 
-    void add(Int128 code, const std::string& month) {
+    void add(const std::string& code, const std::string& month) {
         if (month.empty()) {
             stop(
                 "the list does not say when the power was made: say --month 2026-03, or "
@@ -611,7 +641,7 @@ private:
         ++listed_;
         const auto [earlier, is_new] = months_.emplace(code, month);
         if (earlier->second != month) {
-            stop("{:032} is listed for {} and for {}", code, earlier->second, month);
+            stop("{} is listed for {} and for {}", code, earlier->second, month);
         }
         if (!is_new) {
             remark("counted once: a code that is listed again");
@@ -622,8 +652,8 @@ private:
     static constexpr Int128 usual_step = 100;
 
     const CertificateOptions& options_;
-    std::map<Int128, std::string> months_;  // of each code
-    Int128 listed_ = 0;                     // codes, repeated ones too
+    std::map<std::string, std::string> months_;  // of each code
+    Int128 listed_ = 0;                          // codes, repeated ones too
     std::vector<std::string> notes_;
     std::map<std::string, std::pair<std::size_t, std::string>> remarks_;  // rows, and the first
     std::string sheet_;

@@ -26,11 +26,12 @@ struct CertificateOptions {
     std::string month;  // `2026-03`: for rows without a month; rows of other months are left out
     std::vector<std::string> statuses;  // only rows with one of these count
     bool consecutive = false;           // a code with a quantity is the first of a block
+    bool letters = false;               // codes may have capital letters, as from rules 4 on
     std::string language = "en";        // of notes and refusals
 };
 
 struct CertificateList {
-    // By production month. Codes have 32 digits and are sorted, and each is in the list once.
+    // By production month. Codes have 32 characters and are sorted, and each is in the list once.
     std::map<std::string, std::vector<std::string>> codes;
     // Which columns were read, what was left out and what was assumed.
     std::vector<std::string> notes;

@@ -211,6 +211,27 @@ void register_settle_account(Group& group) {
     });
 }
 
+void register_vouch_for_key(Group& group) {
+    Subcommand command = group.add(
+        "vouch",
+        "confirm that a key is its holder's and free it from the custodian's limit, as a registrar"
+    );
+    command.examples(
+        "tanji account vouch a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1a1 0f4c… \\\n"
+        "      --evidence passport.pdf --key registrar.key"
+    );
+    const auto& account = command.required("ACCOUNT");
+    const auto& key = command.required("KEY", "key id, as the holder's wallet shows it");
+    const auto& evidence = command.text("--evidence", evidence_help);
+    const auto& send = command.include(add_send_options);
+    command.run([&](CliContext& tool) {
+        const Json::Members rest{
+            {"key", named_key(key).hex()}, {"evidence", evidence_digest(evidence)}
+        };
+        send_personal(tool, "account.vouch", account, rest, send);
+    });
+}
+
 void register_freeze_account(Group& group) {
     Subcommand command = group.add("freeze", "block spending from an account, for at most 30 days");
     command.examples(
@@ -435,6 +456,7 @@ void register_accounts(Group& top) {
     register_erase_account(account);
     register_recover_account(account);
     register_settle_account(account);
+    register_vouch_for_key(account);
     register_freeze_account(account);
     register_thaw_account(account);
     register_forget(account);

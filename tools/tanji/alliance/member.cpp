@@ -170,6 +170,23 @@ void register_restore_member(Group& members) {
     });
 }
 
+void register_rename_member(Group& members) {
+    Subcommand command =
+        members.add("rename", "change the names of a member or shop; its slug stays");
+    command.examples(
+        "tanji member rename rail --name-en 'City Rail' --name-zh 城市轨道 \\\n"
+        "      --key governor.pem --propose"
+    );
+    const auto& member = command.required("MEMBER");
+    const auto& name_en = command.required("--name-en", "English name");
+    const auto& name_zh = command.required("--name-zh", "Chinese name");
+    const auto& send = command.include(add_decision_options);
+    command.run([&](CliContext& tool) {
+        const Json name = json_object({{"en", name_en}, {"zh", name_zh}});
+        decide(tool, "member.rename", json_object({{"member", member}, {"name", name}}), send);
+    });
+}
+
 void register_remove_member(Group& members) {
     Subcommand command =
         members.add("remove", "remove a member, with all its keys and roles, permanently");
@@ -471,6 +488,7 @@ void register_members(Group& top) {
     register_admit_member(members);
     register_suspend_member(members);
     register_restore_member(members);
+    register_rename_member(members);
     register_remove_member(members);
 }
 

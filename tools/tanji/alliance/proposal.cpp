@@ -90,6 +90,16 @@ Changes member_changed(Remote& remote, const JsonValue& body, std::string_view s
     return changes;
 }
 
+Changes renamed(Remote& remote, const JsonValue& body) {
+    const auto names = [](const JsonValue& value) {
+        const ledger::Member member = read_member(value).member;
+        return member.name_en + ", " + member.name_zh;
+    };
+    const std::string member = text_of(body, "member");
+    const auto found = try_call([&] { return fetch_member(remote, member); });
+    return {{"name of " + member, found ? names(*found) : "no member", names(body)}};
+}
+
 Changes role_changed(Remote& remote, const JsonValue& body, bool begins) {
     const std::string member = text_of(body, "member");
     ledger::RoleGrant grant;
@@ -234,6 +244,9 @@ std::vector<Change> changes_by(Remote& remote, const JsonValue& action) {
     }
     if (type == "member.restore") {
         return member_changed(remote, *body, "active");
+    }
+    if (type == "member.rename") {
+        return renamed(remote, *body);
     }
     if (type == "role.grant" || type == "role.end") {
         return role_changed(remote, *body, type == "role.grant");

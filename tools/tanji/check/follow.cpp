@@ -175,8 +175,8 @@ private:
             const auto key = KeyId::from_hex(text_of(command->body, "key"));
             return key && !ledger::find_key(replay_.state(), *key);
         }
-        const bool names_member = leaf.type == "key.add" || leaf.type == "member.suspend" ||
-                                  leaf.type == "member.restore" || leaf.type == "member.remove";
+        const bool names_member = leaf.type == "key.add" ||
+                                  (leaf.type.starts_with("member.") && leaf.type != "member.admit");
         return names_member &&
                !ledger::find_member(replay_.state(), text_of(command->body, "member"));
     }

@@ -79,6 +79,9 @@ public:
         signer("signer", leaf);
         text("code", leaf.code.value_or(""));
         const auto command = command_of(shown.front());
+        if (leaf.applied && command && command->body.text_in("kind") == "credit") {
+            proven_.subject = "inventory.credit";
+        }
         decision(leaf.type, command ? command->body : leaf.public_part);
         members(command ? command->body : leaf.public_part);
         if (command && leaf.type == "activity.attest") {
@@ -190,9 +193,15 @@ private:
     }
 
     std::string covered(const ledger::InventoryEffect& inventory) const {
-        const Amount left = inventory.emitted - inventory.green - inventory.retired;
-        const Message rest =
+        const Amount left =
+            inventory.emitted - inventory.green - inventory.retired - inventory.outside.value_or(0);
+        Message rest =
             left == 0 ? tr("all covered") : tr("{} g uncovered", with_commas(to_decimal(left)));
+        if (inventory.outside) {
+            rest =
+                tr("{} g by outside credits, {}", with_commas(to_decimal(*inventory.outside)), rest
+                );
+        }
         return tr("the inventory “{}” ({} to {}, {} g emitted, {})",
                   inventory.title,
                   to_text(inventory.from),
@@ -424,6 +433,7 @@ Facts decision_facts(std::string_view type, const JsonValue& body, int utc_offse
     add("scope", fmt::format("{}", fmt::join(words_of(body, "scope"), ", ")));
     if (const JsonValue* key = body.find("key")) {
         add("purposes", fmt::format("{}", fmt::join(words_of(*key, "purposes"), ", ")));
+        add("purposes", fmt::format("{}", fmt::join(words_of(*key, "types"), ", ")));
     }
     // The action of a proposal is a command of its own.
     const JsonValue* action = body.find("action");

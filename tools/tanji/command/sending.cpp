@@ -207,6 +207,12 @@ std::string proposal_body(
 
 }  // namespace
 
+void require_rules(const LedgerInfo& facts, bool (*gate)(std::uint64_t), const Message& what) {
+    if (!gate(facts.rules)) {
+        fail(Exit::usage, tr("{} needs newer rules: this ledger has rules {}", what, facts.rules));
+    }
+}
+
 void decide(
     const CliContext& tool, std::string_view type, std::string_view body, const SendOptions& send
 ) {

@@ -108,6 +108,9 @@ void dispatch(
     std::uint64_t version = 1
 );
 
+// Fails unless the ledger's rules pass this feature gate. `what` names the feature.
+void require_rules(const LedgerInfo& facts, bool (*gate)(std::uint64_t), const Message& what);
+
 // The digest that an option names: 64 hexadecimal digits, or the SHA-256 of a file. Nothing if the
 // option is empty.
 std::optional<Hash> digest_of(const std::string& hex_or_file);

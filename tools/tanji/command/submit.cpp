@@ -220,15 +220,23 @@ void send_typed(CliContext& tool, const TypedOptions& options) {
     const auto known = std::ranges::count_if(versions, [&](const ledger::CommandForm& form) {
         return form.rules <= rules;
     });
-    const ledger::CommandForm& newest = versions[std::max(known, std::ptrdiff_t{1}) - 1];
+    const auto newest = versions.begin() + (std::max(known, std::ptrdiff_t{1}) - 1);
     auto given = split_fields(options.fields);
-    read_documents(newest.fields, given);
-    BodyWriter writer(std::move(given));
-    writer.write(newest.fields, "");
-    const auto body = writer.take(options.type);
-    const Json command =
-        json_object({{"type", options.type}, {"v", newest.version}, {"body", Json::raw(body)}});
-    send_all(tool, {command.text()}, options.send);
+    read_documents(newest->fields, given);
+    const auto command_in = [&](const ledger::CommandForm& form) {
+        BodyWriter writer(given);
+        writer.write(form.fields, "");
+        const Json body = Json::raw(writer.take(options.type));
+        return json_object({{"type", options.type}, {"v", form.version}, {"body", body}}).text();
+    };
+    const auto fits = [&](const ledger::CommandForm& form) {
+        const auto payload = try_call([&] { return complete(command_in(form), {}); });
+        return payload && ledger::read_command_body(*payload);
+    };
+    // The versions of rules 4 stand beside older ones, whose fields scripts still give.
+    const bool is_older = newest != versions.begin() && newest->rules >= 4 && !fits(*newest) &&
+                          fits(*std::prev(newest));
+    send_all(tool, {command_in(is_older ? *std::prev(newest) : *newest)}, options.send);
 }
 
 // Splits a file into commands: either one per line, or a single one over several lines.

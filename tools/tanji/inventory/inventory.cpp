@@ -1,8 +1,10 @@
 // `tanji inventory`: files an emissions inventory, claims green certificates for its electricity
-// from a spreadsheet, and downloads the QR code of its status. A claim cannot be undone, so a list
-// that needs several commands gets a dry run of each before the first is sent, unless --anyway is
-// given.
+// from a spreadsheet and credits of other registries by their serial numbers, and downloads the QR
+// code of its status. A claim cannot be undone, so a list that needs several commands gets a dry
+// run of each before the first is sent, unless --anyway is given.
 
+#include "ledger/base/rules.h"
+#include "ledger/base/text.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "ledger/verify/receipt/compact.h"
 #include "tools/import/table/certificate_list.h"
@@ -13,6 +15,7 @@
 #include "tools/tanji/terminal/subcommand.h"
 
 #include <algorithm>
+#include <set>
 
 namespace tanji::tools {
 namespace {
@@ -23,6 +26,8 @@ struct GreenOptions {
     std::string inventory;
     std::string codes;
     table::CertificateOptions list;
+    std::string registry;  // of outside credits; empty for green certificates
+    std::vector<std::string> serials;
     std::string proof;
     std::string instruction;
     SendOptions send;
@@ -85,14 +90,21 @@ std::vector<Draft> claims_of(const table::CertificateList& list, const GreenOpti
         for (std::size_t from = 0; from < codes.size(); from += codes_at_once) {
             const auto some =
                 std::span(codes).subspan(from, std::min(codes.size() - from, codes_at_once));
-            const Json body = json_object({
-                {"inventory", options.inventory},
-                {"month", month},
-                {"codes", some},
-                {"proof", or_null(proof)},
-                {"instruction", or_null(instruction)},
-            });
-            claims.push_back({.type = "inventory.green", .body = body.text()});
+            // Version 1 takes only digits, but all rules know it.
+            const bool is_first =
+                options.registry.empty() && std::ranges::all_of(some, [](const std::string& code) {
+                    return std::ranges::all_of(code, is_digit);
+                });
+            Json body = json_object({{"inventory", options.inventory}});
+            if (!is_first) {
+                body.add("kind", options.registry.empty() ? "green" : "credit");
+                body.add("registry", or_null(options.registry));
+            }
+            body.add("month", or_null(month)).add("codes", some);
+            body.add("proof", or_null(proof)).add("instruction", or_null(instruction));
+            claims.push_back(
+                {.type = "inventory.green", .version = is_first ? 1U : 2U, .body = body.text()}
+            );
         }
     }
     return claims;
@@ -116,9 +128,50 @@ void try_claims(const CliContext& tool, const std::vector<Draft>& claims, SendOp
     }
 }
 
+void send_claims(
+    CliContext& tool,
+    const std::vector<Draft>& claims,
+    const SendOptions& send,
+    const Message& question
+) {
+    const bool sends = send.is_final();
+    if (sends && claims.size() > 1 && !send.anyway) {
+        try_claims(tool, claims, send);
+    }
+    if (sends && tool.is_interactive() && !tool.confirm(question)) {
+        fail("{}", tool.text(tr_in("claim", "nothing was sent")));
+    }
+    for (const Draft& claim : claims) {
+        dispatch(tool, claim.type, claim.body, send, claim.version);
+    }
+}
+
+// The national registry is reported to match certificate and consumption by year from 2026 on. The
+// ledger does not enforce that.
+void warn_of_other_years(
+    const CliContext& tool, const JsonValue& inventory, const table::CertificateList& list
+) {
+    const std::string first = text_of(inventory, "from").substr(0, 4);
+    for (const auto& [month, codes] : list.codes) {
+        if (first >= "2026" && month < first) {
+            tool.log_info(
+                tr("warning: the power of {} is older than the inventory's year. From 2026 on, the "
+                   "national registry may accept only certificates of the year of consumption",
+                   month)
+            );
+        }
+    }
+}
+
 void claim_certificates(CliContext& tool, const GreenOptions& options) {
+    // A list is checked even if no node answers.
+    const auto facts = try_call([&] {
+        Remote remote(tool);
+        return fetch_ledger_info(remote);
+    });
     table::CertificateOptions reading = options.list;
     reading.language = tool.language;
+    reading.letters = facts && accept_outside_credits(facts->rules);
     const auto list = table::read_certificates(options.codes, reading);
     if (!list) {
         fail("{}: {}", options.codes, tool.text(list.error()));
@@ -134,17 +187,94 @@ void claim_certificates(CliContext& tool, const GreenOptions& options) {
             codes_at_once
         );
     }
-    const bool sends = options.send.is_final();
-    if (sends && claims.size() > 1 && !options.send.anyway) {
-        try_claims(tool, claims, options.send);
+    if (facts) {
+        const auto inventory = Remote(tool).try_json("/v1/inventories/" + options.inventory);
+        warn_of_other_years(tool, inventory.value_or(JsonValue()), *list);
     }
-    if (sends && tool.is_interactive() &&
-        !tool.confirm(tr("A claim cannot be undone. Claim these certificates?"))) {
-        fail("{}", tool.text(tr_in("claim", "nothing was sent")));
+    send_claims(
+        tool, claims, options.send, tr("A claim cannot be undone. Claim these certificates?")
+    );
+}
+
+// The ledger's code of an outside credit: registry and serial number in capitals and digits, so
+// that two spellings of one credit cannot both be claimed.
+std::string credit_code(std::string_view registry, std::string_view serial) {
+    std::string code;
+    for (const char c : serial) {
+        const char upper = to_upper(c);
+        if (is_digit(upper) || (upper >= 'A' && upper <= 'Z')) {
+            code += upper;
+        } else if (!std::string_view("-_/ ").contains(c)) {
+            fail(Exit::usage, tr("{} is not a serial number, or a block FIRST..LAST", serial));
+        }
     }
-    for (const Draft& claim : claims) {
-        dispatch(tool, claim.type, claim.body, options.send);
+    return code.starts_with(registry) ? code : std::string(registry) + code;
+}
+
+// Expands blocks FIRST..LAST, whose ends have one length and differ only in their last digits.
+std::vector<std::string> credit_codes(const GreenOptions& options) {
+    std::set<std::string> codes;
+    for (const std::string_view block : options.serials) {
+        const std::size_t dots = block.find("..");
+        std::string code = credit_code(options.registry, block.substr(0, dots));
+        const std::string last = dots == std::string_view::npos
+                                     ? code
+                                     : credit_code(options.registry, block.substr(dots + 2));
+        const auto [own, other] = std::ranges::mismatch(code, last);
+        if (code.size() != last.size() || code > last || !std::all_of(own, code.end(), is_digit) ||
+            !std::all_of(other, last.end(), is_digit)) {
+            fail(Exit::usage, tr("{} is not a serial number, or a block FIRST..LAST", block));
+        }
+        for (codes.insert(code); code != last; codes.insert(code)) {
+            if (codes.size() >= table::certificates_max) {
+                fail(Exit::usage, tr("more than 1,000,000 credits: split the list"));
+            }
+            const std::size_t place = code.find_last_not_of('9');
+            ++code[place];
+            std::fill(code.begin() + static_cast<std::ptrdiff_t>(place) + 1, code.end(), '0');
+        }
     }
+    return {codes.begin(), codes.end()};
+}
+
+void claim_credits(CliContext& tool, const GreenOptions& given) {
+    GreenOptions options = given;
+    options.registry = credit_code("", given.registry);
+    const std::vector<std::string> codes = credit_codes(options);
+    Remote remote(tool);
+    require_rules(fetch_ledger_info(remote), accept_outside_credits, tr("an outside credit"));
+    tool.log_info(tr(
+        "{} credits from {} to {}, each for one tonne", codes.size(), codes.front(), codes.back()
+    ));
+    if (codes.size() > codes_at_once && !options.send.envelope.empty()) {
+        fail(Exit::usage, tr("an envelope has room for {} credits: split the list", codes_at_once));
+    }
+    const auto claims = claims_of({.codes = {{"", codes}}, .notes = {}}, options);
+    send_claims(tool, claims, options.send, tr("A claim cannot be undone. Claim these credits?"));
+}
+
+void register_claim_credits(Group& inventory) {
+    Subcommand command = inventory.add(
+        "credits", "cover an inventory with credits of another registry, such as CCERs"
+    );
+    command.examples(
+        "tanji inventory credits 0193e0d7a1b27c3d8e4f5a6b7c8d9e0f --registry CCER \\\n"
+        "      --serials 2025-000101..2025-000140 --proof cancelled.pdf"
+    );
+    auto& options = command.run_with(claim_credits);
+    command.option("ID", &options.inventory, "the command that filed it").required();
+    command.option("--registry", &options.registry, "where they were cancelled: CCER").required();
+    command
+        .option(
+            "--serials",
+            &options.serials,
+            "serial number of one tonne, or a block FIRST..LAST; can be repeated"
+        )
+        .required();
+    command.option("--proof", &options.proof, "what says that they are cancelled: file or digest")
+        .required();
+    add_instruction_options(command, options.instruction);
+    add_send_options(command, options.send);
 }
 
 void register_show_code(Group& group) {
@@ -180,7 +310,7 @@ void register_claim_certificates(Group& inventory) {
     );
     auto& options = command.run_with(claim_certificates);
     command.option("ID", &options.inventory, "the command that filed it").required();
-    command.option("--codes", &options.codes, "file with the codes of 32 digits").required();
+    command.option("--codes", &options.codes, "file with the codes of 32 characters").required();
     table::CertificateOptions& list = options.list;
     command
         .option(
@@ -212,6 +342,7 @@ void register_inventories(Group& top) {
     );
     register_file_inventory(inventory);
     register_claim_certificates(inventory);
+    register_claim_credits(inventory);
     register_show_code(inventory);
 }
 

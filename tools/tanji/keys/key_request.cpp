@@ -10,6 +10,8 @@
 #include <algorithm>
 #include <filesystem>
 
+#include <fmt/ranges.h>
+
 namespace tanji::tools {
 namespace {
 
@@ -36,7 +38,10 @@ std::vector<ledger::NewKey> read_keys(JsonReader& in, const JsonValue& json) {
         return ledger::read_new_keys(in, 1, keys_max);
     }
     JsonReader entry(*in.member("key"), "/key", in.errors());
-    std::vector<ledger::NewKey> keys{ledger::NewKey::read(entry)};
+    const bool is_service = json.find("key")->find("types") != nullptr;
+    std::vector<ledger::NewKey> keys{
+        is_service ? ledger::NewKey::read_service(entry) : ledger::NewKey::read(entry)
+    };
     entry.finish();
     return keys;
 }
@@ -60,12 +65,19 @@ Json new_key_json(
 ) {
     const PublicKey shown = key.public_key();
     const auto claim = ledger::key_proof_bytes(ledger, member, ledger::member_key_purpose, shown);
+    const Json until = terms.until == ledger::time_never ? nullptr : Json(terms.until);
+    const std::string proof = to_base64(key.sign(claim).view());
+    if (terms.is_service()) {
+        return json_object(
+            {{"public", shown}, {"types", terms.types}, {"until", until}, {"proof", proof}}
+        );
+    }
     return json_object({
         {"public", shown},
         {"purposes", purpose_words(terms)},
-        {"until", terms.until == ledger::time_never ? nullptr : Json(terms.until)},
+        {"until", until},
         {"refund_limit", terms.refund_limit == 0 ? nullptr : json_amount(terms.refund_limit)},
-        {"proof", to_base64(key.sign(claim).view())},
+        {"proof", proof},
     });
 }
 
@@ -140,6 +152,9 @@ std::string purposes_text(const ledger::KeyRow& key, std::string_view language) 
         if (applies) {
             text += (text.empty() ? "" : ", ") + look_up(word, "alliance").in(language);
         }
+    }
+    if (key.is_service()) {
+        text += tr("service: {}", fmt::format("{}", fmt::join(key.types, ", "))).in(language);
     }
     if (key.refund_limit > 0) {
         text += tr(", refunds {} points a day", with_separators(key.refund_limit)).in(language);

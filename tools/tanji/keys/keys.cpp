@@ -1,6 +1,7 @@
 #include "tools/tanji/keys/keys.h"
 
 #include "ledger/base/rules.h"
+#include "ledger/base/text.h"
 #include "ledger/log/sample.h"
 #include "tools/tanji/command/sending.h"
 #include "tools/tanji/keys/key_request.h"
@@ -16,6 +17,8 @@
 #include <filesystem>
 #include <ostream>
 
+#include <fmt/ranges.h>
+
 namespace tanji::tools {
 namespace {
 
@@ -25,6 +28,7 @@ struct KeyRequestOptions {
     std::string file;  // the private key
     std::string member;
     std::vector<std::string> purposes;
+    std::vector<std::string> types;
     std::string refund_limit;
     std::string until;  // the first day without the key
     std::string out;
@@ -32,7 +36,9 @@ struct KeyRequestOptions {
 
 // Reads what the new key may do. The days need the time zone of the ledger, so `until` is read
 // later.
-ledger::KeyRow read_terms(InputErrors& errors, const KeyRequestOptions& options) {
+ledger::KeyRow read_terms(
+    InputErrors& errors, const KeyRequestOptions& options, std::string_view language
+) {
     const auto is_for = [&](std::string_view word) {
         return std::ranges::count(options.purposes, word) > 0;
     };
@@ -41,10 +47,28 @@ ledger::KeyRow read_terms(InputErrors& errors, const KeyRequestOptions& options)
     terms.governor = is_for("governor");
     terms.till = is_for("till");
     terms.reader = is_for("reader");
-    if (options.purposes.empty()) {
-        errors.add("--purpose is missing: governor, command, till or reader");
+    const auto allowed = ledger::service_key_types();
+    for (const std::string_view type : allowed) {
+        if (contains(options.types, type)) {
+            terms.types.emplace_back(type);
+        }
     }
-    if (terms.is_limited() && (terms.command || terms.governor)) {
+    for (const std::string& type : options.types) {
+        if (!contains(allowed, type)) {
+            const std::string all = fmt::format("{}", fmt::join(allowed, ", "));
+            errors.add("{}", tr("a service key may not sign {}, only: {}", type, all).in(language));
+        }
+    }
+    if (options.purposes.empty()) {
+        errors.add("--purpose is missing: governor, command, till, reader or service");
+    } else if (is_for("service") ? options.purposes.size() > 1 || options.types.empty()
+                                 : !options.types.empty()) {
+        errors.add(
+            "{}",
+            tr("a service key has --purpose service alone, and at least one --type").in(language)
+        );
+    }
+    if ((terms.till || terms.reader) && (terms.command || terms.governor)) {
         errors.add("a till or reader key cannot be a command or governor key too: make two keys");
     }
     if (terms.governor && !options.until.empty()) {
@@ -64,7 +88,7 @@ ledger::KeyRow read_terms(InputErrors& errors, const KeyRequestOptions& options)
 
 void request_key(CliContext& tool, const KeyRequestOptions& options) {
     InputErrors errors;
-    ledger::KeyRow terms = read_terms(errors, options);
+    ledger::KeyRow terms = read_terms(errors, options, tool.language);
     if (!is_member_slug(options.member)) {
         errors.add("--member {}: expected the name of a member or shop", options.member);
     }
@@ -99,7 +123,18 @@ void register_add_key(Group& keys) {
         if (request.json.find("key") == nullptr) {
             fail("{} is the request of a new member: run tanji member admit {}", file, file);
         }
-        decide(tool, "key.add", to_canonical_text(request.json), send);
+        const std::string body = to_canonical_text(request.json);
+        if (!request.keys.front().row.is_service()) {
+            return decide(tool, "key.add", body, send);
+        }
+        if (send.propose) {
+            fail(Exit::usage, tr("the member adds a service key itself: leave out --propose"));
+        }
+        Remote remote(tool);
+        require_rules(fetch_ledger_info(remote), have_service_keys, tr("a service key"));
+        SendOptions deciding = send;
+        deciding.is_decision = true;
+        dispatch(tool, "key.add", body, deciding, 2);
     });
 }
 
@@ -158,7 +193,9 @@ void register_request_key(Group& keys) {
     );
     command.examples(
         "tanji key new --out till.key",
-        "tanji key request till.key --member shop --purpose till --refund-limit 500"
+        "tanji key request till.key --member shop --purpose till --refund-limit 500",
+        "tanji key request gateway.key --member metro --purpose service \\\n"
+        "      --type activity.submit --type activity.revoke"
     );
     auto& options = command.run_with(request_key);
     command.option("KEYFILE", &options.file, "the private key, which stays here").required();
@@ -168,9 +205,12 @@ void register_request_key(Group& keys) {
             "--purpose",
             &options.purposes,
             "governor (decides), command (everything else), till (hands out redemptions), reader "
-            "(only reads); can be repeated"
+            "(only reads), service (reads, and signs only --type); can be repeated"
         )
-        .one_of({"governor", "command", "till", "reader"});
+        .one_of({"governor", "command", "till", "reader", "service"});
+    command.option(
+        "--type", &options.types, "command type that a service key signs; can be repeated"
+    );
     command.option(
         "--refund-limit", &options.refund_limit, "points that a till may refund a day; default: 0"
     );

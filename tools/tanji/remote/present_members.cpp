@@ -58,6 +58,7 @@ KeyRow read_key(const JsonValue& value, const std::string& owner) {
         .till = is_for("till"),
         .reader = is_for("reader"),
         .refund_limit = parse_amount(text_of(value, "refund_limit")).value_or(0),
+        .types = words_of(value, "types"),
     };
 }
 

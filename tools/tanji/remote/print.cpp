@@ -134,6 +134,10 @@ Rows keys_of_holder(const JsonValue& account) {
     Rows rows{{"KEY", "FROM", "UNTIL"}};
     for (const JsonValue& key : list_of(account, "keys")) {
         rows.push_back({text_of(key, "keyid"), time_of(key, "from"), time_of(key, "until")});
+        if (const JsonValue* vouched = key.find("vouched")) {  // all keys have it, or none
+            rows.front().resize(4, "VOUCHED");
+            rows.back().emplace_back(to_canonical_text(*vouched) == "true" ? "yes" : "no");
+        }
     }
     return rows;
 }

@@ -3,6 +3,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/points/offer.h"
 #include "ledger/log/command.h"
+#include "ledger/state/execution/parsed_command.h"
 #include "tools/tanji/remote/credentials.h"
 #include "tools/tanji/shop/pos.h"
 #include "tools/tanji/shop/secrets.h"
@@ -268,9 +269,30 @@ std::optional<OutboxEntry> unanswered_refund(const CommandId& redemption, Amount
     return std::nullopt;
 }
 
+bool refund_by_units(std::uint64_t rules) {
+    return ledger::is_known_command("redemption.refund", 2, rules);
+}
+
+// The units that this refund pays for, together with the fractions left by earlier ones.
+std::uint64_t refunded_units(const JsonValue& sale, Amount points) {
+    const std::uint64_t quantity = number_of(sale, "quantity");
+    const Amount confirmed = std::max<Amount>(1, amount_of(sale, "confirmed"));
+    const Int128 before = amount_of(sale, "refunded");
+    const Int128 units = (before + points) * quantity / confirmed - before * quantity / confirmed;
+    return static_cast<std::uint64_t>(
+        std::min<Int128>(units, quantity - number_of(sale, "returned"))
+    );
+}
+
 // Says what the cashier may not expect of this refund. Returns whether it deserves a question.
+// `returned` is set if the refund names its units.
 bool warn_of_refund(
-    const CliContext& tool, Remote& remote, const JsonValue& sale, Amount points, bool returns_stock
+    const CliContext& tool,
+    Remote& remote,
+    const JsonValue& sale,
+    Amount points,
+    bool returns_stock,
+    std::optional<std::uint64_t> returned
 ) {
     const Amount refunded = amount_of(sale, "refunded");
     const Amount left = amount_of(sale, "confirmed") - refunded;
@@ -291,7 +313,11 @@ bool warn_of_refund(
     const JsonValue* stock = offer ? offer->find("stock") : nullptr;
     const bool has_stock = stock != nullptr && !stock->is_null();
     const std::uint64_t units = number_of(sale, "quantity");
-    if (has_stock && points < left) {
+    if (has_stock && returned) {
+        tool.log_info(
+            tr("{} of {} units return to the stock; --units changes that", *returned, units)
+        );
+    } else if (has_stock && points < left) {
         tool.log_info(
             tr("warning: a partial refund does not change the stock. --stock of the last refund "
                "decides for the whole quantity of {}",
@@ -324,21 +350,25 @@ void register_refund_redemption(Group& top) {
         command.required("--points", "points to give back, at most those that were confirmed");
     const auto& stock = command.text(
         "--stock",
-        "whether the goods can be sold again; only the refund of the last points counts",
+        "whether the refunded goods can be sold again; before rules 4 only the last refund counts",
         "return"
     );
     command.one_of({"return", "write_off"});
+    const auto& given_units = command.text(
+        "--units", "how many units return to the stock; default: those that --points pays for"
+    );
     const auto& reason = command.text("--reason", "why");
     const auto& send = command.include(add_send_options);
     command.run([&](CliContext& tool) {
         const auto shown = parse_presented_code(id);
         const auto points = read_points(given_points);
-        JsonWriter body;
-        body.open_object()
-            .member("redemption", shown.redemption.hex())
-            .amount_member("points", points);
-        body.member("stock", stock).member("reason", reason);
-        body.close_object();
+        const auto wanted = parse_amount(given_units);
+        if (!given_units.empty() && (!wanted || (*wanted > 0 && stock != "return"))) {
+            fail(
+                Exit::usage,
+                tr("--units {}: expected a whole number, and 0 with --stock write_off", given_units)
+            );
+        }
         Remote remote(tool);
         const auto facts = fetch_ledger_info(remote);
         // Null if this key may not read the purchase. The ledger then decides without a warning.
@@ -349,7 +379,15 @@ void register_refund_redemption(Group& top) {
                 )
                 .value_or(JsonValue());
         const bool sends = send.is_final();
-        const bool is_doubtful = warn_of_refund(tool, remote, sale, points, stock == "return");
+        std::optional<std::uint64_t> units;
+        if (wanted) {
+            require_rules(facts, refund_by_units, Message("--units", "--units"));
+            units = static_cast<std::uint64_t>(*wanted);
+        } else if (refund_by_units(facts.rules) && !sale.is_null()) {
+            units = stock == "return" ? refunded_units(sale, points) : 0;
+        }
+        const bool is_doubtful =
+            warn_of_refund(tool, remote, sale, points, stock == "return", units);
         if (const auto earlier =
                 sends ? unanswered_refund(shown.redemption, points) : std::nullopt) {
             const Delivered again = deliver(tool, remote, *earlier, delivery_of(send));
@@ -374,7 +412,12 @@ void register_refund_redemption(Group& top) {
             !tool.confirm(tr("Refund it anyway?"))) {
             fail(Exit::usage, tr("nothing was refunded"));
         }
-        const Draft draft{.type = "redemption.refund", .body = body.take()};
+        Json body =
+            json_object({{"redemption", shown.redemption.hex()}, {"points", json_amount(points)}});
+        (units ? body.add("units", *units) : body.add("stock", stock)).add("reason", reason);
+        const Draft draft{
+            .type = "redemption.refund", .version = units ? 2U : 1U, .body = body.text()
+        };
         const auto sent = send_draft(tool, remote, facts, draft, send);
         if (sent) {
             conclude_step(tool, *sent, send);

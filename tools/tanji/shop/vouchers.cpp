@@ -68,7 +68,8 @@ void register_show_voucher_code(Group& vouchers) {
             );
         }
         print_code(tool, shown.redemption, *code);
-        if (const std::uint64_t quantity = number_of(redemption, "quantity"); quantity > 1) {
+        const auto* units = redemption.find("remaining") != nullptr ? "remaining" : "quantity";
+        if (const std::uint64_t quantity = number_of(redemption, units); quantity > 1) {
             tool.log_info(tr("one code for all {}, used at once", quantity));
         }
         if (const auto used = number_of(*voucher, "used_at"); used != 0) {

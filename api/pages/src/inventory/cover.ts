@@ -1,5 +1,5 @@
 // How much of an inventory is covered, by what, and how to cover the rest.
-import type { CreditClass, InventoryView, Retirement } from '../../../js/src/contract.js';
+import type { CreditClass, InventoryView, Ledger, Retirement } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
 import type { Page } from '../node.js';
 import { Command } from '../operator/command.js';
@@ -42,11 +42,16 @@ function HowToCover({ inventory: { id, account, uncovered, filed } }: { inventor
   const retire = `tanji retire --inventory ${id} --purpose neutrality --account ${account} --class ${unit} --amount ${uncovered}g --key holder.pem`;
   const power = sum(filed.lines.filter(({ source }) => source === 'power').map(({ amount }) => amount));
   const claim = `tanji inventory green ${id} --month ${filed.to.slice(0, 7)} --codes certificates.xlsx --proof cancelled.pdf --key holder.pem`;
+  const rules = useJson<Ledger>('v1/ledger').value?.rules ?? 0;
+  const outside = `tanji inventory credits ${id} --registry CCER --serials FIRST..LAST --proof cancelled.pdf --key holder.pem`;
   return html`<details class="opens" data-how>
     <summary>${say('怎么抵消', 'How to cover it')}</summary>
     ${power >= whPerCertificate &&
     html`<p>${say('用电可以先用绿证抵消，每张代表 1000 度。请填绿证的月份：', 'Green certificates cover the electricity, 1,000 kWh each. Use them first, with their month:')}</p>
       <${Command} text=${claim} />`}
+    ${rules >= 4 &&
+    html`<p>${say('也可以使用在其他登记系统注销的碳信用（如 CCER），每个代表一吨：', 'Credits that were cancelled in another registry, such as CCERs, cover one tonne each:')}</p>
+      <${Command} text=${outside} />`}
     <p>${say('其余的注销减排量。账户里要有这么多克；赞助方和市民也可以用自己的账户来抵消。', 'Retire grams for the rest. The account has to hold them. Sponsors and citizens can do it with their own accounts, too.')}</p>
     ${classes.length > 1 &&
     html`<p><label>${say('哪一种减排量', 'Which grams')} <select name="class" value=${unit} onChange=${choose}>${classes.map(({ class: each }) => html`<option value=${each} selected=${each === unit}>${className(each)}</option>`)}</select></label></p>`}
@@ -56,9 +61,10 @@ function HowToCover({ inventory: { id, account, uncovered, filed } }: { inventor
 }
 
 export function Cover({ inventory, names }: { inventory: InventoryView; names: Names }): View {
-  const { id, emitted, green, retired, uncovered, certificates, givers, state } = inventory;
+  const { id, emitted, green, outside, credits, retired, uncovered, certificates, givers, state } = inventory;
   const parts = [
     { look: 'green', name: say('绿证', 'Green certificates'), grams: green },
+    { look: 'outside', name: say('外部碳信用', 'Outside credits'), grams: outside },
     { look: 'retired', name: say('注销的减排量', 'Retired grams'), grams: retired },
     { look: 'left', name: say('还没有抵消', 'Not covered yet'), grams: uncovered },
   ].filter(({ grams }) => grams !== '0');
@@ -70,6 +76,8 @@ export function Cover({ inventory, names }: { inventory: InventoryView; names: N
     </ul>
     ${certificates > 0 &&
     html`<p>${say(`${count(certificates)} 张绿证，每张代表 1000 度绿电。同一张证在这本账里只能用一次。`, `${count(certificates)} green certificates, each for 1,000 kWh. The ledger takes each of them once.`)}</p>`}
+    ${credits > 0 &&
+    html`<p data-outside>${say(`${count(credits)} 吨碳信用来自其他登记系统（如 CCER）。是否已经注销，以该系统为准。`, `${count(credits)} t of credits are from another registry, such as CCERs. Only that registry can confirm their cancellation.`)}</p>`}
     ${givers !== null && html`<p>${say(`${count(givers)} 人在这段时间捐了减排量。`, `${count(givers)} people gave grams in this time.`)}</p>`}
     ${state === 'filed' && uncovered !== '0' && html`<${HowToCover} inventory=${inventory} />`}
     ${retired !== '0' && html`<${Retirements} id=${id} names=${names} />`}

@@ -37,8 +37,8 @@ function Said({ inventory: { id, state, filed } }: { inventory: InventoryView })
   </section>`;
 }
 
-function Versions({ inventory: { replaces, replaced_by: next, green, retired } }: { inventory: InventoryView }): View {
-  const took = green === '0' && retired === '0' ? say('。', '.') : say('。抵消那份清单的，现在抵消这一份。', '. What covered that one covers this one.');
+function Versions({ inventory: { replaces, replaced_by: next, emitted, uncovered } }: { inventory: InventoryView }): View {
+  const took = uncovered === emitted ? say('。', '.') : say('。抵消那份清单的，现在抵消这一份。', '. What covered that one covers this one.');
   return html`
     ${next && html`<${CorrectedBy} id=${next} />`}
     ${replaces && html`<p>${say('它更正了', 'It corrects ')}<a href=${to('inventory', replaces)}>${say('以前的清单', 'an earlier inventory')}</a>${took}</p>`}

@@ -11,6 +11,8 @@ import { coveredText, periodName } from './words.js';
 export interface Shown extends Pick<Inventory, 'id' | 'title' | 'from' | 'to' | 'emitted' | 'green' | 'retired'> {
   state: 'filed' | 'neutral';
   verifier?: string;
+  /** Grams that credits of other registries cover. */
+  outside?: string;
   time: number;
   signers: string[];
   /** When it was filed, which is when the verifier signed. The code does not say it. */
@@ -45,10 +47,11 @@ const shortOf = (shown: Shown): string => {
 const dayOf = (ms: number): string => formatted(say('zh-CN', 'en-GB'), { dateStyle: 'long' }, ms);
 
 /** `绿证 6,469 克，减排量 1,000 克`. What is zero is left out, if the other is not. */
-function coversOf({ green, retired }: Shown): string {
+function coversOf({ green, outside, retired }: Shown): string {
   const parts = [
     ...(green === '0' ? [] : [say(`绿证 ${count(green)} 克`, `green certificates ${count(green)} g`)]),
-    ...(retired === '0' && green !== '0' ? [] : [say(`减排量 ${count(retired)} 克`, `retired ${count(retired)} g`)]),
+    ...(outside ? [say(`外部碳信用 ${count(outside)} 克`, `outside credits ${count(outside)} g`)] : []),
+    ...(retired === '0' && (green !== '0' || outside) ? [] : [say(`减排量 ${count(retired)} 克`, `retired ${count(retired)} g`)]),
   ];
   return parts.join(say('，', ', '));
 }

@@ -9,7 +9,7 @@ export const entriesOf = (all: InventoryView[]): number[] => [
 ];
 
 export function factsOf(inventory: InventoryView, leaves: ProvenLeaf[]): [filed: Fact, covered: Fact] {
-  const { id, emitted, green, retired, filed } = inventory;
+  const { id, emitted, green, outside, retired, filed } = inventory;
   const entry = (index: number): ProvenLeaf | undefined => leaves.find((each) => each.index === index);
   const { inventory: shown } = (entry(inventory.shown_index)?.leaf.effects ?? {}) as { inventory?: Partial<InventoryView> };
   return [
@@ -17,8 +17,8 @@ export function factsOf(inventory: InventoryView, leaves: ProvenLeaf[]): [filed:
     {
       name: say('抵消', 'What covers it'),
       shown: '',
-      told: [id, emitted, green, retired],
-      proven: [shown?.id, shown?.emitted, shown?.green, shown?.retired],
+      told: [id, emitted, green, outside, retired],
+      proven: [shown?.id, shown?.emitted, shown?.green, shown?.outside ?? '0', shown?.retired],
     },
   ];
 }

@@ -50,16 +50,18 @@ export const verifiedBy = (verifier: string | null | undefined, names?: Map<stri
 interface Covered {
   emitted: Amount;
   green: Amount;
+  outside?: Amount;
   retired: Amount;
 }
 
-export const coveredPercent = ({ emitted, green, retired }: Covered): number =>
-  percent(BigInt(green) + BigInt(retired), emitted);
+const coveredGrams = ({ green, outside = '0', retired }: Covered): bigint => BigInt(green) + BigInt(outside) + BigInt(retired);
+
+export const coveredPercent = (covered: Covered): number => percent(coveredGrams(covered), covered.emitted);
 
 /** `已抵消 61%`. A little is not nothing. */
 export function coveredText(covered: Covered): string {
   const share = coveredPercent(covered);
-  const isLittle = share === 0 && BigInt(covered.green) + BigInt(covered.retired) > 0n;
+  const isLittle = share === 0 && coveredGrams(covered) > 0n;
   return isLittle ? say('已抵消不到 1%', 'less than 1 % covered') : say(`已抵消 ${share}%`, `${share} % covered`);
 }
 

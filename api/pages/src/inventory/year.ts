@@ -8,6 +8,7 @@ export interface Year {
   inventories: InventoryView[];
   emitted: bigint;
   green: bigint;
+  outside: bigint;
   retired: bigint;
   sources: SourceSum[];
   /** How many people work there or came. Null if an inventory does not say it. */
@@ -36,6 +37,7 @@ export function addUp(inventories: InventoryView[]): Year {
     inventories,
     emitted: sum(inventories.map(({ emitted }) => emitted)),
     green: sum(inventories.map(({ green }) => green)),
+    outside: sum(inventories.map(({ outside }) => outside)),
     retired: sum(inventories.map(({ retired }) => retired)),
     sources: bySource(lines),
     people: people.every((each) => each !== null) && people.length ? people.reduce((total, each) => total + each, 0) : null,

@@ -22,6 +22,7 @@ function summary(name: string, year: string, { now, before }: CompanyYear): Cell
     [say('绿证（张）', 'Green certificates'), BigInt(now.certificates)],
     [say('绿证抵消（克）', 'Covered by green certificates (g)'), now.green],
     [say('注销抵消（克）', 'Covered by retirements (g)'), now.retired],
+    ...(now.outside === 0n ? [] : [[say('外部碳信用抵消（克）', 'Covered by outside credits (g)'), now.outside]]),
     ...(now.givers === null ? [] : [[say('捐赠减排量的人数', 'People who gave grams'), BigInt(now.givers)]]),
   ];
 }
@@ -44,8 +45,8 @@ export function yearSheets(name: string, year: string, all: CompanyYear): Sheet[
     {
       name: say('清单', 'Inventories'),
       rows: [
-        [say('编号', 'Id'), say('名称', 'Title'), say('从', 'From'), say('到', 'To'), say('核查', 'Verified by'), say('排放（克）', 'Emitted (g)'), say('绿证抵消（克）', 'Green (g)'), say('注销抵消（克）', 'Retired (g)'), say('绿证（张）', 'Certificates'), say('状态', 'State'), say('范围', 'It is about'), say('没有算的', 'Left out')],
-        ...inventories.map((each): Cell[] => [each.id, each.title, each.from, each.to, each.verifier, BigInt(each.emitted), BigInt(each.green), BigInt(each.retired), BigInt(each.certificates), each.state, each.filed.boundary, each.filed.left_out]),
+        [say('编号', 'Id'), say('名称', 'Title'), say('从', 'From'), say('到', 'To'), say('核查', 'Verified by'), say('排放（克）', 'Emitted (g)'), say('绿证抵消（克）', 'Green (g)'), say('注销抵消（克）', 'Retired (g)'), say('绿证（张）', 'Certificates'), say('状态', 'State'), say('范围', 'It is about'), say('没有算的', 'Left out'), say('外部碳信用抵消（克）', 'Outside credits (g)')],
+        ...inventories.map((each): Cell[] => [each.id, each.title, each.from, each.to, each.verifier, BigInt(each.emitted), BigInt(each.green), BigInt(each.retired), BigInt(each.certificates), each.state, each.filed.boundary, each.filed.left_out, BigInt(each.outside)]),
       ],
     },
     {

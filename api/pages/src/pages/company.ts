@@ -27,6 +27,7 @@ function figuresOf({ now, before }: CompanyYear): [name: string, shown: string][
     ...(green === null ? [] : [[say('绿电占比', 'Green share of the power'), `${green}%`] as [string, string]]),
     [say('上一年', 'The year before'), before.inventories.length ? `${tonnesText(before.emitted)}${than}` : say('没有清单', 'no inventory')],
     [say('绿证', 'Green certificates'), say(`${count(now.certificates)} 张，抵消 ${tonnesText(now.green)}`, `${count(now.certificates)}, for ${tonnesText(now.green)}`)],
+    ...(now.outside === 0n ? [] : [[say('外部碳信用', 'Outside credits'), tonnesText(now.outside)] as [string, string]]),
     [say('注销的减排量', 'Retired grams'), tonnesText(now.retired)],
     ...(now.givers === null ? [] : [[say('捐赠减排量的人', 'People who gave grams'), count(now.givers)] as [string, string]]),
   ];

@@ -21,6 +21,7 @@ const fields = (): Field<Inventory>[] => [
   { name: say('注销抵消（克）', 'Covered by retirements (g)'), plain: ({ retired }) => retired },
   { name: say('核查', 'Verified by'), plain: ({ verifier }) => verifier },
   { name: say('状态', 'State'), plain: ({ state }) => state },
+  { name: say('外部碳信用抵消（克）', 'Covered by outside credits (g)'), plain: ({ outside }) => outside },
 ];
 
 function Inventories({ query }: Place): View {

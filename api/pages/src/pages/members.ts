@@ -119,7 +119,7 @@ function factsOf(member: Member, founder: { name: unknown; region: string } | un
     { name: say('简称', 'Short name'), shown: html`<code>${member.member}</code>` },
     { name: say('表决权', 'Vote'), shown: member.governs ? say('有', 'yes') : say('没有', 'no') },
     ...member.obligations.map(({ scheme, owed }) => ({ name: say('还要补偿', 'Still owes'), shown: `${massText(owed)} (${scheme})` })),
-    { name: say('签名用的密钥', 'Keys for signing'), shown: member.keys.map((key) => html`<div><code>${key.keyid}</code> ${time(key.from)}</div>`) },
+    { name: say('签名用的密钥', 'Keys for signing'), shown: member.keys.map((key) => html`<div><code>${key.keyid}</code> ${time(key.from)}${key.types && html`<br /><small data-service>${say('服务密钥，只能签署：', 'Service key, signs only: ')}${key.types.join(', ')}</small>`}</div>`) },
   ];
 }
 

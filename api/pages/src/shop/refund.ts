@@ -19,6 +19,12 @@ interface Refunding {
 export const mayRefund = ({ refundLimit }: Till, state: Redemption['state']): boolean =>
   refundLimit !== '0' && (state === 'confirmed' || state === 'partly_refunded');
 
+/** The units that a refund of these points pays for, together with the fractions left by earlier ones. */
+function unitsPaidBy({ quantity, confirmed, refunded }: Redemption, points: string): number {
+  const unitsOf = (paid: bigint): number => Number((paid * BigInt(quantity)) / BigInt(confirmed));
+  return /^\d+$/.test(points) ? unitsOf(BigInt(refunded) + BigInt(points)) - unitsOf(BigInt(refunded)) : 0;
+}
+
 function send({ till, redemption, sent }: Refunding, bought: Redemption, form: FormData): void {
   const same = onItsWay(redemption) ?? unseenRefund(redemption);
   if (same) {
@@ -27,9 +33,11 @@ function send({ till, redemption, sent }: Refunding, bought: Redemption, form: F
   }
   const points = String(form.get('points'));
   const stock = form.get('stock') ? ('return' as const) : ('write_off' as const);
-  const { title, quantity } = bought;
+  const { title } = bought;
+  const quantity = Math.max(1, unitsPaidBy(bought, points));
   const about = { act: 'refund' as const, title, quantity, points, redemption };
-  const body = { redemption, points, stock, reason: '' };
+  const returned = till.refundsUnits ? { units: Number(form.get('units')) } : { stock };
+  const body = { redemption, points, ...returned, reason: '' };
   sent(till.send(`/v1/redemptions/${redemption}/refund`, 'redemption.refund', body, about));
 }
 
@@ -51,7 +59,20 @@ function Warnings({ voucher, refunded, confirmed, steps }: Redemption): View {
     </p>`}`;
 }
 
-/** The ledger returns stock only with the refund that completes a purchase, and then all of its units. */
+/** Follows the points until the cashier types a number. */
+function Units({ bought, points, hasStock }: { bought: Redemption; points: string; hasStock: boolean }): View {
+  const [typed, setTyped] = useState<string | null>(null);
+  const most = bought.quantity - bought.returned;
+  const paid = Math.min(most, unitsPaidBy(bought, points));
+  if (!hasStock) return html`<input name="units" type="hidden" value=${paid} />`;
+  return html`<label>
+    ${say('收回几份，可以再次售出', 'Units that are back and can be sold again')}
+    <input name="units" type="number" required min="0" max=${most} value=${typed ?? (bought.voucher?.used_at ? 0 : paid)}
+      onInput=${(event: Event) => setTyped((event.currentTarget as HTMLInputElement).value)} />
+  </label>`;
+}
+
+/** Before rules 4, the ledger returns stock only with the refund that completes a purchase, and then all of its units. */
 function Stock({ bought, isPartial }: { bought: Redemption; isPartial: boolean }): View {
   const { quantity, refunded, voucher } = bought;
   if (isPartial) {
@@ -88,7 +109,7 @@ function Form({ bought, hasStock, ...refunding }: Refunding & { bought: Redempti
     send(refunding, bought, new FormData(event.currentTarget as HTMLFormElement));
   };
   return html`<form class="refund" onSubmit=${submit}>
-    <h2>${say('退款：', 'Refund: ')}${goods(bought.title, bought.quantity)}</h2>
+    <h2>${say('退款：', 'Refund: ')}${goods(bought.title, bought.remaining)}</h2>
     <p class="soft">
       ${say('最晚 ', 'Until ')}${time(bought.refund_until)}
       ${till.refundLimit && html` · ${say('本机每天最多', 'this till: a day at most')} ${pointsText(till.refundLimit)}`}
@@ -99,7 +120,9 @@ function Form({ bought, hasStock, ...refunding }: Refunding & { bought: Redempti
       <input name="points" required inputmode="numeric" pattern="[1-9][0-9]*" value=${points}
         onInput=${(event: Event) => setPoints((event.currentTarget as HTMLInputElement).value)} />
     </label>
-    ${hasStock ? html`<${Stock} bought=${bought} isPartial=${isPartial} />` : html`<input name="stock" type="hidden" value="on" />`}
+    ${till.refundsUnits
+      ? html`<${Units} bought=${bought} points=${points} hasStock=${hasStock} />`
+      : hasStock ? html`<${Stock} bought=${bought} isPartial=${isPartial} />` : html`<input name="stock" type="hidden" value="on" />`}
     <button class="key">${say('退款', 'Refund')}</button>
     <button type="button" class="key quiet" onClick=${close}>${say('取消', 'Cancel')}</button>
   </form>`;

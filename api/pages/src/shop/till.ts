@@ -30,6 +30,8 @@ export interface Till {
   managesTills: boolean;
   /** Sees what all tills have sold. */
   seesAll: boolean;
+  /** Whether a refund names the units that return to the stock. */
+  refundsUnits: boolean;
   ledger: string;
   /** Signs what the owner has read. */
   signer: Key;
@@ -118,6 +120,9 @@ async function openTill(secret: Uint8Array): Promise<Till> {
   const mayManage = purposes.includes('command');
   const maySell = mayManage || purposes.includes('till');
   const seesAll = mayManage || purposes.includes('reader');
+  if (purposes.includes('service')) {
+    refuse(say('这是服务密钥，请使用收银台的密钥。', 'This is a service key. Use the key of a till.'));
+  }
   if (!maySell && !seesAll) {
     refuse(say('这个密钥只能投票。', 'This key only votes. Use the key of a till.'));
   }
@@ -126,6 +131,7 @@ async function openTill(secret: Uint8Array): Promise<Till> {
     ...{ key: key.id, shop, name: member.name, number: numberOf(key.id, member) },
     ...{ maySell, mayManage, seesAll, ledger, signer: key },
     managesTills: mayManage && (rules > 2 || member.acquirer !== null || purposes.includes('governor')),
+    refundsUnits: rules >= 4,
     refundLimit: mayManage ? null : (refund_limit ?? '0'),
     read: reader(key, ledger, shop),
     send: sender(key, ledger),

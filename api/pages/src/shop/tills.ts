@@ -28,6 +28,7 @@ function nameOfKey(row: MemberKey, member: Member): string {
   const number = numberOf(row.keyid, member);
   if (number) return tillText(number);
   if (row.purposes.includes('command') || row.purposes.includes('governor')) return say('店主', 'the owner');
+  if (row.types) return say('服务密钥', 'service key');
   return say('只看销售', 'reads the sales');
 }
 
@@ -66,7 +67,7 @@ function KeyRow({ till, member, row, done }: Row): View {
   const [isOpen, setOpen] = useState(false);
   const { from, until, refund_limit: limit } = row;
   const name = nameOfKey(row, member);
-  const isLimited = row.purposes.includes('till') || row.purposes.includes('reader');
+  const isLimited = !row.purposes.includes('command') && !row.purposes.includes('governor');
   const hasEnded = until !== null && until <= client.now();
   const end = (event: SubmitEvent): void => setAct(ending(row, name, fieldsOf(event)('reason')));
   return html`<li data-key=${row.keyid} class=${hasEnded ? 'ended' : ''}>

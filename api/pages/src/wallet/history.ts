@@ -26,7 +26,7 @@ function codeOf(wallet: Wallet, order: Order): string | null {
 function Voucher({ wallet, order }: { wallet: Wallet; order: Order }): View {
   const { isBusy, fault, run } = useWork();
   const code = codeOf(wallet, order);
-  const { quantity, voucher } = order;
+  const { remaining: quantity, voucher } = order;
   if (voucher?.used_at) {
     const used = time(voucher.used_at);
     return html`<small data-voucher="used">${say('券码', 'Voucher')} ${code && html`<code>${code}</code> · `}${say(`已于 ${used} 使用`, `used at ${used}`)}</small>`;

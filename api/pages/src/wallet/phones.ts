@@ -48,6 +48,13 @@ function Row({ wallet, phone, done }: { wallet: Wallet; phone: Phone; done: () =
       ${from && say(`${time(from)} 起`, `since ${time(from)}`)}
       ${until && say(`，${time(until)} 停用`, `, ends ${time(until)}`)}
     </small>
+    ${phone.vouched === false &&
+    html`<p data-unvouched>
+      ${say(
+        '这部手机可能受每日额度限制。向登记机构出示身份证明、账户编号和此密钥编号，即可解除：',
+        'A daily limit may apply to this phone. To lift it, show a registrar your ID, the number of your account and this key: ',
+      )}<code>${keyid}</code>
+    </p>`}
     ${!isThis &&
     html`<p class="buttons">
       <button data-stop=${keyid} onClick=${stop}>${say('丢失或被盗', 'Lost or stolen')}</button>
