@@ -63,7 +63,7 @@ bool needs_records(
         case BatchState::submitted:
             return true;
         case BatchState::issued:
-            return now <= row.issued_at + correction.ms_of(row) && is_correctable(reader, row);
+            return is_correctable(reader, row) && now <= row.issued_at + correction.ms_of(row);
         case BatchState::rejected:
         case BatchState::lapsed:
         case BatchState::revoked:

@@ -153,7 +153,7 @@ TimeMs correctable_until(const Reader& reader, const CommandId& id, const BatchR
 }
 
 bool is_correctable(const Reader& reader, const BatchRow& row) {
-    return row.state == BatchState::issued &&
+    return row.state == BatchState::issued && row.count > 0 &&
            (row.live > 0 || reader.get(schema::keeps_records(row.leaves.front())).has_value());
 }
 
