@@ -235,10 +235,10 @@ TEST(Leaf, IsOfVersion2IfEarlierReleasesCannotReadIt) {
 }
 
 TEST(Leaf, OfALaterVersionSaysWhatToInstall) {
-    const auto refused = read_leaf(R"({"leaf":3,"whatever":[]})");
+    const auto refused = read_leaf(R"({"leaf":4,"whatever":[]})");
     ASSERT_FALSE(refused);
     EXPECT_EQ(
-        refused.error().detail, "a leaf of version 3: install a release of Tanji that knows it"
+        refused.error().detail, "a leaf of version 4: install a release of Tanji that knows it"
     );
 }
 
