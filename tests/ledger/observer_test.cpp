@@ -1,13 +1,18 @@
+#include "ledger/base/rules.h"
 #include "ledger/carbon/activities/double_counting.h"
+#include "ledger/log/sample.h"
 #include "ledger/state/store/schema.h"
 #include "tests/ledger/public_sums.h"
+#include "tests/ledger/published_figures.h"
 #include "tests/ledger/script.h"
 
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <random>
+#include <regex>
 
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
 // An observer reads everything that is public of small random ledgers and tries to find single
@@ -19,10 +24,17 @@ using Story = std::vector<std::string>;
 
 constexpr std::size_t people = 8;
 
+Tag tag_named(const std::string& ride) {
+    return *Tag::from(sha256("tag\n", ride).view());
+}
+
 // A small ledger, and what everybody can read of it.
 class Town {
 public:
-    Town(std::uint64_t rules, std::size_t crowd) : script_(rules), crowd_(crowd) {
+    Town(std::uint64_t rules, std::size_t crowd)
+        : script_(rules),
+          crowd_(crowd),
+          has_figures_(publish_figures(rules)) {
         for (const char* line :
              {"scheme sz-ph issues credits registrar registry reserve_ppm 100000",
               "member mall merchant",
@@ -49,31 +61,46 @@ public:
             script_.line(first);
         }
         const bool taken = is_directive || script_.row(first).ok();
-        public_.read(*script_.world().view());
+        const auto view = script_.world().view();
+        has_figures_ ? figures_.read(*view) : public_.read(*view);
         if (taken && end != std::string::npos) {
             run(line.substr(end + 2));
         }
         return taken;
     }
 
-    std::optional<FewPeople> find_few() const {
-        return find_few_people(public_.sums(), public_.rides(), crowd_);
+    std::optional<FewPeople> find_few() const { return find_few_people(sums(), rides(), crowd_); }
+    bool has_figures() const { return has_figures_; }
+    const std::vector<PublicSum>& sums() const {
+        return has_figures_ ? figures_.sums() : public_.sums();
     }
-    const PublicSums& public_sums() const { return public_; }
+    const Rides& rides() const { return has_figures_ ? figures_.rides() : public_.rides(); }
+    // How many sums have corrections in them.
+    std::size_t booked() const {
+        const auto subtracts = [](const PublicSum& sum) {
+            return std::ranges::any_of(sum.tenths, [](const auto& ride) {
+                return ride.second < 0;
+            });
+        };
+        return has_figures_ ? static_cast<std::size_t>(std::ranges::count_if(sums(), subtracts))
+                            : public_.booked();
+    }
     Script& script() { return script_; }
 
 private:
     Script script_;
     std::size_t crowd_;
+    bool has_figures_;
     PublicSums public_;
+    PublishedFigures figures_;
 };
 
 // Writes a random story, line by line. Each line depends on what happened before.
 class Storyteller {
 public:
-    Storyteller(std::uint64_t seed, std::size_t crowd)
+    Storyteller(std::uint64_t seed, std::uint64_t rules, std::size_t crowd)
         : random_(seed),
-          town_(newest_rules, crowd),
+          town_(rules, crowd),
           crowd_(crowd) {}
 
     // Returns the lines that the ledger took.
@@ -109,7 +136,8 @@ private:
             return attest(any_of(open));
         }
         if (!issued.empty() && what < 70) {
-            return revoke(any_of(issued));
+            return town_.has_figures() && chance(50) ? correct(any_of(issued))
+                                                     : revoke(any_of(issued));
         }
         return what < 77 ? retire() : what < 82 ? redeem() : what < 88 ? "later 9 hours" : submit();
     }
@@ -131,14 +159,16 @@ private:
         );
     }
 
-    // Rides of at least a crowd, and some that were reported before and are free again.
+    // Rides of at least k people, or under rules 4 of any number, and some that were reported
+    // before and are free again.
     std::string submit() {
         std::vector<std::string> who;
         for (std::size_t i = 1; i <= people; ++i) {
             who.push_back(fmt::format("c{}", i));
         }
         std::ranges::shuffle(who, random_);
-        who.resize(crowd_ + pick(people - crowd_ + 1));
+        const std::size_t fewest = town_.has_figures() ? 1 : crowd_;
+        who.resize(fewest + pick(people - fewest + 1));
         std::string rides;
         for (const auto& [name, ride] : rides_) {
             rides += is_free(name) && chance(40) ? ride + ", " : "";
@@ -157,6 +187,36 @@ private:
             providers_.size(),
             rides,
             chance(75) ? " programme=points" : ""
+        );
+    }
+
+    // Doubles some rides of the batch.
+    std::string correct(const std::string& batch) {
+        const auto view = town_.script().world().view();
+        const auto records = *view->records(*find_batch(*view, id_named(batch)));
+        const auto results = find_results(*view, id_named(batch)).records;
+        std::vector<std::string> rides;
+        for (const auto& [name, ride] : rides_) {
+            const auto found = std::ranges::find(records, tag_named(name), &Record::tag);
+            const auto index = static_cast<std::size_t>(found - records.begin());
+            if (found != records.end() && results[index].later == StoredResult::Later::nothing &&
+                (rides.empty() || chance(30))) {
+                const std::string name_and_account =
+                    ride.substr(0, ride.find(' ', name.size() + 1));
+                rides.push_back(fmt::format("{} {} g", name_and_account, 2 * found->inputs.front())
+                );
+            }
+        }
+        if (rides.empty()) {
+            return "tick";
+        }
+        providers_.push_back(find_batch(*view, id_named(batch))->provider);
+        return fmt::format(
+            "{} submit B{} giant {} replaces {} programme=points",
+            providers_.back(),
+            providers_.size(),
+            fmt::join(rides, ", "),
+            batch
         );
     }
 
@@ -207,9 +267,12 @@ private:
 
     // Whether the ride was reported, and can be reported again.
     bool is_free(const std::string& name) {
-        const Tag tag = *Tag::from(sha256("tag\n", name).view());
+        const Tag tag = tag_named(name);
         const auto taken = load<ClaimedBy>(*town_.script().world().view(), schema::event(tag));
-        const Rides& known = town_.public_sums().rides();
+        if (town_.has_figures()) {
+            return !taken || taken->is_free();
+        }
+        const Rides& known = town_.rides();
         const auto ride = known.find(tag.hex());
         return ride != known.end() && !ride->second.is_false && (!taken || taken->is_free());
     }
@@ -276,7 +339,7 @@ struct Seen {
     std::size_t booked = 0;
     std::size_t fewest = people;  // behind one sum
 
-    void add(const PublicSums& all) {
+    void add(const Town& all) {
         ++ledgers;
         sums += all.sums().size();
         booked += all.booked();
@@ -289,17 +352,18 @@ std::uint64_t from_environment(const char* name, std::uint64_t otherwise) {
     return given != nullptr ? std::strtoull(given, nullptr, 10) : otherwise;
 }
 
-TEST(Observer, FindsNobodyUnderRules3) {
+void expect_nobody_found(std::uint64_t rules) {
     const std::uint64_t first = from_environment("TANJI_SEED", 1);
-    const std::uint64_t ledgers = from_environment("TANJI_LEDGERS", 12);
+    const std::uint64_t ledgers = from_environment("TANJI_LEDGERS", 6);
     Seen seen;
-    for (std::uint64_t seed = first; seed < first + ledgers && !HasFailure(); ++seed) {
+    for (std::uint64_t seed = first; seed < first + ledgers && !testing::Test::HasFailure();
+         ++seed) {
         const std::size_t crowd = 2 + seed % 3;
-        Storyteller teller(seed, crowd);
+        Storyteller teller(seed, rules, crowd);
         const Story story = teller.play(36);
-        seen.add(teller.town().public_sums());
+        seen.add(teller.town());
         if (teller.town().find_few()) {
-            ADD_FAILURE() << "TANJI_SEED=" << seed << "\n" << shortest(story, newest_rules, crowd);
+            ADD_FAILURE() << "TANJI_SEED=" << seed << "\n" << shortest(story, rules, crowd);
         }
         if (seen.ledgers % 100 == 0) {
             std::printf("%zu ledgers\n", seen.ledgers);
@@ -315,6 +379,84 @@ TEST(Observer, FindsNobodyUnderRules3) {
         seen.booked,
         seen.fewest
     );
+}
+
+TEST(Observer, FindsNobodyUnderRules3) {
+    expect_nobody_found(3);
+}
+
+TEST(Observer, FindsNobodyUnderRules4) {
+    expect_nobody_found(4);
+}
+
+// One commuter's batch of 40 equal rides, attested from a sample with this version of the verdict.
+struct SampledBatch {
+    static constexpr std::size_t rides = 40;
+
+    SampledBatch(Amount grams, std::uint64_t version) {
+        Town town(4, 3);
+        std::vector<std::string> records;
+        for (std::size_t i = 0; i < rides; ++i) {
+            records.push_back(fmt::format("r{} c1 {} g", i, grams));
+        }
+        EXPECT_TRUE(
+            town.run(fmt::format("szmetro submit B1 giant {} days", fmt::join(records, ", ")))
+        );
+        World& world = town.script().world();
+        const CommandId id = id_named("B1");
+        const Bytes text =
+            draw_text(world.ledger_id(), id, find_batch_sample(*world.view(), id)->records_root);
+        const VrfKey key = draw_key_named("verico");
+        seed = draw_seed(*check_vrf(key.public_key(), text, key.prove(text)));
+        const std::string how =
+            version == 2 ? R"("looked":)" + looked(grams) : R"("method":"sample")";
+        EXPECT_TRUE(town.run(fmt::format(
+            R"(verico as activity.attest/{} {{"batch":"{}","verdict":"accept","except":[],{},"draw":"{}","level":"limited","statement":"fine","report":"{}"}})",
+            version,
+            id.hex(),
+            how,
+            key.prove(text).hex(),
+            hash_named("report").hex()
+        )));
+        const auto view = world.view();
+        log = *view->leaf_text(view->head().size - 2) + *view->leaf_text(view->head().size - 1);
+    }
+
+    // The records that the plan draws if each ride has so many grams. Anyone can compute the seed.
+    std::string looked(Amount grams) const {
+        const std::vector<Amount> micrograms(rides, grams * 1'000'000);
+        const auto drawn = draw_grams(seed, micrograms, sample_plan.front().draws);
+        std::vector<std::string> ranges;
+        for (const std::uint32_t record : std::set(drawn.begin(), drawn.end())) {
+            ranges.push_back(fmt::format("[{0},{0}]", record));
+        }
+        return fmt::format("[{}]", fmt::join(ranges, ","));
+    }
+    // The lengths whose draw is in the log.
+    std::vector<Amount> lengths_found() const {
+        std::vector<Amount> found;
+        for (Amount grams = 300; grams < 400; ++grams) {
+            if (log.contains(looked(grams))) {
+                found.push_back(grams);
+            }
+        }
+        return found;
+    }
+    std::string without_hashes() const {
+        return std::regex_replace(log, std::regex("[0-9A-Za-z+/=]{32,}"), "#");
+    }
+
+    Hash seed;
+    std::string log;  // its two leaves
+};
+
+// The list in version 2 gives the total away, so nodes refuse that version. With version 3, the
+// logs of two totals differ only in hashes.
+TEST(Observer, FindsNoTotalInTheDraw) {
+    EXPECT_EQ(SampledBatch(347, 2).lengths_found(), std::vector<Amount>{347});
+    const SampledBatch batch(347, 3);
+    EXPECT_EQ(batch.lengths_found(), std::vector<Amount>());
+    EXPECT_EQ(batch.without_hashes(), SampledBatch(382, 3).without_hashes());
 }
 
 // Two providers report one ride. The sums of the second batch, with and without it, tell its

@@ -56,7 +56,8 @@ Status audit_records(
     std::span<const Leaf> leaves,
     ViewedBatches& batches,
     const std::set<CommandId>& unreadable,
-    std::uint64_t* recomputed
+    std::uint64_t* recomputed,
+    std::uint64_t* figures
 ) {
     RecordsReplay replay(batches, sha256("a secret"));
     std::uint64_t rules = batches.first_rules();
@@ -71,7 +72,7 @@ Status audit_records(
         }
         const BatchHeader header = *header_in(leaf);
         if (unreadable.contains(leaf.id)) {
-            replay.leave_out(index, leaf.id, header);
+            replay.leave_out(index, leaf.id, header, batches.methodology(header.methodology));
             continue;
         }
         auto computed = batches.records(leaf.id, header);
@@ -88,6 +89,9 @@ Status audit_records(
         if (recomputed != nullptr) {
             *recomputed += *fed ? count : 0;
         }
+    }
+    if (figures != nullptr) {
+        *figures = replay.figures();
     }
     return {};
 }

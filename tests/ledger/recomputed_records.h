@@ -34,12 +34,14 @@ private:
     std::map<std::string, std::unique_ptr<const Methodology>> methodologies_;
 };
 
-// Audits all leaves. `unreadable` are batches that the auditor may not read.
+// Audits all leaves. `unreadable` are batches that the auditor may not read. The counters
+// get the records and figures that were recomputed.
 Status audit_records(
     std::span<const Leaf> leaves,
     ViewedBatches& batches,
     const std::set<CommandId>& unreadable = {},
-    std::uint64_t* recomputed = nullptr
+    std::uint64_t* recomputed = nullptr,
+    std::uint64_t* figures = nullptr
 );
 std::vector<Leaf> leaves_of(const View& view);
 

@@ -270,9 +270,7 @@ void Script::run_file(const std::string& path) {
     EXPECT_TRUE(founded_) << path << " does nothing";
     if (!planted_) {
         world_.expect_replay_is_equal();
-        if (!publish_figures(world_.view()->head().rules)) {
-            world_.expect_audit_agrees();
-        }
+        world_.expect_audit_agrees();
         expect_records_agree(*world_.view());
     }
 }

@@ -1,7 +1,9 @@
 #include "tests/ledger/world.h"
 
 #include "ledger/base/messages.h"
+#include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/points/clearing.h"
 #include "ledger/carbon/points/points_book.h"
@@ -264,14 +266,16 @@ void add_debt(
     owns.second -= value;
 }
 
-void expect_points_agree(const View& view, const PointsReplay& replay) {
+void expect_points_agree(const View& view, const PointsReplay& replay, bool has_figures) {
     for (const Programme& programme : find_programmes(view)) {
         const auto found = replay.supply().find(programme.slug);
         PointsSupply seen = found == replay.supply().end() ? PointsSupply{} : found->second;
         PointsSupply supply = find_points(view, programme.slug).value_or(PointsSupply{});
         for (int i = 0; i <= static_cast<int>(PointsBucket::revoked); ++i) {
             const auto bucket = static_cast<PointsBucket>(i);
-            EXPECT_EQ(seen[bucket], supply[bucket]) << programme.slug << " " << name_of(bucket);
+            if (!has_figures || bucket == PointsBucket::held || bucket == PointsBucket::redeemed) {
+                EXPECT_EQ(seen[bucket], supply[bucket]) << programme.slug << " " << name_of(bucket);
+            }
         }
         EXPECT_TRUE(seen.conserved()) << programme.slug;
     }
@@ -308,23 +312,37 @@ void World::expect_audit_agrees() const {
         ASSERT_TRUE(owed) << owed.error().detail << "\n" << text;
     }
     EXPECT_EQ(replay.leaves(), view->head().size);
+    const std::uint64_t rules = replay.rules_at(replay.leaves());
+    EXPECT_EQ(replay.classes().size(), find_classes(*view).size());
     for (const auto& [name, supply] : find_classes(*view)) {
         const auto found = replay.classes().find(name);
         ASSERT_NE(found, replay.classes().end()) << name;
+        EXPECT_EQ(found->second.retired, supply.retired) << name;
+        if (publish_figures(rules)) {
+            const ClassFigures figures = find_class_figures(*view, name).value_or(ClassFigures{});
+            EXPECT_EQ(found->second.issued, figures.issued) << name;
+            EXPECT_EQ(found->second.reversed, figures.revoked) << name;
+            continue;
+        }
         EXPECT_EQ(found->second.issued, supply.issued) << name;
         EXPECT_EQ(found->second.held, supply.held) << name;
         EXPECT_EQ(found->second.reserved, supply.reserved) << name;
-        EXPECT_EQ(found->second.retired, supply.retired) << name;
         EXPECT_EQ(found->second.reversed, supply.reversed) << name;
         EXPECT_TRUE(found->second.conserved()) << name;
     }
-    expect_points_agree(*view, replay.points());
+    expect_points_agree(*view, replay.points(), publish_figures(rules));
     for (const MemberObligation& debt : find_obligations(*view)) {
-        EXPECT_EQ(replay.owed().at({debt.scheme, debt.member}), debt.obligation.owed);
+        const auto found = replay.owed().find({debt.scheme, debt.member});
+        const Amount seen = found != replay.owed().end() ? found->second : 0;
+        EXPECT_EQ(
+            publish_figures(rules) ? whole_tonnes(seen) : seen, public_debt(debt.obligation, rules)
+        );
     }
     for (const auto& [id, batch] : replay.batches()) {
         EXPECT_EQ(batch.state, name_of(find_batch(*view, id)->state)) << id.hex();
-        EXPECT_EQ(batch.grams, find_batch(*view, id)->grams) << id.hex();
+        const auto figure = find_batch_figure(*view, id);
+        const bool is_in_leaf = !figure || figure->is_older;
+        EXPECT_EQ(batch.grams, is_in_leaf ? find_batch(*view, id)->grams : 0) << id.hex();
     }
 }
 

@@ -2,6 +2,7 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/rules.h"
+#include "ledger/carbon/methodology/methodology.h"
 #include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/parties/permission.h"
@@ -11,6 +12,8 @@
 #include "ledger/verify/audit/replay_leaf.h"
 
 #include <algorithm>
+#include <iterator>
+#include <utility>
 
 namespace tanji::ledger {
 namespace {
@@ -39,7 +42,7 @@ std::array<std::string, 2> possible_classes(const BatchHeader& header, std::uint
 }
 
 // The leaf says how many micrograms count. From rules 3 on, it says how many accounts have records
-// that count, and there have to be enough of them.
+// that count. Under rules 3 there have to be enough of them.
 Status check_sums(const Leaf& leaf, const Reader& state, std::uint64_t rules) {
     const Effects& effects = leaf.effects;
     if (effects.accounts.has_value() != enforce_k_anonymity(rules) ||
@@ -53,7 +56,7 @@ Status check_sums(const Leaf& leaf, const Reader& state, std::uint64_t rules) {
         return inconsistent("it has more accounts than records that count");
     }
     const std::uint64_t min = anonymity_threshold(state);
-    if (min > 1 && *effects.accounts < min) {
+    if (wait_for_crowds(rules) && min > 1 && *effects.accounts < min) {
         return inconsistent("it has {} accounts, and {} are needed", *effects.accounts, min);
     }
     return {};
@@ -124,6 +127,11 @@ Status Replay::feed(const Leaf& leaf) {
     return {};
 }
 
+std::uint64_t Replay::rules_at(LeafIndex index) const {
+    const auto later = rules_.upper_bound(index);
+    return later == rules_.begin() ? first_genesis(genesis_).rules : std::prev(later)->second;
+}
+
 // Checks that blocks and time never go back, that positions count up from 0 in each block, and that
 // no id occurs twice.
 Status Replay::feed_order(const Leaf& leaf) {
@@ -163,15 +171,35 @@ Status Replay::feed_applied(const Leaf& leaf) {
         return feed_genesis(leaf);
     }
     governance_.begin_block(leaf.block);
+    const std::uint64_t rules = governance_.rules();
+    if (rules != rules_at(leaves_)) {
+        rules_.emplace(leaves_, rules);
+    }
+    TRY(feed_effects(leaf));
+    const auto id = batch_lowered_by(leaf);
+    const auto lowered = id ? batches_.find(*id) : batches_.end();
+    if (id && lowered == batches_.end()) {
+        return inconsistent("it takes grams from a batch that was never submitted");
+    }
+    if (publish_figures(rules) && leaf.effects.obligation) {
+        TRY(feed_rounded_debt(leaf, id ? &lowered->second : nullptr));
+    }
+    TRY(figures_.feed(leaf, rules));
+    return leaf.effects.retirement ? feed_retirement(leaf) : Status();
+}
+
+Status Replay::feed_effects(const Leaf& leaf) {
+    const bool is_verdict = leaf.type == "activity.attest";
+    if ((is_verdict && leaf.leaf_class != LeafClass::open) ||
+        (leaf.effects.replaced && !is_verdict)) {
+        return inconsistent("only an open verdict can issue or replace records");
+    }
     const bool decides = GovernanceReplay::concerns(leaf);
     if (!decides) {
         TRY(governance_.check_signers(leaf));
     }
-    TRY(feed_moves(leaf));
+    TRY(publish_figures(governance_.rules()) ? Status() : feed_moves(leaf));
     TRY(points_.feed(leaf, governance_.rules()));
-    if (leaf.effects.retirement) {
-        TRY(feed_retirement(leaf));
-    }
     if (decides) {
         TRY(governance_.feed(leaf, leaves_));
         if (const auto action = governance_.executed_action(leaf)) {
@@ -281,7 +309,9 @@ Status Replay::feed_document(const Leaf& leaf, const JsonValue& body, Documents&
     std::string text = body.text_in("document");
     const auto document = parse_tolerant_json(text);
     const bool net = document && document->text_in("negative") == "net";
-    documents.emplace(effect->ref, Document{effect->digest, net, std::move(text)});
+    const auto read = &documents == &methodologies_ ? read_methodology(text) : Methodology();
+    const int offset = read ? read->utc_offset_minutes : 0;
+    documents.emplace(effect->ref, Document{effect->digest, net, offset, std::move(text)});
     return {};
 }
 
@@ -303,6 +333,9 @@ Status Replay::feed_retirement(const Leaf& leaf) {
 
 // `change` is added to the debt. It is negative.
 Status Replay::feed_obligation(const Leaf& leaf, Amount change) {
+    if (publish_figures(governance_.rules())) {
+        return {};  // feed_rounded_debt() checks it
+    }
     const ObligationEffect& effect = *leaf.effects.obligation;
     Amount& owed = owed_[{effect.scheme, effect.member}];
     if (owed + change < 0 || effect.owed != owed + change) {
@@ -310,6 +343,22 @@ Status Replay::feed_obligation(const Leaf& leaf, Amount change) {
     }
     owed = effect.owed;
     return {};
+}
+
+// From rules 4 on, a leaf shows a debt when its whole tonnes change. It grows only by a loss of the
+// provider's batch, and falls only by a cancellation, which a vote can execute.
+Status Replay::feed_rounded_debt(const Leaf& leaf, const Batch* lowered) {
+    const ObligationEffect& effect = *leaf.effects.obligation;
+    const Amount before =
+        whole_tonnes(std::exchange(owed_[{effect.scheme, effect.member}], effect.owed));
+    const bool is_explained =
+        lowered != nullptr
+            ? effect.owed > before && effect.member == lowered->provider &&
+                  effect.scheme == lowered->scheme
+            : effect.owed < before && (leaf.type == "credit.cancel" || leaf.effects.proposal);
+    return is_explained && effect.is_rounded && effect.owed == whole_tonnes(effect.owed)
+               ? Status()
+               : inconsistent("{} cannot owe {} after {}", effect.member, effect.owed, before);
 }
 
 Status Replay::feed_attest(const Leaf& leaf, const Command& command) {
@@ -344,20 +393,48 @@ Status Replay::feed_attest(const Leaf& leaf, const Command& command) {
         return inconsistent("batch {} is {} after that verdict", id->hex(), effect->state);
     }
     batch.state = effect->state;
-    return rejected ? Status() : feed_issue(leaf, batch);
+    if (leaf.effects.replaced.has_value() != (batch.replaces && !rejected)) {
+        return inconsistent("an accepted correction, and no other verdict, replaces records");
+    }
+    if (leaf.effects.replaced) {
+        return feed_replaced(leaf, batch);
+    }
+    return rejected || publish_figures(governance_.rules()) ? Status() : feed_issue(leaf, batch);
+}
+
+Status Replay::feed_replaced(const Leaf& leaf, const Batch& batch) {
+    const ReplacedEffect& effect = *leaf.effects.replaced;
+    Batch& old = batches_.at(*batch.replaces);
+    const bool is_possible =
+        effect.records == 0
+            ? effect.state == old.state && !leaf.effects.allocations
+            : old.state == "issued" && (effect.state == "issued" || effect.state == "revoked");
+    if (effect.batch != *batch.replaces || effect.records > batch.count || !is_possible) {
+        return inconsistent(
+            "it cannot replace {} records of batch {}", effect.records, effect.batch.hex()
+        );
+    }
+    old.state = effect.state;
+    return {};
 }
 
 // Checks that the verifier could not choose its sample (docs/rules.md, activity.attest). Version 1
 // of an attestation proves nothing about it, so only batches of rules 1 and 2 may have one. A
 // rejection needs no proof, and the ledger ignores the one of a verifier that had no draw key when
-// the batch came.
+// the batch came. Version 3 has a draw only if its method is `sample`.
 Status Replay::check_draw(const Leaf& leaf, const Command& command, const Batch& batch) {
-    if (batch.proves_sample != (command.version == 2)) {
+    if (batch.proves_sample != (command.version != 1) ||
+        (command.version == 3 && !name_attestation_method(governance_.rules()))) {
         return inconsistent(
             "its verdict has version {}, which its batch does not allow", command.version
         );
     }
-    if (!batch.proves_sample) {
+    const std::string method = command.body.text_in("method");
+    if (method == "program" && reviewers_of(governance_.state(), batch.scheme) != 0) {
+        return inconsistent("a program attested it, but scheme {} needs a review", batch.scheme);
+    }
+    if (!batch.proves_sample ||
+        (command.version == 3 && (method == "all" || method == "program"))) {
         return {};
     }
     const Signed signing(governance_.state(), leaf);
@@ -394,7 +471,6 @@ Status Replay::feed_issue(const Leaf& leaf, Batch& batch) {
     }
     TRY(points_.feed_award(leaf, batch.programme, issue->points));
     batch.grams = issue->grams;
-    batch.issue_rules = governance_.rules();
     const auto scheme = find_scheme(governance_.state(), batch.scheme);
     const Amount reserved = moved(leaf, "issued", "reserved");
     const Amount booked = moved(leaf, "issued", "held") + reserved;
@@ -447,6 +523,9 @@ Status Replay::feed_revoke(const Leaf& leaf, const Command& command) {
         return inconsistent("batch {} was {}, not issued", id->hex(), batch.state);
     }
     batch.state = effect->state;
+    if (publish_figures(governance_.rules())) {
+        return {};
+    }
     const Amount reversed = moved(leaf, "held", "reversed") + moved(leaf, "reserved", "reversed");
     Amount taken = reversed;
     if (const auto& owed = leaf.effects.obligation) {
@@ -514,7 +593,8 @@ Status Replay::feed_lapse(const Leaf& leaf) {
 Status Replay::feed_submit(const Leaf& leaf) {
     const std::uint64_t rules = governance_.rules();
     TRY_ASSIGN(const auto header, header_in(leaf));
-    if ((header.version() == 2) != enforce_k_anonymity(rules)) {
+    if ((header.version() != 1) != enforce_k_anonymity(rules) ||
+        (header.replaces && !correct_atomically(rules))) {
         return inconsistent("its header does not have the form of rules {}", rules);
     }
     const auto methodology = methodologies_.find(header.methodology);
@@ -547,6 +627,15 @@ Status Replay::feed_submit(const Leaf& leaf) {
         );
     }
     Batch batch;
+    if (header.replaces) {
+        const auto old = batches_.find(*header.corrects);
+        if (old == batches_.end() || old->second.state != "issued" ||
+            old->second.provider != header.provider || header.count > old->second.count) {
+            return inconsistent("{} has no issued batch that it could correct", header.provider);
+        }
+        batch.replaces = header.corrects;
+    }
+    figures_.add_batch(leaf.id, cell_of_submission(header, methodology->second.utc_offset_minutes));
     batch.state = state->state;
     batch.provider = header.provider;
     batch.scheme = header.scheme;

@@ -1,8 +1,9 @@
 // The public audit: replays the transparency log from leaf 0, recomputes its totals, and refuses
 // the first leaf that contradicts the earlier ones. It checks order and unique ids, members'
 // signatures, governance, the life cycle of batches with their sampling proofs, and the
-// conservation of credits and points. It uses public data only, so records and accounts stay
-// hidden; replay_records.h audits those. The caller verifies the leaves against a checkpoint.
+// conservation of credits and points, or from rules 4 on their figures (replay_figures.h). It uses
+// public data only, so records and accounts stay hidden; replay_records.h audits those. The caller
+// verifies the leaves against a checkpoint.
 
 #pragma once
 
@@ -16,6 +17,7 @@
 #include "ledger/log/batch.h"
 #include "ledger/log/command.h"
 #include "ledger/log/leaf.h"
+#include "ledger/verify/audit/replay_figures.h"
 #include "ledger/verify/audit/replay_governance.h"
 #include "ledger/verify/audit/replay_points.h"
 
@@ -59,18 +61,19 @@ public:
         std::optional<Int128> counted_ug;    // until rules 2
         std::uint32_t count = 0;
         Hash records_root;
-        LeafIndex submitted = 0;        // the leaf of its submission
-        bool proves_sample = false;     // whether its attestation has to prove the draw
-        std::uint64_t issue_rules = 0;  // under which it was issued
-        Amount grams = 0;               // grams at issue
-        Amount revoked = 0;             // grams revoked since, under rules 1 and 2
+        LeafIndex submitted = 0;            // the leaf of its submission
+        bool proves_sample = false;         // whether its attestation has to prove the draw
+        std::optional<CommandId> replaces;  // the batch that it corrects in one step
+        Amount grams = 0;                   // grams at issue, until rules 3
+        Amount revoked = 0;                 // grams revoked since, under rules 1 and 2
     };
 
     // REQUIRES: `genesis` belongs to the log and outlives this object.
     explicit Replay(const Genesis& genesis)
         : genesis_(genesis),
           governance_(genesis),
-          points_(governance_.state()) {}
+          points_(governance_.state()),
+          figures_(governance_.state(), classes_) {}
 
     // REQUIRES: `leaf` is leaf number `leaves()` and has passed check_leaf. Do not use the object
     // after a refusal.
@@ -83,10 +86,16 @@ public:
     std::uint64_t records() const { return records_; }
     // The number of attestations that prove with which key their sample was drawn.
     std::uint64_t draws() const { return draws_; }
-    // Where the grams of each class are.
-    const std::map<std::string, ClassSupply, std::less<>>& classes() const { return classes_; }
+    // The rules under which a leaf was made. REQUIRES: it was fed, and its command was applied.
+    std::uint64_t rules_at(LeafIndex index) const;
+    // The number of figures, from rules 4 on.
+    std::uint64_t figures() const { return figures_.count(); }
+    // Where the grams of each class are. From rules 4 on, `issued` and `reversed` grow by the
+    // figures, and only the sum of `held` and `reserved` has a meaning: the published grams that
+    // are not retired. It can be negative.
+    const FiguresReplay::Classes& classes() const { return classes_; }
     const std::map<CommandId, Batch>& batches() const { return batches_; }
-    // Owed grams by (scheme, member).
+    // Owed grams by (scheme, member). From rules 4 on, only their whole tonnes count.
     const std::map<std::pair<std::string, std::string>, Amount>& owed() const { return owed_; }
     // The text of a published document. REQUIRES: a batch that was fed names it.
     const std::string& methodology_text(const std::string& ref) const {
@@ -110,13 +119,15 @@ public:
 private:
     struct Document {
         Hash digest;
-        bool net = false;  // for a methodology: losses are offset against gains
+        bool net = false;            // for a methodology: losses are offset against gains
+        int utc_offset_minutes = 0;  // of a methodology
         std::string text;
     };
     using Documents = std::map<std::string, Document, std::less<>>;  // by ref
 
     Status feed_order(const Leaf& leaf);
     Status feed_refused(const Leaf& leaf) const;
+    Status feed_effects(const Leaf& leaf);
     Status feed_applied(const Leaf& leaf);
     Status feed_genesis(const Leaf& leaf) const;
     Status feed_open(const Leaf& leaf, const Command& command);
@@ -128,6 +139,8 @@ private:
     Status feed_document(const Leaf& leaf, const JsonValue& body, Documents& documents);
     Status feed_retirement(const Leaf& leaf);
     Status feed_obligation(const Leaf& leaf, Amount change);
+    Status feed_replaced(const Leaf& leaf, const Batch& batch);
+    Status feed_rounded_debt(const Leaf& leaf, const Batch* lowered);
     Status feed_lapse(const Leaf& leaf);
     Status feed_moves(const Leaf& leaf);
     Status feed_issue(const Leaf& leaf, Batch& batch);
@@ -136,7 +149,10 @@ private:
     const Genesis& genesis_;
     GovernanceReplay governance_;
     PointsReplay points_;
+    FiguresReplay::Classes classes_;
+    FiguresReplay figures_;
     ChainTimeReplay chain_time_;
+    std::map<LeafIndex, std::uint64_t> rules_;  // by their first leaf
     std::uint64_t leaves_ = 0;
     std::uint64_t applied_ = 0;
     std::uint64_t records_ = 0;
@@ -145,7 +161,6 @@ private:
     std::uint64_t pos_ = 0;
     TimeMs time_ = 0;
     std::set<CommandId> ids_;
-    std::map<std::string, ClassSupply, std::less<>> classes_;
     std::map<CommandId, Batch> batches_;
     std::map<std::pair<std::string, std::string>, Amount> owed_;
     // Grams that no correction has taken back yet, by provider and class.

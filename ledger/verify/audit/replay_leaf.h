@@ -88,6 +88,11 @@ Result<Body> read_body(const Leaf& leaf) {
     JsonErrors errors;
     JsonReader in(command.body, "/body", errors);
     const auto read = [&] {
+        if constexpr (requires { Body::read_3(in); }) {
+            if (command.version == 3) {
+                return Body::read_3(in);
+            }
+        }
         if constexpr (requires { Body::read_2(in); }) {
             return command.version == 1 ? Body::read(in) : Body::read_2(in);
         } else {

@@ -89,7 +89,7 @@ bool is_state_after(const Leaf& leaf, const RedemptionEffect& effect) {
 }  // namespace
 
 Status PointsReplay::feed(const Leaf& leaf, std::uint64_t rules) {
-    TRY(feed_moves(leaf));
+    TRY(feed_moves(leaf, rules));
     if (!leaf.effects.clearing.empty() && leaf.type != "redemption.confirm" &&
         leaf.type != "redemption.refund") {
         return inconsistent("{} cannot change debts between members", leaf.type);
@@ -118,13 +118,14 @@ Status PointsReplay::feed(const Leaf& leaf, std::uint64_t rules) {
 
 // Applies the moves of points. A bucket cannot lose more than it has, and the type of the leaf must
 // allow the move.
-Status PointsReplay::feed_moves(const Leaf& leaf) {
+Status PointsReplay::feed_moves(const Leaf& leaf, std::uint64_t rules) {
     if (!are_sorted(leaf.effects.points)) {
         return inconsistent("its moves are not sorted");
     }
     for (const Move& move : leaf.effects.points) {
         const AllowedMove* allowed = find_allowed_move(leaf, move);
-        if (allowed == nullptr) {
+        if (allowed == nullptr ||
+            (publish_figures(rules) && !leaf.type.starts_with("redemption."))) {
             return inconsistent(
                 "{} cannot move points from {} to {}", leaf.type, move.from, move.to
             );
@@ -132,10 +133,18 @@ Status PointsReplay::feed_moves(const Leaf& leaf) {
         if (!programmes_.contains(move.unit)) {
             return inconsistent("there is no programme {}", move.unit);
         }
-        auto moved = take_move(supply_[move.unit], move, allowed->from, allowed->to, "points");
-        if (!moved) {
-            return moved;
+        PointsSupply& supply = supply_[move.unit];
+        if (publish_figures(rules)) {
+            // Awards are private, so a reservation is taken to be covered.
+            supply = {.held = supply.held, .redeemed = supply.redeemed};
+            supply.available = allowed->from == available ? move.amount : 0;
+            const auto all = checked_add(supply.held + supply.redeemed, supply.available);
+            if (!all) {
+                return inconsistent("there are too many points of {}", move.unit);
+            }
+            supply.awarded = *all;
         }
+        TRY(take_move(supply, move, allowed->from, allowed->to, "points"));
     }
     return {};
 }

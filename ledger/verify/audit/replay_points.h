@@ -1,7 +1,7 @@
 // The audit of points: replays their supply, the terms and stock of offers, the state of
 // redemptions and the debts between members from public leaves. Accounts and lots stay hidden. From
 // rules 2 on a leaf also hides what was sold, and commits to its debts by a Merkle root that only
-// members can open.
+// members can open. From rules 4 on, leaves show only the moves of redemptions.
 
 #pragma once
 
@@ -40,6 +40,7 @@ public:
     // Takes a programme that the leaf publishes, from the body of the command.
     Status feed_programme(const Leaf& leaf, const JsonValue& body);
 
+    // From rules 4 on, only `held` and `redeemed` are kept up to date.
     const std::map<std::string, PointsSupply, std::less<>>& supply() const { return supply_; }
     // The newest version of each programme.
     const std::map<std::string, Programme, std::less<>>& programmes() const { return programmes_; }
@@ -63,7 +64,7 @@ private:
         Amount refunded = 0;
     };
 
-    Status feed_moves(const Leaf& leaf);
+    Status feed_moves(const Leaf& leaf, std::uint64_t rules);
     Status feed_offer(const Leaf& leaf);
     Status feed_reserve(const Leaf& leaf);
     Status feed_redemption(const Leaf& leaf);

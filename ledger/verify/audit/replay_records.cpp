@@ -2,11 +2,14 @@
 
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/cap_windows.h"
+#include "ledger/carbon/credits/book.h"
 #include "ledger/log/entry.h"
 #include "ledger/log/merkle.h"
+#include "ledger/verify/audit/replay_figures.h"
 #include "ledger/verify/audit/replay_leaf.h"
 
 #include <algorithm>
+#include <tuple>
 
 namespace tanji::ledger {
 namespace {
@@ -89,6 +92,11 @@ bool used_its_caps(const StoredResult& result) {
            result.outcome == static_cast<std::uint8_t>(Outcome::cut);
 }
 
+// Whether a correction can replace the record.
+bool holds_its_source(const StoredResult& result) {
+    return !has_outcome(result, Outcome::conflict) && result.later == StoredResult::Later::nothing;
+}
+
 }  // namespace
 
 RecordsReplay::RecordsReplay(BatchReader& reader, const Hash& secret)
@@ -96,8 +104,10 @@ RecordsReplay::RecordsReplay(BatchReader& reader, const Hash& secret)
       events_(secret),
       intervals_(make_memory_store()) {}
 
-void RecordsReplay::leave_out(LeafIndex index, const CommandId& id, const BatchHeader& header) {
-    unread_methodologies_.emplace(id, slug_of(header.methodology));
+void RecordsReplay::leave_out(
+    LeafIndex index, const CommandId& id, const BatchHeader& header, const Methodology& methodology
+) {
+    cells_.emplace(id, cell_of_submission(header, methodology.utc_offset_minutes));
     unread_.insert(index);
     unread_schemes_.insert(header.scheme);
 }
@@ -109,19 +119,34 @@ Result<bool> RecordsReplay::feed_submit(
     const Methodology& methodology,
     RecomputedBatch computed
 ) {
+    const auto skip = [&] {
+        leave_out(index, leaf.id, header, methodology);
+        return false;
+    };
     // All batches of a scheme share its caps, and losses are carried over from batch to batch.
     if ((!methodology.caps.empty() || methodology.net) && unread_schemes_.contains(header.scheme)) {
-        leave_out(index, leaf.id, header);
-        return false;
+        return skip();
     }
     // It is no longer known what an erased record left of a cap that several people share. The
     // results of batches of rules 1 and 2 cannot be proven without it.
     if (computed.erased > 0 &&
         (!computed.has_salts || methodology.net || is_capped_by_subject(methodology))) {
-        leave_out(index, leaf.id, header);
-        return false;
+        return skip();
     }
     Batch batch;
+    std::optional<Opened> old;
+    if (header.replaces) {
+        // An erased record does not show which one it replaces.
+        if (computed.erased > 0 || !has(*header.corrects)) {
+            return skip();
+        }
+        TRY_ASSIGN(auto opened, open(*header.corrects, batches_.at(*header.corrects)));
+        TRY_ASSIGN(const bool is_matched, match_old_records(batch, opened, computed));
+        if (!is_matched) {
+            return skip();
+        }
+        old.emplace(std::move(opened));
+    }
     for (std::uint32_t i = 0; i < computed.records.size(); ++i) {
         if (computed.records[i].is_erased()) {
             erased_.emplace(index, i);
@@ -133,9 +158,19 @@ Result<bool> RecordsReplay::feed_submit(
     batch.header = header;
     batch.methodology = &methodology;
     const std::vector<StoredResult> alone = computed.results;
-    TRY(claim(batch, leaf, computed));
+    TRY(old ? Status() : claim(batch, leaf, computed));
     TRY(find_closed_accounts(leaf, computed));
+    // A correction meets the caps without its old records. Then the windows hold both.
+    for (const std::uint32_t i : batch.replaces) {
+        free_caps(*old, i);
+    }
     TRY(apply_caps(batch, leaf, computed));
+    for (const std::uint32_t i : batch.replaces) {
+        WindowMap& windows = windows_[old->batch.header.scheme];
+        raise_windows(
+            *old->batch.methodology, old->records[i], old->results[i].micrograms, windows
+        );
+    }
     for (std::uint32_t i = 0; i < alone.size(); ++i) {
         if (computed.results[i].outcome != alone[i].outcome ||
             computed.results[i].micrograms != alone[i].micrograms) {
@@ -148,6 +183,34 @@ Result<bool> RecordsReplay::feed_submit(
     TRY(compare_results(leaf, computed));
     batch.shares = shares_of(computed.records, computed.results);
     batches_.emplace(leaf.id, std::move(batch));
+    cells_.emplace(leaf.id, cell_of_submission(header, methodology.utc_offset_minutes));
+    return true;
+}
+
+// Finds the old record for each record of a correction. False if that needs an erased one.
+Result<bool> RecordsReplay::match_old_records(
+    Batch& batch, const Opened& old, const RecomputedBatch& computed
+) {
+    const auto key_of = [](const Record& record) {
+        const bool is_event = record.source == Source::event;
+        return std::tuple(record.tag, is_event ? 0 : record.start, is_event ? 0 : record.end);
+    };
+    std::map<std::tuple<Tag, TimeS, TimeS>, std::uint32_t> unmatched;
+    for (std::uint32_t i = 0; i < old.records.size(); ++i) {
+        if (!old.records[i].is_erased() && holds_its_source(old.results[i])) {
+            unmatched.emplace(key_of(old.records[i]), i);
+        }
+    }
+    for (const Record& record : computed.records) {
+        const auto found = unmatched.extract(key_of(record));
+        if (found.empty() && old.batch.erased.empty()) {
+            return inconsistent("its record {} has no old one to replace", batch.replaces.size());
+        }
+        if (found.empty() || old.batch.erased.contains(record.account)) {
+            return false;
+        }
+        batch.replaces.push_back(found.mapped());
+    }
     return true;
 }
 
@@ -354,7 +417,11 @@ Status RecordsReplay::feed(const Leaf& leaf, std::uint64_t rules) {
         return feed_attest(leaf, rules);
     }
     if (leaf.type == "activity.revoke") {
-        return feed_revoke(leaf);
+        TRY_ASSIGN(const Grams lowered, feed_revoke(leaf));
+        return publish_figures(rules) ? check_figures(leaf, lowered, std::nullopt) : Status();
+    }
+    if (leaf.type == "backlog.book") {
+        return check_figures(leaf, std::nullopt, std::nullopt);
     }
     return leaf.type == "activity.lapse" ? feed_lapse(leaf) : Status();
 }
@@ -373,8 +440,14 @@ Result<RecordsReplay::Opened> RecordsReplay::open(const CommandId& id, Batch& ba
 
 // Frees the event or interval of a record, and what it used of its caps.
 void RecordsReplay::free_record(Opened& opened, std::uint32_t index) {
+    free_source(opened, index);
+    free_caps(opened, index);
+}
+
+// A correction has no events or intervals until it is accepted.
+void RecordsReplay::free_source(const Opened& opened, std::uint32_t index) {
     const Record& record = opened.records[index];
-    if (record.is_erased()) {
+    if (record.is_erased() || !opened.batch.replaces.empty()) {
         return;
     }
     const Methodology& methodology = *opened.batch.methodology;
@@ -385,10 +458,13 @@ void RecordsReplay::free_record(Opened& opened, std::uint32_t index) {
         release_source(intervals, methodology, record, {.leaf = opened.batch.leaf, .index = index});
         intervals.write_to(*intervals_);
     }
-    if (used_its_caps(opened.results[index]) && !methodology.caps.empty()) {
+}
+
+void RecordsReplay::free_caps(const Opened& opened, std::uint32_t index) {
+    if (used_its_caps(opened.results[index]) && !opened.records[index].is_erased()) {
         lower_windows(
-            methodology,
-            record,
+            *opened.batch.methodology,
+            opened.records[index],
             opened.results[index].micrograms,
             windows_[opened.batch.header.scheme]
         );
@@ -428,13 +504,7 @@ Status RecordsReplay::feed_attest(const Leaf& leaf, std::uint64_t rules) {
         return free_all_records(attest.batch);
     }
     const auto found = batches_.find(attest.batch);
-    if (found == batches_.end()) {
-        if (auto unread = unread_methodologies_.extract(attest.batch)) {
-            unknown_losses_.insert(std::move(unread.mapped()));
-        }
-        return {};
-    }
-    if (!attest.except.empty()) {
+    if (found != batches_.end() && !attest.except.empty()) {
         TRY_ASSIGN(auto opened, open(attest.batch, found->second));
         for (const auto& [first, last] : attest.except) {
             for (std::uint32_t i = first; i <= last && i < opened.records.size(); ++i) {
@@ -444,10 +514,209 @@ Status RecordsReplay::feed_attest(const Leaf& leaf, std::uint64_t rules) {
         }
         found->second.shares = shares_of(opened.records, opened.results);
     }
-    Batch& batch = found->second;
-    return batch.methodology->net && unknown_losses_.contains(slug_of(batch.header.methodology))
-               ? check_issue_limit(leaf, attest.batch, batch)
-               : check_issue(leaf, attest.batch, batch, rules);
+    Batch* batch = found != batches_.end() ? &found->second : nullptr;
+    const std::string slug(
+        slug_of(part_of(cells_.at(attest.batch).credit_class, ClassPart::methodology))
+    );
+    const bool has_unknown_losses =
+        batch != nullptr && batch->methodology->net && unknown_losses_.contains(slug);
+    Grams lowered;
+    if (batch != nullptr && leaf.effects.replaced && !has_unknown_losses) {
+        TRY_ASSIGN(auto replaced, replace(leaf, *batch));
+        lowered = replaced;
+    }
+    Grams issued;
+    if (batch == nullptr || (leaf.effects.replaced && !lowered)) {
+        unknown_losses_.insert(slug);
+        TRY(forget(attest.batch));
+        TRY(forget(batch_lowered_by(leaf).value_or(attest.batch)));
+    } else if (has_unknown_losses) {
+        TRY(check_issue_limit(leaf, attest.batch, *batch));
+    } else {
+        TRY_ASSIGN(auto grams, check_issue(leaf, attest.batch, *batch, rules));
+        issued = grams;
+    }
+    return publish_figures(rules) ? check_figures(leaf, lowered, issued) : Status();
+}
+
+// Replaces the old records of an accepted correction, and adds the rest of each old allocation to
+// the account's share. Returns the grams that the old batch loses. Nothing if that batch is not
+// known, or if the ledger kept more of its records: only it knows which accounts are closing.
+Result<RecordsReplay::Grams> RecordsReplay::replace(const Leaf& leaf, Batch& batch) {
+    using Later = StoredResult::Later;
+    const ReplacedEffect& effect = *leaf.effects.replaced;
+    if (!has(effect.batch)) {
+        return Grams();
+    }
+    TRY_ASSIGN(auto old, open(effect.batch, batches_.at(effect.batch)));
+    TRY_ASSIGN(auto opened, open(leaf.effects.batch->id, batch));
+    std::vector<std::uint32_t> replacing;
+    for (std::uint32_t i = 0; i < opened.records.size(); ++i) {
+        if (opened.results[i].later == Later::excluded) {
+            continue;
+        }
+        if (effect.records > 0 && holds_its_source(old.results[batch.replaces[i]])) {
+            replacing.push_back(i);
+        } else {
+            free_caps(opened, i);
+            change(opened, i, Later::excluded);
+        }
+    }
+    if (effect.records > replacing.size()) {
+        return inconsistent(
+            "it replaces {} records, but only {} are left", effect.records, replacing.size()
+        );
+    }
+    if (effect.records < replacing.size()) {
+        return Grams();
+    }
+    AccountSums sums;
+    for (const std::uint32_t i : replacing) {
+        const std::uint32_t was = batch.replaces[i];
+        const Record& record = opened.records[i];
+        free_record(old, was);
+        change(old, was, Later::replaced);
+        sums[old.records[was].account] += old.results[was].micrograms;
+        sums.try_emplace(record.account);
+        const ClaimedBy by{.leaf = batch.leaf, .index = i};
+        if (record.source == Source::event) {
+            events_.take(events_.name_of(record.tag), by);
+        } else {
+            State intervals(*intervals_);
+            claim_interval(intervals, *batch.methodology, record, by);
+            intervals.write_to(*intervals_);
+        }
+    }
+    batch.replaces.clear();
+    const Int128 lowered = lower(old, sums, &batch.returned);
+    for (const AccountShare& share : shares_of(opened.records, opened.results)) {
+        sums[share.account] += share.micrograms;
+    }
+    batch.shares.clear();
+    for (const auto& [account, micrograms] : sums) {
+        batch.shares.push_back({.account = account, .micrograms = micrograms});
+    }
+    return Grams(lowered);
+}
+
+// Lowers the allocations by the micrograms in `lost`, whose records no longer count (docs/rules.md,
+// "Correction"), and returns the grams that they lose. A replacement passes `returned`, which gets
+// them by account, and then finds the rests in `lost`.
+Int128 RecordsReplay::lower(Opened& opened, AccountSums& lost, AccountSums* returned) {
+    const bool is_replacement = returned != nullptr;
+    using Later = StoredResult::Later;
+    AccountSums valid;
+    AccountSums revoked;
+    for (std::size_t i = 0; i < opened.records.size(); ++i) {
+        const StoredResult& result = opened.results[i];
+        if (still_counts(result)) {
+            valid[opened.records[i].account] += result.micrograms;
+        } else if (result.later == Later::revoked || result.later == Later::freed) {
+            revoked[opened.records[i].account] += result.micrograms;
+        }
+    }
+    Int128 grams = 0;
+    for (auto& [account, micrograms] : lost) {
+        const bool has_records = valid.contains(account);
+        const Int128 sum = valid[account] + micrograms;
+        const Given at_issue = {account, sum, sum_up(sum).grams};
+        Given& given = opened.batch.adjusted.try_emplace(account, at_issue).first->second;
+        const Int128 base = is_replacement
+                                ? std::max(given.micrograms, std::min<Int128>(0, -revoked[account]))
+                                : given.micrograms;
+        const bool ends = !has_records && (is_replacement || opened.batch.header.replaces);
+        const Int128 left = base - micrograms;
+        const Amount kept = ends ? 0 : std::min(given.grams, sum_up(left).grams);
+        grams += given.grams - kept;
+        if (is_replacement) {
+            (*returned)[account] = Int128{given.grams - kept} * micrograms_per_gram;
+        }
+        given = {account, is_replacement || ends ? Int128{kept} * micrograms_per_gram : left, kept};
+        micrograms = left - given.micrograms;
+    }
+    return grams;
+}
+
+// Treats a batch as left out from now on, because a correction changed it in an unknown way. Its
+// records are read again only to free their sources: later conflicts are the ledger's word.
+Status RecordsReplay::forget(const CommandId& id) {
+    const auto found = batches_.find(id);
+    if (found == batches_.end()) {
+        return {};
+    }
+    unread_.insert(found->second.leaf);
+    unread_schemes_.insert(found->second.header.scheme);
+    TRY_ASSIGN(const auto opened, open(id, found->second));
+    for (std::uint32_t i = 0; i < opened.records.size(); ++i) {
+        if (holds_its_source(opened.results[i])) {
+            free_source(opened, i);
+        }
+    }
+    batches_.erase(found);
+    return {};
+}
+
+// Compares the figures of a leaf with the grams that it took from one batch and gave to another.
+// Replay has checked their order, cells and bases.
+Status RecordsReplay::check_figures(const Leaf& leaf, Grams lowered, Grams issued) {
+    const auto compare = [&](const FigureEffect& figure, const Grams& grams) {
+        figures_ += grams ? 1U : 0U;
+        return grams.value_or(figure.grams) == figure.grams
+                   ? Status()
+                   : inconsistent(
+                         "its {} figure of {} has {} grams, but the records give {}",
+                         figure.basis,
+                         figure.credit_class,
+                         to_decimal(figure.grams),
+                         to_decimal(*grams)
+                     );
+    };
+    const std::vector<FigureEffect>& figures = leaf.effects.figures;
+    std::vector<std::pair<FigureCell, Grams>> changes;
+    if (const auto id = batch_lowered_by(leaf)) {
+        changes.emplace_back(cells_.at(*id), lowered ? Grams(-*lowered) : lowered);
+    }
+    if (leaf.type == "activity.attest") {
+        changes.emplace_back(cells_.at(leaf.effects.batch->id), issued);
+    }
+    auto next = figures.begin();
+    for (const auto& [cell, grams] : changes) {
+        if (next != figures.end() && (next->basis == "venues" || next->basis == "whole")) {
+            TRY(compare(*next++, grams));
+        } else {
+            Grams& gap = gaps_.try_emplace(cell, 0).first->second;
+            gap = gap && grams ? Grams(*gap + *grams) : std::nullopt;
+        }
+    }
+    for (; next != figures.end() && next->basis == "crowd"; ++next) {
+        const auto gap = gaps_.extract({next->credit_class, *next->region, next->month});
+        TRY(compare(*next, gap.empty() ? Grams(0) : gap.mapped()));
+    }
+    for (auto figure = next; figure != figures.end(); ++figure) {
+        tonnes_[figure->credit_class] += figure->grams;
+    }
+    for (const auto& [changed, grams] : changes) {
+        const std::string& name = changed.credit_class;
+        Grams sum = 0;
+        for (auto gap = gaps_.lower_bound({name, {}, {}});
+             gap != gaps_.end() && gap->first.credit_class == name;
+             ++gap) {
+            sum = sum && gap->second ? Grams(*sum + *gap->second) : std::nullopt;
+        }
+        if (sum && *sum / grams_per_tonne * grams_per_tonne != tonnes_[name]) {
+            return inconsistent(
+                "{} has {} grams as whole tonnes, but the records give {}",
+                name,
+                to_decimal(tonnes_[name]),
+                to_decimal(*sum)
+            );
+        }
+        if (next != figures.end() && next->credit_class == name) {
+            figures_ += sum ? 1U : 0U;
+            ++next;
+        }
+    }
+    return {};
 }
 
 // A batch that was left out may have been submitted later, but issued first. Its losses are carried
@@ -472,6 +741,7 @@ Status RecordsReplay::check_issue_limit(const Leaf& leaf, const CommandId& id, B
 // The grams of each account, which are rounded down once for the whole batch.
 std::vector<RecordsReplay::Given> RecordsReplay::give(Batch& batch) {
     const std::vector<AccountShare> shares = std::exchange(batch.shares, {});
+    AccountSums returned = std::exchange(batch.returned, {});
     std::vector<Given> given;
     given.reserve(shares.size());
     for (const AccountShare& share : shares) {
@@ -480,11 +750,19 @@ std::vector<RecordsReplay::Given> RecordsReplay::give(Batch& batch) {
         if (batch.methodology->net) {
             Int128& deficit =
                 deficits_[{std::string(slug_of(batch.header.methodology)), share.account}];
-            sum = sum_up(micrograms, deficit);
-            micrograms += deficit;
-            deficit = sum.deficit;
+            // In a correction, the deficit offsets only what exceeds the old grams.
+            const Int128 carried =
+                batch.header.replaces
+                    ? std::clamp<Int128>(returned[share.account] - micrograms, deficit, 0)
+                    : deficit;
+            sum = sum_up(micrograms, carried);
+            micrograms += carried;
+            deficit += sum.deficit - carried;
         }
         given.push_back({share.account, micrograms, sum.grams});
+        if (micrograms != share.micrograms || batch.header.replaces) {
+            batch.adjusted.emplace(share.account, given.back());
+        }
     }
     return given;
 }
@@ -528,7 +806,7 @@ Result<RecordsReplay::ReportedAllocations> RecordsReplay::reported_allocations(
 // From rules 3 on, nothing is issued to accounts that are closing. Only the ledger knows which ones
 // do, so this takes its word. It can only lower what is issued.
 void RecordsReplay::drop_closing_accounts(
-    const ReportedAllocations& told, std::vector<Given>& given
+    const ReportedAllocations& told, std::vector<Given>& given, Batch& batch
 ) {
     std::erase_if(given, [](const Given& each) { return each.grams == 0; });
     if (told.texts.size() >= given.size()) {
@@ -538,24 +816,27 @@ void RecordsReplay::drop_closing_accounts(
     std::erase_if(given, [&](const Given& each) {
         const bool is_named = next != told.texts.end() && next->second.contains(each.account.hex());
         next += is_named ? 1 : 0;
+        if (!is_named) {
+            batch.adjusted[each.account] = {each.account, each.micrograms, 0};
+        }
         return !is_named;
     });
 }
 
-Status RecordsReplay::check_issue(
+Result<RecordsReplay::Grams> RecordsReplay::check_issue(
     const Leaf& leaf, const CommandId& id, Batch& batch, std::uint64_t rules
 ) {
     std::vector<Given> given = give(batch);
     TRY_ASSIGN(const auto told, reported_allocations(leaf, id, batch));
     if (enforce_k_anonymity(rules)) {
-        drop_closing_accounts(told, given);
+        drop_closing_accounts(told, given, batch);
     }
     Int128 issued = told.of_erased;
     for (const Given& each : given) {
         issued += each.grams;
     }
     const auto& issue = leaf.effects.batch->issue;
-    if (!issue || issue->grams != issued) {
+    if (!publish_figures(rules) && (!issue || issue->grams != issued)) {
         return inconsistent(
             "it issues {} grams for batch {}, but its records give {}",
             issue ? issue->grams : 0,
@@ -590,14 +871,15 @@ Status RecordsReplay::check_issue(
             );
         }
     }
-    return {};
+    return Grams(issued);
 }
 
-Status RecordsReplay::feed_revoke(const Leaf& leaf) {
+// Returns the grams that the batch loses.
+Result<RecordsReplay::Grams> RecordsReplay::feed_revoke(const Leaf& leaf) {
     TRY_ASSIGN(const auto revoke, read_body<ActivityRevoke>(leaf));
     const auto found = batches_.find(revoke.batch);
     if (found == batches_.end()) {
-        return {};
+        return Grams();
     }
     TRY_ASSIGN(auto opened, open(revoke.batch, found->second));
     const auto is_named = [&](std::uint32_t index) {
@@ -606,19 +888,26 @@ Status RecordsReplay::feed_revoke(const Leaf& leaf) {
         });
     };
     using Later = StoredResult::Later;
+    const Methodology& methodology = *opened.batch.methodology;
+    bool is_known = !methodology.net || !unknown_losses_.contains(slug_of(methodology.ref));
+    AccountSums lost;
     for (std::uint32_t i = 0; i < opened.records.size(); ++i) {
+        is_known = is_known && !(opened.records[i].is_erased() && is_named(i));
         if (is_named(i) && still_counts(opened.results[i])) {
+            lost[opened.records[i].account] += opened.results[i].micrograms;
             if (revoke.free) {
                 free_record(opened, i);
             }
             change(opened, i, revoke.free ? Later::freed : Later::revoked);
         }
     }
+    const Int128 grams = lower(opened, lost, nullptr);
+    const Grams lowered = is_known ? Grams(grams) : std::nullopt;
     // Only the leaf says whether an erased record still counts.
     const bool is_whole = leaf.effects.batch->state == "revoked" &&
                           std::ranges::none_of(opened.results, still_counts);
     if (!revoke.free || !is_whole) {
-        return {};
+        return lowered;
     }
     // Records that counted nothing claimed their events, too.
     for (std::uint32_t i = 0; i < opened.records.size(); ++i) {
@@ -629,7 +918,7 @@ Status RecordsReplay::feed_revoke(const Leaf& leaf) {
             change(opened, i, Later::freed);
         }
     }
-    return {};
+    return lowered;
 }
 
 }  // namespace tanji::ledger

@@ -1,13 +1,16 @@
 // A member's audit of private records. It recomputes every batch in ledger order (deduplication,
 // caps and each account's grams), compares the results with the Merkle roots in the public leaves,
-// and refuses the first leaf that differs. Batches that the auditor may not read are left out, with
-// those that depend on them. Of erased records only the hashes are compared.
+// and refuses the first leaf that differs. From rules 4 on it also replays corrections and each
+// cell's unpublished grams, and compares the figures with them. Batches that the auditor may not
+// read are left out, with the batches and figures that depend on them. Of erased records only the
+// hashes are compared.
 
 #pragma once
 
 #include "ledger/base/ids.h"
 #include "ledger/base/result.h"
 #include "ledger/carbon/activities/batch_records.h"
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/methodology/cap.h"
 #include "ledger/log/leaf.h"
 #include "ledger/verify/audit/recomputed_batch.h"
@@ -53,15 +56,30 @@ public:
         RecomputedBatch computed
     );
     // Takes an activity.submit whose records cannot be read.
-    void leave_out(LeafIndex index, const CommandId& id, const BatchHeader& header);
+    void leave_out(
+        LeafIndex index,
+        const CommandId& id,
+        const BatchHeader& header,
+        const Methodology& methodology
+    );
     // Takes any other leaf. Only those that change a batch matter. `rules` are those under which it
     // was executed.
     Status feed(const Leaf& leaf, std::uint64_t rules);
 
     // Whether this batch was recomputed.
     bool has(const CommandId& batch) const { return batches_.contains(batch); }
+    // How many figures were recomputed.
+    std::uint64_t figures() const { return figures_; }
 
 private:
+    using Grams = std::optional<Int128>;  // nothing if they depend on records that are not known
+    using AccountSums = std::map<UserId, Int128>;  // micrograms
+    // What the batch gives one account.
+    struct Given {
+        UserId account;
+        Int128 micrograms = 0;
+        Amount grams = 0;
+    };
     struct Batch {
         LeafIndex leaf = 0;
         BatchHeader header;
@@ -70,12 +88,11 @@ private:
         std::set<UserId> erased;           // people who had their records erased
         // Results that differ from those in RecomputedBatch.
         std::map<std::uint32_t, StoredResult> changed;
-    };
-    // What the batch gives one account.
-    struct Given {
-        UserId account;
-        Int128 micrograms = 0;
-        Amount grams = 0;
+        // Allocations that may differ from the sum of the account's valid records.
+        std::map<UserId, Given> adjusted;
+        // Of a correction until it is attested: the index of each record's old one.
+        std::vector<std::uint32_t> replaces;
+        AccountSums returned;  // what the old batch gives back, while the correction is issued
     };
     // A batch that a verifier or a correction changes. Its records are read again.
     struct Opened {
@@ -90,6 +107,9 @@ private:
     );
     Result<std::vector<RecordResult>> reported_results(const Leaf& leaf);
     Status claim(const Batch& batch, const Leaf& leaf, RecomputedBatch& computed);
+    static Result<bool> match_old_records(
+        Batch& batch, const Opened& old, const RecomputedBatch& computed
+    );
     Status find_closed_accounts(const Leaf& leaf, RecomputedBatch& computed);
     Result<std::map<std::uint32_t, Amount>> reported_caps(
         const Leaf& leaf, const RecomputedBatch& computed
@@ -99,7 +119,11 @@ private:
 
     // Attestation, revocation and lapse.
     Status feed_attest(const Leaf& leaf, std::uint64_t rules);
-    Status feed_revoke(const Leaf& leaf);
+    Result<Grams> feed_revoke(const Leaf& leaf);
+    Result<Grams> replace(const Leaf& leaf, Batch& batch);
+    static Int128 lower(Opened& opened, AccountSums& lost, AccountSums* returned);
+    Status forget(const CommandId& id);
+    Status check_figures(const Leaf& leaf, Grams lowered, Grams issued);
     Status feed_lapse(const Leaf& leaf);
     std::vector<Given> give(Batch& batch);
     // What the leaf's allocations say about people whose records are known, each with its position,
@@ -108,13 +132,19 @@ private:
         std::vector<std::pair<std::size_t, std::string>> texts;
         Int128 of_erased = 0;
     };
-    static void drop_closing_accounts(const ReportedAllocations& told, std::vector<Given>& given);
+    static void drop_closing_accounts(
+        const ReportedAllocations& told, std::vector<Given>& given, Batch& batch
+    );
     static Status check_issue_limit(const Leaf& leaf, const CommandId& id, Batch& batch);
-    Status check_issue(const Leaf& leaf, const CommandId& id, Batch& batch, std::uint64_t rules);
+    Result<Grams> check_issue(
+        const Leaf& leaf, const CommandId& id, Batch& batch, std::uint64_t rules
+    );
     Result<ReportedAllocations> reported_allocations(
         const Leaf& leaf, const CommandId& id, const Batch& batch
     );
     Result<Opened> open(const CommandId& id, Batch& batch);
+    void free_source(const Opened& opened, std::uint32_t index);
+    void free_caps(const Opened& opened, std::uint32_t index);
     void free_record(Opened& opened, std::uint32_t index);
     static void change(Opened& opened, std::uint32_t index, StoredResult::Later later);
     Status free_all_records(const CommandId& id);
@@ -129,9 +159,12 @@ private:
     std::set<std::pair<LeafIndex, std::uint64_t>> erased_;  // records: submission and index
     std::set<UserId> erased_people_;
     std::set<std::string, std::less<>> unread_schemes_;
-    std::map<CommandId, std::string> unread_methodologies_;  // of batches that await attestation
     // Methodologies of which a batch was left out and issued.
     std::set<std::string, std::less<>> unknown_losses_;
+    std::map<CommandId, FigureCell> cells_;  // of all batches
+    std::map<FigureCell, Grams> gaps_;       // since each cell's last `crowd`
+    std::map<std::string, Int128> tonnes_;   // published, by class
+    std::uint64_t figures_ = 0;
 };
 
 }  // namespace tanji::ledger

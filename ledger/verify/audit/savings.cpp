@@ -40,17 +40,18 @@ Savings::Savings(const Genesis& genesis, Earlier earlier)
       earlier_(std::move(earlier)) {}
 
 bool Savings::may_change(std::string_view leaf) {
-    constexpr std::array<std::string_view, 3> marks = {
-        R"("from":"issued")", R"("obligation":{)", R"("type":"activity.revoke")"
+    constexpr std::array<std::string_view, 4> marks = {
+        R"("figures":[)", R"("from":"issued")", R"("obligation":{)", R"("type":"activity.revoke")"
     };
     return std::ranges::any_of(marks, [&](std::string_view mark) {
         return leaf.find(mark) != std::string_view::npos;
     });
 }
 
-// By how much the leaf raised what a provider owes. Payments lower it.
+// By how much the leaf raised what a provider owes. Payments lower it. From rules 4 on, the
+// figures include debts.
 Int128 Savings::raise_debt(const Effects& effects) {
-    if (!effects.obligation) {
+    if (!effects.obligation || effects.obligation->is_rounded) {
         return 0;
     }
     Amount& owed = owed_[{effects.obligation->member, effects.obligation->scheme}];
@@ -58,6 +59,11 @@ Int128 Savings::raise_debt(const Effects& effects) {
 }
 
 void Savings::add(const Leaf& leaf) {
+    for (const FigureEffect& figure : leaf.effects.figures) {
+        if (figure.grams != 0) {
+            change(leaf.time, figure.credit_class, figure.grams);
+        }
+    }
     const Int128 debt = raise_debt(leaf.effects);
     const std::vector<Move>& moves = leaf.effects.credits;
     if (leaf.type != "activity.revoke") {

@@ -1,7 +1,8 @@
 // Monthly totals of emission reductions, by methodology, region and day: grams issued, less those
-// taken back in that month. They are a deterministic aggregate of the public leaves, so every
-// member and auditor gets the same canonical text. A quorum of members signs it, so that a light
-// client such as a browser need not replay the log.
+// taken back in that month, or from rules 4 on the figures published in it. They are a
+// deterministic aggregate of the public leaves, so every member and auditor gets the same canonical
+// text. A quorum of members signs it, so that a light client such as a browser need not replay the
+// log.
 
 #pragma once
 

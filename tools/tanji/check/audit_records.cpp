@@ -111,14 +111,13 @@ std::vector<RecordsAudit::Step> RecordsAudit::steps_of(
 ) {
     std::vector<Step> steps;
     for (const Leaf& leaf : leaves) {
-        Step step{.index = next_++, .leaf = &leaf, .issue_rules = 0, .header = {}};
-        if (!leaf.applied || !leaf.type.starts_with("activity.")) {
+        Step step{.index = next_++, .leaf = &leaf, .rules = 0, .header = {}};
+        if (!leaf.applied || (!leaf.type.starts_with("activity.") && leaf.type != "backlog.book")) {
             continue;
         }
+        step.rules = replay.rules_at(step.index);
         if (const auto& batch = leaf.effects.batch) {
-            const ledger::Replay::Batch& known = replay.batches().at(batch->id);
-            step.readable = may_read(batch->id, known);
-            step.issue_rules = known.issue_rules;
+            step.readable = may_read(batch->id, replay.batches().at(batch->id));
         }
         if (leaf.type == "activity.submit") {
             step.header = *ledger::header_in(leaf);
@@ -148,7 +147,7 @@ void RecordsAudit::take_step(const Step& step, Read read) {
         if (const auto& batch = step.leaf->effects.batch; batch && replay_.has(batch->id)) {
             nodes_.front().ready = std::move(read.allocations);
         }
-        const auto fed = replay_.feed(*step.leaf, step.issue_rules);
+        const auto fed = replay_.feed(*step.leaf, step.rules);
         if (!fed) {
             failed_at(step.index, *step.leaf, fed.error());
         }
@@ -157,8 +156,9 @@ void RecordsAudit::take_step(const Step& step, Read read) {
     // Members read a batch only until its corrections end (docs/api.md, "Tasks").
     const bool has_ended =
         read.batch && !*read.batch && read.batch->error().code == ErrorCode::forbidden;
+    const ledger::Methodology& methodology = documents_.methodology(step.header->methodology);
     if (!step.readable || has_ended) {
-        replay_.leave_out(step.index, step.leaf->id, *step.header);
+        replay_.leave_out(step.index, step.leaf->id, *step.header, methodology);
         left_out_ += step.header->count;
         return;
     }
@@ -166,11 +166,7 @@ void RecordsAudit::take_step(const Step& step, Read read) {
         failed_at(step.index, *step.leaf, read.batch->error());
     }
     const auto fed = replay_.feed_submit(
-        step.index,
-        *step.leaf,
-        *step.header,
-        documents_.methodology(step.header->methodology),
-        std::move(**read.batch)
+        step.index, *step.leaf, *step.header, methodology, std::move(**read.batch)
     );
     if (!fed) {
         failed_at(step.index, *step.leaf, fed.error());

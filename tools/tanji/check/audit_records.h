@@ -83,13 +83,14 @@ public:
 
     std::uint64_t recomputed() const { return recomputed_; }
     std::uint64_t left_out() const { return left_out_; }
+    std::uint64_t figures_recomputed() const { return replay_.figures(); }
 
 private:
     // A leaf that submits or changes a batch.
     struct Step {
         LeafIndex index = 0;
         const ledger::Leaf* leaf = nullptr;
-        std::uint64_t issue_rules = 0;              // if it issues a batch, those in force
+        std::uint64_t rules = 0;                    // under which it was made
         std::optional<ledger::BatchHeader> header;  // of a submission
         bool readable = false;                      // whether the token may read the batch
     };

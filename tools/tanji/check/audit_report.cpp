@@ -1,6 +1,7 @@
 #include "tools/tanji/check/audit_report.h"
 
 #include "ledger/base/json_fields.h"
+#include "ledger/base/rules.h"
 #include "ledger/verify/audit/replay_governance.h"
 #include "tools/tanji/check/wording.h"
 #include "tools/tanji/terminal/format.h"
@@ -26,6 +27,25 @@ std::uint64_t recomputed_by(const Audited& audited) {
     return audited.records != nullptr ? audited.records->recomputed() : 0;
 }
 
+// From rules 4 on, the totals of a class are those of its figures.
+bool has_figures(const ledger::Replay& replay) {
+    return publish_figures(replay.rules_at(replay.leaves()));
+}
+
+std::uint64_t figures_recomputed_by(const Audited& audited) {
+    return audited.records != nullptr ? audited.records->figures_recomputed() : 0;
+}
+
+// By how much the retirements of a class exceed its figures.
+Amount excess_of(const ledger::ClassSupply& totals) {
+    return std::max<Amount>(0, -(totals.held + totals.reserved));
+}
+
+// Figures do not tell the reserve from what accounts hold.
+Amount held_of(const ledger::Replay& replay, const ledger::ClassSupply& totals) {
+    return has_figures(replay) ? totals.held + totals.reserved + excess_of(totals) : totals.held;
+}
+
 Facts facts_of(const Audited& audited) {
     const auto count = [](std::string name, std::uint64_t n) {
         return Fact{
@@ -44,6 +64,8 @@ Facts facts_of(const Audited& audited) {
         replay.draws() > 0 ? count("drawn", replay.draws()) : Fact{.name = "drawn", .value = {}},
         count("recomputed", recomputed),
         count("left_out", replay.records() - recomputed),
+        count("figures", replay.figures()),
+        count("figures_recomputed", figures_recomputed_by(audited)),
         count("before", before != nullptr ? before->size : 0),
         count("summed", audited.savings),
         count("anchors", audited.history.past().fitting()),
@@ -129,6 +151,25 @@ void print_records(const CliContext& tool, const Audited& audited) {
     if (recomputed < audited.replay.records()) {
         const char* why = audited.records == nullptr ? "audit_private" : "audit_left_out";
         tool.out << "    " << phrase(why, facts, tool.language) << '\n';
+    }
+}
+
+// Says what the figures prove, and what they leave open.
+void print_figures(const CliContext& tool, const Audited& audited) {
+    const Facts facts = facts_of(audited);
+    tool.tick(true, phrase("audit_figures", facts, tool.language));
+    if (figures_recomputed_by(audited) > 0) {
+        tool.tick(true, phrase("audit_figures_recomputed", facts, tool.language));
+    }
+    tool.out << "    " << phrase("audit_figures_limits", facts, tool.language) << '\n';
+    for (const auto& [name, totals] : audited.replay.classes()) {
+        if (excess_of(totals) > 0) {
+            const Facts excess{
+                {.name = "class", .value = name},
+                {.name = "grams", .value = with_separators(excess_of(totals))},
+            };
+            tool.out << "  ? " << phrase("audit_excess", excess, tool.language) << '\n';
+        }
     }
 }
 
@@ -279,16 +320,25 @@ void print_audit(const CliContext& tool, const Audited& audited) {
         out.member("batches", std::uint64_t{replay.batches().size()});
         out.member("signed_savings", audited.savings);
         out.member("records", replay.records()).member("records_recomputed", recomputed);
+        if (has_figures(replay)) {
+            out.member("figures", replay.figures());
+            out.member("figures_recomputed", figures_recomputed_by(audited));
+        }
         out.member("milliseconds", static_cast<std::uint64_t>(seconds * 1e3));
         out.member("records_per_second_and_core", static_cast<std::uint64_t>(records_rate));
         out.name("classes").open_array();
         for (const auto& [name, totals] : replay.classes()) {
             out.open_object().member("class", name).amount_member("issued", totals.issued);
-            out.amount_member("held", totals.held).amount_member("reserved", totals.reserved);
+            out.amount_member("held", held_of(replay, totals));
+            if (has_figures(replay)) {
+                out.name("reserved").null().amount_member("excess_retired", excess_of(totals));
+            } else {
+                out.amount_member("reserved", totals.reserved);
+            }
             out.amount_member("retired", totals.retired);
             out.amount_member("cancelled", totals.cancelled);
             out.amount_member("reversed", totals.reversed);
-            out.member("conserved", totals.conserved()).close_object();
+            out.member("conserved", has_figures(replay) || totals.conserved()).close_object();
         }
         out.close_array();
         if (audited.debts != nullptr) {
@@ -314,6 +364,9 @@ void print_audit(const CliContext& tool, const Audited& audited) {
         print_debts(tool, *audited.debts);
     }
     if (!tool.quiet) {
+        if (has_figures(replay)) {
+            print_figures(tool, audited);
+        }
         print_records(tool, audited);
         if (audited.custody != nullptr) {
             print_custodians(tool, *audited.custody);
@@ -330,8 +383,8 @@ void print_audit(const CliContext& tool, const Audited& audited) {
         rows.push_back(
             {name,
              with_separators(totals.issued),
-             with_separators(totals.held),
-             with_separators(totals.reserved),
+             with_separators(held_of(replay, totals)),
+             has_figures(replay) ? "-" : with_separators(totals.reserved),
              with_separators(totals.retired),
              with_separators(totals.cancelled),
              with_separators(totals.reversed)}
