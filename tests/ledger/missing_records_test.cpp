@@ -259,5 +259,51 @@ TEST_F(MissingRecordsTest, ARevocationNeedsThemOnlyWhileItIsPossible) {
     );
 }
 
+// Under rules 2 a node drops the records of Z1, in which nothing counts. It has to keep those of
+// Z2.
+TEST(PrunedBlocks, ANodeHasTheRecordsOfEveryBatchThatCanBeCorrected) {
+    Script script(2);
+    const auto play = [&](std::initializer_list<std::string_view> lines) {
+        for (const std::string_view line : lines) {
+            script.line(line);
+        }
+    };
+    play({
+        "crowd 3",
+        "use city.world",
+        "given szmetro submit B1 giant E1 u1 100 g, E2 u2 100 g",
+        "given szmetro submit Z1 giant E3 u1 0 g",
+        "given verico attest B1 accept",
+        "given verico attest Z1 accept",
+        R"(given governors as rules.activate {"rules":3,"block":null})",
+        R"(given governors as rules.activate {"rules":4,"block":null})",
+        "given szmetro submit Z2 giant E4 u1 0 g days",
+    });
+    const auto accept = [&](const char* batch) {
+        return script.given(fmt::format(
+            R"j(verico as activity.attest/3 {{"batch":"$id({})","verdict":"accept","except":[],)j"
+            R"j("method":"all","draw":null,"level":"limited","statement":"a","report":"$hash(a)"}})j",
+            batch
+        ));
+    };
+    accept("Z2");
+    Node node(script.world());
+    EXPECT_FALSE(node.follow());
+    EXPECT_THAT(node.prune(), IsEmpty());
+
+    play({
+        "szmetro submit C0 giant E3 u1 10 g replaces Z1   batch_state",
+        "szmetro submit C1 giant E1 u1 130 g replaces B1  ok counted 1",
+        "szmetro submit C2 giant E4 u1 7 g replaces Z2    ok counted 1",
+    });
+    EXPECT_FALSE(node.follow());
+    EXPECT_THAT(node.prune(), IsEmpty());
+    accept("C1");
+    accept("C2");
+    EXPECT_FALSE(node.follow());
+    EXPECT_EQ(node.ledger().head().root, script.world().ledger().head().root);
+    play({"see u1 giant 137", "see giant published 200 unpublished 37"});
+}
+
 }  // namespace
 }  // namespace tanji::ledger
