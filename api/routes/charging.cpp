@@ -17,12 +17,12 @@ struct ParsedCommand;
 namespace tanji::api {
 namespace {
 
-// From rules 3 on, refuses a new batch with crowd_too_small if its records belong to too few
+// Under rules 3, refuses a new batch with crowd_too_small if its records belong to too few
 // accounts. The ledger would refuse it, too, but then the refusal would be public for ever.
 Status check_anonymity_set(const ledger::View& view, const ledger::ParsedCommand& command) {
     const auto* submission = std::get_if<ledger::ActivitySubmit>(&command.body);
     const bool is_new = submission != nullptr && !view.command(command.head.id);
-    if (!is_new || !enforce_k_anonymity(view.head().rules)) {
+    if (!is_new || !wait_for_crowds(view.head().rules)) {
         return {};
     }
     const std::uint64_t min = anonymity_threshold(view);
