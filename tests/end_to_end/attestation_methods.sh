@@ -1,0 +1,88 @@
+#!/usr/bin/env bash
+# A verifier attests under the latest rules: a sample with the key from the founding, a sample with a key that is
+# kept apart, and three batches by a program as one group. The public log never lists the drawn records.
+#
+#     tests/end_to_end/attestation_methods.sh FOLDER_OF_THE_PROGRAMS
+set -euo pipefail
+. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+prepare_one_node "$@"
+
+tanjid cluster new --members metro --guests certco --origin log.example/methods --out city --loopback \
+    --port "$port" --rules latest --scheme city-ph --role metro:provider:metro-shenzhen:operator \
+    --role certco:verifier:metro-shenzhen >/dev/null 2>&1
+start_one_node -c city/metro/node.toml --set drain.delay_s=0 --set 'rate.ip=[0,0]'
+governors=(--key city/metro/metro.key --also-key city/certco/certco.key --yes)
+certco=(--key city/certco/certco.key --token-file token --yes)
+tanji publish factors "$packs/factors.json" "${governors[@]}" >/dev/null
+tanji publish methodology "$packs/metro-shenzhen.json" --scheme city-ph "${governors[@]}" >/dev/null
+(umask 077 && openssl rand -hex 32 >salt.hex && tanjid token add --member certco --scope read \
+    --data-dir city/metro/data >token 2>/dev/null)
+keys=(--key city/metro/metro.key --account-salt salt.hex)
+for key in city/event-*.hex; do keys+=(--event-key "$key"); done
+
+# report FILE RIDES: imports so many rides of yesterday, and sets `batch`.
+report() {
+    local day
+    day=$(date -d yesterday +%F)
+    {
+        echo operator,rider,ride,start,end,km
+        for i in $(seq "$2"); do echo "SZMC,$1-$i,$1-$i,$day 08:00,$day 09:00,$((i % 20 + 2))"; done
+    } >"$1.csv"
+    said 0 import "$1.csv" --methodology metro-shenzhen@1 --region 440305 "${keys[@]}" --open-accounts --yes
+    if grep 'draw key' said; then fail "the verifier has a sampling key"; fi
+    batch=$(tanji list batch --filter state=submitted --json | jq -rs 'max_by(.leaves[0]).id')
+}
+# verdict_is BATCH FILTER: the filter holds for the public leaf of its verdict, with the body as `.body`.
+verdict_is() {
+    local leaf
+    leaf=$(curl -sf "$TANJI_NODE/v1/activities/$1" | jq '.leaves[1]')
+    curl -sf "$TANJI_NODE/v1/leaves/$leaf" | jq -e ".value | .body = (.payload | fromjson).body | $2" >/dev/null ||
+        fail "the verdict on $1 is not: $2"
+}
+
+# The first batch needs no earlier step. The verifier has to say that people checked it.
+report first 200
+said 0 key draw "${certco[@]}"
+has 'already the sampling key of certco'
+said 2 attest "$batch" --accept "${certco[@]}"
+has 'city-ph requires a review by people'
+said 0 show sample "$batch" "${certco[@]}" --json
+undrawn=$(jq -s '[range(200)] - map(.index) | first' said)
+said 0 attest "$batch" --except "$undrawn" --method sample --level reasonable "${certco[@]}"
+has '^issued: .* g'
+verdict_is "$batch" '.body | keys == ["batch", "draw", "except", "level", "method", "report", "statement", "verdict"]'
+verdict_is "$batch" '.body.statement | [scan("[0-9]+")] | unique == (["200", "'"$undrawn"'"] | unique)'
+[ "$(curl -sf "$TANJI_NODE/v1/activities/$batch" | jq -r .method)" = sample ] || fail "the batch has no method"
+
+# Only the separate key draws from later batches. A verdict of version 2 gets no leaf.
+said 0 key new --out sampling.key
+said 0 key draw --draw-key sampling.key "${certco[@]}"
+report second 30
+jq -n --arg batch "$batch" '{type: "activity.attest", v: 2, body: {$batch, verdict: "reject", except: [],
+    looked: [[0, 9]], draw: null, level: "limited", statement: "old", report: ("0" * 64)}}' >old.json
+said 2 submit old.json "${certco[@]}"
+has 'send version 3'
+said 2 attest "$batch" --reject "${certco[@]}"
+has 'draws another sample'
+said 0 attest "$batch" --reject --wrong 3-9 --draw-key sampling.key "${certco[@]}"
+verdict_is "$batch" '.body.except == [] and .body.method == "sample"'
+
+# A program accepts a day's batches as one group, except the resent one, whose sample people have to check.
+said 0 scheme review city-ph --people 0 "${governors[@]}"
+report second 30
+resent=$batch
+for name in third fourth fifth; do report $name 3; done
+said 4 attest --all --accept --dry-run "${certco[@]}"
+[ "$(grep -c 'would be issued' said)" = 3 ] || { cat said; fail "the dry run has not three batches"; }
+said 4 attest --all --accept "${certco[@]}"
+has "^$resent: .*drawn from an earlier batch"
+[ "$(grep -c ' issued$' said)" = 3 ] || { cat said; fail "not three batches were issued"; }
+verdict_is "$batch" '.body.method == "program" and .body.draw == null and (.groups[0] != null)'
+verdict_is "$batch" '.body.statement | contains("no check by a person")'
+said 0 attest --all --accept --method all "${certco[@]}"
+said 0 attest --all --accept "${certco[@]}"
+has 'no batch can be accepted now'
+said 0 rules activate latest "${certco[@]}"
+has 'are in force'
+said 0 audit "$TANJI_NODE" --policy city/genesis.json
+echo "attestation_methods: ok"
