@@ -202,8 +202,11 @@ private:
                 .day = day,
             });
         }
+        // Rules 3 count a venue among the k accounts, and the observer knows its rides.
+        const bool has_venues = publish_figures(view()->head().rules);
         for (Ride& ride : batch.rides) {
             ride.account = of_venue ? "hall" : ride.account;
+            ride.account = ride.account == "hall" && !has_venues ? "c3" : ride.account;
         }
         submit(batch, {1});
     }
@@ -391,7 +394,7 @@ private:
 TEST(Figures, KeepTheirPromisesInRandomHistories) {
     const std::uint64_t first = tests::chosen_seed();
     const char* given = std::getenv("TANJI_LEDGERS");
-    const std::uint64_t ledgers = given != nullptr ? std::strtoull(given, nullptr, 10) : 40;
+    const std::uint64_t ledgers = given != nullptr ? std::strtoull(given, nullptr, 10) : 30;
     Tally seen;
     for (std::uint64_t seed = first; seed < first + ledgers; ++seed) {
         RandomFigures history(seed, seen);

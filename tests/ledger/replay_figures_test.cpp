@@ -28,8 +28,8 @@ protected:
         issue("crowd", "C c2..c4 300 g");
         issue("fix", "B/c1 c1 450 g replaces small programme=sz-points");
         row("part", "szmetro revoke crowd other records=0");
-        issue("venue", "D library 700 g, E library 200 g");
-        row("less", "szmetro revoke venue other records=1");
+        issue("books", "D library 700 g, E library 200 g");
+        row("less", "szmetro revoke books other records=1");
         issue("roof", "F c4 2500000 g");
         row("retire", "c4 retire 2500000 giant");
         row("debt", "szmetro revoke roof false_data");
@@ -92,7 +92,7 @@ TEST_F(ForgedFigures, ThePublicAuditRefusesWhatLeavesContradict) {
     expect_refused("part", unexplained, like("crowd"));
     expect_refused("part", unexplained, like("whole"));
     expect_refused("part", unexplained, like("less"));
-    expect_refused("fix", unexplained, like("venue"));
+    expect_refused("fix", unexplained, like("books"));
     expect_refused("retire", unexplained, like("roof"));
     expect_refused("own", unexplained, [](Effects& e) { e.figures.at(0).month = "2026-02"; });
     expect_refused("own", unexplained, [](Effects& e) { e.figures.at(0).region = "440305"; });
@@ -100,7 +100,7 @@ TEST_F(ForgedFigures, ThePublicAuditRefusesWhatLeavesContradict) {
     expect_refused("own", "public: 3 accounts cannot get 2", plus(-1'498));
     expect_refused("whole", "public: its whole figure must take back 1500", plus(1));
     expect_refused("whole", "public: its whole figure", [](Effects& e) { e.figures.clear(); });
-    expect_refused("small", "public: its figure is of 2 venues, but 1 exist", like("venue"));
+    expect_refused("small", "public: its figure is of 2 venues, but 1 exist", like("books"));
     expect_refused("less", "public: its venues figure must take back 0 to 900", plus(-701));
     expect_refused("roof", "public: sz-ph:giant@1:440300:2026 cannot have 2000001", plus(1));
     expect_refused("own", "public: sz-ph:giant@1:440300:2026 cannot have 2000000", [&](Effects& e) {
@@ -133,7 +133,7 @@ TEST_F(ForgedFigures, TheAuditOfRecordsRefusesOtherAmounts) {
     };
     expect_refused("crowd", "token: its crowd figure", plus(1));
     expect_refused("last", "token: its crowd figure", plus(-1));  // with a correction in it
-    expect_refused("venue", "token: its venues figure", plus(1));
+    expect_refused("books", "token: its venues figure", plus(1));
     expect_refused("less", "token: its venues figure", plus(1));
     expect_refused("fix", "token: what the node shows as the grams", [](Effects& e) {
         e.allocations->root = hash_named("others");
