@@ -70,6 +70,7 @@ assert.deepEqual(['演示充电', 'EV', 'ev ', '同名', ''].map((typed) => part
 assert.deepEqual(parts.verifierOptions(members), [['certa', 'CERTA (lacks the role verifier:inventory)', true], ['certb', 'CERTB']]);
 assert.equal(parts.coveredText({ emitted: '4660000', green: '0', retired: '46000' }), 'less than 1 % covered');
 assert.equal(parts.coveredText({ emitted: '4660000', green: '0', retired: '0' }), '0 % covered');
+assert.equal(parts.coveredText({ emitted: '4000000', green: '0', outside: '1000000', retired: '0' }), '25 % covered');
 const wrong = parts.check({ ...draft, title: '馆'.repeat(43), to: '2024-12-31', lines: [{ ...draft.lines[0], amount: 'x' }] });
 assert.deepEqual([...wrong.faults.keys()], ['title', 'to', 'lines.0.amount']);
 assert.equal(wrong.body, null);
@@ -99,7 +100,7 @@ assert.equal(parts.startOf('电'.repeat(40)), `${'电'.repeat(25)}…`);
 const hostile = '=HYPERLINK("http://x.example")<&_x0041_';
 const of = (more) => ({
   ...{ id: 'a'.repeat(32), title: hostile, kind: 'company', state: 'filed', from: '2025-01-01', to: '2025-12-31', verifier: null },
-  ...{ emitted: '38519928', green: '6469792', retired: '1000000', certificates: 272, givers: null },
+  ...{ emitted: '38519928', green: '6469792', outside: '0', retired: '1000000', certificates: 272, givers: null },
   filed: { people: 100, lines: [gas, power], boundary: 'All', left_out: null },
   ...more,
 });

@@ -21,7 +21,7 @@ const get = async (path) => (await fetch(`${url}/v1/${path}`)).json();
 function run(status, key, words) {
   const home = { HOME: folder, XDG_STATE_HOME: `${folder}/state`, XDG_CONFIG_HOME: `${folder}/config` };
   const env = { ...process.env, ...home, TANJI_NODE: url, LC_ALL: 'C.UTF-8' };
-  const all = [...words.split(' '), '--no-input', ...(key ? ['--key', key] : [])];
+  const all = [...words.split(' '), '--no-input', '--yes', ...(key ? ['--key', key] : [])];
   const done = spawnSync(`${programs}/tanji`, all, { env, cwd: folder, encoding: 'utf8' });
   assert.equal(done.status, status, `${words}: ${done.stdout}${done.stderr}`);
   return done.stdout + done.stderr;
