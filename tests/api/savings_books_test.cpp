@@ -352,6 +352,30 @@ TEST_P(SavingsBooks, AgreeWithEveryMonthAndDistrict) {
     node_.pass(5'000);
     ASSERT_EQ(node_.local()->head().rules, 3U);
     EXPECT_TRUE(live_grams() == net()) << "the step to rules 3 changed what is left of batches";
+
+    // Nor do the step to rules 4 and its revocations rewrite the months that are over.
+    const auto figures_of_past = [&] {
+        std::vector<Grams> all;
+        for (const auto& [month, classes] : books_) {
+            all.push_back(told(month));
+        }
+        all.pop_back();
+        return all;
+    };
+    const std::vector<Grams> before = figures_of_past();
+    const std::string classes = at(get("/v1/summary"), "grams/issued");
+    ASSERT_TRUE(command(node_.metro(), "rules.activate", R"({"rules":4,"block":null})"));
+    node_.pass(5'000);
+    ASSERT_EQ(node_.local()->head().rules, 4U);
+    EXPECT_EQ(at(get("/v1/summary"), "grams/issued"), classes);
+    for (const Issued& batch : issued_) {
+        const std::string body =
+            R"({"batch":")" + batch.id +
+            R"(","records":[[0,0]],"reason":"other","free":false,"evidence":null})";
+        desk_.post("/v1/commands", node_.command("activity.revoke", id_of(++ids_), body));
+    }
+    node_.pass(5'000);
+    EXPECT_TRUE(figures_of_past() == before);
 }
 
 INSTANTIATE_TEST_SUITE_P(Seeds, SavingsBooks, ::testing::Range<std::uint64_t>(1, 5));

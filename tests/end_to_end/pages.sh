@@ -1,7 +1,8 @@
 #!/bin/sh
 # Every page in Chromium, in both languages, light and dark, on a desk and on a phone, in front of a
 # demo: axe finds nothing, no other host is asked, and a node that changes one byte gets no tick for it.
-# Then the first visit on a slow phone, which may load only so much, and the limits for custodians.
+# Then the first visit on a slow phone, which may load only so much, the limits for custodians,
+# and the published figures of rules 4.
 # Skipped, with status 77, without Node.js 20 or chromium.
 set -eu
 contract=$(cd "$(dirname "$0")/../../api/pages" && pwd)
@@ -23,3 +24,5 @@ mkdir "$folder/slow"
 node "$contract/test/slow_phone.mjs" "$build" "$folder/slow"
 mkdir "$folder/limits"
 node "$contract/test/custody_limits.mjs" "$build" "$folder/limits"
+mkdir "$folder/figures"
+node "$contract/test/figures.mjs" "$build" "$folder/figures"

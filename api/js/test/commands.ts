@@ -235,7 +235,7 @@ export const told: { [Type in CommandType]: (result: ResultOf<Type>) => string }
   'account.thaw': ofAccount,
   'account.vouch': ofAccount,
   'activity.attest': amounts,
-  'activity.revoke': (result) => result.points_revoked,
+  'activity.revoke': (result) => result.points_revoked ?? result.state,
   'activity.submit': (result) => `${result.counts.counted} of ${result.id}`,
   'chain.observe': plain,
   'clearing.close': plain,

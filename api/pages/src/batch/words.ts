@@ -54,7 +54,7 @@ export function issuedText({ people }: Signed): string {
 /** Why a batch shows no amount. */
 export function unpublishedText({ figure }: Signed): string {
   return figure
-    ? say(`和同区同月的其他记录合并公布，合计 ${massText(figure.grams)}。`, `It was published together with other records of its district and month: ${massText(figure.grams)} in all.`)
+    ? say(`核查时公布了该区该月的 ${massText(figure.grams)}，其中可能含此前批次的数量。`, `The verdict published ${massText(figure.grams)} for its district and month, which can include earlier batches.`)
     : say('为保护个人隐私，这一批的减排量不单独公布，人数足够时再合并公布。', 'For privacy, its amount is published only together with other batches, once they cover enough people.');
 }
 

@@ -39,9 +39,9 @@ function Finding({ batch, way, people, is }: Told): View {
   }
   const left = gramsLeft(batch);
   if (left === null) {
-    const what = countOf(batch.methodology, batch.corrections?.live ?? batch.count);
+    const what = people ? peopleText(people) : countOf(batch.methodology, batch.count);
     return html`<h1 data-fact data-mark=${is}>
-      ${say(`${where}：`, `${where}: `)}<wbr />${say(`${what}，已核实并入账。`, `${what}, verified and credited.`)}
+      ${say(`${where}：`, `${where}: `)}<wbr />${say(`${what}，已核查并入账。`, `${what}, verified and credited.`)}
     </h1>`;
   }
   if (!left && batch.corrected_by?.length) {

@@ -23,7 +23,7 @@ export interface Books {
   points: { [unit: string]: Places };
   /**
    * Grams by local month and class, and by local day. What was taken back is subtracted in the month
-   * of its revocation. From rules 4 on, only figures count, on the day of their entry.
+   * of its revocation. From rules 4 on, only figures count, on the day of their entry and in their district.
    */
   months: { [month: string]: { [unit: string]: string } };
   days: { [day: string]: string };
@@ -107,9 +107,12 @@ function classOf({ batches }: Books, id = ''): string {
   return Object.keys(batches).find((unit) => has(batches[unit] ?? '')) ?? '';
 }
 
+/** The class of a figure, with its district in place of the city. */
+const unitOf = ({ class: unit, region }: Figure): string => (region ? unit.replace(/[^:]+(?=:\d+$)/, region) : unit);
+
 /** What the entry added to the savings of a class, or took from them. */
 function savedBy(books: Books, { type, effects }: Entry): [string, bigint][] {
-  if (effects.figures) return effects.figures.map(({ class: unit, grams }) => [unit, BigInt(grams)]);
+  if (effects.figures) return effects.figures.map((figure) => [unitOf(figure), BigInt(figure.grams)]);
   const debt = newDebt(books, effects);
   if (type !== 'activity.revoke') {
     const issued = (effects.credits ?? []).filter(({ from }) => from === 'issued');
