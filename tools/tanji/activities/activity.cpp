@@ -136,6 +136,9 @@ std::string issued_text(const JsonValue& result) {
     if (const std::string points = amount_text(result, "points"); points != "0") {
         text += " and " + points + " points";
     }
+    if (!text_of(result, "corrects").empty()) {
+        text += ", in place of those of the replaced records";
+    }
     return text;
 }
 
