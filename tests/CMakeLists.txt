@@ -82,11 +82,11 @@ file(GLOB stories CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/end_to_end/*.sh)
 # These stories have elections, kills or full disks, whose deadlines need a processor at once. But they
 # mostly wait, so they run beside other tests, one at a time. Stories start first, as they take longest.
 set(with_elections alarms away backup chain chain_contradiction chain_move cluster collusion erasure joining
-    kill_rounds membership mixed newer_rules_in_use operate poison proxies race records rewritten snapshot stopped
-    timestamps trust two_away two_tills wrong_time)
+    kill_rounds membership mixed newer_rules_in_use operate poison proxies race records rewritten rules_4 snapshot
+    stopped timestamps trust two_away two_tills wrong_time)
 # These run in `tools/test`. All others have the label `full`, and run in `tools/test --full`.
 set(essential audit backup cluster contract corrections crowds forget importing kill_rounds membership mixed
-    newer_rules no_lost_points pages pinned quickstart race readme receipts reference released snapshot
+    newer_rules no_lost_points pages pinned quickstart race readme receipts reference released rules_4 snapshot
     timestamps tutorial wallet)
 # Each has its own ports, below those that Linux gives to clients.
 list(LENGTH stories story_count)
