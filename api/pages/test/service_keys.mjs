@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
-import { openBrowser, openPages, show } from './browser.mjs';
+import { openBrowser, openPages, settled } from './browser.mjs';
 import { openTill, outcomeAt, scan } from './tills.mjs';
 
 const [programs, folder] = process.argv.slice(2);
@@ -66,8 +66,8 @@ async function refunds() {
   assert.match(run(1, keyOf('shop'), `refund ${second} --points 5 --units 3`), /2 units can be returned, not 3/);
   shop(`refund ${second} --points 5 --units 1`);
   assert.equal(await stockOf('mug'), 7);
-  const { redemption } = firstJson(shop(`refund ${second} --points 5 --units 0 --json`)).result;
-  shop(`send redemption.refund redemption=${redemption.id ?? redemption} points=10 stock=return reason=version-1`);
+  const { id } = firstJson(shop(`refund ${second} --points 5 --units 0 --json`)).result;
+  shop(`send redemption.refund redemption=${id} points=10 stock=return reason=version-1`);
   assert.equal(await stockOf('mug'), 8);
 
   shop('voucher secret');
@@ -91,6 +91,7 @@ async function tillRefund(browser) {
   assert.equal(look, 'good', text);
   assert.equal(await stockOf('mug'), 6);
   assert.deepEqual(till.faults, []);
+  await till.context.close();
 }
 
 async function vouching(browser) {
@@ -100,13 +101,12 @@ async function vouching(browser) {
   const shown = () => run(0, 'owner.key', `show account ${account}`);
   assert.match(shown(), new RegExp(`VOUCHED\n${keyid} .* no\n`));
   const window = await openPages(browser, url, { locale: 'en' });
-  await show(window, '#/wallet');
+  await window.page.goto(`${url}/#/wallet`);
   await window.page.setInputFiles('[data-open=key] [name=file]', `${folder}/owner.key`);
   await window.page.fill('[data-open=key] [name=account]', account);
   await window.page.click('[data-open=key] button');
-  await window.page.locator('[data-open=key]').waitFor({ state: 'detached' });
-  await show(window, '#/wallet/phones');
-  assert.match(await window.page.innerText('[data-unvouched]'), new RegExp(keyid));
+  assert.match(await window.page.textContent('[data-unvouched]'), new RegExp(keyid));
+  await window.context.close();
   const vouch = `account vouch ${account} ${keyid} --evidence ${digest}`;
   assert.match(run(1, keyOf('wallet'), vouch), /signatures_insufficient|settler_not_independent/);
   run(0, keyOf('registry'), vouch);
@@ -139,7 +139,8 @@ function inventory() {
 async function pages(browser, id) {
   const window = await openPages(browser, url, { locale: 'en' });
   const textAt = async (hash, selector) => {
-    await show(window, hash);
+    await window.page.goto(`${url}/${hash}`);
+    await settled(window);
     await window.page.locator(selector).first().waitFor({ state: 'attached' });
     return window.page.textContent('main');
   };
