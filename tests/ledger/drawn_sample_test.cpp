@@ -11,13 +11,14 @@ namespace {
 
 using testing::HasSubstr;
 
-class DrawnSample : public testing::Test {
+// The parameter is the version of the rules.
+class DrawnSample : public testing::TestWithParam<std::uint64_t> {
 protected:
     DrawnSample() {
         script.line("use city.world");
         script.given("szmetro submit B1 ride G1 u1 8570 m, G2 u2 2000 m");
         script.line("later 2 days");
-        script.given("verico attest B1 accept_except 1");
+        script.given("verico attest B1 accept_except 1 draw=verico");
     }
 
     // Replays all leaves after `change` has changed the payload of the verdict.
@@ -36,15 +37,15 @@ protected:
         return {};
     }
 
-    Script script = Script(newest_rules);
+    Script script = Script(GetParam());
 };
 
-TEST_F(DrawnSample, IsAcceptedByAnAudit) {
+TEST_P(DrawnSample, IsAcceptedByAnAudit) {
     script.world().expect_audit_agrees();
     EXPECT_TRUE(replay([](std::string&) {}));
 }
 
-TEST_F(DrawnSample, OfAnotherKeyIsFoundByAnAudit) {
+TEST_P(DrawnSample, OfAnotherKeyIsFoundByAnAudit) {
     const Status replayed = replay([](std::string& payload) {
         const VrfProof other = draw_key_named("szmetro").prove("another batch");
         payload.replace(payload.find(R"("draw":")") + 8, 2 * VrfProof::length, other.hex());
@@ -53,7 +54,7 @@ TEST_F(DrawnSample, OfAnotherKeyIsFoundByAnAudit) {
     EXPECT_THAT(replayed.error().detail, HasSubstr("not drawn with the verifier's key"));
 }
 
-TEST_F(DrawnSample, CannotLeaveOutTheProof) {
+TEST_P(DrawnSample, CannotLeaveOutTheProof) {
     const Status replayed = replay([](std::string& payload) {
         payload.replace(payload.find(R"("draw":")") + 7, 2 * VrfProof::length + 2, "null");
     });
@@ -61,13 +62,15 @@ TEST_F(DrawnSample, CannotLeaveOutTheProof) {
     EXPECT_THAT(replayed.error().detail, HasSubstr("not drawn with the verifier's key"));
 }
 
-TEST_F(DrawnSample, CannotBeAvoidedWithAnOlderVerdict) {
+TEST_P(DrawnSample, CannotBeAvoidedWithAnOlderVerdict) {
     const Status replayed = replay([](std::string& payload) {
-        payload.replace(payload.find(R"("v":2)"), 5, R"("v":1)");
+        payload.replace(payload.find(R"("v":)"), 5, R"("v":1)");
     });
     ASSERT_FALSE(replayed);
     EXPECT_THAT(replayed.error().detail, HasSubstr("version 1, which its batch does not allow"));
 }
+
+INSTANTIATE_TEST_SUITE_P(Rules, DrawnSample, testing::Values(3U, 4U));
 
 }  // namespace
 }  // namespace tanji::ledger::test

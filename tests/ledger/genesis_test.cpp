@@ -1,5 +1,6 @@
 #include "ledger/governance/genesis.h"
 
+#include "ledger/base/vrf.h"
 #include "tests/ledger/methodology_support.h"
 #include "tests/ledger/world.h"
 
@@ -59,7 +60,7 @@ const std::vector<Fault> errors = {
     {R"("time":1772409600000,"suite")", R"("time":"soon","suite")", "/time"},
     {R"("time":1772409600000,"suite")", R"("time":253402300800000,"suite")", "/time"},
     {R"("ed25519-sha256")", R"("sm2-sm3")", "/suite"},
-    {R"("rules":2)", R"("rules":4)", "/rules"},
+    {R"("rules":2)", R"("rules":99)", "/rules"},
     {R"("rules":2)", R"("rules":0)", "/rules"},
     {R"("utc_offset_minutes":480)", R"("utc_offset_minutes":841)", "/utc_offset_minutes"},
     {R"("rules":2,)", "", "/rules"},
@@ -95,6 +96,29 @@ const std::vector<Fault> errors = {
     {R"("min_cosigners":null)", R"("min_cosigners":15)", "/consensus"},
     {R"("k_anonymity":20)", R"("k_anonymity":0)", "/privacy/k_anonymity"},
 };
+
+TEST(Genesis, ListsSamplingKeysOfMembersFromRules4On) {
+    const std::string text = genesis_text(sample());
+    const std::string first = read_genesis(text)->members.front().member;
+    const PublicKey key = VrfKey::from_seed(sha256("draw")).public_key();
+    const auto pointer = [&](int rules, const std::vector<std::string>& members) {
+        std::string list;
+        for (const std::string& member : members) {
+            list += list.empty() ? "" : ",";
+            list += R"({"member":")" + member + R"(","key":")" + to_base64(key.view()) + "\"}";
+        }
+        std::string changed = text;
+        const std::string old = R"("rules":2,)";
+        const std::string fields = std::to_string(rules) + R"(,"draw_keys":[)" + list + "],";
+        changed.replace(changed.find(old), old.size(), R"("rules":)" + fields);
+        const auto read = read_genesis(changed);
+        return read ? "read " + to_hex(read->draw_keys.at(first).view()) : read.error().pointer;
+    };
+    EXPECT_EQ(pointer(4, {first}), "read " + to_hex(key.view()));
+    EXPECT_EQ(pointer(3, {first}), "/draw_keys");
+    EXPECT_EQ(pointer(4, {"stranger"}), "/draw_keys/0/member");
+    EXPECT_EQ(pointer(4, {first, first}), "/draw_keys/1/member");
+}
 
 TEST(Genesis, ReportsEveryError) {
     const std::string good = genesis_text(sample());
