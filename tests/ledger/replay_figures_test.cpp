@@ -30,11 +30,11 @@ protected:
         row("part", "szmetro revoke crowd other records=0");
         issue("books", "D library 700 g, E library 200 g");
         row("less", "szmetro revoke books other records=1");
+        issue("last", "G c1..c4 100 g");
         issue("roof", "F c4 2500000 g");
         row("retire", "c4 retire 2500000 giant");
         row("debt", "szmetro revoke roof false_data");
         row("reserve", "c1 reserve 1 mall.tea as T1");
-        issue("last", "G c1..c4 100 g");
         view = script.world().view();
         leaves = leaves_of(*view);
     }
