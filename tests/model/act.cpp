@@ -3,6 +3,8 @@
 #include "tests/model/calendar.h"
 #include "tests/model/city.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 namespace tanji::model {
@@ -82,12 +84,15 @@ struct Row {
     }
     std::string operator()(const Submit& act) const {
         std::string text = fmt::format(
-            "submit {} of {} [{}, {}] programme {}:",
+            "submit {} of {} [{}, {}] programme {} version {} in {}{}:",
             act.method,
             act.provider,
             time_text(act.start * 1'000),
             time_text(act.end * 1'000),
-            act.programme.empty() ? "none" : act.programme
+            act.programme.empty() ? "none" : act.programme,
+            act.version,
+            act.region,
+            act.corrects.empty() ? "" : " corrects " + act.corrects
         );
         for (const Event& event : act.events) {
             text += fmt::format(" {} {} {},", event.event, event.account, event.much);
@@ -96,11 +101,13 @@ struct Row {
     }
     std::string operator()(const Attest& act) const {
         return fmt::format(
-            "attest {} {} {} sampled {}{}",
+            "attest {} {} {} {}{}",
             act.batch,
             act.verdict,
             ranges_text(act.except),
-            act.sampled,
+            version_of(act) == 3
+                ? "by " + act.method
+                : fmt::format("version {} sampled {}", version_of(act), act.sampled),
             act.draw.empty() ? "" : " draw " + act.draw
         );
     }
@@ -172,7 +179,12 @@ struct Row {
     }
     std::string operator()(const Refund& act) const {
         return fmt::format(
-            "refund {} {} {}", act.redemption, act.points, act.returns ? "return" : "write_off"
+            "refund {} {} {}",
+            act.redemption,
+            act.points,
+            act.version == 2 ? fmt::format("units {}", act.units)
+            : act.returns    ? "return"
+                             : "write_off"
         );
     }
     std::string operator()(const Observe& act) const {
@@ -236,16 +248,36 @@ std::string type_of(const Action& action) {
     return std::visit(Type(), action);
 }
 
+std::uint64_t version_of(const Attest& body) {
+    return body.version != 0 ? static_cast<std::uint64_t>(body.version)
+           : city_rules < 3  ? 1
+           : city_rules == 3 ? 2
+                             : 3;
+}
+
+bool is_by_program(const Attest& body) {
+    return version_of(body) == 3 && body.method == "program";
+}
+
+bool is_in(const Ranges& ranges, std::size_t index) {
+    return std::ranges::any_of(ranges, [&](const auto& range) {
+        return range.first <= index && index <= range.second;
+    });
+}
+
 std::uint64_t version_of(const Act& act) {
     return std::visit(
         [](const auto& body) -> std::uint64_t {
-            if constexpr (requires { body.version; }) {
+            using Kind = std::decay_t<decltype(body)>;
+            if constexpr (std::is_same_v<Kind, Attest>) {
+                return version_of(body);
+            } else if constexpr (std::is_same_v<Kind, AddKey>) {
+                return body.key.types.empty() ? 1 : 2;
+            } else if constexpr (requires { body.version; }) {
                 return static_cast<std::uint64_t>(body.version);
+            } else {
+                return 1;
             }
-            if constexpr (std::is_same_v<decltype(body), const Attest&>) {
-                return prove_samples(city_rules) ? 2 : 1;
-            }
-            return 1;
         },
         act.body
     );

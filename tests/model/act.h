@@ -67,7 +67,9 @@ using Action = std::variant<
     PublishScheme,
     WithdrawMethod,
     PublishProgramme,
-    SetThreshold>;
+    SetThreshold,
+    ReviewScheme,
+    Rename>;
 
 struct OpenProposal {
     static constexpr std::string_view type = "proposal.open";
@@ -89,9 +91,9 @@ struct WithdrawProposal {
 };
 
 struct Event {
-    std::string event;
+    std::string event;  // of an interval: its subject, `@`, and the start of its batch
     std::string account;
-    Amount much = 0;
+    Amount much = 0;  // a loss is negative
     bool operator==(const Event&) const = default;
 };
 struct Submit {
@@ -100,11 +102,15 @@ struct Submit {
     std::string programme;  // empty: none
     std::int64_t start = 0;
     std::int64_t end = 0;
-    std::vector<Event> events;
+    std::vector<Event> events;  // all last from `start` to `end`
+    int version = 1;            // later ones name the whole days around that time
+    std::string region = "440300";
+    std::string corrects = {};  // empty: none. Only version 3 replaces its records
     bool operator==(const Submit&) const = default;
 };
 
 using Ranges = std::vector<std::pair<std::uint32_t, std::uint32_t>>;
+bool is_in(const Ranges& ranges, std::size_t index);
 
 struct Attest {
     std::string batch;
@@ -113,8 +119,12 @@ struct Attest {
     std::uint64_t sampled = 20;
     std::string draw = {
     };  // from rules 3 on, a draw key or `none`; empty: the verifier's first one
+    int version = 0;             // 0: the newest that the city's first rules know
+    std::string method = "all";  // version 3
     bool operator==(const Attest&) const = default;
 };
+std::uint64_t version_of(const Attest& body);
+bool is_by_program(const Attest& body);
 struct Revoke {
     std::string batch;
     std::optional<Ranges> records;
@@ -202,7 +212,9 @@ struct Release {
 struct Refund {
     std::string redemption;
     Amount points = 0;
-    bool returns = false;  // whether the stock is returned
+    bool returns = false;  // version 1: whether the stock is returned
+    int version = 1;
+    std::int64_t units = 0;  // version 2: so many go back on sale
     bool operator==(const Refund&) const = default;
 };
 
@@ -267,7 +279,11 @@ using Body = std::variant<
     CloseMonth,
     ConfirmPayment,
     FileInventory,
-    ClaimGreen>;
+    ClaimGreen,
+    Vouch,
+    ReviewScheme,
+    Rename,
+    ActivateRules>;
 
 struct Act {
     std::uint64_t block = 0;  // the same for all acts of a block

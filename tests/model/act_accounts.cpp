@@ -52,4 +52,8 @@ std::string text_of(const EraseAccount& act) {
     return fmt::format("erase {}{}", act.account, by_order(act.instructed));
 }
 
+std::string text_of(const Vouch& act) {
+    return fmt::format("vouch for {} of {}", act.key, act.account);
+}
+
 }  // namespace tanji::model

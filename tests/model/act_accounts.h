@@ -56,6 +56,12 @@ struct EraseAccount {
     bool instructed = false;
     bool operator==(const EraseAccount&) const = default;
 };
+struct Vouch {
+    static constexpr std::string_view type = "account.vouch";
+    std::string account;
+    std::string key;
+    bool operator==(const Vouch&) const = default;
+};
 
 // One line of text for a reader of a scenario.
 std::string text_of(const Rekey& act);
@@ -66,5 +72,6 @@ std::string text_of(const Freeze& act);
 std::string text_of(const Thaw& act);
 std::string text_of(const CloseAccount& act);
 std::string text_of(const EraseAccount& act);
+std::string text_of(const Vouch& act);
 
 }  // namespace tanji::model

@@ -32,8 +32,13 @@ std::string text_of(const FileInventory& act) {
 }
 
 std::string text_of(const ClaimGreen& act) {
-    std::string text = fmt::format("green {} made in {}:", act.inventory, month_text(act.month));
-    for (const std::uint64_t code : act.codes) {
+    std::string text = fmt::format(
+        "green {} version {} {}:",
+        act.inventory,
+        act.version,
+        act.registry.empty() ? "made in " + month_text(act.month) : "credits of " + act.registry
+    );
+    for (const std::string& code : act.codes) {
         text += fmt::format(" {}", code);
     }
     return text + (act.instructed ? " instructed" : "");

@@ -32,8 +32,10 @@ struct ClaimGreen {
     static constexpr std::string_view type = "inventory.green";
     std::string inventory;
     int month = 0;  // year × 12 + month − 1
-    std::vector<std::uint64_t> codes = {};
+    std::vector<std::string> codes = {};
     bool instructed = false;
+    int version = 1;
+    std::string registry = {};  // version 2: of outside credits; empty: green certificates
     bool operator==(const ClaimGreen&) const = default;
 };
 

@@ -15,6 +15,7 @@ std::string until_text(TimeMs until) {
 std::string key_text(const NewKey& key) {
     std::string text = fmt::format("{} {}", key.name, fmt::join(key.purposes, "+"));
     text += key.refund_limit == none ? "" : fmt::format(" limit {}", key.refund_limit);
+    text += key.types.empty() ? "" : fmt::format(" for {}", fmt::join(key.types, "+"));
     return text + until_text(key.until) + " proven for " + key.proven_for;
 }
 
@@ -31,6 +32,29 @@ std::string role_text(const NewRole& role) {
 }
 
 }  // namespace
+
+const std::vector<std::string>& service_types() {
+    static const std::vector<std::string> types = {
+        "account.freeze",
+        "account.open",
+        "account.recover",
+        "activity.attest",
+        "activity.revoke",
+        "activity.submit",
+        "offer.close",
+        "offer.publish",
+        "offer.restock",
+        "offer.revise",
+        "redemption.confirm",
+        "redemption.refund",
+        "redemption.release",
+        "redemption.reserve",
+        "redemption.unpaid",
+        "voucher.send",
+        "voucher.use",
+    };
+    return types;
+}
 
 std::string text_of(const Admit& act) {
     std::string text = "admit " + act.member + keys_text(act.keys);
@@ -106,6 +130,18 @@ std::string text_of(const SetThreshold& act) {
 
 std::string text_of(const WithdrawMethod& act) {
     return fmt::format("withdraw {} from {}", act.method, time_text(act.from * 1'000));
+}
+
+std::string text_of(const ReviewScheme& act) {
+    return fmt::format("review {} by {} people", act.scheme, act.people);
+}
+
+std::string text_of(const Rename& act) {
+    return fmt::format("rename {} to {}", act.member, act.name);
+}
+
+std::string text_of(const ActivateRules& act) {
+    return fmt::format("activate rules {}", act.rules);
 }
 
 }  // namespace tanji::model

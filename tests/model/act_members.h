@@ -16,10 +16,11 @@ inline constexpr TimeMs no_end = std::numeric_limits<TimeMs>::max();
 
 struct NewKey {
     std::string name;
-    std::vector<std::string> purposes;  // governor, command, till, reader
+    std::vector<std::string> purposes;  // governor, command, till, reader, service
     TimeMs until = no_end;
-    Amount refund_limit = -1;     // none
-    std::string proven_for = {};  // the member in its proof
+    Amount refund_limit = -1;             // none
+    std::string proven_for = {};          // the member in its proof
+    std::vector<std::string> types = {};  // what a service key signs
     bool operator==(const NewKey&) const = default;
 };
 struct NewRole {
@@ -124,6 +125,27 @@ struct WithdrawMethod {
     std::int64_t from = 0;  // seconds
     bool operator==(const WithdrawMethod&) const = default;
 };
+struct ReviewScheme {
+    static constexpr std::string_view type = "scheme.review";
+    std::string scheme;
+    std::int64_t people = 1;
+    bool operator==(const ReviewScheme&) const = default;
+};
+struct Rename {
+    static constexpr std::string_view type = "member.rename";
+    std::string member;
+    std::string name;
+    bool operator==(const Rename&) const = default;
+};
+// From the next block on.
+struct ActivateRules {
+    static constexpr std::string_view type = "rules.activate";
+    std::uint64_t rules = 0;
+    bool operator==(const ActivateRules&) const = default;
+};
+
+// The command types that a service key can name, ascending.
+const std::vector<std::string>& service_types();
 
 // One line of text for a reader of a scenario.
 std::string text_of(const Admit& act);
@@ -140,5 +162,8 @@ std::string text_of(const RevokeKey& act);
 std::string text_of(const PublishScheme& act);
 std::string text_of(const SetThreshold& act);
 std::string text_of(const WithdrawMethod& act);
+std::string text_of(const ReviewScheme& act);
+std::string text_of(const Rename& act);
+std::string text_of(const ActivateRules& act);
 
 }  // namespace tanji::model

@@ -35,6 +35,7 @@ void write_fields(JsonWriter& out, const Freeze& body);
 void write_fields(JsonWriter& out, const Thaw& body);
 void write_fields(JsonWriter& out, const CloseAccount& body);
 void write_fields(JsonWriter& out, const EraseAccount& body);
+void write_fields(JsonWriter& out, const Vouch& body);
 
 void write_fields(JsonWriter& out, const Suspend& body);
 void write_fields(JsonWriter& out, const Restore& body);
@@ -47,6 +48,9 @@ void write_fields(JsonWriter& out, const AddDrawKey& body);
 void write_fields(JsonWriter& out, const PublishScheme& body);
 void write_fields(JsonWriter& out, const SetThreshold& body);
 void write_fields(JsonWriter& out, const WithdrawMethod& body);
+void write_fields(JsonWriter& out, const ReviewScheme& body);
+void write_fields(JsonWriter& out, const Rename& body);
+void write_fields(JsonWriter& out, const ActivateRules& body);
 
 // These contain keys, which prove that they belong to a member of this ledger.
 void write_fields(JsonWriter& out, const Admit& body, const Hash& chain);

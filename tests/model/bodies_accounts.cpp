@@ -69,4 +69,9 @@ void write_fields(JsonWriter& out, const EraseAccount& body) {
     put_instruction(out, body.instructed);
 }
 
+void write_fields(JsonWriter& out, const Vouch& body) {
+    out.member("account", account_text(body.account)).member("key", key_of(body.key).id().hex());
+    write_evidence(out);
+}
+
 }  // namespace tanji::model

@@ -67,9 +67,16 @@ void write_fields(JsonWriter& out, const FileInventory& body) {
 
 void write_fields(JsonWriter& out, const ClaimGreen& body) {
     out.member("inventory", id_named(body.inventory).hex());
-    out.member("month", month_text(body.month)).name("codes").open_array();
-    for (const std::uint64_t code : body.codes) {
-        out.string(code_text(code));
+    const bool is_green = body.registry.empty();
+    if (body.version == 2) {
+        out.member("kind", is_green ? "green" : "credit").name("registry");
+        is_green ? out.null() : out.string(body.registry);
+    }
+    out.name("month");
+    is_green ? out.string(month_text(body.month)) : out.null();
+    out.name("codes").open_array();
+    for (const std::string& code : body.codes) {
+        out.string(code);
     }
     out.close_array().member("proof", hash_named("proof").hex());
     put_instruction(out, body.instructed);

@@ -27,9 +27,14 @@ void put_key(JsonWriter& out, const NewKey& key, const Hash& chain) {
         chain, key.proven_for, ledger::member_key_purpose, made.public_key()
     );
     out.open_object().member("public", to_base64(made.public_key().view()));
-    put_list_of(out, "purposes", key.purposes);
-    put_until(out, key.until);
-    put_amount_or_null(out, "refund_limit", key.refund_limit);
+    if (key.types.empty()) {
+        put_list_of(out, "purposes", key.purposes);
+        put_until(out, key.until);
+        put_amount_or_null(out, "refund_limit", key.refund_limit);
+    } else {
+        put_list_of(out, "types", key.types);
+        put_until(out, key.until);
+    }
     out.member("proof", to_base64(made.sign(claim).view())).close_object();
 }
 
@@ -141,6 +146,19 @@ void write_fields(JsonWriter& out, const SetThreshold& body) {
 void write_fields(JsonWriter& out, const WithdrawMethod& body) {
     out.member("methodology", city_method(body.method).slug + "@1");
     out.member("from", natural(body.from)).member("reason", "tests");
+}
+
+void write_fields(JsonWriter& out, const ReviewScheme& body) {
+    out.member("scheme", body.scheme).member("people", natural(body.people));
+}
+
+void write_fields(JsonWriter& out, const Rename& body) {
+    out.member("member", body.member).name("name").open_object();
+    out.member("en", body.name).member("zh", "新" + body.name).close_object();
+}
+
+void write_fields(JsonWriter& out, const ActivateRules& body) {
+    out.member("rules", body.rules).name("block").null();
 }
 
 }  // namespace tanji::model

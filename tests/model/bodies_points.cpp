@@ -77,7 +77,12 @@ void write_fields(JsonWriter& out, const Release& body) {
 void write_fields(JsonWriter& out, const Refund& body) {
     out.member("redemption", id_named(body.redemption).hex());
     out.amount_member("points", body.points);
-    out.member("stock", body.returns ? "return" : "write_off").member("reason", "tests");
+    if (body.version == 1) {
+        out.member("stock", body.returns ? "return" : "write_off");
+    } else {
+        out.member("units", natural(body.units));
+    }
+    out.member("reason", "tests");
 }
 
 }  // namespace tanji::model

@@ -29,21 +29,58 @@ struct Lot {
     std::map<TimeMs, Amount> pending;  // by the time when they become available
 };
 
+// Whether a verifier has drawn a record. The model does not compute draws.
+enum class Drawn { no, maybe, yes };
+// What became of a record after its submission.
+enum class Fate { nothing, excluded, revoked, freed, replaced };
+
 struct RecordState {
     Event event;
-    bool conflict = false;
-    bool ineligible = false;
-    bool live = false;
+    std::string outcome = "counted";
+    Fate fate = Fate::nothing;
     bool again = false;   // grams were issued for its event in an earlier batch
     bool erased = false;  // its person asked for that
     bool gone = false;    // so its event cannot be freed. Blocks before the verdict need it whole
     Amount micrograms = 0;
+    Drawn drawn = Drawn::no;
+    std::size_t replaces = 0;  // in a correction: the index of the old record
+
+    bool is_live() const { return micrograms != 0 && fate == Fate::nothing; }
+    // In a correction that waits, the old record still has it.
+    bool has_event() const { return outcome != "conflict" && fate == Fate::nothing; }
+    bool is_replaceable() const { return has_event() && !gone; }
 };
-struct Share {  // what one account got from a batch
+struct Share {              // what one account got from a batch
+    Amount micrograms = 0;  // with what was carried over from other batches
     Amount grams = 0;
     Amount reserved = 0;
     Amount held = 0;
     Amount points = 0;
+    bool is_erased = false;
+};
+using Shares = std::map<std::string, Share>;  // by account
+
+// The grams of a class, a district and a month.
+struct CellName {
+    std::string credit_class;
+    std::string region;
+    int month = 0;  // year × 12 + month − 1
+    auto operator<=>(const CellName&) const = default;
+};
+struct CellState {
+    Amount gap = 0;
+    int changes = 0;  // that are in the gap
+    std::map<std::string, Amount> fresh = {};
+    Amount removed = 0;  // shares that left the list, and may still be in the gap
+
+    // Whether the account had a share.
+    bool remove(const std::string& account);
+};
+struct PublishedFigure {
+    std::uint64_t leaf = 0;
+    CellName cell;  // of `tonnes`, only the class
+    Amount grams = 0;
+    std::string basis;
 };
 struct DrawKey {
     std::uint64_t leaf = 0;  // that added it
@@ -65,8 +102,36 @@ struct BatchState {
     std::int64_t correction_days = 0;  // of its scheme when it was issued
     std::vector<RecordState> records;
     std::set<std::string> leaving;  // accounts that were closing when it was issued
-    std::map<std::string, Share> shares;
+    Shares shares;
+
+    std::int64_t start = 0;  // of every record, in seconds
+    std::int64_t end = 0;
+    std::uint64_t submitted_under = 0;  // rules
+    std::uint64_t issued_under = 0;
+    std::string attested_by;             // the method of a verdict of version 3
+    std::string corrects;                // empty: it replaces nothing
+    TimeMs inherited_deadline = no_end;  // for corrections
+    CellName cell;
+    bool of_venues = false;
+    bool has_own_figure = false;
+    bool is_changed = false;  // since its issue
+    Amount first_serial = 0;  // under rules 4
+
     bool any_live() const;
+    bool any_live_of(const std::string& account) const;
+    // The share with so many grams, and their reserve.
+    Share with_grams(const std::string& account, Share share, Amount left) const;
+};
+
+// What the verdict of a correction does to the old batch.
+struct Replacement {
+    BatchState old;  // its replaced records are marked, and its shares are still whole
+    Shares kept;     // what is left of these
+    std::map<std::string, Amount> rest;  // micrograms that go on to the correction
+    std::set<std::string> accounts;      // of the replaced records
+    std::size_t records = 0;
+
+    Amount grams_lost(const std::string& account) const;  // by the old batch
 };
 
 // What each account has of a sum.
@@ -105,6 +170,9 @@ struct ClassState {
     Amount reserved = 0;
     Amount retired = 0;
     Amount reversed = 0;
+    // What was public when rules 4 began.
+    Amount issued_before = 0;
+    Amount reversed_before = 0;
 };
 struct Debt {
     Amount owed = 0;
@@ -120,6 +188,11 @@ struct Totals {  // totals of a programme that cannot be recounted
     Amount awarded = 0;
     Amount expired = 0;
     Amount revoked = 0;
+    bool operator==(const Totals&) const = default;
+};
+struct ProgrammeMonthState {
+    Totals points;
+    std::uint64_t earners = 0;
 };
 
 struct OfferState {
@@ -160,6 +233,7 @@ struct RedemptionState {
     Amount micro = 0;
     bool limit_given_back = false;
     bool stock_given_back = false;
+    std::int64_t units_returned = 0;  // by refunds that name them
 
     std::string name;
     bool pickup = false;  // its offer demanded a secret
@@ -195,6 +269,9 @@ struct Books {
     Books();
 
     TimeMs now = 0;
+    std::uint64_t rules = city_rules;
+    std::set<std::string> rules_votes;  // for the next ones
+    bool rules_change = false;          // after this block
     std::uint64_t leaves = city_leaves();
     std::map<std::string, Known> commands;
     std::map<std::string, MemberState> members;
@@ -220,7 +297,14 @@ struct Books {
     std::map<std::array<std::string, 4>, Waitings> waiting;
     std::set<std::string> told_of_people;  // batches with public corrections of people
     std::set<std::string> issued_events;
-    std::map<std::string, Totals> totals;                            // by programme
+    std::map<std::string, Drawn> drawn_events;  // free ones
+    std::map<std::string, Amount> deficits;     // micrograms of losses, by account
+    std::map<CellName, CellState> cells;
+    std::vector<PublishedFigure> published;
+    std::set<std::pair<CellName, std::string>> erased_shares;  // until the next block
+    std::map<std::pair<std::string, int>, ProgrammeMonthState> programme_months;
+    std::map<std::string, Totals> totals_in_months;  // what the months have, or came before them
+    std::map<std::string, Totals> totals;            // by programme
     std::map<std::pair<std::string, std::string>, Amount> unbacked;  // (programme, sponsor)
     std::map<std::string, OfferState> offers;
     std::map<std::string, RedemptionState> redemptions;
@@ -243,11 +327,24 @@ struct Books {
     std::set<std::string> touched_redemptions;
     std::set<std::string> touched_shops;
     std::set<ClearingName> touched_months;
+    std::uint64_t first_leaf = 0;
+    std::map<std::uint64_t, std::set<std::string>> said;  // by leaf, under rules 4: its effects
+    std::map<std::string, std::uint64_t> cases;           // how often rare rules applied
     int sweep_room = 0;  // how many more items this block could have swept
 
     const ProgrammeTerms& newest(const std::string& programme) const {
         return programmes.at(programme).back();
     }
+    bool waits_for_crowds() const { return rules == 3 && city_crowd > 1; }
+    // The last moment at which an issued batch can be revoked or corrected.
+    TimeMs correctable_until(const BatchState& batch) const;
+    // Whether the verdict's outcome depends on which records are drawn, now or earlier.
+    bool depends_on_draws(const Attest& act) const;
+    // The part of a debt that is public, and that refuses commands.
+    Amount shown_debt(const std::string& member, const std::string& scheme) const;
+    // What the figures of a class have issued and revoked, leaf by leaf, with what was public
+    // before them.
+    std::pair<Amount, Amount> published_of(const std::string& credit_class) const;
     bool has_role(const std::string& member, std::string_view role, const std::string& scope = "")
         const;
     // The member, its acquirer, the acquirer of that one, and so on.
@@ -274,7 +371,7 @@ struct Books {
     bool may_be_forgotten(const BatchState& batch, const std::string& account) const;
     Coverage coverage(const InventoryState& inventory) const;
     // Its certificates, and those of the inventories that it replaces, with their months.
-    std::map<std::uint64_t, int> certificates_of(const InventoryState& inventory) const;
+    std::map<std::string, int> certificates_of(const InventoryState& inventory) const;
     // filed, neutral or replaced
     std::string state_of(const InventoryState& inventory) const;
     // When nothing needs any more what the account did before it asked for an erasure.

@@ -32,6 +32,10 @@ TimeMs start_of(std::int64_t day, int offset_minutes) {
     return day * day_ms - TimeMs{offset_minutes} * 60'000;
 }
 
+std::int64_t first_second_of_day(std::int64_t second, int offset_minutes) {
+    return start_of(day_at(second * 1'000, offset_minutes), offset_minutes) / 1'000;
+}
+
 YearMonth month_of_day(std::int64_t day) {
     YearMonth found;
     std::int64_t first = 0;  // first day of the year, then of the month

@@ -12,6 +12,7 @@ inline constexpr TimeMs day_ms = 86'400'000;
 
 std::int64_t day_at(TimeMs time, int offset_minutes);
 TimeMs start_of(std::int64_t day, int offset_minutes);
+std::int64_t first_second_of_day(std::int64_t second, int offset_minutes);
 
 struct YearMonth {
     int year = 1970;

@@ -9,10 +9,15 @@
 namespace tanji::model {
 namespace {
 
+// A role for rides also covers the methodologies of rules 4.
 std::vector<std::string> slugs_of(const std::vector<std::string>& words) {
     std::vector<std::string> slugs;
     for (const std::string& word : words) {
         slugs.push_back(city_method(word).slug);
+    }
+    if (reaches_rules_4() && std::ranges::count(words, "ride") > 0) {
+        slugs.push_back(city_method("bike").slug);
+        slugs.push_back(city_method("meter").slug);
     }
     std::ranges::sort(slugs);
     return slugs;
@@ -60,11 +65,11 @@ std::uint64_t city_leaves() {
     const auto verifiers = std::ranges::count_if(city_members(), [](const CityMember& member) {
         return !member.verifies.empty();
     });
-    return 5 + (city_rules < 3 ? 0 : static_cast<std::uint64_t>(verifiers));
+    return 2 + city_methods().size() + (city_rules < 3 ? 0 : static_cast<std::uint64_t>(verifiers));
 }
 
 bool looks_at_all(const Attest& act, std::size_t records) {
-    const bool has_findings = city_rules >= 3 && act.verdict != "accept";
+    const bool has_findings = version_of(act) >= 2 && act.verdict != "accept";
     return has_findings || act.sampled >= std::min<std::size_t>(records, 20);
 }
 
@@ -111,16 +116,40 @@ const std::vector<CityMethod>& city_methods() {
          .unit = "g",
          .factor_mode = "giant"},
     };
-    return methods;
+    static const std::vector<CityMethod> with_caps = [] {
+        std::vector<CityMethod> more = methods;
+        more.push_back(
+            {.word = "bike",
+             .slug = "bike",
+             .scheme = "sz-ph",
+             .micrograms = 100'000,
+             .unit = "m",
+             .factor_mode = "walking",
+             .cap_records = 4,
+             .cap_micrograms = 500 * gram}
+        );
+        more.push_back(
+            {.word = "meter",
+             .slug = "meter",
+             .scheme = "sz-ph",
+             .micrograms = city_power_factor,
+             .unit = "Wh",
+             .factor_mode = "household-electricity",
+             .is_meter = true,
+             .cap_records = 5}
+        );
+        return more;
+    }();
+    return reaches_rules_4() ? with_caps : methods;
 }
 
 const CityMethod& city_method(std::string_view word) {
     return *std::ranges::find(city_methods(), word, &CityMethod::word);
 }
 
-std::string class_of(const CityMethod& method, std::int64_t period_start) {
+std::string class_of(const CityMethod& method, std::int64_t period_start, std::string_view region) {
     const int year = month_of_day(day_at(period_start * 1'000, city_offset)).year;
-    return fmt::format("{}:{}@1:440300:{}", method.scheme, method.slug, year);
+    return fmt::format("{}:{}@1:{}:{}", method.scheme, method.slug, region, year);
 }
 
 }  // namespace tanji::model

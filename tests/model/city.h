@@ -8,7 +8,7 @@
 #include <vector>
 
 // What exists at the start, for model and ledger alike: members with their roles, schemes, and
-// methodologies that count one event each.
+// methodologies.
 namespace tanji::model {
 
 // The rules with which the city begins. A test can choose them before it plays.
@@ -18,9 +18,15 @@ inline std::size_t city_crowd = 1;
 inline bool wants_crowds() {
     return city_rules >= 3 && city_crowd > 1;
 }
+// Whether the governors of a city that begins with older rules activate rules 4.
+inline bool city_upgrades = false;
+// Such cities have more methodologies and commands. The others keep what each seed plays.
+inline bool reaches_rules_4() {
+    return city_rules >= 4 || city_upgrades;
+}
 
-// Whether the verifier looks at enough records. From rules 3 on, it looks at all or, if the act has
-// too few for rules 2, at none.
+// Whether the verifier looks at enough records. In version 2, it looks at all or, if the act has
+// too few for version 1, at none.
 bool looks_at_all(const Attest& act, std::size_t records);
 
 struct CityMember {
@@ -52,6 +58,7 @@ struct CityScheme {
     std::int64_t obligation_days = 0;
     std::string registrar = "registry";
     std::int64_t recovery_days = 7;
+    std::int64_t reviewers = 1;
 };
 const std::vector<CityScheme>& city_schemes();  // ascending
 const CityScheme& city_scheme(std::string_view name);
@@ -64,6 +71,10 @@ struct CityMethod {
     std::int64_t settle_days = 0;
     std::string unit;
     std::string factor_mode;  // `mode` of its row in the factor set
+    bool is_meter = false;    // counts intervals, and carries losses forward
+    // The most that counts for an account in a day.
+    Amount cap_records = none;
+    Amount cap_micrograms = none;
 };
 const std::vector<CityMethod>& city_methods();
 const CityMethod& city_method(std::string_view word);
@@ -78,9 +89,12 @@ inline constexpr std::int64_t report_within_days = 31;
 inline constexpr std::int64_t attest_within_days = 60;
 inline constexpr TimeMs city_founded = 1'795'226'400'000;  // 2026-11-21 10:00:00 +08:00
 
-// Genesis, a factor set, three methodologies, and from rules 3 on the draw keys of the verifiers.
+inline constexpr Amount gram = 1'000'000;   // in micrograms
+inline constexpr Amount tonne = 1'000'000;  // in grams
+
+// Genesis, a factor set, the methodologies, and from rules 3 on the draw keys of the verifiers.
 std::uint64_t city_leaves();
 
-std::string class_of(const CityMethod& method, std::int64_t period_start);
+std::string class_of(const CityMethod& method, std::int64_t period_start, std::string_view region);
 
 }  // namespace tanji::model

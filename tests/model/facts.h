@@ -37,6 +37,14 @@ Facts inventory_facts(const ledger::Reader& store, const Books& named);
 Facts sale_facts(const Books& books, bool all);
 Facts sale_facts(const ledger::View& view, const Books& named, bool all);
 
+// Under rules 4: what the block's leaves say, gaps, and programmes by month. With `all`, also the
+// sums of the figures.
+Facts figure_facts(const Books& books, bool all);
+Facts figure_facts(const ledger::View& view, const Books& named, bool all);
+
+// A record's result, in the words of both.
+std::string result_text(std::string_view outcome, Fate fate, Amount micrograms);
+
 // One line for each difference; empty if there is none.
 std::string difference(const Facts& model, const Facts& ledger);
 

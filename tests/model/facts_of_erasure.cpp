@@ -83,9 +83,12 @@ Facts erasure_facts(const ledger::View& view, const Books& named) {
     for (const auto& [name, batch] : named.batches) {
         for (const RecordState& record : batch.records) {
             const std::string& event = record.event.event;
-            const auto tag = *Tag::from(sha256("tag\n", event).view());
+            const CityMethod& method = city_method(batch.method);
+            const Tag tag = tag_of(record.event, method);
             const auto taken = ledger::load<ledger::ClaimedBy>(view, ledger::schema::event(tag));
-            if (taken && !taken->is_free()) {
+            if (method.is_meter
+                    ? view.get(ledger::schema::interval("meter", tag, batch.start)).has_value()
+                    : taken && !taken->is_free()) {
                 facts["event " + event] = "taken";
             }
         }

@@ -1,4 +1,5 @@
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/batch_sample.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/points/clearing.h"
 #include "ledger/carbon/points/lot.h"
@@ -121,8 +122,10 @@ Facts balances(const ledger::View& view, const Books& named) {
     }
     for (const auto& debt : find_obligations(view)) {
         if (debt.obligation.owed > 0) {
-            facts[fmt::format("owed {} {}", debt.member, debt.scheme)] =
-                fmt::format("{} since {}", debt.obligation.owed, time_text(debt.obligation.since));
+            const bool is_shown = named.shown_debt(debt.member, debt.scheme) > 0;
+            facts[fmt::format("owed {} {}", debt.member, debt.scheme)] = fmt::format(
+                "{} since {}", debt.obligation.owed, time_text(is_shown ? debt.obligation.since : 0)
+            );
         }
     }
     add_points(view, facts);
@@ -144,13 +147,28 @@ Facts batch_facts(const ledger::Reader& store, const Books& named, const std::st
     }
     facts["batch " + name] =
         fmt::format("{} live {} grams {}", name_of(batch->state), batch->live, batch->grams);
+    const ledger::StoredResults results = find_results(store, id);
+    for (const ledger::StoredResult& result : results.records) {
+        facts["results " + name] += result_text(
+            name_of(static_cast<Outcome>(result.outcome)),
+            static_cast<Fate>(result.later),
+            result.micrograms
+        );
+    }
+    if (named.batches.at(name).issued_under >= 4) {
+        facts["serials " + name] = std::to_string(batch->first);
+    }
+    if (const auto method = find_attestation_method(store, id)) {
+        facts["method " + name] = name_of(*method);
+    }
     for (const auto& [account, state] : named.accounts) {
         const auto row = ledger::load<ledger::AllocationRow>(
             store, ledger::schema::allocation(account_text(account), id)
         );
         if (row && !named.may_be_forgotten(named.batches.at(name), account)) {
             facts[fmt::format("share {} {}", name, account)] = fmt::format(
-                "grams {} reserved {} held {} points {}",
+                "micrograms {} grams {} reserved {} held {} points {}",
+                row->micrograms,
                 row->grams,
                 row->reserved,
                 row->held,

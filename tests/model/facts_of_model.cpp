@@ -2,6 +2,8 @@
 #include "tests/model/facts.h"
 #include "tests/model/orders.h"
 
+#include <array>
+
 #include <fmt/format.h>
 
 namespace tanji::model {
@@ -142,8 +144,9 @@ Facts balances(const Books& books) {
     }
     for (const auto& [key, debt] : books.debts) {
         if (debt.owed > 0) {
+            const bool is_shown = books.shown_debt(key.first, key.second) > 0;
             facts[fmt::format("owed {} {}", key.first, key.second)] =
-                fmt::format("{} since {}", debt.owed, time_text(debt.since));
+                fmt::format("{} since {}", debt.owed, time_text(is_shown ? debt.since : 0));
         }
     }
     add_points(books, facts);
@@ -156,12 +159,24 @@ Facts balances(const Books& books) {
     return facts;
 }
 
+std::string result_text(std::string_view outcome, Fate fate, Amount micrograms) {
+    constexpr std::array fates = {"", " excluded", " revoked", " freed", " replaced"};
+    return fmt::format("[{} {}{}]", outcome, micrograms, fates.at(static_cast<std::size_t>(fate)));
+}
+
 Facts batch_facts(const Books& books, const std::string& name) {
     Facts facts;
     const BatchState& batch = books.batches.at(name);
     Amount live = 0;
     for (const RecordState& record : batch.records) {
-        live += record.live ? 1 : 0;
+        live += record.is_live() ? 1 : 0;
+        facts["results " + name] += result_text(record.outcome, record.fate, record.micrograms);
+    }
+    if (batch.issued_under >= 4) {
+        facts["serials " + name] = std::to_string(batch.first_serial);
+    }
+    if (!batch.attested_by.empty()) {
+        facts["method " + name] = batch.attested_by;
     }
     facts["batch " + name] = fmt::format("{} live {} grams {}", batch.state, live, batch.grams);
     for (const auto& [account, share] : batch.shares) {
@@ -169,7 +184,8 @@ Facts batch_facts(const Books& books, const std::string& name) {
             continue;
         }
         facts[fmt::format("share {} {}", name, account)] = fmt::format(
-            "grams {} reserved {} held {} points {}",
+            "micrograms {} grams {} reserved {} held {} points {}",
+            share.micrograms,
             share.grams,
             share.reserved,
             share.held,

@@ -82,6 +82,9 @@ Facts party_facts(const Books& books) {
             std::move(roles),
             static_cast<std::ptrdiff_t>(books.valid_keys_of(name))
         );
+        if (!member.new_name.empty()) {
+            facts["name " + name] = fmt::format("{0} 新{0}", member.new_name);
+        }
     }
     const std::set<std::string> governors = books.governors();
     facts["governors"] = sorted_text({governors.begin(), governors.end()});
@@ -95,7 +98,12 @@ Facts party_facts(const Books& books) {
     for (const auto& [name, account] : books.accounts) {
         std::vector<std::string> keys;
         for (const std::string& key : account.keys.keys()) {
-            keys.push_back(key_of(key).id().hex());
+            keys.push_back(
+                key_of(key).id().hex() + (account.vouched.contains(key) ? " vouched" : "")
+            );
+        }
+        if (account.needs_vouching) {
+            facts["card " + name] = "needs vouching";
         }
         const auto& change = account.keys.change();
         // A freeze of a closed account means nothing.
@@ -125,6 +133,9 @@ Facts party_facts(const ledger::Reader& store, const Books& named) {
             if (grant.in_force(now)) {
                 roles.push_back(role_text(name_of(grant.role), grant.scope));
             }
+        }
+        if (!expected.new_name.empty() || member->name_zh.starts_with("新")) {
+            facts["name " + name] = member->name_en + " " + member->name_zh;
         }
         const auto keys = keys_of(store, name);
         facts["member " + name] = member_text(
@@ -160,8 +171,13 @@ Facts party_facts(const ledger::Reader& store, const Books& named) {
         std::vector<std::string> keys;
         for (const KeyId& key : row->keys) {
             if (find_key(store, key)->valid_at(now)) {
-                keys.push_back(key.hex());
+                keys.push_back(
+                    key.hex() + (std::ranges::count(row->vouched, key) > 0 ? " vouched" : "")
+                );
             }
+        }
+        if (row->needs_vouching) {
+            facts["card " + name] = "needs vouching";
         }
         facts["guard " + name] = guard_text(
             std::move(keys),

@@ -57,6 +57,14 @@ Generator::Generator(std::uint64_t seed, Model& model) : random_(seed), model_(m
         parties_ = 3;
         std::erase(slugs_, "vast");
     }
+    if (reaches_rules_4()) {
+        flavour_ = flavour_ == Flavour::vast || !city_upgrades ? flavour_ : Flavour::ordinary;
+        accounts_ = city_upgrades ? std::min<std::size_t>(accounts_, 9) : accounts_;
+        upgrade_after_ = 20 + pick(25);
+        if (std::ranges::count(slugs_, "keep") == 0) {
+            slugs_.emplace_back("keep");
+        }
+    }
 }
 
 Amount Generator::near(Amount exact) {
@@ -141,6 +149,9 @@ TimeMs Generator::next_time() {
     if (flavour_ == Flavour::backlog && blocks_ <= backlog_days + 1) {
         return now + (blocks_ <= backlog_days ? day_ms : 40 * day_ms);
     }
+    if (books().rules_change && books().rules == 2) {
+        return now;  // nothing becomes due under rules 3
+    }
     const std::uint64_t how = pick(100);
     if (how < 8) {
         return now;
@@ -179,6 +190,10 @@ Generator::Block Generator::next() {
     };
     if (flavour_ == Flavour::backlog && blocks_ > 2 && blocks_ <= backlog_days) {
         draft_backlog(block);
+        return block;
+    }
+    if (is_upgrading()) {
+        run(draft_upgrade());
         return block;
     }
     if (blocks_ > 3 && chance(6)) {
@@ -284,6 +299,7 @@ void Generator::finish(Act& act) {
             signer = hand_of(signer, hands_out);
         }
     }
+    use_service_keys(act);
     std::vector<std::string> once;
     for (const std::string& signer : act.signers) {
         if (std::ranges::find(once, signer) == once.end()) {
@@ -310,15 +326,19 @@ Generator::Draft Generator::draft_any() {
     if (flavour_ == Flavour::crowded && blocks_ < crowd_until) {
         return draft_offer();
     }
-    if (wants_crowds() && chance(40)) {
+    // Before the step, the ledger has to refuse these.
+    if (reaches_rules_4() && chance(books().rules >= 4 ? 45 : 2)) {
+        return draft_under_rules_4();
+    }
+    if (wants_crowds() && books().rules == 3 && chance(40)) {
         const std::uint64_t what = pick(3);
         return what == 0 ? draft_submit() : what == 1 ? draft_attest() : draft_revoke();
     }
-    if (city_rules >= 3 && chance(7)) {
+    if (books().rules >= 3 && chance(7)) {
         const std::uint64_t what = pick(14);
         return what < 7 ? draft_erasure() : what < 13 ? draft_farewell() : draft_draw_key();
     }
-    if (city_rules >= 3 && chance(6)) {
+    if (books().rules >= 3 && chance(books().rules >= 4 ? 10 : 6)) {
         return draft_inventory();
     }
     if (chance(parties_)) {

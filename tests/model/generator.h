@@ -23,6 +23,8 @@ public:
     };
     // The next block. The model has already executed it.
     Block next();
+    // In a city that upgrades, the governors activate rules 4 after so many blocks.
+    void upgrade_after(std::uint64_t blocks) { upgrade_after_ = blocks; }
 
 private:
     static constexpr std::uint64_t crowd_until = 36;  // number of blocks
@@ -82,7 +84,26 @@ private:
     Draft draft_payment();
     void draft_backlog(Block& block);
 
+    bool is_upgrading() const;
+    Act draft_upgrade();
+    Draft draft_under_rules_4();
+    Draft draft_report();
+    Amount choose_much(const std::string& method);
+    std::vector<std::string> choose_people();
+    std::string choose_corrected();
+    Draft draft_replacement();
+    Draft with_method(Attest body, const std::string& verifier);
+    Draft draft_tonnes();
+    Draft draft_service_key();
+    void use_service_keys(Act& act);
+    Draft draft_custody();
+    Draft draft_review();
+    Draft draft_rename();
+    void add_letters(ClaimGreen& body);
+    Draft draft_credits(const std::string& name);
+
     Draft draft_party();
+    Draft as_decision(const Action& action);
     Draft draft_decision();
     Draft draft_vote();
     Draft draft_withdrawal();
@@ -143,7 +164,8 @@ private:
     std::vector<Act> past_;
     std::vector<std::string> events_;
     std::uint64_t parties_ = 0;  // percentage of commands for members, keys and decisions
-    bool quarrel_ = false;       // governors suspend each other until one is left
+    std::uint64_t upgrade_after_ = 0;
+    bool quarrel_ = false;  // governors suspend each other until one is left
 };
 
 }  // namespace tanji::model

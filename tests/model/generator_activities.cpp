@@ -31,7 +31,7 @@ std::vector<std::string> Generator::holders(const std::string& account, bool& in
     if (found == books().accounts.end() && !books().members.contains(account)) {
         return {"acme"};
     }
-    if (keyless && city_rules >= 3 && chance(10)) {
+    if (keyless && books().rules >= 3 && chance(10)) {
         return {found->second.custodian, key_with("registry", "command")};
     }
     return {keyless ? found->second.custodian : account};
@@ -80,6 +80,9 @@ void Generator::choose_period(Submit& body) {
 Generator::Draft Generator::draft_submit() {
     Submit body;
     body.method = any_of(city_methods()).word;
+    if (books().rules >= 4 || city_method(body.method).cap_records != none) {
+        return draft_report();
+    }
     body.provider = body.method == "swap" || chance(50) ? "szmetro" : "rideco";
     if (chance(2)) {
         body.provider = any_member();
@@ -143,7 +146,7 @@ Ranges Generator::choose_ranges(const BatchState& batch) {
     Ranges ranges;
     const auto count = static_cast<std::uint32_t>(batch.records.size());
     for (std::uint32_t i = 0; i < count; ++i) {
-        if ((batch.records[i].live || chance(3)) && chance(40)) {
+        if ((batch.records[i].is_live() || chance(3)) && chance(40)) {
             if (!ranges.empty() && ranges.back().second + 1 == i) {
                 ranges.back().second = i;
             } else {
@@ -188,12 +191,12 @@ Generator::Draft Generator::draft_attest() {
     }
     const std::string verifier = chance(90) ? "verico" : chance(70) ? "fund" : any_member();
     body.draw = choose_draw(body, verifier);
-    return {body, {verifier}};
+    return books().rules >= 4 ? with_method(body, verifier) : Draft(body, {verifier});
 }
 
 // Mostly the right key. Some verifiers have lost it, or take a newer one.
 std::string Generator::choose_draw(const Attest& body, const std::string& verifier) {
-    if (city_rules < 3) {
+    if (books().rules < 3) {
         return "";
     }
     const auto batch = books().batches.find(body.batch);

@@ -44,6 +44,10 @@ std::string purchase_of(const Body& body) {
 }  // namespace
 
 bool Generator::is_open_question(const Act& act) const {
+    if (const auto* verdict = std::get_if<Attest>(&act.body);
+        verdict != nullptr && books().depends_on_draws(*verdict)) {
+        return true;
+    }
     const auto purchase = books().redemptions.find(purchase_of(act.body));
     if (purchase != books().redemptions.end() && !purchase->second.forgotten &&
         books().may_be_forgotten(purchase->second)) {

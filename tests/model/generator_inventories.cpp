@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <tuple>
 
+#include <fmt/format.h>
+
 namespace tanji::model {
 namespace {
 
@@ -27,6 +29,9 @@ Generator::Draft Generator::draft_inventory() {
     const std::string name = !open.empty() && chance(92) ? any_of(open)
                              : chance(85)                ? any_of(books().inventories).first
                                                          : "c0";
+    if (books().rules >= 4 && chance(20)) {
+        return draft_credits(name);
+    }
     const std::uint64_t how = pick(10);
     return how < 1 ? draft_correction(name) : how < 4 ? draft_green(name) : draft_cover(name);
 }
@@ -63,6 +68,10 @@ Generator::Draft Generator::draft_filing() {
     }
     if (chance(1)) {
         body.lines.push_back({.source = "goods", .amount = amount_max, .factor = 1'000'000});
+    }
+    if (books().rules >= 4 && chance(40)) {
+        const Amount grams = between(1, 4) * tonne - (chance(50) ? 0 : between(1, tonne));
+        body.lines.push_back({.source = "goods", .amount = grams + 1, .factor = gram});
     }
     if (chance(50)) {
         body.verifier = chance(85) ? (chance(50) ? "verico" : "szmetro") : any_member();
@@ -109,6 +118,9 @@ Generator::Draft Generator::draft_correction(const std::string& name) {
         const Coverage sum = books().coverage(before->second);
         const Amount factor = between(1, 150);
         body.lines = {{.source = "goods", .amount = near(sum.retired), .factor = 1'000'000}};
+        if (sum.credits > 0) {  // the last credit covers a gram, or nothing
+            body.lines.front().amount += (sum.credits - between(0, 1)) * tonne;
+        }
         if (sum.certificates > 0) {
             const Amount covered = sum.certificates * certificate_wh;
             body.lines.push_back(
@@ -138,7 +150,7 @@ Generator::Draft Generator::draft_green(const std::string& name) {
     const auto found = books().inventories.find(name);
     if (found == books().inventories.end()) {
         body.month = month_of_day(day_at(books().now, city_offset)).number();
-        body.codes = {1};
+        body.codes = {code_text(1)};
         return {body, {"acme"}};
     }
     const FileInventory& filed = found->second.filed;
@@ -155,7 +167,10 @@ Generator::Draft Generator::draft_green(const std::string& name) {
                  : how == 2 ? first - 23
                             : static_cast<int>(between(first - 12, last));
     for (Amount count = std::min(near(all - sum.certificates), codes_at_once); count > 0; --count) {
-        body.codes.push_back(++number_);
+        body.codes.push_back(code_text(++number_));
+    }
+    if (books().rules >= 4) {
+        add_letters(body);
     }
     for (const auto& [other, inventory] : books().inventories) {
         if (!inventory.codes.empty() && chance(2)) {
@@ -166,6 +181,51 @@ Generator::Draft Generator::draft_green(const std::string& name) {
     if (chance(2)) {
         body.codes.push_back(body.codes.front());
     }
+    std::vector<std::string> signers =
+        inventory_hands(filed.account, filed.verifier, body.instructed);
+    return {body, signers};
+}
+
+// Version 1 refuses letters. A code may have been claimed as a credit.
+void Generator::add_letters(ClaimGreen& body) {
+    body.version = chance(80) ? 2 : 1;
+    if (chance(body.version == 2 ? 70 : 10)) {
+        for (std::string& code : body.codes) {
+            code.replace(0, 4, chance(98) ? "CCER" : "ccer");
+        }
+    }
+    for (const auto& [other, inventory] : books().inventories) {
+        if (!inventory.credits.empty() && chance(3)) {
+            body.codes.front() = any_of(inventory.credits);
+        }
+    }
+}
+
+// Credits of another registry for all that is uncovered, one more or one less.
+Generator::Draft Generator::draft_credits(const std::string& name) {
+    ClaimGreen body = {.inventory = name, .version = 2, .registry = "CCER"};
+    const auto found = books().inventories.find(name);
+    const bool is_known = found != books().inventories.end();
+    const Int128 uncovered = is_known ? books().coverage(found->second).uncovered() : 1;
+    const auto needed =
+        static_cast<Amount>(std::min<Int128>((uncovered + tonne - 1) / tonne, codes_at_once));
+    for (Amount count = near(needed); count > 0; --count) {
+        const auto digits = chance(90) ? 28 : between(8, 61);
+        body.codes.push_back(fmt::format("{}{:0{}}", chance(98) ? "CCER" : "VCS", ++number_, digits)
+        );
+    }
+    for (const auto& [other, inventory] : books().inventories) {
+        if (!inventory.credits.empty() && chance(3)) {
+            body.codes.front() = any_of(inventory.credits);
+        } else if (!inventory.codes.empty() && chance(3)) {
+            body.codes.front() = any_of(inventory.codes).first;
+        }
+    }
+    std::ranges::sort(body.codes);
+    if (!is_known) {
+        return {body, {"acme"}};
+    }
+    const FileInventory& filed = found->second.filed;
     std::vector<std::string> signers =
         inventory_hands(filed.account, filed.verifier, body.instructed);
     return {body, signers};

@@ -72,9 +72,12 @@ Generator::Draft Generator::draft_party() {
                       : draft_own_key();
 }
 
-// Half of the decisions are signed by all at once, and the others are proposed.
 Generator::Draft Generator::draft_decision() {
-    const Action action = quarrel_ ? choose_quarrel() : choose_action();
+    return as_decision(quarrel_ ? choose_quarrel() : choose_action());
+}
+
+// Half of the decisions are signed by all at once, and the others are proposed.
+Generator::Draft Generator::as_decision(const Action& action) {
     const auto* threshold = std::get_if<SetThreshold>(&action);
     const std::string type = type_of(action);
     std::vector<std::string> signers =
@@ -110,7 +113,7 @@ Action Generator::choose_action() {
     if (!suspended.empty() && chance(50)) {
         return Restore{.member = any_of(suspended)};
     }
-    if (city_rules >= 3 && chance(10)) {
+    if (books().rules >= 3 && chance(10)) {
         return choose_limits();
     }
     switch (pick(16)) {

@@ -294,6 +294,11 @@ Generator::Draft Generator::draft_refund() {
     }
     const Amount left = found->second.confirmed - found->second.refunded;
     body.points = chance(40) && left > 0 ? left : near(left);
+    if (books().rules >= 4 && chance(70)) {
+        const std::int64_t units = found->second.quantity - found->second.units_returned;
+        body.version = 2;
+        body.units = chance(70) ? between(0, units) : units + between(0, 1);
+    }
     return {body, {chance(96) ? seller_of(found->second.offer) : wrong_hand()}};
 }
 

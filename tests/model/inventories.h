@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,9 +14,10 @@ namespace tanji::model {
 
 struct InventoryState {
     FileInventory filed;
-    std::map<std::uint64_t, int> codes = {};  // claimed for this one, with the months of the power
-    Amount retired = 0;                       // for this one
-    std::string replaced_by = {};             // empty: none
+    std::map<std::string, int> codes = {};  // claimed for this one, with the months of the power
+    std::set<std::string> credits = {};     // of other registries, for this one
+    Amount retired = 0;                     // for this one
+    std::string replaced_by = {};           // empty: none
 };
 
 // What is emitted and covered, also by what covered the inventories that it replaces.
@@ -25,8 +27,10 @@ struct Coverage {
     Int128 green = 0;
     Amount retired = 0;
     Amount certificates = 0;
+    Amount credits = 0;
 
-    Int128 uncovered() const { return emitted - green - retired; }
+    Int128 outside() const;  // what these cover
+    Int128 uncovered() const { return emitted - green - retired - outside(); }
     // Whether no more is covered than there is.
     bool fits() const;
 };

@@ -21,6 +21,9 @@ public:
     bool play(const Model& model, const Generator::Block& block) {
         ++report_.blocks;
         report_.outcomes["sweep full"] += model.books().sweep_room == 0 ? 1U : 0U;
+        for (const auto& [what, count] : model.books().cases) {
+            report_.outcomes["case " + what] += count;
+        }
         const std::vector<std::string> outcomes = target_.apply(block.at, block.acts);
         std::size_t next = 0;
         for (const Act& act : block.acts) {
@@ -69,6 +72,10 @@ public:
                 expected.merge(redemption_facts(books, name));
                 found.merge(redemption_facts(target_.store(), books, name));
             }
+        }
+        if (books.rules >= 4) {
+            expected.merge(figure_facts(books, all));
+            found.merge(figure_facts(*target_.view(), books, all));
         }
         expected.merge(sale_facts(books, all));
         found.merge(sale_facts(*target_.view(), books, all));

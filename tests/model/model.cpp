@@ -42,13 +42,31 @@ bool malformed(const Body& body) {
     if (const auto* rekey = std::get_if<Rekey>(&body)) {
         return (rekey->add.empty() && rekey->remove.empty()) || rekey->remove.size() > 3;
     }
+    if (const auto* add = std::get_if<AddKey>(&body)) {
+        return !std::ranges::includes(service_types(), add->key.types);
+    }
     return false;
+}
+
+// A block of older rules cannot read these.
+bool needs_rules_4(const Act& act) {
+    const std::string type = type_of(act);
+    const bool had_one_version =
+        type == "key.add" || type == "redemption.refund" || type == "inventory.green";
+    return type == "account.vouch" || type == "member.rename" ||
+           version_of(act) > (had_one_version ? 1U : 2U);
 }
 
 }  // namespace
 
 bool BatchState::any_live() const {
-    return std::ranges::any_of(records, &RecordState::live);
+    return std::ranges::any_of(records, &RecordState::is_live);
+}
+
+bool BatchState::any_live_of(const std::string& account) const {
+    return std::ranges::any_of(records, [&](const RecordState& record) {
+        return record.is_live() && record.event.account == account;
+    });
 }
 
 Amount Books::held_by(const std::string& account, const std::string& credit_class) const {
@@ -61,8 +79,14 @@ Amount Books::owed_by(const std::string& member, const std::string& scheme) cons
     return found == debts.end() ? 0 : found->second.owed;
 }
 
+void Model::reach(const std::string& what, bool is_reached) {
+    if (is_reached) {
+        ++books_.cases[what];
+    }
+}
+
 std::string Model::apply(const Act& act) {
-    if (malformed(act.body)) {
+    if (malformed(act.body) || (books_.rules < 4 && needs_rules_4(act))) {
         return "command_malformed";
     }
     if (const auto known = books_.commands.find(act.name); known != books_.commands.end()) {
@@ -80,6 +104,17 @@ std::string Model::apply(const Act& act) {
                                                                        : run_within_limits(act);
     books_.commands[act.name] = {.act = act, .outcome = outcome};
     ++books_.leaves;
+    note_months();
+    for (const std::string& signer : act.signers) {
+        const auto key = books_.member_keys.find(signer);
+        if (key != books_.member_keys.end() && key->second.can("service")) {
+            reach("service_key_signs", outcome == "ok");
+            reach(
+                "service_key_attests", outcome == "ok" && std::holds_alternative<Attest>(act.body)
+            );
+            reach("service_key_refused", signers == "signatures_insufficient");
+        }
+    }
     return outcome;
 }
 
@@ -97,6 +132,10 @@ std::string Model::run(const Act& act) {
                 return attest(signers, each);
             } else if constexpr (std::is_same_v<Kind, AddDrawKey>) {
                 return add_draw_key(signers, each);
+            } else if constexpr (std::is_same_v<Kind, Vouch>) {
+                return vouch(signers, each);
+            } else if constexpr (std::is_same_v<Kind, ActivateRules>) {
+                return activate(signers, each);
             } else if constexpr (std::is_same_v<Kind, Revoke>) {
                 return revoke(signers, each);
             } else if constexpr (std::is_same_v<Kind, Grams>) {
@@ -254,7 +293,9 @@ std::string Model::grams(const Signers& signers, const Grams& act) {
 std::string Model::move_grams(const Grams& act) {
     const std::string scheme = act.credit_class.substr(0, act.credit_class.find(':'));
     const Amount owed = books_.owed_by(act.account, scheme);
-    if ((act.verb == "transfer" || act.verb == "retire") && owed > 0) {
+    if ((act.verb == "transfer" || act.verb == "retire") &&
+        books_.shown_debt(act.account, scheme) > 0) {
+        reach("debt_refuses");
         return "obligation_outstanding";
     }
     if (act.verb == "cancel" && act.amount > owed) {
@@ -271,7 +312,7 @@ std::string Model::move_grams(const Grams& act) {
         }
     } else if (act.verb == "cancel") {
         books_.classes[act.credit_class].reversed += act.amount;
-        books_.debts[{act.account, scheme}].owed -= act.amount;
+        change_debt(act.account, scheme, -act.amount);
     } else {
         books_.held[{act.to, act.credit_class}] += act.amount;
     }

@@ -3,6 +3,7 @@
 #include "tests/model/books.h"
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -56,7 +57,8 @@ private:
     std::string run(const Act& act);
     // Also refuses what a custodian may not do alone.
     std::string run_within_limits(const Act& act);
-    bool is_in_custody(const AccountState& account) const;
+    bool is_in_custody(const AccountState& account, const Signers& signers) const;
+    std::string vouch(const Signers& signers, const Vouch& act);
     bool registrar_signed(const Act& act, const std::string& custodian) const;
     bool exceeds_limits(const Outflow& more) const;
     std::string limit_role(const Signers& signers, const LimitRole& act);
@@ -65,9 +67,48 @@ private:
     std::string submit(const Act& act, const Submit& body);
     std::string attest(const Signers& signers, const Attest& act);
     std::string add_draw_key(const Signers& signers, const AddDrawKey& act);
+    std::string check_period(const Submit& body) const;
+    void count_records(BatchState& batch) const;
+    std::string check_method(const Signers& signers, const BatchState& batch, const Attest& act)
+        const;
     std::string check_draw(const BatchState& batch, const Attest& act, const std::string& verifier)
         const;
-    std::string issue(BatchState& batch);
+    void remember_draws(BatchState& batch, const Attest& act, const std::string& verifier) const;
+    std::string issue(const std::string& name, BatchState batch, const Ranges& except);
+    // Returns the deficits that the accounts have afterwards.
+    std::map<std::string, Amount> allocate(BatchState& batch, const Replacement* replacement) const;
+    // The points that each account gets now. Nothing if they overflow.
+    std::optional<std::map<std::string, Amount>> earnings(
+        const BatchState& batch, const Replacement* replacement
+    ) const;
+
+    std::string check_corrected(const Submit& body) const;
+    // Finds the old record of each new one. False if one has none.
+    bool match_records(BatchState& batch) const;
+    void hand_back_draws(const BatchState& batch);
+    Replacement plan_replacement(BatchState& batch) const;
+    // The points that the account's gain in grams is worth, before caps.
+    Int128 points_of_gain(const Replacement& replacement, const std::string& account, Amount grams)
+        const;
+    void replace(BatchState& batch, Replacement replacement);
+    void carry_points(BatchState& batch, Replacement& replacement);
+    void count_correction(const BatchState& batch, const Replacement& replacement);
+
+    void show(const CellName& cell, Amount grams, const std::string& basis);
+    void show_crowd(const CellName& cell);
+    void show_tonnes(const std::string& credit_class);
+    void add_to_gap(const CellName& cell, Amount grams, bool more_follows);
+    // `fell`: the grams that a correction took from the `old` batch.
+    void report_issue(BatchState& batch, BatchState* old = nullptr, Amount fell = 0);
+    void report_revocation(BatchState& batch, Amount fell);
+    void change_debt(const std::string& member, const std::string& scheme, Amount by);
+    void note_months();
+    std::string activate(const Signers& signers, const ActivateRules& act);
+    void begin_next_rules();
+    void sweep_backlog(int& room);
+    // Counts a case that the generator has to reach.
+    void reach(const std::string& what, bool is_reached = true);
+
     std::string revoke(const Signers& signers, const Revoke& act);
     std::string grams(const Signers& signers, const Grams& act);
     std::string move_grams(const Grams& act);
@@ -99,6 +140,7 @@ private:
     std::string suspend(const Signers& signers, const Suspend& act);
     std::string restore(const Signers& signers, const Restore& act);
     std::string remove(const Signers& signers, const Remove& act);
+    std::string rename(const Signers& signers, const Rename& act);
     std::string check_duties(const Remove& act) const;
     std::string grant(const Signers& signers, const GrantRole& act);
     std::string end_role(const Signers& signers, const EndRole& act);
@@ -115,6 +157,7 @@ private:
     );
 
     std::string publish_scheme(const Signers& signers, const PublishScheme& act);
+    std::string review_scheme(const Signers& signers, const ReviewScheme& act);
     std::string set_threshold(const Signers& signers, const SetThreshold& act);
     std::string withdraw_method(const Signers& signers, const WithdrawMethod& act);
     std::string propose(const Act& act, const OpenProposal& body);
@@ -158,9 +201,9 @@ private:
     bool governs_itself(const Signers& signers, const std::string& member) const;
     bool key_known(const Act& act, const std::string& signer) const;
     bool is_registered(const std::string& key) const;
-    // `key_revoked` or `member_suspended` if a signer cannot sign now.
+    // A code if a signer cannot sign now, or a service key cannot sign this.
     std::string check_signers(const Act& act) const;
-    // The member whose command key this is, or nothing.
+    // The member whose command key or service key this is, or nothing.
     std::string member_of(const std::string& signer) const;
     bool rests(const std::string& member) const;
     bool signed_by(const Signers& signers, const std::string& member) const;
@@ -176,15 +219,17 @@ private:
     std::string check_offer(const Signers& signers, const std::string& offer) const;
     bool terms_valid(const OfferTerms& terms) const;
 
-    void free_events(BatchState& batch, bool only_live);
-    Amount points_for(
-        const ProgrammeTerms& terms, const std::string& account, Amount grams, bool& overflow
-    ) const;
+    void free_event(const BatchState& batch, const RecordState& record);
+    // Of a batch that is rejected or lapses.
+    void free_events(BatchState& batch);
+    Int128 points_for(const ProgrammeTerms& terms, Amount grams) const;
+    Int128 within_caps(const ProgrammeTerms& terms, const std::string& account, Int128 points)
+        const;
     void award(const BatchState& batch, const std::string& account, Amount points);
-    void correct_grams(BatchState& batch, const std::map<std::string, Share>& after);
-    // Takes back points. Returns what each account had spent of them.
-    std::map<std::string, Amount> correct_points(
-        BatchState& batch, const std::map<std::string, Share>& after
+    void correct_grams(BatchState& batch, const Shares& after);
+    // Lowers `points` to what these grams earn. Returns what the account had spent of the rest.
+    Amount correct_points(
+        const BatchState& batch, const std::string& account, Amount grams, Amount& points
     );
     void add_unbacked(const BatchState& batch, Amount points);
     // Takes grams from the reserve of the class. The provider owes the rest.
@@ -197,9 +242,7 @@ private:
     Waitings& waiting_with(const BatchState& batch);
     Rest rest_of(const BatchState& batch, const std::map<std::string, Waiting>& corrected) const;
     void set_grams_aside(
-        const BatchState& batch,
-        const std::map<std::string, Share>& after,
-        std::map<std::string, Waiting>& lost
+        const BatchState& batch, const Shares& after, std::map<std::string, Waiting>& lost
     );
     void correct_later(const std::string& name, std::map<std::string, Waiting> lost, bool is_false);
     void book_what_is_ready(

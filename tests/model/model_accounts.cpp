@@ -46,6 +46,9 @@ std::string Model::change_account(const Act& act, const std::string& name) {
         erase_past(name);
     }
     AccountState& account = books_.accounts[name];
+    const bool brings_keys =
+        std::holds_alternative<Rekey>(act.body) || std::holds_alternative<Recover>(act.body);
+    account.needs_vouching |= books_.rules >= 4 && brings_keys && account.keys.keys().empty();
     const bool at_once = mistake_ == Mistake::removal_at_once;
     account.keys.apply(
         act, at_once ? 0 : waiting_time(), signed_by(act.signers, account.custodian)
@@ -55,7 +58,7 @@ std::string Model::change_account(const Act& act, const std::string& name) {
 
 // From rules 3 on, what has expired is no longer theirs to give up.
 bool Model::can_give_up(const LotKey& lot) const {
-    return city_rules < 3 || !past(lot.expires);
+    return books_.rules < 3 || !past(lot.expires);
 }
 
 // Where crowds are wanted, the points go on in a purse that nobody can use, like those that a
@@ -67,7 +70,7 @@ void Model::give_up(
         if (!can_give_up(key)) {
             continue;
         }
-        if (wants_crowds()) {
+        if (books_.waits_for_crowds()) {
             Lot& aside = books_.lots[{purse_aside(account), programme}][key];
             aside.available += lot.available;
             for (const auto& [available_at, points] : lot.pending) {

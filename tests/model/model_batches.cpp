@@ -1,4 +1,4 @@
-// The model's batches: taken events, verdicts, issue and awards, revocations.
+// The model's batches: taken events, caps, verdicts, issue and awards, revocations.
 #include "tests/model/calendar.h"
 #include "tests/model/city.h"
 #include "tests/model/model.h"
@@ -12,17 +12,11 @@ bool has_word(const std::vector<std::string>& list, const std::string& word) {
     return std::ranges::find(list, word) != list.end();
 }
 
-bool listed(const Ranges& ranges, std::size_t index) {
-    return std::ranges::any_of(ranges, [&](const auto& range) {
-        return range.first <= index && index <= range.second;
-    });
-}
-
 // Whether all records in the ranges still count.
 bool all_live(const BatchState& batch, const Ranges& ranges) {
     return std::ranges::all_of(ranges, [&](const auto& range) {
         for (std::size_t i = range.first; i <= range.second; ++i) {
-            if (i >= batch.records.size() || !batch.records[i].live) {
+            if (i >= batch.records.size() || !batch.records[i].is_live()) {
                 return false;
             }
         }
@@ -34,47 +28,157 @@ Amount part_of(Amount grams, std::int64_t ppm) {  // rounded up
     return (grams * ppm + 999'999) / 1'000'000;
 }
 
-// What each account gets for the records that still count.
-std::map<std::string, Share> shares_of(const BatchState& batch) {
-    const bool credits = city_scheme(city_method(batch.method).scheme).credits;
-    std::map<std::string, Share> shares;
-    for (const RecordState& record : batch.records) {
-        if (!record.conflict && !record.ineligible) {
-            shares[record.event.account].grams += record.live ? record.micrograms : 0;
+int year_at(std::int64_t second) {
+    return month_of_day(day_at(second * 1'000, city_offset)).year;
+}
+
+// The first day of the year after the one of this second.
+std::int64_t next_new_year(std::int64_t second) {
+    std::int64_t day = day_at(second * 1'000, city_offset);
+    while (month_of_day(day).year == year_at(second)) {
+        day = month_of_day(day).next_month;
+    }
+    return day;
+}
+
+// The day on which its records count: 31 December at the latest.
+std::int64_t counted_day_of(const BatchState& batch) {
+    const std::int64_t last = day_at(batch.end * 1'000, city_offset);
+    return last == day_at(batch.start * 1'000, city_offset)
+               ? last
+               : std::min(last, next_new_year(batch.start) - 1);
+}
+
+struct CapUse {
+    Amount records = 0;
+    Amount micrograms = 0;
+};
+
+// What accounts have used of the caps of this batch's day, without the records that it replaces.
+std::map<std::string, CapUse> caps_used(const Books& books, const BatchState& batch) {
+    std::map<std::string, CapUse> used;
+    for (const auto& [name, other] : books.batches) {
+        if (other.method != batch.method || counted_day_of(other) != counted_day_of(batch)) {
+            continue;
+        }
+        for (std::size_t i = 0; i < other.records.size(); ++i) {
+            const RecordState& record = other.records[i];
+            const bool is_replaced =
+                name == batch.corrects &&
+                std::ranges::count(batch.records, i, &RecordState::replaces) > 0;
+            const bool stays = record.fate == Fate::nothing || record.fate == Fate::revoked;
+            if (record.micrograms > 0 && stays && !is_replaced) {
+                ++used[record.event.account].records;
+                used[record.event.account].micrograms += record.micrograms;
+            }
         }
     }
-    for (auto& [account, share] : shares) {
-        const bool is_issued = city_rules < 3 || !batch.leaving.contains(account);
-        share.grams = is_issued ? share.grams / 1'000'000 : 0;
-        share.reserved = !credits ? 0
-                         : batch.leaving.contains(account)
-                             ? share.grams
-                             : part_of(share.grams, batch.reserve_ppm);
-        share.held = share.grams - share.reserved;  // also if nothing is booked (points-only)
-    }
-    return shares;
+    return used;
 }
 
 }  // namespace
 
+Share BatchState::with_grams(const std::string& account, Share share, Amount left) const {
+    share.grams = left;
+    share.reserved = !city_scheme(city_method(method).scheme).credits ? 0
+                     : leaving.contains(account)                      ? left
+                                                                      : part_of(left, reserve_ppm);
+    share.held = left - share.reserved;  // also if nothing is booked (points-only)
+    return share;
+}
+
+TimeMs Books::correctable_until(const BatchState& batch) const {
+    const std::int64_t days = rules < 3
+                                  ? schemes.at(city_method(batch.method).scheme).correction_days
+                                  : batch.correction_days;
+    return std::min(batch.issued + days * day_ms, batch.inherited_deadline);
+}
+
 Parts new_grams(const BatchState& batch) {
     Parts parts;
     for (const RecordState& record : batch.records) {
-        parts[record.event.account] += record.live && !record.again ? record.micrograms : 0;
+        parts[record.event.account] += record.is_live() && !record.again ? record.micrograms : 0;
     }
     for (auto& [account, part] : parts) {
         const auto share = batch.shares.find(account);
         const Amount grams = share == batch.shares.end() ? 0 : share->second.grams;
-        part = std::min<Int128>(part / 1'000'000, grams);
+        part = std::min<Int128>(part / gram, grams);
     }
     return parts;
 }
 
-void Model::free_events(BatchState& batch, bool only_live) {
+// Rules 1 and 2 remember nothing. They made the sum of a batch public at its submission.
+void Model::free_event(const BatchState& batch, const RecordState& record) {
+    books_.taken.erase(record.event.event);
+    books_.drawn_events[record.event.event] = record.drawn;
+    const bool was_issued =
+        batch.issued != 0 && record.micrograms != 0 && record.fate != Fate::excluded;
+    if (books_.rules >= 3 && (was_issued || record.again || batch.submitted_under < 3)) {
+        books_.issued_events.insert(record.event.event);
+    }
+}
+
+void Model::free_events(BatchState& batch) {
     for (RecordState& record : batch.records) {
-        if (record.live || (!only_live && !record.conflict)) {
-            books_.taken.erase(record.event.event);
-            record.live = false;
+        if (record.has_event()) {
+            record.fate = Fate::freed;
+            if (batch.corrects.empty()) {
+                free_event(batch, record);
+            }
+        }
+    }
+}
+
+std::string Model::check_period(const Submit& body) const {
+    // Records have whole seconds, so `now` is compared in seconds, too.
+    const std::int64_t now = books_.now / 1'000;
+    const auto last_second = [&](std::int64_t second) {
+        return body.version == 1 ? second : first_second_of_day(second, city_offset) + 86'399;
+    };
+    const int years_touched = 1 + year_at(body.end) - year_at(body.start);
+    const bool may_cross = books_.rules >= 3 && !city_method(body.method).is_meter;
+    if (body.start >= body.end || body.end > last_second(now + 300) ||
+        years_touched > (may_cross ? 2 : 1)) {
+        return "period_invalid";
+    }
+    std::int64_t end = last_second(body.end);
+    if (years_touched == 2) {  // it counts until the end of 1 January
+        end = std::min(end, start_of(next_new_year(body.start) + 1, city_offset) / 1'000 - 1);
+    }
+    if (body.version < 3 && now > end + report_within_days * 86'400) {
+        return "period_too_old";
+    }
+    return body.end > now + 300 ? "record_invalid" : "ok";
+}
+
+// Gives each record its outcome and its micrograms (docs/rules.md, "What a record gives").
+void Model::count_records(BatchState& batch) const {
+    const CityMethod& method = city_method(batch.method);
+    const bool has_caps = method.cap_records != none;
+    auto used = has_caps ? caps_used(books_, batch) : std::map<std::string, CapUse>();
+    std::set<std::string> seen;
+    for (RecordState& record : batch.records) {
+        const Event& event = record.event;
+        const Amount full = event.much * method.micrograms;
+        CapUse& use = used[event.account];
+        const Amount room =
+            method.cap_micrograms == none ? full : method.cap_micrograms - use.micrograms;
+        if (batch.corrects.empty() &&
+            (books_.taken.contains(event.event) || !seen.insert(event.event).second)) {
+            record.outcome = "conflict";
+        } else if (books_.accounts.at(event.account).keys.is_closed()) {
+            record.outcome = "ineligible";
+        } else if (full == 0) {
+            record.outcome = "zero";
+        } else if (full < 0 || !has_caps) {
+            record.micrograms = full;
+        } else if (use.records >= method.cap_records || room <= 0) {
+            record.outcome = "capped";
+        } else {
+            record.outcome = room < full ? "cut" : "counted";
+            record.micrograms = std::min(room, full);
+            ++use.records;
+            use.micrograms += record.micrograms;
         }
     }
 }
@@ -88,9 +192,21 @@ std::string Model::submit(const Act& act, const Submit& body) {
     if (!books_.has_role(body.provider, "provider", method.slug)) {
         return "role_missing";
     }
+    const bool replaces = body.version == 3;
+    if (std::string old = replaces ? check_corrected(body) : "ok"; old != "ok") {
+        return old;
+    }
     const auto withdrawn = books_.withdrawn.find(body.method);
     if (withdrawn != books_.withdrawn.end() && body.end > withdrawn->second) {
         return "methodology_not_valid";
+    }
+    if (replaces &&
+        city_method(books_.batches.at(body.corrects).method).is_meter != method.is_meter) {
+        return "methodology_not_valid";  // its deficits would be lost
+    }
+    const std::string inherited = replaces ? books_.batches.at(body.corrects).programme : "";
+    if (!inherited.empty() && body.programme != inherited) {
+        return "programme_not_applicable";
     }
     if (!body.programme.empty()) {
         if (!books_.programmes.contains(body.programme)) {
@@ -103,65 +219,61 @@ std::string Model::submit(const Act& act, const Submit& body) {
         }
     }
     const auto debt = books_.debts.find({body.provider, method.scheme});
-    if (debt != books_.debts.end() && debt->second.owed > 0 &&
+    if (debt != books_.debts.end() && books_.shown_debt(body.provider, method.scheme) > 0 &&
         now > debt->second.since + books_.schemes.at(method.scheme).obligation_days * day_ms) {
         return "obligation_overdue";
     }
-    const auto year = [](std::int64_t seconds) {
-        return month_of_day(day_at(seconds * 1'000, city_offset)).year;
-    };
-    // Every method here counts by event.
-    const int years_touched = 1 + year(body.end) - year(body.start);
-    if (body.start >= body.end || body.end * 1'000 > now + 300'000 ||
-        years_touched > (city_rules < 3 ? 1 : 2)) {
-        return "period_invalid";
-    }
-    // Records have whole seconds, so `now` is compared in seconds, too.
-    std::int64_t end = body.end;
-    if (years_touched == 2) {  // it counts until the end of 1 January
-        std::int64_t day = day_at(body.start * 1'000, city_offset);
-        while (month_of_day(day).year == year(body.start)) {
-            day = month_of_day(day).next_month;
-        }
-        end = std::min(end, start_of(day + 1, city_offset) / 1'000 - 1);
-    }
-    if (now / 1'000 > end + report_within_days * day_ms / 1'000) {
-        return "period_too_old";
+    if (std::string period = check_period(body); period != "ok") {
+        return period;
     }
     BatchState batch;
     batch.provider = body.provider;
     batch.method = body.method;
-    batch.credit_class = class_of(method, body.start);
+    batch.credit_class = class_of(method, body.start, books_.rules < 3 ? body.region : "440300");
     batch.programme = body.programme;
     batch.leaf = books_.leaves;
     batch.submitted = now;
-    std::set<std::string> newly;
-    Parts parts;
+    batch.submitted_under = books_.rules;
+    batch.start = body.start;
+    batch.end = body.end;
+    batch.corrects = replaces ? body.corrects : "";
+    batch.cell = {
+        .credit_class = batch.credit_class,
+        .region = body.region,
+        .month = month_of_day(counted_day_of(batch)).number(),
+    };
     for (const Event& event : body.events) {
         if (!books_.accounts.contains(event.account)) {
             return "record_invalid";
         }
-        const bool conflict =
-            books_.taken.contains(event.event) || !newly.insert(event.event).second;
-        const bool ineligible = !conflict && books_.accounts.at(event.account).keys.is_closed();
-        const bool live = !conflict && !ineligible;
+        const bool is_remembered = method.is_meter || !books_.taken.contains(event.event);
+        const auto drawn = books_.drawn_events.find(event.event);
         batch.records.push_back(
             {.event = event,
-             .conflict = conflict,
-             .ineligible = ineligible,
-             .live = live,
-             .again = !conflict && books_.issued_events.contains(event.event),
-             .micrograms = live ? event.much * method.micrograms : 0}
+             .again = replaces || (is_remembered && books_.issued_events.contains(event.event)),
+             .drawn = drawn == books_.drawn_events.end() ? Drawn::no : drawn->second}
         );
-        parts[event.account] += batch.records.back().micrograms;
     }
-    if (std::ranges::all_of(batch.records, &RecordState::conflict)) {
+    if (replaces && !match_records(batch)) {
+        return "record_invalid";
+    }
+    count_records(batch);
+    if (std::ranges::none_of(batch.records, &RecordState::has_event)) {
         return "activity_conflict";
     }
-    if (!is_k_anonymous(parts)) {
+    Parts parts;
+    for (const RecordState& record : batch.records) {
+        parts[record.event.account] += record.micrograms;
+    }
+    if (books_.waits_for_crowds() && !is_k_anonymous(parts)) {
         return "crowd_too_small";
     }
-    books_.taken.merge(newly);
+    for (const RecordState& record : batch.records) {
+        books_.taken.insert(record.event.event);
+    }
+    reach(
+        "late_correction", replaces && now / 1'000 > body.end + (report_within_days + 1) * 86'400
+    );
     books_.batches[act.name] = std::move(batch);
     books_.touched_batches.insert(act.name);
     return "ok";
@@ -175,7 +287,7 @@ std::string Model::attest(const Signers& signers, const Attest& act) {
     if (!books_.batches.contains(act.batch)) {
         return "batch_unknown";
     }
-    BatchState& batch = books_.batches[act.batch];
+    BatchState batch = books_.batches[act.batch];
     if (!books_.has_role(verifier, "verifier", city_method(batch.method).slug)) {
         return "role_missing";
     }
@@ -185,102 +297,172 @@ std::string Model::attest(const Signers& signers, const Attest& act) {
     const std::string sponsor =
         batch.programme.empty() ? "" : books_.newest(batch.programme).sponsor;
     const auto is_tied = [&](const std::string& member) {
-        return city_rules < 3 ? verifier == member : books_.are_tied(verifier, member);
+        return books_.rules < 3 ? verifier == member : books_.are_tied(verifier, member);
     };
     if (is_tied(batch.provider) || is_tied(sponsor)) {
         return "verifier_not_independent";
     }
-    const std::string draw = check_draw(batch, act, verifier);
-    if (act.verdict == "reject" && draw != "ok") {
-        return draw;
+    if (std::string method = check_method(signers, batch, act); method != "ok") {
+        return method;
     }
+    std::string draw = check_draw(batch, act, verifier);
     books_.touched_batches.insert(act.batch);
+    batch.verifier = verifier;
+    batch.attested_by = version_of(act) == 3 ? act.method : "";
     if (act.verdict == "reject") {
-        free_events(batch, false);
-        batch.state = "rejected";
-        batch.verifier = verifier;
-        return "ok";
+        if (!act.except.empty() && act.except.back().second >= batch.records.size()) {
+            return "index_invalid";
+        }
+        if (draw == "ok") {
+            remember_draws(batch, act, verifier);
+            hand_back_draws(batch);
+            free_events(batch);
+            batch.state = "rejected";
+            reach("correction_rejected", !batch.corrects.empty());
+            books_.batches[act.batch] = std::move(batch);
+        }
+        return draw;
     }
     if (books_.now < batch.submitted + city_method(batch.method).settle_days * day_ms) {
         return "attestation_too_early";
     }
-    BatchState after = batch;
-    for (std::size_t i = 0; i < after.records.size(); ++i) {
-        after.records[i].live = after.records[i].live && !listed(act.except, i);
+    bool any_left = false;
+    bool any_drawn = false;
+    for (std::size_t i = 0; i < batch.records.size(); ++i) {
+        if (batch.records[i].is_live() && !is_in(act.except, i)) {
+            any_left = true;
+            any_drawn = any_drawn || batch.records[i].drawn == Drawn::yes;
+        }
     }
-    if (!all_live(batch, act.except) || (!act.except.empty() && !after.any_live())) {
+    if (!all_live(batch, act.except) || (!act.except.empty() && !any_left)) {
         return "index_invalid";
     }
     if (draw != "ok") {
         return draw;
     }
-    if (!looks_at_all(act, batch.records.size()) && (city_rules < 3 || batch.any_live())) {
+    if (version_of(act) == 3
+            ? is_by_program(act) && any_drawn
+            : !looks_at_all(act, batch.records.size()) && (version_of(act) == 1 || any_left)) {
+        reach("program_meets_drawn", is_by_program(act));
         return "sample_incomplete";
     }
-    const std::string outcome = issue(after);
-    if (outcome != "ok") {
-        return outcome;
+    if (!batch.corrects.empty() &&
+        books_.now > books_.correctable_until(books_.batches.at(batch.corrects))) {
+        return "revocation_too_late";
     }
-    for (std::size_t i = 0; i < after.records.size(); ++i) {
-        if (batch.records[i].live && !after.records[i].live) {
-            books_.taken.erase(batch.records[i].event.event);
-        }
-    }
-    after.verifier = verifier;
-    batch = std::move(after);
-    return "ok";
+    remember_draws(batch, act, verifier);
+    return issue(act.batch, std::move(batch), act.except);
 }
 
-std::string Model::issue(BatchState& batch) {
-    batch.state = "issued";
-    batch.issued = books_.now;
-    const CityScheme& terms = books_.schemes.at(city_method(batch.method).scheme);
-    batch.reserve_ppm = terms.reserve_ppm;
-    batch.correction_days = terms.correction_days;
-    for (const auto& [name, account] : books_.accounts) {
-        if (account.keys.is_leaving()) {
-            batch.leaving.insert(name);
-        }
-    }
-    batch.shares = shares_of(batch);
-    std::erase_if(batch.shares, [&](const auto& share) {  // all its records were excluded
-        return std::ranges::none_of(batch.records, [&](const RecordState& record) {
-            return record.live && record.event.account == share.first;
-        });
-    });
-    if (!is_k_anonymous(new_grams(batch))) {
-        return "crowd_too_small";
-    }
-    if (!batch.programme.empty()) {
-        batch.version = books_.newest(batch.programme).version;
-        Int128 awarded = books_.totals[batch.programme].awarded;
-        bool overflow = false;
-        for (auto& [account, share] : batch.shares) {
-            share.points =
-                batch.leaving.contains(account)
-                    ? 0
-                    : points_for(books_.newest(batch.programme), account, share.grams, overflow);
-            awarded += share.points;
-        }
-        if (overflow || awarded > amount_max) {
-            return "amount_overflow";
-        }
+std::map<std::string, Amount> Model::allocate(BatchState& batch, const Replacement* replacement)
+    const {
+    std::map<std::string, Amount> sums;
+    if (replacement != nullptr) {
+        sums = replacement->rest;
     }
     for (const RecordState& record : batch.records) {
-        if (record.live) {
-            books_.issued_events.insert(record.event.event);
+        if (record.is_live()) {
+            sums[record.event.account] += record.micrograms;
         }
     }
-    const bool credits = city_scheme(city_method(batch.method).scheme).credits;
+    std::map<std::string, Amount> deficits = books_.deficits;
+    for (const auto& [account, sum] : sums) {
+        Share share = {.micrograms = sum};
+        if (city_method(batch.method).is_meter) {
+            Amount carried = deficits[account];
+            if (replacement != nullptr) {  // a deficit offsets only what the correction adds
+                const Amount added = sum - replacement->grams_lost(account) * gram;
+                carried = std::max(carried, -std::max<Amount>(added, 0));
+            }
+            share.micrograms += carried;
+            deficits[account] += std::min<Amount>(share.micrograms, 0) - carried;
+        }
+        const bool is_issued = books_.rules < 3 || !batch.leaving.contains(account);
+        const Amount grams = is_issued ? std::max<Amount>(share.micrograms, 0) / gram : 0;
+        batch.shares[account] = batch.with_grams(account, share, grams);
+        batch.grams += grams;
+    }
+    return deficits;
+}
+
+std::optional<std::map<std::string, Amount>> Model::earnings(
+    const BatchState& batch, const Replacement* replacement
+) const {
+    std::map<std::string, Amount> earned;
+    if (batch.programme.empty()) {
+        return earned;
+    }
+    const ProgrammeTerms& terms = books_.newest(batch.programme);
+    const auto totals = books_.totals.find(batch.programme);
+    Int128 awarded = totals == books_.totals.end() ? 0 : totals->second.awarded;
     for (const auto& [account, share] : batch.shares) {
-        batch.grams += share.grams;
-        award(batch, account, share.points);
-        if (credits && share.grams > 0) {
+        const Int128 full = replacement != nullptr && replacement->old.version != 0
+                                ? points_of_gain(*replacement, account, share.grams)
+                                : points_for(terms, share.grams);
+        const Int128 points =
+            batch.leaving.contains(account) ? 0 : within_caps(terms, account, full);
+        awarded += points;
+        if (awarded > amount_max) {
+            return std::nullopt;
+        }
+        earned[account] = static_cast<Amount>(points);
+    }
+    return earned;
+}
+
+std::string Model::issue(const std::string& name, BatchState batch, const Ranges& except) {
+    const CityMethod& method = city_method(batch.method);
+    const CityScheme& terms = books_.schemes.at(method.scheme);
+    batch.state = "issued";
+    batch.issued = books_.now;
+    batch.issued_under = books_.rules;
+    batch.reserve_ppm = terms.reserve_ppm;
+    batch.correction_days = terms.correction_days;
+    batch.version = batch.programme.empty() ? 0 : books_.newest(batch.programme).version;
+    for (const auto& [id, account] : books_.accounts) {
+        if (account.keys.is_leaving()) {
+            batch.leaving.insert(id);
+        }
+    }
+    for (std::size_t i = 0; i < batch.records.size(); ++i) {
+        batch.records[i].fate = is_in(except, i) ? Fate::excluded : Fate::nothing;
+    }
+    std::optional<Replacement> replacement;
+    if (!batch.corrects.empty()) {
+        replacement = plan_replacement(batch);
+    }
+    auto deficits = allocate(batch, replacement ? &*replacement : nullptr);
+    if (books_.waits_for_crowds() && !is_k_anonymous(new_grams(batch))) {
+        return "crowd_too_small";
+    }
+    const auto earned = earnings(batch, replacement ? &*replacement : nullptr);
+    if (!earned) {
+        return "amount_overflow";
+    }
+    for (const auto& [account, points] : *earned) {
+        batch.shares[account].points = points;
+        award(batch, account, points);
+    }
+    books_.deficits = std::move(deficits);
+    for (const auto& [account, share] : batch.shares) {
+        if (terms.credits && share.grams > 0) {
             books_.held[{account, batch.credit_class}] += share.held;
             books_.classes[batch.credit_class].issued += share.grams;
             books_.classes[batch.credit_class].reserved += share.reserved;
         }
     }
+    reach("attested_by_" + batch.attested_by, !batch.attested_by.empty());
+    if (replacement) {
+        replace(batch, std::move(*replacement));
+    } else {
+        for (const RecordState& record : batch.records) {
+            if (record.fate == Fate::excluded) {
+                free_event(batch, record);
+            }
+        }
+        report_issue(batch);
+    }
+    books_.batches[name] = std::move(batch);
     return "ok";
 }
 
@@ -301,9 +483,7 @@ std::string Model::revoke(const Signers& signers, const Revoke& act) {
     if (batch.state != "issued" || !batch.any_live()) {
         return "batch_state";
     }
-    const CityScheme& scheme = books_.schemes.at(scheme_name);
-    const std::int64_t days = city_rules < 3 ? scheme.correction_days : batch.correction_days;
-    if (books_.now > batch.issued + days * day_ms) {
+    if (books_.now > books_.correctable_until(batch)) {
         return "revocation_too_late";
     }
     if (act.records && !all_live(batch, *act.records)) {
@@ -311,49 +491,57 @@ std::string Model::revoke(const Signers& signers, const Revoke& act) {
     }
     books_.touched_batches.insert(act.batch);
     std::map<std::string, Waiting> lost;
+    Shares after = batch.shares;
     for (std::size_t i = 0; i < batch.records.size(); ++i) {
         RecordState& record = batch.records[i];
-        if (record.live && (!act.records || listed(*act.records, i))) {
-            record.live = false;
+        if (record.is_live() && (!act.records || is_in(*act.records, i))) {
+            record.fate = act.free && !record.gone ? Fate::freed : Fate::revoked;
             lost[record.event.account].again |= record.again;
-            if (act.free && !record.gone) {
-                books_.taken.erase(record.event.event);
+            after[record.event.account].micrograms -= record.micrograms;
+            if (record.fate == Fate::freed) {
+                free_event(batch, record);
             }
         }
-    }
-    if (act.free && !batch.any_live()) {
-        for (const RecordState& record : batch.records) {
-            if (record.ineligible && !record.gone) {
-                books_.taken.erase(record.event.event);
-            }
-        }
-    }
-    const std::map<std::string, Share> after = shares_of(batch);
-    if (scheme.credits && batch.grams > 0) {
-        wants_crowds() ? set_grams_aside(batch, after, lost) : correct_grams(batch, after);
-    }
-    if (batch.version != 0) {
-        for (const auto& [account, points] : correct_points(batch, after)) {
-            lost[account].unbacked = points;
-        }
-    }
-    for (auto& [account, share] : batch.shares) {
-        const Amount points = share.points;
-        share = after.at(account);
-        share.points = points;
     }
     batch.state = batch.any_live() ? "issued" : "revoked";
+    for (RecordState& record : batch.records) {
+        if (act.free && batch.state == "revoked" && record.is_replaceable()) {
+            record.fate = Fate::freed;
+            free_event(batch, record);
+        }
+    }
+    Amount fell = 0;
+    for (const auto& [account, row] : lost) {
+        Share& share = after[account];
+        if (!batch.corrects.empty() && !batch.any_live_of(account)) {
+            share.micrograms = 0;  // what a correction brought along goes with the last record
+        }
+        const Amount left = std::clamp<Amount>(share.micrograms / gram, 0, share.grams);
+        fell += share.grams - left;
+        share = batch.with_grams(account, share, left);
+        books_.cells[batch.cell].remove(account);
+    }
+    if (books_.schemes.at(scheme_name).credits && batch.grams > 0) {
+        books_.waits_for_crowds() ? set_grams_aside(batch, after, lost)
+                                  : correct_grams(batch, after);
+    }
+    for (auto& [account, row] : lost) {
+        Share& share = after[account];
+        row.unbacked = correct_points(batch, account, share.grams, share.points);
+    }
+    batch.shares = std::move(after);
     const bool by_registrar = std::ranges::any_of(signers, [&](const std::string& signer) {
         const std::string member = member_of(signer);
         return !member.empty() && books_.has_role(member, "registrar", scheme_name);
     });
-    if (wants_crowds()) {
+    if (books_.waits_for_crowds()) {
         correct_later(act.batch, std::move(lost), act.is_false && by_registrar);
     } else {
         for (const auto& [account, row] : lost) {
             add_unbacked(batch, row.unbacked);
         }
     }
+    report_revocation(batch, fell);
     return "ok";
 }
 

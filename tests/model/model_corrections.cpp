@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
+#include <fmt/format.h>
+
 namespace tanji::model {
 
 // The grams leave the accounts, but the class does not know yet.
 void Model::set_grams_aside(
-    const BatchState& batch,
-    const std::map<std::string, Share>& after,
-    std::map<std::string, Waiting>& lost
+    const BatchState& batch, const Shares& after, std::map<std::string, Waiting>& lost
 ) {
     for (auto& [account, row] : lost) {
         const Share& share = batch.shares.at(account);
@@ -23,7 +23,7 @@ void Model::set_grams_aside(
 }
 
 // The four steps of docs/rules.md, "Correction".
-void Model::correct_grams(BatchState& batch, const std::map<std::string, Share>& after) {
+void Model::correct_grams(BatchState& batch, const Shares& after) {
     ClassState& supply = books_.classes[batch.credit_class];
     Amount own = 0;
     Amount missing = 0;
@@ -47,36 +47,45 @@ void Model::cover(const BatchState& batch, Amount grams) {
     const Amount reserve = std::min(supply.reserved, grams);
     supply.reserved -= reserve;
     supply.reversed += reserve;
-    const Amount owed = grams - reserve;
-    if (owed > 0) {
-        Debt& debt = books_.debts[{batch.provider, city_method(batch.method).scheme}];
-        debt.since = debt.owed == 0 ? books_.now : debt.since;
-        debt.owed += owed;
+    if (grams > reserve) {
+        change_debt(batch.provider, city_method(batch.method).scheme, grams - reserve);
     }
 }
 
-// Returns what each account had spent of the points that it has to give back.
-std::map<std::string, Amount> Model::correct_points(
-    BatchState& batch, const std::map<std::string, Share>& after
+Amount Books::shown_debt(const std::string& member, const std::string& scheme) const {
+    const Amount owed = owed_by(member, scheme);
+    return rules < 4 ? owed : owed - owed % tonne;
+}
+
+void Model::change_debt(const std::string& member, const std::string& scheme, Amount by) {
+    const Amount before = books_.shown_debt(member, scheme);
+    Debt& debt = books_.debts[{member, scheme}];
+    debt.owed += by;
+    debt.since = before == 0 ? books_.now : debt.since;
+    if (books_.rules < 4) {
+        return;
+    }
+    const Amount shown = books_.shown_debt(member, scheme);
+    if (shown != before) {
+        books_.said[books_.leaves].insert(fmt::format("{} owes {} in {}", member, shown, scheme));
+    }
+    reach(shown == before ? "debt_hidden" : by > 0 ? "debt_shown" : "debt_paid");
+}
+
+Amount Model::correct_points(
+    const BatchState& batch, const std::string& account, Amount grams, Amount& points
 ) {
-    std::map<std::string, Amount> spent;
+    if (batch.version == 0) {
+        return 0;
+    }
     const ProgrammeTerms& terms = books_.programmes.at(batch.programme).at(batch.version - 1);
-    if (!terms.take_back) {
-        return spent;
+    const Int128 full = Int128{grams} * terms.rate_points / terms.rate_grams;
+    if (!terms.take_back || full >= points) {
+        return 0;
     }
-    for (auto& [account, share] : batch.shares) {
-        const Int128 full = Int128{after.at(account).grams} * terms.rate_points / terms.rate_grams;
-        if (full >= share.points) {
-            continue;
-        }
-        const Amount less = share.points - static_cast<Amount>(full);
-        const Amount there = take_back(account, batch.programme, less);
-        if (there < less) {
-            spent[account] = less - there;
-        }
-        share.points -= less;
-    }
-    return spent;
+    const Amount less = points - static_cast<Amount>(full);
+    points -= less;
+    return less - take_back(account, batch.programme, less);
 }
 
 void Model::add_unbacked(const BatchState& batch, Amount points) {

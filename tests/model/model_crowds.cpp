@@ -46,7 +46,7 @@ bool tells_nothing_new(const std::map<std::string, Waiting>& batch) {
 }  // namespace
 
 bool is_k_anonymous(const Parts& parts) {
-    if (!wants_crowds()) {
+    if (city_crowd <= 1) {
         return true;
     }
     Int128 sum = 0;
@@ -54,7 +54,7 @@ bool is_k_anonymous(const Parts& parts) {
     std::size_t people = 0;
     for (const auto& [account, part] : parts) {
         people += part > 0 ? 1 : 0;
-        sum += part;
+        sum += std::max<Int128>(part, 0);
         max = std::max(max, part);
     }
     return people >= city_crowd && 2 * max <= sum;

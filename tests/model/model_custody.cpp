@@ -25,11 +25,37 @@ std::string Model::limit_role(const Signers& signers, const LimitRole& act) {
 }
 
 // Whether nobody but the custodian vouches for the keys, if there are any.
-bool Model::is_in_custody(const AccountState& account) const {
+bool Model::is_in_custody(const AccountState& account, const Signers& signers) const {
+    if (account.needs_vouching) {
+        return std::ranges::none_of(signers, [&](const std::string& signer) {
+            return account.vouched.contains(signer);
+        });
+    }
     return std::ranges::none_of(account.keys.keys(), [&](const std::string& key) {
         const TimeMs since = account.keys.since(key);
         return since == account.opened || since <= books_.now - waiting_time();
     });
+}
+
+std::string Model::vouch(const Signers& signers, const Vouch& act) {
+    const auto found = books_.accounts.find(act.account);
+    if (found == books_.accounts.end()) {
+        return "account_unknown";
+    }
+    AccountState& account = found->second;
+    std::string outcome = "signatures_insufficient";
+    for (const std::string& signer : signers) {
+        if (outcome != "ok" && books_.has_role(member_of(signer), "registrar")) {
+            outcome = books_.are_tied(member_of(signer), account.custodian)
+                          ? "settler_not_independent"
+                          : "ok";
+        }
+    }
+    if (outcome != "ok") {
+        return outcome;
+    }
+    const bool waits = account.needs_vouching && account.keys.keys().contains(act.key);
+    return waits && account.vouched.insert(act.key).second ? "ok" : "key_not_found";
 }
 
 bool Model::registrar_signed(const Act& act, const std::string& custodian) const {
@@ -92,8 +118,15 @@ std::string Model::run_within_limits(const Act& act) {
         }
     }
     const auto account = books_.accounts.find(more.account);
-    if (account == books_.accounts.end() || !is_in_custody(account->second)) {
+    if (account == books_.accounts.end()) {
         return run(act);
+    }
+    const bool was_card = account->second.needs_vouching;
+    if (!is_in_custody(account->second, act.signers)) {
+        const bool has_limits = books_.limits.contains(account->second.custodian);
+        std::string outcome = run(act);
+        reach("vouched_key_spends", was_card && has_limits && outcome == "ok");
+        return outcome;
     }
     more.custodian = account->second.custodian;
     more.day = day_at(books_.now, city_offset);
@@ -107,6 +140,7 @@ std::string Model::run_within_limits(const Act& act) {
     }
     if (exceeds_limits(more)) {
         books_ = std::move(before);
+        reach("unvouched_key_limited", was_card);
         return "custodian_limit_reached";
     }
     std::erase_if(books_.outflows, [&](const Outflow& each) { return each.day < more.day; });

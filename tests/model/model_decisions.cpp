@@ -51,6 +51,10 @@ std::string Model::run_action(const Signers& signers, const Action& action) {
                 return revoke_key(signers, each);
             } else if constexpr (std::is_same_v<Kind, PublishScheme>) {
                 return publish_scheme(signers, each);
+            } else if constexpr (std::is_same_v<Kind, ReviewScheme>) {
+                return review_scheme(signers, each);
+            } else if constexpr (std::is_same_v<Kind, Rename>) {
+                return rename(signers, each);
             } else if constexpr (std::is_same_v<Kind, SetThreshold>) {
                 return set_threshold(signers, each);
             } else if constexpr (std::is_same_v<Kind, WithdrawMethod>) {
@@ -112,6 +116,7 @@ std::string Model::foresee(const Action& action) const {
     const auto rehearsal = [&] {
         Model model(mistake_);
         model.books_.now = books_.now;
+        model.books_.rules = books_.rules;
         model.books_.members = books_.members;
         model.books_.member_keys = books_.member_keys;
         model.books_.schemes = books_.schemes;
@@ -273,6 +278,17 @@ std::string Model::publish_scheme(const Signers& signers, const PublishScheme& a
     scheme.obligation_days = act.obligation_days;
     scheme.registrar = act.registrar;
     scheme.recovery_days = act.recovery_days;
+    return "ok";
+}
+
+std::string Model::review_scheme(const Signers& signers, const ReviewScheme& act) {
+    if (!decided(signers, "scheme")) {
+        return "signatures_insufficient";
+    }
+    if (!books_.schemes.contains(act.scheme)) {
+        return "scheme_unknown";
+    }
+    books_.schemes[act.scheme].reviewers = act.people;
     return "ok";
 }
 

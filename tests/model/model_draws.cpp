@@ -1,9 +1,28 @@
-// The model's draw keys, and what a verdict has to prove with them (docs/rules.md,
-// "activity.attest").
+// The model's draw keys and attestation methods, and what a verdict has to prove with them
+// (docs/rules.md, "activity.attest").
 #include "tests/model/city.h"
 #include "tests/model/model.h"
 
+#include <algorithm>
+#include <cstdlib>
+
 namespace tanji::model {
+namespace {
+
+bool has_draw(const Attest& act) {
+    return version_of(act) == 2 || (version_of(act) == 3 && act.method == "sample");
+}
+
+// 73 draws miss a quarter of a batch less than once in a billion verdicts.
+bool is_surely_drawn(const BatchState& batch, const RecordState& record) {
+    Amount all = 0;
+    for (const RecordState& each : batch.records) {
+        all += each.is_live() ? std::abs(each.micrograms) : 0;
+    }
+    return 4 * std::abs(record.micrograms) >= all;
+}
+
+}  // namespace
 
 std::string Books::draw_key_of(const std::string& member, std::uint64_t leaf) const {
     std::string found;
@@ -32,7 +51,7 @@ std::string Model::add_draw_key(const Signers& signers, const AddDrawKey& act) {
 std::string Model::check_draw(
     const BatchState& batch, const Attest& act, const std::string& verifier
 ) const {
-    if (city_rules < 3) {
+    if (!has_draw(act)) {
         return "ok";
     }
     const bool rejects = act.verdict == "reject";
@@ -45,6 +64,52 @@ std::string Model::check_draw(
         return rejects && lost_key ? "ok" : "draw_not_proven";
     }
     return (act.draw.empty() ? verifier : act.draw) == own ? "ok" : "draw_not_proven";
+}
+
+std::string Model::check_method(const Signers& signers, const BatchState& batch, const Attest& act)
+    const {
+    const std::int64_t reviewers = books_.schemes.at(city_method(batch.method).scheme).reviewers;
+    if (is_by_program(act) && reviewers != 0) {
+        return "review_required";
+    }
+    const auto people = std::ranges::count_if(signers, [&](const std::string& signer) {
+        return member_of(signer) == member_of(signers.front());
+    });
+    if (people < reviewers) {
+        return "signatures_insufficient";
+    }
+    return (version_of(act) == 1) == (batch.submitted_under < 3) ? "ok" : "draw_not_proven";
+}
+
+// A rejection remembers its sample, and every verdict of people what they found wrong.
+void Model::remember_draws(BatchState& batch, const Attest& act, const std::string& verifier)
+    const {
+    const bool drew =
+        has_draw(act) && act.draw != "none" && !books_.draw_key_of(verifier, batch.leaf).empty();
+    const bool saw_all = version_of(act) == 3 && act.method == "all";
+    for (std::size_t i = 0; i < batch.records.size(); ++i) {
+        RecordState& record = batch.records[i];
+        const bool is_wrong = is_in(act.except, i);
+        if (record.is_live() && drew && (is_wrong || act.verdict == "reject")) {
+            record.drawn =
+                std::max(record.drawn, is_surely_drawn(batch, record) ? Drawn::yes : Drawn::maybe);
+        } else if (record.is_live() && saw_all && is_wrong) {
+            record.drawn = Drawn::yes;
+        }
+    }
+}
+
+bool Books::depends_on_draws(const Attest& act) const {
+    const auto found = batches.find(act.batch);
+    if (found == batches.end() || version_of(act) != 3 || act.verdict == "reject") {
+        return false;
+    }
+    return std::ranges::any_of(found->second.records, [&](const RecordState& record) {
+        return record.is_live() &&
+               (is_by_program(act) ? record.drawn == Drawn::maybe
+                                   : has_draw(act) && !act.except.empty() &&
+                                         !is_surely_drawn(found->second, record));
+    });
 }
 
 }  // namespace tanji::model

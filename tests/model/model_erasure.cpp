@@ -18,9 +18,8 @@ bool Books::may_be_forgotten(const RedemptionState& redemption) const {
 }
 
 bool Books::may_be_forgotten(const BatchState& batch, const std::string& account) const {
-    const TimeMs last_correction = batch.issued + batch.correction_days * day_ms;
     return batch.issued <= accounts.at(account).erased &&
-           (now > last_correction || !batch.any_live());
+           (now > correctable_until(batch) || !batch.any_live());
 }
 
 TimeMs Books::needs_past_until(const std::string& account) const {
@@ -28,6 +27,13 @@ TimeMs Books::needs_past_until(const std::string& account) const {
     for (const auto& [name, batch] : batches) {
         if (batch.shares.contains(account)) {
             until = std::max(until, batch.issued + batch.correction_days * day_ms);
+        }
+        // Its shares stay as long as its use of caps: until the end of the following year.
+        if (city_method(batch.method).cap_records != none &&
+            std::ranges::any_of(batch.records, [&](const RecordState& record) {
+                return record.event.account == account;
+            })) {
+            until = std::max(until, batch.submitted + 2 * 366 * day_ms);
         }
     }
     for (const auto& [name, redemption] : redemptions) {
@@ -72,6 +78,11 @@ void Model::erase_past(const std::string& name) {
         for (RecordState& record : batch.records) {
             record.erased = record.erased || record.event.account == name;
         }
+        const auto share = batch.shares.find(name);
+        if (share != batch.shares.end() && !std::exchange(share->second.is_erased, true) &&
+            batch.issued_under >= 4) {
+            books_.erased_shares.emplace(batch.cell, name);
+        }
     }
     for (auto& [id, redemption] : books_.redemptions) {
         redemption.erased = redemption.erased || redemption.account == name;
@@ -79,6 +90,9 @@ void Model::erase_past(const std::string& name) {
 }
 
 void Model::sweep_erasures() {
+    for (const auto& [cell, account] : std::exchange(books_.erased_shares, {})) {
+        reach("erased_leaves_cell", books_.cells[cell].remove(account));
+    }
     for (auto& [name, batch] : books_.batches) {
         for (RecordState& record : batch.records) {
             record.gone = record.erased && batch.state != "submitted";

@@ -33,8 +33,14 @@ bool agrees(const Emission& line) {
 
 }  // namespace
 
+Int128 Coverage::outside() const {
+    return std::clamp<Int128>(emitted - green - retired, 0, Int128{credits} * tonne);
+}
+
+// Only the last credit may cover less than its tonne.
 bool Coverage::fits() const {
-    return Int128{certificates} * certificate_wh <= watt_hours && uncovered() >= 0;
+    return Int128{certificates} * certificate_wh <= watt_hours && uncovered() >= 0 &&
+           outside() > Int128{credits - 1} * tonne;
 }
 
 // A part of a line is rounded down.
@@ -58,11 +64,20 @@ bool is_malformed(const FileInventory& body) {
 }
 
 bool is_malformed(const ClaimGreen& body) {
-    return std::ranges::adjacent_find(body.codes, std::ranges::greater_equal()) != body.codes.end();
+    const auto is_code = [&](const std::string& code) {
+        const char* letters =
+            body.version == 1 ? "0123456789" : "0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+        return code.find_first_not_of(letters) == std::string::npos &&
+               (body.registry.empty() ? code.size() == 32
+                                      : code.starts_with(body.registry) && code != body.registry &&
+                                            code.size() <= 64);
+    };
+    return !std::ranges::all_of(body.codes, is_code) ||
+           std::ranges::adjacent_find(body.codes, std::ranges::greater_equal()) != body.codes.end();
 }
 
-std::map<std::uint64_t, int> Books::certificates_of(const InventoryState& inventory) const {
-    std::map<std::uint64_t, int> codes = inventory.codes;
+std::map<std::string, int> Books::certificates_of(const InventoryState& inventory) const {
+    std::map<std::string, int> codes = inventory.codes;
     for (std::string before = inventory.filed.replaces; !before.empty();
          before = inventories.at(before).filed.replaces) {
         codes.insert(inventories.at(before).codes.begin(), inventories.at(before).codes.end());
@@ -74,9 +89,11 @@ Coverage Books::coverage(const InventoryState& inventory) const {
     const auto certificates = static_cast<Amount>(certificates_of(inventory).size());
     Coverage sum = coverage_of(inventory.filed.lines, certificates);
     sum.retired = inventory.retired;
+    sum.credits = std::ssize(inventory.credits);
     for (std::string before = inventory.filed.replaces; !before.empty();
          before = inventories.at(before).filed.replaces) {
         sum.retired += inventories.at(before).retired;
+        sum.credits += std::ssize(inventories.at(before).credits);
     }
     return sum;
 }
@@ -159,23 +176,29 @@ std::string Model::claim_green(const Signers& signers, const ClaimGreen& act) {
     if (books_.state_of(found->second) != "filed") {
         return "inventory_state";
     }
-    if (!is_valid_for(filed, act.month)) {
+    if (act.registry.empty() && !is_valid_for(filed, act.month)) {
         return "time_invalid";
     }
     for (const auto& [name, each] : books_.inventories) {
-        for (const std::uint64_t code : act.codes) {
-            if (each.codes.contains(code)) {
+        for (const std::string& code : act.codes) {
+            if (each.codes.contains(code) || each.credits.contains(code)) {
                 return "code_claimed";
             }
         }
     }
     InventoryState covered = found->second;
-    for (const std::uint64_t code : act.codes) {
-        covered.codes.emplace(code, act.month);
+    for (const std::string& code : act.codes) {
+        if (act.registry.empty()) {
+            covered.codes.emplace(code, act.month);
+        } else {
+            covered.credits.insert(code);
+        }
     }
     if (!books_.coverage(covered).fits()) {
         return "inventory_exceeded";
     }
+    reach("outside_credit", !act.registry.empty());
+    reach("code_with_letters", act.registry.empty() && act.codes.front().front() > '9');
     found->second = std::move(covered);
     return "ok";
 }

@@ -13,8 +13,8 @@ bool has_purpose(const NewKey& key, std::string_view purpose) {
 }
 
 // Whether a command key is enough for tills and readers: at first only in shops.
-bool manages_tills(const std::string& acquirer) {
-    return !acquirer.empty() || city_rules >= 3;
+bool manages_tills(const std::string& acquirer, std::uint64_t rules) {
+    return !acquirer.empty() || rules >= 3;
 }
 
 }  // namespace
@@ -118,6 +118,19 @@ std::string Model::restore(const Signers& signers, const Restore& act) {
     return "ok";
 }
 
+std::string Model::rename(const Signers& signers, const Rename& act) {
+    if (!is_present(act.member)) {
+        return "member_unknown";
+    }
+    MemberState& member = books_.members[act.member];
+    if (!decided(signers, "member") &&
+        (member.acquirer.empty() || !signed_by(signers, member.acquirer))) {
+        return "signatures_insufficient";
+    }
+    member.new_name = act.name;
+    return "ok";
+}
+
 void Model::dispute_recoveries(const std::string& custodian) {
     for (auto& [name, account] : books_.accounts) {
         const std::vector<std::string> line = books_.line_of(account.custodian);
@@ -148,13 +161,13 @@ std::string Model::check_duties(const Remove& act) const {
             return "member_in_use";
         }
     }
-    if (city_rules >= 3 && !act.successor.empty() &&
+    if (books_.rules >= 3 && !act.successor.empty() &&
         (!is_present(act.successor) || books_.is_suspended(act.successor))) {
         return "member_in_use";
     }
     for (const auto& [key, grams] : books_.held) {
         const std::string scheme = key.second.substr(0, key.second.find(':'));
-        if (key.first == act.member && grams > 0 && books_.owed_by(act.member, scheme) > 0) {
+        if (key.first == act.member && grams > 0 && books_.shown_debt(act.member, scheme) > 0) {
             return "obligation_outstanding";
         }
     }
@@ -232,7 +245,8 @@ std::string Model::add_key(const Signers& signers, const AddKey& act) {
         return "member_unknown";
     }
     const std::string& acquirer = books_.members[act.member].acquirer;
-    const bool small = has_purpose(act.key, "till") || has_purpose(act.key, "reader");
+    const bool small = has_purpose(act.key, "till") || has_purpose(act.key, "reader") ||
+                       has_purpose(act.key, "service");
     // An acquirer signs itself: nobody speaks for it about the keys of its shops.
     const auto speaks_for = [&](const std::string& member) {
         return std::ranges::any_of(signers, [&](const auto& signer) {
@@ -240,7 +254,7 @@ std::string Model::add_key(const Signers& signers, const AddKey& act) {
         });
     };
     const bool by_member =
-        (small && manages_tills(acquirer) && signed_by(signers, act.member)) ||
+        (small && manages_tills(acquirer, books_.rules) && signed_by(signers, act.member)) ||
         (acquirer.empty() ? governs_itself(signers, act.member) : speaks_for(acquirer));
     if (!by_member && !decided(signers, "key")) {
         return "signatures_insufficient";
@@ -263,7 +277,7 @@ std::string Model::revoke_key(const Signers& signers, const RevokeKey& act) {
     }
     MemberKey& key = found->second;
     const std::string& acquirer = books_.members[key.owner].acquirer;
-    const bool small = key.can("till") || key.can("reader");
+    const bool small = key.can("till") || key.can("reader") || key.can("service");
     const bool by_itself = std::ranges::find(signers, act.key) != signers.end();
     // An acquirer signs itself: nobody speaks for it about the keys of its shops.
     const auto speaks_for = [&](const std::string& member) {
@@ -272,7 +286,7 @@ std::string Model::revoke_key(const Signers& signers, const RevokeKey& act) {
         });
     };
     const bool by_member =
-        (small && manages_tills(acquirer) && signed_by(signers, key.owner)) ||
+        (small && manages_tills(acquirer, books_.rules) && signed_by(signers, key.owner)) ||
         (acquirer.empty() ? governs_itself(signers, key.owner) : speaks_for(acquirer));
     const bool by_governors = decided(signers, "key");
     if (!by_itself && !by_member && !by_governors) {

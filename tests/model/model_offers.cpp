@@ -47,7 +47,8 @@ Stock Books::stock(const std::string& offer) const {
     for (const auto& [name, redemption] : redemptions) {
         if (redemption.offer == offer) {
             stock.reserved += redemption.quantity;
-            stock.returned += redemption.stock_given_back ? redemption.quantity : 0;
+            stock.returned +=
+                redemption.stock_given_back ? redemption.quantity : redemption.units_returned;
         }
     }
     stock.remaining =

@@ -5,6 +5,7 @@
 #include "tests/model/model.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace tanji::model {
 namespace {
@@ -50,6 +51,10 @@ void drop_if_empty(std::map<LotKey, Lot>& lots, const LotKey& key) {
 
 void Model::begin(TimeMs now) {
     books_.now = now;
+    books_.first_leaf = books_.leaves;
+    books_.said.clear();
+    books_.cases.clear();
+    begin_next_rules();
     books_.touched_batches.clear();
     books_.touched_redemptions.clear();
     books_.touched_shops.clear();
@@ -60,10 +65,12 @@ void Model::begin(TimeMs now) {
     int room = sweep_max;
     sweep_holds(room);
     sweep_pending(room);
-    wants_crowds() ? sweep_lots_of_crowds() : sweep_lots(room);
+    books_.waits_for_crowds() ? sweep_lots_of_crowds() : sweep_lots(room);
     sweep_batches(room);
     sweep_proposals(room);
+    sweep_backlog(room);
     sweep_erasures();
+    note_months();
     books_.sweep_room = room;
 }
 
@@ -118,7 +125,7 @@ void Model::sweep_lots(int& room) {
     std::map<Key, DueLot> due;
     for (const auto& [purse, lots] : books_.lots) {
         for (const auto& [key, lot] : lots) {
-            if (past(key.expires)) {
+            if (past(key.expires) && !books_.late_lots.contains({purse, key})) {
                 due[key_of_due(key.expires, {purse, key})] = {.purse = purse, .lot = key};
             }
         }
@@ -156,7 +163,8 @@ void Model::sweep_batches(int& room) {
         }
         --room;
         any = true;
-        free_events(books_.batches[name], false);
+        free_events(books_.batches[name]);
+        reach("correction_lapses", !books_.batches[name].corrects.empty());
         books_.batches[name].state = "lapsed";
         books_.touched_batches.insert(name);
     }
@@ -165,9 +173,13 @@ void Model::sweep_batches(int& room) {
 
 // --- award ---
 
-Amount Model::points_for(
-    const ProgrammeTerms& terms, const std::string& account, Amount grams, bool& overflow
-) const {
+Int128 Model::points_for(const ProgrammeTerms& terms, Amount grams) const {
+    const Int128 up = mistake_ == Mistake::award_rounded_up ? terms.rate_grams - 1 : 0;
+    return (Int128{grams} * terms.rate_points + up) / terms.rate_grams;
+}
+
+Int128 Model::within_caps(const ProgrammeTerms& terms, const std::string& account, Int128 points)
+    const {
     const std::int64_t today = day_at(books_.now, terms.offset_minutes);
     Amount of_day = 0;
     Amount of_month = 0;
@@ -181,17 +193,13 @@ Amount Model::points_for(
     if (mistake_ == Mistake::month_is_a_day) {
         of_month = of_day;
     }
-    const Int128 earned = Int128{grams} * terms.rate_points;
-    const Int128 up = mistake_ == Mistake::award_rounded_up ? terms.rate_grams - 1 : 0;
-    Int128 points = (earned + up) / terms.rate_grams;
     for (const auto& [cap, used] :
          {std::pair(terms.cap_day, of_day), std::pair(terms.cap_month, of_month)}) {
         if (cap != none) {
             points = std::min(points, Int128{std::max<Amount>(cap - used, 0)});
         }
     }
-    overflow = overflow || points > amount_max;
-    return overflow ? 0 : static_cast<Amount>(points);
+    return points;
 }
 
 void Model::award(const BatchState& batch, const std::string& account, Amount points) {
@@ -215,9 +223,27 @@ void Model::award(const BatchState& batch, const std::string& account, Amount po
         lot.pending[start_of(today + terms.delay_days, terms.offset_minutes)] += points;
     }
     books_.totals[batch.programme].awarded += points;
-    books_.awards[{account, batch.programme}].push_back(
-        {.day = today, .month = month_number(today), .points = points}
-    );
+    std::vector<AwardEvent>& awards = books_.awards[{account, batch.programme}];
+    const int month = month_number(today);
+    if (books_.rules >= 4 && (awards.empty() || awards.back().month != month)) {
+        ++books_.programme_months[{batch.programme, month}].earners;
+    }
+    awards.push_back({.day = today, .month = month, .points = points});
+}
+
+// What a programme's totals have gained since the last call belongs to this month.
+void Model::note_months() {
+    for (const auto& [programme, totals] : books_.totals) {
+        const Totals before = std::exchange(books_.totals_in_months[programme], totals);
+        if (books_.rules >= 4 && before != totals) {
+            const int month =
+                month_number(day_at(books_.now, books_.newest(programme).offset_minutes));
+            Totals& sum = books_.programme_months[{programme, month}].points;
+            sum.awarded += totals.awarded - before.awarded;
+            sum.expired += totals.expired - before.expired;
+            sum.revoked += totals.revoked - before.revoked;
+        }
+    }
 }
 
 // --- lots ---
@@ -260,7 +286,7 @@ Amount Model::take_back(const std::string& account, const std::string& programme
     // Where crowds are wanted, the points go on in a purse that nobody can use.
     std::map<LotKey, Lot> unused;
     std::map<LotKey, Lot>& aside =
-        wants_crowds() ? books_.lots[{purse_aside(account), programme}] : unused;
+        books_.waits_for_crowds() ? books_.lots[{purse_aside(account), programme}] : unused;
     const auto take_from = [&](Amount& there) {
         const Amount taken = std::min(left, there);
         there -= taken;
@@ -289,7 +315,7 @@ Amount Model::take_back(const std::string& account, const std::string& programme
             return each.second.available == 0 && each.second.pending.empty();
         });
     }
-    books_.totals[programme].revoked += wants_crowds() ? 0 : points - left;
+    books_.totals[programme].revoked += books_.waits_for_crowds() ? 0 : points - left;
     return points - left;
 }
 

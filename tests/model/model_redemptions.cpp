@@ -174,7 +174,8 @@ std::string Model::refund(const Signers& signers, const Refund& act) {
     if (books_.now > redemption.confirmed_at + redemption.refund_days * day_ms) {
         return "refund_closed";
     }
-    if (act.points > redemption.confirmed - redemption.refunded) {
+    if (act.points > redemption.confirmed - redemption.refunded ||
+        act.units > redemption.quantity - redemption.units_returned) {
         return "refund_exceeds";
     }
     MemberKey* till = limited_till(signers, merchant);
@@ -212,7 +213,9 @@ std::string Model::refund(const Signers& signers, const Refund& act) {
     const bool complete = redemption.refunded == redemption.confirmed;
     redemption.state = complete ? "refunded" : "partly_refunded";
     redemption.limit_given_back = complete;
-    redemption.stock_given_back = complete && act.returns;
+    redemption.stock_given_back = complete && act.version == 1 && act.returns;
+    redemption.units_returned += act.units;
+    reach("units_after_partial_refund", !complete && act.units > 0);
     books_.touched_redemptions.insert(act.redemption);
     return "ok";
 }

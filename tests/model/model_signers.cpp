@@ -13,6 +13,15 @@ bool names(const std::vector<std::string>& list, const std::string& word) {
     return std::ranges::find(list, word) != list.end();
 }
 
+// A service key may always revoke itself.
+bool serves(const NewKey& key, const Act& act) {
+    if (const auto* revoke = std::get_if<RevokeKey>(&act.body)) {
+        return revoke->key == key.name;
+    }
+    const auto* verdict = std::get_if<Attest>(&act.body);
+    return names(key.types, type_of(act)) && (verdict == nullptr || is_by_program(*verdict));
+}
+
 }  // namespace
 
 void MemberState::give(const NewRole& role) {
@@ -193,6 +202,10 @@ std::string Model::check_signers(const Act& act) const {
             mistake_ != Mistake::suspended_signs) {
             return "member_suspended";
         }
+        if (key != books_.member_keys.end() && key->second.can("service") &&
+            !serves(key->second.terms, act)) {
+            return "signatures_insufficient";
+        }
     }
     return "ok";
 }
@@ -202,8 +215,10 @@ std::string Model::member_of(const std::string& signer) const {
         return signer.substr(1);
     }
     const auto found = books_.member_keys.find(signer);
-    return found != books_.member_keys.end() && found->second.can("command") ? found->second.owner
-                                                                             : "";
+    return found != books_.member_keys.end() &&
+                   (found->second.can("command") || found->second.can("service"))
+               ? found->second.owner
+               : "";
 }
 
 bool Model::signed_by(const Signers& signers, const std::string& member) const {

@@ -5,13 +5,17 @@
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>
+#include <ranges>
+#include <set>
+#include <string_view>
 #include <utility>
 
 #include <gtest/gtest.h>
 
 // Random commands against a model that was written from the docs alone. Every result, balance
 // and lot must match. TANJI_MODEL_SEED plays one seed again, TANJI_MODEL_RULES under other rules,
-// and TANJI_MODEL_CROWD with so many people behind a public sum.
+// TANJI_MODEL_CROWD with so many people behind a public sum, and TANJI_MODEL_UPGRADE=1 with a step
+// from these rules to rules 4.
 // TANJI_MODEL_COMMANDS continues until that many commands were played (tests/model/run).
 namespace tanji::model {
 namespace {
@@ -62,20 +66,22 @@ class Seeds : public ::testing::TestWithParam<std::uint64_t> {};
 
 TEST_P(Seeds, ModelAndLedgerAgreeAboutEverything) {
     Target();  // creates the city once, before child processes are started
-    play_seeds(1'000 * GetParam(), 6'000);
+    play_seeds(1'000 * GetParam(), 3'000);
 }
-INSTANTIATE_TEST_SUITE_P(Part, Seeds, ::testing::Range<std::uint64_t>(1, 4));
+INSTANTIATE_TEST_SUITE_P(Part, Seeds, ::testing::Range<std::uint64_t>(1, 3));
 
 // The city begins with these rules and this crowd until the end of the test.
 class Under {
 public:
-    explicit Under(std::uint64_t rules, std::size_t crowd = 1)
+    explicit Under(std::uint64_t rules, std::size_t crowd = 1, bool upgrades = false)
         : before_(std::exchange(city_rules, rules)) {
         city_crowd = crowd;
+        city_upgrades = upgrades;
     }
     ~Under() {
         city_rules = before_;
         city_crowd = 1;
+        city_upgrades = false;
     }
     Under(const Under&) = delete;
     Under& operator=(const Under&) = delete;
@@ -84,22 +90,89 @@ private:
     std::uint64_t before_;
 };
 
-TEST(NewestRules, ModelAndLedgerAgreeAboutEverything) {
-    const Under newest(newest_rules);
+TEST(Rules3, ModelAndLedgerAgreeAboutEverything) {
+    const Under rules(3);
     Target();
-    play_seeds(7'000, 6'000);
+    play_seeds(7'000, 4'500);
 }
 
 TEST(AnonymitySets, ModelAndLedgerAgreeAboutEverything) {
-    const Under newest(newest_rules, 3);
+    const Under rules(3, 3);
     Target();
-    play_seeds(8'000, 6'000);
+    play_seeds(8'000, 4'500);
+}
+
+// Plays at least `commands` commands, and more seeds until the generator has reached these cases
+// (Model::reach) and refusals.
+void play_until_reached(
+    std::uint64_t seed,
+    std::uint64_t commands,
+    std::string_view cases,
+    std::set<std::string> missing = {}
+) {
+    for (const auto word : std::views::split(cases, ' ')) {
+        missing.insert("case " + std::string(word.begin(), word.end()));
+    }
+    const std::uint64_t seeds = commands / commands_of_a_seed;
+    for (std::uint64_t i = 0; i < seeds || (!missing.empty() && i < seeds + 10); ++i) {
+        const Report report = play_seeds(seed + i, 1);
+        for (const auto& [what, count] : report.outcomes) {
+            missing.erase(what);
+        }
+    }
+    EXPECT_EQ(missing, std::set<std::string>());
+}
+
+TEST(Figures, ModelAndLedgerAgreeAboutEverything) {
+    const Under rules(4, 3);
+    Target();
+    play_until_reached(
+        9'000,
+        7'500,
+        "figure_crowd figure_tonnes figure_tonnes_negative figure_venues figure_venues_negative "
+        "figure_whole too_few_for_figure one_has_most removed_have_most crowd_of_several_changes "
+        "issued_again erased_leaves_cell debt_hidden debt_shown debt_refuses debt_paid "
+        "replaced_account replaced_again replaced_loss replaced_by_loss replaced_by_nothing "
+        "replaced_under_cap replaced_in_other_class rest_carried negative_rest_carried "
+        "late_correction overlapping_corrections correction_excluded correction_of_erased "
+        "correction_of_revoked correction_rejected correction_lapses correction_awards_points "
+        "correction_takes_points correction_keeps_points correction_meets_point_cap "
+        "correction_of_spent_points gain_after_kept_points attested_by_sample attested_by_all "
+        "attested_by_program program_meets_drawn service_key_signs service_key_attests "
+        "service_key_refused unvouched_key_limited vouched_key_spends units_after_partial_refund "
+        "code_with_letters outside_credit",
+        {"activity.attest review_required",
+         "activity.attest revocation_too_late",
+         "activity.submit revocation_too_late",
+         "activity.submit obligation_overdue",
+         "inventory.green code_claimed",
+         "member.rename ok"}
+    );
+}
+
+TEST(FiguresAtOnce, ModelAndLedgerAgreeAboutEverything) {
+    const Under rules(4);
+    Target();
+    play_until_reached(10'000, 3'000, "figure_crowd_negative figure_whole replaced");
+}
+
+TEST(UpgradeFromRules3, ModelAndLedgerAgreeAboutEverything) {
+    const Under rules(3, 3, true);
+    Target();
+    play_until_reached(11'000, 3'000, "waiting_correction_booked issued_older replaced_older");
+}
+
+TEST(UpgradeFromRules2, ModelAndLedgerAgreeAboutEverything) {
+    const Under rules(2, 3, true);
+    Target();
+    play_until_reached(12'000, 1'500, "issued_older replaced_older");
 }
 
 TEST(ChosenSeed, ModelAndLedgerAgreeAboutEverything) {
     const Under chosen(
         from_environment("TANJI_MODEL_RULES", default_rules),
-        from_environment("TANJI_MODEL_CROWD", 1)
+        from_environment("TANJI_MODEL_CROWD", 1),
+        from_environment("TANJI_MODEL_UPGRADE", 0) != 0
     );
     Target();
     // With this seed, a till refunds in a programme whose days are not those of the city.

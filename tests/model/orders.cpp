@@ -8,11 +8,13 @@
 #include "tests/ledger/documents.h"
 #include "tests/ledger/world.h"
 #include "tests/model/bodies.h"
+#include "tests/model/calendar.h"
 #include "tests/model/city.h"
 
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace tanji::model {
 namespace {
@@ -20,23 +22,41 @@ namespace {
 using ledger::test::hash_named;
 using ledger::test::id_named;
 
-ledger::test::TestMethod document_method(const CityMethod& method) {
+// Each cap has one limit.
+std::string caps_of(const CityMethod& method) {
+    std::vector<std::string> caps;
+    const auto add = [&](const std::string& limit) {
+        caps.push_back(
+            fmt::format(R"({{"group":"{}","per":"account","window":"day",{}}})", method.slug, limit)
+        );
+    };
+    if (method.cap_records != none) {
+        add(fmt::format(R"("records":{},"micrograms":null)", method.cap_records));
+    }
+    if (method.cap_micrograms != none) {
+        add(fmt::format(R"("records":null,"micrograms":"{}")", method.cap_micrograms));
+    }
+    return fmt::format("[{}]", fmt::join(caps, ","));
+}
+
+std::string document_of(const CityMethod& method) {
     const auto* row = ledger::test::find_test_method(method.factor_mode);
-    return {
+    const std::string caps = caps_of(method);
+    const ledger::test::TestMethod document = {
         .word = method.word,
         .slug = method.slug,
         .scheme = method.scheme,
         .kind = row->kind,
+        .interval = method.is_meter,
         .settle_days = static_cast<int>(method.settle_days),
         .unit = method.unit,
         .factor = row->factor,
+        .net = method.is_meter,
+        .caps = caps,
     };
-}
-
-std::string document_of(const CityMethod& method) {
     ledger::test::Variant variant;
     variant.factor_mode = method.factor_mode;
-    return ledger::test::methodology_text(document_method(method), variant);
+    return ledger::test::methodology_text(document, variant);
 }
 
 void put_list(JsonWriter& out, std::string_view name, const std::vector<std::string>& list) {
@@ -66,15 +86,19 @@ std::map<std::string, ledger::BatchHeader>& sent_batches() {
     return sent;
 }
 
-// The verifier looks at every record, or at none.
+// In version 2, the verifier looks at every record, or at none.
 void put_sample(JsonWriter& out, const Attest& body, const std::string& signer, const Hash& chain) {
     const ledger::BatchHeader& batch = sent_batches()[body.batch];
     Ranges looked;
     if (looks_at_all(body, batch.count) && batch.count > 0) {
         looked.emplace_back(0, batch.count - 1);
     }
-    put_ranges(out, "looked", looked);
-    if (body.draw == "none") {
+    if (version_of(body) == 2) {
+        put_ranges(out, "looked", looked);
+    } else {
+        out.member("method", body.method);
+    }
+    if (body.draw == "none" || (version_of(body) == 3 && body.method != "sample")) {
         out.name("draw").null();
     } else {
         const std::string key = body.draw.empty() ? signer.substr(0, signer.find('/')) : body.draw;
@@ -127,7 +151,7 @@ struct Bodies {
     void operator()(const Attest& body) const {
         out.member("batch", id_named(body.batch).hex()).member("verdict", body.verdict);
         put_ranges(out, "except", body.except);
-        if (prove_samples(city_rules)) {
+        if (version_of(body) > 1) {
             put_sample(out, body, act.signers.front(), chain);
             return;
         }
@@ -176,13 +200,10 @@ struct Bodies {
 
 void Bodies::operator()(const Submit& body) const {
     const CityMethod& method = city_method(body.method);
-    static const std::map<std::string, Hash> documents = [] {
-        std::map<std::string, Hash> found;
-        for (const CityMethod& each : city_methods()) {
-            found[each.word] = sha256(document_of(each));
-        }
-        return found;
-    }();
+    static std::map<std::string, Hash> documents;
+    if (!documents.contains(method.word)) {
+        documents[method.word] = sha256(document_of(method));
+    }
     static const Hash factors_digest = sha256(ledger::test::factors_text());
     ledger::BatchHeader header;
     header.provider = body.provider;
@@ -195,24 +216,40 @@ void Bodies::operator()(const Submit& body) const {
         header.programme = body.programme;
     }
     header.rank = "operator";
-    header.region = "440300";
-    header.period_start = body.start;
-    header.period_end = body.end;
+    header.region = body.region;
+    header.period_start =
+        body.version == 1 ? body.start : first_second_of_day(body.start, city_offset);
+    header.period_end =
+        body.version == 1 ? body.end : first_second_of_day(body.end, city_offset) + 86'399;
+    if (!body.corrects.empty()) {
+        header.corrects = id_named(body.corrects);
+    }
     header.count = static_cast<std::uint32_t>(body.events.size());
-    header.inputs.push_back({.name = "much", .sum = 0});
+    using Inputs = std::vector<ledger::BatchHeader::Input>;
+    header.inputs =
+        method.is_meter ? Inputs{{.name = "before"}, {.name = "now"}} : Inputs{{.name = "much"}};
     for (const Event& event : body.events) {
         ledger::Record record;
         record.account = ledger::test::user_named(event.account);
-        record.tag = *Tag::from(sha256("tag\n", event.event).view());
+        record.tag = tag_of(event, method);
+        record.source = method.is_meter ? ledger::Source::interval : ledger::Source::event;
         record.start = body.start;
         record.end = body.end;
-        record.region = "440300";
-        record.inputs = {event.much};
+        record.region = body.region;
+        record.inputs = {std::max<Amount>(event.much, 0)};
+        if (method.is_meter) {
+            record.inputs.push_back(std::max<Amount>(-event.much, 0));
+        }
         const std::string salt = fmt::format("{} {} {}", act.name, act.copy, records.size());
         record.salt = *Salt::from(sha256("record\n", salt).view().substr(0, Salt::length));
-        header.inputs.front().sum += event.much;
+        for (std::size_t i = 0; i < record.inputs.size(); ++i) {
+            header.inputs[i].sum += record.inputs[i];
+        }
         header.reduction_ug += Int128{event.much} * method.micrograms;
         records.push_back(std::move(record));
+    }
+    if (body.version > 1) {
+        header.inputs.clear();
     }
     header.records_root = records_root(records);
     header.evidence_root = ledger::empty_root();
@@ -229,7 +266,8 @@ void Bodies::operator()(const Submit& body) const {
 bool is_signed_in_group(std::string_view type, std::string_view salt) {
     const bool is_everyday = type.starts_with("account.") || type.starts_with("offer.") ||
                              type.starts_with("redemption.") || type == "credit.retire" ||
-                             type == "credit.transfer";
+                             type == "credit.transfer" ||
+                             (type == "activity.attest" && city_rules >= 4);
     return city_rules >= group_rules && is_everyday && salt.front() < '4';
 }
 
@@ -296,6 +334,11 @@ std::string account_text(const std::string& name) {
     return names_member(name) ? name : ledger::test::user_named(name).hex();
 }
 
+Tag tag_of(const Event& event, const CityMethod& method) {
+    const std::size_t end = method.is_meter ? event.event.find('@') : std::string::npos;
+    return *Tag::from(sha256("tag\n", event.event.substr(0, end)).view());
+}
+
 const SigningKey& key_of(const std::string& name) {
     static std::map<std::string, SigningKey> keys;
     auto found = keys.find(name);
@@ -321,7 +364,7 @@ ledger::Genesis city_genesis() {
     using ledger::Role;
     ledger::Genesis genesis = ledger::test::empty_genesis(city_founded);
     genesis.rules = city_rules;
-    if (enforce_k_anonymity(city_rules)) {
+    if (enforce_k_anonymity(city_rules) || city_upgrades) {
         genesis.k_anonymity = city_crowd;
     }
     for (const CityMember& member : city_members()) {

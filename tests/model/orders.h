@@ -3,6 +3,7 @@
 #include "ledger/governance/genesis.h"
 #include "ledger/log/block.h"
 #include "tests/model/act.h"
+#include "tests/model/city.h"
 
 #include <map>
 #include <string>
@@ -13,6 +14,9 @@ namespace tanji::model {
 
 // The account's id for a plain name: 32 digits for a user, the slug for a member.
 std::string account_text(const std::string& name);
+
+// The tag of the event, or of the interval's subject.
+Tag tag_of(const Event& event, const CityMethod& method);
 
 // The digests of the commands that opened proposals, by the name of the act.
 using Digests = std::map<std::string, Hash>;

@@ -16,6 +16,7 @@ struct MemberState {
     std::string suspended_by;  // empty, `governors` or `acquirer`
     bool removed = false;
     std::string successor;
+    std::string new_name;  // empty: it was never renamed
     std::vector<NewRole> roles;
     std::set<std::string> duties;  // of operator and acquirer, those that it ever had
 
@@ -39,6 +40,8 @@ struct AccountState {
     TimeMs erased = 0;              // when it last asked for an erasure
     std::uint64_t erased_leaf = 0;  // of that request
     bool erasure_due = false;       // in the next block
+    bool needs_vouching = false;    // it got its first key after its opening, under rules 4
+    std::set<std::string> vouched = {};
     bool is_keyless() const { return keys.never_had_any(); }
 };
 

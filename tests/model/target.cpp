@@ -9,6 +9,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <map>
+#include <tuple>
 
 namespace tanji::model {
 namespace {
@@ -22,8 +23,9 @@ std::string code_of(const Result<ledger::CommandOutcome>& outcome) {
 
 // The city with its documents, made only once for each version of the rules and crowd.
 std::unique_ptr<const Target>& foundation() {
-    static std::map<std::pair<std::uint64_t, std::size_t>, std::unique_ptr<const Target>> made;
-    return made[{city_rules, city_crowd}];
+    static std::map<std::tuple<std::uint64_t, std::size_t, bool>, std::unique_ptr<const Target>>
+        made;
+    return made[{city_rules, city_crowd, city_upgrades}];
 }
 
 }  // namespace

@@ -43,7 +43,9 @@ struct NewKeys {
 // Decides what people do. The model runs along, so most commands make sense.
 class Author {
 public:
-    explicit Author(std::uint64_t seed) : draw_(seed, "story"), generator_(seed, model_) {}
+    explicit Author(std::uint64_t seed) : draw_(seed, "story"), generator_(seed, model_) {
+        generator_.upgrade_after(Draw(seed, "upgrade").between(4, 12));
+    }
 
     Story write_quiet() {
         story_.voters = std::array<std::uint64_t, 6>{1, 1, 1, 1, 3, 4}.at(draw_.below(6));
@@ -399,31 +401,49 @@ private:
 };
 
 // People do not notice it, and go on with the commands of their first rules.
-void add_step_to_newest_rules(Story& story, std::uint64_t seed) {
+void add_step_to_rules_3(Story& story, std::uint64_t seed) {
     Draw draw(seed, "step");
     Moment& moment = story.moments.at(draw.between(2, story.moments.size() - 1));
-    moment.events.push_back({.kind = Kind::newest_rules});
+    moment.events.push_back({.kind = Kind::rules_3});
+}
+
+// The model's generator takes the steps to rules 4 itself, so that people use the new commands.
+Story draw_story_of_rules_4(std::uint64_t seed) {
+    model::city_rules = std::array<std::uint64_t, 4>{4, 3, 4, 2}.at(seed / 4 % 4);
+    model::city_upgrades = model::city_rules < 4;
+    model::city_crowd = seed % 5 == 0 ? 1 : 3;
+    Author author(seed);
+    Story story = seed % 7 == 0  ? author.write_outages()
+                  : seed % 7 < 4 ? author.write_eventful()
+                                 : author.write_quiet();
+    story.rules = model::city_rules;
+    story.crowd = model::city_crowd;
+    return story;
 }
 
 }  // namespace
 
 Story draw_story(std::uint64_t seed) {
+    if (seed >= first_rules_4_seed) {
+        return draw_story_of_rules_4(seed);
+    }
+    model::city_upgrades = false;
     const bool is_eventful = seed >= first_eventful_seed;
-    model::city_rules = seed / 4 % 2 == 0 ? 2 : newest_rules;
+    model::city_rules = seed / 4 % 2 == 0 ? 2 : 3;
     if (is_eventful && seed / 4 % 5 == 0) {
         model::city_rules = 1;  // and a step to rules 2
     }
     const bool is_upgrading = seed >= first_upgrading_seed;
-    const bool begins_newest = model::city_rules == newest_rules;
-    model::city_crowd = is_upgrading && begins_newest && seed / 8 % 2 == 1 ? 3 : 1;
+    const bool begins_with_3 = model::city_rules == 3;
+    model::city_crowd = is_upgrading && begins_with_3 && seed / 8 % 2 == 1 ? 3 : 1;
     Author author(seed);
     Story story = seed >= first_outage_seed ? author.write_outages()
                   : is_eventful             ? author.write_eventful()
                                             : author.write_quiet();
     story.rules = model::city_rules;
     story.crowd = model::city_crowd;
-    if (is_upgrading && !begins_newest) {
-        add_step_to_newest_rules(story, seed);
+    if (is_upgrading && !begins_with_3) {
+        add_step_to_rules_3(story, seed);
     }
     return story;
 }

@@ -9,10 +9,12 @@ namespace tanji::simulation {
 // Lives of seeds below this one are quiet: one thing happens at a time, and people try much that is
 // refused. Those from it on are eventful: troubles follow each other, and most commands succeed.
 inline constexpr std::uint64_t first_eventful_seed = 2'000'000;
-// From this seed on, older ledgers also move to the newest rules, and new ones may need crowds.
+// From this seed on, older ledgers also move to rules 3, and new ones may need crowds.
 inline constexpr std::uint64_t first_upgrading_seed = 3'000'000;
 // From this seed on, lives are short, and two nodes need the state at the same time.
 inline constexpr std::uint64_t first_outage_seed = 4'000'000;
+// From this seed on, ledgers begin with rules 4 or move to them. Lives are of all three kinds.
+inline constexpr std::uint64_t first_rules_4_seed = 5'000'000;
 
 // From then on, this process plays the model's city under the rules of the story.
 Story draw_story(std::uint64_t seed);

@@ -152,12 +152,14 @@ void Council::add_keys(const std::string& owner, const JsonValue& keys) {
 
 void Council::add_key(const std::string& owner, const JsonValue& key) {
     const JsonValue* until = key.find("until");
-    const auto& purposes = *key.find("purposes")->array();
+    const JsonValue* purposes = key.find("purposes");  // a service key has none
     keys_[key_in(key)] = {
         .owner = owner,
-        .governs = std::ranges::any_of(
-            purposes, [](const JsonValue& each) { return *each.string() == "governor"; }
-        ),
+        .governs = purposes != nullptr &&
+                   std::ranges::any_of(
+                       *purposes->array(),
+                       [](const JsonValue& each) { return *each.string() == "governor"; }
+                   ),
         .until = until->integer() != nullptr ? static_cast<TimeMs>(*until->integer())
                                              : ledger::time_never,
     };

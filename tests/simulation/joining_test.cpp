@@ -14,6 +14,7 @@ constexpr int blocks_until_pruned = 20;
 
 Story story_of(std::uint64_t voters) {
     model::city_rules = default_rules;
+    model::city_upgrades = false;
     model::city_crowd = 1;
     Story story;
     story.rules = model::city_rules;

@@ -231,7 +231,7 @@ void Life::happen(const Event& event) {
         case Event::Kind::node_moves:
         case Event::Kind::new_rules:
         case Event::Kind::event_key:
-        case Event::Kind::newest_rules:
+        case Event::Kind::rules_3:
             govern(event);
             break;
         case Event::Kind::node_joins:

@@ -13,6 +13,13 @@ namespace {
 
 constexpr Micros max_moment = 3 * second;  // until people do not wait for answers any more
 
+std::string counted_type(const model::Act& act) {
+    if (model::version_of(act) < 3) {
+        return model::type_of(act);
+    }
+    return std::holds_alternative<model::Submit>(act.body) ? "corrections" : "verdicts of rules 4";
+}
+
 }  // namespace
 
 void Life::send(const std::vector<model::Act>& acts) {
@@ -44,7 +51,7 @@ void Life::send(const std::vector<model::Act>& acts) {
             [parsed = std::move(*parsed)] { return parsed; },
             false,
             10'000,
-            [this, open, type = model::type_of(act)](const Result<node::Reply>& reply) {
+            [this, open, type = counted_type(act)](const Result<node::Reply>& reply) {
                 --*open;
                 const Error* error = !reply                 ? &reply.error()
                                      : reply->outcome.error ? &*reply->outcome.error
@@ -136,9 +143,8 @@ void Life::govern(const Event& event) {
         return;
     }
     std::string type = "rules.activate";
-    std::string body = fmt::format(
-        R"({{"rules":{},"block":null}})", event.kind == Event::Kind::newest_rules ? newest_rules : 2
-    );
+    std::string body =
+        fmt::format(R"({{"rules":{},"block":null}})", event.kind == Event::Kind::rules_3 ? 3 : 2);
     if (event.kind == Event::Kind::node_moves) {
         const std::vector<Member*> all = nodes();
         type = "node.move";

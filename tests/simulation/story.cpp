@@ -32,7 +32,7 @@ constexpr std::array<std::string_view, event_kinds> names = {
     "gets another address",
     "the governors choose rules 2",
     "the governors add the event key of the next year",
-    "the governors choose the newest rules",
+    "the governors choose rules 3",
 };
 
 bool publishes_scheme(const Act& act) {
@@ -53,7 +53,7 @@ std::string text_of(const Event& event) {
         return fmt::format("node {} {} {}", event.which, name, event.count);
     }
     if (event.kind == Event::Kind::power_cut || event.kind == Event::Kind::new_rules ||
-        event.kind == Event::Kind::event_key || event.kind == Event::Kind::newest_rules) {
+        event.kind == Event::Kind::event_key || event.kind == Event::Kind::rules_3) {
         return std::string(name);
     }
     const bool is_clock =

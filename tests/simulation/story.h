@@ -31,7 +31,7 @@ struct Event {
         node_moves,
         new_rules,  // for ledgers that began with rules 1
         event_key,
-        newest_rules,  // at most once in a life
+        rules_3,  // at most once in a life
     };
     Kind kind = Kind::restart;
     std::uint64_t which = 0;  // chooses the node
@@ -51,7 +51,7 @@ struct Moment {
 
 struct Story {
     std::uint64_t rules = 2;
-    std::uint64_t crowd = 1;  // people behind a public sum, in ledgers that begin with rules 3
+    std::uint64_t crowd = 1;  // people behind a public sum, from rules 3 on
     std::uint64_t voters = 1;
     std::uint64_t snapshot_every = 10;  // blocks
     std::uint64_t keep_blocks = 1;

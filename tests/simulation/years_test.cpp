@@ -188,7 +188,8 @@ void show(const std::map<std::string, std::uint64_t>& sums) {
 }
 
 constexpr std::uint64_t ordinary_seed = 1'000'000;
-constexpr std::uint64_t ordinary_lives = 100;
+constexpr std::uint64_t ordinary_lives = 68;
+constexpr std::uint64_t rules_4_lives = 32;
 constexpr std::uint64_t parts = 4;
 
 class Years : public testing::TestWithParam<std::uint64_t> {};
@@ -207,6 +208,21 @@ TEST_P(Years, PassWithoutStoppingAnAlliance) {
     show(sums);
 }
 INSTANTIATE_TEST_SUITE_P(Part, Years, testing::Range(std::uint64_t{0}, parts));
+
+class YearsOfRules4 : public testing::TestWithParam<std::uint64_t> {};
+
+TEST_P(YearsOfRules4, PassWithoutStoppingAnAlliance) {
+    std::map<std::string, std::uint64_t> sums;
+    for (std::uint64_t life = GetParam(); life < rules_4_lives; life += parts) {
+        EXPECT_TRUE(goes_on(first_rules_4_seed + life, sums)) << repeat(first_rules_4_seed + life);
+    }
+    show(sums);
+    for (const char* what :
+         {"executed rules.activate", "executed corrections", "executed verdicts of rules 4"}) {
+        EXPECT_GT(sums[what], 0U) << what;
+    }
+}
+INSTANTIATE_TEST_SUITE_P(Rules4, YearsOfRules4, testing::Range(std::uint64_t{0}, parts));
 
 // Seeds that once found a fault. The file says which one.
 TEST(YearsAgain, ThatOnceStoppedAnAllianceDoNotStopIt) {
