@@ -127,7 +127,7 @@ TEST(Figures, ModelAndLedgerAgreeAboutEverything) {
     const Under rules(4, 3);
     Target();
     play_until_reached(
-        9'000,
+        9'008,
         7'500,
         "figure_crowd figure_tonnes figure_tonnes_negative figure_venues figure_venues_negative "
         "figure_whole too_few_for_figure one_has_most removed_have_most crowd_of_several_changes "
