@@ -71,7 +71,7 @@ AllocationRow allocate(
     const Methodology& methodology,
     const Account& account,
     Int128 micrograms,
-    std::optional<Int128> returned,
+    const Int128* returned,
     std::int64_t reserve_ppm
 ) {
     AllocationRow row;
@@ -79,7 +79,8 @@ AllocationRow allocate(
     if (methodology.net) {
         Deficit deficit(execution.state, account, methodology);
         const Int128 all = deficit.read();
-        const Int128 carried = returned ? std::clamp<Int128>(*returned - micrograms, all, 0) : all;
+        const Int128 carried =
+            returned != nullptr ? std::clamp<Int128>(*returned - micrograms, all, 0) : all;
         const AccountSum sum = sum_up(micrograms, carried);
         deficit.write(all - carried + sum.deficit);
         row.micrograms += carried;
@@ -178,7 +179,7 @@ Status issue(
         find_class(execution.state, row.credit_class).value_or(ClassSupply{}).issued;
     for (const auto& [account, sum] : sums) {
         const std::int64_t reserve_ppm = scheme->credits ? scheme->reserve_ppm : 0;
-        const auto returned = batch.correction() ? std::optional(sum.returned) : std::nullopt;
+        const Int128* returned = batch.correction() ? &sum.returned : nullptr;
         AllocationRow given = allocate(
             execution, batch.methodology(), account, sum.micrograms, returned, reserve_ppm
         );
