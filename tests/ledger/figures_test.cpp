@@ -65,6 +65,34 @@ TEST(Figures, ACellKeepsTheLargestSharesAndAFullListIsEnough) {
     EXPECT_TRUE(recount(script.world().store()).empty());
 }
 
+// With a known salt, an outsider could try amounts against the root or a neighbour's hash.
+TEST(Figures, LinesWithoutAUserHaveASaltThatOutsidersCannotDerive) {
+    Script script(4);
+    play_lines(
+        script,
+        {"use city.world",
+         "scheme sz-ph reserve_ppm 20000",
+         "given szmetro submit B1 giant A u1 700 g"}
+    );
+    const LeafIndex leaf = script.given("verico attest B1 accept").leaf;
+    const auto view = script.world().view();
+    const auto lines = view->lines(leaf);
+    ASSERT_EQ(lines.size(), 2U);
+    const Line held = *read_line(lines[0]);
+    const Line reserved = *read_line(lines[1]);
+    ASSERT_FALSE(reserved.to_account);
+    EXPECT_NE(reserved.salt, entry_salt("line", Salt{}, leaf, 1));
+
+    const auto payload = parse_json(read_leaf(*view->leaf_text(leaf))->payload);
+    Salt shared = *Salt::from_hex(payload->text_in("salt"));
+    EXPECT_NE(reserved.salt, entry_salt("line", shared, leaf, 1));
+    const Salt allocation = read_allocation(view->allocations(leaf).at(0))->salt;
+    for (std::size_t i = 0; i < Salt::length; ++i) {
+        shared.bytes[i] ^= static_cast<std::uint8_t>(held.salt.bytes[i] ^ allocation.bytes[i]);
+    }
+    EXPECT_EQ(reserved.salt, entry_salt("line", shared, leaf, 1));
+}
+
 TEST(Figures, TheirLeafHasVersion3AndNoOtherAmount) {
     Script script(4);
     play_lines(

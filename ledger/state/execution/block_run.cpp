@@ -111,6 +111,12 @@ Salt account_salt(const Reader& reader, const std::optional<Account>& account) {
     return row && row->kind == AccountKind::user ? row->salt : Salt{};
 }
 
+void xor_into(Salt& sum, const Salt& salt) {
+    for (std::size_t i = 0; i < sum.bytes.size(); ++i) {
+        sum.bytes[i] ^= salt.bytes[i];
+    }
+}
+
 // Two people can be on one line. From rules 3 on, both have to be known to guess what its hash
 // stands for, so that either of them can be erased.
 Salt salt_of(const Execution& execution, const Line& line) {
@@ -121,11 +127,39 @@ Salt salt_of(const Execution& execution, const Line& line) {
         );
     }
     Salt both = account_salt(execution.state, line.from_account);
-    const Salt other = account_salt(execution.state, line.to_account);
-    for (std::size_t i = 0; i < both.bytes.size(); ++i) {
-        both.bytes[i] ^= other.bytes[i];
-    }
+    xor_into(both, account_salt(execution.state, line.to_account));
     return both;
+}
+
+// An entry without a user account has no secret of its own. From rules 4 on the leaf hides its
+// amount, so its salt derives from the command's salt and from those of all users' entries.
+void salt_entries(Execution& execution, std::vector<Line>& lines) {
+    struct Unowned {
+        Salt* salt;
+        std::string_view kind;
+        std::uint32_t position;
+    };
+    std::vector<Unowned> unowned;
+    Salt shared = execution.salt;
+    const auto add = [&](std::string_view kind, std::uint32_t at, const Salt& secret, Salt& salt) {
+        if (publish_figures(execution.rules) && secret == Salt{}) {
+            unowned.push_back({.salt = &salt, .kind = kind, .position = at});
+        } else {
+            salt = entry_salt(kind, secret, execution.leaf, at);
+            xor_into(shared, salt);
+        }
+    };
+    std::uint32_t position = 0;
+    for (Line& line : lines) {
+        add("line", position++, salt_of(execution, line), line.salt);
+    }
+    position = 0;
+    for (Allocation& each : execution.allocations) {
+        add("allocation", position++, account_salt(execution.state, each.account), each.salt);
+    }
+    for (const Unowned& each : unowned) {
+        *each.salt = entry_salt(each.kind, shared, execution.leaf, each.position);
+    }
 }
 
 template <typename Entry>
@@ -535,19 +569,7 @@ bool is_sealed(const Reader& reader, const ParsedCommand& command, std::uint64_t
 LeafEntries close_entries(Execution& execution) {
     LeafEntries entries;
     entries.lines = sum_postings(std::move(execution.postings));
-    std::uint32_t position = 0;
-    for (Line& line : entries.lines) {
-        line.salt = entry_salt("line", salt_of(execution, line), execution.leaf, position++);
-    }
-    position = 0;
-    for (Allocation& allocation : execution.allocations) {
-        allocation.salt = entry_salt(
-            "allocation",
-            account_salt(execution.state, allocation.account),
-            execution.leaf,
-            position++
-        );
-    }
+    salt_entries(execution, entries.lines);
     entries.line_texts = texts_of(entries.lines);
     entries.allocations = texts_of(std::exchange(execution.allocations, {}));
     entries.conflicts = texts_of(std::exchange(execution.conflicts, {}));
