@@ -270,7 +270,8 @@ private:
 
     static bool is_loopback(const std::string& listen) {
         const std::string host = listen_address(listen).host;
-        return host == "localhost" || host == "::1" || host.starts_with("127.");
+        const bool is_numeric = host.find_first_not_of("0123456789.") == std::string::npos;
+        return host == "localhost" || host == "::1" || (is_numeric && host.starts_with("127."));
     }
 
     void walk(const toml::table& table, const std::string& prefix, const std::string& source) {

@@ -139,6 +139,8 @@ const std::vector<Row>& rows() {
          "node.toml:2:10: `admin.listen` and `api.listen` must differ"},
         {"[admin]\nlisten = \"0.0.0.0:8462\"",
          "node.toml:2:10: `admin.listen` must be a loopback address"},
+        {"[admin]\nlisten = \"127.example.org:8462\"",
+         "node.toml:2:10: `admin.listen` must be a loopback address"},
         {"[api\nthreads = 2", "node.toml:1:5: "},
         {"[api]\nthreads = 2\nthreads = 3", "node.toml:3:"},
         {"[api]\nlisten = \"127.0.0.1", "node.toml:2:"},
