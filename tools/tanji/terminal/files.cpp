@@ -114,6 +114,12 @@ void write_file(const fs::path& path, std::string_view bytes, bool secret) {
     if (rename(beside.c_str(), path.c_str()) != 0) {
         cannot("write", path);
     }
+    // Makes the new name durable. Some file systems, and folders that cannot be read, refuse this.
+    const fs::path parent = path.has_parent_path() ? path.parent_path() : ".";
+    const Descriptor folder(open(parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+    if (folder.number() >= 0 && fsync(folder.number()) != 0 && errno == EIO) {
+        cannot("write", path);
+    }
 }
 
 void make_folder(const fs::path& path) {
