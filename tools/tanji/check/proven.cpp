@@ -159,7 +159,7 @@ private:
 
     // Version 3 of a verdict has a method, version 2 names records, and version 1 has their number.
     void looked_at(const JsonValue& verdict) {
-        text("attested_by", std::string(verdict.text_in("method")));
+        text("attested_by", verdict.text_in("method"));
         if (verdict.find("looked") == nullptr) {
             return;
         }
