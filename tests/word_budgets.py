@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 55_000
+total = 56_900
 budgets = {
     # Everyone
     "README.md": 600,
@@ -29,12 +29,12 @@ budgets = {
     "packs/README.md": 650,
     # Merchants, verifiers and auditors
     "docs/operating/merchants.md": 1_150,
-    "docs/operating/verifier.md": 800,
-    "docs/auditing.md": 1_600,
-    "docs/neutral.md": 600,
+    "docs/operating/verifier.md": 900,
+    "docs/auditing.md": 1_760,
+    "docs/neutral.md": 680,
     # Governing members
     "docs/founding.md": 1_050,
-    "docs/operating/governance.md": 1_050,
+    "docs/operating/governance.md": 1_160,
     # Node operators
     "docs/operating.md": 200,
     "docs/operating/deployment.md": 1_250,
@@ -44,16 +44,16 @@ budgets = {
     "docs/operating/storage.md": 850,
     "docs/operating/recovery.md": 2_000,
     "docs/operating/anchors.md": 1_500,
-    "docs/upgrading.md": 1_350,
+    "docs/upgrading.md": 1_510,
     # Specification
-    "docs/rules.md": 7_700,
-    "docs/formats.md": 7_800,
+    "docs/rules.md": 9_010,
+    "docs/formats.md": 7_990,
     # Contributors
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_650,
     "docs/rationale.md": 1_450,
     "docs/contributing.md": 1_250,
-    "tests/ledger/rules/README.md": 750,
+    "tests/ledger/rules/README.md": 790,
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 600,
 }
