@@ -276,7 +276,6 @@ void write_inventory(JsonWriter& out, const CommandId& id, const Inventory& inve
     write_text_or_null(out, "verifier", inventory.verifier);
     out.amount_member("emitted", inventory.emitted).amount_member("green", inventory.green());
     out.amount_member("retired", inventory.retired);
-    out.amount_member("outside", inventory.outside()).member("credits", inventory.credits);
     out.amount_member("uncovered", inventory.uncovered());
     out.member("certificates", inventory.certificates);
     out.member("state", name_of(inventory.state)).member("due", due_date(inventory));
@@ -284,6 +283,7 @@ void write_inventory(JsonWriter& out, const CommandId& id, const Inventory& inve
     write_id_or_null(out, "replaced_by", inventory.replaced_by);
     out.member("leaf_index", inventory.leaf).member("shown_index", inventory.shown);
     write_time(out, "time", inventory.time);
+    out.amount_member("outside", inventory.outside()).member("credits", inventory.credits);
 }
 
 Response list_inventories(const Request& request, const ledger::View& view) {
