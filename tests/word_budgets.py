@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 56_940
+total = 56_980
 budgets = {
     # Everyone
     "README.md": 600,
@@ -47,7 +47,7 @@ budgets = {
     "docs/upgrading.md": 1_510,
     # Specification
     "docs/rules.md": 9_010,
-    "docs/formats.md": 8_030,
+    "docs/formats.md": 8_070,
     # Contributors
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_650,

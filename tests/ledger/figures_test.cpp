@@ -68,29 +68,30 @@ TEST(Figures, ACellKeepsTheLargestSharesAndAFullListIsEnough) {
 // With a known salt, an outsider could try amounts against the root or a neighbour's hash.
 TEST(Figures, LinesWithoutAUserHaveASaltThatOutsidersCannotDerive) {
     Script script(4);
-    play_lines(
-        script,
-        {"use city.world",
-         "scheme sz-ph reserve_ppm 20000",
-         "given szmetro submit B1 giant A u1 700 g"}
-    );
-    const LeafIndex leaf = script.given("verico attest B1 accept").leaf;
-    const auto view = script.world().view();
-    const auto lines = view->lines(leaf);
-    ASSERT_EQ(lines.size(), 2U);
-    const Line held = *read_line(lines[0]);
-    const Line reserved = *read_line(lines[1]);
-    ASSERT_FALSE(reserved.to_account);
-    EXPECT_NE(reserved.salt, entry_salt("line", Salt{}, leaf, 1));
-
-    const auto payload = parse_json(read_leaf(*view->leaf_text(leaf))->payload);
-    Salt shared = *Salt::from_hex(payload->text_in("salt"));
-    EXPECT_NE(reserved.salt, entry_salt("line", shared, leaf, 1));
-    const Salt allocation = read_allocation(view->allocations(leaf).at(0))->salt;
-    for (std::size_t i = 0; i < Salt::length; ++i) {
-        shared.bytes[i] ^= static_cast<std::uint8_t>(held.salt.bytes[i] ^ allocation.bytes[i]);
-    }
-    EXPECT_EQ(reserved.salt, entry_salt("line", shared, leaf, 1));
+    play_lines(script, {"use city.world", "scheme sz-ph reserve_ppm 20000"});
+    const auto expect_secret_salt = [&](std::string_view command, std::size_t line_count) {
+        const LeafIndex leaf = script.given(command).leaf;
+        const auto view = script.world().view();
+        const auto lines = view->lines(leaf);
+        ASSERT_EQ(lines.size(), line_count);
+        const Line line = *read_line(lines.back());
+        ASSERT_FALSE(line.from_account || line.to_account);
+        const auto salt_from = [&](const Salt& secret) {
+            return entry_salt("line", secret, leaf, static_cast<std::uint32_t>(line_count - 1));
+        };
+        const auto payload = parse_json(read_leaf(*view->leaf_text(leaf))->payload);
+        const Salt open = *Salt::from_hex(payload->text_in("salt"));
+        const Hash of_open = sha256("tanji/entry-secret@v1\n", open.view());
+        for (const Salt& known : {Salt{}, open, *Salt::from(of_open.view().substr(0, 16))}) {
+            EXPECT_NE(line.salt, salt_from(known));
+        }
+        EXPECT_EQ(line.salt, salt_from(*Salt::from(*view->get(schema::entry_secret()))));
+    };
+    script.given("szmetro submit B1 giant A u1 700 g");
+    expect_secret_salt("verico attest B1 accept", 2);
+    // The rider has nothing left to take back, so the revocation has no line of a user.
+    script.given("u1 retire 686 giant");
+    expect_secret_salt("szmetro revoke B1 other", 1);
 }
 
 TEST(Figures, TheirLeafHasVersion3AndNoOtherAmount) {

@@ -111,12 +111,6 @@ Salt account_salt(const Reader& reader, const std::optional<Account>& account) {
     return row && row->kind == AccountKind::user ? row->salt : Salt{};
 }
 
-void xor_into(Salt& sum, const Salt& salt) {
-    for (std::size_t i = 0; i < sum.bytes.size(); ++i) {
-        sum.bytes[i] ^= salt.bytes[i];
-    }
-}
-
 // Two people can be on one line. From rules 3 on, both have to be known to guess what its hash
 // stands for, so that either of them can be erased.
 Salt salt_of(const Execution& execution, const Line& line) {
@@ -127,12 +121,33 @@ Salt salt_of(const Execution& execution, const Line& line) {
         );
     }
     Salt both = account_salt(execution.state, line.from_account);
-    xor_into(both, account_salt(execution.state, line.to_account));
+    const Salt other = account_salt(execution.state, line.to_account);
+    for (std::size_t i = 0; i < both.bytes.size(); ++i) {
+        both.bytes[i] ^= other.bytes[i];
+    }
     return both;
 }
 
+// Advances the ledger's entry secret: a hash chain over users' salts, which outsiders never see.
+// It starts from the first accounts, because a leaf can lack any entry of a user.
+Salt next_entry_secret(State& state, ByteView salts) {
+    constexpr std::size_t first_accounts = 1'000;
+    Bytes before = state.get(schema::entry_secret()).value_or("");
+    if (before.empty()) {
+        const ByteView all = schema::all_accounts;
+        state.scan(all, schema::end_of(all), [&](ByteView, ByteView row) {
+            before.append(decoded<AccountRow>(row).salt.view());
+            return before.size() < first_accounts * Salt::length;
+        });
+    }
+    const Hash hash = sha256("tanji/entry-secret@v1\n", before.append(salts));
+    const ByteView secret = hash.view().substr(0, Salt::length);
+    state.put(schema::entry_secret(), Bytes(secret));
+    return *Salt::from(secret);
+}
+
 // An entry without a user account has no secret of its own. From rules 4 on the leaf hides its
-// amount, so its salt derives from the command's salt and from those of all users' entries.
+// amount, which anyone could find by trial against the root or a neighbour's hash.
 void salt_entries(Execution& execution, std::vector<Line>& lines) {
     struct Unowned {
         Salt* salt;
@@ -140,13 +155,13 @@ void salt_entries(Execution& execution, std::vector<Line>& lines) {
         std::uint32_t position;
     };
     std::vector<Unowned> unowned;
-    Salt shared = execution.salt;
+    Bytes salts(execution.salt.view());
     const auto add = [&](std::string_view kind, std::uint32_t at, const Salt& secret, Salt& salt) {
         if (publish_figures(execution.rules) && secret == Salt{}) {
             unowned.push_back({.salt = &salt, .kind = kind, .position = at});
         } else {
             salt = entry_salt(kind, secret, execution.leaf, at);
-            xor_into(shared, salt);
+            salts.append(salt.view());
         }
     };
     std::uint32_t position = 0;
@@ -157,8 +172,9 @@ void salt_entries(Execution& execution, std::vector<Line>& lines) {
     for (Allocation& each : execution.allocations) {
         add("allocation", position++, account_salt(execution.state, each.account), each.salt);
     }
+    const Salt secret = unowned.empty() ? Salt{} : next_entry_secret(execution.state, salts);
     for (const Unowned& each : unowned) {
-        *each.salt = entry_salt(each.kind, shared, execution.leaf, each.position);
+        *each.salt = entry_salt(each.kind, secret, execution.leaf, each.position);
     }
 }
 

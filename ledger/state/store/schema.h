@@ -149,6 +149,8 @@ inline constexpr RowKey<Text, Text, Text> cell_gap{'7', "gap"};
 inline constexpr RowKey<> all_cell_gaps{'7', "gap"};
 inline constexpr RowKey<CommandId> batch_figure{'7', "batch-figure"};
 inline constexpr RowKey<> all_batch_figures{'7', "batch-figure"};
+// From rules 4 on: the secret from which entries without a user account derive their salts.
+inline constexpr RowKey<> entry_secret{'7', "entry-secret"};
 inline constexpr RowKey<CommandId> results{'r'};  // batch: outcome and micrograms per record
 // What a person had erased, and those who did by the leaf of their request
 // (ledger/erasure/erasure.h).
@@ -251,6 +253,7 @@ bool is_local(ByteView bytes);
 
 // Prefixes to scan over.
 inline constexpr ByteView all_members = "M";
+inline constexpr ByteView all_accounts = "a";
 inline constexpr ByteView all_nodes = "Y";
 inline constexpr ByteView all_memberships = "G";
 inline constexpr ByteView all_observations = "1";
