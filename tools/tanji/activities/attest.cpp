@@ -301,7 +301,7 @@ std::string statement_of(const AttestOptions& options, const Findings& findings)
     if (!published_wrong(options, findings).empty()) {
         const Message comma = tr_in("list", ", ");
         statement +=
-            tr(" Wrong: {}.",
+            tr(" Wrong records, by index: {}.",
                Message(
                    text_of_ranges(findings.wrong, comma.english),
                    text_of_ranges(findings.wrong, comma.chinese)
