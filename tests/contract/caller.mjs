@@ -26,7 +26,7 @@ export class Caller {
 
   async ask(method, path, { body, type, bearer, headers = {} } = {}) {
     this.requests += 1;
-    const response = await fetch(this.url + path, {
+    const send = () => fetch(this.url + path, {
       method,
       body,
       headers: {
@@ -35,6 +35,8 @@ export class Caller {
         ...headers,
       },
     });
+    // On a busy machine the server can close an idle connection before this process notices.
+    const response = await send().catch((error) => (error.cause?.code === 'UND_ERR_SOCKET' ? send() : Promise.reject(error)));
     const reply = {
       status: response.status,
       type: response.headers.get('content-type'),
