@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 56_980
+total = 57_045
 budgets = {
     # Everyone
     "README.md": 600,
@@ -23,15 +23,15 @@ budgets = {
     "docs/api.md": 2_200,
     "api/js/README.md": 1_150,
     # Data providers
-    "docs/importing.md": 1_350,
+    "docs/importing.md": 1_395,
     "docs/maps.md": 950,
     "docs/methodologies.md": 700,
     "packs/README.md": 650,
     # Merchants, verifiers and auditors
     "docs/operating/merchants.md": 1_150,
-    "docs/operating/verifier.md": 900,
-    "docs/auditing.md": 1_760,
-    "docs/neutral.md": 680,
+    "docs/operating/verifier.md": 905,
+    "docs/auditing.md": 1_765,
+    "docs/neutral.md": 690,
     # Governing members
     "docs/founding.md": 1_050,
     "docs/operating/governance.md": 1_160,

@@ -65,6 +65,7 @@ has 'send version 3'
 said 2 attest "$batch" --reject "${certco[@]}"
 has 'draws another sample'
 said 0 attest "$batch" --reject --wrong 3-9 --draw-key sampling.key "${certco[@]}"
+rejected=$batch
 verdict_is "$batch" '.body.except == [] and .body.method == "sample"'
 
 # A program accepts a day's batches as one group, except the resent one, whose sample people have to check.
@@ -79,10 +80,48 @@ has "^$resent: .*drawn from an earlier batch"
 [ "$(grep -c ' issued$' said)" = 3 ] || { cat said; fail "not three batches were issued"; }
 verdict_is "$batch" '.body.method == "program" and .body.draw == null and (.groups[0] != null)'
 verdict_is "$batch" '.body.statement | contains("no check by a person")'
+
+# A service key cannot say that people checked, and its attempt leaves no public refusal.
+said 0 key new --out service.key
+said 0 key request service.key --member certco --purpose service --type activity.attest
+said 0 key add service.request.json "${certco[@]}"
+said 1 attest --all --accept --method all --key service.key --token-file token --yes
+has 'a service key signs only --method program; nothing was sent'
 said 0 attest --all --accept --method all "${certco[@]}"
 said 0 attest --all --accept "${certco[@]}"
 has 'no batch can be accepted now'
 said 0 rules activate latest "${certco[@]}"
 has 'are in force'
 said 0 audit "$TANJI_NODE" --policy city/genesis.json
+has ' 0 refused'
+
+# audit_without BATCH STATUS: audits a node that has pruned the records of this batch.
+audit_without() {
+    local proxy status=0
+    rm -f proxy.log
+    python3 -u "$here/changing_proxy.py" "$port" "$1/records=410" >proxy.log 2>&1 &
+    proxy=$!
+    until grep -qs '^port ' proxy.log; do kill -0 $proxy && sleep 0.1; done
+    tanji audit "http://127.0.0.1:$(sed -n 's/^port //p' proxy.log)" --policy city/genesis.json --token-file token \
+        >said 2>&1 || status=$?
+    kill $proxy
+    [ $status = "$2" ] || { cat said; fail "the audit without $1 ends with $status"; }
+}
+audit_without "$rejected" 0
+has 'pruned batches that no longer count'
+audit_without "$resent" 4
+has "$resent.*its records are missing"
+
+said 2 member rename certco --name-en Certco --name-zh '　 ' "${governors[@]}"
+has 'a name cannot be blank'
+credits=(inventory credits "$resent" --proof salt.hex "${certco[@]}")
+for serial in 2025-000301-2025-000310 2025-000301-000310 9001-1234567-1234576-VCS-VCU-1-VER-CN-1-1-0; do
+    said 2 "${credits[@]}" --registry CCER --serials $serial
+    has 'looks like a block.*FIRST\.\.LAST'
+done
+said 2 "${credits[@]}" --registry 国家登记 --serials 7
+has 'registry needs a short name'
+echo 1044030026030pv00000000000000201 >codes.txt
+said 2 inventory green "$resent" --month 2026-03 --codes codes.txt --proof salt.hex "${certco[@]}"
+has 'Write the code in capitals: 1044030026030PV'
 echo "attestation_methods: ok"

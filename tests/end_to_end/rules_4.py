@@ -248,7 +248,8 @@ def correct_december(city: City, rides: list[Ride]) -> None:
         city.expect_points([kept])
 
     def correct(name: str, status: int = 0) -> tuple[list[str], str]:
-        return city.report(name, rides, "--corrects", "december.csv", status=status)
+        before = f"december-{int(name[-5]) - 1}.csv".replace("-1", "")
+        return city.report(name, rides, "--corrects", before, status=status)
 
     for ride in [*five, erased]:
         ride.metres += city.dice.randrange(3_000, 9_000)
@@ -329,6 +330,59 @@ def small_batches(city: City) -> list[Ride]:
     return late
 
 
+def awkward_corrections(city: City) -> None:
+    """A late row, an old correction sent again, a wrong day, closed cards, and a revocation before the verdict."""
+    rides, (late,) = city.rides(f"{YEAR + 1}-01-01", 5), city.rides(f"{YEAR}-10-01", 1)
+    said = city.report("late-row.csv", [*rides, late], "--dry-run", status=8)[1]
+    assert f"expected{grams_of(rides)}g" in "".join(said.split()), said
+    (first,), _ = city.report("day.csv", rides)
+    city.attest(first)
+
+    def correct(number: int, before: int, status: int = 0) -> tuple[list[str], str]:
+        name = city.save(f"day{number}.csv", "operator,rider,ride,start,end,km", *rows())
+        return city.import_file(name, "--corrects", f"day{before or ''}.csv", by="metro", status=status)
+
+    def rows() -> list[str]:
+        return [ride.row().replace(ride.card, cards.get(ride.card, ride.card), 1) for ride in rides]
+
+    cards: dict[str, str] = {}
+    rides[0].metres -= 1_000
+    assert "add --corrects" in city.report("plain.csv", rides, status=8)[1]
+    city.attest(*correct(1, 0)[0])
+    rides[0].metres -= 1_000
+    city.attest(*correct(2, 1)[0])
+    rides[0].metres += 1_000
+    sent, said = correct(1, 0, status=2)
+    assert sent == [] and re.search("a later correction has changed 1 records.*day2.csv", said), said
+    city.attest(*correct(1, 2)[0])
+    city.expect_points(rides)
+
+    rides[1].day = f"{YEAR}-12-31"
+    sent, said = correct(3, 1)
+    assert "spent are paid twice" in said, said
+    city.attest(*sent)
+
+    # The importer learns only while it sends that the card is closed.
+    (closed,) = city.rides(f"{YEAR + 1}-01-01", 1)
+    city.attest(*city.report("closed.csv", [closed])[0], "--reject")
+    city.tanji("account", "close", city.account(closed.card), "--forfeit", "--instruction", DIGEST, by="wallet")
+    cards[rides[2].card] = closed.card
+    assert "Repeat the command to revoke them" in correct(4, 3, status=8)[1]
+    correct(4, 3)
+    assert city.points(rides[2].card) == 0
+
+    for ride in rides[3:]:
+        ride.metres -= 1_000
+    correct(5, 4)
+    with open(city.folder / "day.csv.tanji/rows.csv") as listed:
+        record = next(row["record"] for row in csv.DictReader(listed) if row["batch"] == first and row["line"] == "6")
+    city.tanji("revoke", first, "--records", record, "--reason", "false_data", "--token-file", "certco.token",
+               by="certco")
+    said = city.tanji("attest", "--all", "--accept", "--method", "all", "--token-file", "certco.token", by="certco")
+    assert "1 records were left out" in said, said
+    assert "nothing_counted" in correct(5, 4, status=8)[1]
+
+
 def custodians_key(city: City, ride: Ride) -> None:
     """A key that the custodian adds to a card stays under its limit, until the registrar vouches for it."""
     account = city.account(ride.card)
@@ -364,7 +418,7 @@ def play(city: City) -> None:
                for leaf in city.log() for each in leaf.get("effects", {}).get("figures", [])]
     assert figures == [("crowd", f"{YEAR}-12", first), ("crowd", f"{YEAR}-12", total - first)], figures
     assert json.loads(city.tanji("list", "figures", "--json"))["grams"] == str(total)
-    # Nodes keep the records of the rejected correction only for a week.
+    awkward_corrections(city)
     assert "audit: ok" in city.tanji("audit", city.url, "--token-file", "registry.token")
     custodians_key(city, late[0])
     city.observe()

@@ -3,6 +3,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/base/rules.h"
+#include "tools/import/secrets.h"
 #include "tools/import/table/number_column.h"
 #include "tools/import/table_map.h"
 #include "tools/import/zone.h"
@@ -27,6 +28,8 @@ Hash content_digest(const std::string& account, const std::string& content) {
 
 constexpr std::string_view note_name = "import-note.json";
 constexpr std::string_view list_of_import = "rows.csv";
+// Two lines for each file that corrected the list, oldest first: its folder, and the file.
+constexpr std::string_view history_name = "corrections";
 constexpr std::size_t operators_max = 20;
 
 void add_operator(std::vector<std::string>& all, const std::string& name) {
@@ -140,9 +143,49 @@ std::optional<TimeS> time_in(std::string_view text) {
 
 }  // namespace
 
+void Correction::find_later_files(const fs::path& list, const ImportOptions& options) {
+    if (!corrects_ || !correct_atomically(ledger_.rules())) {
+        return;
+    }
+    const fs::path corrected = whole_path(options.corrects);
+    std::ifstream lines(list / history_name);
+    bool is_corrected = false;
+    std::string folder_before;
+    for (std::string folder, file; std::getline(lines, folder) && std::getline(lines, file);) {
+        // The files of one run share their folder.
+        is_corrected =
+            corrected == folder || corrected == file || (is_corrected && folder == folder_before);
+        if (is_corrected) {
+            later_files_.clear();
+        } else {
+            later_files_.insert(file);
+        }
+        newest_file_ = file;
+        folder_before = folder;
+    }
+    for (const std::string& own : options.files) {
+        later_files_.erase(whole_path(own).string());
+    }
+}
+
+void Correction::become_newest(const ImportOptions& options, const fs::path& folder) const {
+    if (!corrects_ || folder_.empty() || !correct_atomically(ledger_.rules())) {
+        return;
+    }
+    std::ofstream lines(folder_ / history_name, std::ios::app);
+    for (const std::string& file : options.files) {
+        lines << whole_path(folder).string() << '\n' << whole_path(file).string() << '\n';
+    }
+    if (!lines.flush()) {
+        fail("cannot write {}", (folder_ / history_name).string());
+    }
+}
+
 void Correction::open(const fs::path& folder) {
     folder_ = folder;
     bool too_many = false;
+    std::string file;
+    bool is_later = false;
     read_row_list(folder_, [&](const ListedRow& row) {
         too_many = old_.size() >= records_max;
         if (too_many) {
@@ -150,6 +193,10 @@ void Correction::open(const fs::path& folder) {
         }
         const auto [start, end] = span_of(row).value_or(std::pair<TimeS, TimeS>());
         const Tag key = key_of(row.tag, row.content);
+        if (row.file != file) {
+            file = row.file;
+            is_later = later_files_.contains(whole_path(file).string());
+        }
         // A later line is about a later correction of the same event.
         const auto [line, is_new] = old_.try_emplace(key);
         if (!is_new && correct_atomically(ledger_.rules()) && line->second.batch != row.batch) {
@@ -162,7 +209,8 @@ void Correction::open(const fs::path& folder) {
             UserId::from_hex(row.account).value_or(UserId{}),
             row.tag,
             start,
-            end
+            end,
+            is_later
         };
     });
     if (too_many) {
@@ -260,6 +308,19 @@ void Correction::skip(const ImportedRecord& imported) {
     }
 }
 
+void Correction::skip_closed(const ImportedRecord& imported) {
+    const auto found = find(imported);
+    if (found == old_.end() || found->second.seen || found->second.moves_to) {
+        return;
+    }
+    if (!corrects_ || found->second.account == imported.record.account) {
+        found->second.seen = true;
+        return;
+    }
+    found->second.moves_to = imported.record.account;
+    ++moved_;
+}
+
 Earlier Correction::compare(const ImportedRecord& imported) {
     const ledger::Record& record = imported.record;
     const std::string content = content_of(record);
@@ -280,7 +341,9 @@ Earlier Correction::compare(const ImportedRecord& imported) {
     // If an event stands there twice, its first row counts.
     if (!old.seen) {
         old.seen = true;
-        ++(old.account == record.account ? stayed_ : moved_);
+        moved_ -= old.moves_to ? 1U : 0U;  // an earlier row of a closed account does not count
+        old.moves_to = old.account == record.account ? std::nullopt : std::optional(record.account);
+        ++(old.moves_to ? moved_ : stayed_);
         old.changed = old.content != content_digest(record.account.hex(), content);
         old.is_erased =
             old.is_erased || (corrects_ && old.changed && ledger_.is_erased(old.batch, old.record));
@@ -313,7 +376,8 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
     for (auto& [key, old] : old_) {
         if (corrects_ && !old.seen) {
             old.is_erased = ledger_.is_erased(old.batch, old.record);
-            if (const auto added = added_for_.find(old.account); added != added_for_.end()) {
+            const auto added = added_for_.find(old.account);
+            if (added != added_for_.end() && !old.moves_to) {
                 old.successor = added->second;
             }
         }
@@ -336,6 +400,24 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
     if (moved_ > 0) {
         warnings.add(
             "{} records move to another account, and their old accounts lose the points", moved_
+        );
+    }
+    if (const BatchRecords twice = paid_again(); !twice.empty()) {
+        warnings.add(
+            "{} records have no row, and their accounts have a new one, as after a changed date or "
+            "number. The old record is revoked and the new one is paid, so points that were "
+            "already "
+            "spent are paid twice",
+            count_of(twice)
+        );
+        warnings.name_rows(folder_, twice, "paid_again");
+    }
+    if (added_count_ > 0 && !later_files_.empty()) {
+        warnings.add(
+            "{} rows count as new, but a later correction may have removed them. The newest file "
+            "is {}",
+            added_count_,
+            newest_file_
         );
     }
     if (const BatchRecords kept = retained_missing(); !kept.empty()) {
@@ -442,6 +524,35 @@ void Correction::stop_if_all_queued() const {
             "batch_state"
         );
     }
+}
+
+void Correction::stop_if_stale() const {
+    const BatchRecords later = records_that([&](const OldRecord& old) {
+        return old.is_later && is_outdated(old) && standing_of(old.batch) == Standing::open;
+    });
+    if (!later.empty()) {
+        fail(
+            "nothing was sent: a later correction has changed {} records, and this file would "
+            "overwrite them. If that is right, correct the newest file: --corrects {}",
+            count_of(later),
+            shell_quote(newest_file_)
+        );
+    }
+}
+
+BatchRecords Correction::paid_again() const {
+    return records_that([&](const OldRecord& old) {
+        return corrects_ && correct_atomically(ledger_.rules()) && !old.seen && old.successor &&
+               is_outdated(old) && standing_of(old.batch) == Standing::open;
+    });
+}
+
+BatchRecords Correction::moved_to_closed(const std::function<bool(const UserId&)>& is_closed
+) const {
+    return records_that([&](const OldRecord& old) {
+        return old.is_atomic && old.moves_to && is_outdated(old) &&
+               standing_of(old.batch) == Standing::open && is_closed(*old.moves_to);
+    });
 }
 
 void Correction::warn_if_changed(const CliContext& tool, const std::string& file) const {

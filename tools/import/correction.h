@@ -4,7 +4,7 @@
 // correction, so the list keeps both lines until the ledger has decided. Where that is impossible,
 // the old record is revoked when the new one is about to be sent. An erased record is never sent
 // again. Batches that the ledger does not let it correct are left out, and the next run tries them
-// again.
+// again. From rules 4 on, it overwrites nothing that came after the file that it corrects.
 
 #pragma once
 
@@ -51,6 +51,11 @@ public:
           by_interval_(by_interval),
           corrects_(corrects) {}
 
+    // Finds the corrections of this list that came after the corrected file or folder. REQUIRES:
+    // called before open().
+    void find_later_files(const std::filesystem::path& list, const ImportOptions& options);
+    // Notes that these files, with their batches in `folder`, are the newest correction.
+    void become_newest(const ImportOptions& options, const std::filesystem::path& folder) const;
     // Reads the list in this folder, which goes on with the corrected rows.
     void open(const std::filesystem::path& folder);
     // Asks which batches of the list can be corrected. Otherwise all count as such. If the ledger
@@ -72,6 +77,8 @@ public:
     ImportedRecord as_replacement(ImportedRecord record);
     // What was sent for this row stays, whatever the row says.
     void skip(const ImportedRecord& record);
+    // The same for a row of a closed account. If another account has its record, that is revoked.
+    void skip_closed(const ImportedRecord& record);
     // Decides about records without a row, after the last compare(). Postpones the revocation of
     // what has a replacement: a changed row, or a new row of the same account, as after a wrong
     // date or number.
@@ -98,6 +105,13 @@ public:
     bool revokes_fewer_than(std::uint64_t people) const;
     // Ends the run if all that is to be revoked waits for verifiers.
     void stop_if_all_queued() const;
+    // Ends the run if it would change what a later correction has sent.
+    void stop_if_stale() const;
+    // Records without a row whose account has a new row, as after a wrong date or number. From
+    // rules 4 on, only these can be paid twice.
+    BatchRecords paid_again() const;
+    // Replacements whose new account has turned out to be closed, so that the old records stay.
+    BatchRecords moved_to_closed(const std::function<bool(const UserId&)>& is_closed) const;
     // How many records should be corrected and are left out.
     std::uint64_t left_out() const;
 
@@ -116,12 +130,14 @@ private:
         Tag tag;
         TimeS start = 0;
         TimeS end = 0;
+        bool is_later = false;  // than the corrected file
         bool seen = false;
         bool changed = false;
         bool is_too_old = false;  // to be sent again
         bool is_erased = false;
         bool is_atomic = false;  // the ledger replaces it at the attestation
         std::optional<EventKey> successor = {};
+        std::optional<UserId> moves_to = {};
     };
 
     Tag key_of(const Tag& tag, std::string_view content) const;
@@ -141,6 +157,8 @@ private:
     bool retains_missing_ = false;
     std::map<UserId, EventKey> added_for_;  // a new record of each account
     std::filesystem::path folder_;
+    std::set<std::string> later_files_;
+    std::string newest_file_;
     std::map<CommandId, Standing> standings_;
     BatchRecords gone_;            // the ledger has them no more
     std::set<Tag> issued_before_;  // keys of those for which grams were issued

@@ -125,6 +125,9 @@ public:
         if (auto name = settle_names(tool_, options_, setup_, found_)) {
             return name;
         }
+        if (is_correction()) {
+            earlier_->stop_if_stale();
+        }
         if (is_correction() && !options_.dry_run) {
             stop_if_all_is_lost();
             earlier_->stop_if_all_queued();
@@ -132,6 +135,7 @@ public:
         const bool has_records = record_pool_ ? record_pool_->has_work() : records_ > 0;
         const bool has_work = has_records || (is_correction() && earlier_->has_outdated());
         if (!has_work && !options_.dry_run && earlier_) {
+            earlier_->become_newest(options_, folder_);
             earlier_->revoke_missing();  // only updates the list
         }
         if (!has_work || options_.dry_run) {
@@ -211,6 +215,8 @@ private:
             }
         };
         ask(reused_ > 0, tr("Count only the first row of each number?"));
+        ask(is_correction() && !earlier_->paid_again().empty(),
+            tr("Revoke the old records and pay the new ones?"));
         ask(is_correction() && !earlier_->irreversible().empty(),
             tr("Revoke the records without a row for good?"));
     }
@@ -258,6 +264,7 @@ private:
         }
         earlier_.emplace(sender_->revocations(), setup_.methodology->by_interval, is_correction());
         const bool waited = is_correction() && record_pool_ && record_pool_->drop_queued(list_);
+        earlier_->find_later_files(list_, options_);
         if (!waited || !error) {  // there is no list if all of it waited
             earlier_->open(list_);
         }
@@ -291,7 +298,7 @@ private:
             }
             ++(is_listed ? closed_ : unlisted_);
             if (earlier_) {
-                earlier_->skip(record);
+                is_listed ? earlier_->skip_closed(record) : earlier_->skip(record);
             }
         };
         const auto reject = [&](std::uint32_t file, const RejectedRow& row) {
@@ -444,7 +451,7 @@ private:
             earlier_->settle(shown.rejected() > 0 && !options_.revoke_missing, *warnings_);
         }
         if (record_pool_) {
-            record_pool_->plan(rejects, std::bind_front(&Preview::reject_record, &shown));
+            record_pool_->plan(rejects, std::bind_front(&Preview::drop_record, &shown));
         }
         if (has_threshold()) {
             shown.add_queued(queued_groups(record_pool_->record_queue(), ledger_now_ms() / 1'000));
@@ -499,6 +506,7 @@ private:
             setup_.header.corrects = record_pool_ ? std::nullopt : earlier_->first_batch();
         }
         if (earlier_) {
+            earlier_->become_newest(options_, folder_);
             earlier_->revoke_missing();
         }
         if (record_pool_) {
@@ -507,8 +515,28 @@ private:
             send_in_order({});
         }
         sender_->revocations().update_lists();
+        if (is_correction()) {
+            warn_of_closed_targets();
+        }
         sender_->report().finish(false, options_.demo, path_of_rejects());
         conclude(sender_->report().counted(), sender_->report().rejected());
+    }
+
+    // The sender may be the first to learn that an account is closed. The next run knows it.
+    void warn_of_closed_targets() {
+        const BatchRecords stuck = earlier_->moved_to_closed([&](const UserId& account) {
+            return sender_->is_closed(account);
+        });
+        stuck_ = count_of(stuck);
+        if (stuck_ > 0) {
+            warnings_->add(
+                "{} records cannot move, because their new accounts are closed. Repeat the command "
+                "to revoke them",
+                stuck_
+            );
+            warnings_->name_rows(list_, stuck, "still_counts");
+            warnings_->print();
+        }
     }
 
     // As release 274a3bb did, without a preview.
@@ -591,13 +619,16 @@ private:
         return options_.rejects.empty() ? (folder_ / "rejects.csv").string() : options_.rejects;
     }
 
-    void conclude(std::uint64_t counted, std::uint64_t rejected) const {
+    void conclude(std::uint64_t counted, std::uint64_t rejected) {
+        const bool is_refused =
+            correct_atomically(setup_.rules.ledger_rules) && sender_->report().conflicts() > 0;
         finish_import({
             .records = records_ + unlisted_ + closed_,
             .counted = counted,
             .rejected = rejected,
-            .left_out = is_correction() ? earlier_->left_out() : 0,
-            .can_count_nothing = is_correction() || (record_pool_ && record_pool_->waiting() > 0),
+            .left_out = is_correction() ? earlier_->left_out() + stuck_ : 0,
+            .can_count_nothing =
+                (is_correction() && !is_refused) || (record_pool_ && record_pool_->waiting() > 0),
             .has_valid_rows = valid_rows_ > late_,
             .rejects = path_of_rejects(),
         });
@@ -622,6 +653,7 @@ private:
     std::uint64_t valid_rows_ = 0;
     std::uint64_t unlisted_ = 0;  // rows that are skipped
     std::uint64_t closed_ = 0;
+    std::uint64_t stuck_ = 0;   // records that could not move to a closed account
     std::uint64_t reused_ = 0;  // rows that differ from an earlier one with their number
     std::uint64_t late_ = 0;    // records that the ledger takes no more
 };

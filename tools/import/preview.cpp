@@ -1,6 +1,7 @@
 #include "tools/import/preview.h"
 
 #include "ledger/base/crypto.h"
+#include "ledger/base/rules.h"
 #include "tools/import/import_rows.h"
 #include "tools/tanji/remote/print.h"
 
@@ -195,6 +196,28 @@ void Preview::reject_record(const RowLocation& row, const RejectedRow& why) {
     }
 }
 
+void Preview::drop_record(const ImportedRecord& record, const RejectedRow& why) {
+    reject_record(record.row, why);
+    if (record.row.file >= files_.size() || !correct_atomically(rules_.ledger_rules)) {
+        return;
+    }
+    dropped_.add(record);
+    micrograms_ -= record.corrects ? 0 : counted_in(record);
+    for (FirstRecord& first : first_) {
+        first.imported.required = first.imported.required && first.imported.row != record.row;
+    }
+}
+
+Amount Preview::expected_grams() const {
+    return std::max<Amount>(0, grams_ - dropped_.sum());
+}
+
+// REQUIRES: show_points() was called.
+Int128 Preview::expected_points() const {
+    const auto* const programme = setup_->programme();
+    return programme == nullptr ? 0 : std::max<Int128>(0, points_ - dropped_.points(*programme));
+}
+
 void Preview::reject(std::uint32_t file, const RejectedRow& row) {
     ++rows_;
     note(rejected_[row.reason], {file, row.line}, row.detail);
@@ -246,12 +269,13 @@ void Preview::print(const CliContext& tool) const {
     const auto add_sum = [&](const Message& name, const std::string& amount) {
         sums.push_back({tool.text(name), besides_replacements(tool, amount, replacements_)});
     };
-    add_sum(tr("expected"), with_separators(grams_) + " g");
+    add_sum(tr("expected"), with_separators(expected_grams()) + " g");
     if (setup_ != nullptr) {
         const auto* const programme = setup_->programme();
         add_sum(
             tr_in("preview", "points"),
-            with_separators(points_) + (programme != nullptr ? " (" + programme->slug + ")" : "")
+            with_separators(expected_points()) +
+                (programme != nullptr ? " (" + programme->slug + ")" : "")
         );
     }
     tool.out << to_table(sums);
@@ -358,7 +382,7 @@ void Preview::write_remarks(const CliContext& tool, JsonWriter& out) const {
 }
 
 void Preview::write_points(JsonWriter& out) const {
-    out.amount_member("expected_points", points_).name("programme");
+    out.amount_member("expected_points", expected_points()).name("programme");
     setup_->programme() != nullptr ? out.string(setup_->programme()->slug) : out.null();
     out.name("programmes").open_array();
     for (const ledger::Programme& each : setup_->programmes) {
@@ -371,7 +395,7 @@ void Preview::write_points(JsonWriter& out) const {
 void Preview::print_json(const CliContext& tool) const {
     JsonWriter out;
     out.open_object().member("rows", rows_).member("records", records_);
-    out.amount_member("expected_grams", grams_);
+    out.amount_member("expected_grams", expected_grams());
     out.amount_member("expected_micrograms", micrograms_);
     out.name("rejected").open_object();
     for (const auto& [reason, noted] : rejected_) {

@@ -63,6 +63,8 @@ public:
     void add_others(const OtherRows& others, const Message& example);
     // A row that gave a record, which cannot be sent.
     void reject_record(const RowLocation& row, const RejectedRow& why);
+    // The same, and from rules 4 on its grams are no longer expected.
+    void drop_record(const ImportedRecord& record, const RejectedRow& why);
     void add_warnings(std::vector<Message> messages) { warnings_ = std::move(messages); }
 
     // The people in the smallest batch that gives something, under rules 1 and 2.
@@ -107,6 +109,8 @@ private:
     };
 
     void close(const OpenBatch& batch);
+    Amount expected_grams() const;
+    Int128 expected_points() const;
     bool looks_like_earlier(std::string_view name);
     void show(const ImportedRecord& record, const SourceRow& source);
     void note(FlaggedRows& noted, const RowLocation& row, const Message& detail) const;
@@ -136,6 +140,7 @@ private:
     std::uint64_t people_ = 0;
     std::vector<Int128> sums_;  // of the inputs, without repeated events
     Amount grams_ = 0;
+    ExpectedGrams dropped_;  // they are part of grams_ and points_
     const ImportSetup* setup_ = nullptr;
     Int128 points_ = 0;
     std::uint64_t min_people_seen_ = UINT64_MAX;

@@ -256,11 +256,14 @@ std::set<UserId> RecordPool::missing_accounts() {
     return std::move(unchecked_);
 }
 
-void RecordPool::reject(RejectsFile& rejects, const RowLocation& row, const RejectedRow& why) {
+void RecordPool::reject(
+    RejectsFile& rejects, const ImportedRecord& imported, const RejectedRow& why
+) {
+    const RowLocation& row = imported.row;
     rejects.add(sender_.sources()[row.file].file, {row.line, why.reason, why.detail});
     sender_.report().count_reject(why.reason);
     if (on_reject_) {
-        on_reject_(row, why);
+        on_reject_(imported, why);
     }
 }
 
@@ -277,14 +280,14 @@ void RecordPool::load_queued(RejectsFile& rejects) {
         imported.record = *ledger::read_wire_record(waiting.record);
         imported.earlier_tags = waiting.earlier_tags;
         if (const auto refused = maker.evaluate(imported)) {
-            reject(rejects, imported.row, *refused);
+            reject(rejects, imported, *refused);
         } else if (!can_replace(waiting, old_rows, imported)) {
             dropped_.push_back(std::move(waiting));
         } else if (!missing.contains(imported.record.account)) {
             add(pooled);
             taken_.push_back(std::move(waiting));
         } else if (rules_.is_late(local_day(imported.record.start, waiting_.utc_offset_minutes))) {
-            reject(rejects, imported.row, {0, "account_unknown", tr("the card has no account")});
+            reject(rejects, imported, {0, "account_unknown", tr("the card has no account")});
         } else {
             ++without_account_;
             imported.corrects ? waiting_.records.push_back(waiting) : enqueue(pooled);
@@ -344,7 +347,7 @@ void RecordPool::triage(const PartitionGroup& group, RejectsFile& rejects) {
                 enqueue(pooled);
                 return;
             }
-            reject(rejects, pooled.imported.row, rejected);
+            reject(rejects, pooled.imported, rejected);
             late_ += is_too_old ? 1 : 0;
         });
     }

@@ -109,7 +109,7 @@ public:
 
     // Decides what is sent and what is queued, after the last row. Records past their deadline are
     // rejected, and `on_reject` is told of them.
-    using OnReject = std::function<void(const RowLocation&, const RejectedRow&)>;
+    using OnReject = std::function<void(const ImportedRecord&, const RejectedRow&)>;
     void plan(RejectsFile& rejects, OnReject on_reject = {});
     bool has_batches() const { return !plan_.batches.empty(); }
     bool has_work() const { return has_batches() || waiting() > 0 || had_queued_; }
@@ -126,7 +126,7 @@ public:
 private:
     void load_queued(RejectsFile& rejects);
     std::set<UserId> missing_accounts();
-    void reject(RejectsFile& rejects, const RowLocation& row, const RejectedRow& why);
+    void reject(RejectsFile& rejects, const ImportedRecord& imported, const RejectedRow& why);
     void add(PooledRecord pooled);
     using OldRows = std::map<std::pair<CommandId, std::uint32_t>, std::optional<ListedRow>>;
     OldRows replaced_rows() const;

@@ -207,8 +207,7 @@ void ImportReport::finish(bool strict, bool demo, const std::string& rejects_fil
         }
         tool_.out << to_table(table);
     }
-    const auto conflicts = outcomes_.find("conflict");
-    if (strict && (rejected > 0 || (conflicts != outcomes_.end() && conflicts->second > 0))) {
+    if (strict && (rejected > 0 || conflicts() > 0)) {
         fail(Exit::refused, "not every row was counted, and --strict demands that");
     }
 }
@@ -219,6 +218,11 @@ std::uint64_t ImportReport::rejected() const {
         rejected += count;
     }
     return rejected;
+}
+
+std::uint64_t ImportReport::conflicts() const {
+    const auto found = outcomes_.find("conflict");
+    return found == outcomes_.end() ? 0 : found->second;
 }
 
 std::uint64_t ImportReport::counted() const {

@@ -75,6 +75,8 @@ public:
     std::uint64_t rejected() const;
     // Records that gave grams, as far as the ledger has said.
     std::uint64_t counted() const;
+    // Records whose events the ledger had already.
+    std::uint64_t conflicts() const;
 
 private:
     const CliContext& tool_;

@@ -11,6 +11,7 @@
 #include "tools/import/table/number_column.h"
 #include "tools/import/table/table.h"
 #include "tools/tanji/accounts/accounts.h"
+#include "tools/tanji/activities/activity.h"
 #include "tools/tanji/activities/row_list.h"
 #include "tools/tanji/remote/documents.h"
 #include "tools/tanji/remote/present_members.h"
@@ -315,6 +316,30 @@ std::string methodology_for_map(
     return choose_methodology(known_methodologies(remote), columns, file, &prompter).ref;
 }
 
+// A built-in map fits many methodologies, so a correction keeps the one of its import, and with it
+// the region if all batches have the same.
+void inherit_methodology(Remote& remote, const MapTitle& about, ImportOptions& options) {
+    std::set<CommandId> batches;
+    read_intact_rows(list_folder_of(options.corrects), [&](const ListedRow& row) {
+        batches.insert(row.batch);
+    });
+    std::set<std::string> methodologies;
+    std::set<std::string> regions;
+    for (const CommandId& batch : batches) {
+        if (const auto facts = remote.try_json("/v1/activities/" + batch.hex())) {
+            methodologies.insert(text_of(*facts, "methodology"));
+            regions.insert(text_of(header_of(*facts), "region"));
+        }
+    }
+    if (methodologies.size() != 1 || *methodologies.begin() == about.methodology) {
+        return;
+    }
+    options.methodology = *methodologies.begin();
+    if (options.region.empty() && regions.size() == 1) {
+        options.region = *regions.begin();
+    }
+}
+
 // Which programme awards points for the batches of an import.
 
 // A dry run does not always know the scheme and the provider.
@@ -425,6 +450,10 @@ ImportSetup set_up(CliContext& tool, ImportOptions& options, Remote& remote) {
     if (!is_released_format(options.format)) {
         map = choose_or_make_map(tool, options, remote);
         about = unwrap(map.name, read_map_title(map.text));
+        if (options.methodology.empty() && !options.corrects.empty() &&
+            (about.methodology.empty() || find_builtin_map(map.name))) {
+            inherit_methodology(remote, about, options);
+        }
         if (options.methodology.empty() && !about.methodology.empty()) {
             options.methodology =
                 methodology_for_map(tool, remote, about.methodology, options.files.front());

@@ -534,6 +534,11 @@ private:
 
     std::string_view checked_code(std::string_view word) const {
         if (!is_whole_code(word, options_.letters)) {
+            std::string capitals(word);
+            std::ranges::transform(capitals, capitals.begin(), [](char c) { return to_upper(c); });
+            if (is_whole_code(capitals, options_.letters)) {
+                stop("{} has lower-case letters. Write the code in capitals: {}", word, capitals);
+            }
             stop(
                 "{} is not a code of 32 digits. If a spreadsheet has cut it, format the column as "
                 "text and paste the codes again",

@@ -445,6 +445,37 @@ void print_issued(
     }
 }
 
+// The ledger itself excludes a record of an accepted correction if it can no longer replace the old
+// one. `except` are those that the verifier excluded.
+void warn_of_unreplaced(
+    const CliContext& tool, Remote& remote, const std::string& batch, const IndexRanges& except
+) {
+    const auto facts = remote.try_json("/v1/activities/" + batch);
+    if (!facts || text_of(*facts, "corrects").empty()) {
+        return;
+    }
+    const auto& leaves = list_of(*facts, "leaves");
+    if (leaves.size() < 2 || leaves[1].integer() == nullptr) {
+        return;
+    }
+    const auto leaf = remote.try_json(fmt::format("/v1/leaves/{}", *leaves[1].integer()));
+    const JsonValue* effect = leaf ? &*leaf : nullptr;
+    for (const std::string_view name : {"value", "effects", "replaced"}) {
+        effect = effect != nullptr ? effect->find(name) : nullptr;
+    }
+    const std::uint64_t accepted =
+        number_of(header_of(*facts), "count") - number_of_records(except);
+    if (effect != nullptr && number_of(*effect, "records") < accepted) {
+        const Message warning = tr(
+            "warning: batch {}: {} records were left out, because their old records were revoked, "
+            "replaced or erased meanwhile, or their accounts are closing",
+            batch,
+            accepted - number_of(*effect, "records")
+        );
+        tool.err << tool.text(warning) << '\n';
+    }
+}
+
 // The public statement: the verifier's own, or one made from the findings.
 std::string public_statement(const AttestOptions& options, const Findings& findings) {
     return options.statement.empty() ? statement_of(options, findings)
@@ -638,22 +669,54 @@ void confirm_signing(const CliContext& tool, const SendOptions& send, const std:
     }
 }
 
+// A refusal stays public, and one wrong key would leave one for each batch. A node that cannot tell
+// is no reason to stop.
+std::optional<CommandReply> refusal_of_verdict(
+    const CliContext& tool,
+    Remote& remote,
+    const AttestOptions& options,
+    const ledger::Envelope& verdict
+) {
+    const auto tried = try_call([&] { return simulate(remote, verdict); });
+    if (!tried || tried->applied() || tried->outcome.is_null()) {
+        return std::nullopt;
+    }
+    Message cause(tried->detail, tried->detail_zh);
+    if (tried->code == "signatures_insufficient" && !options.method.empty() &&
+        options.method != "program") {
+        cause +=
+            tr(". --method {} needs a person's key: a service key signs only --method program",
+               options.method);
+    }
+    tool.err
+        << tool.text(tr(
+               "{}; nothing was sent, because a refusal stays public for ever (--anyway sends it)",
+               cause
+           ))
+        << '\n';
+    return CommandReply{static_cast<std::uint64_t>(tried->status), tried->code, tried->detail};
+}
+
 // Sends the verdicts as groups, each within the 1 MiB that a node takes. A dry run simulates each.
 std::vector<CommandReply> send_verdicts(
     const CliContext& tool,
     Remote& remote,
     const LedgerInfo& facts,
-    const SendOptions& send,
+    const AttestOptions& options,
     std::span<const Draft> drafts
 ) {
+    const SendOptions& send = options.send;
     constexpr std::size_t payload_bytes_of_group = 600'000;
     const auto keys = load_keys(tool, send.other_keys);
     std::vector<const SigningKey*> colleagues;  // they sign each verdict alone
     for (const SigningKey& key : std::span(keys).subspan(1)) {
         colleagues.push_back(&key);
     }
+    std::vector<const SigningKey*> signers = colleagues;
+    signers.insert(signers.begin(), &keys.front());
     std::vector<CommandReply> replies;
     std::vector<ledger::Envelope> group;
+    std::vector<std::size_t> places;  // of the group's replies
     std::size_t bytes = 0;
     for (const Draft& draft : drafts) {
         std::string payload = compose(draft.type, facts, draft.body, ttl_of(send), draft.version);
@@ -664,13 +727,22 @@ std::vector<CommandReply> send_verdicts(
             replies.push_back({static_cast<std::uint64_t>(tried.status), tried.code, tried.detail});
             continue;
         }
-        bytes += payload.size();
-        group.push_back(ledger::sign_command(payload, colleagues));
-        if (bytes > payload_bytes_of_group || &draft == &drafts.back()) {
-            std::ranges::move(
-                sign_and_send_many(tool, remote, facts, group, keys.front()),
-                std::back_inserter(replies)
-            );
+        const auto refusal =
+            send.anyway
+                ? std::nullopt
+                : refusal_of_verdict(tool, remote, options, ledger::sign_command(payload, signers));
+        if (!refusal) {
+            bytes += payload.size();
+            group.push_back(ledger::sign_command(payload, colleagues));
+            places.push_back(replies.size());
+        }
+        replies.push_back(refusal.value_or(CommandReply{}));
+        if (!group.empty() && (bytes > payload_bytes_of_group || &draft == &drafts.back())) {
+            auto sent = sign_and_send_many(tool, remote, facts, group, keys.front());
+            for (std::size_t i = 0; i < places.size(); ++i) {
+                replies[places[i]] = std::move(sent.at(i));
+            }
+            places.clear();
             group.clear();
             bytes = 0;
         }
@@ -727,13 +799,16 @@ void attest_all(
             save_report(tool, batches[i], reports[i]);
         }
     }
-    const auto replies = send_verdicts(tool, remote, facts, options.send, drafts);
+    const auto replies = send_verdicts(tool, remote, facts, options, drafts);
     std::vector<std::vector<std::string>> rows{{"BATCH", "OUTCOME"}};
     for (std::size_t i = 0; i < replies.size(); ++i) {
         const std::string outcome = !replies[i].applied()  ? replies[i].code
                                     : options.send.dry_run ? "would be issued"
                                                            : "issued";
         rows.push_back({batches[i], outcome});
+        if (replies[i].applied() && !options.send.dry_run) {
+            warn_of_unreplaced(tool, remote, batches[i], {});
+        }
         if (tool.json) {
             tool.print(json_object({{"batch", batches[i]},
                                     {"outcome", replies[i].applied() ? "applied" : "refused"},
@@ -779,6 +854,9 @@ void attest(CliContext& tool, const AttestOptions& given) {
     }
     print_outcomes(tool, {*sent});
     print_issued(tool, remote, options.batch, *sent);
+    if (sent->applied() && !options.reject && !options.send.dry_run) {
+        warn_of_unreplaced(tool, remote, options.batch, findings.wrong);
+    }
     conclude({*sent});
 }
 

@@ -13,6 +13,7 @@
 #include "tools/tanji/terminal/subcommand.h"
 
 #include <algorithm>
+#include <array>
 
 namespace tanji::tools {
 namespace {
@@ -170,6 +171,18 @@ void register_restore_member(Group& members) {
     });
 }
 
+bool is_blank_name(std::string_view name) {
+    constexpr std::array<std::string_view, 4> blanks{" ", "\t", "\u00A0", "\u3000"};
+    for (;;) {
+        const auto* const blank =
+            std::ranges::find_if(blanks, [&](std::string_view b) { return name.starts_with(b); });
+        if (blank == blanks.end()) {
+            return name.empty();
+        }
+        name.remove_prefix(blank->size());
+    }
+}
+
 void register_rename_member(Group& members) {
     Subcommand command =
         members.add("rename", "change the names of a member or shop; its slug stays");
@@ -182,6 +195,9 @@ void register_rename_member(Group& members) {
     const auto& name_zh = command.required("--name-zh", "Chinese name");
     const auto& send = command.include(add_decision_options);
     command.run([&](CliContext& tool) {
+        if (is_blank_name(name_en) || is_blank_name(name_zh)) {
+            fail(Exit::usage, tr("a name cannot be blank: give both --name-en and --name-zh"));
+        }
         const Json name = json_object({{"en", name_en}, {"zh", name_zh}});
         decide(tool, "member.rename", json_object({{"member", member}, {"name", name}}), send);
     });

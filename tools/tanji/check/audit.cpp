@@ -475,6 +475,9 @@ void Audit::walk() {
         }
         progress.at(tree_.size());
     }
+    if (records_) {
+        records_->finish(*replay_);
+    }
 }
 
 void Audit::take(std::uint64_t n, const Bundle& bundle) {

@@ -27,14 +27,14 @@ CliContext asking_node(const CliContext& tool, const AuditOptions& options) {
 }
 
 // Why the records of a leaf are not proven, or could not be read.
-void failed_at(LeafIndex index, const Leaf& leaf, const Error& error) {
+void failed_at(LeafIndex index, std::string_view type, const CommandId& id, const Error& error) {
     constexpr std::array unanswered = {
         ErrorCode::outcome_unknown,
         ErrorCode::overloaded,
         ErrorCode::draining,
         ErrorCode::rate_limited,
     };
-    const std::string location = fmt::format("leaf {} ({} {})", index, leaf.type, leaf.id.hex());
+    const std::string location = fmt::format("leaf {} ({} {})", index, type, id.hex());
     if (error.code == ErrorCode::authentication_required ||
         error.code == ErrorCode::token_invalid) {
         fail(Exit::refused, "the node does not accept the token: {}", error.detail);
@@ -149,7 +149,7 @@ void RecordsAudit::take_step(const Step& step, Read read) {
         }
         const auto fed = replay_.feed(*step.leaf, step.rules);
         if (!fed) {
-            failed_at(step.index, *step.leaf, fed.error());
+            failed_at(step.index, step.leaf->type, step.leaf->id, fed.error());
         }
         return;
     }
@@ -157,19 +157,25 @@ void RecordsAudit::take_step(const Step& step, Read read) {
     const bool has_ended =
         read.batch && !*read.batch && read.batch->error().code == ErrorCode::forbidden;
     const ledger::Methodology& methodology = documents_.methodology(step.header->methodology);
-    if (!step.readable || has_ended) {
+    // Only later leaves show whether the node was allowed to prune it.
+    const bool is_pruned =
+        read.batch && !*read.batch && read.batch->error().code == ErrorCode::pruned;
+    if (is_pruned) {
+        pruned_.push_back({step.index, step.leaf->id, read.batch->error()});
+    }
+    if (!step.readable || has_ended || is_pruned) {
         replay_.leave_out(step.index, step.leaf->id, *step.header, methodology);
         left_out_ += step.header->count;
         return;
     }
     if (!*read.batch) {
-        failed_at(step.index, *step.leaf, read.batch->error());
+        failed_at(step.index, step.leaf->type, step.leaf->id, read.batch->error());
     }
     const auto fed = replay_.feed_submit(
         step.index, *step.leaf, *step.header, methodology, std::move(**read.batch)
     );
     if (!fed) {
-        failed_at(step.index, *step.leaf, fed.error());
+        failed_at(step.index, step.leaf->type, step.leaf->id, fed.error());
     }
     (*fed ? recomputed_ : left_out_) += step.header->count;
 }
@@ -183,6 +189,15 @@ void RecordsAudit::take(std::span<const Leaf> leaves, const ledger::Replay& repl
     );
     for (const Step& step : steps) {
         take_step(step, ahead.next());
+    }
+}
+
+void RecordsAudit::finish(const ledger::Replay& replay) const {
+    for (const auto& [index, id, error] : pruned_) {
+        const std::string& state = replay.batches().at(id).state;
+        if (state != "rejected" && state != "lapsed" && state != "revoked") {
+            failed_at(index, "activity.submit", id, error);
+        }
     }
 }
 

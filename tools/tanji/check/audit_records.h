@@ -1,8 +1,9 @@
 // The part of an audit that recomputes private records: it evaluates every batch again, and
 // compares results, conflicts and allocations with the commitments in the public leaves. It needs
 // the token of a member that may read them: a registrar of the scheme, or a verifier of its
-// methodologies. Batches that the token may not read are skipped and counted. Batches are fetched
-// and evaluated in parallel, and replayed in log order.
+// methodologies. Batches that the token may not read are skipped and counted, and so are pruned
+// ones that the log shows to have no live record. Batches are fetched and evaluated in parallel,
+// and replayed in log order.
 
 #pragma once
 
@@ -80,6 +81,8 @@ public:
 
     // Takes the next leaves of the log. REQUIRES: `replay` has taken them.
     void take(std::span<const ledger::Leaf> leaves, const ledger::Replay& replay);
+    // Fails for a pruned batch that nodes still have to keep. REQUIRES: all leaves are taken.
+    void finish(const ledger::Replay& replay) const;
 
     std::uint64_t recomputed() const { return recomputed_; }
     std::uint64_t left_out() const { return left_out_; }
@@ -98,6 +101,11 @@ private:
     struct Read {
         std::optional<Result<ledger::RecomputedBatch>> batch;
         std::optional<Result<std::vector<std::string>>> allocations;
+    };
+    struct PrunedBatch {
+        LeafIndex index = 0;
+        CommandId id;
+        Error error;
     };
     // Has the allocations that were read ahead.
     class Reader : public NodeBatches {
@@ -118,6 +126,7 @@ private:
     ledger::RecordsReplay replay_;
     // What the token may read, by scheme, methodology and provider.
     std::map<std::array<std::string, 3>, bool> readable_;
+    std::vector<PrunedBatch> pruned_;
     LeafIndex next_ = 0;
     std::uint64_t recomputed_ = 0;
     std::uint64_t left_out_ = 0;

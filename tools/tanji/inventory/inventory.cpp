@@ -211,12 +211,46 @@ std::string credit_code(std::string_view registry, std::string_view serial) {
     return code.starts_with(registry) ? code : std::string(registry) + code;
 }
 
+// Whether a text may be a block in another notation, with two ascending numbers of about one
+// length: 2025-000301-2025-000310, or Verra's 9001-1234567-1234576-VCS-VCU.
+bool looks_like_block(std::string_view serial) {
+    constexpr std::string_view digits = "0123456789";
+    std::vector<std::string_view> numbers;
+    for (std::size_t at = serial.find_first_of(digits); at != std::string_view::npos;) {
+        numbers.push_back(serial.substr(at, serial.find_first_not_of(digits, at) - at));
+        at = serial.find_first_of(digits, at + numbers.back().size());
+    }
+    for (std::size_t i = 0; i < numbers.size(); ++i) {
+        const std::string_view first = numbers[i];
+        for (std::size_t j = i + 1; j < numbers.size(); ++j) {
+            const std::string_view last = numbers[j];
+            const bool is_year =
+                i == 0 && first.size() == 4 && first.starts_with("20") && !last.starts_with("20");
+            const bool ascends = first.size() == last.size()
+                                     ? first < last
+                                     : first.size() + 1 == last.size() && last.starts_with('1');
+            if (ascends && !is_year && (first.size() > 2 || i + 2 == numbers.size())) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 // Expands blocks FIRST..LAST, whose ends have one length and differ only in their last digits.
 std::vector<std::string> credit_codes(const GreenOptions& options) {
     std::set<std::string> codes;
     for (const std::string_view block : options.serials) {
         const std::size_t dots = block.find("..");
         std::string code = credit_code(options.registry, block.substr(0, dots));
+        if (dots == std::string_view::npos && looks_like_block(block)) {
+            fail(
+                Exit::usage,
+                tr("{} looks like a block of credits. Write it as FIRST..LAST, each ending in its "
+                   "running number. If it is one tonne, write that serial number on both sides",
+                   block)
+            );
+        }
         const std::string last = dots == std::string_view::npos
                                      ? code
                                      : credit_code(options.registry, block.substr(dots + 2));
@@ -239,7 +273,13 @@ std::vector<std::string> credit_codes(const GreenOptions& options) {
 
 void claim_credits(CliContext& tool, const GreenOptions& given) {
     GreenOptions options = given;
-    options.registry = credit_code("", given.registry);
+    options.registry = try_call([&] { return credit_code("", given.registry); }).value_or("");
+    if (options.registry.empty()) {
+        fail(
+            Exit::usage,
+            tr("--registry needs a short name in Latin letters and digits, such as CCER or VCS")
+        );
+    }
     const std::vector<std::string> codes = credit_codes(options);
     Remote remote(tool);
     require_rules(fetch_ledger_info(remote), accept_outside_credits, tr("an outside credit"));
