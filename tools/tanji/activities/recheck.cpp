@@ -107,15 +107,9 @@ std::uint64_t mixed(std::uint64_t hash, std::int64_t number) {
 
 }  // namespace
 
-std::vector<ServedRecord> read_records(
-    Remote& remote, const std::string& batch, std::string_view purpose
-) {
-    auto text = remote.get_text(
-        "/v1/activities/" + batch + "/records",
-        {{"Accept", "application/x-ndjson"}, {"Tanji-Purpose", std::string(purpose)}}
-    );
+std::vector<ServedRecord> parse_records(std::string_view lines, const std::string& batch) {
     std::vector<ServedRecord> all;
-    for (std::string_view left = text; !left.empty();) {
+    for (std::string_view left = lines; !left.empty();) {
         const std::string_view line = left.substr(0, left.find('\n'));
         left.remove_prefix(std::min(left.size(), line.size() + 1));
         const auto value = parse_tolerant_json(line);
@@ -131,6 +125,16 @@ std::vector<ServedRecord> read_records(
         all.push_back({std::move(*record), text_of(*result, "outcome"), *micrograms});
     }
     return all;
+}
+
+std::vector<ServedRecord> read_records(
+    Remote& remote, const std::string& batch, std::string_view purpose
+) {
+    auto text = remote.get_text(
+        "/v1/activities/" + batch + "/records",
+        {{"Accept", "application/x-ndjson"}, {"Tanji-Purpose", std::string(purpose)}}
+    );
+    return parse_records(text, batch);
 }
 
 std::vector<std::uint32_t> draw_sample_of(
@@ -189,6 +193,15 @@ Recheck recheck(Remote& remote, const std::string& batch, const JsonValue& heade
     auto stored = read_records(remote, batch, "tanji attest");
     auto methodology = load_methodology(&remote, text_of(header, "methodology"));
     auto factors = load_factors(&remote, text_of(header, "factors"));
+    return recheck(std::move(stored), header, methodology, factors);
+}
+
+Recheck recheck(
+    std::vector<ServedRecord> stored,
+    const JsonValue& header,
+    const ledger::Methodology& methodology,
+    const ledger::FactorSet& factors
+) {
     Recheck checked;
     checked.documents_match = methodology.digest.hex() == text_of(header, "methodology_digest") &&
                               factors.digest().hex() == text_of(header, "factors_digest");

@@ -8,6 +8,8 @@
 
 #include "ledger/base/amount.h"
 #include "ledger/base/json.h"
+#include "ledger/carbon/methodology/factor_set.h"
+#include "ledger/carbon/methodology/methodology.h"
 #include "ledger/log/record.h"
 #include "tools/tanji/remote/remote.h"
 #include "tools/tanji/terminal/cli_context.h"
@@ -28,6 +30,8 @@ struct ServedRecord {
     std::string outcome;
     Int128 micrograms = 0;
 };
+// Reads the node's NDJSON reply with the records of a batch.
+std::vector<ServedRecord> parse_records(std::string_view lines, const std::string& batch);
 // All records of the batch in their order. `purpose` goes into the node's access log.
 std::vector<ServedRecord> read_records(
     Remote& remote, const std::string& batch, std::string_view purpose
@@ -76,6 +80,13 @@ struct Recheck {
 // Reads the records and documents of a batch and recomputes it. Needs a token that may read
 // records. `header` is what the provider signed. The caller fills in the sample.
 Recheck recheck(Remote& remote, const std::string& batch, const JsonValue& header);
+// The same for a caller that has read them. Fails as unproven if a record cannot be computed.
+Recheck recheck(
+    std::vector<ServedRecord> stored,
+    const JsonValue& header,
+    const ledger::Methodology& methodology,
+    const ledger::FactorSet& factors
+);
 
 // Prints the sampled records, all records that differ, and the sums.
 void print_recheck(const CliContext& tool, const Recheck& checked);
