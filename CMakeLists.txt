@@ -37,6 +37,8 @@ pkg_check_modules(pugixml REQUIRED IMPORTED_TARGET pugixml)
 pkg_check_modules(zip REQUIRED IMPORTED_TARGET libzip)
 pkg_check_modules(xlsxwriter REQUIRED IMPORTED_TARGET xlsxwriter)
 pkg_check_modules(qrencode REQUIRED IMPORTED_TARGET libqrencode)
+pkg_check_modules(sqlite REQUIRED IMPORTED_TARGET sqlite3)
+pkg_check_modules(pq REQUIRED IMPORTED_TARGET libpq)
 find_package(RocksDB REQUIRED)
 find_package(cereal REQUIRED)
 find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS json url)
@@ -186,8 +188,12 @@ target_compile_options(rocks_store PRIVATE ${tanji_warnings})
 target_include_directories(rocks_store SYSTEM PRIVATE ${ROCKSDB_INCLUDE_DIRS})
 target_link_libraries(rocks_store PUBLIC ledger PRIVATE RocksDB::rocksdb)
 
-tanji_library(api api api/http api/server api/routes)
-target_link_libraries(api PUBLIC ledger anchor Boost::headers OpenSSL::SSL PRIVATE Boost::json Boost::url)
+# The HTTP server without its routes, for the node and the gateway.
+tanji_library(http api/http api/server)
+target_link_libraries(http PUBLIC ledger anchor Boost::headers OpenSSL::SSL PRIVATE Boost::json Boost::url)
+
+tanji_library(api api api/routes)
+target_link_libraries(api PUBLIC http PRIVATE Boost::json Boost::url)
 tanji_embed(api api/openapi.json openapi_json docs/operating.md manual_contents)
 tanji_embed_folder(api api/pages/dist pages)
 tanji_embed_folder(api docs/operating manual)
@@ -337,7 +343,21 @@ tanji_embed(cli ${embedded_maps}
 add_executable(tanji tools/tanji/main.cpp)
 target_link_libraries(tanji PRIVATE cli CLI11::CLI11)
 
-foreach(program tanjid tanjid-demo tanji)
+# What a member runs beside a node, for its users and back ends.
+tanji_library(gateway
+    tools/tanji_gateway tools/tanji_gateway/core tools/tanji_gateway/shop tools/tanji_gateway/wallet
+    tools/tanji_gateway/links tools/tanji_gateway/rides tools/tanji_gateway/verdicts)
+target_link_libraries(gateway
+    PUBLIC cli
+    PRIVATE http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite PkgConfig::pq
+            PkgConfig::systemd Threads::Threads)
+target_compile_options(gateway PRIVATE $<$<CONFIG:Release>:-O1>)
+tanji_embed(gateway tools/tanji_gateway/openapi.json gateway_openapi_json)
+
+add_executable(tanji-gateway tools/tanji_gateway/main.cpp)
+target_link_libraries(tanji-gateway PRIVATE gateway version manual CLI11::CLI11)
+
+foreach(program tanjid tanjid-demo tanji tanji-gateway)
     target_compile_options(${program} PRIVATE ${tanji_warnings})
     target_precompile_headers(${program} REUSE_FROM headers)
 endforeach()

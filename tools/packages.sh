@@ -13,7 +13,7 @@ build_packages=(
     librocksdb-dev libcereal-dev libfmt-dev libspdlog-dev libcli11-dev libtomlplusplus-dev
     prometheus-cpp-dev libsystemd-dev libsecp256k1-dev libcrypto++-dev
     libicu-dev libuchardet-dev libpugixml-dev libzip-dev libqrencode-dev libjemalloc-dev
-    libxlsxwriter-dev libminizip-dev
+    libxlsxwriter-dev libminizip-dev libsqlite3-dev libpq-dev
 )
 deb_packages=(dpkg-dev file)
 simulator_packages=(libgtest-dev libgmock-dev)
@@ -26,7 +26,7 @@ test_packages=(
 story_packages=(
     golang-go golang-golang-x-mod-dev nginx haproxy prometheus 'chromium | chromium-browser' fonts-noto-cjk
     'chromium-headless-shell | chromium-browser'
-    lintian man-db zsh python3-cryptography 'default-jdk-headless | openjdk-17-jdk-headless'
+    lintian man-db zsh python3-cryptography 'default-jdk-headless | openjdk-17-jdk-headless' postgresql
 )
 # What tools/benchmark measures beside Tanji, and what its Go programs are compiled with.
 peer_packages=(postgresql etcd-server golang-go golang-golang-x-net-dev golang-github-jackc-pgx-v4-dev wrk)

@@ -23,8 +23,10 @@ bool is_for_everybody(const Route* route) {
 }
 
 // The value of Access-Control-Allow-Origin, or empty for none.
-std::string_view allowed(const Request& request, std::span<const std::string> origins) {
-    if (is_for_everybody(request.route) || contains(origins, "*")) {
+std::string_view allowed(
+    const Request& request, std::span<const std::string> origins, bool has_public_routes
+) {
+    if ((has_public_routes && is_for_everybody(request.route)) || contains(origins, "*")) {
         return "*";
     }
     const std::string* origin = request.field("origin");
@@ -99,9 +101,12 @@ std::string gzip(std::string_view bytes) {
 }  // namespace
 
 void allow_origin(
-    Response& response, const Request& request, std::span<const std::string> origins
+    Response& response,
+    const Request& request,
+    std::span<const std::string> origins,
+    bool has_public_routes
 ) {
-    const std::string_view site = allowed(request, origins);
+    const std::string_view site = allowed(request, origins, has_public_routes);
     if (site != "*" && !origins.empty()) {
         vary_by_origin(response);
     }

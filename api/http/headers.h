@@ -16,7 +16,12 @@ namespace tanji::api {
 
 // Allows the calling page to read the reply. On open routes this never depends on the request, so
 // that a shared cache can reuse the reply.
-void allow_origin(Response& response, const Request& request, std::span<const std::string> origins);
+void allow_origin(
+    Response& response,
+    const Request& request,
+    std::span<const std::string> origins,
+    bool has_public_routes = true
+);
 
 // Adds the header fields of a reply to a preflight request. `methods` lists the methods of the
 // path, separated by commas.

@@ -34,6 +34,7 @@ enum class BodyRule : std::uint8_t {
     upload,    // an activity batch in one of its two encodings
     json,      // /v1/recompute, /v1/estimate
     witness,   // tlog-witness text
+    fields,    // the gateway's routes: JSON, or nothing
 };
 
 enum class Bucket : std::uint8_t { none, ip, compute };

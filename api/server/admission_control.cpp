@@ -40,6 +40,11 @@ BodyLimit body_limit(BodyRule rule, std::string_view type, const Limits& limits)
             };
         case BodyRule::json:
             return {.bytes = limits.recompute_bytes_max, .type_known = type == "application/json"};
+        case BodyRule::fields:
+            return {
+                .bytes = limits.recompute_bytes_max,
+                .type_known = type.empty() || type == "application/json",
+            };
         case BodyRule::witness:
             return {
                 .bytes = limits.witness_bytes_max,
@@ -313,7 +318,7 @@ void AdmissionControl::complete(Response& response, const Request* request) cons
     if (settings_.admin) {
         return;
     }
-    allow_origin(response, *request, settings_.cors_origins);
+    allow_origin(response, *request, settings_.cors_origins, settings_.has_public_routes);
     ask_to_reconnect(response, *request);
 }
 

@@ -71,6 +71,7 @@ struct AdmissionSettings {
     std::function<bool()> quarantined = [] { return false; };
     // Finds the member that a token belongs to. `bearer` is the text after "Bearer ".
     std::function<Result<Principal>(std::string_view bearer, TimeMs now)> token;
+    bool has_public_routes = true;  // false: `cors_origins` applies to every route
 };
 
 // A request whose head was accepted. Its body is read next.

@@ -1,0 +1,103 @@
+// The gateway's side of the ledger: who it is there, and its requests to nodes. Any thread may call
+// it. It pools the command line's failover client, authenticates with read grants that the
+// gateway's key signs, and waits briefly when a node limits its rate. Its clock follows the
+// ledger's.
+
+#pragma once
+
+#include "ledger/base/crypto.h"
+#include "ledger/base/time.h"
+#include "ledger/log/envelope.h"
+#include "tools/tanji/remote/remote.h"
+#include "tools/tanji_gateway/core/fields.h"
+
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tanji::gateway {
+
+// The response of a node, a peer or another server.
+struct Answer {
+    int status = 0;       // 0: there was none
+    JsonValue json = {};  // null unless the body is one JSON value
+    std::string text = {};
+
+    bool ok() const { return status >= 200 && status < 300; }
+    std::string code() const { return json.text_in("code"); }
+    // The same refusal for the gateway's own caller. No response, or a refusal of the gateway's
+    // credential, is 503.
+    Problem problem() const;
+};
+
+// Unix seconds: this machine's clock, or the ledger's if that is ahead.
+TimeS now();
+// In the ledger's time zone.
+Day day_of(TimeS time);
+inline Day today() {
+    return day_of(now());
+}
+// 32 random hexadecimal digits.
+std::string random_id();
+
+// Whether a member, as GET /v1/members/{member} has it, is active and has the role now.
+bool has_role(const JsonValue& member, std::string_view role);
+
+class NodeClient {
+public:
+    NodeClient(const std::vector<std::string>& urls, const std::string& key_file);
+
+    // Learns the ledger and the key's owner. Throws CliError unless the ledger has rules 4 and the
+    // key is a valid service or till key.
+    void connect();
+
+    // These are known after connect().
+    const tools::LedgerInfo& ledger() const { return ledger_; }
+    const std::string& member() const { return member_; }
+    bool is_till() const { return is_till_; }
+    bool may_sign(std::string_view type) const;
+
+    const SigningKey& key() const { return key_; }
+    // For code of the command line: quiet, with the nodes and the key file.
+    const tools::CliContext& tool() const { return tool_; }
+    // Authorization and Tanji-Purpose. It is valid for five minutes at least.
+    tools::Fields credential();
+
+    // These return any status. `fields` are added to the credential, or replace its purpose.
+    Answer get(std::string_view target, const tools::Fields& fields = {});
+    // A body of several lines is sent as NDJSON.
+    Answer post(std::string_view target, std::string_view body);
+    // The body of a successful GET. Otherwise throws its problem().
+    JsonValue read(std::string_view target);
+    // Calls `take` for each element of a list, page by page.
+    void each(const std::string& target, const std::function<void(const JsonValue&)>& take);
+
+    // A signed command as an envelope, valid for `command_seconds`. `id` is 32 hexadecimal digits.
+    std::string command(
+        std::string_view id, std::string_view type, std::uint64_t version, const Json& body
+    ) const;
+    // Adds the gateway's signature to an envelope of any payload type.
+    std::string sign(ledger::Envelope envelope) const;
+
+    TimeS command_seconds = 120;
+
+private:
+    Answer ask(const std::function<tools::Reply(tools::Remote&)>& request);
+
+    tools::CliContext tool_;
+    SigningKey key_;
+    tools::LedgerInfo ledger_;
+    std::string member_;
+    bool is_till_ = false;
+    std::vector<std::string> types_;
+
+    std::mutex mutex_;  // guards what follows
+    std::vector<std::unique_ptr<tools::Remote>> idle_;
+    std::string grant_;
+    TimeS granted_at_ = 0;
+};
+
+}  // namespace tanji::gateway

@@ -1,0 +1,5 @@
+// The entry point of `tanji-gateway`.
+
+int main() {
+    return 2;
+}
