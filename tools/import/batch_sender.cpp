@@ -25,15 +25,6 @@ namespace {
 constexpr std::string_view crowd_too_small = "crowd_too_small";
 constexpr std::string_view command_expired = "command_expired";
 
-void draw_salts(std::vector<ledger::Record>& records) {
-    const Bytes drawn = random_bytes(records.size() * Salt::length);
-    std::size_t at = 0;
-    for (ledger::Record& record : records) {
-        record.salt = *Salt::from(ByteView(drawn).substr(at, Salt::length));
-        at += Salt::length;
-    }
-}
-
 // Records with their earlier tags, in the order of the file, each tag once.
 using Candidates = std::span<const EarlierRecord* const>;
 
@@ -75,6 +66,15 @@ void restore_with(BatchDraft& draft, const Ask& ask) {
 }
 
 }  // namespace
+
+void draw_salts(std::vector<ledger::Record>& records) {
+    const Bytes drawn = random_bytes(records.size() * Salt::length);
+    std::size_t at = 0;
+    for (ledger::Record& record : records) {
+        record.salt = *Salt::from(ByteView(drawn).substr(at, Salt::length));
+        at += Salt::length;
+    }
+}
 
 // The request that an interrupted run prepared or sent, if it was for the same batch.
 std::optional<OutboxEntry> BatchSender::interrupted_entry(
@@ -435,7 +435,9 @@ bool ClosedAccounts::search(std::vector<ImportedRecord> records, const CountInel
             open.emplace_back((begin + end) / 2, end);
         }
     }
-    save_file(file_, fmt::format("{}\n", fmt::join(digests_, "\n")), true);
+    if (!file_.empty()) {
+        save_file(file_, fmt::format("{}\n", fmt::join(digests_, "\n")), true);
+    }
     return true;
 }
 

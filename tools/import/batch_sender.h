@@ -35,6 +35,7 @@ public:
     using CountIneligible =
         std::function<std::optional<std::uint64_t>(const std::vector<ImportedRecord>&)>;
 
+    ClosedAccounts() = default;  // keeps no file
     explicit ClosedAccounts(const LedgerInfo& facts);
 
     bool has(const UserId& account) const;
@@ -45,6 +46,9 @@ private:
     std::filesystem::path file_;
     std::set<std::string> digests_;
 };
+
+// Gives each record a random salt.
+void draw_salts(std::vector<ledger::Record>& records);
 
 // How many people a batch needs: more than one only under rules 3.
 std::uint64_t min_people(const ImportSetup& setup);

@@ -19,59 +19,6 @@ using table::ParsedTime;
 
 namespace {
 
-// Takes the grid of a row from its region, and doubts a row that names another one.
-class RegionGrids {
-public:
-    explicit RegionGrids(const ImportRules& rules)
-        : region_(rules.region),
-          keys_(rules.methodology->keys),
-          key_(static_cast<std::size_t>(std::ranges::find_if(keys_, is_grid_key) - keys_.begin())) {
-    }
-
-    // Rejects a row if neither the map nor its region says the grid.
-    void settle(ReadRow& read) {
-        auto* const row = std::get_if<SourceRow>(&read);
-        if (row == nullptr || key_ == keys_.size()) {
-            return;
-        }
-        const auto [known, is_new] = grids_.try_emplace(row->region);
-        auto& [region, grid] = known->second;
-        if (is_new) {
-            region = find_region(row->region, region_).value_or(region_);
-            grid = find_grid(region);
-        }
-        const std::vector<std::string>& values = keys_[key_].values;
-        const auto place = std::ranges::find(values, grid);
-        std::uint16_t& key = row->keys[key_];
-        if (key != grid_of_region) {
-            if (!grid.empty() && values[key] != grid) {
-                row->doubt =
-                    tr("the row counts with the grid {}, but the region {} lies in the grid {}",
-                       values[key],
-                       region,
-                       grid);
-            }
-        } else if (place != values.end()) {
-            key = static_cast<std::uint16_t>(place - values.begin());
-        } else {
-            read = RejectedRow{
-                row->line,
-                "key_unknown",
-                tr("the region {} does not lie in one grid: name the province or city with "
-                   "--region, or write keys.{} into the map",
-                   region,
-                   keys_[key_].name)
-            };
-        }
-    }
-
-private:
-    const std::string& region_;
-    const std::vector<ledger::Key>& keys_;
-    std::size_t key_;
-    std::map<std::string, std::pair<std::string, std::string>> grids_;  // code and grid, by name
-};
-
 // Whether an event of the last 750,000 rows had this number, but no row with it had this content.
 bool differs_from_earlier(SeenTags& recent, const ledger::Record& record) {
     const bool is_new = recent.insert(record.tag);
@@ -125,6 +72,47 @@ CliError file_is_too_old(const ledger::Methodology& methodology, Day newest) {
 }
 
 }  // namespace
+
+RegionGrids::RegionGrids(const ImportRules& rules)
+    : region_(rules.region),
+      keys_(rules.methodology->keys),
+      key_(static_cast<std::size_t>(std::ranges::find_if(keys_, is_grid_key) - keys_.begin())) {}
+
+void RegionGrids::settle(ReadRow& read) {
+    auto* const row = std::get_if<SourceRow>(&read);
+    if (row == nullptr || key_ == keys_.size()) {
+        return;
+    }
+    const auto [known, is_new] = grids_.try_emplace(row->region);
+    auto& [region, grid] = known->second;
+    if (is_new) {
+        region = find_region(row->region, region_).value_or(region_);
+        grid = find_grid(region);
+    }
+    const std::vector<std::string>& values = keys_[key_].values;
+    const auto place = std::ranges::find(values, grid);
+    std::uint16_t& key = row->keys[key_];
+    if (key != grid_of_region) {
+        if (!grid.empty() && values[key] != grid) {
+            row->doubt =
+                tr("the row counts with the grid {}, but the region {} lies in the grid {}",
+                   values[key],
+                   region,
+                   grid);
+        }
+    } else if (place != values.end()) {
+        key = static_cast<std::uint16_t>(place - values.begin());
+    } else {
+        read = RejectedRow{
+            row->line,
+            "key_unknown",
+            tr("the region {} does not lie in one grid: name the province or city with "
+               "--region, or write keys.{} into the map",
+               region,
+               keys_[key_].name)
+        };
+    }
+}
 
 ImportRows::ImportRows(const CliContext& tool, const ImportOptions& options, ImportSetup& setup)
     : tool_(tool),

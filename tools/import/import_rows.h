@@ -18,7 +18,10 @@
 #include <cstdint>
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <optional>
+#include <string>
+#include <utility>
 #include <vector>
 
 namespace tanji::tools {
@@ -27,6 +30,22 @@ namespace tanji::tools {
 struct RowHandler {
     std::function<void(const ImportedRecord&, const SourceRow&)> take;
     std::function<void(std::uint32_t file, const RejectedRow&)> reject;
+};
+
+// Takes the grid of a row from its region, and doubts a row that names another one.
+class RegionGrids {
+public:
+    // REQUIRES: the rules outlive this object.
+    explicit RegionGrids(const ImportRules& rules);
+
+    // Rejects a row if neither the map nor its region says the grid.
+    void settle(ReadRow& read);
+
+private:
+    const std::string& region_;
+    const std::vector<ledger::Key>& keys_;
+    std::size_t key_;
+    std::map<std::string, std::pair<std::string, std::string>> grids_;  // code and grid, by name
 };
 
 // The rows of all files of an import.

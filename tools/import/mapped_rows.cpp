@@ -195,6 +195,7 @@ MappedRows::MappedRows(const table::Table& table, TableMapPtr map, const ReadOpt
     : table_(table),
       map_(std::move(map)),
       columns_(table, *map_, options.taken_back),
+      cancellations_(options.cancellations && !map_->gates),
       rows_(table.rows()) {}
 
 void MappedRows::restart() {
@@ -209,7 +210,7 @@ bool MappedRows::next(ReadRow& row) {
                 reject(row_, "malformed", "{}", row_.read_error);
             }
             columns_.wanted.check_credit(row_);
-            if (auto made = columns_.wanted.take(row_) ? read(row_) : std::nullopt) {
+            if (auto made = columns_.wanted.take(row_) ? read(row_) : read_cancelled()) {
                 row = *std::move(made);
                 return true;
             }
@@ -219,6 +220,26 @@ bool MappedRows::next(ReadRow& row) {
         }
     }
     return false;
+}
+
+// Its amounts are not read, because they are often empty or zero.
+std::optional<SourceRow> MappedRows::read_cancelled() {
+    if (!cancellations_ || !columns_.wanted.cancels(row_)) {
+        return std::nullopt;
+    }
+    SourceRow made;
+    made.line = row_.line;
+    made.is_cancelled = true;
+    try {
+        made.subject = columns_.names.account(row_);
+        const Span span = columns_.times.read(row_, made.subject, columns_.amounts.numbers());
+        made.start = span.start;
+        made.end = span.end;
+        columns_.names.describe(row_, made);
+    } catch (const RejectedRow&) {
+        return std::nullopt;  // an order that was cancelled before it began
+    }
+    return made;
 }
 
 void MappedRows::read_inputs(

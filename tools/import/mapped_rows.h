@@ -56,6 +56,9 @@ protected:
     MappedColumns columns_;
 
 private:
+    std::optional<SourceRow> read_cancelled();
+
+    bool cancellations_;
     table::RowsPtr rows_;
     table::Row row_;
 };

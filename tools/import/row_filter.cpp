@@ -190,6 +190,12 @@ bool RowSelector::has(const Row& row) const {
            !(id_ && taken_back_->is_reversed(cell(id_, row))) && failed(filters_, row) == nullptr;
 }
 
+bool RowSelector::cancels(const Row& row) const {
+    const Filter* const filter = failed(filters_, row);
+    return filter != nullptr ? is_cancelled(cell(filter->column_index, row))
+                             : id_ && taken_back_->is_reversed(cell(id_, row));
+}
+
 bool RowSelector::take(const Row& row) {
     if (has(row)) {
         return true;

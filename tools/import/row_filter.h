@@ -67,7 +67,9 @@ public:
     Message words() const;
 
     bool has(const table::Row& row) const;
-    // The same, and counts the row if the map leaves it out.
+    // Whether the row is left out because it was reversed, or for a status such as `cancelled`.
+    bool cancels(const table::Row& row) const;
+    // Like has(), and counts the row if the map leaves it out.
     bool take(const table::Row& row);
     // Counts a row that is left out for its value in a column. A second pass counts nothing again.
     void leave_out(const table::Row& row, std::string_view column, std::string_view value);

@@ -39,6 +39,7 @@ struct SourceRow {
     std::string evidence;             // a file that proves the activity
     Message doubt;                    // why the row needs review, or empty
     bool is_reused = false;           // an earlier row has its number, but says something else
+    bool is_cancelled = false;        // only with ReadOptions::cancellations
 };
 
 // A row without a record, and the reason: a code for programs and a message for people.
@@ -93,6 +94,9 @@ class ReversedIds;
 struct ReadOptions {
     std::shared_ptr<MeterDays> meter_days = {};    // what meters used on each day
     std::shared_ptr<ReversedIds> taken_back = {};  // the reversals of all files
+    // Also yields the rows that are reversed, or left out for a status such as `cancelled`. Not for
+    // gates and meters.
+    bool cancellations = false;
 };
 
 // Reads any table that the map describes. Refuses with a question what the file leaves open.

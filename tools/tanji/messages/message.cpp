@@ -31,7 +31,33 @@ std::string_view translation_of(std::string_view context, std::string_view engli
     return found == index.end() || english.empty() ? "" : found->second;
 }
 
+thread_local const std::string* known_values = nullptr;  // see RedactedValues
+
+std::string format_redacted(fmt::string_view pattern, fmt::format_args values) {
+    if (known_values == nullptr) {
+        return fmt::vformat(pattern, values);
+    }
+    std::vector<fmt::format_args::format_arg> shown;
+    const fmt::string_view dots = "…";
+    const auto hidden = fmt::make_format_args(dots);
+    for (int i = 0; values.get(i); ++i) {
+        const auto value = values.get(i);
+        const auto is_number = []<typename Value>(Value) { return std::is_arithmetic_v<Value>; };
+        const bool stays = fmt::visit_format_arg(is_number, value) ||
+                           known_values->contains(fmt::vformat("{}", {&value, 1}));
+        shown.push_back(stays ? value : fmt::format_args(hidden).get(0));
+    }
+    return fmt::vformat(pattern, {shown.data(), static_cast<int>(shown.size())});
+}
+
 }  // namespace
+
+RedactedValues::RedactedValues(const std::string& known)
+    : before_(std::exchange(known_values, &known)) {}
+
+RedactedValues::~RedactedValues() {
+    known_values = before_;
+}
 
 Message& Message::operator+=(const Message& more) {
     if (!chinese.empty() || !more.chinese.empty()) {
@@ -46,8 +72,8 @@ Message detail::format_both(
 ) {
     // A pattern without an entry can still have translated values.
     const std::string_view entry = translation_of(context, {pattern.data(), pattern.size()});
-    std::string english = fmt::vformat(pattern, en);
-    std::string chinese = fmt::vformat(entry.empty() ? pattern : entry, zh);
+    std::string english = format_redacted(pattern, en);
+    std::string chinese = format_redacted(entry.empty() ? pattern : entry, zh);
     return {english, chinese == english ? "" : std::move(chinese)};
 }
 

@@ -73,6 +73,20 @@ Message tr(Pattern<Values...> pattern, const Values&... values) {
     return tr_in("", pattern, values...);
 }
 
+// While this object exists, tr() on its thread writes `…` for each text value that `known` does not
+// contain. Numbers stay. So a message about a file can name the cause without quoting a cell.
+class RedactedValues {
+public:
+    // REQUIRES: `known` outlives this object.
+    explicit RedactedValues(const std::string& known);
+    RedactedValues(const RedactedValues&) = delete;
+    RedactedValues& operator=(const RedactedValues&) = delete;
+    ~RedactedValues();
+
+private:
+    const std::string* before_;
+};
+
 // A text that is only known at run time, such as a state, with its translation if it has one.
 Message look_up(std::string_view english, std::string_view context = {});
 // The same for the cells of a row, in one language.
