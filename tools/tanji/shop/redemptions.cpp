@@ -273,17 +273,6 @@ bool refund_by_units(std::uint64_t rules) {
     return ledger::is_known_command("redemption.refund", 2, rules);
 }
 
-// The units that this refund pays for, together with the fractions left by earlier ones.
-std::uint64_t refunded_units(const JsonValue& sale, Amount points) {
-    const std::uint64_t quantity = number_of(sale, "quantity");
-    const Amount confirmed = std::max<Amount>(1, amount_of(sale, "confirmed"));
-    const Int128 before = amount_of(sale, "refunded");
-    const Int128 units = (before + points) * quantity / confirmed - before * quantity / confirmed;
-    return static_cast<std::uint64_t>(
-        std::min<Int128>(units, quantity - number_of(sale, "returned"))
-    );
-}
-
 // Says what the cashier may not expect of this refund. Returns whether it deserves a question.
 // `returned` is set if the refund names its units.
 bool warn_of_refund(
@@ -426,6 +415,16 @@ void register_refund_redemption(Group& top) {
 }
 
 }  // namespace
+
+std::uint64_t refunded_units(const JsonValue& sale, Amount points) {
+    const std::uint64_t quantity = number_of(sale, "quantity");
+    const Amount confirmed = std::max<Amount>(1, amount_of(sale, "confirmed"));
+    const Int128 before = amount_of(sale, "refunded");
+    const Int128 units = (before + points) * quantity / confirmed - before * quantity / confirmed;
+    return static_cast<std::uint64_t>(
+        std::min<Int128>(units, quantity - number_of(sale, "returned"))
+    );
+}
 
 void confirm_redemption(CliContext& tool, const ConfirmOptions& options) {
     check_id(options.redemption);

@@ -7,6 +7,7 @@
 
 #include "tools/tanji/command/sending.h"
 
+#include <cstdint>
 #include <string>
 
 namespace tanji::tools {
@@ -19,5 +20,9 @@ struct ConfirmOptions {
 };
 // Sells as in the first release, where the shop gave each sale a voucher.
 void confirm_redemption(CliContext& tool, const ConfirmOptions& options);
+
+// The units that a refund pays for, together with the fractions left by earlier ones. `sale` is the
+// redemption as a node shows it.
+std::uint64_t refunded_units(const JsonValue& sale, Amount points);
 
 }  // namespace tanji::tools
