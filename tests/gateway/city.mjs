@@ -1,0 +1,30 @@
+// The city that all tests of the gateway share: one ledger, five gateways, and the services around them.
+// Importing this file founds it. Tests run one after the other, each with people and cards of its own.
+import { Gateway } from './gateway.mjs';
+import { ledger } from './ledger.mjs';
+import { env, folder, gatewayProgram, isPostgres, port, programs, root, stopAll } from './machine.mjs';
+import { members } from './settings.mjs';
+import { resetStandIns } from './stand_ins.mjs';
+
+export { Proxy, request, serve, until } from './http.mjs';
+export { base64, envelopeOf, fresh, keyIn, keyOf, launch, run, sdk, sha256 } from './machine.mjs';
+export { consentText, policyText } from './settings.mjs';
+export { chat, hooks, openId, weChat } from './stand_ins.mjs';
+
+export const gateways = {};
+for (const [member, parts] of Object.entries(members)) gateways[member] = await Gateway.create(member, parts);
+const urls = Object.fromEntries(Object.values(gateways).map(({ member, url }) => [member, url]));
+for (const [member, { settings }] of Object.entries(members)) gateways[member].configure(settings(urls));
+export const { wallet, metro, bike, verifier, shop } = gateways;
+await ledger.tanji(['key', 'draw', '--draw-key', verifier.keyFile], { by: 'verifier' });
+
+export const city = {
+  ...ledger,
+  ...{ env, folder, gatewayProgram, isPostgres, port, programs, root, stop: stopAll },
+
+  /** Undoes what a test changed in settings, proxies and stand-ins, and restarts the gateways that it stopped. */
+  async reset() {
+    resetStandIns();
+    await Promise.all(Object.values(gateways).map((gateway) => gateway.reset()));
+  },
+};

@@ -1,0 +1,92 @@
+// The database of one gateway, from outside: a SQLite file, or a database of a PostgreSQL server that runs
+// in the city's folder.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import fs from 'node:fs';
+import { until } from './http.mjs';
+import { folder, fresh, isAlive, isPostgres, launch, port, run } from './machine.mjs';
+
+/** These programs keep the real clock. */
+const env = { PATH: process.env.PATH, LC_ALL: 'C.UTF-8' };
+
+const sqliteScript = `
+import json, sqlite3, sys
+task, file, *other = sys.argv[1:]
+database = sqlite3.connect(file, timeout=120, isolation_level=None)
+database.row_factory = sqlite3.Row
+if task == "sql":
+    print(json.dumps([dict(row) for row in database.execute(sys.stdin.read())], default=bytes.hex))
+elif task == "dump":
+    print("\\n".join(database.iterdump()))
+else:
+    database.backup(sqlite3.connect(other[0]))
+`;
+
+function sqlite(file) {
+  const python = (task, more = [], input = '') => run('python3', ['-I', '-S', '-c', sqliteScript, task, file, ...more], { env, input });
+  const clear = () => ['', '-wal', '-shm'].forEach((end) => fs.rmSync(file + end, { force: true }));
+  return {
+    address: file,
+    sql: async (text) => JSON.parse(await python('sql', [], text)),
+    dump: () => python('dump'),
+    clear,
+    async backup() {
+      const copy = `${folder}/backup-${fresh()}`;
+      await python('backup', [copy]);
+      return copy;
+    },
+    restore(copy) {
+      clear();
+      fs.copyFileSync(copy, file);
+      fs.chmodSync(file, 0o600);
+    },
+  };
+}
+
+/** Returns the server's address without a database. PostgreSQL refuses to run as root. */
+async function startPostgres(bin) {
+  const idOf = (flag) => Number(execFileSync('id', [flag, 'postgres']));
+  const user = process.getuid() === 0 ? { uid: idOf('-u'), gid: idOf('-g') } : {};
+  const [data, at] = [`${folder}/postgresql`, port()];
+  fs.mkdirSync(data, { mode: 0o700 });
+  if (user.uid) {
+    fs.chmodSync(folder, 0o711);
+    fs.chownSync(data, user.uid, user.gid);
+  }
+  const options = { ...user, env, cwd: data };
+  await run(`${bin}/initdb`, ['-D', data, '-U', 'tanji', '-A', 'trust', '-E', 'UTF8', '--no-sync'], options);
+  const settings = ['listen_addresses=127.0.0.1', 'unix_socket_directories=', 'max_connections=400', 'shared_buffers=32MB'];
+  if (!process.env.TANJI_FSYNC) settings.push('fsync=off');
+  const words = ['-D', data, '-p', at, ...settings.flatMap((each) => ['-c', each])];
+  const server = launch(`${bin}/postgres`, words, { ...options, log: `${folder}/postgresql.log`, lastSignal: 'SIGQUIT' });
+  await until(() => {
+    assert.ok(isAlive(server), server.output);
+    return server.output.includes('ready to accept connections');
+  });
+  return `postgresql://tanji@127.0.0.1:${at}`;
+}
+
+const bin = process.env.TANJI_POSTGRESQL;
+const server = isPostgres && (await startPostgres(bin));
+
+async function postgres(name) {
+  const psql = (database, input) => run(`${bin}/psql`, ['-XAtq', '-v', 'ON_ERROR_STOP=1', `${server}/${database}`], { env, input });
+  const dump = () => run(`${bin}/pg_dump`, [`${server}/${name}`], { env });
+  const clear = () => psql('postgres', `DROP DATABASE ${name} WITH (FORCE); CREATE DATABASE ${name};`);
+  await psql('postgres', `CREATE DATABASE ${name};`);
+  return {
+    ...{ address: `${server}/${name}`, dump, clear, backup: dump },
+    async sql(text) {
+      const hasRows = /^\s*(SELECT|WITH)\b|\bRETURNING\b/i.test(text);
+      const output = await psql(name, hasRows ? `WITH found AS (${text}) SELECT json_agg(found) FROM found` : text);
+      return (hasRows && output.trim() && JSON.parse(output)) || [];
+    },
+    async restore(script) {
+      await clear();
+      await psql(name, script);
+    },
+  };
+}
+
+/** {address, sql(text), dump(), backup(), restore(backup), clear()} */
+export const databaseOf = (name) => (isPostgres ? postgres(name) : sqlite(`${folder}/${name}/gateway.sqlite`));

@@ -1,0 +1,126 @@
+// People of the test city, with the real SDK on their phones, and their cards and rides.
+import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
+import fs from 'node:fs';
+import { base64, city, envelopeOf, fresh, gateways, keyOf, policyText, request, sdk, sha256, verifier, wallet, weChat } from './city.mjs';
+
+async function overHttp(method, url, headers, body) {
+  const reply = await request(url, { method, headers: Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value])), body });
+  if (!reply.status) throw new Error(`no answer from ${url}`);
+  return { status: reply.status, date: reply.headers.date, body: reply.text };
+}
+
+export const freshCard = () => `68${randomBytes(6).readUIntBE(0, 6)}`.padEnd(17, '0');
+export const ticketFor = async (provider, card, more = {}) => (await gateways[provider].ok('/v1/link-tickets', { card, ...more })).ticket;
+
+/** A phone with a new key, and without login or account. `surroundings` go to the SDK's `open`. */
+export async function phone(surroundings = {}) {
+  let stored;
+  const store = { get: () => stored, set: (text) => void (stored = text) };
+  const me = {
+    ...{ openid: `o${fresh()}`, cards: {}, links: {} },
+    wallet: await sdk.open({ nodes: [city.url], policy: city.policy, request: overHttp, random: randomBytes, store, ...surroundings }),
+
+    get account() {
+      return me.wallet.account();
+    },
+
+    async logIn(openid = me.openid) {
+      const reply = await wallet.post('/v1/logins', { login: 'wechat', code: weChat.code(openid) }, { as: null });
+      if (reply.status === 200) Object.assign(me, { openid, login: reply.body, token: reply.body.token });
+      return reply;
+    },
+
+    /** A request to /v1/me and below. Logs in again if the clock has moved past the token's end. */
+    async ask(path = '', body) {
+      if (me.token && me.token === me.login?.token && me.login.expires_at * 1000 < Date.now() + 60_000) await me.logIn();
+      return wallet.call(body === undefined ? 'GET' : 'POST', `/v1/me${path}`, body, { as: null, bearer: me.token });
+    },
+
+    /** The SDK's cosigner. `answer` keeps the gateway's reply. */
+    async cosign(envelope, more = {}) {
+      const isOpening = JSON.parse(Buffer.from(JSON.parse(envelope).payload, 'base64')).type === 'account.open';
+      const accepted = isOpening && { policy: sha256(policyText), over_14: true };
+      me.answer = await me.ask('/cosign', { envelope: JSON.parse(envelope), ...accepted, ...more });
+      return me.answer.text;
+    },
+
+    create: (more) => me.wallet.create((envelope) => me.cosign(envelope, more)),
+
+    /** The signed consent to what the preview shows, with `changes`. */
+    async consent(ticket, changes = {}) {
+      const { terms = sha256(''), first_day = null } = (await me.ask('/links/preview', { ticket })).body;
+      const what = { do: 'link', ledger: city.ledger, to: ticket.split('.')[0], ticket, account: me.account, terms, first_day };
+      return envelopeOf(me.key, 'application/vnd.tanji.link+json', { ...what, key: base64(me.key.publicKey), ...changes });
+    },
+
+    async link(provider, card = freshCard(), ticketFields) {
+      const reply = await me.ask('/links', await me.consent(await ticketFor(provider, card, ticketFields)));
+      if (reply.status === 200) [me.cards[provider], me.links[provider]] = [card, reply.body.id];
+      return reply;
+    },
+
+    points: async () => Number((await me.wallet.home()).points.find((each) => each.programme === 'green-points')?.available ?? 0),
+    buy: async (offer = 'shop.coffee', quantity = 1) => me.wallet.buy(await city.get(`/v1/offers/${offer}`), quantity),
+  };
+  me.key = keyOf(Buffer.from(JSON.parse(stored).seed, 'hex'));
+  return me;
+}
+
+/** Has logged in by WeChat, opened an account, and linked one new card of each provider in `cards`. */
+export async function person({ cards = ['metro'], openid, points = 0 } = {}) {
+  const me = await phone();
+  const succeeds = (reply) => assert.equal(reply.status, 200, reply.text);
+  succeeds(await me.logIn(openid));
+  await me.create().catch((refusal) => assert.fail(`${refusal.message}: ${me.answer?.text}`));
+  for (const provider of cards) succeeds(await me.link(provider));
+  if (points) await grantPoints([me.account], points);
+  return me;
+}
+
+export async function people(count, { points = 0, ...options } = {}) {
+  const all = [];
+  while (all.length < count) {
+    all.push(...(await Promise.all(Array.from({ length: Math.min(8, count - all.length) }, () => person(options)))));
+  }
+  if (points) await grantPoints(all.map((each) => each.account), points);
+  return all;
+}
+
+/** A ride of 25 minutes, for POST /v1/rides. */
+export function ride(card, distance_m, end = Date.now()) {
+  const text = (ms) => new Date(ms).toISOString().replace(/\.\d+/, '');
+  return { card, number: fresh(), start: text(end - 1_500_000), end: text(end), distance_m };
+}
+
+export const report = (provider, rides) => gateways[provider].ok('/v1/rides', { rides });
+
+/** The provider sends its rides, the verifier attests them, and provider and operator learn the result. */
+export async function settle(provider = 'metro') {
+  for (const gateway of [gateways[provider], verifier, gateways[provider], wallet]) {
+    assert.deepEqual(await gateway.runJobs(), [], `${gateway.member}: ${gateway.log().slice(-2000)}`);
+  }
+}
+
+/** Issues one metro ride to each account (12,000 m give 560 points) with `tanji`, and with no gateway. */
+export async function grant(accounts, metres) {
+  const file = `${city.folder}/${fresh()}.csv`;
+  const rows = accounts.map((account) => Object.values(ride(account, metres)).join());
+  fs.writeFileSync(file, ['card,number,start,end,distance_m', ...rows, ''].join('\n'));
+  const keys = fs.readdirSync(city.eventKeys).flatMap((name) => ['--event-key', `${city.eventKeys}/${name}`]);
+  const { next } = await city.get('/v1/events?after=now');
+  await city.tanji(['import', file, '--map', `${gateways.metro.folder}/map.toml`, '--programme', 'green-points', ...keys], { by: 'metro' });
+  const { events } = await city.get(`/v1/events?types=activity.submit&after=${next}`);
+  for (const { command: batch } of events) {
+    const words = ['attest', batch, '--accept', '--method', 'all', '--until', 'certified', '--token-file', city.tokenFile('verifier')];
+    // The verifier's gateway may be faster.
+    const output = await city.tanji(words, { by: 'verifier', status: null });
+    assert.equal((await city.get(`/v1/activities/${batch}`)).state, 'issued', output);
+  }
+}
+
+/** At least so many points for each account. */
+export function grantPoints(accounts, points) {
+  const rides = Math.ceil(points / 7000);
+  return grant(Array(rides).fill(accounts).flat(), Math.ceil(points / rides / 0.0467) + 22);
+}

@@ -1,0 +1,152 @@
+// The services around the gateways. The OpenID provider and the verification of webhooks are the real
+// libraries. WeChat's code2Session and a WeCom group robot are stand-ins, written from their documentation.
+import assert from 'node:assert/strict';
+import { generateKeyPairSync, randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { Webhook } from 'standardwebhooks';
+import { Proxy, request, serve } from './http.mjs';
+import { fresh, port } from './machine.mjs';
+
+const outsidePort = port();
+const outside = `http://127.0.0.1:${outsidePort}`;
+const json = (body) => ({ status: 200, body });
+
+export const hooks = {
+  secret: `whsec_${randomBytes(32).toString('base64')}`,
+  /** Every request: {member, id, headers, text, status}. */
+  attempts: [],
+  /** `(attempt) => status`, or `{status, headers}`. */
+  answer: null,
+  url: (member) => `${outside}/hook/${member}`,
+
+  /** The events that were verified and accepted, each once. */
+  of(member, type) {
+    const accepted = hooks.attempts.filter((each) => each.member === member && each.status >= 200 && each.status < 300);
+    const events = new Map(accepted.map(({ id, headers, text }) => [id, { id, headers, ...JSON.parse(text) }]));
+    return [...events.values()].filter((event) => !type || event.type === type);
+  },
+};
+
+async function receiveHook(member, { headers, text }) {
+  const attempt = { member, id: headers['webhook-id'], headers, text };
+  let answer = 401;
+  try {
+    new Webhook(hooks.secret).verify(text, headers);
+    answer = (await hooks.answer?.(attempt)) ?? 204;
+  } catch (fault) {
+    attempt.fault = fault.message;
+  }
+  const reply = typeof answer === 'number' ? { status: answer } : answer;
+  hooks.attempts.push({ ...attempt, status: reply.status });
+  return reply;
+}
+
+export const chat = {
+  lines: [],
+  errcode: 0,
+  key: fresh(),
+  url: (member) => `${outside}/chat/${member}?key=${chat.key}`,
+  of: (member) => chat.lines.filter((line) => line.member === member).map((line) => line.text),
+};
+
+/** The robot answers 200 also when it refuses. */
+function receiveChat(member, query, { method, text }) {
+  let message;
+  try {
+    message = JSON.parse(text);
+  } catch {
+    return json({ errcode: 47001, errmsg: 'data format error' });
+  }
+  const content = message.text?.content;
+  if (chat.errcode) return json({ errcode: chat.errcode, errmsg: 'refused' });
+  if (method !== 'POST' || query.get('key') !== chat.key) return json({ errcode: 93000, errmsg: 'invalid webhook url' });
+  if (message.msgtype !== 'text') return json({ errcode: 40008, errmsg: 'invalid message type' });
+  if (typeof content !== 'string' || !content) return json({ errcode: 44004, errmsg: 'empty content' });
+  if (Buffer.byteLength(content) > 2048) return json({ errcode: 45002, errmsg: 'content size out of limit' });
+  chat.lines.push({ member, text: content });
+  return json({ errcode: 0, errmsg: 'ok' });
+}
+
+const weChatCodes = new Map();
+export const weChat = {
+  ...{ url: outside, appid: 'wx0123456789abcdef', secret: fresh(), errcode: 0 },
+  sessionKey: randomBytes(16).toString('base64'),
+
+  /** What `wx.login` gives: valid once, for five minutes. */
+  code(openid) {
+    const code = fresh();
+    weChatCodes.set(code, { openid, end: Date.now() + 300_000 });
+    return code;
+  },
+};
+
+function codeToSession(query) {
+  const refusal = (errcode) => json({ errcode, errmsg: 'refused' });
+  if (query.get('appid') !== weChat.appid) return refusal(40013);
+  if (query.get('secret') !== weChat.secret) return refusal(40125);
+  if (query.get('grant_type') !== 'authorization_code') return refusal(40002);
+  if (weChat.errcode) return refusal(weChat.errcode);
+  const login = weChatCodes.get(query.get('js_code'));
+  weChatCodes.delete(query.get('js_code'));
+  return login && login.end > Date.now() ? json({ openid: login.openid, session_key: weChat.sessionKey }) : refusal(40029);
+}
+
+await serve(outsidePort, (asked) => {
+  const { pathname, searchParams } = new URL(asked.path, outside);
+  const [, service, member] = pathname.split('/');
+  if (service === 'hook') return receiveHook(member, asked);
+  if (service === 'chat') return receiveChat(member, searchParams, asked);
+  if (pathname === '/sns/jscode2session' && asked.method === 'GET') return codeToSession(searchParams);
+  return { status: 404 };
+});
+
+// --- OpenID Connect: started at its first use, because loading it takes a second ---
+
+const providerPort = port();
+let provider;
+
+async function startProvider() {
+  const { default: Provider } = await import('oidc-provider');
+  const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
+  const { client, secret, redirect, otherRedirects } = openId;
+  const seconds = Object.fromEntries(['AccessToken', 'Grant', 'IdToken', 'Interaction', 'Session'].map((name) => [name, 3600]));
+  const made = new Provider(openId.issuer, {
+    clients: [{ client_id: client, client_secret: secret, redirect_uris: [redirect, ...otherRedirects] }],
+    findAccount: (_context, accountId) => ({ accountId, claims: () => ({ sub: accountId }) }),
+    ...{ jwks: { keys: [privateKey.export({ format: 'jwk' })] }, cookies: { keys: [fresh()] }, ttl: seconds },
+  });
+  await once(made.listen(providerPort, '127.0.0.1').unref(), 'listening');
+  return `http://127.0.0.1:${providerPort}`;
+}
+
+const proxy = await Proxy.start(port(), () => (provider ??= startProvider()));
+
+export const openId = {
+  ...{ proxy, issuer: proxy.url, client: 'wallet', secret: fresh() },
+  ...{ origin: outside, redirect: `${outside}/back`, otherRedirects: [] },
+
+  /** Acts as the browser of `user`, from the authorisation URL on. Returns the URL to which it is sent back. */
+  async authorize(start, user, cookies = {}) {
+    const visit = async (url, form) => {
+      const headers = { cookie: Object.values(cookies).join('; '), 'content-type': 'application/x-www-form-urlencoded' };
+      const reply = await request(url, { headers, body: form && `${new URLSearchParams(form)}` });
+      for (const line of reply.headers['set-cookie'] ?? []) cookies[line.split('=')[0]] = line.split(';')[0];
+      return reply;
+    };
+    let url = start;
+    while (url.startsWith(`${openId.issuer}/`)) {
+      let reply = await visit(url);
+      const prompt = /name="prompt" value="(\w+)"/.exec(reply.text)?.[1];
+      if (prompt) reply = await visit(url, { prompt, login: user, password: 'any' });
+      assert.ok(reply.headers.location, `${url}: ${reply.status} ${reply.text}`);
+      url = new URL(reply.headers.location, url).href;
+    }
+    return url;
+  },
+};
+
+export function resetStandIns() {
+  hooks.answer = null;
+  chat.errcode = weChat.errcode = 0;
+  proxy.reset();
+}
