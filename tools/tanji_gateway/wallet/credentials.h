@@ -1,0 +1,45 @@
+// The syntax of what users and login providers present: the gateway's own credentials (tokens,
+// login attempts, invitations), OpenID Connect ID tokens, claim codes and the counter's names.
+// These functions use no clock, secret or database, so that they can be fuzzed.
+
+#pragma once
+
+#include "ledger/base/bytes.h"
+#include "ledger/base/time.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace tanji::gateway {
+
+// `<content in base64url>.<expires>.<MAC>`
+struct Credential {
+    Bytes content;
+    TimeS expires = 0;
+    std::string mac = {};
+};
+// Nothing unless to_text() gives this text. It does not check the MAC.
+std::optional<Credential> read_credential(std::string_view text);
+std::string to_text(const Credential& credential);
+
+struct IdTokenTerms {
+    std::string issuer;
+    std::string client;
+    std::string nonce;
+    TimeS now = 0;
+    TimeS authenticated_since = 0;
+};
+// The subject of an ID token that meets the terms (OpenID Connect Core 1.0, 3.1.3.7). It does not
+// verify the signature. REQUIRES: the token came from the issuer directly, over verified TLS.
+std::optional<std::string> subject_of_id_token(std::string_view token, const IdTokenTerms& terms);
+
+// One character for each byte, in Crockford's base32, in groups of four.
+std::string claim_code_of(ByteView random);
+// A code as a person typed it, in the form that claim_code_of() gives.
+std::string normal_claim_code(std::string_view typed);
+
+// [A-Za-z0-9_-]{1,64}
+bool is_user_name(std::string_view name);
+
+}  // namespace tanji::gateway
