@@ -8,6 +8,7 @@
 
 #pragma once
 
+#include "api/http/router.h"
 #include "api/server/server.h"
 #include "api/service.h"
 #include "node/setup/config.h"
@@ -21,6 +22,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include <boost/asio/io_context.hpp>
 
@@ -31,6 +33,8 @@ struct NodeOptions {
     bool quick_stop = false;  // do not wait for load balancers to notice the stop
     // Serves the public API and the pages at a second address, too.
     std::optional<api::ServerSettings> second_listener = {};
+    // Served beside the public API. Their names and patterns have to outlive the node.
+    std::vector<api::Route> more_routes = {};
     // Called once, from any thread, when the node has fetched a snapshot. The node has to be
     // stopped and started again to install it.
     std::function<void()> wants_restart = {};

@@ -29,6 +29,9 @@ api::Limits limits_of(const Config& config) {
 api::ApiSettings api_settings(const NodeApi::Dependencies& parts) {
     api::ApiSettings settings;
     settings.public_url = parts.context.config.api.public_url;
+    const auto& [wallet, verifier] = parts.context.config.api.gateways;
+    settings.gateways = {{"wallet", wallet}, {"verifier", verifier}};
+    std::erase_if(settings.gateways, [](const auto& each) { return each.second.empty(); });
     settings.version = program_version();
     settings.commit = program_commit();
     settings.formats = known_formats();
@@ -79,6 +82,9 @@ NodeApi::NodeApi(const Dependencies& parts, const api::ApiSettings& settings)
       },
       router_(api::make_routes(context_)),
       admin_router_(api::make_admin_routes(context_, parts.operating, parts.admin)) {
+    for (const api::Route& route : parts.more_routes) {
+        router_.add(route);
+    }
     api::AdmissionSettings gated = gate_settings(parts);
     admission_control_ = std::make_unique<api::AdmissionControl>(gated, router_, rate_limits_);
     gated.admin = true;

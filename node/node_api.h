@@ -18,6 +18,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace tanji::node {
 
@@ -31,6 +32,7 @@ public:
         api::AdminSources admin;
         std::function<bool()> is_quarantined;
         std::optional<api::ServerSettings> second_listener;
+        std::vector<api::Route> more_routes;
     };
     static std::expected<std::unique_ptr<NodeApi>, StartError> start(const Dependencies& parts);
 

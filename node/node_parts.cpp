@@ -196,6 +196,7 @@ std::expected<void, StartError> Node::Parts::start_api() {
         },
         .is_quarantined = [this] { return is_quarantined(); },
         .second_listener = options.second_listener,
+        .more_routes = options.more_routes,
     });
     TRY(started_api);
     api = std::move(*started_api);

@@ -54,6 +54,7 @@ struct Route {
     std::vector<std::string_view> query;  // the allowed parameters; others are refused
     bool blocking = true;                 // the handler may block, so it runs on a worker thread
     bool diagnostic = false;              // also answered while the node is quarantined
+    bool relays = false;  // the credential is for another server, so admission ignores it
     Handler handler;
     Preview preview;
 };

@@ -12,6 +12,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/points/lot.h"
@@ -19,6 +20,7 @@
 #include "ledger/carbon/points/programme.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/erasure/erasure.h"
+#include "ledger/log/batch.h"
 
 #include <algorithm>
 #include <cassert>
@@ -207,6 +209,30 @@ Response counted_records(const Request& request, const ledger::View& view) {
         }
     }
     return page.reply();
+}
+
+// The account's allocations by the month of their batches' figures. Reads no record.
+Response show_earned(const Request& request, const ledger::View& view) {
+    authorize_account(request, view, "history");
+    const std::string& account = request.path_param("account");
+    const auto erasure = find_erasure(view, account);
+    Titles titles(view);
+    std::map<std::string, Int128> months;
+    for (const auto& [id, allocation] : find_allocations(view, account)) {
+        const ledger::BatchRow batch = *find_batch(view, id);
+        if (allocation.grams != 0 && (!erasure || batch.leaves.at(1) > erasure->leaf)) {
+            const auto header = ledger::header_in(*leaf_at(view, batch.leaves.front()));
+            const int zone = titles.methodology(batch.methodology).utc_offset_minutes;
+            months[cell_of(*header, batch.credit_class, zone).month] += allocation.grams;
+        }
+    }
+    JsonWriter out;
+    out.open_object();
+    write_objects(out, "months", months, [&](const auto& each) {
+        out.member("month", each.first).amount_member("grams", each.second);
+    });
+    write_as_of(out, view, wants_local_read(request));
+    return json_reply(view, out.close_object().take());
 }
 
 std::string lot_json(const ledger::LotId& id, const ledger::Lot& lot) {
@@ -583,6 +609,7 @@ Response list_orders(const Request& request, const ledger::View& view) {
 void add_account_routes(Router& router, Context& context) {
     Routes routes(router, context, Access::holder);
     routes.show("getAccount", "/v1/accounts/{account}", {}, show_account);
+    routes.show("getEarned", "/v1/accounts/{account}/earned", {}, show_earned);
     routes.list("listLots", "/v1/accounts/{account}/lots", {}, list_lots);
     routes.list("listHolds", "/v1/accounts/{account}/holds", {}, list_holds);
     routes.list("listAccountRecords", "/v1/accounts/{account}/records", {}, counted_records);

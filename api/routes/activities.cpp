@@ -3,6 +3,7 @@
 #include "api/http/conditions.h"
 #include "api/routes/charging.h"
 #include "api/routes/command_request.h"
+#include "api/routes/read_access.h"
 #include "api/routes/receipts.h"
 #include "api/routes/revocations.h"
 #include "api/server/admission_control.h"
@@ -38,6 +39,7 @@ Read inside(
     std::function<Response(const Request&, const ledger::View&, const FoundBatch&)> read
 ) {
     return [what, read = std::move(read)](const Request& request, const ledger::View& view) {
+        or_refuse(check_member_credential(request, view, "records"));
         const FoundBatch batch = find_batch(request, view);
         or_refuse(may_read_batch(request, view, batch.id, batch.row, what));
         return read(request, view, batch);
@@ -273,7 +275,7 @@ void add_activity_routes(Router& router, Context& context) {
     upload.preview = check_upload(context);
     router.add(std::move(upload));
 
-    Routes own(router, context, Access::member);
+    Routes own(router, context, Access::holder);
     own.show("sampleActivity", "/v1/activities/{batch}/sample", {"count"}, inside({}, show_sample));
     own.show("listConflicts", "/v1/activities/{batch}/conflicts", {}, inside({}, show_conflicts));
     own.list(

@@ -272,7 +272,8 @@ FoundRecord find_record(const Request& request, const ledger::View& view) {
 FoundRecord find_own_record(const Request& request, const ledger::View& view) {
     FoundRecord found = find_record(request, view);
     const ledger::Record& record = found.record();
-    if (!request.grant.empty()) {  // an erased record has no account, so no grant covers it
+    if (!check_member_credential(request, view, "records")) {
+        // An erased record has no account, so no holder's grant covers it.
         or_refuse(may_read_account(
             request, view, record.is_erased() ? "" : record.account.hex(), "records"
         ));

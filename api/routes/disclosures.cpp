@@ -5,6 +5,7 @@
 
 #include "api/json.h"
 #include "api/routes/handlers.h"
+#include "api/routes/read_access.h"
 #include "api/titles.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
@@ -30,7 +31,7 @@ constexpr std::size_t records_looked_at_max = 50'000;
 void authorize_disclosures(const Request& request, const ledger::View& view) {
     const std::string& account = request.path_param("account");
     const auto row = find_account(view, account);
-    const std::string& member = request.principal.member;
+    const std::string member = acting_member(request, view);
     if (row && !row->keys.empty() && !member.empty() && custodian_of(view, *row) == member) {
         throw Refused(refuse(
             ErrorCode::forbidden,
@@ -251,6 +252,7 @@ void note_shown(const Request& request, const PersonRead& read) {
 
 Handler with_access_log(Context& context, Handler handler) {
     return [&context, handler = std::move(handler)](RequestPtr request, Respond respond) {
+        charge_grant_to_member(context, *request);
         const auto answer = [&context, request, respond, begun = steady_clock::now()](
                                 std::optional<Response> response
                             ) {

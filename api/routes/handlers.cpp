@@ -305,7 +305,7 @@ Router make_routes(Context& context) {
     add_notice_routes(router, context);
     add_witness_routes(router, context);
     add_savings_routes(router, context);
-    add_page_routes(router);
+    add_page_routes(router, context);
     router.wrap([&context](Handler handler) {
         return with_access_log(context, with_error_replies(std::move(handler)));
     });

@@ -96,6 +96,8 @@ Object or_404(std::optional<Object> object, fmt::format_string<Args...> message,
 struct ApiSettings {
     bool public_cluster = true;
     std::string public_url;  // the start of links in certificates; empty: links are paths only
+    // The gateways that the pages may call: a role, and a URL or a path on this node's host.
+    std::vector<std::pair<std::string_view, std::string>> gateways;
     std::string version = "0.1.0";
     std::string commit;
     // The newest version of each format that the node knows, by name.
@@ -211,7 +213,7 @@ std::uint64_t path_number(const Request& request, std::string_view name);
 // --- Access (docs/api.md, "Reads"). Each allowed read adds a line to the access log ---
 
 // Allows the account's holder, with a read grant that covers `scope`, and the account's custodian,
-// with a token. Returns until when the permission holds.
+// with a token or a service key's grant. Returns until when the permission holds.
 Result<TimeMs> may_read_account(
     const Request& request,
     const ledger::View& view,
@@ -221,7 +223,8 @@ Result<TimeMs> may_read_account(
 // The same for the account in the path. Only then does it check that the account exists, which
 // prevents the enumeration of pseudonyms.
 void authorize_account(const Request& request, const ledger::View& view, std::string_view scope);
-// The account that the request's read grant is for. Nothing without a valid grant.
+// The account that the request's read grant is for. Nothing without a valid grant, and for
+// that of a service key, which reads like a token.
 std::optional<std::string> granted_account(const Request& request, const ledger::View& view);
 // The member whose token the request has. Refuses with forbidden if there is none; a read grant
 // does not count.
@@ -302,7 +305,7 @@ void add_log_routes(Router& router, Context& context);
 void add_anchor_routes(Router& router, Context& context);
 void add_witness_routes(Router& router, Context& context);
 void add_savings_routes(Router& router, Context& context);
-void add_page_routes(Router& router);
+void add_page_routes(Router& router, Context& context);
 
 // The routes of the public listener: exactly those of api/openapi.json.
 Router make_routes(Context& context);

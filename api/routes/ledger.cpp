@@ -98,6 +98,13 @@ Response about(Context& context, const Request&, const ledger::View& view) {
         .member("member", context.service.member());
     write_limits(out, context.settings.limits);
     out.member("demo", context.service.is_demo());
+    if (!context.settings.gateways.empty()) {
+        out.name("gateways").open_object();
+        for (const auto& [role, address] : context.settings.gateways) {
+            out.member(role, address);
+        }
+        out.close_object();
+    }
     const auto decided = find_activation(view);
     write_object_or_null(out, "next_rules", decided.has_value(), [&] {
         out.member("rules", decided->rules).member("block", decided->block);

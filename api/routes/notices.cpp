@@ -5,6 +5,7 @@
 #include "api/http/exchange.h"
 #include "api/http/problem.h"
 #include "api/json.h"
+#include "api/routes/read_access.h"
 #include "ledger/base/json_fields.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/points/lot.h"
@@ -25,6 +26,7 @@ struct NoticeQuery {
     NoticeCursor position;
     std::size_t limit = 0;
     std::uint64_t days = 0;
+    OptionalNotices included;
     std::int64_t until = 0;  // steady milliseconds
 };
 
@@ -53,10 +55,29 @@ NoticeCursor place_of(Context& context, const Request& request, const ledger::Vi
     return std::move(*position);
 }
 
+OptionalNotices included_notices(const Request& request) {
+    const std::string* text = request.parameter("include");
+    if (text == nullptr) {
+        return {};
+    }
+    const bool both = *text == "earned,erased" || *text == "erased,earned";
+    if (!both && *text != "earned" && *text != "erased") {
+        throw Refused(refuse(
+            ErrorCode::query_invalid, "include must list earned, erased or both, not {:?}", *text
+        ));
+    }
+    return {.earned = both || *text == "earned", .erased = both || *text == "erased"};
+}
+
 NoticeQuery read_notice_order(Context& context, const Request& request, const ledger::View& view) {
     const MemberReader reader = or_refuse(authorize_member(request, view));
     if (request.grant.empty() && !request.principal.may_stream) {
         throw Refused(refuse(ErrorCode::forbidden, "the token does not have the scope `stream`"));
+    }
+    or_refuse(check_active(view, reader.member));
+    const OptionalNotices included = included_notices(request);
+    if (included.earned || included.erased) {
+        or_refuse(check_member_credential(request, view, "history"));
     }
     log_read(request, reader, "notices");
     NoticeCursor position = place_of(context, request, view);
@@ -68,6 +89,7 @@ NoticeQuery read_notice_order(Context& context, const Request& request, const le
         .position = std::move(position),
         .limit = limit,
         .days = days.value_or(notice_days),
+        .included = included,
         .until = steady_ms() + static_cast<std::int64_t>(wait.value_or(0)) * 1'000,
     };
 }
@@ -83,7 +105,7 @@ public:
           order_(std::move(order)) {}
 
     void long_poll(const ledger::View& view) {
-        NoticeReader reader(view, order_.member, order_.limit);
+        NoticeReader reader(view, order_.member, order_.limit, notice_lines_max, order_.included);
         const Result<bool> caught_up = reader.read(order_.position, order_.days);
         if (!caught_up) {
             respond_(problem(caught_up.error(), *request_));
@@ -149,6 +171,9 @@ void poll_notices(
 constexpr std::size_t notice_leaves_max = 1'000;
 constexpr std::size_t notice_lots_max = 5'000;
 
+// In a cursor, the earnings of a leaf follow its lines.
+constexpr std::uint32_t first_earning_line = 1U << 24U;
+
 constexpr std::size_t notice_cursor_bytes_min = 12;
 constexpr std::size_t notice_cursor_text_max = 256;
 
@@ -186,6 +211,7 @@ std::string_view news_of(std::string_view type, const JsonValue& body) {
     }
     constexpr auto others = std::to_array<std::pair<std::string_view, std::string_view>>({
         {"account.close", "closing"},
+        {"account.erase", "erased"},
         {"account.freeze", "frozen"},
         {"account.object", "objected"},
         {"account.recover", "recovery"},
@@ -216,7 +242,10 @@ void add_notice_routes(Router& router, Context& context) {
     };
     Routes(router, context, Access::holder)
         .add(
-            "listNotices", "/v1/notices", {"after", "days", "limit", "wait", "consistency"}, handler
+            "listNotices",
+            "/v1/notices",
+            {"after", "days", "include", "limit", "wait", "consistency"},
+            handler
         );
 }
 
@@ -252,21 +281,82 @@ Result<bool> NoticeReader::read(NoticeCursor& position, std::uint64_t days) {
         }
         const auto text = view_.leaf_text(position.leaf);
         const auto leaf = text ? ledger::read_leaf(*text) : Result<ledger::Leaf>();
-        const bool has_lines = leaf && (gives_points(leaf->type) || is_spending(leaf->type));
-        if (text && leaf && leaf->applied && has_lines) {
-            if (!read_lines(position, *leaf)) {
-                return false;
-            }
-        } else if (text && leaf && leaf->applied && changes_keys(leaf->type)) {
-            if (Status told = read_keys(position, *leaf); !told) {
-                // What was found before it comes first.
-                return notices_.empty() ? Result<bool>(refusal(told)) : Result<bool>(false);
+        if (text && leaf && leaf->applied) {
+            const Result<bool> is_done = read_leaf(position, *leaf);
+            if (!is_done || !*is_done) {
+                // The notices before an error come first.
+                return notices_.empty() ? is_done : Result<bool>(false);
             }
         }
         position.leaf += 1;
         position.line = 0;
     }
     return read_expiring(position, days);
+}
+
+// Returns false if the page has no room for all notices of the leaf.
+Result<bool> NoticeReader::read_leaf(NoticeCursor& position, const ledger::Leaf& leaf) {
+    if (gives_points(leaf.type) || is_spending(leaf.type)) {
+        if (position.line < first_earning_line && !read_lines(position, leaf)) {
+            return false;
+        }
+    } else if (changes_keys(leaf.type)) {
+        TRY(read_keys(position, leaf));
+    }
+    return included_.earned && leaf.effects.batch ? read_earnings(position, leaf) : true;
+}
+
+Result<bool> NoticeReader::read_earnings(NoticeCursor& position, const ledger::Leaf& leaf) {
+    position.line = std::max(position.line, first_earning_line);
+    if (lines_ >= lines_max_) {
+        return false;
+    }
+    TRY_ASSIGN(const auto earnings, earnings_of(view_, position.leaf, leaf));
+    lines_ += earnings.records_read;
+    for (const AccountEarnings& earned : earnings.accounts) {
+        const std::uint32_t line = first_earning_line + earned.position;
+        if (line < position.line || !is_custodian_of(earned.account.hex())) {
+            continue;
+        }
+        if (is_full()) {
+            return false;
+        }
+        notify_of_earnings(position.leaf, leaf, earned);
+        position.line = line + 1;
+    }
+    return true;
+}
+
+void NoticeReader::notify_of_earnings(
+    LeafIndex index, const ledger::Leaf& leaf, const AccountEarnings& earned
+) {
+    Int128 grams = 0;
+    for (const auto& [day, change] : earned.grams) {
+        grams += change;
+    }
+    const std::string_view cause = leaf.effects.replaced            ? "correction"
+                                   : leaf.type == "activity.revoke" ? "revocation"
+                                                                    : "issue";
+    Words words{
+        .zh = fmt::format("新增减排量 {} 克。", grams),
+        .en = fmt::format("You have avoided another {} g of CO₂.", grams),
+    };
+    if (cause != "issue") {
+        words = {
+            .zh = fmt::format("记录已更正，减排量调整 {:+} 克。", grams),
+            .en = fmt::format("A correction changed your reductions by {:+} g.", grams),
+        };
+    }
+    const auto write_days = [&](JsonWriter& out) {
+        out.member("cause", cause).member("batch", leaf.effects.batch->id.hex());
+        out.amount_member("grams", grams);
+        write_objects(out, "days", earned.grams, [&](const auto& each) {
+            out.member("day", to_text(civil_from_day(each.first)));
+            out.amount_member("grams", each.second);
+        });
+    };
+    const std::string id = fmt::format("{}.e{}", index, earned.position);
+    notify(id, earned.account.hex(), leaf.time, "earned", words, write_days);
 }
 
 bool NoticeReader::is_custodian_of(const std::string& account) const {
@@ -286,7 +376,7 @@ const ledger::Programme& NoticeReader::programme(const std::string& slug) {
 bool NoticeReader::read_lines(NoticeCursor& position, const ledger::Leaf& leaf) {
     const std::vector<std::string> lines = view_.lines(position.leaf);
     for (; position.line < lines.size(); ++position.line) {
-        if (lines_ == lines_max_) {
+        if (lines_ >= lines_max_) {
             return false;
         }
         ++lines_;
@@ -357,7 +447,7 @@ Status NoticeReader::read_keys(const NoticeCursor& position, const ledger::Leaf&
     const JsonValue* account = body != nullptr ? body->find("account") : nullptr;
     const std::string_view news = body != nullptr ? news_of(leaf.type, *body) : std::string_view();
     if (account != nullptr && account->string() != nullptr && !news.empty() &&
-        is_custodian_of(*account->string())) {
+        (news != "erased" || included_.erased) && is_custodian_of(*account->string())) {
         const AccountAlert& words = account_alerts(news);
         notify(
             fmt::format("{}.0", position.leaf),
@@ -463,13 +553,17 @@ void NoticeReader::notify(
     const std::string& account,
     TimeMs time,
     std::string_view kind,
-    const Words& words
+    const Words& words,
+    const std::function<void(JsonWriter&)>& write_more
 ) {
     JsonWriter out;
     out.open_object().member("id", id).member("kind", kind).member("account", account);
     write_time(out, "time", time);
     write_bilingual(out, "text", words.zh, words.en);
     out.name("programme").null().name("points").null().name("expires_at").null();
+    if (write_more) {
+        write_more(out);
+    }
     notices_.push_back(out.close_object().take());
     accounts_.insert(account);
 }

@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "api/routes/earnings.h"
 #include "api/routes/handlers.h"
 #include "ledger/base/bytes.h"
 #include "ledger/base/ids.h"
@@ -15,6 +16,7 @@
 #include "ledger/view.h"
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -40,20 +42,28 @@ std::optional<NoticeCursor> parse_notice_cursor(std::string_view text);
 // The leaf of a batch can have ten thousand lines, and most may be of other members.
 inline constexpr std::size_t notice_lines_max = 20'000;
 
+// The kinds that a caller gets only on request. Released back ends send every notice to its holder.
+struct OptionalNotices {
+    bool earned = false;
+    bool erased = false;
+};
+
 // Reads what concerns the holders of the accounts that a member has in its custody.
 class NoticeReader {
 public:
-    // Returns at most `limit` notices, and scans at most `lines_max` lines for them.
+    // Returns at most `limit` notices, and stops after `lines_max` lines and records.
     NoticeReader(
         const ledger::View& view,
         std::string_view member,
         std::size_t limit,
-        std::size_t lines_max = notice_lines_max
+        std::size_t lines_max = notice_lines_max,
+        OptionalNotices included = {}
     )
         : view_(view),
           member_(member),
           limit_(limit),
-          lines_max_(lines_max) {}
+          lines_max_(lines_max),
+          included_(included) {}
 
     // Reads from `position` on, and advances it. Points are announced `days` before they expire.
     // Returns whether nothing is left. Refuses with `pruned` if the node no longer has what comes
@@ -81,6 +91,11 @@ private:
     bool is_full() const { return notices_.size() >= limit_; }
     bool is_custodian_of(const std::string& account) const;
     const ledger::Programme& programme(const std::string& slug);
+    Result<bool> read_leaf(NoticeCursor& position, const ledger::Leaf& leaf);
+    Result<bool> read_earnings(NoticeCursor& position, const ledger::Leaf& leaf);
+    void notify_of_earnings(
+        LeafIndex index, const ledger::Leaf& leaf, const AccountEarnings& earned
+    );
     bool read_lines(NoticeCursor& position, const ledger::Leaf& leaf);
     void notify_of_custodian(
         const NoticeCursor& position, const ledger::Leaf& leaf, const ledger::Line& line
@@ -95,13 +110,15 @@ private:
         const std::string& account,
         TimeMs time,
         std::string_view kind,
-        const Words& words
+        const Words& words,
+        const std::function<void(JsonWriter&)>& write_more = {}
     );
 
     const ledger::View& view_;
     const std::string member_;
     const std::size_t limit_;
     const std::size_t lines_max_;
+    const OptionalNotices included_;
     std::size_t lines_ = 0;
     std::map<std::string, ledger::Programme, std::less<>> programmes_;
     std::vector<std::string> notices_;

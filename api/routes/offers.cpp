@@ -164,8 +164,8 @@ Result<RedemptionFor> may_read_redemption(
         const MemberReader& reader = at_counter->reader;
         log_read(request, reader, id.hex());
         const auto row = find_account(view, account);
-        const bool has_custody =
-            request.grant.empty() && row && check_custody(view, *row, reader.member);
+        const bool has_custody = check_member_credential(request, view, "account") && row &&
+                                 check_custody(view, *row, reader.member);
         if (has_custody) {
             or_refuse(may_read_account(request, view, account, "account"));
         }

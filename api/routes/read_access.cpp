@@ -21,13 +21,16 @@ void note(const Request& request, AllowedRead read) {
 }
 
 // Whose grants a route accepts.
-enum class Grantors : std::uint8_t { readers, tills_too };
+enum class Grantors : std::uint8_t { readers, tills_too, services_and_tills };
 
 // Whether the key may sign read grants now. Of a member's keys, those of governors may not, those
 // of tills only on point-of-sale routes, and a suspended member signs nothing.
 bool may_grant(const ledger::View& view, const ledger::KeyRow& key, TimeMs now, Grantors grantors) {
+    if (grantors == Grantors::services_and_tills && !key.is_service() && !key.till) {
+        return false;
+    }
     const bool reads = key.command || key.reader || key.is_service() ||
-                       (key.till && grantors == Grantors::tills_too);
+                       (key.till && grantors != Grantors::readers);
     const bool has_purpose = !key.of_member() || (reads && !is_suspended(view, key.owner));
     return has_purpose && key.valid_at(now);
 }
@@ -44,6 +47,10 @@ Result<Grant> verified_grant(
                    : std::nullopt;
     };
     return check_grant(request.grant, view.head().ledger, request.received, find, view.head().time);
+}
+
+bool is_by_service_key(const ledger::View& view, const Grant& grant) {
+    return find_key(view, grant.key)->is_service();
 }
 
 Result<MemberReader> authenticated_member(
@@ -107,6 +114,43 @@ Result<std::string> member_of(const Request& request) {
     return request.principal.member;
 }
 
+std::string acting_member(const Request& request, const ledger::View& view) {
+    if (request.grant.empty()) {
+        return request.principal.member;
+    }
+    const auto grant = verified_grant(request, view, Grantors::services_and_tills);
+    return grant && is_by_service_key(view, *grant) ? grant->account.text() : std::string();
+}
+
+Status check_member_credential(
+    const Request& request, const ledger::View& view, std::string_view scope
+) {
+    if (request.grant.empty()) {
+        TRY(member_of(request));
+        return {};
+    }
+    TRY_ASSIGN(const auto grant, verified_grant(request, view, Grantors::tills_too));
+    if (!is_by_service_key(view, grant) || !grant.covers(scope)) {
+        return refuse(
+            ErrorCode::forbidden,
+            "this needs a member token, or a read grant for `{}` that a service key signed",
+            scope
+        );
+    }
+    return {};
+}
+
+void charge_grant_to_member(Context& context, const Request& request) {
+    if (request.grant.empty() || !request.route->blocking ||
+        context.rate_limits.payer_of_grant(request)) {
+        return;
+    }
+    const auto view = context.service.local();
+    if (const auto grant = verified_grant(request, *view, Grantors::services_and_tills)) {
+        context.rate_limits.remember_grant(request.grant, grant->account.text(), grant->not_after);
+    }
+}
+
 void log_read(const Request& request, std::string_view object) {
     note(request, {.credential = request.principal.token_id, .object = std::string(object)});
 }
@@ -141,20 +185,21 @@ Result<TimeMs> may_read_account(
     std::string_view account,
     std::string_view scope
 ) {
+    std::string member = request.principal.member;  // or the account of a holder's grant
+    std::string credential = request.principal.token_id;
+    TimeMs until = ledger::time_never;
     if (!request.grant.empty()) {
         TRY_ASSIGN(auto grant, verified_grant(request, view));
-        if (!is_responsible_for(view, grant.account.text(), account) || !grant.covers(scope)) {
+        member = grant.account.text();
+        credential = grant.key.hex();
+        until = grant.not_after;
+        if (!grant.covers(scope) ||
+            (!is_responsible_for(view, member, account) && !is_by_service_key(view, grant))) {
             return refuse(
                 ErrorCode::forbidden, "the read grant does not cover this account or scope"
             );
         }
-        note(
-            request,
-            {.credential = grant.key.hex(), .object = std::string(account), .is_account = true}
-        );
-        return grant.not_after;
     }
-    const std::string& member = request.principal.member;
     const auto row = find_account(view, account);
     // An erased purchase has an empty account, and a caller without a token an empty name.
     if (member.empty() || !is_responsible_for(view, member, account)) {
@@ -174,20 +219,14 @@ Result<TimeMs> may_read_account(
             }
         );
     }
-    note(
-        request,
-        {
-            .credential = request.principal.token_id,
-            .object = std::string(account),
-            .is_account = true,
-        }
-    );
-    return ledger::time_never;
+    note(request, {.credential = credential, .object = std::string(account), .is_account = true});
+    return until;
 }
 
 std::optional<std::string> granted_account(const Request& request, const ledger::View& view) {
     const auto grant = request.grant.empty() ? Result<Grant>() : verified_grant(request, view);
-    return grant && !request.grant.empty() ? std::optional(grant->account.text()) : std::nullopt;
+    const bool is_own = grant && !request.grant.empty() && !is_by_service_key(view, *grant);
+    return is_own ? std::optional(grant->account.text()) : std::nullopt;
 }
 
 void authorize_account(const Request& request, const ledger::View& view, std::string_view scope) {

@@ -20,6 +20,19 @@
 
 namespace tanji::api {
 
+struct Context;
+
+// The member of the request's token, or of a read grant that a service key signed. Such a grant
+// reads whatever the member's token reads. Empty for all other callers.
+std::string acting_member(const Request& request, const ledger::View& view);
+// Refuses unless the request has a member token, or a service key's grant that covers `scope`.
+Status check_member_credential(
+    const Request& request, const ledger::View& view, std::string_view scope
+);
+// If a service key or a till signed the request's read grant, lets its member pay for further
+// requests with that grant.
+void charge_grant_to_member(Context& context, const Request& request);
+
 // Refuses with forbidden if the member has left or is suspended: it has no task at all.
 Status check_active(const ledger::View& view, const std::string& member);
 

@@ -5,6 +5,7 @@
 
 #include "api/json.h"
 #include "api/routes/handlers.h"
+#include "api/routes/read_access.h"
 #include "ledger/base/json.h"
 #include "ledger/carbon/activities/batch_records.h"
 #include "ledger/carbon/activities/batch_row.h"
@@ -204,7 +205,7 @@ std::string recompute_batch(
     }
     in.finish();
     or_refuse(errors);
-    if (!request.principal.is_member()) {
+    if (!check_member_credential(request, view, "records")) {
         throw Refused(
             refuse(ErrorCode::authentication_required, "recomputing a batch needs a member token")
         );

@@ -8,6 +8,8 @@
 #include "ledger/carbon/points/programme.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/carbon/points/sale.h"
+#include "ledger/state/store/overlay.h"
+#include "ledger/state/store/schema.h"
 
 #include <functional>
 #include <map>
@@ -63,11 +65,8 @@ public:
                     return std::nullopt;
                 }
                 ++looked;
-                if (!filter_.key || sale.key == *filter_.key) {
-                    const SaleRow row = complete(index, sale);
-                    if (filter_.covers(row.day) && !take(row)) {
-                        return before;
-                    }
+                if (!offer_row(index, sale, take)) {
+                    return before;
                 }
                 before = index;
             }
@@ -76,6 +75,26 @@ public:
             }
         }
         return before;
+    }
+
+    // The same, oldest first, from leaf `first` on.
+    std::optional<LeafIndex> read_forward(
+        LeafIndex first, const std::function<bool(const SaleRow&)>& take
+    ) {
+        const Bytes prefix = ledger::schema::sales_of(filter_.merchant);
+        std::optional<LeafIndex> next;
+        std::size_t looked = 0;
+        const auto visit = [&](ByteView key, ByteView value) {
+            const LeafIndex index = read_u64(key.substr(prefix.size()));
+            if (++looked > sales_looked_at_max ||
+                !offer_row(index, ledger::decoded<ledger::Sale>(value), take)) {
+                next = index;
+            }
+            return !next;
+        };
+        const Bytes from = ledger::schema::sale(filter_.merchant, first);
+        view_.scan(from, ledger::schema::end_of(prefix), visit);
+        return next;
     }
 
     // The leaf below which every row is older than the filter.
@@ -109,6 +128,17 @@ public:
     }
 
 private:
+    // Returns false if the filter covers the row and `take` has no room for it.
+    bool offer_row(
+        LeafIndex index, const ledger::Sale& sale, const std::function<bool(const SaleRow&)>& take
+    ) {
+        if (filter_.key && sale.key != *filter_.key) {
+            return true;
+        }
+        const SaleRow row = complete(index, sale);
+        return !filter_.covers(row.day) || take(row);
+    }
+
     // Rows are sorted by leaf. An unpaid hand-over can be older than its leaf.
     bool is_older_than_filter(const ledger::Sale& sale) const {
         return filter_.first && sale.kind != SaleKind::unpaid &&
@@ -240,13 +270,19 @@ Response list_sales(const Request& request, const View& view) {
     const SalesFilter filter = sales_filter(request, view);
     Page page(request, view);
     SalesReader book(view, filter);
-    read_sales(page, book, [&](const SaleRow& row) {
+    const auto take = [&](const SaleRow& row) {
         if (page.is_full()) {
             return false;
         }
         page.add(sale_json(view, book, row));
         return true;
-    });
+    };
+    const auto after = number_parameter(request, "after", 0, ledger::tree_size_max);
+    if (!after) {
+        read_sales(page, book, take);
+    } else if (const auto next = book.read_forward(page.first(*after + 1), take)) {
+        page.set_next_index(*next);
+    }
     return page.reply();
 }
 
@@ -276,9 +312,8 @@ Response list_days(const Request& request, const View& view) {
 
 void add_sales_routes(Router& router, Context& context) {
     Routes routes(router, context, Access::holder);
-    const Routes::Names query = {"merchant", "from", "to", "key"};
-    routes.list("listSales", "/v1/sales", query, list_sales);
-    routes.list("listSalesByDay", "/v1/sales/days", query, list_days);
+    routes.list("listSales", "/v1/sales", {"merchant", "from", "to", "key", "after"}, list_sales);
+    routes.list("listSalesByDay", "/v1/sales/days", {"merchant", "from", "to", "key"}, list_days);
 }
 
 }  // namespace tanji::api

@@ -14,10 +14,17 @@ namespace {
 // All pages in one file, for people who do not want to get them from the node that they check.
 constexpr std::string_view page_to_save = "tanji.html";
 
-// A page runs no scripts but its own, talks only to the node that served it, and cannot be framed.
-constexpr std::string_view content_policy =
-    "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; "
-    "connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+// A page runs no scripts but its own, talks only to the node that served it and to the gateways in
+// its settings, and cannot be framed.
+std::string content_policy(const ApiSettings& settings) {
+    std::string policy =
+        "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data: blob:; "
+        "connect-src 'self'";
+    for (const auto& [role, address] : settings.gateways) {
+        policy += address.starts_with('/') ? "" : " " + address + "/";
+    }
+    return policy + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+}
 
 std::string_view type_of_page(std::string_view name) {
     return name.ends_with(".html")  ? "text/html; charset=utf-8"
@@ -59,8 +66,7 @@ Response page_reply(const Request& request, const assets::File& file) {
         .with(
             "Cache-Control",
             never_changes(file.name) ? "public, max-age=31536000, immutable" : "no-cache"
-        )
-        .with("Content-Security-Policy", content_policy);
+        );
 }
 
 Response send_page(const Request& request, std::string_view name) {
@@ -116,12 +122,15 @@ Response send_manual(const Request& request) {
     return response.with("Cache-Control", "no-cache");
 }
 
-void add_pages(Router& router, std::string_view first) {
-    router.add(probe("getPage", "/", {}, [first](const Request& request) {
-        return send_first_page(request, first);
+void add_pages(Router& router, std::string_view first, const ApiSettings& settings) {
+    const auto with_policy = [&settings](Response page) {
+        return std::move(page).with("Content-Security-Policy", content_policy(settings));
+    };
+    router.add(probe("getPage", "/", {}, [first, with_policy](const Request& request) {
+        return with_policy(send_first_page(request, first));
     }));
-    Route files = probe("getPageFile", "/pages/{file}", {}, [](const Request& request) {
-        return send_page(request, request.path_param("file"));
+    Route files = probe("getPageFile", "/pages/{file}", {}, [with_policy](const Request& request) {
+        return with_policy(send_page(request, request.path_param("file")));
     });
     files.bucket = Bucket::ip;
     router.add(std::move(files));
@@ -129,12 +138,13 @@ void add_pages(Router& router, std::string_view first) {
 
 }  // namespace
 
-void add_page_routes(Router& router) {
-    add_pages(router, "index.html");
+void add_page_routes(Router& router, Context& context) {
+    add_pages(router, "index.html", context.settings);
 }
 
 void add_operator_page_routes(Router& router) {
-    add_pages(router, "operator.html");
+    static const ApiSettings without_gateways;
+    add_pages(router, "operator.html", without_gateways);
     router.add(probe("getManualPage", "/manual/{file}", {}, send_manual));
 }
 

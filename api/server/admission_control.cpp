@@ -245,7 +245,7 @@ Status AdmissionControl::check_credential(Request& request) const {
     const auto bearer = bearer_token(request.field("authorization"));
     const bool needed =
         request.route->access == Access::member || request.route->access == Access::holder;
-    if (!bearer) {
+    if (!bearer || request.route->relays) {
         if (needed) {
             return refuse(
                 ErrorCode::authentication_required, "this endpoint needs a bearer credential"

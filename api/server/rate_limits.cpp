@@ -166,9 +166,33 @@ void RateLimits::charge_unreadable(const Request& request) {
     buckets_.take(sender_of(request), 1, request.received);
 }
 
+void RateLimits::remember_grant(
+    const std::string& grant, const std::string& member, TimeMs not_after
+) {
+    constexpr std::size_t grants_max = 4'096;
+    const std::scoped_lock lock(grants_mutex_);
+    if (grants_.size() == grants_max) {
+        grants_.clear();  // a grant still in use costs its address one more request
+    }
+    grants_.insert_or_assign(grant, GrantPayer{.member = member, .not_after = not_after});
+}
+
+std::optional<std::string> RateLimits::payer_of_grant(const Request& request) const {
+    if (request.grant.empty()) {
+        return std::nullopt;
+    }
+    const std::scoped_lock lock(grants_mutex_);
+    const auto found = grants_.find(request.grant);
+    const bool is_valid = found != grants_.end() && found->second.not_after > request.received;
+    return is_valid ? std::optional(found->second.member) : std::nullopt;
+}
+
 TokenBucket RateLimits::sender_of(const Request& request) const {
     if (request.principal.is_member()) {
         return {.kind = "member", .key = request.principal.member, .rate = rates_.member};
+    }
+    if (auto member = payer_of_grant(request)) {
+        return {.kind = "member", .key = std::move(*member), .rate = rates_.member};
     }
     return {.kind = "ip", .key = rate_limit_key(request.peer), .rate = rates_.ip};
 }

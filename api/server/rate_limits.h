@@ -11,7 +11,10 @@
 #include "ledger/base/result.h"
 
 #include <expected>
+#include <map>
 #include <memory>
+#include <mutex>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -36,8 +39,8 @@ struct Rates {
 // Decides who pays for a request, and how many tokens. This is the whole rule:
 //
 //   request                                    payer                                        tokens
-//   a read                                     the member of a verified token, or else      1
-//                                              the address
+//   a read                                     the member of a verified token or of a       1
+//                                              remembered grant, or else the address
 //   recompute and estimate                     the address, from a bucket of its own        1
 //   a tile or checkpoint of the log            the address, which is delayed, not refused   1
 //   a command with good signatures             its signer: the member, or the account key   1
@@ -110,7 +113,18 @@ public:
     // Charges the sender of a request that cannot be read as a command.
     void charge_unreadable(const Request& request);
 
+    // --- For read grants, which only a handler can verify ---
+
+    // The member pays for later requests with this grant. REQUIRES: one of its keys signed it.
+    void remember_grant(const std::string& grant, const std::string& member, TimeMs not_after);
+    std::optional<std::string> payer_of_grant(const Request& request) const;
+
 private:
+    struct GrantPayer {
+        std::string member;
+        TimeMs not_after = 0;
+    };
+
     TokenBucket sender_of(const Request& request) const;
     TokenBucket signer_of(
         const Request& request, const ledger::Envelope& envelope, const ledger::View& view
@@ -122,6 +136,8 @@ private:
     const Rates rates_;
     Observer& observer_;
     TokenBuckets buckets_{65'536};
+    mutable std::mutex grants_mutex_;
+    std::map<std::string, GrantPayer> grants_;
 };
 
 // Finds the client address that a request counts against. Behind a proxy, every connection comes

@@ -43,6 +43,10 @@ struct Config {
             std::string key;
             std::string min_version = "1.2";
         } tls;
+        struct Gateways {
+            std::string wallet;
+            std::string verifier;
+        } gateways;
         std::string listen = "127.0.0.1:8460";
         std::string public_url;
         std::vector<std::string> trusted_proxies;

@@ -1,6 +1,7 @@
 #include "node/setup/config_keys.h"
 
 #include "ledger/base/ids.h"
+#include "ledger/base/text.h"
 #include "ledger/log/note.h"
 #include "ledger/state/execution/parsed_command.h"
 
@@ -29,6 +30,15 @@ bool is_url(std::string_view text) {
 
 bool is_origin(std::string_view text) {
     return text == "*" || is_url(text);
+}
+
+// A URL or an absolute path that can stand in a Content-Security-Policy.
+bool is_gateway_address(std::string_view text) {
+    const auto is_plain = [](char c) {
+        return is_alphanumeric(c) || std::string_view("-._~:/").contains(c);
+    };
+    return (is_url(text) || (text.starts_with('/') && !text.starts_with("//"))) &&
+           !text.ends_with('/') && std::ranges::all_of(text, is_plain);
 }
 
 // `10.0.0.0/8`, `2001:db8::/32`, or a single address.
@@ -86,6 +96,9 @@ constexpr TextForm log_vkey{"the vkey of a log", is_log_vkey, vkey_error};
 constexpr TextForm network{"an address or a network like 10.0.0.0/8", is_network};
 constexpr TextForm command_type{"a type of command, such as clearing.close", is_type_of_command};
 constexpr TextForm origin{"an http or https origin, or * for all", is_origin};
+constexpr TextForm gateway_address{
+    "an http or https URL, or a path such as /gateway, without a final slash", is_gateway_address
+};
 
 #define AT(member) [](Config& config) -> auto& { return config.member; }
 
@@ -129,6 +142,13 @@ std::vector<ConfigKey> make_keys() {
         {"api.tls.min_version",
          "The oldest TLS version that is accepted.",
          EnumKey{{"1.2", "1.3"}, AT(api.tls.min_version)}},
+        {"api.gateways.wallet",
+         "The wallet operator's gateway, which the pages may call: a URL, or a path that a proxy "
+         "serves on this host.",
+         TextKey{gateway_address, AT(api.gateways.wallet)}},
+        {"api.gateways.verifier",
+         "The same for the verifier's gateway, whose monthly sample the console shows.",
+         TextKey{gateway_address, AT(api.gateways.verifier)}},
         {"api.listen", "Address and port of the REST API.", TextKey{listen, AT(api.listen)}},
         {"api.public_url",
          "The base URL of links, receipts and QR codes.",

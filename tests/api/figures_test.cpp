@@ -1,6 +1,11 @@
 // Under rules 4, public answers come from published figures, and exact amounts need a credential.
 // tests/end_to_end/strangers.py compares all routes of two ledgers that differ in such amounts.
+#include "ledger/governance/membership_decide.h"
+#include "ledger/governance/new_key.h"
 #include "tests/api/small_mall.h"
+
+#include <fmt/format.h>
+#include <gmock/gmock.h>
 
 namespace tanji::api {
 namespace {
@@ -47,6 +52,54 @@ protected:
     static std::string path(int batch) { return "/v1/activities/" + id_of(batch); }
     static std::string link(int batch, int index) {
         return R"({"batch":")" + id_of(batch) + R"(","index":)" + std::to_string(index) + "}";
+    }
+
+    // Adds a service key to metro or to the verifier, and returns its read grant.
+    std::string service_grant(const std::string& member, const SigningKey& owner) {
+        const SigningKey key = SigningKey::from_seed(sha256(member).view());
+        const auto claim = ledger::key_proof_bytes(
+            node_.id(), member, ledger::member_key_purpose, key.public_key()
+        );
+        const std::string body = fmt::format(
+            R"({{"member":"{}","key":{{"public":"{}","types":["activity.submit"],"until":null,)"
+            R"("proof":"{}"}}}})",
+            member,
+            to_base64(key.public_key().view()),
+            to_base64(key.sign(claim).view())
+        );
+        const auto id = sha256(member).hex().substr(0, 32);
+        const Response added =
+            desk_.post("/v1/commands", node_.command_by(owner, "key.add", id, body, 2));
+        EXPECT_EQ(added.status, 200) << added.body;
+        return grant(key, member, R"(account","history","records)");
+    }
+    std::string cursor() { return *json(get("/v1/notices", token_)).find("next")->string(); }
+    // The notices after the cursor, read one per page: "issue a 21:190", "erased a".
+    std::vector<std::string> notices(std::string after, std::string_view include) {
+        std::vector<std::string> all;
+        for (bool is_done = false; !is_done;) {
+            const Response page =
+                get(fmt::format("/v1/notices?limit=1&after={}{}", after, include), token_);
+            EXPECT_EQ(page.status, 200) << page.body;
+            const JsonValue answer = json(page);
+            for (const JsonValue& notice : *answer.find("notices")->array()) {
+                const bool is_earned = notice.text_in("kind") == "earned";
+                std::string text = fmt::format(
+                    "{} {}",
+                    notice.text_in(is_earned ? "cause" : "kind"),
+                    notice.text_in("account").front()
+                );
+                for (const JsonValue& day :
+                     is_earned ? *notice.find("days")->array() : JsonValue::Array()) {
+                    text +=
+                        fmt::format(" {}:{}", day.text_in("day").substr(8), day.text_in("grams"));
+                }
+                all.push_back(text);
+            }
+            after = *answer.find("next")->string();
+            is_done = at(answer, "caught_up") == "true";
+        }
+        return all;
     }
 
     const std::string carol_ = std::string(32, 'c');
@@ -118,6 +171,98 @@ TEST_F(FigureRoutes, OnlyTheRegistrarAndTheOwnerReadReserveAndAwards) {
     const Response report = get(programme + "/report", token_);
     EXPECT_EQ(at(report, "data/0/awarded"), R"("570")") << report.body;
     EXPECT_EQ(at(report, "data/0/earners"), "3");
+}
+
+TEST_F(FigureRoutes, EarnedNoticesFollowIssueCorrectionAndRevocationByDay) {
+    programme_.reset();  // no points, so no other notices
+    const std::string start = cursor();
+    issue(10, {{'1', alice, 2000, yesterday - 86'400}, {'2', bob, 2000}, {'3', alice, 2000}});
+    const std::string earned = "/v1/accounts/" + alice + "/earned";
+    EXPECT_EQ(at(get(earned, token_), "months"), R"([{"month":"2026-11","grams":"381"}])");
+    EXPECT_EQ(get(earned, mall_token_).status, 403);
+    correct_next(10);
+    issue(11, {{'3', alice, 3000}, {'2', carol_, 2000}});
+    EXPECT_EQ(at(get(earned, token_), "months/0/grams"), R"("476")");
+    EXPECT_EQ(revoke(11, "[[1,1]]").status, 200);
+    EXPECT_EQ(revoke(10, "null").status, 200);
+    EXPECT_THAT(
+        notices(start, "&include=earned"),
+        testing::ElementsAre(
+            "issue a 19:190 20:191",
+            "issue b 20:190",
+            "correction a 20:95",
+            "correction c 20:190",
+            "correction b 20:-190",
+            "revocation c 20:-190",
+            "revocation a 19:-190 20:-1"
+        )
+    );
+    EXPECT_THAT(notices(start, ""), testing::IsEmpty()) << "released callers get no new kind";
+    EXPECT_EQ(at(get("/v1/notices?include=earned&after=" + start, mall_token_), "notices"), "[]");
+    EXPECT_EQ(get("/v1/notices?include=points", token_).status, 400);
+}
+
+TEST_F(FigureRoutes, AnErasureIsNotifiedOnRequestAndHidesWhatWasEarned) {
+    programme_.reset();
+    const std::string start = cursor();
+    issue(10, {{'1', alice, 2000}, {'2', bob, 2000}});
+    const std::string body = R"({"account":")" + alice + R"(","instruction":null})";
+    const auto erase = node_.command_by(alice_key_, "account.erase", id_of(70), body);
+    ASSERT_EQ(desk_.post("/v1/commands", erase).status, 200);
+    EXPECT_THAT(notices(start, "&include=erased"), testing::ElementsAre("erased a"));
+    EXPECT_THAT(notices(start, ""), testing::IsEmpty());
+    EXPECT_EQ(at(get("/v1/accounts/" + alice + "/earned", token_), "months"), "[]");
+}
+
+TEST_F(FigureRoutes, AServiceKeysGrantReadsExactlyWhatItsMembersTokenReads) {
+    issue_three();
+    node_.certify();
+    const std::string metro = service_grant("metro", node_.metro());
+    const std::string verifier = service_grant("verico", node_.verifier());
+    const std::string command_key = grant(node_.metro(), "metro", R"(account","history","records)");
+    const std::string account = "/v1/accounts/" + alice;
+    const std::string record = "/v1/records/" + id_of(10) + "/0";
+    const auto read = [&](const std::string& target, const std::string& credential) {
+        return get(target, credential, {{"tanji-purpose", "gateway"}});
+    };
+    for (const std::string& target :
+         {account,
+          account + "/history",
+          account + "/earned",
+          account + "/records",
+          path(10) + "/records",
+          path(10) + "/allocations",
+          path(10) + "/conflicts",
+          path(10) + "/sample",
+          record}) {
+        const Response shown = read(target, metro);
+        EXPECT_EQ(shown.status, 200) << target << shown.body;
+        EXPECT_EQ(shown.body, read(target, token_).body) << target;
+        EXPECT_EQ(read(target, verifier).status, read(target, verifier_token_).status) << target;
+        EXPECT_EQ(read(target, command_key).status, 403) << target;
+    }
+    EXPECT_EQ(read(account, verifier).status, 403);
+    EXPECT_EQ(read("/v1/accounts/" + std::string(32, '9'), metro).status, 403);
+    EXPECT_EQ(read(account + "/reads", metro).status, 403) << "the account has keys";
+    EXPECT_EQ(get(path(10) + "/records", metro).status, 400) << "no purpose";
+    const SigningKey key = SigningKey::from_seed(sha256("metro").view());
+    for (const std::string& target :
+         {account + "/history", path(10) + "/records", std::string("/v1/notices?include=earned")}) {
+        EXPECT_EQ(read(target, grant(key, "metro", "account")).status, 403) << target;
+    }
+}
+
+TEST_F(FigureRoutes, TheMemberPaysForReadsWithAServiceKeysGrant) {
+    const std::string service = service_grant("metro", node_.metro());
+    const Rate once{.burst = 1, .per_second = 1};
+    Desk limited(node_, {.ip = once, .member = {.burst = 2, .per_second = 1}});
+    for (const int status : {200, 200, 200, 429}) {
+        EXPECT_EQ(limited.get("/v1/ledger", service).status, status);
+    }
+    Desk other(node_, {.ip = once, .member = {}});
+    for (const int status : {200, 429}) {
+        EXPECT_EQ(other.get("/v1/ledger", grant(alice_key_, alice, "account")).status, status);
+    }
 }
 
 TEST_F(FigureRoutes, ACorrectionAndItsOldRecordNameEachOther) {

@@ -63,6 +63,16 @@ TEST_F(Pages, RunsNoScriptsButItsOwnAndAsksNoOtherHost) {
     EXPECT_FALSE(policy.contains("http"));
 }
 
+TEST_F(Pages, MayCallTheGatewaysOfTheSettings) {
+    EXPECT_FALSE(ask("/v1/ledger", {}).body.contains("gateways"));
+    desk_.settings().gateways = {{"wallet", "https://gw.example"}, {"verifier", "/verifier"}};
+    const std::string policy = *open_first_page().field("Content-Security-Policy");
+    EXPECT_TRUE(policy.contains("connect-src 'self' https://gw.example/; ")) << policy;
+    const std::string_view named =
+        R"("gateways":{"wallet":"https://gw.example","verifier":"/verifier"})";
+    EXPECT_TRUE(ask("/v1/ledger", {}).body.contains(named));
+}
+
 TEST_F(Pages, RootReplyIsUnchangedForApiClients) {
     for (const std::string_view accept : {"*/*", "application/json", "", "text/html;q=0, */*"}) {
         const Response answer = ask("/", {{"accept", std::string(accept)}});

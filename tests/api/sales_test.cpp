@@ -121,6 +121,16 @@ TEST_F(Counter, SalesAreListedNewestFirstAndAddedUpByDay) {
     EXPECT_EQ(at(all, "data/3/value"), R"("500000")");
     EXPECT_EQ(get(sales, grant(node_.mall(), "mall", "account")).body, all.body);
 
+    const std::string later = sales + "&limit=2&after=" + at(all, "data/3/leaf_index");
+    const Response forward = get(later, own(reader_));
+    EXPECT_EQ(names(forward, "kind"), "sale refund");
+    const Response last =
+        get(later + "&cursor=" + *json(forward).find("next")->string(), own(reader_));
+    EXPECT_EQ(names(last, "kind"), "unpaid");
+    EXPECT_EQ(at(last, "next"), "null");
+    const std::string of_till = sales + "&after=0&key=" + till_.id().hex();
+    EXPECT_EQ(names(get(of_till, own(till_)), "kind"), "sale unpaid");
+
     EXPECT_EQ(names(get(sales + "&to=2026-11-21", own(reader_)), "kind"), "sale");
     EXPECT_EQ(names(get(sales + "&from=2026-11-22", own(reader_)), "kind"), "unpaid refund sale");
     EXPECT_EQ(count(get(sales + "&to=2026-11-20", own(reader_))), 0U);

@@ -36,8 +36,10 @@ async function readNotices(stage) {
   const bearer = stage.alliance.grant('wallet', stage.keys.wallet, ['account']);
   const { next } = (await stage.get('/v1/notices?days=90', { bearer })).json;
   await stage.get(`/v1/notices?limit=5&after=${next}`, { bearer });
+  await stage.get(`/v1/accounts/${stage.holder.account}/earned`, { bearer: stage.grant(['history']) });
   const direct = { caller: stage.node, bearer };
   await stage.get('/v1/notices', { caller: stage.node, status: 401 });
+  await stage.get('/v1/notices?include=earned', { ...direct, status: 403, code: 'forbidden' });
   await stage.get('/v1/notices?after=5.0', { ...direct, status: 400, code: 'query_invalid' });
 }
 

@@ -967,6 +967,11 @@ export interface Ledger {
     }[];
   } | null;
   thresholds: Thresholds;
+  /**
+   * The gateways that this node's pages call: URLs, or paths on its host. Absent if its
+   * settings name none
+   */
+  gateways?: { wallet?: string; verifier?: string };
 }
 
 /** Points with the same expiry and sponsor */
@@ -3558,7 +3563,7 @@ export interface Warning {
 export interface Notice {
   /** The same on every node. A notice that comes again after a break has the same id */
   id: string;
-  kind: 'added' | 'by_custodian' | 'closing' | 'expiry' | 'frozen' | 'objected' | 'points' | 'recovery' | 'refund' | 'removal' | 'settled' | 'thawed';
+  kind: 'added' | 'by_custodian' | 'closing' | 'earned' | 'erased' | 'expiry' | 'frozen' | 'objected' | 'points' | 'recovery' | 'refund' | 'removal' | 'settled' | 'thawed';
   account: Account;
   time: Time;
   /** For a push message */
@@ -3567,6 +3572,13 @@ export interface Notice {
   points: Amount | null;
   /** Only for `expiry` */
   expires_at: Time | null;
+  /** Only for `earned`, like the next three */
+  cause?: 'correction' | 'issue' | 'revocation';
+  batch?: Id;
+  /** The change of the grams of the account's valid records, before the reserve */
+  grams?: SignedAmount;
+  /** The same by local day of activity */
+  days?: { day: Date; grams: SignedAmount }[];
 }
 
 /** Notices in their order. `next` is the `after` of the next request */
@@ -4017,6 +4029,8 @@ export interface MemberRenameCommand {
   body: MemberRename;
 }
 
+export interface Earned { months: { month: Month; grams: Amount }[]; as_of: AsOf }
+
 /** Each command with its body and with the `result` of the answer to it. */
 export interface Commands {
   'account.close': { body: AccountClose; result: AccountResult };
@@ -4301,6 +4315,11 @@ export interface Routes {
     path: { account: Account };
     query: { consistency?: 'linearizable' | 'local' };
     answer: Home;
+  };
+  'GET /v1/accounts/{account}/earned': {
+    path: { account: Account };
+    query: { consistency?: 'linearizable' | 'local' };
+    answer: Earned;
   };
   'GET /v1/accounts/{account}/history': {
     path: { account: Account };
@@ -4899,6 +4918,7 @@ export interface Routes {
       from?: Date;
       to?: Date;
       key?: Id;
+      after?: Index;
       limit?: number;
       cursor?: string;
       consistency?: 'linearizable' | 'local';
@@ -5054,6 +5074,7 @@ export interface Routes {
     query: {
       after?: string;
       days?: number;
+      include?: 'earned' | 'erased' | 'earned,erased' | 'erased,earned';
       limit?: number;
       wait?: number;
       consistency?: 'linearizable' | 'local';

@@ -117,6 +117,8 @@ const std::vector<Row>& rows() {
          "node.toml:2:19: `api.trusted_proxies` element 1 must be an address or a network"},
         {"[api]\ntrusted_proxies = \"10.0.0.0/8\"",
          "node.toml:2:19: `api.trusted_proxies` must be a list of texts"},
+        {"[api.gateways]\nwallet = \"https://a.example; script-src *\"",
+         "node.toml:2:10: `api.gateways.wallet` must be"},
         {"[api]\ncors_origins = [1]", "node.toml:2:16: `api.cors_origins` element 1 must be"},
         {"[witnesses]\nask = [\"w.example/w1+0a0b0c0d+Bmtr https://w.example\"]",
          "node.toml:2:7: `witnesses.ask` element 1 must be a witness's vkey, a space and its URL: "

@@ -1,0 +1,180 @@
+#include "api/routes/earnings.h"
+
+#include "api/log_json.h"
+#include "api/routes/revocations.h"
+#include "api/titles.h"
+#include "ledger/base/json.h"
+#include "ledger/base/outcome.h"
+#include "ledger/carbon/activities/batch_row.h"
+#include "ledger/log/command.h"
+
+#include <algorithm>
+#include <optional>
+
+namespace tanji::api {
+namespace {
+
+constexpr LeafIndex still_valid = UINT64_MAX;
+
+bool was_issued(const ledger::StoredResult& result) {
+    const auto outcome = static_cast<Outcome>(result.outcome);
+    return (outcome == Outcome::counted || outcome == Outcome::cut) &&
+           result.later != ledger::StoredResult::Later::excluded;
+}
+
+// The ranges of records that a revocation names, or the whole batch.
+ledger::IndexRanges revoked_ranges(const ledger::Leaf& leaf, std::uint32_t count) {
+    const auto command = ledger::read_command(leaf.payload);
+    const JsonValue* records = command ? command->body.find("records") : nullptr;
+    if (records == nullptr || records->is_null()) {
+        return {{0, count - 1}};
+    }
+    JsonErrors errors;
+    return JsonReader(command->body, "/body", errors).ranges("records");
+}
+
+// Adds up the valid records of a batch and of its corrections, before and after one leaf.
+class EarningsReader {
+public:
+    EarningsReader(const ledger::View& view, LeafIndex leaf, const CommandId& batch)
+        : view_(view),
+          leaf_(leaf),
+          batch_(batch),
+          titles_(view) {}
+
+    Result<LeafEarnings> read() {
+        CommandId first = batch_;
+        while (const auto correction = find_correction(view_, first)) {
+            first = correction->corrects;
+        }
+        for (unread_ = {first}; !unread_.empty();) {
+            const CommandId id = unread_.back();
+            unread_.pop_back();
+            TRY(add_batch(id, *find_batch(view_, id)));
+        }
+        LeafEarnings earnings{.accounts = {}, .records_read = records_read_};
+        for (const auto& [account, sums] : accounts_) {
+            if (auto grams = changes_of(sums); !grams.empty()) {
+                earnings.accounts.push_back({sums.position, account, std::move(grams)});
+            }
+        }
+        std::ranges::sort(earnings.accounts, {}, &AccountEarnings::position);
+        return earnings;
+    }
+
+private:
+    struct Micrograms {
+        Int128 before = 0;
+        Int128 after = 0;
+    };
+    struct Sums {
+        std::uint32_t position = UINT32_MAX;  // of the first record that the leaf changes
+        std::map<Day, Micrograms> days;
+    };
+
+    // Rounds the running total, so that the days add up to the grams of the whole.
+    static std::map<Day, Int128> changes_of(const Sums& sums) {
+        const auto whole = [](Int128 sum) {
+            return std::max<Int128>(sum, 0) / micrograms_per_gram;
+        };
+        std::map<Day, Int128> changes;
+        Micrograms total;
+        Int128 reported = 0;
+        for (const auto& [day, sum] : sums.days) {
+            total.before += sum.before;
+            total.after += sum.after;
+            const Int128 change = whole(total.after) - whole(total.before) - reported;
+            if (change != 0) {
+                changes.emplace(day, change);
+                reported += change;
+            }
+        }
+        return changes;
+    }
+
+    // For each record, the leaf up to `leaf_` that revoked or replaced it. Queues the corrections.
+    std::vector<LeafIndex> ends_of(const ledger::BatchRow& batch) {
+        std::vector<LeafIndex> ends(batch.count, still_valid);
+        for (std::size_t i = first_revocation; i < batch.leaves.size(); ++i) {
+            const LeafIndex index = batch.leaves[i];
+            const auto leaf = index <= leaf_ ? leaf_at(view_, index) : std::nullopt;
+            if (leaf && leaf->effects.replaced) {
+                const CommandId& correction = unread_.emplace_back(leaf->effects.batch->id);
+                const auto replaces = find_correction(view_, correction)->replaces;
+                const auto results = find_results(view_, correction).records;
+                for (std::size_t n = 0; n < replaces.size(); ++n) {
+                    if (results.at(n).later != ledger::StoredResult::Later::excluded) {
+                        ends.at(replaces[n]) = std::min(ends.at(replaces[n]), index);
+                    }
+                }
+            } else if (leaf && leaf->type == "activity.revoke") {
+                for (const auto& [first, last] : revoked_ranges(*leaf, batch.count)) {
+                    for (std::size_t n = first; n <= last && n < ends.size(); ++n) {
+                        ends[n] = std::min(ends[n], index);
+                    }
+                }
+            }
+        }
+        return ends;
+    }
+
+    Status add_batch(const CommandId& id, const ledger::BatchRow& batch) {
+        const std::vector<LeafIndex> ends = ends_of(batch);
+        const auto records = view_.records(batch);
+        if (!records) {  // those of a batch that this leaf leaves alone affect only the rounding
+            return std::ranges::binary_search(batch.leaves, leaf_)
+                       ? refuse(
+                             ErrorCode::pruned,
+                             "this node no longer has the records of leaf {}: ask another node, or "
+                             "resume with after=now",
+                             leaf_
+                         )
+                       : Status();
+        }
+        records_read_ += records->size();
+        const auto results = find_results(view_, id).records;
+        const int zone = titles_.methodology(batch.methodology).utc_offset_minutes;
+        const bool is_new = batch.leaves.at(first_revocation - 1) == leaf_;
+        const std::uint32_t offset = id == batch_ ? 0 : ledger::batch_records_max;
+        for (std::uint32_t n = 0; n < records->size(); ++n) {
+            const ledger::Record& record = (*records)[n];
+            if (record.is_erased() || !was_issued(results.at(n)) || ends.at(n) < leaf_) {
+                continue;
+            }
+            Sums& sums = accounts_[record.account];
+            // a record that ends at midnight belongs to the day before
+            Micrograms& day = sums.days[local_day(record.end - 1, zone)];
+            day.before += is_new ? 0 : results[n].micrograms;
+            day.after += ends[n] == leaf_ ? 0 : results[n].micrograms;
+            if (is_new || ends[n] == leaf_) {
+                sums.position = std::min(sums.position, offset + n);
+            }
+        }
+        return {};
+    }
+
+    const ledger::View& view_;
+    const LeafIndex leaf_;
+    const CommandId batch_;  // the one that the leaf names
+    Titles titles_;
+    std::vector<CommandId> unread_;
+    std::map<UserId, Sums> accounts_;
+    std::size_t records_read_ = 0;
+};
+
+}  // namespace
+
+Result<LeafEarnings> earnings_of(
+    const ledger::View& view, LeafIndex index, const ledger::Leaf& leaf
+) {
+    const bool changes_grams = leaf.type == "activity.attest" || leaf.type == "activity.revoke";
+    const auto batch = changes_grams && leaf.applied && leaf.effects.batch
+                           ? find_batch(view, leaf.effects.batch->id)
+                           : std::nullopt;
+    if (!batch || batch->issued_at == 0) {
+        return LeafEarnings();
+    }
+    return EarningsReader(view, index, leaf.effects.batch->id).read();
+}
+
+}  // namespace tanji::api

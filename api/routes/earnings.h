@@ -1,0 +1,44 @@
+// What an attestation, a correction or a revocation changes in each account's grams, by day of
+// activity, for the notice `earned`.
+//
+// An account's grams are the micrograms of its valid records in a batch and that batch's
+// corrections, rounded down once, before any reserve or deficit. A change is the difference between
+// the grams before and after one leaf. Both follow from the log and the stored results, so every
+// node computes the same changes at any later time, and the changes of a batch sum to zero once all
+// its records are revoked. Erased records name no account and are left out.
+
+#pragma once
+
+#include "ledger/base/amount.h"
+#include "ledger/base/ids.h"
+#include "ledger/base/result.h"
+#include "ledger/base/time.h"
+#include "ledger/log/leaf.h"
+#include "ledger/view.h"
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <vector>
+
+namespace tanji::api {
+
+struct AccountEarnings {
+    // Unique in the leaf, and unaffected by the erasure of other accounts.
+    std::uint32_t position = 0;
+    UserId account;
+    std::map<Day, Int128> grams;  // changes by local day; not empty, and none is zero
+};
+
+struct LeafEarnings {
+    std::vector<AccountEarnings> accounts;  // sorted by position
+    std::size_t records_read = 0;
+};
+
+// Empty unless the leaf issued or revoked records. Refuses with `pruned` if this node no longer has
+// them.
+Result<LeafEarnings> earnings_of(
+    const ledger::View& view, LeafIndex index, const ledger::Leaf& leaf
+);
+
+}  // namespace tanji::api
