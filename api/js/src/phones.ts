@@ -1,8 +1,8 @@
 // Who can use an account: its phones, a lost phone, and changes that the holder has to stop.
-import { fromBase64, hasLength, toBase64 } from './bytes.js';
+import { fromBase64, hasLength, toBase64, utf8 } from './bytes.js';
 import type { AccountView, Command, Outcome } from './contract.js';
 import { commandType, keyId, signedBytes } from './hash.js';
-import { type Key, cosign } from './keys.js';
+import { type Envelope, type Key, cosign } from './keys.js';
 import type { Outbox } from './outbox.js';
 import type { VerifySignature } from './proof/checkpoint.js';
 import { refuse } from './refusal.js';
@@ -22,6 +22,8 @@ export interface Inside extends Outbox {
   endOfCommand(): number;
   /** Learns the time of the nodes. */
   meet(): Promise<void>;
+  /** Refuses unless this phone's key is valid for the account. */
+  checkKey(account: string): Promise<unknown>;
   mine<Reply>(rest: string): Promise<Reply>;
   textOf(type: string, v: number, id: string, salt: string, end: number, body: object): string;
   enveloped(text: string, signatures: { keyid: string; sig: string }[]): string;
@@ -55,6 +57,21 @@ export function phoneCalls(inside: Inside) {
       await take(account);
       const body = { account, kind: 'user' as const, keys: [ownKey], owner: null };
       return send('/v1/accounts', 'account.open', () => body, { cosigner, account });
+    },
+
+    /** Takes an account that already has this phone's key, such as one whose opening got no answer. */
+    async adopt(account: string): Promise<void> {
+      await take(account);
+      await inside.checkKey(account);
+      await update(() => (state.account = account));
+    },
+
+    /** Signs a login or a consent for a gateway. The ledger executes no envelope of these types. */
+    statement(kind: 'login' | 'link', fields: object): Envelope {
+      const payloadType = `application/vnd.tanji.${kind === 'login' ? kind : 'link'}+json`;
+      const text = JSON.stringify({ ...fields, ledger: state.ledger, account: state.account, key: ownKey });
+      const signatures = [{ keyid: key.id, sig: toBase64(key.sign(payloadType, text)) }];
+      return { payloadType, payload: toBase64(utf8(text)), signatures };
     },
 
     /** After the loss of all phones. The custodian gives the digest of his evidence, and signs. */
@@ -120,7 +137,11 @@ export function phoneCalls(inside: Inside) {
       return calls.freeze();
     },
 
-    /** Stops the change of keys that `home` warns of. */
+    /** Closes the account after the waiting time. It must be empty; `forfeit` gives up its points at once. */
+    close: ({ forfeit = false } = {}): Promise<Outcome> =>
+      send('/v1/commands', 'account.close', () => ({ account: state.account, forfeit, instruction: null })),
+
+    /** Stops the closure or change of keys that `home` warns of. */
     object: (): Promise<Outcome> =>
       send('/v1/commands', 'account.object', () => ({ account: state.account })),
   };

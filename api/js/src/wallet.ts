@@ -160,12 +160,17 @@ export async function open(around: Surroundings) {
     commit('pickup', redemption, pickupSecret(seed, redemption));
   const boxOf = (id: string) => (vouchers ? vouchers.boxOf(boxSecret(seed, id)) : null);
   const endOfCommand = () => now() + validMs;
-  const inside = { state, key, phone, verify, fresh, endOfCommand, meet, mine, textOf, enveloped, send };
+  async function checkKey(account: string): Promise<unknown> {
+    await meet();
+    const Authorization = `Bearer ${readGrant(key, state.ledger, account, endOfCommand())}`;
+    return call(`/v1/accounts/${account}`, { Authorization });
+  }
+  const inside = { state, key, phone, verify, fresh, endOfCommand, meet, checkKey, mine, textOf, enveloped, send };
 
   const wallet = {
     ...phoneCalls({ ...outbox, ...inside }),
 
-    /** The account's id. Empty until `create`, `join` or `recover`. */
+    /** The account's id. Empty until `create`, `adopt`, `join` or `recover`. */
     account: () => state.account,
     keyId: key.id,
     /** How many signed commands have no answer yet. They are sent again by themselves. */

@@ -1,0 +1,183 @@
+// The client of a wallet operator's gateway: login, sign-up, recovery, and the consent that links a card.
+// The login's token is held only here, in memory. Once the wallet has an account, its key gets a new one.
+import { connect } from './client.js';
+import { sha256Hex } from './hash.js';
+import { type Refusal, refuse } from './refusal.js';
+import type { Surroundings } from './types.js';
+import type { Wallet } from './wallet.js';
+
+export interface GatewayOptions extends Pick<Surroundings, 'request' | 'patienceMs'> {
+  /** Without a final slash. */
+  url: string;
+}
+
+export type LoginProof =
+  | { login: 'key' | 'demo' }
+  | { login: 'wechat'; code: string }
+  | { login: 'oidc'; code: string; state: string; attempt: string };
+
+export interface Login {
+  /** The account of this login. If it is not the wallet's, call `recover`. */
+  account: string | null;
+}
+
+export interface About {
+  member: string;
+  logins: string[];
+  policy: { digest: string; text: string };
+  providers: { provider: string; url: string }[];
+}
+
+/** What the user answered at sign-up. `policy` is the digest of the text that they accepted. */
+export interface Acceptance {
+  policy: string;
+  over_14: boolean;
+}
+
+/** What to show before `consent`. `hint` is the end of the card's number. */
+export interface LinkTerms {
+  ticket: string;
+  provider: string;
+  hint: string;
+  text: string;
+  first_day: string | null;
+}
+
+/** Times are Unix seconds. */
+export interface Link {
+  id: string;
+  provider: string;
+  hint: string;
+  since: number;
+  ended: number | null;
+  reason: string | null;
+}
+
+export interface Me {
+  account: string;
+  lifetime_grams: number;
+  months: { month: string; grams: number }[];
+  ahead_of_percent: number | null;
+  groups: { id: string; name: string; kind: string; people: number; grams: number | null; invitation: string }[];
+  links: Link[];
+}
+
+interface Session extends Login {
+  token: string;
+  evidence: string | null;
+}
+
+export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 }: GatewayOptions) {
+  const { call } = connect([url], request, patienceMs);
+  let session: Session | undefined;
+
+  const send = <Reply>(path: string, body?: object, token?: string): Promise<Reply> =>
+    call(
+      path,
+      { ...(body && { 'Content-Type': 'application/json' }), ...(token && { Authorization: `Bearer ${token}` }) },
+      body && JSON.stringify(body),
+    );
+
+  /** The key also binds an earlier login that has no account to the wallet's. */
+  async function keyProof(): Promise<object> {
+    const { challenge, gateway } = await send<{ [name: string]: string }>('/v1/logins/begin', { login: 'key' });
+    const envelope = wallet.statement('login', { gateway, challenge });
+    return { login: 'key', envelope, ...(session && !session.account && { token: session.token }) };
+  }
+
+  async function login(proof: LoginProof = { login: 'key' }): Promise<Login> {
+    session = await send<Session>('/v1/logins', proof.login === 'key' ? await keyProof() : proof);
+    return { account: session.account };
+  }
+
+  async function ask<Reply>(rest: string, body?: object): Promise<Reply> {
+    const attempt = () => send<Reply>(`/v1/me${rest}`, body, session?.token);
+    if (!session && wallet.account()) await login();
+    return attempt().catch(async (refusal: Refusal) => {
+      if (refusal.code !== 'token_invalid' || !wallet.account()) throw refusal;
+      session = undefined;
+      await login();
+      return attempt();
+    });
+  }
+
+  /** Runs a call of the wallet with the gateway as its cosigner, and throws the gateway's own refusal. */
+  async function cosigned(more: object, run: (cosigner: (envelope: string) => Promise<string>) => Promise<unknown>) {
+    let cause: unknown;
+    const cosigner = (envelope: string) =>
+      ask('/cosign', { envelope: JSON.parse(envelope) as object, ...more }).then(JSON.stringify, (refusal) => {
+        throw (cause = refusal);
+      });
+    await run(cosigner).catch((refusal) => {
+      throw cause || refusal;
+    });
+  }
+
+  function loggedIn(): string {
+    const account = wallet.account();
+    if (session) session.account = account;
+    return account;
+  }
+
+  return {
+    /** The ways to log in, the policy to accept, and the providers' linking pages. */
+    about: (): Promise<About> => send('/v1/gateway'),
+
+    /** For OpenID Connect: keep `attempt` in sessionStorage, go to `url`, and pass it to `login` on return. */
+    beginLogin: (): Promise<{ url: string; state: string; attempt: string }> =>
+      send('/v1/logins/begin', { login: 'oidc' }),
+
+    /** With the wallet's key unless stated. */
+    login,
+
+    /** Opens the login's account, and returns its id. If the answer was lost, call it again. */
+    async signUp(acceptance: Acceptance): Promise<string> {
+      await cosigned(acceptance, (cosigner) => wallet.create(cosigner)).catch((refusal: Refusal) => {
+        const { account } = refusal.problem as { account?: string };
+        if (refusal.code !== 'account_exists' || !account) throw refusal;
+        return wallet.adopt(account).catch((failure: Refusal) => {
+          throw failure.problem.retryable ? failure : refusal; // another phone opened it
+        });
+      });
+      return loggedIn();
+    },
+
+    /** Moves the account of a fresh login to this phone, after the waiting time. `lost` also freezes it. */
+    async recover({ lost = false } = {}): Promise<string> {
+      const { account, evidence } = { ...session };
+      if (!account || !evidence) {
+        throw refuse({ code: 'account_unknown', detail: 'Log in to the account first', detail_zh: '请先登录该账户' });
+      }
+      await cosigned({ lost }, (cosigner) => wallet.recover(account, evidence, cosigner));
+      return loggedIn();
+    },
+
+    /** Takes over an account without keys at once, with the code from its custodian. */
+    async claim(code: string, acceptance: Acceptance): Promise<string> {
+      const { account, evidence } = await ask<{ account: string; evidence: string }>('/claim', { code });
+      await cosigned({ claim: code, ...acceptance }, (cosigner) => wallet.recover(account, evidence, cosigner));
+      return loggedIn();
+    },
+
+    /** The terms behind a provider's ticket. */
+    preview: async (ticket: string): Promise<LinkTerms> => ({
+      ...(await ask<LinkTerms>('/links/preview', { ticket })),
+      ticket,
+    }),
+
+    /** Signs the terms that the user has seen, and links the card. */
+    consent: ({ ticket, provider, text, first_day }: LinkTerms): Promise<Link> =>
+      ask('/links', wallet.statement('link', { do: 'link', to: provider, ticket, terms: sha256Hex(text), first_day })),
+
+    /** Withdraws the consent. Rides that the provider has not sent yet are deleted. */
+    unlink: (link: string): Promise<Link> => ask(`/links/${link}/end`, {}),
+
+    /** Totals, groups and links, after these changes if there are any. */
+    me: (changes?: object): Promise<Me> => ask('', changes),
+
+    /** Any other route below /v1/me: a POST if it has a body. */
+    ask,
+  };
+}
+
+export type Gateway = ReturnType<typeof openGateway>;
