@@ -129,11 +129,11 @@ ledger::Scheme demo_scheme() {
     return scheme;
 }
 
+}  // namespace
+
 Hash demo_secret(std::uint64_t seed, std::string_view name) {
     return hmac_sha256(fmt::format("tanji/demo@v1\n{}", seed), name);
 }
-
-}  // namespace
 
 SigningKey demo_key(std::uint64_t seed, std::string_view name) {
     return SigningKey::from_seed(demo_secret(seed, name).view());

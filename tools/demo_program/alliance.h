@@ -39,6 +39,8 @@ struct DemoRequest {
 // verico and verify-b 核查, and the scheme sz-ph. REQUIRES: 1 to 4 nodes, and an address for each.
 DemoAlliance build_demo(const DemoRequest& request);
 
+// The demo's secret with that name, for example `event/2026`.
+Hash demo_secret(std::uint64_t seed, std::string_view name);
 // The demo's key with that name, for example `wallet-1` or `metro/log`.
 SigningKey demo_key(std::uint64_t seed, std::string_view name);
 

@@ -139,7 +139,9 @@ std::string nodes_line(const DemoNodes& nodes) {
     return text;
 }
 
-std::string demo_banner(const DemoNodes& nodes, const DemoData& data, bool keys) {
+std::string demo_banner(
+    const DemoNodes& nodes, const DemoData& data, bool keys, const DemoCity* city
+) {
     std::string text = fmt::format(
         "\n  Tanji demo: {}  Data is SYNTHETIC{}\n\n",
         headline(nodes),
@@ -151,6 +153,10 @@ std::string demo_banner(const DemoNodes& nodes, const DemoData& data, bool keys)
     } else {
         text += examples(nodes, data);
     }
+    text +=
+        city != nullptr
+            ? city->banner()
+            : "  Start with --city to sign up, link a card and ride, through real gateways.\n\n";
     if (keys) {
         text += nodes.size() == 1
                     ? "  [q] quit\n\n"
@@ -163,13 +169,18 @@ std::string demo_banner(const DemoNodes& nodes, const DemoData& data, bool keys)
     return text;
 }
 
-std::string demo_facts(const DemoNodes& nodes, const DemoData& data, const DemoLan* lan) {
+std::string demo_facts(
+    const DemoNodes& nodes, const DemoData& data, const DemoLan* lan, const DemoCity* city
+) {
     JsonWriter out;
     out.open_object().member("page", nodes.url() + "/");
     if (lan != nullptr) {
         out.name("lan").open_object();
         out.member("guide", lan->guide_url() + "/").member("page", lan->pages_url() + "/");
         out.member("authority", lan->authority_file()).close_object();
+    }
+    if (city != nullptr) {
+        city->write_facts(out);
     }
     out.member("folder", nodes.folder()).member("api", nodes.url());
     out.member("admin", nodes.admin_url());

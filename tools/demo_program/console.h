@@ -4,6 +4,7 @@
 
 #pragma once
 
+#include "tools/demo_program/city.h"
 #include "tools/demo_program/data.h"
 #include "tools/demo_program/lan.h"
 #include "tools/demo_program/nodes.h"
@@ -13,12 +14,16 @@
 
 namespace tanji::node {
 
-// The facts of a demo as one JSON document. `lan` is null without --lan.
-std::string demo_facts(const DemoNodes& nodes, const DemoData& data, const DemoLan* lan);
+// The facts of a demo as one JSON document. `lan` is null without --lan, and `city` without --city.
+std::string demo_facts(
+    const DemoNodes& nodes, const DemoData& data, const DemoLan* lan, const DemoCity* city
+);
 
 // The first thing that people see. All commands in it can be copied and run. `keys` is true if the
 // terminal reads keys.
-std::string demo_banner(const DemoNodes& nodes, const DemoData& data, bool keys);
+std::string demo_banner(
+    const DemoNodes& nodes, const DemoData& data, bool keys, const DemoCity* city = nullptr
+);
 
 // `metro :8460 leader   ev :8470   wallet :8480 down`
 std::string nodes_line(const DemoNodes& nodes);

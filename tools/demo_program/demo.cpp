@@ -4,6 +4,7 @@
 #include "node/base/file.h"
 #include "node/node.h"
 #include "node/storage/directory.h"
+#include "tools/demo_program/city.h"
 #include "tools/demo_program/console.h"
 #include "tools/demo_program/history.h"
 #include "tools/demo_program/lan.h"
@@ -56,8 +57,16 @@ private:
     bool changed_ = false;
 };
 
-// Chooses the address before there is any file.
-DemoOptions with_lan_address(DemoOptions options) {
+// Checks the options and chooses the LAN address before there is any file.
+DemoOptions checked(DemoOptions options) {
+    if (options.city && !name_attestation_method(options.rules)) {
+        throw StartError{.message = "--city needs rules 4 or later: leave out --rules"};
+    }
+    if (constexpr int max = UINT16_MAX - last_gateway_offset; options.city && options.port > max) {
+        throw StartError{
+            .message = fmt::format("--port {}: with --city, {} at most", options.port, max)
+        };
+    }
     if (options.lan) {
         if (options.port > lan_port_max) {
             throw StartError{
@@ -72,11 +81,12 @@ DemoOptions with_lan_address(DemoOptions options) {
 
 class Demo {
 public:
-    explicit Demo(const DemoOptions& options)
-        : options_(with_lan_address(options)),
-          nodes_(options_) {
+    explicit Demo(const DemoOptions& options) : options_(checked(options)), nodes_(options_) {
         if (options_.lan) {
             lan_.emplace(options_, nodes_);
+        }
+        if (options_.city) {
+            city_.emplace(nodes_, options_.seed);
         }
     }
 
@@ -86,6 +96,7 @@ private:
     bool reads_keys() const {
         return !options_.no_input && !options_.json && isatty(STDIN_FILENO) != 0;
     }
+    const DemoCity* city() const { return city_ ? &*city_ : nullptr; }
     void await_certificate();
     void write_facts() const;
     int play_story();
@@ -94,6 +105,7 @@ private:
     DemoOptions options_;
     DemoNodes nodes_;
     std::optional<DemoLan> lan_;
+    std::optional<DemoCity> city_;
 };
 
 // Waits until everything can be proven.
@@ -114,7 +126,8 @@ void Demo::await_certificate() {
 }
 
 void Demo::write_facts() const {
-    const std::string facts = demo_facts(nodes_, nodes_.data(), lan_ ? &*lan_ : nullptr) + "\n";
+    const std::string facts =
+        demo_facts(nodes_, nodes_.data(), lan_ ? &*lan_ : nullptr, city()) + "\n";
     must(write_file(nodes_.file("demo.json"), facts, 0644, Existing::replace));
     if (options_.json) {
         std::cout << facts << std::flush;
@@ -135,6 +148,14 @@ int Demo::play_story() {
             [this](std::size_t node) {
                 nodes_.start(node);
                 nodes_.wait_until_ready();
+            },
+        // Only now, because the verifier's gateway would attest the story's batch first.
+        .finish =
+            [this] {
+                if (city_) {
+                    city_->start();
+                    std::cout << "(the gateways are ready)\n";
+                }
             },
     });
 }
@@ -180,6 +201,9 @@ int Demo::run() {
     must(write_file(nodes_.file("rides.csv"), rides, 0644, Existing::refuse));
     nodes_.start_all();
     nodes_.add_tokens();
+    if (city_ && !options_.check) {
+        city_->start();
+    }
     await_certificate();
     if (lan_) {
         lan_->start_guide(nodes_, nodes_.data());
@@ -189,7 +213,7 @@ int Demo::run() {
         return play_story();
     }
     if (!options_.json) {
-        std::cout << demo_banner(nodes_, nodes_.data(), reads_keys());
+        std::cout << demo_banner(nodes_, nodes_.data(), reads_keys(), city());
         if (lan_) {
             std::cout << lan_->banner(isatty(STDOUT_FILENO) != 0);
         }

@@ -212,6 +212,7 @@ Config DemoNodes::config_of(std::size_t node) const {
     config.api.listen = fmt::format("127.0.0.1:{}", port(node));
     config.api.cors_origins = {"*"};  // wallets under development may come from any origin
     config.api.language = "en";
+    config.api.gateways = gateways_;
     config.peers.listen = fmt::format("127.0.0.1:{}", port(node) + 1);
     config.admin.listen = fmt::format("127.0.0.1:{}", port(node) + 2);
     config.storage.cache_mb = 64;
@@ -223,7 +224,7 @@ Config DemoNodes::config_of(std::size_t node) const {
 }
 
 void DemoNodes::start(std::size_t node) {
-    NodeOptions options{.demo = true, .quick_stop = true};
+    NodeOptions options{.demo = true, .quick_stop = true, .more_routes = relay_routes_};
     if (node == 0) {
         options.second_listener = second_listener_;
     }

@@ -30,6 +30,11 @@ public:
 
     // From its next start on, the first node serves the API and the pages here, too.
     void serve_also(api::ServerSettings listener) { second_listener_ = std::move(listener); }
+    // From their next start on, all nodes serve these routes, and name these gateways to the pages.
+    void relay(Config::Api::Gateways gateways, std::vector<api::Route> routes) {
+        gateways_ = std::move(gateways);
+        relay_routes_ = std::move(routes);
+    }
 
     void start(std::size_t node);
     void start_all();
@@ -82,6 +87,8 @@ private:
     DemoData data_;
     std::optional<TimeMs> seeded_;
     std::optional<api::ServerSettings> second_listener_;
+    Config::Api::Gateways gateways_;
+    std::vector<api::Route> relay_routes_;
     std::vector<std::unique_ptr<Logger>> loggers_;
     std::vector<std::unique_ptr<Node>> nodes_;  // null if stopped
 };

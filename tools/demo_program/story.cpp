@@ -52,13 +52,6 @@ Finished run(const Words& words, const std::string& output_file) {
     return {.status = WIFEXITED(status) ? WEXITSTATUS(status) : 128, .output = output.str()};
 }
 
-// Beside this program, or where the packages put it.
-std::string path_of_tanji() {
-    const auto folder = std::filesystem::read_symlink("/proc/self/exe").parent_path();
-    const auto beside = folder / "tanji";
-    return (std::filesystem::exists(beside) ? beside : folder / "../../bin/tanji").string();
-}
-
 class Story {
 public:
     explicit Story(const StorySetup& setup) : setup_(setup) {}
@@ -83,7 +76,7 @@ private:
     bool flip_a_byte();
 
     const StorySetup& setup_;
-    std::string tanji_ = path_of_tanji();
+    std::string tanji_ = path_of_program("tanji");
     std::string output_;
     std::string submitted_batch_;
     std::string account_;
@@ -288,11 +281,18 @@ int Story::run_all() {
     if (!(setup_.urls.size() > 2 ? go_on_without_one() : restart())) {
         return 1;
     }
+    setup_.finish();
     std::cout << "demo: ok\n";
     return 0;
 }
 
 }  // namespace
+
+std::string path_of_program(const std::string& name) {
+    const auto folder = std::filesystem::read_symlink("/proc/self/exe").parent_path();
+    const auto beside = folder / name;
+    return (std::filesystem::exists(beside) ? beside : folder / "../../bin" / name).string();
+}
 
 int run_story(const StorySetup& setup) {
     return Story(setup).run_all();

@@ -17,7 +17,11 @@ struct StorySetup {
     std::uint64_t event_year = 0;
     std::function<void(std::size_t)> stop;
     std::function<void(std::size_t)> start;
+    std::function<void()> finish;  // the last check; throws StartError
 };
+
+// Beside this program, or where the packages put it.
+std::string path_of_program(const std::string& name);
 
 // Runs the commands of the banner without a terminal: import, attest, redeem, retire, verify
 // offline, audit, and all that with a node stopped and started in between. With three or more

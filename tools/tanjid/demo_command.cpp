@@ -62,6 +62,13 @@ void add_demo_options(CLI::App& command, DemoOptions& options) {
     add_rules_option(command, options.rules);
     command.add_option("--keep", options.keep, "a new folder for the data, which is kept");
     command.add_flag("--empty", options.empty, "only members and keys, no data");
+    command
+        .add_flag(
+            "--city",
+            options.city,
+            "the latest rules, and gateways at +5 to +9: sign up, link a card and ride"
+        )
+        ->excludes("--empty");
     command.add_flag("--json", options.json, "print addresses and keys as JSON, then wait");
     command.add_flag("--no-input", options.no_input, "do not react to keys");
     command.add_flag("--check", options.check, "run the whole story and print `demo: ok`");
@@ -74,7 +81,9 @@ void add_demo(CLI::App& app, int& status, char** arguments) {
     add_demo_options(*sub, *options);
     // The program reads the same words again.
     sub->callback([&status, options, arguments, sub] {
-        if (sub->count("--rules") == 0) {
+        if (sub->count("--rules") == 0 && options->city) {
+            options->rules = newest_rules;
+        } else if (sub->count("--rules") == 0) {
             warn_of_default_rules();
         }
         warn_of_inactive_rules(options->rules);

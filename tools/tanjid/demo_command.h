@@ -21,6 +21,7 @@ struct DemoOptions {
     std::uint64_t rules = default_rules;
     std::string keep;    // folder to keep; empty: a temporary one
     bool empty = false;  // members and keys, but no data
+    bool city = false;   // with gateways, and by default the newest rules
     bool json = false;   // print the facts as JSON instead of the banner
     bool no_input = false;
     bool check = false;            // run all example commands, then print `demo: ok`
