@@ -8,11 +8,11 @@ namespace tanji::gateway {
 
 std::vector<Part> all_parts() {
     return {
-        // links_part(),
+        links_part(),
 
         // rides_part(),
 
-        // verdicts_part(),
+        verdicts_part(),
 
         // wallet_part(),
 

@@ -1,0 +1,262 @@
+#include "tools/tanji_gateway/links/links.h"
+
+#include "tools/tanji_gateway/links/consent.h"
+#include "tools/tanji_gateway/links/sides.h"
+#include "tools/tanji_gateway/rides/ride_table.h"
+
+#include <algorithm>
+#include <array>
+#include <mutex>
+#include <set>
+#include <vector>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::string_view links_schema_1 = R"(
+CREATE TABLE tickets (id TEXT PRIMARY KEY, card TEXT NOT NULL, hint TEXT NOT NULL, first_day TEXT,
+    expires BIGINT NOT NULL);
+CREATE INDEX tickets_by_card ON tickets (card);
+CREATE INDEX tickets_by_expiry ON tickets (expires);
+CREATE TABLE terms (digest TEXT PRIMARY KEY, wording TEXT NOT NULL);
+CREATE TABLE links (id TEXT PRIMARY KEY, peer TEXT NOT NULL, account TEXT NOT NULL,
+    card TEXT NOT NULL, hint TEXT NOT NULL, since BIGINT NOT NULL, ended BIGINT, reason TEXT,
+    erased BIGINT, changed BIGINT, terms TEXT NOT NULL, consent TEXT NOT NULL);
+CREATE UNIQUE INDEX links_live ON links (card) WHERE ended IS NULL;
+CREATE INDEX links_by_card ON links (card, ended);
+CREATE INDEX links_by_account ON links (account);
+CREATE INDEX links_by_change ON links (peer, changed, id);
+CREATE INDEX links_by_end ON links (ended) WHERE ended IS NOT NULL;
+CREATE TABLE user_links (id TEXT PRIMARY KEY, peer TEXT NOT NULL, account TEXT NOT NULL,
+    hint TEXT NOT NULL, since BIGINT, ended BIGINT, reason TEXT,
+    erased BIGINT, changed BIGINT, terms TEXT NOT NULL, consent TEXT NOT NULL);
+CREATE INDEX user_links_by_account ON user_links (account);
+CREATE INDEX user_links_by_change ON user_links (peer, changed, id);
+CREATE INDEX user_links_by_end ON user_links (ended) WHERE ended IS NOT NULL
+)";
+
+constexpr std::array link_sides = {LinkSide::provider, LinkSide::wallet};
+constexpr std::size_t endings_per_page = 1'000;
+constexpr TimeS ended_links_kept_s = TimeS{3 * 365 + 1} * 86'400;
+
+// `pattern` has {0} in place of the side's table.
+std::string in_table(LinkSide side, std::string_view pattern) {
+    return fmt::format(fmt::runtime(pattern), side == LinkSide::provider ? "links" : "user_links");
+}
+
+// The peers that have reported their endings since this process started.
+struct AskedPeers {
+    std::mutex mutex;
+    std::set<std::string> members;
+};
+
+bool was_asked(Gateway& gateway, const std::string& peer) {
+    auto& asked = gateway.state<AskedPeers>();
+    const std::scoped_lock lock(asked.mutex);
+    return asked.members.contains(peer);
+}
+
+// Applies an ending that a peer reports. A member that is its own peer has both rows.
+void take_ending(Gateway& gateway, const std::string& peer, const JsonValue& ending) {
+    FieldReader in(ending);
+    const std::string id = in.hex("link", link_id_digits);
+    const std::string reason = in.text_or("reason", "", 32);
+    const TimeS erased = in.integer("erased", 0, time_s_max, 0);
+    in.finish();
+    if (!reason.empty()) {
+        // A consent that is still on its way then creates no link.
+        gateway.db().run("DELETE FROM tickets WHERE id = $1", {id});
+        for (const LinkSide side : link_sides) {
+            const auto sql = in_table(side, "SELECT id FROM {0} WHERE id = $1 AND peer = $2");
+            if (gateway.db().one(sql, {id, peer})) {
+                end_link(gateway, side, id, reason, KnownTo::both_sides);
+            }
+        }
+    }
+    if (erased > 0) {
+        forget_link(gateway, peer, id, erased);
+    }
+}
+
+// One page of a side's recent endings and erasures, for the peer that they concern.
+Json list_endings(Gateway& gateway, const PeerCall& call) {
+    FieldReader in(call.message);
+    const bool is_provider = in.word("at", {"provider", "operator"}) == "provider";
+    FieldReader after = in.object("after");
+    const TimeS changed = after.integer("changed", 0, time_s_max, now() - endings_repeat_s);
+    const std::string id = after.text_or("link", "");
+    in.finish();
+    const auto rows = gateway.db().all(
+        in_table(
+            is_provider ? LinkSide::provider : LinkSide::wallet,
+            "SELECT id, reason, erased, changed FROM {0} WHERE peer = $1 "
+            "AND (changed, id) > ($2, $3) ORDER BY changed, id LIMIT $4"
+        ),
+        {call.from, changed, id, endings_per_page}
+    );
+    const auto ending = [](const Row& row) {
+        return json_object(
+            {{"link", row.text("id")},
+             {"reason", or_null(row.text("reason"))},
+             {"erased", row.integer("erased")}}
+        );
+    };
+    Json next = nullptr;
+    if (rows.size() == endings_per_page) {
+        const Row& last = rows.back();
+        next = json_object({{"changed", last.integer("changed")}, {"link", last.text("id")}});
+    }
+    return json_object({{"data", json_array(rows, ending)}, {"next", next}});
+}
+
+// Fetches and applies the endings of the links with one peer. Returns whether it got all.
+bool fetch_endings(Gateway& gateway, const std::string& peer) {
+    constexpr int pages_max = 100'000;
+    for (const LinkSide side : link_sides) {
+        const auto any = in_table(side, "SELECT id FROM {0} WHERE peer = $1 LIMIT 1");
+        bool has_more = gateway.db().one(any, {peer}).has_value();
+        Json after = nullptr;
+        for (int pages = 0; has_more; ++pages) {
+            const char* const other = side == LinkSide::provider ? "operator" : "provider";
+            const Answer page = gateway.outbox().ask_peer(
+                peer, "endings", json_object({{"at", other}, {"after", after}})
+            );
+            const bool is_list = page.ok() && member_of(page.json, "data").array() != nullptr;
+            if (!is_list || pages == pages_max || gateway.is_stopping()) {
+                return false;
+            }
+            gateway.db().transaction([&] {
+                for (const JsonValue& ending : list_of(page.json, "data")) {
+                    take_ending(gateway, peer, ending);
+                }
+            });
+            after = member_of(page.json, "next");
+            has_more = !member_of(page.json, "next").is_null();
+        }
+    }
+    auto& asked = gateway.state<AskedPeers>();
+    const std::scoped_lock lock(asked.mutex);
+    asked.members.insert(peer);
+    return true;
+}
+
+// Returns the first peer that has never answered, or nothing.
+std::string fetch_all_endings(Gateway& gateway) {
+    std::string silent;
+    for (const std::string& peer : gateway.outbox().peers()) {
+        if (!fetch_endings(gateway, peer) && !gateway.is_stopping()) {
+            gateway.alarm(
+                "endings_unknown", peer, tr("the gateway of {} does not report ended links", peer)
+            );
+        }
+        silent = silent.empty() && !was_asked(gateway, peer) ? peer : silent;
+    }
+    return silent;
+}
+
+void delete_old_links(Gateway& gateway) {
+    const auto delete_all = [&](const std::string& sql, TimeS before) {
+        while (gateway.db().run(sql, {before}) > 0 && !gateway.is_stopping()) {
+        }
+    };
+    delete_all(
+        "DELETE FROM tickets WHERE id IN (SELECT id FROM tickets WHERE expires < $1 LIMIT 1000)",
+        now()
+    );
+    for (const LinkSide side : link_sides) {
+        delete_all(
+            in_table(
+                side, "DELETE FROM {0} WHERE id IN (SELECT id FROM {0} WHERE ended < $1 LIMIT 1000)"
+            ),
+            now() - ended_links_kept_s
+        );
+    }
+}
+
+void add_links(Gateway& gateway, FieldReader&) {
+    if (!gateway.has("rides") && !gateway.has("wallet")) {
+        return;
+    }
+    gateway.state<AskedPeers>();
+    if (gateway.has("rides")) {
+        add_provider_links(gateway);
+    }
+    if (gateway.has("wallet")) {
+        add_operator_links(gateway);
+    }
+    const auto take = [&gateway](const PeerCall& call) {
+        gateway.db().transaction([&] { take_ending(gateway, call.from, call.message); });
+        return json_object({});
+    };
+    gateway.on_peer("end", "", take);
+    gateway.on_peer("forget", "operator", take);
+    gateway.on_peer("endings", "", [&gateway](const PeerCall& call) {
+        return list_endings(gateway, call);
+    });
+    gateway.every_round("first_endings", [&gateway] {
+        for (const std::string& peer : gateway.outbox().peers()) {
+            if (!was_asked(gateway, peer)) {
+                fetch_endings(gateway, peer);
+            }
+        }
+    });
+    gateway.daily("endings", [&gateway] { fetch_all_endings(gateway); });
+    gateway.daily("old_links", [&gateway] { delete_old_links(gateway); });
+}
+
+}  // namespace
+
+bool end_link(
+    Gateway& gateway, LinkSide side, const std::string& id, std::string_view reason, KnownTo known
+) {
+    const auto link = gateway.db().one(
+        in_table(
+            side,
+            "UPDATE {0} SET ended = $2, changed = $2, reason = $3 WHERE id = $1 AND ended IS NULL "
+            "RETURNING id, peer, account"
+        ),
+        {id, now(), reason}
+    );
+    if (!link) {
+        return false;
+    }
+    const bool is_provider = side == LinkSide::provider;
+    const std::string name = (is_provider ? "provider " : "operator ") + id;
+    if (is_provider) {
+        delete_unsent_rides(gateway.db(), id);
+    }
+    Json event = is_provider ? json_object({{"link", id}}) : user_link_event(gateway, *link);
+    gateway.outbox().webhook("link.ended", name, event.add("reason", reason));
+    if (known == KnownTo::this_side) {
+        gateway.outbox().tell_peer(
+            "end " + name,
+            link->text("peer"),
+            "end",
+            json_object({{"link", id}, {"reason", reason}})
+        );
+    }
+    gateway.count("links_ended");
+    return true;
+}
+
+std::string keep_terms(Database& db, const std::string& text) {
+    std::string digest = sha256(text).hex();
+    db.run("INSERT INTO terms VALUES ($1, $2) ON CONFLICT DO NOTHING", {digest, text});
+    return digest;
+}
+
+void learn_endings(Gateway& gateway) {
+    const std::string silent = fetch_all_endings(gateway);
+    need(
+        silent.empty(),
+        503,
+        "peer_unavailable",
+        tr("rides wait until the gateway of {} has reported which links ended", silent)
+    );
+}
+
+Part links_part() {
+    return {.name = "links", .schema = {links_schema_1}, .add = add_links};
+}
+
+}  // namespace tanji::gateway
