@@ -1,5 +1,41 @@
-// The entry point of `tanji-gateway`.
+// The entry point of `tanji-gateway`. Its subcommands are in core/commands.h, and its manual page
+// and shell completions are generated from their declarations. A usage error exits with status 2.
 
-int main() {
-    return 2;
+#include "tools/tanji/command_line.h"
+#include "tools/tanji_gateway/core/commands.h"
+#include "tools/version/version.h"
+
+#include <csignal>
+#include <iostream>
+
+#include <CLI/CLI.hpp>
+#include <sys/stat.h>
+
+int main(int argc, char** argv) {
+    using namespace tanji;
+    umask(077);  // the database and its copies hold personal data
+    static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
+    tools::CliContext tool{std::cout, std::cerr};
+    CLI::App app{
+        "tanji-gateway: connects a member's users and systems to a Tanji ledger", "tanji-gateway"
+    };
+    app.require_subcommand(1);
+    app.set_version_flag("--version", fmt::format("tanji-gateway {}", program_version()));
+    tools::ParserState state;
+    tools::Group top(app, state);
+    top.examples(
+        "tanji-gateway init --member metro                          write the first settings",
+        "tanji-gateway api-key app --scope links >> gateway.toml    admit a back end",
+        "tanji-gateway run                                          serve"
+    );
+    top.option("--json", &tool.json, "print JSON on stdout");
+    top.option("--lang", &tool.language, "language of messages: zh or en").one_of({"zh", "en"});
+    gateway::register_gateway(top);
+    tools::register_manual(top, app);
+    try {
+        app.parse(argc, argv);
+    } catch (const CLI::ParseError& error) {
+        return app.exit(error) == 0 ? 0 : 2;
+    }
+    return tools::finish(tool, tools::try_call([&] { state.chosen(tool); }));
 }

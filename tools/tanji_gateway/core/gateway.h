@@ -20,9 +20,15 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <thread>
 #include <typeindex>
 #include <utility>
 #include <vector>
+
+namespace tanji::api {
+struct Request;
+struct Response;
+}  // namespace tanji::api
 
 namespace tanji::gateway {
 
@@ -52,7 +58,7 @@ struct ApiKey {
     std::vector<std::string> scopes;
     std::map<std::string, std::int64_t, std::less<>>
         limits;  // a day: points, tickets, users, codes
-    TimeS until = 0;
+    Day last_day = 0;
 };
 
 // One request.
@@ -185,6 +191,23 @@ public:
 
 private:
     struct Core;
+    struct Endpoint;
+    struct Job;
+
+    void read_server_settings();
+
+    void add_routes();
+    void authorise(Call& call, const api::Request& request, const std::string& scope) const;
+    api::Response answer(const Endpoint& endpoint, const api::Request& request);
+    Json answer_peer(const Call& call);
+    std::string metrics();
+
+    void add_jobs();
+    Day job_day() const;
+    void say_daily_line();
+    bool is_due(const Job& job);
+    bool run_job(Job& job, bool is_forced);
+    std::vector<std::jthread> start_jobs();
 
     JsonValue settings_json_;
     FieldReader settings_;

@@ -11,6 +11,7 @@
 #include "tools/tanji/remote/remote.h"
 #include "tools/tanji_gateway/core/fields.h"
 
+#include <condition_variable>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -85,6 +86,8 @@ public:
     TimeS command_seconds = 120;
 
 private:
+    static constexpr std::size_t connections_max = 48;  // a node accepts 64 from one address
+
     Answer ask(const std::function<tools::Reply(tools::Remote&)>& request);
 
     tools::CliContext tool_;
@@ -96,6 +99,8 @@ private:
 
     std::mutex mutex_;  // guards what follows
     std::vector<std::unique_ptr<tools::Remote>> idle_;
+    std::size_t lent_ = 0;
+    std::condition_variable returned_;
     std::string grant_;
     TimeS granted_at_ = 0;
 };

@@ -11,6 +11,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -87,17 +88,17 @@ public:
     // Queues a line for the chat robot, once per id. Returns whether the id is new.
     bool say(const std::string& id, const Message& line);
 
-    // Sends the due rows of one kind: `ledger`, `peer`, `webhook` or `chat`.
-    void send_due(const std::string& kind);
+    // Sends the due rows of one kind: `ledger`, `peer`, `webhook` or `chat`. If forced, it waits
+    // for another sender, and all commands are due.
+    void send_due(const std::string& kind, bool is_forced);
 
 private:
     struct Entry;
 
     bool insert(const Entry& entry, TimeS due);
-    Answer send(const Entry& entry);
-    Answer send_command(const Entry& entry);
-    Answer send_webhook(const Entry& entry);
-    Answer attempt(const Entry& entry);
+    // One attempt. Nothing unless the answer is final.
+    std::optional<Answer> send_command(const Row& row);
+    std::optional<Answer> send_message(const Row& row);
 
     Gateway& gateway_;
     std::map<std::string, Handler, std::less<>> handlers_;

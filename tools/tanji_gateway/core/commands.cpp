@@ -1,0 +1,278 @@
+#include "tools/tanji_gateway/core/commands.h"
+
+#include "ledger/base/rules.h"
+#include "ledger/base/text.h"
+#include "tools/tanji/keys/key_request.h"
+#include "tools/tanji/remote/present_members.h"
+#include "tools/tanji/terminal/files.h"
+#include "tools/tanji/terminal/format.h"
+#include "tools/tanji_gateway/core/registry.h"
+
+#include <ostream>
+#include <thread>
+
+#include <fmt/ranges.h>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::string_view first_settings =
+    R"(# The settings of tanji-gateway. Paths are relative to this file. Check them with: tanji-gateway check
+listen       = "127.0.0.1:8470"
+nodes        = [{nodes}]
+key          = {key}
+secret       = "gateway.secret"  # back it up, and never change it
+token_secret = "token.secret"    # replacing it ends all logins
+database     = "gateway.sqlite"  # or "postgresql://USER@HOST/DATABASE"
+daily_at     = "04:00"
+# trusted_proxies = ["127.0.0.1"]
+# chat    = "https://robot.example/send?key=…"
+# peers   = {{ wallet = "https://gateway.wallet.example" }}
+# webhook = {{ url = "https://app.example/tanji", secret = "whsec_{webhook}" }}
+)";
+
+struct InitOptions {
+    std::string member;
+    std::string node = "http://127.0.0.1:8460";
+    std::string out = ".";
+    std::string key = "gateway.key";
+    std::vector<std::string> parts;
+};
+
+std::vector<Part> parts_for(const InitOptions& options, const JsonValue& member) {
+    std::vector<Part> parts = all_parts();
+    std::erase_if(parts, [&](const Part& part) {
+        return !has_role(member, part.role) ||
+               (!options.parts.empty() && !contains(options.parts, part.name));
+    });
+    if (parts.empty() || parts.size() < options.parts.size()) {
+        tools::fail(
+            tools::Exit::usage,
+            tr("{} lacks the role for a part: wallet needs operator, rides provider, verdicts "
+               "verifier, and shop merchant",
+               options.member)
+        );
+    }
+    return parts;
+}
+
+void init_gateway(tools::CliContext& tool, const InitOptions& options) {
+    tool.node = options.node;
+    tools::Remote remote(tool);
+    const tools::LedgerInfo facts = tools::fetch_ledger_info(remote);
+    if (!have_service_keys(facts.rules)) {
+        tools::fail(
+            tools::Exit::usage,
+            tr("the gateway needs rules 4, but the ledger has rules {}", facts.rules)
+        );
+    }
+    const std::vector<Part> parts = parts_for(options, tools::fetch_member(remote, options.member));
+    const std::filesystem::path folder = options.out;
+    const auto write_new = [&](const std::string& name, std::string_view content) {
+        if (!exists(folder / name)) {
+            tools::save_file(folder / name, content, true);
+            tool.print((folder / name).string());
+        }
+    };
+    std::vector<std::string> nodes;
+    for (const auto url : std::views::split(options.node, ',')) {
+        nodes.push_back(Json(std::string_view(url.begin(), url.end())).text());
+    }
+    std::string settings = fmt::format(
+        first_settings,
+        fmt::arg("nodes", fmt::join(nodes, ", ")),
+        fmt::arg("key", Json(options.key).text()),
+        fmt::arg("webhook", to_base64(random_bytes(32)))
+    );
+    std::set<std::string> types;
+    for (const Part& part : parts) {
+        settings += fmt::format("\n{}", part.example);
+        types.insert(part.command_types.begin(), part.command_types.end());
+        for (const auto& [name, content] : part.files) {
+            write_new(name, content);
+        }
+    }
+    constexpr std::string_view placeholder = "{member}";
+    for (auto at = settings.find(placeholder); at != std::string::npos;
+         at = settings.find(placeholder)) {
+        settings.replace(at, placeholder.size(), options.member);
+    }
+    if (!exists(
+            folder / "gateway.toml"
+        )) {  // otherwise a new secret would hide the loss of the old one
+        write_new("gateway.secret", to_hex(random_bytes(32)) + "\n");
+        write_new("token.secret", to_hex(random_bytes(32)) + "\n");
+    }
+    write_new("gateway.toml", settings);
+    write_new(options.key, SigningKey::generate().to_pem());
+
+    ledger::KeyRow terms;
+    terms.types = {types.begin(), types.end()};
+    const Json key = tools::new_key_json(
+        tools::load_key(folder / options.key), facts.ledger, options.member, terms
+    );
+    const std::filesystem::path request = folder / tools::request_file(options.key, "");
+    tools::write_file(
+        request,
+        tools::to_indented(json_of(json_object({{"member", options.member}, {"key", key}}))) + "\n"
+    );
+    tool.print(request.string());
+    tool.log_info(
+        tr("next: add the key with `tanji key add {} --key MEMBER_KEY`, edit gateway.toml, and run "
+           "`tanji-gateway check`",
+           request.string())
+    );
+    for (const JsonValue& scheme : remote.get_list("/v1/schemes")) {
+        const std::uint64_t days = number_of(scheme, "recovery_days");
+        if (days > 1 && std::ranges::count(parts, "wallet", &Part::name) > 0) {
+            tool.log_info(
+                tr("warning: the scheme {} has recovery_days = {}, so a new phone cannot spend for "
+                   "that long; 1 is recommended",
+                   scheme.text_in("scheme"),
+                   days)
+            );
+        }
+    }
+}
+
+// Adds a subcommand that works on the gateway of a settings file.
+void with_gateway(
+    tools::Subcommand& command, std::function<void(tools::CliContext&, Gateway&)> action
+) {
+    const auto& file = command.text("-c,--config", "the settings file", "gateway.toml");
+    command.run([&file, action = std::move(action)](tools::CliContext& tool) {
+        try {
+            Gateway gateway(file, all_parts());
+            action(tool, gateway);
+        } catch (const tools::CliError&) {
+            throw;
+        } catch (...) {
+            const Problem problem = current_problem();
+            tools::fail(
+                problem.status == 503 ? tools::Exit::unavailable : tools::Exit::usage,
+                problem.detail
+            );
+        }
+    });
+}
+
+void register_api_key(tools::Group& top) {
+    tools::Subcommand command =
+        top.add("api-key", "make an API key, and print its entry for the settings");
+    command.examples("tanji-gateway api-key till --scope sell --scope refund >> gateway.toml");
+    const auto& name =
+        command.required("NAME", "keys of one name share limits and idempotency keys");
+    const auto& scopes = command.list("--scope", "what the key may do; can be repeated");
+    command.one_of(api_scopes()).required().run([&](tools::CliContext& tool) {
+        if (name.empty() || name.size() > 64 || !is_plain_text(name)) {
+            tools::fail(
+                tools::Exit::usage, Message("NAME ") + tr("must be a string of 1 to {} bytes", 64)
+            );
+        }
+        const std::string key = "tk1." + to_base64url(random_bytes(32));
+        const std::string digest = sha256(key).hex();
+        if (tool.json) {
+            tool.print(json_object(
+                           {{"key", key}, {"name", name}, {"sha256", digest}, {"scopes", scopes}}
+            ).text());
+            return;
+        }
+        tool.print(fmt::format(
+            "\n[[api_key]]\nname   = {}\nsha256 = \"{}\"\nscopes = {}",
+            Json(name).text(),
+            digest,
+            Json(scopes).text()
+        ));
+        tool.err << tool.text(tr("the API key, which is shown only now: {}", key)) << '\n';
+    });
+}
+
+void back_up_database(tools::CliContext& tool, Gateway& gateway, const std::string& file) {
+    if (gateway.db().is_postgresql()) {
+        tools::fail(tools::Exit::usage, tr("back up a PostgreSQL database with pg_dump"));
+    }
+    if (std::filesystem::exists(file)) {
+        tools::fail(tools::Exit::usage, tr("{} exists: choose a new name for each backup", file));
+    }
+    std::filesystem::remove(file + ".part");
+    gateway.db().copy_to(file + ".part");
+    std::filesystem::rename(file + ".part", file);
+    tool.print(file);
+}
+
+}  // namespace
+
+void register_gateway(tools::Group& top) {
+    tools::Subcommand init =
+        top.add("init", "write settings, key, secrets and key request for a member");
+    init.examples(
+        "tanji-gateway init --member metro --out /var/lib/tanji-gateway",
+        "tanji-gateway init --member metro --key second.key    only a new key and its request"
+    );
+    InitOptions& options = init.run_with(init_gateway);
+    init.option("--member", &options.member, "the member that runs the gateway").required();
+    init.option("--node", &options.node, "URL of a node, then fallbacks, separated by commas")
+        .or_env("TANJI_NODE");
+    init.option("--out", &options.out, "the folder; its files are never overwritten");
+    init.option("--key", &options.key, "name of the key file in that folder");
+    init.option(
+            "--part",
+            &options.parts,
+            "only this part, not all that the member's roles allow; can be repeated"
+    )
+        .one_of({"wallet", "rides", "verdicts", "shop"});
+
+    register_api_key(top);
+
+    tools::Subcommand check =
+        top.add("check", "check settings, key, roles and files; create or upgrade the database");
+    with_gateway(
+        check.examples("tanji-gateway check -c gateway.toml"),
+        [](tools::CliContext& tool, Gateway& gateway) {
+            gateway.start();
+            tool.print(tr("the gateway of {} is ready to run", gateway.member()));
+        }
+    );
+
+    tools::Subcommand run = top.add("run", "answer requests and run jobs until SIGTERM");
+    with_gateway(
+        run.examples("tanji-gateway run -c gateway.toml"),
+        [](tools::CliContext&, Gateway& gateway) {
+            // After a boot, the node may still be starting.
+            const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
+            for (;;) {
+                const auto started = tools::try_call([&] { gateway.node().connect(); });
+                if (started || started.error().exit != tools::Exit::unavailable ||
+                    std::chrono::steady_clock::now() > deadline) {
+                    break;
+                }
+                std::this_thread::sleep_for(std::chrono::milliseconds(250));
+            }
+            gateway.start();
+            gateway.serve();
+        }
+    );
+
+    tools::Subcommand jobs =
+        top.add("jobs", "run the jobs now, also the daily ones; the gateway may be running");
+    const auto& names = jobs.list("JOB", "only these jobs");
+    with_gateway(jobs.examples("tanji-gateway jobs"), [&](tools::CliContext&, Gateway& gateway) {
+        gateway.start();
+        if (const auto failed = gateway.run_jobs(names); !failed.empty()) {
+            tools::fail(
+                tools::Exit::refused,
+                tr("these jobs failed: {}", fmt::format("{}", fmt::join(failed, ", ")))
+            );
+        }
+    });
+
+    tools::Subcommand backup =
+        top.add("backup", "copy the SQLite database; the gateway may be running");
+    const auto& file = backup.required("FILE", "the copy, a new file");
+    with_gateway(
+        backup.examples("tanji-gateway backup /mnt/backup/gateway-2027-01-31.sqlite"),
+        [&](tools::CliContext& tool, Gateway& gateway) { back_up_database(tool, gateway, file); }
+    );
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,575 @@
+#include "tools/tanji_gateway/core/database.h"
+
+#include "ledger/base/crypto.h"
+#include "ledger/base/text.h"
+
+#include <atomic>
+#include <chrono>
+#include <future>
+#include <map>
+#include <mutex>
+#include <semaphore>
+#include <set>
+#include <thread>
+
+#include <fcntl.h>
+#include <libpq-fe.h>
+#include <sqlite3.h>
+#include <unistd.h>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::ptrdiff_t sql_connections_max = 10;
+constexpr int sql_attempts_max = 5;
+constexpr int group_commit_max = 64;
+
+struct SqlResult {
+    std::vector<Row> rows;
+    std::int64_t changed = 0;
+};
+
+class SqlConnection {
+public:
+    SqlConnection() = default;
+    virtual ~SqlConnection() = default;
+    SqlConnection(const SqlConnection&) = delete;
+    SqlConnection& operator=(const SqlConnection&) = delete;
+
+    virtual SqlResult query(std::string_view sql, const SqlValues& values) = 0;
+    // Several statements, which are not prepared.
+    virtual void script(const std::string& sql) = 0;
+    // Whether the pool may hand it out again.
+    virtual bool is_usable() { return true; }
+};
+
+std::string sql_replaced(std::string_view sql, std::string_view from, std::string_view to) {
+    std::string text(sql);
+    for (auto at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size())) {
+        text.replace(at, from.size(), to);
+    }
+    return text;
+}
+
+class SqliteConnection final : public SqlConnection {
+public:
+    explicit SqliteConnection(const std::string& file) {
+        constexpr int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_CREATE | SQLITE_OPEN_NOMUTEX;
+        sqlite3* opened = nullptr;
+        const int status = sqlite3_open_v2(file.c_str(), &opened, flags, nullptr);
+        db_.reset(opened);
+        check(status);
+        sqlite3_busy_timeout(opened, 30'000);
+        script(
+            "PRAGMA journal_mode=WAL; PRAGMA synchronous=FULL; PRAGMA secure_delete=ON;"
+            "PRAGMA temp_store=MEMORY; PRAGMA journal_size_limit=67108864"
+        );
+    }
+
+    SqlResult query(std::string_view sql, const SqlValues& values) override {
+        const Prepared& prepared = prepare(sql);
+        sqlite3_stmt* const statement = prepared.statement.get();
+        const Statement resets(statement, sqlite3_reset);
+        sqlite3_clear_bindings(statement);
+        for (int i = 1; const SqlValue& value : values) {
+            const char* const bytes = value.bytes.data();
+            const auto size = static_cast<int>(value.bytes.size());
+            check(
+                value.kind == SqlValue::Kind::integer
+                    ? sqlite3_bind_int64(statement, i, value.integer)
+                : value.kind == SqlValue::Kind::text
+                    ? sqlite3_bind_text(statement, i, bytes, size, nullptr)
+                : value.kind == SqlValue::Kind::blob
+                    ? sqlite3_bind_blob(statement, i, bytes, size, nullptr)
+                    : sqlite3_bind_null(statement, i)
+            );
+            ++i;
+        }
+        SqlResult result;
+        int status = SQLITE_OK;
+        while ((status = sqlite3_step(statement)) == SQLITE_ROW) {
+            SqlValues row(prepared.names->size());
+            for (int i = 0; SqlValue & value : row) {
+                value = column(statement, i++);
+            }
+            result.rows.emplace_back(prepared.names, std::move(row));
+        }
+        check(status);
+        result.changed = sqlite3_changes64(db_.get());
+        return result;
+    }
+
+    void script(const std::string& sql) override {
+        check(sqlite3_exec(db_.get(), sql.c_str(), nullptr, nullptr, nullptr));
+    }
+
+private:
+    using Statement = std::unique_ptr<sqlite3_stmt, int (*)(sqlite3_stmt*)>;
+    struct Prepared {
+        Statement statement;
+        Row::Names names;
+    };
+
+    void check(int status) const {
+        if (status != SQLITE_OK && status != SQLITE_DONE) {
+            throw DatabaseError(std::string("SQLite: ") + sqlite3_errmsg(db_.get()));
+        }
+    }
+
+    const Prepared& prepare(std::string_view sql) {
+        if (const auto found = prepared_.find(sql); found != prepared_.end()) {
+            return found->second;
+        }
+        // SQLite would number $2 and $1 in the order of their appearance.
+        const std::string numbered = sql_replaced(sql, "$", "?");
+        sqlite3_stmt* statement = nullptr;
+        check(sqlite3_prepare_v2(db_.get(), numbered.c_str(), -1, &statement, nullptr));
+        const auto names = std::make_shared<std::vector<std::string>>();
+        for (int i = 0; i < sqlite3_column_count(statement); ++i) {
+            names->emplace_back(sqlite3_column_name(statement, i));
+        }
+        return prepared_.emplace(sql, Prepared{{statement, sqlite3_finalize}, names}).first->second;
+    }
+
+    static SqlValue column(sqlite3_stmt* statement, int i) {
+        const int type = sqlite3_column_type(statement, i);
+        if (type == SQLITE_NULL || type == SQLITE_INTEGER) {
+            return type == SQLITE_NULL ? SqlValue() : SqlValue(sqlite3_column_int64(statement, i));
+        }
+        const auto* const bytes = static_cast<const char*>(sqlite3_column_blob(statement, i));
+        return std::string_view(
+            bytes, static_cast<std::size_t>(sqlite3_column_bytes(statement, i))
+        );
+    }
+
+    std::unique_ptr<sqlite3, int (*)(sqlite3*)> db_{nullptr, sqlite3_close};
+    std::map<std::string, Prepared, std::less<>> prepared_;
+};
+
+class PostgresConnection final : public SqlConnection {
+public:
+    explicit PostgresConnection(const std::string& url) {
+        // libpq's own message would quote the URL, with its password.
+        PQconninfoOption* const parsed = PQconninfoParse(url.c_str(), nullptr);
+        if (parsed == nullptr) {
+            throw DatabaseError("PostgreSQL: the URL is malformed");
+        }
+        PQconninfoFree(parsed);
+        const std::array<const char*, 7> names{
+            "connect_timeout",
+            "tcp_user_timeout",
+            "keepalives_idle",
+            "application_name",
+            "dbname",
+            "client_encoding"
+        };
+        const std::array<const char*, 7> values{
+            "10", "30000", "30", "tanji-gateway", url.c_str(), "UTF8"
+        };
+        db_.reset(PQconnectdbParams(names.data(), values.data(), 1));
+        if (PQstatus(db_.get()) != CONNECTION_OK) {
+            throw DatabaseError(connection_error());
+        }
+        PQsetNoticeProcessor(db_.get(), [](void*, const char*) {}, nullptr);
+    }
+
+    SqlResult query(std::string_view sql, const SqlValues& values) override {
+        auto name = prepared_.find(sql);
+        if (name == prepared_.end()) {
+            const std::string text(sql);
+            const std::string fresh = std::to_string(prepared_.size());
+            checked(PQprepare(db_.get(), fresh.c_str(), text.c_str(), 0, nullptr));
+            name = prepared_.emplace(text, fresh).first;
+        }
+        std::vector<std::string> converted;
+        converted.reserve(values.size());
+        std::vector<const char*> texts;
+        for (const SqlValue& value : values) {
+            texts.push_back(
+                value.kind == SqlValue::Kind::null   ? nullptr
+                : value.kind == SqlValue::Kind::text ? value.bytes.c_str()
+                : value.kind == SqlValue::Kind::blob
+                    ? converted.emplace_back("\\x" + to_hex(value.bytes)).c_str()
+                    : converted.emplace_back(std::to_string(value.integer)).c_str()
+            );
+        }
+        const auto count = static_cast<int>(texts.size());
+        const Reply reply = checked(PQexecPrepared(
+            db_.get(), name->second.c_str(), count, texts.data(), nullptr, nullptr, 0
+        ));
+        const auto names = std::make_shared<std::vector<std::string>>();
+        for (int i = 0; i < PQnfields(reply.get()); ++i) {
+            names->emplace_back(PQfname(reply.get(), i));
+        }
+        SqlResult result;
+        result.changed = parse_int<std::int64_t>(PQcmdTuples(reply.get())).value_or(0);
+        for (int line = 0; line < PQntuples(reply.get()); ++line) {
+            SqlValues row(names->size());
+            for (int i = 0; SqlValue & value : row) {
+                value = column(reply.get(), line, i++);
+            }
+            result.rows.emplace_back(names, std::move(row));
+        }
+        return result;
+    }
+
+    void script(const std::string& sql) override {
+        const Reply reply = checked(PQexec(db_.get(), sql.c_str()));
+        if (sql == "COMMIT" && PQcmdStatus(reply.get()) != sql) {
+            throw DatabaseError("PostgreSQL: the transaction was rolled back after an error");
+        }
+    }
+
+    bool is_usable() override {
+        // A server that has shut down has sent a message, and then closed the connection.
+        PQconsumeInput(db_.get());
+        PQconsumeInput(db_.get());
+        return !has_stale_plans_ && PQtransactionStatus(db_.get()) == PQTRANS_IDLE;
+    }
+
+private:
+    using Reply = std::unique_ptr<PGresult, void (*)(PGresult*)>;
+
+    std::string connection_error() const {
+        const std::string_view message = PQerrorMessage(db_.get());
+        return fmt::format("PostgreSQL: {}", message.substr(0, message.find('\n')));
+    }
+
+    Reply checked(PGresult* raw) {
+        Reply reply(raw, PQclear);
+        if (PQresultStatus(raw) == PGRES_COMMAND_OK || PQresultStatus(raw) == PGRES_TUPLES_OK) {
+            return reply;
+        }
+        const char* const state = PQresultErrorField(raw, PG_DIAG_SQLSTATE);
+        if (state == nullptr || PQstatus(db_.get()) != CONNECTION_OK) {
+            throw DatabaseError(connection_error(), true);
+        }
+        // 0A000 follows a column that a newer instance has added. Class 40 is a deadlock. The
+        // messages of class 22 quote values.
+        const std::string_view code = state;
+        has_stale_plans_ = has_stale_plans_ || code == "0A000";
+        const char* const message = code.starts_with("22")
+                                        ? "invalid value"
+                                        : PQresultErrorField(raw, PG_DIAG_MESSAGE_PRIMARY);
+        throw DatabaseError(
+            fmt::format("PostgreSQL: {} ({})", message, code),
+            has_stale_plans_ || code.starts_with("40")
+        );
+    }
+
+    static SqlValue column(const PGresult* reply, int line, int i) {
+        constexpr Oid boolean = 16;
+        constexpr Oid bytea = 17;
+        constexpr std::array<Oid, 4> integers{20, 21, 23, 1700};  // bigint, smallint, int, numeric
+        const std::string_view text = PQgetvalue(reply, line, i);
+        const Oid type = PQftype(reply, i);
+        return PQgetisnull(reply, line, i) != 0 ? SqlValue()
+               : contains(integers, type)       ? SqlValue(parse_int<std::int64_t>(text))
+               : type == boolean                ? SqlValue(text == "t")
+               : type == bytea                  ? SqlValue(from_hex(text.substr(2)))
+                                                : SqlValue(text);
+    }
+
+    std::unique_ptr<PGconn, void (*)(PGconn*)> db_{nullptr, PQfinish};
+    std::map<std::string, std::string, std::less<>> prepared_;
+    bool has_stale_plans_ = false;
+};
+
+thread_local SqlConnection* sql_transaction = nullptr;
+
+void run_in_transaction(SqlConnection& connection, const std::function<void()>& work) {
+    sql_transaction = &connection;
+    const std::unique_ptr<SqlConnection, void (*)(SqlConnection*)> ends(
+        &connection, [](SqlConnection*) { sql_transaction = nullptr; }
+    );
+    work();
+}
+
+// Positive, so that it is also an offset in the lock file.
+std::int64_t lock_number(std::string_view name) {
+    return static_cast<std::int64_t>(read_u64(sha256("tanji-gateway ", name).view()) >> 2U);
+}
+
+}  // namespace
+
+struct Database::Pool {
+    // SQLite's open transaction, in which each caller has a savepoint.
+    struct Group {
+        std::promise<void> committed;
+        std::shared_future<void> outcome = committed.get_future();
+        int size = 0;
+    };
+
+    std::unique_ptr<SqlConnection> connect() const {
+        if (is_postgresql) {
+            return std::make_unique<PostgresConnection>(address);
+        }
+        return std::make_unique<SqliteConnection>(address);
+    }
+
+    // Lends a connection to `use`, and another one after a transient error if `may_repeat`.
+    void borrow(const bool& may_repeat, const std::function<void(SqlConnection&)>& use) {
+        for (int attempt = 1;; ++attempt) {
+            free_slots.acquire();
+            std::unique_ptr<SqlConnection> connection;
+            const auto give_back = [&](Pool*) {
+                const std::scoped_lock guard(idle_mutex);
+                if (connection) {
+                    idle.push_back(std::move(connection));
+                }
+                free_slots.release();
+            };
+            const std::unique_ptr<Pool, decltype(give_back)> gives_back(this, give_back);
+            if (const std::scoped_lock guard(idle_mutex); !idle.empty()) {
+                connection = std::move(idle.back());
+                idle.pop_back();
+            }
+            try {
+                if (!connection || !connection->is_usable()) {
+                    connection = connect();
+                }
+                use(*connection);
+                return;
+            } catch (const DatabaseError& error) {
+                if (!error.is_transient || !may_repeat || attempt == sql_attempts_max) {
+                    throw;
+                }
+            }
+        }
+    }
+
+    void write_postgresql(const std::function<void()>& work) {
+        bool may_repeat = true;
+        borrow(may_repeat, [&](SqlConnection& connection) {
+            connection.script("BEGIN");
+            try {
+                run_in_transaction(connection, work);
+            } catch (...) {
+                connection.script("ROLLBACK");
+                throw;
+            }
+            may_repeat = false;  // a commit whose reply is lost may have happened
+            connection.script("COMMIT");
+        });
+    }
+
+    // The last caller in the queue commits for all.
+    void write_sqlite(const std::function<void()>& work) {
+        ++waiting_writers;
+        std::unique_lock turn(writer_mutex);
+        --waiting_writers;
+        if (!group) {
+            if (!writer) {
+                writer = connect();
+                writer->script("PRAGMA cache_size=-65536");
+            }
+            writer->query("BEGIN IMMEDIATE", {});
+            group = std::make_unique<Group>();
+        }
+        const std::shared_future<void> outcome = group->outcome;
+        std::exception_ptr failure;
+        try {
+            writer->query("SAVEPOINT work", {});
+            try {
+                run_in_transaction(*writer, work);
+            } catch (...) {
+                failure = std::current_exception();
+                writer->query("ROLLBACK TO work", {});
+            }
+            writer->query("RELEASE work", {});
+            if (waiting_writers == 0 || ++group->size == group_commit_max) {
+                writer->query("COMMIT", {});
+                group->committed.set_value();
+                group.reset();
+            }
+        } catch (const DatabaseError&) {
+            writer.reset();  // rolls back
+            group->committed.set_exception(std::current_exception());
+            group.reset();
+        }
+        turn.unlock();
+        outcome.wait();
+        if (failure) {
+            std::rethrow_exception(failure);
+        }
+        outcome.get();
+    }
+
+    SqlResult query(Database& database, std::string_view sql, const SqlValues& values) {
+        if (sql_transaction != nullptr) {
+            return sql_transaction->query(sql, values);
+        }
+        SqlResult result;
+        const bool is_read = sql.substr(sql.find_first_not_of(" \n")).starts_with("SELECT");
+        if (is_read || is_postgresql) {
+            borrow(is_read, [&](SqlConnection& connection) {
+                result = connection.query(sql, values);
+            });
+        } else {
+            database.transaction([&] { result = sql_transaction->query(sql, values); });
+        }
+        return result;
+    }
+
+    // Takes or frees this process's lock: an advisory lock of one session, or a byte of a file.
+    bool set_lock(std::int64_t number, bool takes) {
+        const std::scoped_lock guard(locks_mutex);
+        if (takes ? locks.contains(number) : locks.erase(number) == 0) {
+            return false;
+        }
+        bool is_set = false;
+        if (is_postgresql) {
+            if (!lock_session || !lock_session->is_usable()) {
+                lock_session = connect();
+            }
+            const char* const sql = takes ? "SELECT pg_try_advisory_lock($1) AS done"
+                                          : "SELECT pg_advisory_unlock($1) AS done";
+            is_set = lock_session->query(sql, {number}).rows.front().integer("done") != 0;
+        } else {
+            if (lock_file < 0) {
+                lock_file = open((address + "-lock").c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+            }
+            if (lock_file < 0) {
+                throw DatabaseError("SQLite: cannot open " + address + "-lock");
+            }
+            struct flock range{};
+            range.l_type = takes ? F_WRLCK : F_UNLCK;
+            range.l_start = number;
+            range.l_len = 1;
+            is_set = fcntl(lock_file, F_SETLK, &range) == 0;
+        }
+        return takes && is_set && locks.insert(number).second;
+    }
+
+    std::string address;
+    bool is_postgresql = false;
+
+    std::counting_semaphore<> free_slots{sql_connections_max};
+    std::mutex idle_mutex;
+    std::vector<std::unique_ptr<SqlConnection>> idle;
+
+    std::atomic<int> waiting_writers = 0;
+    std::mutex writer_mutex;
+    std::unique_ptr<SqlConnection> writer;
+    std::unique_ptr<Group> group;
+
+    std::mutex locks_mutex;
+    std::set<std::int64_t> locks;
+    std::unique_ptr<SqlConnection> lock_session;
+    int lock_file = -1;
+};
+
+const SqlValue& Row::at(std::string_view column) const {
+    const auto found = std::ranges::find(*names_, column);
+    if (found == names_->end()) {
+        throw std::logic_error(fmt::format("the result has no column {}", column));
+    }
+    return values_[static_cast<std::size_t>(found - names_->begin())];
+}
+
+Database::Database(std::string address) : pool_(std::make_unique<Pool>()) {
+    pool_->is_postgresql =
+        address.starts_with("postgresql://") || address.starts_with("postgres://");
+    pool_->address = std::move(address);
+}
+
+Database::~Database() {
+    if (pool_->lock_file >= 0) {
+        close(pool_->lock_file);
+    }
+}
+
+bool Database::is_postgresql() const {
+    return pool_->is_postgresql;
+}
+
+std::vector<Row> Database::all(std::string_view sql, const SqlValues& values) {
+    return pool_->query(*this, sql, values).rows;
+}
+
+std::optional<Row> Database::one(std::string_view sql, const SqlValues& values) {
+    std::vector<Row> rows = all(sql, values);
+    return rows.empty() ? std::nullopt : std::optional(std::move(rows.front()));
+}
+
+std::int64_t Database::run(std::string_view sql, const SqlValues& values) {
+    return pool_->query(*this, sql, values).changed;
+}
+
+void Database::transaction(const std::function<void()>& work) {
+    if (sql_transaction != nullptr) {
+        work();
+    } else if (is_postgresql()) {
+        pool_->write_postgresql(work);
+    } else {
+        pool_->write_sqlite(work);
+    }
+}
+
+void Database::lock(std::string_view name) {
+    assert(sql_transaction != nullptr);
+    if (is_postgresql()) {  // negative, unlike those of exclusively()
+        run("SELECT pg_advisory_xact_lock($1)", {-lock_number(name)});
+    }
+}
+
+bool Database::exclusively(std::string_view name, bool waits, const std::function<void()>& work) {
+    const std::int64_t number = lock_number(name);
+    while (!pool_->set_lock(number, true)) {
+        if (!waits) {
+            return false;
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(10));
+    }
+    try {
+        work();
+    } catch (...) {
+        pool_->set_lock(number, false);
+        throw;
+    }
+    pool_->set_lock(number, false);
+    return true;
+}
+
+void Database::upgrade(std::string_view part, const std::vector<std::string_view>& steps) {
+    for (bool is_current = false; !is_current;) {
+        transaction([&] {
+            lock("schema");
+            run("CREATE TABLE IF NOT EXISTS schema_steps (part TEXT PRIMARY KEY, steps BIGINT NOT "
+                "NULL)");
+            const auto row = one("SELECT steps FROM schema_steps WHERE part = $1", {part});
+            const auto done = static_cast<std::size_t>(row ? row->integer("steps") : 0);
+            if (done > steps.size()) {
+                throw DatabaseError(fmt::format(
+                    "a newer tanji-gateway has upgraded the schema of `{}` to step {}, and this "
+                    "one knows {}",
+                    part,
+                    done,
+                    steps.size()
+                ));
+            }
+            is_current = done == steps.size();
+            if (is_current) {
+                return;
+            }
+            std::string step(steps[done]);
+            if (is_postgresql()) {
+                step = sql_replaced(step, " TEXT", " TEXT COLLATE \"C\"");
+                step = sql_replaced(sql_replaced(step, " BLOB", " BYTEA"), " WITHOUT ROWID", "");
+            }
+            sql_transaction->script(step);
+            run("INSERT INTO schema_steps VALUES ($1, $2) ON CONFLICT (part) DO UPDATE SET steps = "
+                "excluded.steps",
+                {part, done + 1});
+        });
+    }
+}
+
+void Database::copy_to(const std::string& file) {
+    if (access(pool_->address.c_str(), R_OK) != 0) {
+        throw DatabaseError("SQLite: cannot read " + pool_->address);
+    }
+    pool_->connect()->query("VACUUM INTO $1", {file});
+}
+
+}  // namespace tanji::gateway

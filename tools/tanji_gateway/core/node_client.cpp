@@ -1,0 +1,222 @@
+#include "tools/tanji_gateway/core/node_client.h"
+
+#include "ledger/base/rules.h"
+#include "ledger/base/text.h"
+#include "tools/tanji/remote/present_members.h"
+#include "tools/tanji/terminal/files.h"
+#include "tools/tanji/terminal/format.h"
+
+#include <chrono>
+#include <iostream>
+#include <thread>
+
+#include <fmt/ranges.h>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS grant_life_s = 600;
+constexpr TimeS grant_renewal_s = 240;
+constexpr int rate_limited_attempts_max = 50;
+
+}  // namespace
+
+Problem Answer::problem() const {
+    if (status == 0 || status == 401 || code().empty()) {
+        return {503, "node_unavailable", tr("the ledger cannot be reached: try again later")};
+    }
+    Problem refusal(status, code(), {json.text_in("detail"), json.text_in("detail_zh")});
+    for (const char* name : {"reason", "index", "sentence", "params", "recorded"}) {
+        if (const JsonValue* value = json.find(name)) {
+            refusal.more.add(name, *value);
+        }
+    }
+    return refusal;
+}
+
+TimeS now() {
+    return tools::ledger_now_ms() / ms_per_s;
+}
+
+Day day_of(TimeS time) {
+    return local_day(time, tools::ledger_zone());
+}
+
+std::string random_id() {
+    return to_hex(random_bytes(16));
+}
+
+bool has_role(const JsonValue& member, std::string_view role) {
+    const auto is_granted = [&](const JsonValue& grant) {
+        const auto time = static_cast<std::uint64_t>(tools::ledger_now_ms());
+        const std::uint64_t until = number_of(grant, "until");
+        return grant.text_in("role") == role && number_of(grant, "from") <= time + ms_per_s &&
+               (until == 0 || time < until);
+    };
+    return member.text_in("status") == "active" &&
+           std::ranges::any_of(list_of(member, "roles"), is_granted);
+}
+
+NodeClient::NodeClient(const std::vector<std::string>& urls, const std::string& key_file)
+    : tool_{
+          .out = std::cerr,
+          .err = std::cerr,
+          .node = fmt::format("{}", fmt::join(urls, ",")),
+          .key_file = key_file,
+          .quiet = true,
+          .no_input = true
+      } {}
+
+void NodeClient::connect() {
+    using tools::Exit;
+    key_ = tools::load_key(tool_.key_file);
+    tools::Remote remote(tool_);
+    ledger_ = tools::fetch_ledger_info(remote);
+    if (!have_service_keys(ledger_.rules)) {
+        tools::fail(
+            Exit::usage, tr("the gateway needs rules 4, but the ledger has rules {}", ledger_.rules)
+        );
+    }
+    const auto found = remote.try_json("/v1/keys/" + key_.id().hex());
+    if (!found && found.error().exit == Exit::not_found) {
+        tools::fail(
+            Exit::usage,
+            tr("the ledger does not know {}: add its request with tanji key add", tool_.key_file)
+        );
+    }
+    const JsonValue row = tools::unwrap(found);
+    member_ = row.text_in("owner");
+    is_till_ = contains(words_of(row, "purposes"), "till");
+    types_ = words_of(row, "types");
+    if (!is_till_ && types_.empty()) {
+        tools::fail(
+            Exit::usage,
+            tr("{} is neither a service key nor a till key: tanji-gateway init makes one",
+               tool_.key_file)
+        );
+    }
+    if (tools::read_key(row, member_).until <= tools::ledger_now_ms()) {
+        tools::fail(Exit::usage, tr("{} has expired or was revoked", tool_.key_file));
+    }
+}
+
+bool NodeClient::may_sign(std::string_view type) const {
+    return contains(types_, type);
+}
+
+tools::Fields NodeClient::credential() {
+    const std::scoped_lock guard(mutex_);
+    if (const TimeS time = now(); std::abs(time - granted_at_) > grant_renewal_s) {
+        const Json payload = json_object({
+            {"ledger", ledger_.ledger.hex()},
+            {"account", member_},
+            {"scope", std::array{"account", "history", "records"}},
+            {"not_after", (time + grant_life_s) * ms_per_s},
+        });
+        const Signature signature =
+            key_.sign(dsse_message("application/vnd.tanji.read-grant+json", payload.text()));
+        grant_ = fmt::format(
+            "Bearer tg1.{}.{}.{}",
+            to_base64url(payload.text()),
+            key_.id().hex(),
+            to_base64url(signature.view())
+        );
+        granted_at_ = time;
+    }
+    return {{"Authorization", grant_}, {"Tanji-Purpose", "gateway"}};
+}
+
+Answer NodeClient::ask(const std::function<tools::Reply(tools::Remote&)>& request) {
+    std::unique_lock guard(mutex_);
+    returned_.wait(guard, [&] { return lent_ < connections_max; });
+    ++lent_;
+    if (idle_.empty()) {
+        idle_.push_back(std::make_unique<tools::Remote>(tool_));
+    }
+    std::unique_ptr<tools::Remote> remote = std::move(idle_.back());
+    idle_.pop_back();
+    guard.unlock();
+
+    const auto send = [&] { return tools::try_call([&] { return request(*remote); }); };
+    auto reply = send();
+    if (reply && reply->status == 401) {  // its Date may have shown that the grant is too old
+        reply = send();
+    }
+    for (int i = 1; reply && reply->status == 429 && i < rate_limited_attempts_max; ++i) {
+        std::this_thread::sleep_for(std::chrono::milliseconds(200));
+        reply = send();
+    }
+
+    guard.lock();
+    idle_.push_back(std::move(remote));
+    --lent_;
+    guard.unlock();
+    returned_.notify_one();
+    if (!reply) {
+        return {.text = reply.error().message};
+    }
+    return {.status = reply->status, .json = json_of(reply->body), .text = std::move(reply->body)};
+}
+
+Answer NodeClient::get(std::string_view target, const tools::Fields& fields) {
+    return ask([&](tools::Remote& remote) {
+        tools::Fields all = fields;
+        for (auto& field : credential()) {
+            if (std::ranges::count(fields, field.first, &tools::Fields::value_type::first) == 0) {
+                all.push_back(std::move(field));
+            }
+        }
+        return remote.get(target, all);
+    });
+}
+
+Answer NodeClient::post(std::string_view target, std::string_view body) {
+    const char* const type = body.contains('\n') ? "application/x-ndjson" : "application/json";
+    return ask([&](tools::Remote& remote) { return remote.post(target, type, body, credential()); }
+    );
+}
+
+JsonValue NodeClient::read(std::string_view target) {
+    Answer answer = get(target);
+    if (!answer.ok() || answer.json.is_null()) {
+        throw answer.problem();
+    }
+    return std::move(answer.json);
+}
+
+void NodeClient::each(
+    const std::string& target, const std::function<void(const JsonValue&)>& take
+) {
+    const std::string first = target + (target.contains('?') ? "&" : "?") + "limit=500";
+    for (std::string at = first; !at.empty();) {
+        const JsonValue page = read(at);
+        std::ranges::for_each(list_of(page, "data"), std::cref(take));
+        const std::string next = page.text_in("next");
+        at = next.empty() ? "" : first + "&cursor=" + tools::query_value(next);
+    }
+}
+
+std::string NodeClient::command(
+    std::string_view id, std::string_view type, std::uint64_t version, const Json& body
+) const {
+    const Json payload = json_object({
+        {"type", type},
+        {"v", version},
+        {"ledger", ledger_.ledger.hex()},
+        {"id", id},
+        {"not_after", (now() + command_seconds) * ms_per_s},
+        {"salt", random_id()},
+        {"body", body},
+    });
+    return sign(
+        {.payload_type = std::string(ledger::command_payload_type), .payload = payload.text()}
+    );
+}
+
+std::string NodeClient::sign(ledger::Envelope envelope) const {
+    const Signature signature = key_.sign(dsse_message(envelope.payload_type, envelope.payload));
+    envelope.signatures.push_back({.keyid = key_.id(), .sig = signature});
+    return ledger::to_text(envelope);
+}
+
+}  // namespace tanji::gateway
