@@ -1,0 +1,225 @@
+#include "tools/tanji_gateway/rides/inbox.h"
+
+#include "tools/import/import_rows.h"
+#include "tools/tanji/terminal/files.h"
+#include "tools/tanji_gateway/rides/intake.h"
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <csignal>
+#include <vector>
+
+#include <fcntl.h>
+#include <unistd.h>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::string_view aside_folder = "unreadable";
+constexpr TimeS aside_s = 7 * tools::day_s;
+
+// As uploads, downloads and office programs name their unfinished files.
+bool is_temporary_name(std::string_view name) {
+    constexpr std::array endings{".part", ".partial", ".filepart", ".crdownload", ".tmp", "~"};
+    return name.starts_with('.') || name.starts_with("~$") ||
+           std::ranges::any_of(endings, [&](const char* ending) { return name.ends_with(ending); });
+}
+
+// The kernel refuses a read lease while a process of this machine has the file open for writing.
+// Only the file's owner may ask; for other files the quiet time has to do.
+bool has_writer(const std::filesystem::path& file) {
+    const int descriptor = ::open(file.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (descriptor < 0) {
+        return false;
+    }
+    ::fcntl(descriptor, F_SETSIG, SIGURG);  // a broken lease would send SIGIO, which kills
+    const bool is_open = ::fcntl(descriptor, F_SETLEASE, F_RDLCK) != 0 && errno == EAGAIN;
+    ::close(descriptor);
+    return is_open;
+}
+
+// Quoted and escaped. More digits in a row than a date has could be a card.
+std::string shown_file_name(const std::filesystem::path& file) {
+    std::string name = file.filename().string();
+    std::size_t digits = 0;
+    for (char& c : name) {
+        digits = c >= '0' && c <= '9' ? digits + 1 : 0;
+        c = digits > 8 ? '*' : c;
+    }
+    return fmt::format("{:?}", name);
+}
+
+// The rows of a file that should have been rides.
+class RowFaults {
+public:
+    // False for what every file has: single tickets, lone gate rows, and trips that went nowhere.
+    bool add(const tools::RejectedRow& row) {
+        constexpr std::array<std::string_view, 5> usual{
+            "placeholder", "entry_missing", "exit_missing", "same_station", "too_short"
+        };
+        if (std::ranges::count(usual, row.reason) > 0) {
+            return false;
+        }
+        ++count_;
+        ++reasons_.try_emplace(row.reason, row.line, 0).first->second.second;
+        return true;
+    }
+
+    std::uint64_t count() const { return count_; }
+    Message text() const {
+        Message all = tr("{} rows gave no ride", count_);
+        for (const auto& [reason, rows] : reasons_) {
+            all += tr("; {} × {}, first in line {}", rows.second, reason, rows.first);
+        }
+        return all;
+    }
+
+private:
+    std::uint64_t count_ = 0;
+    std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> reasons_;  // line and count
+};
+
+}  // namespace
+
+RideInbox::Version RideInbox::version_of(const std::filesystem::path& file) {
+    std::error_code error;
+    return {std::filesystem::last_write_time(file, error), std::filesystem::file_size(file, error)};
+}
+
+void RideInbox::read_files() {
+    const std::filesystem::path& folder = setup_.settings.inbox;
+    std::map<std::string, Watched> present;
+    std::vector<std::pair<Version, std::string>> ready;
+    for (const auto& entry : std::filesystem::directory_iterator(folder)) {
+        const std::string name = entry.path().filename().string();
+        if (std::error_code error; !entry.is_regular_file(error) || is_temporary_name(name)) {
+            continue;
+        }
+        const Version version = version_of(entry.path());
+        const auto known = watched_.find(name);
+        const bool is_same = known != watched_.end() && known->second.version == version;
+        const Watched& watched = present[name] = is_same ? known->second : Watched{version, now()};
+        if (!watched.is_read && now() - watched.since >= setup_.settings.inbox_quiet_s &&
+            !has_writer(entry.path())) {
+            ready.emplace_back(version, name);
+        }
+    }
+    watched_ = std::move(present);
+    std::ranges::sort(ready, {}, [](const auto& file) {
+        return std::pair(file.first.first, file.second);
+    });
+    for (const auto& [version, name] : ready) {
+        const RideRulesPtr rules = setup_.rules(gateway_);
+        // Later files wait too, because they may correct this one.
+        if (lacking_ && lacking_->import.event_keys == rules->import.event_keys &&
+            day_of(lacking_->loaded_at) == today() && name == lacking_file_) {
+            return;
+        }
+        try {
+            if (!read_file(folder / name, watched_[name], rules)) {
+                return;
+            }
+        } catch (const Problem& problem) {
+            if (problem.code != "event_key_missing") {
+                throw;
+            }
+            lacking_ = rules;
+            lacking_file_ = name;
+            return;
+        }
+    }
+}
+
+bool RideInbox::read_file(
+    const std::filesystem::path& file, Watched& watched, const RideRulesPtr& rules
+) {
+    RowFaults faults;
+    std::uint64_t rows = 0;
+    std::int64_t rejected_rows = 0;
+    std::int64_t skipped_rows = 0;
+    Message cause;
+    RideIntake intake(gateway_, rules, RideIntake::From::file, [&](auto, auto, const auto* why) {
+        if (why != nullptr) {
+            faults.add(*why);
+        }
+    });
+    // Only the readers are redacted, not the intake's alarms.
+    const auto redacted = [&](const auto& work) {
+        const RedactedValues redaction(rules->map_text);
+        return work();
+    };
+    try {
+        const auto reader = redacted([&] {
+            return tools::read_mapped(file.string(), rules->map, {.cancellations = true});
+        });
+        if (!reader) {
+            throw table::ReadError(reader.error());
+        }
+        tools::RegionGrids grids(rules->import);
+        for (tools::ReadRow row; redacted([&] { return (*reader)->next(row); }); ++rows) {
+            grids.settle(row);
+            if (const auto* const rejected = std::get_if<tools::RejectedRow>(&row)) {
+                ++(faults.add(*rejected) ? rejected_rows : skipped_rows);
+            } else {
+                intake.add(std::get<tools::SourceRow>(std::move(row)));
+            }
+            if (gateway_.is_stopping()) {
+                return false;
+            }
+        }
+    } catch (const table::ReadError& error) {
+        cause = error.message;
+    }
+    intake.finish();
+    if (version_of(file) != watched.version) {
+        return true;  // its writer had only paused; it is read again
+    }
+    const std::string name = shown_file_name(file);
+    const std::string subject = fmt::format("{} {}", name, watched.since);
+    const bool is_unreadable = !cause.empty() || 2 * faults.count() > rows;
+    gateway_.db().transaction([&] {
+        gateway_.count(is_unreadable ? "ride_files_unreadable" : "ride_files");
+        gateway_.count("rides_invalid", rejected_rows);
+        gateway_.count("ride_rows_skipped", skipped_rows);
+        if (is_unreadable) {
+            gateway_.alarm(
+                "file_unreadable",
+                subject,
+                tr("{} is in the inbox's folder unreadable for a week: {}. `tanji import "
+                   "--dry-run` shows the values",
+                   name,
+                   cause.empty() ? faults.text() : cause)
+            );
+        } else if (faults.count() > 0) {
+            gateway_.alarm("rows_invalid", subject, with_subject(name, faults.text()));
+        }
+    });
+    watched.is_read = true;
+    std::error_code error;
+    if (is_unreadable) {
+        const std::filesystem::path aside = file.parent_path() / aside_folder;
+        std::filesystem::create_directory(aside, file.parent_path(), error);
+        const std::string prefix = fmt::format("{}-{}-", now(), random_id().substr(0, 4));
+        std::filesystem::rename(file, aside / (prefix + file.filename().string()), error);
+    } else {
+        std::filesystem::remove(file, error);
+    }
+    if (error) {
+        gateway_.alarm(
+            "file_stays", name, tr("cannot remove {} from the inbox: {}", name, error.message())
+        );
+    }
+    return true;
+}
+
+void RideInbox::delete_old_files() const {
+    const std::filesystem::path folder = setup_.settings.inbox / aside_folder;
+    for (const std::string& name : tools::file_names(folder)) {
+        if (parse_amount(name.substr(0, name.find('-'))).value_or(now()) + aside_s <= now()) {
+            std::filesystem::remove(folder / name);
+        }
+    }
+}
+
+}  // namespace tanji::gateway

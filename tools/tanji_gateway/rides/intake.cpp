@@ -1,0 +1,300 @@
+#include "tools/tanji_gateway/rides/intake.h"
+
+#include "tools/import/zone.h"
+#include "tools/tanji/terminal/format.h"
+#include "tools/tanji_gateway/links/links.h"
+#include "tools/tanji_gateway/rides/ride_table.h"
+
+#include <array>
+#include <charconv>
+#include <utility>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::size_t intake_page = 10'000;
+constexpr std::size_t removals_max = 100'000;
+constexpr TimeS ride_clock_tolerance_s = 60;
+constexpr std::size_t filter_digits = 7;  // 32 MiB
+constexpr std::string_view ride_deferred;
+constexpr std::array intake_counters{
+    "rides_accepted",
+    "rides_cancelled",
+    "rides_corrected",
+    "rides_invalid",
+    "rides_known",
+    "rides_not_linked",
+    "rides_too_late",
+};
+
+// Digests are uniform, so their first digits serve as the filter's only hash.
+std::size_t filter_bit(std::string_view hex) {
+    std::size_t bit = 0;
+    std::from_chars(hex.data(), hex.data() + filter_digits, bit, 16);
+    return bit;
+}
+
+// Gate records have no number but card and time.
+std::string without_card(std::string number, const std::string& card) {
+    constexpr std::size_t shown = 4;
+    std::size_t cut = card.size() > shown ? card.size() - shown : 0;
+    while (cut > 0 && (static_cast<unsigned char>(card[cut]) & 0xC0U) == 0x80U) {
+        ++cut;  // UTF-8
+    }
+    for (std::size_t at = 0; cut > 0 && (at = number.find(card, at)) != std::string::npos; ++at) {
+        number.replace(at, cut, "*");
+    }
+    return number;
+}
+
+}  // namespace
+
+RideIntake::RideIntake(Gateway& gateway, RideRulesPtr rules, From from, Report report)
+    : gateway_(gateway),
+      rules_(std::move(rules)),
+      import_(rules_->import),
+      maker_(import_),
+      from_(from),
+      report_(std::move(report)) {
+    import_.latest_end = now() + ride_clock_tolerance_s;
+}
+
+void RideIntake::add(tools::SourceRow row, bool reinstates) {
+    Reported ride{.row = std::move(row), .reinstates = reinstates, .card = {}, .tag = {}};
+    ride.card = card_digest(gateway_, ride.row.subject);
+    if (++rows_ > intake_page && !may_matter(ride)) {
+        settle(ride.row.line, "not_linked");
+        return;
+    }
+    ride.tag = tag_of(ride.row);
+    page_.push_back(std::move(ride));
+    if (page_.size() >= intake_page) {
+        store_page();
+    }
+    if (removals_.size() >= removals_max) {
+        finish();
+    }
+}
+
+void RideIntake::finish() {
+    store_page();
+    is_removing_ = true;
+    for (Reported& ride : std::exchange(removals_, {})) {
+        page_.push_back(std::move(ride));
+        if (page_.size() >= intake_page) {
+            store_page();
+        }
+    }
+    store_page();
+    is_removing_ = false;
+}
+
+std::string RideIntake::tag_of(const tools::SourceRow& row) const {
+    const std::string* const key = rules_->event_key(row.start, row.end);
+    return key == nullptr ? "" : tools::tag_of(rules_->methodology, *key, row.event).hex();
+}
+
+// The ride of an unlinked card matters if the same event is stored for another card.
+bool RideIntake::may_matter(const Reported& ride) {
+    if (filter_.empty()) {
+        filter_.resize(1UZ << (4 * filter_digits));
+        for (std::optional<std::string> after = ""; after;) {
+            for (const Row& link : gateway_.db().all(
+                     "SELECT card FROM links WHERE ended IS NULL AND card > $1 ORDER BY card"
+                     " LIMIT 10000",
+                     {*std::exchange(after, std::nullopt)}
+                 )) {
+                filter_[filter_bit(after.emplace(link.text("card")))] = true;
+            }
+        }
+    }
+    if (filter_[filter_bit(ride.card)]) {
+        return true;
+    }
+    return rules_->event_key(ride.row.start, ride.row.end) != nullptr &&
+           load_tags(day_of(ride.row.end)) && filter_[filter_bit(tag_of(ride.row))];
+}
+
+bool RideIntake::load_tags(Day day) {
+    const auto [known, is_new] = days_.try_emplace(day, false);
+    constexpr TimeS slice_s = 600;
+    const TimeS start = start_of_day(day, tools::ledger_zone());
+    for (TimeS from = start; is_new && from < start + tools::day_s; from += slice_s) {
+        for (const Row& ride : gateway_.db().all(
+                 "SELECT tag FROM rides WHERE ended >= $1 AND ended < $2", {from, from + slice_s}
+             )) {
+            filter_[filter_bit(ride.text("tag"))] = true;
+            known->second = true;
+        }
+    }
+    return known->second;
+}
+
+void RideIntake::store_page() {
+    Database& db = gateway_.db();
+    std::vector<SqlValues> cards;
+    std::vector<SqlValues> tags;
+    for (const Reported& ride : page_) {
+        cards.push_back({ride.card});
+        tags.push_back({ride.tag});
+    }
+    std::map<std::string, Row> links;
+    for (const Row& link : run_in_bulk(
+             db,
+             "SELECT card, id, account, since FROM links WHERE ended IS NULL AND card IN ({})",
+             {},
+             cards
+         )) {
+        links.emplace(link.text("card"), link);
+    }
+    stored_.clear();
+    for (const Row& ride : run_in_bulk(
+             db,
+             "SELECT tag, link, wanted, state, cancelled,"
+             " (SELECT card FROM links WHERE id = link) AS card FROM rides WHERE tag IN ({})",
+             {},
+             tags
+         )) {
+        stored_[ride.text("tag")] = {
+            .link = ride.text("link"),
+            .card = ride.text("card"),
+            .wanted = ride.text("wanted"),
+            .state = ride.text("state"),
+            .is_cancelled = ride.integer("cancelled") != 0,
+        };
+    }
+    for (Reported& ride : std::exchange(page_, {})) {
+        const auto link = links.find(ride.card);
+        const bool is_covered =
+            link != links.end() && link->second.integer("since") <= ride.row.end;
+        const std::string_view result = decide(ride, is_covered ? &link->second : nullptr);
+        if (result == ride_deferred) {
+            removals_.push_back(std::move(ride));
+        } else {
+            settle(ride.row.line, result);
+        }
+    }
+    if (counts_.empty()) {
+        return;
+    }
+    std::vector<SqlValues> rows;
+    for (auto& [tag, values] : std::exchange(writes_, {})) {
+        rows.push_back(std::move(values));
+    }
+    db.transaction([&] {
+        run_in_bulk(
+            db,
+            "INSERT INTO rides (tag, link, ended, number, micrograms, wanted, cancelled, state)"
+            " VALUES {} ON CONFLICT (tag) DO UPDATE SET link = excluded.link,"
+            " ended = excluded.ended, number = excluded.number, micrograms = excluded.micrograms,"
+            " wanted = excluded.wanted, cancelled = excluded.cancelled, rejections = 0,"
+            " state = CASE WHEN rides.state IN ('sent', 'revoking') THEN rides.state ELSE 'new' END"
+            " WHERE rides.state NOT IN ('erased', 'conflict')",
+            {},
+            rows
+        );
+        for (const std::string_view counter : intake_counters) {
+            if (const std::int64_t count = counts_[counter.substr(counter.find('_') + 1)]) {
+                gateway_.count(counter, count);
+            }
+        }
+        gateway_.mark(delivery_mark, std::to_string(now()));
+    });
+    counts_.clear();
+}
+
+std::string_view RideIntake::decide(const Reported& ride, const Row* link) {
+    const tools::SourceRow& row = ride.row;
+    const auto found = stored_.find(ride.tag);
+    const Stored* const stored = found == stored_.end() ? nullptr : &found->second;
+    // A stored ride that turns out to be that of another, unlinked card is taken back.
+    const bool is_moved =
+        link == nullptr && stored != nullptr && !stored->card.empty() && stored->card != ride.card;
+    if (link == nullptr && !is_moved && (stored == nullptr || !row.is_cancelled)) {
+        return "not_linked";
+    }
+    if (from_ == From::file && !is_removing_ && (is_moved || row.is_cancelled)) {
+        return ride_deferred;
+    }
+    if (stored != nullptr && (stored->state == "erased" || stored->state == "conflict")) {
+        return stored->state == "erased" ? "erased" : "conflict";
+    }
+    // One day is left for the daily run.
+    if (stored == nullptr && rules_->days_left(row.start, row.end) < 1) {
+        return "too_late";
+    }
+    if (ride.tag.empty() && row.end <= import_.latest_end) {
+        gateway_.state<RideSetup>().invalidate();
+        const std::string day = to_text(civil_from_day(day_of(row.end)));
+        const Message detail = tr(
+            "rides of {} wait, because their event key is not both on the ledger and in the folder "
+            "rides.event_keys, readable only by its owner",
+            day
+        );
+        gateway_.alarm("event_key_missing", day.substr(0, 4), detail);
+        throw Problem(503, "event_key_missing", detail);
+    }
+    if (from_ == From::file && !ride.tag.empty() && !seen_.insert(*Tag::from_hex(ride.tag))) {
+        return "known";
+    }
+    if (!is_moved && !row.is_cancelled) {
+        return want(ride, *link, stored);
+    }
+    const bool is_known =
+        stored != nullptr && stored->wanted.empty() && (stored->is_cancelled || !row.is_cancelled);
+    if (!is_known && !ride.tag.empty()) {
+        Stored removed = stored != nullptr ? *stored : Stored{};
+        if (stored == nullptr) {
+            removed.link = link->text("id");
+            removed.card = ride.card;
+        }
+        removed.wanted.clear();
+        removed.is_cancelled = row.is_cancelled;
+        write(ride, std::move(removed), 0);
+    }
+    return is_known ? "known" : "cancelled";
+}
+
+std::string_view RideIntake::want(const Reported& ride, const Row& link, const Stored* stored) {
+    if (stored != nullptr && stored->is_cancelled && !ride.reinstates) {
+        return "known";
+    }
+    auto made = maker_.make(ride.row);
+    if (auto* const rejected = std::get_if<tools::RejectedRow>(&made)) {
+        rejected_ = std::move(*rejected);
+        return "invalid";
+    }
+    auto& imported = std::get<tools::ImportedRecord>(made);
+    imported.record.account = UserId::from_hex(link.text("account")).value_or(UserId{});
+    std::string wanted = ride_values(imported.record);
+    if (stored != nullptr && stored->wanted == wanted) {
+        return "known";
+    }
+    const std::string_view result = stored == nullptr ? "accepted" : "corrected";
+    Stored changed{.link = link.text("id"), .card = ride.card, .wanted = std::move(wanted)};
+    write(ride, std::move(changed), imported.required ? imported.micrograms : 0);
+    return result;
+}
+
+void RideIntake::write(const Reported& ride, Stored stored, Amount micrograms) {
+    // The number of a moved ride could contain the unlinked card.
+    const bool is_wanted = !stored.wanted.empty();
+    writes_[ride.tag] = {
+        ride.tag,
+        stored.link,
+        ride.row.end,
+        is_wanted ? SqlValue(without_card(ride.row.event, ride.row.subject)) : nullptr,
+        micrograms,
+        is_wanted ? SqlValue(stored.wanted) : nullptr,
+        stored.is_cancelled,
+        "new",
+    };
+    stored_[ride.tag] = std::move(stored);
+}
+
+void RideIntake::settle(std::uint64_t line, std::string_view result) {
+    ++counts_[result == "erased" || result == "conflict" ? "known" : result];
+    report_(line, result, result == "invalid" ? &*rejected_ : nullptr);
+}
+
+}  // namespace tanji::gateway
