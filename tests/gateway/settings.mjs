@@ -67,7 +67,7 @@ export const members = {
     types: ['activity.attest', 'activity.revoke'],
     scopes: ['samples'],
     files: {},
-    settings: () => ({ verdicts: { providers: ['metro', 'bike'], grams_a_person_and_day: 8000 } }),
+    settings: () => ({ verdicts: { providers: ['metro', 'bike'], grams_a_person_and_day: 8000, origins: [ledger.url] } }),
   },
 
   shop: {

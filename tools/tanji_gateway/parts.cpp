@@ -3,6 +3,7 @@
 // spent.
 
 #include "tools/tanji_gateway/core/gateway.h"
+#include "tools/tanji_gateway/shop/shop.h"
 
 namespace tanji::gateway {
 
@@ -16,7 +17,8 @@ std::vector<Part> all_parts() {
 
         // wallet_part(),
 
-        // shop_part(),
+        shop_part(),
+        reserve_part(),
     };
 }
 

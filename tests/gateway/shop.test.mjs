@@ -1,0 +1,208 @@
+// A merchant's back end: sales, refunds and offers by API key, each exactly once, and their webhooks.
+import assert from 'node:assert/strict';
+import { afterEach, before, describe, test } from 'node:test';
+import { city, fresh, hooks, policyText, sha256, shop, until, wallet } from './city.mjs';
+import { grantPoints, person } from './people.mjs';
+
+const refusal = ({ status, body }) => `${status} ${body.code}`;
+const pointers = ({ body }) => body.errors.map((each) => each.pointer).sort();
+const confirm = (body, options) => shop.post('/v1/redemptions/confirm', body, options);
+const refund = (sale, body, options) => shop.post(`/v1/redemptions/${sale.redemption}/refund`, body, options);
+const show = (sale) => shop.ok(`/v1/redemptions/${sale.redemption}`);
+const hooksOf = (sale) => hooks.of('shop').filter(({ data }) => data.redemption === sale.redemption);
+const stockOf = async (offer) => Number((await city.get(`/v1/offers/${offer}`)).stock.remaining);
+const publish = async (terms) => (await shop.ok('/v1/offers', { offer: `o${fresh().slice(0, 8)}`, title: { zh: '热干面' }, price: 10, ...terms })).offer;
+
+describe('shop', () => {
+  let buyer;
+  const sell = async (...order) => shop.ok('/v1/redemptions/confirm', { code: (await buyer.buy(...order)).code });
+  before(async () => {
+    buyer = await person({ cards: [], points: 6000 });
+    await shop.start();
+  });
+  afterEach(() => city.reset());
+
+  test('a sale and its refund move the points, and each has a webhook that is retried', async () => {
+    hooks.answer = ({ id }) => (hooks.attempts.some((each) => each.id === id) ? 204 : 500);
+    const points = await buyer.points();
+    const { code, redemption } = await buyer.buy('shop.coffee', 2);
+    assert.equal((await show({ redemption })).state, 'reserved');
+    const sale = (await confirm({ code: code.toLowerCase(), offer: 'coffee', invoice: '发票 "7"' }, { as: 'sell' })).body;
+    assert.deepEqual([sale.redemption, sale.state, sale.offer, sale.quantity, sale.points], [redemption, 'confirmed', 'shop.coffee', 2, 400]);
+    assert.ok(Math.abs(sale.time - Date.now() / 1000) < 600);
+    assert.equal((await city.get(`/v1/commands/${sale.command}`)).certified, true);
+    assert.equal(refusal(await confirm({ code })), '409 redemption_state');
+
+    const back = (await refund(sale, { points: 150 }, { as: 'refund' })).body;
+    assert.deepEqual([back.state, back.points, await buyer.points()], ['partly_refunded', 150, points - 250]);
+    const shown = await show(sale);
+    assert.deepEqual([shown.confirmed, shown.refunded, shown.invoice, shown.confirmed_at], [400, 150, '发票 "7"', sale.time]);
+    assert.ok(!JSON.stringify(shown).includes(buyer.account));
+
+    await until(() => hooksOf(sale).length === 2);
+    const told = hooksOf(sale).map(({ type, data }) => [type, data.command, data.points]).sort();
+    assert.deepEqual(told, [['refund.created', back.command, 150], ['sale.created', sale.command, 400]]);
+  });
+
+  test('a sale may take fewer points than were reserved, and a release returns all', async () => {
+    const points = await buyer.points();
+    assert.equal((await confirm({ code: (await buyer.buy()).code, points: 120 })).body.points, 120);
+    const { code, redemption } = await buyer.buy();
+    const released = await shop.ok(`/v1/redemptions/${redemption}/release`, { reason: 'sold out' }, { as: 'sell' });
+    assert.deepEqual([released.state, released.points, await buyer.points()], ['released', 200, points - 120]);
+    assert.equal(refusal(await confirm({ code })), '409 redemption_state');
+  });
+
+  test('bad input names every fault, leaves no leaf and keeps the idempotency key free', async () => {
+    const { code, redemption } = await buyer.buy();
+    const [leaves, key] = [await city.leaves(), { idempotencyKey: fresh() }];
+    assert.deepEqual(pointers(await confirm({ code: 'TJ', points: '200', colour: 1 }, key)), ['/code', '/colour', '/points']);
+    for (const points of [0, -1, 1.5]) assert.deepEqual(pointers(await confirm({ code, points }, key)), ['/points']);
+    assert.equal(refusal(await confirm({ code, offer: 'tea' }, key)), '409 offer_mismatch');
+    assert.equal((await confirm({ code, points: 201 }, key)).body.code, 'exceeds_reserved');
+    const forged = code.slice(0, 35) + (code[35] === 'A' ? 'B' : 'A') + code.slice(36);
+    assert.equal((await confirm({ code: forged }, key)).body.code, 'pickup_wrong');
+    assert.equal((await refund({ redemption }, { points: 1 }, key)).body.code, 'redemption_state');
+    for (const id of [fresh(), '0'.repeat(32), 'confirmed', '..%2Fledger']) {
+      assert.equal(refusal(await shop.get(`/v1/redemptions/${id}`)), '404 redemption_unknown', id);
+      assert.equal(refusal(await refund({ redemption: id }, { points: 1 }, key)), '404 redemption_unknown', id);
+    }
+    const offer = { offer: 'No Slug', price: '1', closes_at: Date.now(), limit: { units: 0 }, title: { fr: 'Café' } };
+    assert.deepEqual(pointers(await shop.post('/v1/offers', offer, key)), ['/closes_at', '/limit/units', '/limit/window', '/offer', '/price', '/title', '/title/fr']);
+    assert.deepEqual(pointers(await shop.post('/v1/offers', {}, key)), ['/offer', '/price', '/title']);
+    assert.equal(refusal(await confirm({ code }, { idempotencyKey: null })), '400 idempotency_key_missing');
+    assert.equal(await city.leaves(), leaves);
+    assert.equal((await confirm({ code }, key)).status, 200);
+  });
+
+  test('eight equal requests at once make one sale and get one answer', async () => {
+    const { code } = await buyer.buy();
+    const [leaves, key] = [await city.leaves(), { idempotencyKey: fresh() }];
+    const replies = await Promise.all(Array.from({ length: 8 }, () => confirm({ code }, key)));
+    assert.deepEqual([new Set(replies.map(({ text }) => text)).size, replies[0].body.state], [1, 'confirmed']);
+    assert.equal(await city.leaves(), leaves + 1);
+    assert.equal(refusal(await confirm({ code, points: 1 }, key)), '422 idempotency_key_reused');
+  });
+
+  test('two orders that race for one code make one sale', async () => {
+    const { code } = await buyer.buy();
+    const replies = await Promise.all([confirm({ code }), confirm({ code })]);
+    assert.deepEqual(replies.map(({ status }) => status).sort(), [200, 409]);
+  });
+
+  test('a refund happens once after a kill, an expired command and a lost database', async () => {
+    const sale = await sell();
+    for (const [n, when] of ['before', 'after'].entries()) {
+      const [dead, key] = [shop.crash(when), { idempotencyKey: `${when}-${sale.redemption}` }];
+      assert.equal((await refund(sale, { points: 10 }, key)).status, 0);
+      await dead;
+      await shop.start();
+      assert.deepEqual([(await refund(sale, { points: 10 }, key)).status, (await show(sale)).refunded], [200, 10 * (n + 1)]);
+    }
+    const [dead, late] = [shop.crash('before'), { idempotencyKey: fresh() }];
+    await refund(sale, { points: 10 }, late);
+    await dead;
+    await city.advance(180);
+    await shop.start();
+    await until(async () => !(await shop.sql("SELECT id FROM outbox WHERE kind = 'ledger' AND status IS NULL")).length);
+    assert.equal((await show(sale)).refunded, 20);
+    assert.equal((await refund(sale, { points: 10 }, late)).status, 200);
+    await until(() => hooksOf(sale).length === 4);
+
+    await shop.loseDatabase();
+    assert.equal(refusal(await refund(sale, { points: 10 }, late)), '409 already_executed');
+    assert.equal((await show(sale)).refunded, 30);
+  });
+
+  test("a key's refunds stop at its daily limit, and refused ones do not count", async () => {
+    const sale = await sell();
+    await shop.restart({ api_key: [...shop.settings.api_key, shop.apiKey('office', ['refund'], { points_a_day: 100 })] });
+    const as = { as: 'office' };
+    assert.equal(refusal(await refund(sale, { points: 101 }, as)), '429 daily_limit_reached');
+    const replies = await Promise.all([40, 40, 40, 40].map((points) => refund(sale, { points }, as)));
+    assert.deepEqual(replies.map(({ status }) => status).sort(), [200, 200, 429, 429]);
+    assert.equal((await refund(sale, { points: 20 }, as)).status, 200);
+    assert.equal((await show(sale)).refunded, 100);
+  });
+
+  test('an offer is published, revised, restocked and closed, and keeps the terms that a request omits', async () => {
+    const offer = await publish({ stock: 3, limit: { units: 5, window: 'day' }, terms: '一碗\n堂食' });
+    const terms = () => city.get(`/v1/offers/${offer}`);
+    const change = (body) => shop.post(`/v1/offers/${offer}`, body, { as: 'offers' });
+    const first = await terms();
+    assert.deepEqual([first.open, first.title, first.price, first.terms], [true, { zh: '热干面', en: '热干面' }, '10', sha256('一碗\n堂食')]);
+
+    await Promise.all([change({ price: 20 }), change({ title: { en: 'Noodles' } }), change({ limit: null })]);
+    const { leaf_index, time } = first;
+    const expected = { ...first, revision: 4, price: '20', title: { zh: '热干面', en: 'Noodles' }, limit: null };
+    assert.deepEqual({ ...(await terms()), leaf_index, time }, expected);
+
+    const sale = await sell(offer, 3);
+    await refund(sale, { points: 30 });
+    assert.equal(await stockOf(offer), 1);
+    await refund(sale, { points: 30, units: 0 });
+    await shop.ok(`/v1/offers/${offer.split('.')[1]}`, { restock: 4 });
+    assert.equal(await stockOf(offer), 5);
+
+    assert.deepEqual(pointers(await change({ close: true, price: 1 })), ['/close']);
+    assert.equal(refusal(await change({})), '400 fields_invalid');
+    assert.equal((await change({ close: true })).body.state, 'closed');
+    assert.equal((await change({ price: 1 })).body.code, 'offer_closed');
+    for (const other of ['tea', 'metro.ticket']) assert.equal(refusal(await shop.post(`/v1/offers/${other}`, { price: 1 })), '404 offer_unknown');
+  });
+
+  test("another merchant's purchase looks like an unknown one", async () => {
+    await city.tanji('role grant bike merchant', { by: 'all' });
+    await city.tanji('offer publish bike.bell --title Bell --price 10 --programme green-points', { by: 'bike' });
+    const { code, redemption } = await buyer.buy('bike.bell');
+    const unknown = (await shop.get(`/v1/redemptions/${fresh()}`)).text;
+    const at = `/v1/redemptions/${redemption}`;
+    for (const reply of [await confirm({ code }), await shop.get(at), await shop.post(`${at}/release`, {}), await refund({ redemption }, { points: 1 })]) {
+      assert.equal(reply.text, unknown);
+    }
+  });
+
+  test('sales at other tills during downtime get their webhooks later', async () => {
+    await shop.stop();
+    const bought = await buyer.buy();
+    await city.tanji(`confirm ${bought.code}`, { by: 'shop' });
+    await shop.start();
+    await until(() => hooksOf(bought).length === 1);
+  });
+
+  test("a till's key sells and refunds up to the ledger's limit, and changes no offer", async () => {
+    const key = `${shop.folder}/till.key`;
+    await city.tanji(`key new --out ${key}`);
+    await city.tanji(`key request ${key} --member shop --purpose till --refund-limit 50 --out till.json`);
+    await city.tanji('key add till.json', { by: 'shop' });
+    await shop.restart({ key });
+    const sale = await sell();
+    assert.equal((await refund(sale, { points: 51 })).body.code, 'refund_limit_reached');
+    assert.equal((await refund(sale, { points: 50 })).status, 200);
+    assert.equal(refusal(await shop.post('/v1/offers/coffee', { price: 1 })), '403 key_insufficient');
+    await until(() => hooksOf(sale).length === 2);
+  });
+
+  test('a counter reserves for an account without keys, within its limit, and for no other account', async () => {
+    const user = `u${fresh()}`;
+    const { account } = await wallet.ok('/v1/users', { user, policy: sha256(policyText), over_14: true });
+    await grantPoints([account], 700);
+    await wallet.restart({ api_key: [...wallet.settings.api_key, wallet.apiKey('counter', ['reserve'], { points_a_day: 500 })] });
+    const order = { user, offer: 'shop.coffee', quantity: 2, order: '柜台 3' };
+    const reserve = (changes, idempotencyKey) => wallet.post('/v1/redemptions', { ...order, ...changes }, { as: 'counter', idempotencyKey });
+    assert.equal((await reserve({ points: 300 })).body.code, 'price_changed');
+    assert.equal(refusal(await reserve({ user: buyer.account })), '404 account_unknown');
+    assert.deepEqual(pointers(await reserve({ offer: 'coffee?x', order: undefined })), ['/offer', '/order']);
+    const reserved = (await reserve({ points: 400 }, user)).body;
+    assert.deepEqual((await reserve({ points: 400 }, user)).body, reserved);
+    assert.equal(refusal(await reserve({ quantity: 1 })), '429 daily_limit_reached');
+    assert.equal((await confirm({ code: reserved.code })).body.points, 400);
+    for (const text of [wallet.log(), shop.log(), await wallet.dump()]) assert.ok(!text.includes(reserved.code));
+    assert.equal(refusal(await shop.post('/v1/redemptions', order)), '404 unknown_endpoint');
+  });
+
+  test('the gateway does not start with a programme that the ledger lacks', async () => {
+    const { status, output } = await shop.refusal({ shop: { programme: 'blue-points' } });
+    assert.deepEqual([status, /no programme blue-points/.test(output)], [2, true], output);
+  });
+});

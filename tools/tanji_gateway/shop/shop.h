@@ -1,0 +1,23 @@
+// Sales for back ends that have an API key and send plain JSON. A merchant's gateway confirms,
+// releases and refunds purchases, manages offers, and reports sales and refunds by webhook. An
+// operator's gateway reserves for accounts without keys. Each POST is one ledger command, executed
+// once per Idempotency-Key. The ledger holds all state except the position of the webhooks.
+
+#pragma once
+
+#include "tools/tanji_gateway/core/gateway.h"
+
+#include <string>
+
+namespace tanji::gateway {
+
+// POST /v1/redemptions, where the settings have [wallet].
+Part reserve_part();
+
+// The routes of the scope `offers`. New offers take points of this programme.
+void add_offer_routes(Gateway& gateway, const std::string& programme);
+
+// The members that every answer to a command has: where the log records it, and when.
+Json logged_as(const JsonValue& outcome);
+
+}  // namespace tanji::gateway
