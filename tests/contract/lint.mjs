@@ -1,13 +1,14 @@
 #!/usr/bin/env node
-// `redocly lint` of openapi.json by its strict recommended rules, without the rest of the program.
-// Then looks for examples that are missing or were never said by a node.
+// `redocly lint` of the node's and the gateway's openapi.json by its strict recommended rules, without the rest
+// of the program. Then looks for examples that are missing or were never said by a node.
 import { readFileSync } from 'node:fs';
 import { createConfig, formatProblems, getTotals, lint } from '@redocly/openapi-core';
 import { exampleFaults } from './example_faults.mjs';
 
 const config = await createConfig({ extends: ['recommended-strict'] });
 const ref = new URL('../../api/openapi.json', import.meta.url).pathname;
-const problems = await lint({ ref, config });
+const gateway = new URL('../../tools/tanji_gateway/openapi.json', import.meta.url).pathname;
+const problems = [...(await lint({ ref, config })), ...(await lint({ ref: gateway, config }))];
 const totals = getTotals(problems);
 formatProblems(problems, { totals, format: 'codeframe', version: '1.34.5' });
 console.log(`redocly: ${totals.errors} errors, ${totals.warnings} warnings`);
