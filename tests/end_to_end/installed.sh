@@ -43,6 +43,8 @@ works() {
     tail -n 1 "$folder/said" | grep -x 'demo: ok' || fail "the demo did not end well"
     quietly "${alone[@]}" tanji check "$prefix/share/doc/tanji/packs/factors.json"
     cat "$folder/said"
+    quietly "${alone[@]}" tanji-gateway api-key till --scope sell
+    [ -s "$prefix/share/man/man1/tanji-gateway.1.gz" ] || fail "the gateway has no man page"
     cd "$folder"
 }
 
@@ -80,10 +82,12 @@ mkdir "$folder/git"
 git config --file "$folder/git/.gitconfig" safe.directory '*'
 HOME=$folder/git quietly git clone "file://$root" "$folder/clone"
 quietly cmake -S "$folder/clone" --preset release -DTANJI_TESTS=OFF
-cp "$build"/{tanjid,tanjid-demo,tanji} "$folder/clone/build/release"
+cp "$build"/{tanjid,tanjid-demo,tanji-gateway,tanji} "$folder/clone/build/release"
 DESTDIR="$folder/tree" quietly cmake --install "$folder/clone/build/release" --prefix /opt/tanji
 rm -rf "$folder/clone"
 works "$folder/tree/opt/tanji"
-grep -q '^ExecStart=/opt/tanji/bin/tanjid ' "$folder/tree/opt/tanji/lib/systemd/system/tanjid.service" ||
-    fail "the unit does not start the installed program"
+for program in tanjid tanji-gateway; do
+    grep -q "^ExecStart=/opt/tanji/bin/$program " "$folder/tree/opt/tanji/lib/systemd/system/$program.service" ||
+        fail "the unit does not start the installed $program"
+done
 echo "installed: ok"

@@ -5,13 +5,18 @@ set(contact "Tanji maintainers <maintainers@tanji.example>")
 # The first tools/demo leaves links to unoptimised programs, which must not be installed.
 install(CODE "set(build \"${PROJECT_BINARY_DIR}\")" ALL_COMPONENTS)
 install(CODE [[
-    foreach(program tanjid tanjid-demo tanji)
+    set(programs tanjid tanjid-demo tanji-gateway tanji)
+    foreach(program ${programs})
         if(IS_SYMLINK "${build}/${program}")
-            execute_process(COMMAND "${CMAKE_COMMAND}" --build "${build}" --target tanjid tanjid-demo tanji
+            execute_process(COMMAND "${CMAKE_COMMAND}" --build "${build}" --target ${programs}
                 COMMAND_ERROR_IS_FATAL ANY)
         endif()
     endforeach()
 ]] ALL_COMPONENTS)
+
+# The gateway is in the node's package, because members run it beside a node and the demo starts it.
+install(TARGETS tanji-gateway RUNTIME DESTINATION bin COMPONENT tanjid)
+set(others_of_tanjid "\"$<TARGET_FILE:tanji-gateway>\"")
 
 foreach(program tanjid tanji)
     install(TARGETS ${program} RUNTIME DESTINATION bin COMPONENT ${program})
@@ -30,6 +35,7 @@ foreach(program tanjid tanji)
     endforeach()
 
     install(CODE "set(program \"$<TARGET_FILE:${program}>\")" COMPONENT ${program})
+    install(CODE "set(others ${others_of_${program}})" COMPONENT ${program})
     install(CODE "set(contact \"${contact}\")" COMPONENT ${program})
     install(CODE "include(\"${PROJECT_BINARY_DIR}/package_version.cmake\" OPTIONAL)" COMPONENT ${program})
     install(SCRIPT ${CMAKE_CURRENT_LIST_DIR}/write_files.cmake COMPONENT ${program})
@@ -50,7 +56,7 @@ install(CODE [[
     file(GLOB files "${units}/tanji*.service")
     foreach(unit ${files})
         file(READ "${unit}" text)
-        string(REPLACE "/usr/bin/tanjid" "${CMAKE_INSTALL_PREFIX}/bin/tanjid" text "${text}")
+        string(REPLACE "/usr/bin/tanji" "${CMAKE_INSTALL_PREFIX}/bin/tanji" text "${text}")
         file(WRITE "${unit}" "${text}")
     endforeach()
 ]] COMPONENT tanjid)
@@ -77,7 +83,8 @@ set(CPACK_DEBIAN_TANJID_PACKAGE_CONTROL_EXTRA
     ${CMAKE_CURRENT_LIST_DIR}/tanjid/postrm)
 set(CPACK_COMPONENT_TANJID_DESCRIPTION "Node of a shared ledger for carbon credits and points
 An alliance of organisations counts verified low-carbon activity once and
-issues credits and points for it. Each member runs this node.")
+issues credits and points for it. Each member runs this node, and the gateway
+that connects its users and systems to the ledger.")
 
 set(CPACK_DEBIAN_TANJI_PACKAGE_NAME tanji)
 set(CPACK_COMPONENT_TANJI_DESCRIPTION "Command line of a shared ledger for carbon credits and points

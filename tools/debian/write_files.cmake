@@ -1,10 +1,11 @@
 # Run while files are installed: what the programs write themselves, and what Debian wants compressed.
-# REQUIRES: `program` is the path of tanjid or tanji, `contact` who makes the packages.
+# REQUIRES: `program` is the path of tanjid or tanji, `others` those of the package's other programs, and `contact`
+# who makes the packages.
 cmake_path(GET program FILENAME name)
 set(shares "$ENV{DESTDIR}${CMAKE_INSTALL_PREFIX}/share")
 set(manual "${shares}/doc/${name}")
 
-function(let_program_write file)
+function(let_program_write program file)
     execute_process(COMMAND ${program} ${ARGN} OUTPUT_VARIABLE text COMMAND_ERROR_IS_FATAL ANY)
     file(WRITE "${file}" "${text}")
     message(STATUS "Installing: ${file}")
@@ -15,15 +16,19 @@ function(compress file)
     execute_process(COMMAND gzip --force --best --no-name ${file} COMMAND_ERROR_IS_FATAL ANY)
 endfunction()
 
-let_program_write(${shares}/man/man1/${name}.1 man)
-compress(${shares}/man/man1/${name}.1)
-let_program_write(${shares}/bash-completion/completions/${name} completion bash)
 # Debian's zsh looks into other folders for packages than for what an administrator installs.
 if(CMAKE_INSTALL_PREFIX STREQUAL "/usr")
-    let_program_write(${shares}/zsh/vendor-completions/_${name} completion zsh)
+    set(zsh ${shares}/zsh/vendor-completions)
 else()
-    let_program_write(${shares}/zsh/site-functions/_${name} completion zsh)
+    set(zsh ${shares}/zsh/site-functions)
 endif()
+foreach(path ${program} ${others})
+    cmake_path(GET path FILENAME command)
+    let_program_write(${path} ${shares}/man/man1/${command}.1 man)
+    compress(${shares}/man/man1/${command}.1)
+    let_program_write(${path} ${shares}/bash-completion/completions/${command} completion bash)
+    let_program_write(${path} ${zsh}/_${command} completion zsh)
+endforeach()
 
 # For apt. What changed is in CHANGELOG.md.
 execute_process(COMMAND ${program} --version OUTPUT_VARIABLE version COMMAND_ERROR_IS_FATAL ANY)
