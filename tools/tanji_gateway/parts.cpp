@@ -11,7 +11,7 @@ std::vector<Part> all_parts() {
     return {
         links_part(),
 
-        // rides_part(),
+        rides_part(),
 
         verdicts_part(),
 
