@@ -30,6 +30,18 @@ constexpr std::array<std::string_view, 5> batch_states = {
     "revoked",
 };
 
+// What the pages need to know about this node.
+void write_site(JsonWriter& out, const Context& context) {
+    out.member("demo", context.service.is_demo());
+    if (!context.settings.gateways.empty()) {
+        out.name("gateways").open_object();
+        for (const auto& [role, address] : context.settings.gateways) {
+            out.member(role, address);
+        }
+        out.close_object();
+    }
+}
+
 Response root(Context& context, const Request&, const ledger::View& view) {
     JsonWriter out;
     out.open_object()
@@ -39,6 +51,7 @@ Response root(Context& context, const Request&, const ledger::View& view) {
         .member("ledger", view.head().ledger.hex())
         .member("origin", view.genesis().origin);
     write_bilingual(out, "name", view.genesis().name_zh, view.genesis().name_en);
+    write_site(out, context);
     out.name("links").open_object();
     for (const std::string_view name :
          {"ledger",       "genesis",     "summary",       "savings",    "evidence",  "cluster",
@@ -97,14 +110,7 @@ Response about(Context& context, const Request&, const ledger::View& view) {
         .member("q", ledger::cosign_quorum(voters, genesis.min_cosigners.value_or(0)))
         .member("member", context.service.member());
     write_limits(out, context.settings.limits);
-    out.member("demo", context.service.is_demo());
-    if (!context.settings.gateways.empty()) {
-        out.name("gateways").open_object();
-        for (const auto& [role, address] : context.settings.gateways) {
-            out.member(role, address);
-        }
-        out.close_object();
-    }
+    write_site(out, context);
     const auto decided = find_activation(view);
     write_object_or_null(out, "next_rules", decided.has_value(), [&] {
         out.member("rules", decided->rules).member("block", decided->block);

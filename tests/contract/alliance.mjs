@@ -45,7 +45,7 @@ export class Key {
   }
 }
 
-// A base port at which all four nodes of a demo find their three ports free. Linux gives ports from 32768
+// A base port at which all four nodes of a demo and its gateways find their ports free. Linux gives ports from 32768
 // on to clients, which could take one in the meantime.
 async function freePort() {
   const isFree = (port) =>
@@ -57,7 +57,8 @@ async function freePort() {
   const [begin, end] = (process.env.TANJI_TEST_PORTS ?? '20000-32000').split('-').map(Number);
   for (;;) {
     const port = begin + Math.floor(Math.random() * (end - begin - 33));
-    const found = await Promise.all([0, 10, 20, 30].flatMap((node) => [0, 1, 2].map((n) => isFree(port + node + n))));
+    const offsets = [5, 6, 7, 8, 9, ...[0, 10, 20, 30].flatMap((node) => [node, node + 1, node + 2])];
+    const found = await Promise.all(offsets.map((offset) => isFree(port + offset)));
     if (found.every(Boolean)) {
       return port;
     }

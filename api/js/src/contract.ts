@@ -1957,6 +1957,12 @@ export interface Root {
   name: Bilingual;
   /** Paths by name */
   links: { [name: string]: string };
+  demo?: boolean;
+  /**
+   * The gateways that this node's pages call: URLs, or paths on its host. Absent if its
+   * settings name none
+   */
+  gateways?: { wallet?: string; verifier?: string };
 }
 
 /** Signed by governors, all in one envelope */

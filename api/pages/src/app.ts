@@ -16,6 +16,8 @@ const desks = ['shop', 'verifier', 'wallet'];
 interface Root {
   name: Bilingual;
   version: string;
+  demo?: boolean;
+  gateways?: { wallet?: string };
 }
 
 interface HeadProps {
@@ -63,6 +65,12 @@ function Opened({ route }: { route: Route }): View {
   // With a key, the state of a page ends with it.
   const key = [route.name, ...route.rest].join('/');
   return html`<${Guarded} key=${key}><${page} ...${route} /><//>`;
+}
+
+/** The three steps of a newcomer, in a demo with gateways. */
+function City({ gateway }: { gateway: string }): View {
+  const { value } = useAnswer('newcomer', () => import('./pages_later.js'));
+  return value ? html`<${Guarded}><${value.Newcomer} address=${gateway} /><//>` : html`<span class="waiting" hidden></span>`;
 }
 
 function Foot({ root, page }: { root: Root | null; page: string }): View {
@@ -141,7 +149,11 @@ function Frame(): View {
     <a class="skip" href="#page" onClick=${skip}>${say('跳到内容', 'Skip to the content')}</a>
     <${Head} root=${root} isOpen=${isOpen} toggle=${() => setOpen(!isOpen)} redraw=${redraw} />
     ${isOpen && html`<${Menu} route=${route} redraw=${redraw} close=${close} />`}
-    <main id="page" tabindex="-1">${!isFirst && html`<${TrustAlarm} />`}<${Opened} route=${route} /></main>
+    <main id="page" tabindex="-1">
+      ${!isFirst && html`<${TrustAlarm} />`}
+      ${isFirst && !isSaved && root?.demo && root.gateways?.wallet && html`<${City} gateway=${root.gateways.wallet} />`}
+      <${Opened} route=${route} />
+    </main>
     <${Foot} root=${root} page=${route.name} />
   </div>`;
 }

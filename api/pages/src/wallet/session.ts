@@ -33,6 +33,8 @@ const store = {
   },
 };
 
+export const request = overFetch((url, options) => fetch(url, { ...options, cache: 'no-store' }));
+
 const random = (count: number): Uint8Array => crypto.getRandomValues(new Uint8Array(count));
 
 /** The wallet signs for the ledger that it met first. A successor has another id, which `trust` has accepted. */
@@ -52,7 +54,6 @@ async function start(): Promise<Wallet> {
   follow(ledger);
   const phone = deviceName();
   const nodes = [nodeAddress().replace(/\/$/, '')];
-  const request = overFetch((url, options) => fetch(url, { ...options, cache: 'no-store' }));
   return open({ nodes, policy, request, random, store, phone, vouchers, verifySignature });
 }
 
