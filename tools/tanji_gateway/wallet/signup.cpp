@@ -253,8 +253,9 @@ CosignRequest read_cosign_request(Gateway& gateway, const Call& call) {
 Json cosign_for_phone(Gateway& gateway, const Call& call) {
     const CosignRequest request = read_cosign_request(gateway, call);
     const std::string envelope = gateway.node().sign(request.envelope);
-    const std::string id = gateway.mac({"cosign", request.session.login, request.command.id.hex()});
-    gateway.outbox().execute("cosign " + id, request.envelope.payload, [&] {
+    // Another login that presents the same envelope gets 422, and so cannot take the account.
+    const std::string asked = request.session.login + '\n' + request.envelope.payload;
+    gateway.outbox().execute("cosign " + request.command.id.hex(), asked, [&] {
         Submission submission = request.command.type == "account.open"
                                     ? opening(gateway, request, call.address)
                                 : request.claim.empty() ? recovering(gateway, request)
