@@ -161,7 +161,7 @@ set_tests_properties(house.alarm_rules PROPERTIES LABELS house SKIP_RETURN_CODE 
 # A fuzz target is an ordinary function. libFuzzer gets a program for each; the ordinary tests replay
 # the corpora of all with one program, with any compiler.
 file(GLOB fuzz_sources CONFIGURE_DEPENDS fuzz/*_fuzz.cpp)
-set(fuzz_libraries ledger api cluster table anchors node)
+set(fuzz_libraries ledger api cluster table anchors node gateway)
 if(TANJI_FUZZ)
     add_custom_target(fuzz)
     foreach(source ${fuzz_sources})

@@ -15,7 +15,7 @@ std::vector<Part> all_parts() {
 
         verdicts_part(),
 
-        // wallet_part(),
+        wallet_part(),
 
         shop_part(),
         reserve_part(),

@@ -230,7 +230,7 @@ CosignRequest read_cosign_request(Gateway& gateway, const Call& call) {
     request.policy = joins || in.has("policy") ? in.hex("policy", 64) : "";
     request.is_over_14 = in.boolean("over_14", false);
     if (joins && !in.has("over_14")) {
-        in.error("over_14", tr("is missing"));
+        in.error("over_14", tr("is required"));
     }
     in.finish();
 
@@ -326,7 +326,7 @@ Json open_at_counter(Gateway& gateway, const Call& call) {
     const std::string guardian = in.has("guardian") ? in.hex("guardian", 64) : "";
     const bool is_over_14 = in.boolean("over_14", false);
     if (!in.has("over_14")) {
-        in.error("over_14", tr("is missing"));
+        in.error("over_14", tr("is required"));
     }
     in.finish();
     need_age(is_over_14 || !guardian.empty());
