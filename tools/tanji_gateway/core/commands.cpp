@@ -18,7 +18,7 @@ namespace {
 
 constexpr std::string_view first_settings =
     R"(# The settings of tanji-gateway. Paths are relative to this file. Check them with: tanji-gateway check
-listen       = "127.0.0.1:8470"
+listen       = {listen}
 nodes        = [{nodes}]
 key          = {key}
 secret       = "gateway.secret"  # back it up, and never change it
@@ -34,6 +34,7 @@ daily_at     = "04:00"
 struct InitOptions {
     std::string member;
     std::string node = "http://127.0.0.1:8460";
+    std::string listen = "127.0.0.1:8470";
     std::string out = ".";
     std::string key = "gateway.key";
     std::vector<std::string> parts;
@@ -80,6 +81,7 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
     }
     std::string settings = fmt::format(
         first_settings,
+        fmt::arg("listen", Json(options.listen).text()),
         fmt::arg("nodes", fmt::join(nodes, ", ")),
         fmt::arg("key", Json(options.key).text()),
         fmt::arg("webhook", to_base64(random_bytes(32)))
@@ -213,6 +215,7 @@ void register_gateway(tools::Group& top) {
     init.option("--member", &options.member, "the member that runs the gateway").required();
     init.option("--node", &options.node, "URL of a node, then fallbacks, separated by commas")
         .or_env("TANJI_NODE");
+    init.option("--listen", &options.listen, "the address and port of the gateway");
     init.option("--out", &options.out, "the folder; its files are never overwritten");
     init.option("--key", &options.key, "name of the key file in that folder");
     init.option(

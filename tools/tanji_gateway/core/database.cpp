@@ -5,10 +5,10 @@
 
 #include <atomic>
 #include <chrono>
+#include <condition_variable>
 #include <future>
 #include <map>
 #include <mutex>
-#include <semaphore>
 #include <set>
 #include <thread>
 
@@ -20,7 +20,7 @@
 namespace tanji::gateway {
 namespace {
 
-constexpr std::ptrdiff_t sql_connections_max = 10;
+constexpr std::size_t sql_connections_max = 10;
 constexpr int sql_attempts_max = 5;
 constexpr int group_commit_max = 64;
 
@@ -310,20 +310,17 @@ struct Database::Pool {
     // Lends a connection to `use`, and another one after a transient error if `may_repeat`.
     void borrow(const bool& may_repeat, const std::function<void(SqlConnection&)>& use) {
         for (int attempt = 1;; ++attempt) {
-            free_slots.acquire();
-            std::unique_ptr<SqlConnection> connection;
+            std::unique_lock guard(idle_mutex);
+            returned.wait(guard, [&] { return !idle.empty(); });
+            std::unique_ptr<SqlConnection> connection = std::move(idle.back());
+            idle.pop_back();
+            guard.unlock();
             const auto give_back = [&](Pool*) {
-                const std::scoped_lock guard(idle_mutex);
-                if (connection) {
-                    idle.push_back(std::move(connection));
-                }
-                free_slots.release();
+                guard.lock();
+                idle.push_back(std::move(connection));
+                returned.notify_one();
             };
             const std::unique_ptr<Pool, decltype(give_back)> gives_back(this, give_back);
-            if (const std::scoped_lock guard(idle_mutex); !idle.empty()) {
-                connection = std::move(idle.back());
-                idle.pop_back();
-            }
             try {
                 if (!connection || !connection->is_usable()) {
                     connection = connect();
@@ -444,9 +441,9 @@ struct Database::Pool {
     std::string address;
     bool is_postgresql = false;
 
-    std::counting_semaphore<> free_slots{sql_connections_max};
+    std::condition_variable returned;
     std::mutex idle_mutex;
-    std::vector<std::unique_ptr<SqlConnection>> idle;
+    std::vector<std::unique_ptr<SqlConnection>> idle;  // null until its first use
 
     std::atomic<int> waiting_writers = 0;
     std::mutex writer_mutex;
@@ -471,6 +468,7 @@ Database::Database(std::string address) : pool_(std::make_unique<Pool>()) {
     pool_->is_postgresql =
         address.starts_with("postgresql://") || address.starts_with("postgres://");
     pool_->address = std::move(address);
+    pool_->idle.resize(sql_connections_max);
 }
 
 Database::~Database() {

@@ -116,7 +116,11 @@ const JsonValue* FieldReader::find(std::string_view name, bool is_required) {
 }
 
 bool FieldReader::has(std::string_view name) const {
-    return !member_of(*object_, name).is_null();
+    const bool is_given = !member_of(*object_, name).is_null();
+    if (!is_given) {  // so null is accepted, and a misspelling gets a suggestion
+        shared_->opened[pointer_].asked.emplace(name);
+    }
+    return is_given;
 }
 
 std::vector<std::string> FieldReader::names() const {

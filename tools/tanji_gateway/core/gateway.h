@@ -109,7 +109,7 @@ public:
     // --- While a part is added ---
 
     // Whether the settings have this part's section.
-    bool has(std::string_view part) const { return settings_.has(part); }
+    bool has(std::string_view part) const { return settings_json_.find(part) != nullptr; }
     FieldReader section(std::string_view part) { return settings_.object(part); }
     // A required setting that names a file or folder, relative to the settings file.
     std::filesystem::path path(FieldReader& in, std::string_view name) const;

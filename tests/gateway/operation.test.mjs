@@ -1,0 +1,238 @@
+// What a gateway's administrator does: set-up, wrong settings, rotation, upgrades, backups and monitoring.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import { afterEach, describe, test } from 'node:test';
+import { chat, city, fresh, hooks, launch, metro, openId, request, run, shop, until, wallet } from './city.mjs';
+import { freshCard, person } from './people.mjs';
+
+const refusal = ({ status, body }) => `${status} ${body.code}`;
+const restock = (options) => shop.post('/v1/offers/coffee', { restock: 1 }, options);
+const gateway = (words, options) => run(city.gatewayProgram, words, options);
+
+async function refuses(which, changes, pattern, expected = 2) {
+  const { status, output } = await which.refusal(changes);
+  assert.match(output, pattern);
+  assert.equal(status, expected, output);
+  return output;
+}
+
+function secretFile(which, mode = 0o600) {
+  const name = `${fresh()}.secret`;
+  fs.writeFileSync(`${which.folder}/${name}`, fresh() + fresh(), { mode });
+  return name;
+}
+
+describe('operation', () => {
+  afterEach(() => city.reset());
+
+  test('init, key add and api-key lead to a running gateway, and init overwrites nothing', async () => {
+    const cwd = `${city.folder}/${fresh()}`;
+    const init = `init --member shop --part shop --listen 127.0.0.1:0 --out ${cwd}`;
+    assert.match(await gateway(init), /next: add the key/);
+    const contents = () => fs.readdirSync(cwd).map((name) => [name, fs.readFileSync(`${cwd}/${name}`, 'utf8'), fs.statSync(`${cwd}/${name}`).mode & 0o77]);
+    const first = contents();
+    assert.deepEqual(first.map(([name, , mode]) => `${name} ${mode}`), ['gateway.key 0', 'gateway.request.json 0', 'gateway.secret 0', 'gateway.toml 0', 'token.secret 0']);
+    await gateway(init);
+    assert.deepEqual(contents(), first);
+    assert.match(await gateway('check --lang zh', { cwd, status: 2 }), /尚未在账本登记/);
+
+    await city.tanji(`key add ${cwd}/gateway.request.json`, { by: 'shop' });
+    const printed = await gateway('api-key till --scope offers', { cwd });
+    fs.appendFileSync(`${cwd}/gateway.toml`, printed.replace(/^the API key.*$/m, ''));
+    assert.match(await gateway('check', { cwd }), /ready to run/);
+    const child = launch(city.gatewayProgram, ['run'], { cwd });
+    const [, url] = await until(() => /listening on (\S+)/.exec(child.output));
+    const headers = { authorization: `Bearer ${/tk1\.\S+/.exec(printed)[0]}`, 'idempotency-key': '1' };
+    assert.equal((await request(`${url}/v1/offers/coffee`, { headers, body: { restock: 1 } })).status, 200);
+
+    assert.match(await gateway('backup copy.sqlite', { cwd }), /copy.sqlite/);
+    assert.match(await gateway('backup copy.sqlite', { cwd, status: 2 }), /exists/);
+    await gateway('jobs', { cwd });
+    child.kill();
+    assert.equal(await child.ended, 0);
+    fs.renameSync(`${cwd}/copy.sqlite`, `${cwd}/gateway.sqlite`);
+    assert.equal(fs.statSync(`${cwd}/gateway.sqlite`).mode & 0o77, 0);
+    assert.match(fs.readFileSync(`${cwd}/gateway.sqlite`, 'latin1'), /offer\.restock/);
+    await gateway('check', { cwd });
+    await city.tanji(`key revoke ${cwd}/gateway.key --reason retired`, { by: 'shop' });
+  });
+
+  test("init writes every part that the member's roles allow, and warns of a long recovery", async () => {
+    await wallet.start();
+    wallet.node.intercept = async (asked, forward) => {
+      const reply = await forward();
+      return asked.path.startsWith('/v1/schemes') ? { ...reply, body: { ...reply.body, data: [{ scheme: 'slow', recovery_days: 7 }] } } : reply;
+    };
+    for (const [member, part] of [['metro', 'rides'], ['verifier', 'verdicts']]) {
+      const cwd = `${city.folder}/${fresh()}`;
+      assert.match(await gateway(`init --member ${member} --node ${wallet.node.url} --out ${cwd}`), /slow has recovery_days = 7/);
+      assert.deepEqual(fs.readFileSync(`${cwd}/gateway.toml`, 'utf8').match(/^\[\w+\]/gm).sort(), [`[${part}]`, '[wallet]']);
+      assert.doesNotMatch(await gateway('check', { cwd, status: 2 }), /not valid TOML|not a known field/);
+    }
+    assert.match(await gateway(`init --member metro --part shop --out ${city.folder}/none`, { status: 2 }), /lacks the role/);
+    assert.match(await gateway('man'), /^\.TH TANJI.*-GATEWAY/im);
+  });
+
+  test('one refusal names every wrong setting, and quotes no value', async () => {
+    const secret = fresh();
+    const output = await refuses(shop, {
+      ...{ listen: 'everywhere', nodes: [], daily_at: '4 am', round_ms: -1, databse: 'x', trusted_proxies: ['10.0.0.0/33'] },
+      ...{ chat: `ftp://${secret}`, webhook: { secret, types: ['sale.made'] }, shop: { programm: 'x' }, database: `mysql://${secret}` },
+      api_key: [{ name: 'a', sha256: secret, scopes: ['all'], expires: 'soon', points_a_day: 1.5 }],
+    }, /databse is not a known field; did you mean database\?/);
+    assert.deepEqual([...output.matchAll(/^ {2}(\S+) /gm)].map(([, name]) => name).sort(), [
+      ...['api_key.0.expires', 'api_key.0.points_a_day', 'api_key.0.scopes', 'api_key.0.sha256', 'chat', 'daily_at', 'database', 'databse'],
+      ...['listen', 'nodes', 'round_ms', 'shop.programm', 'trusted_proxies', 'webhook.secret', 'webhook.types'],
+    ]);
+    assert.ok(!output.includes(secret));
+    fs.writeFileSync(`${shop.folder}/broken.toml`, `\nchat = ${secret}x\n`);
+    assert.match(await shop.run('check -c broken.toml', { status: 2 }), /not valid TOML at line 2, column \d+\n$/);
+  });
+
+  test('it does not start with a wrong key, role, secret, database or ledger', async () => {
+    await Promise.all([shop.start(), metro.start()]);
+    await refuses(shop, { key: city.keyFile('shop') }, /neither a service key nor a till key/);
+    await refuses(shop, { key: metro.keyFile }, /\[shop\] needs the role merchant, which metro lacks/);
+    await refuses(shop, { wallet: wallet.settings.wallet }, /\[wallet\] needs a key that may sign account/);
+    await refuses(shop, { secret: secretFile(shop, 0o644) }, /chmod 600/);
+    await refuses(shop, { secret: secretFile(shop) }, /made with another `secret`/);
+    await refuses(shop, { database: metro.settings.database }, /belongs to metro, but the key to shop/);
+    await refuses(shop, { listen: shop.instances[0].url.slice(7) }, /cannot listen/);
+    assert.doesNotMatch(await refuses(shop, { database: `postgresql://tanji:hunter%zz@127.0.0.1:${city.port()}/x` }, /malformed/, 5), /hunter/);
+    shop.node.intercept = async (asked, forward) => {
+      const reply = await forward();
+      return asked.path === '/v1/ledger' ? { ...reply, body: { ...reply.body, rules: 3 } } : reply;
+    };
+    await refuses(shop, {}, /needs rules 4, but the ledger has rules 3/);
+  });
+
+  test('two API keys of one name share idempotency keys, and a removed one is refused', async () => {
+    const [old, next] = [shop.apiKey('app', ['offers']), { ...shop.apiKey('next', ['offers']), name: 'app' }];
+    const idempotencyKey = fresh();
+    await shop.restart({ api_key: [old, next] });
+    const first = await restock({ as: 'app', idempotencyKey });
+    assert.deepEqual([first.status, (await restock({ as: 'next', idempotencyKey })).text], [200, first.text]);
+    await shop.restart({ api_key: [next] });
+    assert.equal(refusal(await restock({ as: 'app' })), '401 api_key_invalid');
+    assert.equal((await restock({ as: 'next', idempotencyKey })).text, first.text);
+  });
+
+  test("a new signing key takes over with the old one's open commands, and a revoked key is refused", async () => {
+    const [old, next] = [`${fresh()}.key`, `${fresh()}.key`];
+    for (const key of [old, next]) {
+      await shop.run(`init --member shop --part shop --key ${key}`);
+      await city.tanji(`key add ${shop.folder}/${key.replace('.key', '.request.json')}`, { by: 'shop' });
+    }
+    const idempotencyKey = fresh();
+    await shop.restart({ key: old });
+    shop.node.intercept = (asked, forward) => (asked.path.includes('until=certified') ? null : forward());
+    assert.equal(refusal(await restock({ idempotencyKey })), '503 outcome_unknown');
+    await shop.restart({ key: next });
+    assert.ok((await shop.metrics()).tanji_gateway_outbox_open > 0);
+    shop.node.reset();
+    await until(async () => (await shop.metrics()).tanji_gateway_outbox_open === 0);
+    await city.tanji(`key revoke ${shop.folder}/${old} --reason rotated`, { by: 'shop' });
+    assert.deepEqual([(await restock({ idempotencyKey })).status, (await restock()).status], [200, 200]);
+    await until(async () => /was revoked/.test((await shop.refusal({ key: old }).catch(() => ({}))).output));
+    await city.tanji(`key revoke ${shop.folder}/${next} --reason rotated`, { by: 'shop' });
+    await shop.runJobs('key');
+    assert.match(chat.of('shop').at(-1), /key is valid only until/);
+  });
+
+  test('a new token secret ends the logins, and keeps accounts and links', async () => {
+    const me = await person();
+    await wallet.restart({ token_secret: secretFile(wallet) });
+    assert.equal(refusal(await me.ask()), '401 token_invalid');
+    await me.logIn();
+    const { account, links } = (await me.ask()).body;
+    assert.deepEqual([account, links.map(({ id }) => id)], [me.account, [me.links.metro]]);
+  });
+
+  test('an older schema is upgraded beside a running instance, and a newer one is refused', async () => {
+    const idempotencyKey = fresh();
+    const first = await restock({ idempotencyKey });
+    const current = await shop.sql('SELECT * FROM schema_steps ORDER BY part');
+    await shop.sql('DROP TABLE nonces');
+    await shop.sql("UPDATE schema_steps SET steps = 1 WHERE part = 'core'");
+    await Promise.all([shop.run('check'), shop.run('check')]);
+    assert.deepEqual([await shop.sql('SELECT * FROM schema_steps ORDER BY part'), await shop.sql('SELECT * FROM nonces')], [current, []]);
+
+    // What a newer version would do.
+    await shop.sql('ALTER TABLE outbox ADD COLUMN newer BIGINT');
+    await shop.sql("UPDATE schema_steps SET steps = steps + 1 WHERE part = 'core'");
+    for (const instance of [0, 1]) assert.equal((await restock({ idempotencyKey, instance })).text, first.text);
+    const { status, output } = await shop.refusal({});
+    await shop.sql("UPDATE schema_steps SET steps = steps - 1 WHERE part = 'core'");
+    assert.match(output, /a newer tanji-gateway has upgraded the schema/);
+    assert.equal(status, 2);
+  });
+
+  test('it reconnects when PostgreSQL ends its connections', { skip: !city.isPostgres }, async () => {
+    await restock();
+    await shop.sql('SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()');
+    assert.deepEqual([(await restock()).status, (await restock()).status, await shop.runJobs()], [200, 200, []]);
+    assert.match(await shop.run('backup copy', { status: 2 }), /pg_dump/);
+  });
+
+  test('daily jobs run once at daily_at and once after downtime, and delete old answers', async () => {
+    const lines = () => chat.of('shop').filter((line) => /^Tanji shop: \d{4}-\d\d-\d\d/.test(line));
+    const localDay = () => new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10);
+    const toLocalHour = (hour) => city.advance(86_400 - ((Date.now() / 1000 + (8 - hour + 24) * 3600) % 86_400));
+    const { command } = (await restock()).body;
+    await toLocalHour(10);
+    await shop.restart({ daily_at: '10:30', round_ms: 50, language: 'zh' });
+    await until(async () => (await shop.sql("SELECT value FROM marks WHERE name = 'daily core line'"))[0]?.value >= Math.floor((Date.now() / 1000 - 2.5 * 3600) / 86_400));
+    assert.ok(!lines().some((line) => line.includes(localDay())));
+    await city.advance(1900);
+    assert.match(await until(() => lines().find((line) => line.includes(localDay()))), /，待发消息 \d+/);
+
+    await shop.stop();
+    const before = lines().length;
+    await city.advance(2 * 86_400);
+    await shop.sql(`UPDATE outbox SET due = due - 29 * 86400 WHERE id = '${command}'`);
+    chat.errcode = 45009;
+    await shop.restart({ daily_at: '10:30', round_ms: 50, retry_seconds: Array(200).fill(1) });
+    await until(async () => (await shop.sql("SELECT id FROM outbox WHERE kind = 'chat' AND status IS NULL AND tries > 0")).length);
+    chat.errcode = 0;
+    await until(() => lines().length > before);
+    await shop.runJobs();
+    assert.deepEqual(lines().slice(before).map((line) => line.slice(12, 22)), [localDay()]);
+    assert.deepEqual(await shop.sql(`SELECT id FROM outbox WHERE id = '${command}'`), []);
+  });
+
+  test('a failing daily job is an alarm, and the others still run', async () => {
+    await shop.start();
+    shop.node.intercept = (asked, forward) => (asked.path.startsWith('/v1/keys/') ? null : forward());
+    assert.deepEqual(await shop.runJobs(), ['key']);
+    assert.deepEqual(await shop.runJobs(), ['key']);
+    assert.equal(chat.of('shop').filter((line) => line.includes('the job key failed')).length, 1);
+    assert.equal(refusal(await shop.post('/v1/jobs', { jobs: ['none'] })), '404 job_unknown');
+  });
+
+  test('/metrics is open only on this machine, and the log has no secret', async () => {
+    const card = freshCard();
+    await metro.restart({ api_key: [...metro.defaults.api_key, metro.apiKey('small', ['links'], { tickets_a_day: 3 })] });
+    const replies = await Promise.all(Array.from({ length: 8 }, () => metro.post('/v1/link-tickets', { card }, { as: 'small' })));
+    assert.deepEqual(replies.map(({ status }) => status).sort(), [200, 200, 200, 429, 429, 429, 429, 429]);
+    assert.match((await metro.get('/metrics', { as: null })).text, /^tanji_gateway_alarms_today\{alarm="daily_limit_reached"\} 1$/m);
+    for (const headers of [{ 'x-forwarded-for': '127.0.0.1' }, { forwarded: 'for=192.0.2.1' }, { host: 'gateway.example' }]) {
+      assert.equal(refusal(await metro.get('/metrics', { as: null, headers })), '401 api_key_invalid');
+    }
+    for (const secret of [card, chat.key, hooks.secret, metro.secretOf('small')]) {
+      assert.ok(![metro.log(), shop.log(), await metro.dump()].some((text) => text.includes(secret)));
+    }
+  });
+
+  test('the server refuses bad bodies, other origins and a flood from one address', async () => {
+    for (const [body, expected] of [['{"card":', '400 json_invalid'], ['[]', '400 json_invalid'], [`"${'x'.repeat(1 << 20)}"`, '413 too_large']]) {
+      const headers = body.length > 1000 ? { 'content-length': body.length } : {};
+      assert.equal(refusal(await metro.post('/v1/link-tickets', body.slice(0, 1000), { instance: 0, headers })), expected);
+    }
+    const allowed = async (origin) => (await request(`${wallet.instances[0].url}/v1/me`, { method: 'OPTIONS', headers: { origin } })).headers['access-control-allow-origin'];
+    await wallet.restart({ requests_a_second: 1 });
+    assert.deepEqual([await allowed(openId.origin), await allowed('https://other.example')], [openId.origin, undefined]);
+    const from = (address) => wallet.get('/readyz', { as: null, instance: 0, headers: { 'x-forwarded-for': address } });
+    await until(async () => (await from('192.0.2.1')).status === 429);
+    assert.equal((await from('192.0.2.2')).status, 200);
+  });
+});
