@@ -6,6 +6,7 @@ import { say, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import { VerifierBatch } from '../verifier/batch.js';
 import { FindBatch } from '../verifier/find_batch.js';
+import { MonthLink, MonthlySample } from '../verifier/month.js';
 import { Open } from '../verifier/open.js';
 import { OpenHanded } from '../verifier/second.js';
 import { type Verifier, closeDesk, verifierNow } from '../verifier/session.js';
@@ -17,6 +18,7 @@ function Home({ verifier, close }: { verifier: Verifier; close: () => void }): V
   return html`<div>
     <h1>${say('核查台', "The verifier's desk")} · ${titleOf(verifier.name, verifier.member)}</h1>
     <${WaitingList} verifier=${verifier} version=${version} />
+    <${MonthLink} />
     <${OpenHanded} verifier=${verifier} />
     <${FindBatch} verifier=${verifier} />
     <${Signed} verifier=${verifier} version=${version} />
@@ -24,7 +26,7 @@ function Home({ verifier, close }: { verifier: Verifier; close: () => void }): V
   </div>`;
 }
 
-export default function Page({ rest: [id] }: Place): View {
+export default function Page({ rest: [id, month] }: Place): View {
   const [version, setVersion] = useState(0);
   const again = (): void => setVersion((now) => now + 1);
   const { value, problem } = useAnswer('verifier', verifierNow, version);
@@ -34,7 +36,8 @@ export default function Page({ rest: [id] }: Place): View {
   };
   const verifier = value?.verifier;
   return html`<div class="verifier">
-    ${verifier && (id ? html`<${VerifierBatch} verifier=${verifier} id=${id} />` : html`<${Home} verifier=${verifier} close=${close} />`)}
+    ${verifier && id === 'samples' && html`<${MonthlySample} verifier=${verifier} name=${month} />`}
+    ${verifier && id !== 'samples' && (id ? html`<${VerifierBatch} verifier=${verifier} id=${id} />` : html`<${Home} verifier=${verifier} close=${close} />`)}
     ${value && !verifier && html`<${Open} opened=${again} />`}
     ${problem && html`<${Problems} problem=${problem} /><p class="buttons">
       <button onClick=${again}>${say('再试一次', 'Try again')}</button>

@@ -57,7 +57,7 @@ function checksOf(review: Review): Checked[] {
   return [
     { isGood: true, text: say('这些记录是报送方签署的那些', 'The records are those that the provider signed') },
     { isGood: true, text: say('方法学和因子集与签署时相同', 'Methodology and factors are those that the provider signed') },
-    { isGood: draw?.proof !== null, text: drawText(review) },
+    ...(review.batch.method === 'program' ? [] : [{ isGood: draw?.proof !== null, text: drawText(review) }]),
     { isGood: true, text: say(`本页的计算符合方法学的 ${method.vectors.length} 个算例`, `This page gets the results of the ${method.vectors.length} examples in the methodology`) },
     {
       isGood: !differing,

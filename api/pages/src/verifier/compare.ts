@@ -3,7 +3,7 @@ import { count, say } from '../text.js';
 import { namedInWords } from '../translations.js';
 import { localText } from './evaluate.js';
 import type { ListedRow } from './files.js';
-import { type Review, type Reviewed, givenBy } from './review.js';
+import { type Documents, type Review, type Reviewed, givenBy } from './review.js';
 import { columnsOfAmount, columnsOfTime } from './trace.js';
 
 export interface Line {
@@ -17,13 +17,13 @@ export interface Line {
 }
 
 /** Times of the list are in UTC. What is no time stays as it is. */
-function timeIn(text: string, { method }: Review): string {
+function timeIn(text: string, { method }: Documents): string {
   const ms = Date.parse(text);
   return Number.isNaN(ms) ? text : localText(ms / 1000, method);
 }
 
 /** The numbers and keys of a row by name. */
-function listedInputs({ inputs }: ListedRow, { method }: Review): string[] {
+function listedInputs({ inputs }: ListedRow, { method }: Documents): string[] {
   const cells = inputs.split(' ');
   return [
     ...method.inputs.map((_, i) => cells[i] ?? ''),
@@ -35,8 +35,8 @@ const grouped = (text: string): string => (/^\d+$/.test(text) ? count(text) : te
 
 /** Every part of a record that the list has, too. `cells` are those of its row in the table. */
 export function linesOf(
-  review: Review,
-  { record }: Reviewed,
+  review: Documents,
+  { record }: Pick<Reviewed, 'record'>,
   row: ListedRow | undefined,
   cells: string[] | undefined,
 ): Line[] {

@@ -6,7 +6,7 @@ import { outcomes } from '../parts/outcomes.js';
 import { count, decimal, say } from '../text.js';
 import { type View, html } from '../view.js';
 import { type Step, isPossible } from './evaluate.js';
-import { type Review, type Reviewed, explain } from './review.js';
+import { type Documents, type Review, type Reviewed, explain } from './review.js';
 
 export const outcomeName = (outcome: string): string => outcomes()[outcome as keyof Counts] ?? outcome;
 
@@ -20,7 +20,7 @@ const Factor = ({ name, row, sources }: { name: string; row: FactorRow; sources:
   </li>`;
 };
 
-export function Computation({ review, reviewed }: { review: Review; reviewed: Reviewed }): View {
+export function Computation({ review, reviewed }: { review: Documents; reviewed: Pick<Reviewed, 'record' | 'outcome' | 'ug'> }): View {
   const { method, factors } = review;
   const steps: Step[] = [];
   const { given, rows, computed } = explain(review, reviewed.record, steps);

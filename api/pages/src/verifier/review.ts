@@ -54,6 +54,9 @@ export interface Review extends Waiting {
   records: Reviewed[];
 }
 
+/** What a record is computed with. */
+export type Documents = Pick<Review, 'method' | 'factors'>;
+
 /** How many micrograms of each record can be drawn. Losses count like gains. */
 export const weightsOf = (records: Pick<Reviewed, 'outcome' | 'ug'>[]): bigint[] =>
   records.map(({ outcome, ug }) => (outcome !== 'counted' && outcome !== 'cut' ? 0n : ug < 0n ? -ug : ug));
@@ -73,7 +76,7 @@ export interface Explained {
 
 /** How a record is computed. `steps` gets every part of the formula. */
 export function explain(
-  { method, factors }: Pick<Review, 'method' | 'factors'>,
+  { method, factors }: Documents,
   record: Record,
   steps: Step[] | null = null,
 ): Explained {
@@ -118,7 +121,8 @@ function seedOf(verifier: Verifier, batch: Activity, recordsRoot: string, expect
   const { body } = handedFor(batch.id) ?? {};
   const seed = verifier.draw(batch.id, recordsRoot);
   const isLost = verifier.undrawn.has(batch.id) || (body && 'draw' in body && !body.draw);
-  if (!expected || isLost) return { ...seed, proof: null };
+  // A program draws nothing, so people need no draw key to look at its batch and revoke records.
+  if (!expected || isLost || (batch.method === 'program' && expected !== seed.key)) return { ...seed, proof: null };
   if (body && 'draw' in body && body.draw) {
     return (
       drawIn(body.draw, expected, verifier.ledger, batch.id, recordsRoot) ??
