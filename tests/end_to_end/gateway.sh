@@ -15,7 +15,7 @@ if ! command -v cc >/dev/null || ! node -e 'process.exit(parseInt(process.versio
     echo "gateway: no Node.js 20 or no C compiler here, skipped"
     exit 77
 fi
-for contract in "$tests/../api/js" "$tests/contract" "$tests/gateway"; do
+for contract in "$tests/../api/js" "$tests/../api/pages" "$tests/contract" "$tests/gateway"; do
     # shellcheck source=tests/contract/install.sh
     . "$tests/contract/install.sh"
 done

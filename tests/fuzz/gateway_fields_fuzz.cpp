@@ -1,11 +1,12 @@
 #include "tests/fuzz/fuzz.h"
 #include "tools/tanji_gateway/core/registry.h"
+#include "tools/tanji_gateway/links/consent.h"
 
 using namespace tanji;
 using tanji::fuzz::require;
 
 // The body of a request to the gateway. A field without an error has a value within its bounds, a
-// refusal is valid JSON, and only an envelope of the right type is a peer message.
+// refusal is valid JSON, and only an envelope of the right type is a peer message or a consent.
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
     const ByteView input = tanji::fuzz::bytes_of(data, size);
     const JsonValue body = gateway::json_of(input);
@@ -33,6 +34,13 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
             (envelope->payload_type == gateway::peer_payload_type &&
              envelope->signatures.size() == 1)
         );
+    }
+    try {
+        const gateway::Consent consent = gateway::read_consent(body, Hash());
+        require(consent.ticket.starts_with(consent.provider + ".") && is_slug(consent.provider));
+        require(!consent.key || consent.is_signed_by(*consent.key));
+    } catch (const gateway::Problem& problem) {
+        require(problem.status < 500);
     }
     return 0;
 }

@@ -1,4 +1,4 @@
-// Tickets and consents (docs/formats.md, "Consent"). A consent is a DSSE envelope with a payload
+// Tickets and consents (docs/formats.md, "Gateways"). A consent is a DSSE envelope with a payload
 // type of its own, so no ledger executes it, and it has exactly the specified members, so an
 // operator that countersigns one states nothing else. Both sides refuse with the same messages, and
 // used, expired and invented tickets get the same one.
