@@ -3,7 +3,6 @@
 // spent.
 
 #include "tools/tanji_gateway/core/gateway.h"
-#include "tools/tanji_gateway/shop/shop.h"
 
 namespace tanji::gateway {
 

@@ -47,6 +47,7 @@ struct Part {
 };
 
 Part shop_part();
+Part reserve_part();  // POST /v1/redemptions, where the settings have [wallet]
 Part wallet_part();
 Part links_part();
 Part rides_part();

@@ -11,9 +11,6 @@
 
 namespace tanji::gateway {
 
-// POST /v1/redemptions, where the settings have [wallet].
-Part reserve_part();
-
 // The routes of the scope `offers`. New offers take points of this programme.
 void add_offer_routes(Gateway& gateway, const std::string& programme);
 
