@@ -563,6 +563,12 @@ void Database::upgrade(std::string_view part, const std::vector<std::string_view
     }
 }
 
+void Database::truncate_log() {
+    if (!is_postgresql()) {
+        pool_->connect()->query("PRAGMA wal_checkpoint(TRUNCATE)", {});
+    }
+}
+
 void Database::copy_to(const std::string& file) {
     if (access(pool_->address.c_str(), R_OK) != 0) {
         throw DatabaseError("SQLite: cannot read " + pool_->address);

@@ -105,6 +105,8 @@ public:
     // steps.
     void upgrade(std::string_view part, const std::vector<std::string_view>& steps);
 
+    // Empties SQLite's write-ahead log, which still has the bytes of deleted rows.
+    void truncate_log();
     // Writes a consistent copy of an SQLite database while it is in use.
     void copy_to(const std::string& file);
 

@@ -38,6 +38,7 @@ void delete_old_rows(Gateway& gateway) {
         "LIMIT 2000)",
         today() - answers_kept_days
     );
+    gateway.db().truncate_log();
 }
 
 void check_own_key(Gateway& gateway) {
