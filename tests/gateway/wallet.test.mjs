@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { afterEach, describe, test } from 'node:test';
-import { base64, chat, city, envelopeOf, fresh, hooks, openId, policyText, sha256, until, wallet, weChat } from './city.mjs';
+import { base64, chat, city, envelopeOf, fresh, hooks, metro, openId, policyText, sha256, until, wallet, weChat } from './city.mjs';
 import { grant, people, person, phone } from './people.mjs';
 
 const policy = sha256(policyText);
@@ -430,7 +430,7 @@ describe('wallet', () => {
   });
 
   test('after cleared storage a login recovers the account in a day, and "lost" freezes it meanwhile', async () => {
-    const [old, robbed] = await people(2, { cards: [] });
+    const [old, robbed, objector] = await people(3, { cards: [] });
     const [me, victim] = [await loggedIn(old.openid), await loggedIn(robbed.openid)];
     refused(await recover(victim, {}, { ...victim.login, account: old.account }), 403, 'not_signed');
     refused(await recover(me, {}, { ...me.login, evidence: victim.login.evidence }), 403, 'not_signed');
@@ -440,11 +440,20 @@ describe('wallet', () => {
     assert.equal((await old.wallet.home()).warnings.length, 1);
     await hookFor('notice.recovery', old.account);
     refused(await logInByKey(me), 401, 'login_refused');
-    assert.equal((await profile(me)).account, old.account);
+    const thief = await loggedIn(objector.openid);
+    answer(await recover(thief));
+    await objector.wallet.object();
+    await runJobs('notices', 'reviews');
+    const { account, recovery } = await profile(me);
+    const at = Math.floor((await accountView(account)).change.at / 1000);
+    assert.deepEqual([account, recovery, (await profile(thief)).recovery.disputed], [old.account, { at, disputed: false }, true]);
     assert.equal((await recover(await loggedIn(robbed.openid), { lost: true })).body.code, 'change_open');
 
     await city.advance(86_400 + 60);
-    assert.deepEqual(await Promise.all([me, victim, old, robbed].map(async (each) => (await logInByKey(each)).status)), [200, 200, 401, 401]);
+    const statuses = [me, victim, objector, old, robbed, thief].map(async (each) => (await logInByKey(each)).status);
+    assert.deepEqual(await Promise.all(statuses), [200, 200, 200, 401, 401, 401]);
+    await runJobs('reviews');
+    assert.equal((await profile(me)).recovery, null);
     assert.equal((await accountView(robbed.account)).state, 'open');
   });
 
@@ -470,6 +479,9 @@ describe('wallet', () => {
     const dump = await wallet.dump();
     assert.deepEqual([leaver.openid, `family ${leaver.account}`, doubter.openid].map((text) => dump.includes(text)), [false, false, true]);
     refused(await logInByKey(leaver), 401, 'login_refused');
+    await city.apply('account.erase', { account: leaver.account, instruction: sha256('request') }, city.key('wallet'));
+    await runJobs('notices');
+    await until(async () => (await metro.sql(`SELECT erased FROM links WHERE id='${leaver.links.metro}'`))[0].erased, 'the provider learns of it');
     const again = await loggedIn(leaver.openid);
     await again.create();
     assert.equal((await profile(again)).account, again.account);

@@ -55,6 +55,8 @@ export interface Link {
 
 export interface Me {
   account: string;
+  /** This or another new phone can use the account from `at` on, unless that is disputed. */
+  recovery: { at: number; disputed: boolean } | null;
   lifetime_grams: number;
   months: { month: string; grams: number }[];
   ahead_of_percent: number | null;

@@ -1,7 +1,7 @@
 // Follows the node's notices: adds up grams by month, passes notices on as webhooks, and carries
 // out erasures and closures. A page's effects and its cursor are one transaction, so each notice
 // counts once, also after a crash or a restored backup. Where notices do not tell enough (an older
-// account, a closure, pruned notices), a review reads the account itself.
+// account, a recovery, a closure, pruned notices), a review reads the account itself.
 
 #include "ledger/base/text.h"
 #include "tools/tanji_gateway/links/links.h"
@@ -22,6 +22,11 @@ constexpr std::string_view recount_done = "z";  // beyond every account
 
 std::string recounted_up_to(Gateway& gateway) {
     return gateway.marked(recount_mark).value_or(std::string(recount_done));
+}
+
+// The node gives milliseconds. 0 for null.
+TimeS seconds_in(const JsonValue& object, std::string_view name) {
+    return static_cast<TimeMs>(number_of(object, name)) / ms_per_s;
 }
 
 // A correction of a month that was erased lowers the total that was kept.
@@ -73,12 +78,16 @@ void delete_user(Gateway& gateway, const User& user) {
 
 void take_notice(Gateway& gateway, const JsonValue& notice, const std::string& recounted) {
     Database& db = gateway.db();
-    const auto row = db.one("SELECT * FROM users WHERE account=$1", {text_of(notice, "account")});
+    const std::string account = text_of(notice, "account");
+    const std::string kind = text_of(notice, "kind");
+    const auto row = db.one("SELECT * FROM users WHERE account=$1", {account});
     if (!row) {
+        if (kind == "erased") {  // of a closed account, whose ended links are still known
+            forget_rides_of(gateway, account, seconds_in(notice, "time"));
+        }
         return;
     }
     const User user = user_of_row(*row);
-    const std::string kind = text_of(notice, "kind");
     const std::string id = text_of(notice, "id");
     const std::int64_t leaf = parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0);
     const bool awaits_recount = row->is_null("counted_to") || user.account > recounted;
@@ -88,7 +97,7 @@ void take_notice(Gateway& gateway, const JsonValue& notice, const std::string& r
         }
     } else if (kind == "erased") {
         erase_user(gateway, user, number_of(notice, "time"));
-    } else if (kind == "closing" || (kind == "objected" && user.is_closing)) {
+    } else if (kind == "closing" || kind == "recovery" || kind == "objected" || kind == "settled") {
         db.run("UPDATE users SET review_at=0 WHERE account=$1", {user.account});
     }
     if (kind == "closing") {
@@ -146,8 +155,14 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
     const JsonValue earned = recounts && !view.is_null()
                                  ? gateway.node().read("/v1/accounts/" + user.account + "/earned")
                                  : JsonValue{};
-    const TimeS closes = static_cast<TimeMs>(number_of(view, "closed_at")) / ms_per_s;
-    const auto if_closing = [closes](TimeS time) { return closes != 0 ? time : SqlValue(); };
+    const JsonValue& change = member_of(view, "change");
+    const bool is_disputed = text_of(change, "kind") == "disputed";
+    const TimeS recovers =
+        is_disputed || text_of(change, "kind") == "recovery" ? seconds_in(change, "at") : 0;
+    const TimeS closes = seconds_in(view, "closed_at");
+    const TimeS due = std::max(closes, recovers);
+    const TimeS again = due == 0 ? 0 : std::max(due + 1, now() + review_pause_seconds);
+    const auto unless_zero = [](TimeS time) { return time != 0 ? time : SqlValue(); };
     db.transaction([&] {
         if (!earned.is_null()) {
             erase_user(gateway, user, number_of(member_of(view, "erasure"), "asked_at"));
@@ -160,10 +175,14 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
                 {user.account, number_of(member_of(earned, "as_of"), "size")}
             );
         }
-        const TimeS again = std::max(closes + 1, now() + review_pause_seconds);
         db.run(
-            "UPDATE users SET closes_at=$2, review_at=$3 WHERE account=$1",
-            {user.account, if_closing(closes), if_closing(again)}
+            "UPDATE users SET closes_at=$2, recovers_at=$3, is_disputed=$4, review_at=$5 "
+            "WHERE account=$1",
+            {user.account,
+             unless_zero(closes),
+             unless_zero(recovers),
+             is_disputed,
+             unless_zero(again)}
         );
         if (closes != 0) {
             end_links_of(gateway, user.account);

@@ -146,9 +146,8 @@ void leave_group(Gateway& gateway, const std::string& account, const std::string
 Json profile_of(Gateway& gateway, const User& user) {
     // One statement, so that a concurrent erasure cannot make grams count twice.
     const std::vector<Row> rows = gateway.db().all(
-        "SELECT u.joined, u.policy, u.closes_at, u.counted_to, u.kept_grams, e.month, e.grams "
-        "FROM users u LEFT JOIN earned e ON e.account=u.account WHERE u.account=$1 ORDER BY "
-        "e.month",
+        "SELECT u.*, e.month, e.grams FROM users u LEFT JOIN earned e ON e.account=u.account "
+        "WHERE u.account=$1 ORDER BY e.month",
         {user.account}
     );
     need_user(rows.empty() ? std::nullopt : std::optional(user));
@@ -174,12 +173,16 @@ Json profile_of(Gateway& gateway, const User& user) {
             {"invitation", make_credential(gateway, "invitation", id, now() + invitation_seconds)},
         }));
     }
+    const Json recovery = json_object(
+        {{"at", own.integer("recovers_at")}, {"disputed", own.integer("is_disputed") != 0}}
+    );
     const std::string& current = gateway.state<WalletPolicy>().digest;
     return json_object({
         {"account", user.account},
         {"joined", own.integer("joined")},
         {"policy", json_object({{"accepted", or_null(own.text("policy"))}, {"current", current}})},
         {"closes_at", own.is_null("closes_at") ? Json(nullptr) : Json(own.integer("closes_at"))},
+        {"recovery", own.is_null("recovers_at") ? Json(nullptr) : recovery},
         {"counting", own.is_null("counted_to")},
         {"lifetime_grams", total},
         {"months", months},

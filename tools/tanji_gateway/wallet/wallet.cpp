@@ -17,7 +17,7 @@ constexpr std::string_view wallet_tables = R"(
 CREATE TABLE users (account TEXT PRIMARY KEY, login TEXT UNIQUE, name TEXT UNIQUE,
     joined BIGINT NOT NULL, policy TEXT, accepted BIGINT, guardian TEXT,
     kept_grams BIGINT NOT NULL DEFAULT 0, counted_to BIGINT, erased BIGINT NOT NULL DEFAULT 0,
-    closes_at BIGINT, review_at BIGINT);
+    closes_at BIGINT, recovers_at BIGINT, is_disputed BIGINT, review_at BIGINT);
 CREATE INDEX users_to_review ON users (review_at) WHERE review_at IS NOT NULL;
 CREATE TABLE earned (account TEXT, month TEXT, grams BIGINT NOT NULL,
     PRIMARY KEY (account, month)) WITHOUT ROWID;
