@@ -108,7 +108,7 @@ for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => process.exi
 
 await createRequire(`${root}/api/js/`)('esbuild').build({
   ...{ entryPoints: [`${root}/api/js/src/index.ts`], outfile: `${folder}/sdk.mjs` },
-  ...{ bundle: true, format: 'esm', logLevel: 'error', external: ['crypto'] },
+  ...{ bundle: true, format: 'esm', logLevel: 'error' },
 });
 export const sdk = await import(pathToFileURL(`${folder}/sdk.mjs`));
 export const { keyOf } = sdk;
