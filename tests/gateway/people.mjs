@@ -1,7 +1,6 @@
 // People of the test city, with the real SDK on their phones, and their cards and rides.
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
-import fs from 'node:fs';
 import { base64, city, envelopeOf, fresh, gateways, keyOf, policyText, request, sdk, sha256, verifier, wallet, weChat } from './city.mjs';
 
 async function overHttp(method, url, headers, body) {
@@ -102,21 +101,40 @@ export async function settle(provider = 'metro') {
   }
 }
 
-/** Issues one metro ride to each account (12,000 m give 560 points) with `tanji`, and with no gateway. */
+/** The Merkle tree hash of RFC 6962. */
+function treeRoot(lines) {
+  const hash = (...parts) => Buffer.from(sha256(Buffer.concat(parts)), 'hex');
+  if (lines.length === 1) return hash(Buffer.of(0), Buffer.from(lines[0]));
+  const half = 2 ** Math.floor(Math.log2(lines.length - 1));
+  return hash(Buffer.of(1), treeRoot(lines.slice(0, half)), treeRoot(lines.slice(half)));
+}
+
+/** Issues one metro ride to each account (12,000 m give 560 points), with no gateway. */
 export async function grant(accounts, metres) {
-  const file = `${city.folder}/${fresh()}.csv`;
-  const rows = accounts.map((account) => Object.values(ride(account, metres)).join());
-  fs.writeFileSync(file, ['card,number,start,end,distance_m', ...rows, ''].join('\n'));
-  const keys = fs.readdirSync(city.eventKeys).flatMap((name) => ['--event-key', `${city.eventKeys}/${name}`]);
-  const { next } = await city.get('/v1/events?after=now');
-  await city.tanji(['import', file, '--map', `${gateways.metro.folder}/map.toml`, '--programme', 'green-points', ...keys], { by: 'metro' });
-  const { events } = await city.get(`/v1/events?types=activity.submit&after=${next}`);
-  for (const { command: batch } of events) {
-    const words = ['attest', batch, '--accept', '--method', 'all', '--until', 'certified', '--token-file', city.tokenFile('verifier')];
-    // The verifier's gateway may be faster.
-    const output = await city.tanji(words, { by: 'verifier', status: null });
-    assert.equal((await city.get(`/v1/activities/${batch}`)).state, 'issued', output);
-  }
+  const end = Math.floor(Date.now() / 1000);
+  const midnight = end - ((end + 8 * 3600) % 86_400);
+  const records = accounts.map((account) =>
+    JSON.stringify({
+      ...{ record: 1, account, source: 'event', tag: sha256(fresh()), start: Math.max(midnight, end - 1500), end, region: '440300' },
+      ...{ quality: 'A', inputs: [`${metres}`], keys: [], readings: null, evidence: null, salt: fresh() },
+    }),
+  );
+  const documentOf = async (kind) => (await city.get(`/v1/${kind}`)).data.find(({ ref }) => /^(metro|public-factors)/.test(ref));
+  const [methodology, factors] = [await documentOf('methodologies'), await documentOf('factors')];
+  const body = {
+    ...{ provider: 'metro', scheme: 'sz-ph', programme: 'green-points', rank: 'operator', region: '440300', corrects: null },
+    ...{ methodology: methodology.ref, methodology_digest: methodology.digest, factors: factors.ref, factors_digest: factors.digest },
+    ...{ period_start: midnight, period_end: midnight + 86_399, evidence_count: 0, evidence_root: sha256('') },
+    ...{ count: records.length, records_root: treeRoot(records).toString('hex') },
+  };
+  const lines = [JSON.stringify(city.command('activity.submit', body, city.key('metro'), 2)), ...records];
+  const sent = await request(`${city.url}/v1/activities`, { headers: { 'content-type': 'application/x-ndjson' }, body: lines.join('\n') });
+  assert.equal(sent.body.outcome, 'applied', sent.text);
+  const batch = sent.body.command;
+  const words = ['attest', batch, '--accept', '--method', 'all', '--until', 'certified', '--token-file', city.tokenFile('verifier')];
+  // The verifier's gateway may be faster.
+  const output = await city.tanji(words, { by: 'verifier', status: null });
+  assert.equal((await city.get(`/v1/activities/${batch}`)).state, 'issued', output);
 }
 
 /** At least so many points for each account. */
