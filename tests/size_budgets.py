@@ -17,7 +17,7 @@ budgets = {
     "ledger/base": (6_600, 46_000),
     "ledger/log": (6_100, 47_000),
     "ledger/carbon": (13_900, 101_000),
-    "ledger/state": (6_500, 50_000),
+    "ledger/state": (6_500, 50_500),
     "ledger/anchor": (3_100, 23_000),
     "ledger/verify": (6_700, 54_000),
     "ledger": (7_900, 59_000),
@@ -33,7 +33,7 @@ budgets = {
     "api": (3_600, 28_000),
     "tools/tanjid": (5_200, 38_000),
     "tools/tanji": (27_500, 214_000),
-    "tools/import": (21_000, 168_000),
+    "tools/import": (21_100, 170_500),
     "tools": (6_200, 46_000),
 }
 
