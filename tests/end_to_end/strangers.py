@@ -288,8 +288,8 @@ class Strangers:
         batch = self.new_id()
         for node, distances in zip(self.nodes, metres):
             rides = [{**each, "inputs": [str(distance)]} for each, distance in zip(records, distances)]
-            node.json("/v1/activities", body=self.upload(rides, batch, self.keys["metro"], corrects=corrects),
-                      media=NDJSON)
+            node.json("/v1/activities?until=certified", media=NDJSON,
+                      body=self.upload(rides, batch, self.keys["metro"], corrects=corrects))
         self.commands.append(batch)
         self.small_batches.append(batch)
         verdict = {"batch": batch, "verdict": "accept", "except": [], "method": "all", "draw": None,
