@@ -70,7 +70,7 @@ describe('operation', () => {
       assert.doesNotMatch(await gateway('check', { cwd, status: 2 }), /not valid TOML|not a known field/);
     }
     assert.match(await gateway(`init --member metro --part shop --out ${city.folder}/none`, { status: 2 }), /lacks the role/);
-    assert.match(await gateway('man'), /^\.TH TANJI.*-GATEWAY/im);
+    assert.match(await gateway('man'), /^\.TH TANJI-GATEWAY 1 [^]*doc\/tanjid\/docs/);
   });
 
   test('one refusal names every wrong setting, and quotes no value', async () => {

@@ -32,7 +32,7 @@ describe('the outbox', () => {
     shop.node.intercept = async (asked, forward) => (asked.path.includes('dry_run') ? void (await shop.kill()) : forward());
     assert.equal((await restock(key)).status, 0);
     shop.node.reset();
-    await shop.start();
+    await shop.restart();
     assert.equal((await restock(key)).status, 200);
   });
 
@@ -205,14 +205,15 @@ describe('the outbox', () => {
   });
 
   test('a peer message needs a valid service key of a listed peer with the role, and works once', async () => {
-    const ticket = await ticketFor('metro', freshCard());
+    const card = freshCard();
+    const ticket = await ticketFor('metro', card);
     const message = (changes, key = wallet.key, type = 'application/vnd.tanji.peer+json') => {
       const payload = { ledger: city.ledger, from: 'wallet', to: 'metro', do: 'show', nonce: fresh(), not_after: Date.now() + 300_000 };
       return envelopeOf(key, type, { ...payload, body: { ticket }, ...changes });
     };
     const send = (envelope) => metro.post('/v1/peer', envelope, { as: null });
     const good = message();
-    assert.equal((await send(good)).body.provider, 'metro');
+    assert.equal((await send(good)).body.hint, card.slice(-4));
     await metro.restart();
     assert.equal(refusal(await send(good)), '409 message_replayed');
 

@@ -414,7 +414,7 @@ std::string man_page(const Command& program, std::string_view version) {
     }
     std::string title = name;
     for (char& letter : title) {
-        letter = static_cast<char>(letter - 'a' + 'A');
+        letter = letter == '-' ? letter : static_cast<char>(letter - 'a' + 'A');
     }
     return fmt::format(
         ".TH {} 1 \"\" \"{} {}\" \"Tanji\"\n"
@@ -439,7 +439,7 @@ std::string man_page(const Command& program, std::string_view version) {
         command_list(program),
         chapters(program),
         bold(name == "tanji" ? "tanjid" : "tanji"),
-        name
+        name == "tanji" ? "tanji" : "tanjid"  // its Debian package
     );
 }
 

@@ -2,6 +2,7 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/text.h"
+#include "tools/tanji/terminal/cli_context.h"
 
 #include <atomic>
 #include <chrono>
@@ -538,13 +539,14 @@ void Database::upgrade(std::string_view part, const std::vector<std::string_view
             const auto row = one("SELECT steps FROM schema_steps WHERE part = $1", {part});
             const auto done = static_cast<std::size_t>(row ? row->integer("steps") : 0);
             if (done > steps.size()) {
-                throw DatabaseError(fmt::format(
-                    "a newer tanji-gateway has upgraded the schema of `{}` to step {}, and this "
-                    "one knows {}",
-                    part,
-                    done,
-                    steps.size()
-                ));
+                tools::fail(
+                    tools::Exit::usage,
+                    tr("a newer tanji-gateway has upgraded the schema of `{}` to step {}, and this "
+                       "one knows {}",
+                       part,
+                       done,
+                       steps.size())
+                );
             }
             is_current = done == steps.size();
             if (is_current) {
