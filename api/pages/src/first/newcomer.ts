@@ -104,7 +104,7 @@ export function Newcomer({ address }: { address: string }): View {
       ${steps.map(
         ([title, act], n) => html`<li>
           <button class=${n === next ? '' : 'quiet'} disabled=${!known || isBusy || n !== next} onClick=${() => run(act)}>
-            ${n < next && '✓ '}${title}
+            ${title}
           </button>
         </li>`,
       )}

@@ -1869,7 +1869,7 @@ ${Tt(t)}
     <ol>
       ${R.map(([_,B],L)=>m`<li>
           <button class=${L===C?"":"quiet"} disabled=${!l||d||L!==C} onClick=${()=>h(B)}>
-            ${L<C&&"✓ "}${_}
+            ${_}
           </button>
         </li>`)}
     </ol>
