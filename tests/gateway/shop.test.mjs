@@ -63,7 +63,7 @@ describe('shop', () => {
     const forged = code.slice(0, 35) + (code[35] === 'A' ? 'B' : 'A') + code.slice(36);
     assert.equal((await confirm({ code: forged }, key)).body.code, 'pickup_wrong');
     assert.equal((await refund({ redemption }, { points: 1 }, key)).body.code, 'redemption_state');
-    for (const id of [fresh(), '0'.repeat(32), 'confirmed', '..%2Fledger']) {
+    for (const id of [fresh(), '0'.repeat(32), 'confirmed', '%3Fx']) {
       assert.equal(refusal(await shop.get(`/v1/redemptions/${id}`)), '404 redemption_unknown', id);
       assert.equal(refusal(await refund({ redemption: id }, { points: 1 }, key)), '404 redemption_unknown', id);
     }
@@ -191,6 +191,7 @@ describe('shop', () => {
     const order = { user, offer: 'shop.coffee', quantity: 2, order: '柜台 3' };
     const reserve = (changes, idempotencyKey) => wallet.post('/v1/redemptions', { ...order, ...changes }, { as: 'counter', idempotencyKey });
     assert.equal((await reserve({ points: 300 })).body.code, 'price_changed');
+    assert.equal(refusal(await reserve({ offer: 'shop.tea' })), '404 offer_unknown');
     assert.equal(refusal(await reserve({ user: buyer.account })), '404 account_unknown');
     assert.deepEqual(pointers(await reserve({ offer: 'coffee?x', order: undefined })), ['/offer', '/order']);
     const reserved = (await reserve({ points: 400 }, user)).body;

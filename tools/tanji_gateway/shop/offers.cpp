@@ -11,6 +11,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace tanji::gateway {
 namespace {
@@ -201,13 +202,22 @@ Json change_own_offer(Gateway& gateway, const Call& call) {
     Json answer = nullptr;
     gateway.db().exclusively("offers", true, [&] {
         answer = send_offer_command(gateway, call, "offer.revise", 2, [&] {
-            return offer_body(offer, gateway.node().read("/v1/offers/" + offer), changes);
+            return offer_body(offer, read_offer(gateway, offer), changes);
         });
     });
     return answer;
 }
 
 }  // namespace
+
+JsonValue read_offer(Gateway& gateway, const std::string& offer) {
+    Answer answer = gateway.node().get("/v1/offers/" + offer);
+    need(answer.status != 404, 404, "offer_unknown", tr("this merchant has no such offer"));
+    if (!answer.ok()) {
+        throw answer.problem();
+    }
+    return std::move(answer.json);
+}
 
 void add_offer_routes(Gateway& gateway, const std::string& programme) {
     gateway.route("POST /v1/offers", "offers", [&gateway, programme](const Call& call) {

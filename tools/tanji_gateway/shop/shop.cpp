@@ -181,7 +181,7 @@ Json reserve_at_counter(Gateway& gateway, const Call& call) {
     in.finish();
     const JsonValue outcome = gateway.execute(call, [&](const std::string& id) {
         const std::string account = user_named(gateway, user).account;
-        const JsonValue terms = gateway.node().read("/v1/offers/" + offer);
+        const JsonValue terms = read_offer(gateway, offer);
         // The ledger refuses a total that is not the price, so the bound changes no valid one.
         const Amount price = std::min(amount_of(terms, "price"), FieldReader::integer_max);
         const Amount points = agreed > 0 ? agreed : price * quantity;

@@ -14,6 +14,9 @@ namespace tanji::gateway {
 // The routes of the scope `offers`. New offers take points of this programme.
 void add_offer_routes(Gateway& gateway, const std::string& programme);
 
+// An offer as the node shows it. Throws 404 `offer_unknown`.
+JsonValue read_offer(Gateway& gateway, const std::string& offer);
+
 // The members that every answer to a command has: where the log records it, and when.
 Json logged_as(const JsonValue& outcome);
 
