@@ -100,7 +100,7 @@ describe('credentials', () => {
       terms: sha256((await owner.ask(`/links/${values.id}`)).body.text),
     });
     for (const route of routes(({ template }) => template.includes('/links/{id}'))) {
-      const body = route.operationId === 'disputeRide' ? { day: new Date().toISOString().slice(0, 10) } : {};
+      const body = route.template.endsWith('/dispute') ? { day: new Date().toISOString().slice(0, 10) } : {};
       const options = { body, ...(needsLogin(route) && { bearer: stranger.token }) };
       const unknown = await ask(wallet, route, options, { id: fresh() });
       assert.equal(refusal(unknown), '404 link_unknown', route.operationId);
