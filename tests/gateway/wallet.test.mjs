@@ -309,6 +309,7 @@ describe('wallet', () => {
     test('the total is what was issued: spending leaves it, and a revocation lowers it', async () => {
       riders = await people(3, { cards: [] });
       accounts = [...(await Promise.all(Array.from({ length: 17 }, () => atCounter()))), ...riders].map((each) => each.account);
+      await runJobs('notices', 'reviews');
       await wallet.sql('DELETE FROM earned');
       await runJobs('ranks');
       const { next } = await city.get('/v1/events?after=now');
