@@ -110,6 +110,15 @@ describe('the outbox', () => {
     await until(() => chat.of('shop').some((line) => line.includes('no longer knows whether')));
   });
 
+  test("a node's Date in the past revives no expired API key", async () => {
+    shop.node.intercept = async (asked, forward) => {
+      const reply = await forward();
+      return { ...reply, headers: { ...reply.headers, date: new Date(Date.now() - 400 * 86_400_000).toUTCString() } };
+    };
+    assert.equal((await restock(fresh(), { instance: 0 })).status, 200);
+    assert.equal(refusal(await restock(fresh(), { instance: 0, as: 'expired' })), '401 api_key_invalid');
+  });
+
   once('a stop waits for the request in progress', async (key) => {
     let stopped;
     shop.node.intercept = async (asked, forward) => {
@@ -151,7 +160,7 @@ describe('the outbox', () => {
     test('a redirect is not followed, and the retry after a kill has the same id and body', async () => {
       const answers = [() => ({ status: 307, headers: { location: hooks.url('elsewhere') } }), () => metro.kill().then(() => 500)];
       let isLinked;
-      hooks.answer = async ({ text }) => (text.includes('link.created') && answers.length ? until(() => isLinked).then(answers.shift()) : 204);
+      hooks.answer = async ({ member, text }) => (member === 'metro' && text.includes('link.created') && answers.length ? until(() => isLinked).then(answers.shift()) : 204);
       const id = await link();
       isLinked = true;
       await until(() => attemptsFor(id).length === 2);

@@ -172,6 +172,8 @@ public:
             throw DatabaseError(connection_error());
         }
         PQsetNoticeProcessor(db_.get(), [](void*, const char*) {}, nullptr);
+        // A plan that is cached while a table is still empty would scan it also when it has grown.
+        script("SET enable_seqscan = off; SET jit = off");
     }
 
     SqlResult query(std::string_view sql, const SqlValues& values) override {

@@ -34,8 +34,13 @@ Problem Answer::problem() const {
     return refusal;
 }
 
+// A reply must not set the clock back, or expired tokens and API keys would be valid again.
+TimeMs clock_ms() {
+    return std::max(tools::now_ms(), tools::ledger_now_ms());
+}
+
 TimeS now() {
-    return tools::ledger_now_ms() / ms_per_s;
+    return clock_ms() / ms_per_s;
 }
 
 Day day_of(TimeS time) {
@@ -48,7 +53,7 @@ std::string random_id() {
 
 bool has_role(const JsonValue& member, std::string_view role) {
     const auto is_granted = [&](const JsonValue& grant) {
-        const auto time = static_cast<std::uint64_t>(tools::ledger_now_ms());
+        const auto time = static_cast<std::uint64_t>(clock_ms());
         const std::uint64_t until = number_of(grant, "until");
         return grant.text_in("role") == role && number_of(grant, "from") <= time + ms_per_s &&
                (until == 0 || time < until);
@@ -95,7 +100,7 @@ void NodeClient::connect() {
                tool_.key_file)
         );
     }
-    if (tools::read_key(row, member_).until <= tools::ledger_now_ms()) {
+    if (tools::read_key(row, member_).until <= clock_ms()) {
         tools::fail(Exit::usage, tr("{} has expired or was revoked", tool_.key_file));
     }
 }

@@ -34,7 +34,8 @@ struct Answer {
     Problem problem() const;
 };
 
-// Unix seconds: this machine's clock, or the ledger's if that is ahead.
+// This machine's clock, or the ledger's if that is ahead.
+TimeMs clock_ms();
 TimeS now();
 // In the ledger's time zone.
 Day day_of(TimeS time);

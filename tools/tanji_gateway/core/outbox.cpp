@@ -283,7 +283,7 @@ std::optional<Answer> Outbox::send_command(const Row& row) {
     const std::uint64_t not_after = number_of(payload, "not_after");
     Answer answer;
     // Sending an expired command that the ledger lacks would log a refusal and use up its id.
-    if (std::cmp_less_equal(not_after, tools::ledger_now_ms())) {
+    if (std::cmp_less_equal(not_after, clock_ms())) {
         answer = node.get(fmt::format("/v1/commands/{}?not_after={}", id, not_after));
         if (answer.json.text_in("status") == "expired") {
             return answer_from(

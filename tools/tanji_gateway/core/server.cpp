@@ -106,7 +106,7 @@ Json Gateway::answer_peer(const Call& call) {
     check(envelope.has_value());
     const JsonValue message = read_peer_message(*envelope);
     const std::string from = message.text_in("from");
-    const TimeMs time = tools::ledger_now_ms();
+    const TimeMs time = clock_ms();
     const auto not_after = static_cast<TimeMs>(number_of(message, "not_after"));
     check(
         message.text_in("ledger") == node_->ledger().ledger.hex() &&
@@ -307,7 +307,7 @@ void Gateway::serve() {
     rules.utc_offset_minutes = tools::ledger_zone();
     rules.proxies = api::TrustedProxies(core_->trusted_proxies);
     rules.now = tools::now_ms;
-    rules.date = tools::ledger_now_ms;
+    rules.date = clock_ms;
     rules.token = [](std::string_view, TimeMs) { return api::Principal(); };  // see authorise()
     api::Observer observer;
     api::RateLimits rates(
