@@ -205,8 +205,10 @@ describe('rides', () => {
     await results(a, b, c);
     const [first] = await send();
     await attest(first, 'reject', [await indexOf(first, a)]);
-    const [second] = await send();
-    assert.deepEqual([second.count, await statesOf(first)], [2, ['wrong']]);
+    await results(all[0].trip(10));
+    const [others, second] = (await send()).sort((x, y) => x.count - y.count);
+    assert.deepEqual([others.count, second.count, await statesOf(first)], [1, 2, ['wrong']]);
+    await attest(others);
     await hears(new RegExp(`batch ${first.id} was rejected`));
     await attest(second, 'reject');
     assert.deepEqual(await results(a, b), ['known', 'known']);
@@ -217,24 +219,24 @@ describe('rides', () => {
     const [third] = await send();
     await attest(third, 'accept_except', [await indexOf(third, b)]);
     assert.deepEqual([await send(), (await statesOf(third)).sort()], [[], ['issued', 'wrong']]);
-    await havePoints(all, 30);
+    await havePoints(all, 40);
 
     // A rejected correction leaves the old record, which the next one replaces.
     await results(withKm(a, 90));
     await attest((await send())[0], 'reject', [0]);
     assert.deepEqual(await send(), []);
-    await havePoints(all, 30);
+    await havePoints(all, 40);
     await results(withKm(a, 60));
     const [fourth] = await issue();
     assert.equal(fourth.corrects, third.id);
-    await havePoints(all, 60);
+    await havePoints(all, 70);
 
     // The verifier revokes it, and the company reports better values.
     const revocation = { batch: fourth.id, records: null, reason: 'other', free: true, evidence: null };
     await city.apply('activity.revoke', revocation, city.key('verifier'));
     await results(withKm(a, 20));
     await issue();
-    await havePoints(all, 20);
+    await havePoints(all, 30);
   });
 
   test('a ride that `tanji import` reported first has the same tag, and is a conflict for good', async () => {
@@ -478,9 +480,9 @@ describe('rides', () => {
   test('two days pass: a batch lapses, a ride is too late, and the chat misses the rides', async () => {
     const file = `${city.folder}/hasty.json`;
     const pack = fs.readFileSync(`${city.packs}/bike-demo.json`, 'utf8');
-    fs.writeFileSync(file, pack.replace('bike-demo@1', 'bike-demo@77').replace('"attest_within_days":60', '"attest_within_days":1'));
+    fs.writeFileSync(file, pack.replace('bike-demo@1', 'bike-demo@2').replace('"attest_within_days":60', '"attest_within_days":1'));
     await city.tanji(['publish', 'methodology', file, '--scheme', 'sz-ph'], { by: 'all' });
-    await bike.restart({ rides: { methodology: 'bike-demo@77' } });
+    await bike.restart({ rides: { methodology: 'bike-demo@2' } });
     const [cyclist] = await riders(1, { provider: 'bike' });
     await report('bike', [cyclist.trip(10)]);
     const [lapsing] = await send(bike);

@@ -157,17 +157,20 @@ struct RideGroup {
     std::string old_batch;  // that it corrects or revokes
     std::string region;     // empty for a revocation
     Date month;
+    // The verifier may stop these for a person, and other rides must not wait with them.
     bool is_heavy = false;
+    bool is_resent = false;
 
     auto operator<=>(const RideGroup&) const = default;
 };
 
-// Puts rides into the batch $1, from rows of tag, index and values.
+// Puts rides into the batch $1, from rows of tag, index and values. Here and below, `state || ''`
+// keeps the planner from scanning the index of all due rides, which its statistics may call empty.
 constexpr std::string_view claim_rides_sql =
     "UPDATE rides SET state = 'sent', sent = v.column3, batch = $1,"
     " n = CAST(v.column2 AS BIGINT), old_batch = CASE WHEN counted IS NOT NULL THEN batch END,"
     " old_n = CASE WHEN counted IS NOT NULL THEN n END"
-    " FROM (VALUES {}) AS v WHERE tag = v.column1 AND state = 'new' AND ";
+    " FROM (VALUES {}) AS v WHERE tag = v.column1 AND state || '' = 'new' AND ";
 
 class RideRun {
 public:
@@ -323,6 +326,7 @@ bool RideRun::send_all() {
                 group.region = record.region;
                 group.month = civil_from_day(counted_day(methodology, record.start, record.end));
                 group.month.day = 1;
+                group.is_resent = !is_counted && !row.is_null("batch");
                 group.is_heavy = heavy.contains(
                     {record.account.hex(), local_day(record.end, methodology.utc_offset_minutes)}
                 );
@@ -512,7 +516,7 @@ void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
         const auto claim = [&] {
             const std::vector<Row> claimed = run_in_bulk(
                 db_,
-                "UPDATE rides SET state = 'revoking' WHERE tag IN ({}) AND state = 'new'"
+                "UPDATE rides SET state = 'revoking' WHERE tag IN ({}) AND state || '' = 'new'"
                 " AND wanted IS NULL RETURNING tag",
                 {},
                 tags
@@ -560,7 +564,7 @@ void RideRun::restate(std::span<const DueRide> rides, std::string_view state, bo
         const std::vector<Row> changed = run_in_bulk(
             db_,
             "UPDATE rides SET state = $1, counted = CASE WHEN $2 = 1 THEN counted END"
-            " FROM (VALUES {}) AS v WHERE tag = v.column1 AND state = 'new'"
+            " FROM (VALUES {}) AS v WHERE tag = v.column1 AND state || '' = 'new'"
             " AND COALESCE(wanted, '') = v.column2 RETURNING tag",
             {state, is_counted},
             rows
