@@ -78,6 +78,19 @@ describe('the outbox', () => {
     assert.deepEqual((await restock(key)).body, first.body);
   });
 
+  once('an answer whose effects fail is not stored, and is an alarm', async (key) => {
+    const setHandler = (name) => shop.sql(`UPDATE outbox SET handler = '${name}' WHERE kind = 'ledger' AND status IS NULL`);
+    shop.node.intercept = (asked, forward) => (isCommand(asked) ? null : forward());
+    await restock(key);
+    await setHandler('gone');
+    await shop.restart();
+    shop.node.reset();
+    await until(() => chat.of('shop').some((line) => line.includes('the part that handles gone')));
+    assert.equal(refusal(await restock(key)), '500 internal');
+    await setHandler('');
+    assert.equal((await restock(key)).status, 200);
+  });
+
   once('the next node takes over when one loses its answer', async (key) => {
     await shop.restart({ nodes: [shop.node.url, city.url] });
     shop.node.intercept = async (asked, forward) => {

@@ -284,7 +284,7 @@ void FieldReader::finish() {
     if (has_errors()) {
         Problem problem(400, "fields_invalid", tr("some fields are invalid: see `errors`"));
         problem.errors = shared_->errors;
-        throw problem;
+        throw std::move(problem);
     }
 }
 

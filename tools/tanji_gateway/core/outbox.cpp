@@ -1,7 +1,7 @@
 #include "tools/tanji_gateway/core/outbox.h"
 
 #include "ledger/base/text.h"
-#include "tools/tanji_gateway/core/gateway.h"
+#include "tools/tanji_gateway/core/registry.h"
 
 #include <atomic>
 #include <future>
@@ -14,6 +14,7 @@ constexpr std::size_t outbox_senders_max = 8;
 constexpr TimeS peer_message_life_s = 300;
 // The request that stores a command sends it. The background sends it after this time.
 constexpr TimeS command_retry_s = 2;
+constexpr TimeS stuck_retry_s = 60;
 constexpr std::size_t chat_bytes_max = 2'000;  // WeCom accepts 2,048
 
 Answer answer_from(const Problem& problem) {
@@ -51,6 +52,10 @@ Problem already_executed(NodeClient& node, const std::string& id) {
         tr("this request was executed before, but its answer is no longer stored"),
         more
     };
+}
+
+Problem unknown_outcome() {
+    return {503, "outcome_unknown", tr("the outcome is not known yet: repeat the same request")};
 }
 
 JsonValue payload_in(std::string_view submission) {
@@ -366,12 +371,9 @@ std::optional<Answer> Outbox::send_message(const Row& row) {
 
 Answer Outbox::deliver(const std::string& id) {
     Database& db = gateway_.db();
-    const Problem unknown(
-        503, "outcome_unknown", tr("the outcome is not known yet: repeat the same request")
-    );
     const auto row = db.one("SELECT * FROM outbox WHERE id = $1", {id});
     if (!row) {  // it has just expired or was refused, and a retry starts afresh
-        throw unknown;
+        throw unknown_outcome();
     }
     if (!row->is_null("status")) {
         return {
@@ -393,7 +395,7 @@ Answer Outbox::deliver(const std::string& id) {
             "IS NULL",
             {id, nonce, now() + pause}
         );
-        throw unknown;
+        throw unknown_outcome();
     }
     db.transaction([&] {
         const std::int64_t stored = db.run(
@@ -410,10 +412,26 @@ Answer Outbox::deliver(const std::string& id) {
             forget(id);
         }
         if (const std::string& handler = row->text("handler"); !handler.empty()) {
+            need(
+                handlers_.contains(handler),
+                500,
+                "internal",
+                tr("the settings lack the part that handles {}", handler)
+            );
             handlers_.at(handler)(*answer, json_of(row->text("note")));
         }
     });
     return *answer;
+}
+
+// A row whose effects fail must not hold up the rows behind it.
+void Outbox::postpone(const std::string& id, const Message& why) {
+    gateway_.db().run(
+        "UPDATE outbox SET due = $2 WHERE id = $1 AND status IS NULL", {id, now() + stuck_retry_s}
+    );
+    gateway_.alarm(
+        "outbox_stuck", why.english, tr("a message in the outbox cannot be completed: {}", why)
+    );
 }
 
 void Outbox::send_due(const std::string& kind, bool is_forced) {
@@ -434,9 +452,10 @@ void Outbox::send_due(const std::string& kind, bool is_forced) {
                 try {
                     deliver(rows[i].text("id"));
                     has_progress = true;
-                } catch (const Problem& problem) {
-                    if (!problem.is_retryable()) {
-                        throw;
+                } catch (...) {
+                    if (const Problem problem = current_problem();
+                        problem.code != "outcome_unknown") {
+                        postpone(rows[i].text("id"), problem.detail);
                     }
                 }
             }

@@ -99,6 +99,7 @@ private:
     // One attempt. Nothing unless the answer is final.
     std::optional<Answer> send_command(const Row& row);
     std::optional<Answer> send_message(const Row& row);
+    void postpone(const std::string& id, const Message& why);
 
     Gateway& gateway_;
     std::map<std::string, Handler, std::less<>> handlers_;
