@@ -167,6 +167,14 @@ describe('operation', () => {
     assert.equal(status, 2);
   });
 
+  test('no schema step drops, renames or changes anything', () => {
+    const folder = `${city.root}/tools/tanji_gateway`;
+    const sources = fs.readdirSync(folder, { recursive: true }).filter((name) => /\.(cpp|h)$/.test(name));
+    const text = sources.map((name) => fs.readFileSync(`${folder}/${name}`, 'utf8')).join();
+    assert.match(text, /CREATE TABLE outbox/);
+    assert.equal(/\b(DROP|RENAME|ALTER COLUMN)\b.*/.exec(text)?.[0], undefined);
+  });
+
   test('it reconnects when PostgreSQL ends its connections', { skip: !city.isPostgres }, async () => {
     await restock();
     await shop.sql('SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()');
@@ -198,6 +206,19 @@ describe('operation', () => {
     await shop.runJobs();
     assert.deepEqual(lines().slice(before).map((line) => line.slice(12, 22)), [localDay()]);
     assert.deepEqual(await shop.sql(`SELECT id FROM outbox WHERE id = '${command}'`), []);
+  });
+
+  test('a job never runs twice at once, on any instance', async () => {
+    let [running, most, runs] = [0, 0, 0];
+    await shop.start();
+    shop.node.intercept = async (asked, forward) => {
+      if (!asked.path.startsWith('/v1/keys/')) return forward();
+      [most, runs] = [Math.max(most, ++running), runs + 1];
+      await city.leaves();
+      return forward().finally(() => --running);
+    };
+    await Promise.all([0, 1, 2, 3, 4, 5].map((instance) => shop.ok('/v1/jobs', { jobs: ['key'] }, { instance })));
+    assert.deepEqual([most, runs], [1, 6]);
   });
 
   test('a failing daily job is an alarm, and the others still run', async () => {
