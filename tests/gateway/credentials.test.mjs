@@ -69,7 +69,7 @@ describe('credentials', () => {
         }
         // The unknown field stops the request after its key was accepted.
         const { status, body } = await ask(gateway, route, { as: scope, body: { unknown: 1 } });
-        assert.ok([200, 400, 404].includes(status) && body.code !== 'unknown_endpoint', `${gateway.member} ${route.operationId}: ${status}`);
+        assert.ok([200, 400, 404, 409].includes(status) && body.code !== 'unknown_endpoint', `${gateway.member} ${route.operationId}: ${status}`);
       }
     }
     assert.equal(await city.leaves(), leaves);

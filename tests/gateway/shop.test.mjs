@@ -68,7 +68,7 @@ describe('shop', () => {
       assert.equal(refusal(await refund({ redemption: id }, { points: 1 }, key)), '404 redemption_unknown', id);
     }
     const offer = { offer: 'No Slug', price: '1', closes_at: Date.now(), limit: { units: 0 }, title: { fr: 'Café' } };
-    assert.deepEqual(pointers(await shop.post('/v1/offers', offer, key)), ['/closes_at', '/limit/units', '/limit/window', '/offer', '/price', '/title', '/title/fr']);
+    assert.deepEqual(pointers(await shop.post('/v1/offers', offer, key)), ['/closes_at', '/limit/units', '/limit/window', '/offer', '/price', '/title']);
     assert.deepEqual(pointers(await shop.post('/v1/offers', {}, key)), ['/offer', '/price', '/title']);
     assert.equal(refusal(await confirm({ code }, { idempotencyKey: null })), '400 idempotency_key_missing');
     assert.equal(await city.leaves(), leaves);

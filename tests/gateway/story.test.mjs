@@ -35,7 +35,7 @@ describe('story', () => {
     assert.equal((await li.ask()).body.lifetime_grams, 300);
 
     // Both companies pay the shop, and no other party has learnt a card.
-    const { result } = await city.get(`/v1/commands/${sale.command}`, 'shop');
+    const { result } = shop.node.seen.findLast(({ answer }) => answer?.command === sale.command).answer;
     assert.deepEqual(result.clearing.map(({ debtor }) => debtor).sort(), ['bike', 'metro']);
     for (const gateway of Object.values(gateways)) {
       const kept = gateway.log() + (await gateway.dump());
