@@ -14,7 +14,7 @@ const firstDay = Date.parse(`${year}-12-15T00:00:00+08:00`);
 const dateOf = (ms) => new Date(ms + 8 * hourMs).toISOString().slice(0, 10);
 const moveTo = (ms) => city.advance((ms - Date.now()) / 1000);
 const alarms = (member) => chat.of(member).filter((line) => line.includes('⚠'));
-const dailyLine = (member) => until(() => chat.of(member).find((line) => line.includes(`: ${dateOf(Date.now())}, `)), `${member}'s line`);
+const dailyLine = (member, ms = Date.now()) => until(() => chat.of(member).find((line) => line.includes(`: ${dateOf(ms)}, `)), `${member}'s line`);
 
 const keys = `${metro.folder}/event-keys`;
 const copyKey = (of) => fs.cpSync(`${city.eventKeys}/event-${of}.hex`, `${keys}/event-${of}.hex`);
@@ -60,15 +60,14 @@ for (let day = 0; day < 32; day++) {
   if (isDown) continue;
   if (day === 24) {
     await metro.start();
-    await until(async () => (await metro.sql("SELECT tag FROM rides WHERE state = 'sent'")).length, 'the missed run');
+    await dailyLine('metro', midnight - dayMs);
   }
   await until(() => fs.readdirSync(`${metro.folder}/inbox`).length === 0, 'the inbox is empty');
   await moveTo(midnight + 4.1 * hourMs);
   const line = await dailyLine('metro');
   await moveTo(midnight + 5.1 * hourMs);
   await dailyLine('verifier');
-  // After the downtime, a ride may be changed while its batch waits. The next run corrects it.
-  if (day !== 24) assert.deepEqual(await Promise.all(riders.map((me) => me.points())), riders.map(expectedPoints), line);
+  assert.deepEqual(await Promise.all(riders.map((me) => me.points())), riders.map(expectedPoints), line);
   console.log(line);
 }
 

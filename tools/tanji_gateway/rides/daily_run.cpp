@@ -532,8 +532,8 @@ void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
 
 Answer RideRun::try_out(std::string_view target, const std::string& body) const {
     Answer answer = gateway_.node().post(fmt::format("{}?dry_run=true", target), body);
-    if (!answer.ok() && answer.problem().is_retryable()) {
-        throw answer.problem();
+    if (!answer.ok() && (answer.problem().is_retryable() || answer.code() == "command_expired")) {
+        throw answer.problem();  // the job runs again soon, and not only tomorrow
     }
     return answer;
 }
