@@ -266,11 +266,13 @@ void RideRun::adopt(const std::string& id) {
 }
 
 // The verifier sums a person's day over all batches, so rides that were sent before count too.
+// Without `|| ''`, SQLite would scan the index of all rides by link.
 std::set<std::pair<std::string, Day>> RideRun::heavy_riders() const {
     std::set<std::pair<std::string, Day>> heavy;
     for (const Row& row : db_.all(
-             "SELECT substr(wanted, 1, 32) AS account, due.nth FROM (SELECT DISTINCT link,"
-             " (ended + $1) / 86400 AS nth FROM rides WHERE state = 'new') AS due CROSS JOIN rides"
+             "SELECT substr(wanted, 1, 32) AS account, due.nth FROM (SELECT DISTINCT"
+             " link || '' AS link, (ended + $1) / 86400 AS nth FROM rides WHERE state = 'new')"
+             " AS due CROSS JOIN rides"
              " WHERE rides.link = due.link AND ended >= due.nth * 86400 - $1"
              " AND ended < due.nth * 86400 - $1 + 86400 AND wanted IS NOT NULL"
              " GROUP BY 1, 2 HAVING SUM(micrograms) > CAST($2 AS BIGINT)",
