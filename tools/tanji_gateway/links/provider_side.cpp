@@ -166,7 +166,7 @@ TimeS store_link(
             older->text("account") == consent.account && older->text("peer") == peer;
         if (is_renewed) {
             since = older->integer("since");
-            db.run("UPDATE rides SET link = $1 WHERE link = $2", {id, older->text("id")});
+            move_rides(db, older->text("id"), id);
         }
         end_link(
             gateway, LinkSide::provider, older->text("id"), is_renewed ? "renewed" : "replaced"

@@ -93,7 +93,7 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
             {id, state, number_of(batch, "correctable_until") / ms_per_s}
         );
         for (const std::int64_t n : record_indexes(list_of(batch, "erased"))) {
-            db.run(fmt::format("{} WHERE batch = $2 AND n = $3", erase_ride_sql), {now(), id, n});
+            db.run(fmt::format("{} WHERE batch = $1 AND n = $3", erase_ride_sql), {id, now(), n});
         }
         const std::vector<Row> lost = run_in_bulk(
             db,
@@ -266,15 +266,14 @@ void RideRun::adopt(const std::string& id) {
 }
 
 // The verifier sums a person's day over all batches, so rides that were sent before count too.
-// Without `|| ''`, SQLite would scan the index of all rides by link.
 std::set<std::pair<std::string, Day>> RideRun::heavy_riders() const {
     std::set<std::pair<std::string, Day>> heavy;
     for (const Row& row : db_.all(
-             "SELECT substr(wanted, 1, 32) AS account, due.nth FROM (SELECT DISTINCT"
-             " link || '' AS link, (ended + $1) / 86400 AS nth FROM rides WHERE state = 'new')"
-             " AS due CROSS JOIN rides"
-             " WHERE rides.link = due.link AND ended >= due.nth * 86400 - $1"
-             " AND ended < due.nth * 86400 - $1 + 86400 AND wanted IS NOT NULL"
+             "SELECT substr(wanted, 1, 32) AS account, due.nth FROM (SELECT DISTINCT link,"
+             " (ended + $1) / 86400 AS nth FROM rides WHERE state = 'new') AS due"
+             " CROSS JOIN (VALUES (0), (1), (2), (3), (4)) AS quarters CROSS JOIN rides"
+             " WHERE ended / 21600 = (due.nth * 86400 - $1) / 21600 + quarters.column1"
+             " AND rides.link = due.link AND (ended + $1) / 86400 = due.nth AND wanted IS NOT NULL"
              " GROUP BY 1, 2 HAVING SUM(micrograms) > CAST($2 AS BIGINT)",
              {60 * rules_->methodology.utc_offset_minutes,
               gateway_.state<RideSetup>().settings.daily_grams * micrograms_per_gram}
@@ -376,7 +375,7 @@ bool RideRun::keep_correctable(const JsonValue& old, DueRides& rides) {
     DueRides gone;
     std::erase_if(rides, [&](const DueRide& ride) {
         if (erased.contains(ride.n) && !ride.wanted.empty()) {
-            db_.run(fmt::format("{} WHERE tag = $2", erase_ride_sql), {now(), ride.tag});
+            db_.run(fmt::format("{} WHERE tag = $1", erase_ride_sql), {ride.tag, now()});
             return true;
         }
         const bool is_gone = released.contains(ride.n) || text_of(old, "state") != "issued";

@@ -5,6 +5,7 @@
 #include "tools/tanji_gateway/links/links.h"
 #include "tools/tanji_gateway/rides/ride_table.h"
 
+#include <algorithm>
 #include <array>
 #include <charconv>
 #include <utility>
@@ -12,7 +13,10 @@
 namespace tanji::gateway {
 namespace {
 
+// Each commit rewrites most pages of the index of tags. So a large file gets larger transactions,
+// up to about a second.
 constexpr std::size_t intake_page = 10'000;
+constexpr std::size_t intake_page_max = 50'000;
 constexpr std::size_t removals_max = 100'000;
 constexpr TimeS ride_clock_tolerance_s = 60;
 constexpr std::size_t filter_digits = 7;  // 32 MiB
@@ -68,7 +72,7 @@ void RideIntake::add(tools::SourceRow row, bool reinstates) {
     }
     ride.tag = tag_of(ride.row);
     page_.push_back(std::move(ride));
-    if (page_.size() >= intake_page) {
+    if (page_.size() >= std::clamp(written_ / 2, intake_page, intake_page_max)) {
         store_page();
     }
     if (removals_.size() >= removals_max) {
@@ -181,6 +185,7 @@ void RideIntake::store_page() {
     for (auto& [tag, values] : std::exchange(writes_, {})) {
         rows.push_back(std::move(values));
     }
+    written_ += rows.size();
     db.transaction([&] {
         run_in_bulk(
             db,

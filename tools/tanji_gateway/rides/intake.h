@@ -66,6 +66,7 @@ private:
     Report report_;
 
     std::uint64_t rows_ = 0;
+    std::size_t written_ = 0;
     std::vector<bool> filter_;  // of live links' cards, and the stored tags of `days_`
     std::map<Day, bool> days_;  // whether the day has stored rides
     tools::SeenTags seen_;      // in this file

@@ -8,6 +8,21 @@
 #include <fmt/ranges.h>
 
 namespace tanji::gateway {
+namespace {
+
+// The index by link is partitioned into quarters of a day, so that a day's rides are written to few
+// of its pages. A lookup probes each partition.
+std::string for_rides_of_link(std::string_view statement, std::string_view rest = {}) {
+    return fmt::format(
+        "{} WHERE link = $1 AND ended / 21600 IN (WITH RECURSIVE quarters (k) AS"
+        " (SELECT MIN(ended) / 21600 FROM rides UNION ALL SELECT k + 1 FROM quarters"
+        " WHERE k < (SELECT MAX(ended) FROM rides) / 21600) SELECT k FROM quarters) {}",
+        statement,
+        rest
+    );
+}
+
+}  // namespace
 
 std::vector<std::string_view> ride_schema() {
     // While a correction waits, `old_batch` and `old_n` name the record that still counts.
@@ -19,7 +34,7 @@ CREATE TABLE rides (tag TEXT PRIMARY KEY, link TEXT, ended BIGINT NOT NULL, numb
     rejections BIGINT NOT NULL DEFAULT 0);
 CREATE INDEX rides_due ON rides (ended, tag) WHERE state = 'new';
 CREATE INDEX rides_by_end ON rides (ended);
-CREATE INDEX rides_by_link ON rides (link, ended);
+CREATE INDEX rides_by_link ON rides ((ended / 21600), link);
 CREATE INDEX rides_by_batch ON rides (batch, n) WHERE batch IS NOT NULL;
 CREATE INDEX rides_by_old_batch ON rides (old_batch) WHERE old_batch IS NOT NULL;
 CREATE TABLE ride_batches (id TEXT PRIMARY KEY, state TEXT NOT NULL, is_own BIGINT NOT NULL,
@@ -29,30 +44,39 @@ CREATE INDEX ride_batches_by_state ON ride_batches (state, sent_at))"};
 
 void delete_unsent_rides(Database& db, const std::string& link) {
     db.run(
-        "DELETE FROM rides WHERE link = $1 AND counted IS NULL AND sent IS NULL"
-        " AND state <> 'conflict'",
+        for_rides_of_link(
+            "DELETE FROM rides", "AND counted IS NULL AND sent IS NULL AND state <> 'conflict'"
+        ),
         {link}
     );
     // The ledger keeps what it has, unless the company said that it is another person's ride.
     db.run(
-        "UPDATE rides SET wanted = CASE WHEN substr(wanted, 1, 32) ="
-        " substr(COALESCE(sent, counted), 1, 32) THEN COALESCE(sent, counted) END,"
-        " state = CASE WHEN state IN ('sent', 'revoking') THEN state ELSE 'new' END"
-        " WHERE link = $1 AND wanted <> COALESCE(sent, counted)",
+        for_rides_of_link(
+            "UPDATE rides SET wanted = CASE WHEN substr(wanted, 1, 32) ="
+            " substr(COALESCE(sent, counted), 1, 32) THEN COALESCE(sent, counted) END,"
+            " state = CASE WHEN state IN ('sent', 'revoking') THEN state ELSE 'new' END",
+            "AND wanted <> COALESCE(sent, counted)"
+        ),
         {link}
     );
 }
 
 void forget_rides(Database& db, const std::string& link, TimeS until) {
-    db.run(fmt::format("{} WHERE link = $2 AND ended <= $3", erase_ride_sql), {now(), link, until});
+    db.run(for_rides_of_link(erase_ride_sql, "AND ended + 0 <= $3"), {link, now(), until});
+}
+
+void move_rides(Database& db, const std::string& link, const std::string& successor) {
+    db.run(for_rides_of_link("UPDATE rides SET link = $2"), {link, successor});
 }
 
 LinkRides rides_of_link(Database& db, const std::string& link) {
     LinkRides found;
     for (const Row& row : db.all(
-             "SELECT state, COUNT(*) AS rides, SUM(micrograms) AS micrograms FROM rides"
-             " WHERE link = $1 AND state IN ('new', 'sent') AND wanted IS NOT NULL"
-             " AND counted IS NULL GROUP BY state",
+             for_rides_of_link(
+                 "SELECT state, COUNT(*) AS rides, SUM(micrograms) AS micrograms FROM rides",
+                 "AND state IN ('new', 'sent') AND wanted IS NOT NULL AND counted IS NULL GROUP BY "
+                 "state"
+             ),
              {link}
          )) {
         const auto rides = static_cast<std::uint64_t>(row.integer("rides"));

@@ -29,6 +29,8 @@ namespace tanji::gateway {
 void delete_unsent_rides(Database& db, const std::string& link);
 // Of the rides that ended up to `until`, keeps only the tags.
 void forget_rides(Database& db, const std::string& link, TimeS until);
+// The same account has linked the same card again.
+void move_rides(Database& db, const std::string& link, const std::string& successor);
 
 struct LinkRides {
     std::uint64_t unsent = 0;
@@ -48,9 +50,9 @@ std::vector<std::string_view> ride_schema();
 // The mark with the time at which rides last arrived.
 inline constexpr std::string_view delivery_mark = "rides.delivered";
 
-// The assignments that erase a row. Its `ended` becomes $1, which should be the present.
+// The assignments that erase a row. Its `ended` becomes $2, which should be the present.
 inline constexpr std::string_view erase_ride_sql =
-    "UPDATE rides SET state = 'erased', ended = $1, link = NULL, number = NULL, micrograms = 0,"
+    "UPDATE rides SET state = 'erased', ended = $2, link = NULL, number = NULL, micrograms = 0,"
     " wanted = NULL, sent = NULL, counted = NULL, batch = NULL, n = NULL, old_batch = NULL,"
     " old_n = NULL";
 
