@@ -15,6 +15,7 @@
 #include "tools/tanji_gateway/verdicts/monthly_sample.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <map>
 #include <set>
 #include <vector>
@@ -87,12 +88,12 @@ public:
           limits_(std::move(limits)) {}
 
     void run() {
-        std::map<std::uint64_t, JsonValue> waiting;  // in the order of submission
+        std::multimap<std::uint64_t, JsonValue> waiting;  // by block
         std::set<std::string> ids;
         gateway_.node().each(
             "/v1/activities?state=submitted&provider=" + limits_.provider,
             [&](const JsonValue& batch) {
-                waiting[*list_of(batch, "leaves").at(0).integer()] = batch;
+                waiting.emplace(number_of(batch, "index"), batch);
                 ids.insert(text_of(batch, "id"));
             }
         );
@@ -103,7 +104,7 @@ public:
                 }
             }
         }
-        for (const auto& [leaf, batch] : waiting) {
+        for (const auto& [block, batch] : waiting) {
             if (gateway_.is_stopping()) {
                 return;
             }
