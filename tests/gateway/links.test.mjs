@@ -331,7 +331,8 @@ describe('links', () => {
     wallet.front.down = false;
     assert.deepEqual(await Promise.all([closer, li, wang].map(({ links }) => reasonAt(metro, links.metro))), ['closed', 'user', 'provider']);
     assert.deepEqual(await metro.runJobs(), []);
-    assert.deepEqual([await results(...rides), await city.leaves()], [['erased', 'not_linked', 'not_linked', 'not_linked'], size]);
+    assert.deepEqual([await results(...rides), await city.leaves()], [Array(4).fill('not_linked'), size]);
+    assert.equal(await ridesOf(eraser.links.metro), 0);
     assert.equal((await newcomer.ask(`/links/${newcomer.links.metro}`)).body.reason, 'lost');
 
     await city.advance(2);

@@ -100,7 +100,8 @@ describe('verdicts', () => {
       await verifier.ok(`/v1/samples/${open}`, { wrong: [], report: sha256(open) });
     }
     await verifier.sql('DELETE FROM verdict_days');
-    await Promise.all(accounts.map((account) => city.apply('account.open', { account, kind: 'user', keys: [], owner: null }, city.key('wallet'))));
+    const openAccount = (account) => city.apply('account.open', { account, kind: 'user', keys: [], owner: null }, city.key('wallet'));
+    for (let n = 0; n < accounts.length; n += 22) await Promise.all(accounts.slice(n, n + 22).map(openAccount));
   });
   afterEach(() => city.reset());
   after(() => run());
