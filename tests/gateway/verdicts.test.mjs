@@ -231,9 +231,9 @@ describe('verdicts', () => {
       sample = await verifier.ok(path);
       const drawsIn = (isIn) => sample.records.filter(({ batch }) => isIn(batch)).reduce((sum, { draws }) => sum + draws, 0);
       assert.deepEqual([sample.final, drawsIn(() => true), drawsIn((batch) => batch === revoked)], [true, 73, 0]);
-      // It has half of the grams and 4 % of the records. By chance, this fails less than once in 10^8 runs.
+      // It has 60 % of the grams and 4 % of the records. By chance, this fails less than once in 10^8 runs.
       const heavyDraws = drawsIn((batch) => batch === heavy);
-      assert.ok(heavyDraws > 10 && heavyDraws < 66, `${heavyDraws}`);
+      assert.ok(heavyDraws > 10 && heavyDraws < 68, `${heavyDraws}`);
       for (const batch of new Set(sample.records.map((each) => each.batch))) assert.equal((await verdictOf(batch)).method, 'program');
       await verifier.restore(backup);
       assert.deepEqual((await verifier.ok(path)).records, sample.records);
@@ -254,7 +254,10 @@ describe('verdicts', () => {
       const { openBrowser, openPages, settled, show } = await import('../../api/pages/test/browser.mjs');
       const { axe, look } = await import('../../api/pages/test/at_desk.mjs');
       await city.startNode(`api.gateways.verifier=${verifier.url}`);
-      const browser = await openBrowser();
+      // If the node has other pages, the test supplies dist/, and Chromium would keep those from the loopback.
+      const served = await request(`${city.url}/`, { headers: { accept: 'text/html' } });
+      const isCurrent = served.text === fs.readFileSync(`${city.root}/api/pages/dist/index.html`, 'utf8');
+      const browser = await openBrowser(isCurrent ? [] : ['--disable-features=LocalNetworkAccessChecks']);
       context.after(() => browser.close());
       const window = await openPages(browser, city.url, { locale: 'en' });
       const { page } = window;

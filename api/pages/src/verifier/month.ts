@@ -95,10 +95,10 @@ function Check({ verifier, month, records, ask, changed }: Checking): View {
     findings[name] = { is: reported ?? own[name]?.is ?? (record.read ? '' : 'unchecked'), note: own[name]?.note ?? '' };
   }
   const named = (is: string): string[] => Object.keys(findings).filter((name) => findings[name]?.is === is);
-  const change = (made: Findings): void => {
-    remember(kept, JSON.stringify({ ...own, ...made }));
-    setOwn({ ...own, ...made });
-  };
+  const change = (made: Findings): void => setOwn((now) => {
+    remember(kept, JSON.stringify({ ...now, ...made }));
+    return { ...now, ...made };
+  });
   const take = (event: Event): void => {
     const files = [...((event.currentTarget as HTMLInputElement).files ?? [])];
     run(async () => setProvided(await readProvided(files, records, provided)));
