@@ -57,8 +57,6 @@ export interface Me {
   account: string;
   /** This or another new phone can use the account from `at` on, unless that is disputed. */
   recovery: { at: number; disputed: boolean } | null;
-  /** When a recovery gives the account to the new phone, and when a closure takes effect. */
-  recovery: { at: number; disputed: boolean } | null;
   closes_at: number | null;
   lifetime_grams: number;
   months: { month: string; grams: number }[];
