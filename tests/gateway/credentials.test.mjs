@@ -33,10 +33,11 @@ describe('credentials', () => {
     values = { id: owner.links.metro, user, batch: fresh(), month: new Date().toISOString().slice(0, 7), offer: 'coffee' };
   });
 
-  test('only these routes are public', () => {
+  test('only these routes are public', async () => {
     const open = routes(({ security }) => !security.length).map(({ template }) => template);
     assert.deepEqual(open.sort(), ['/readyz', '/v1/gateway', '/v1/logins', '/v1/logins/begin', '/v1/openapi.json', '/v1/peer']);
     assert.equal(open.length + routes(needsLogin).length + routes((each) => each['x-scope']).length, oracle.operations.length);
+    for (const path of ['/readyz', '/v1/gateway', '/v1/openapi.json']) await wallet.ok(path, undefined, { as: null });
   });
 
   test('the specification has every route that the source registers', async () => {

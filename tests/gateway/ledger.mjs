@@ -25,7 +25,8 @@ const files = fs.readdirSync(`${folder}/ledger`, { recursive: true }).map((name)
 const keyFile = (member) => files.find((file) => file.endsWith(`/${member}.key`));
 const tokenFile = (member) => `${folder}/${member}.token`;
 const keys = Object.fromEntries(members.map((member) => [member, keyIn(keyFile(member))]));
-const unlimited = ['ip', 'member', 'signer', 'compute'].flatMap((name) => ['--set', `rate.${name}=[0,0]`]);
+// All people and gateways share one address.
+const unlimited = [...['ip', 'member', 'signer', 'compute'].map((name) => `rate.${name}=[0,0]`), 'limits.connections_per_address=1024'];
 let node;
 
 export const ledger = {
@@ -38,7 +39,7 @@ export const ledger = {
   async startNode(...settings) {
     node?.kill();
     await node?.ended;
-    const words = ['start', '-c', 'ledger/metro/node.toml', ...unlimited, ...settings.flatMap((each) => ['--set', each])];
+    const words = ['start', '-c', 'ledger/metro/node.toml', ...[...unlimited, ...settings].flatMap((each) => ['--set', each])];
     node = launch(`${programs}/tanjid`, words, { log: `${folder}/node.log` });
     await until(async () => {
       assert.ok(isAlive(node), node.output);

@@ -1,4 +1,4 @@
-// Compares the gateways' answers with their OpenAPI specification, and the requests that they accepted too.
+// Compares the gateways' answers and webhooks, and the requests that they accepted, with the OpenAPI specification.
 import fs from 'node:fs';
 import { Oracle } from '../contract/oracle.mjs';
 import { root } from './machine.mjs';
@@ -21,4 +21,11 @@ export function checkAnswer({ method, path, text: sent }, { status, headers, tex
   // POST /v1/rides answers 200 also to invalid rides, and lists them in `errors`.
   if (status < 300 && !body.errors?.length) faults.push(...requestFaults(operation, sent));
   for (const fault of faults) differences.add(`${method} ${operation?.template ?? path} ${status}: ${fault}`);
+}
+
+export function checkWebhook(text) {
+  const event = JSON.parse(text);
+  const type = event.type.replace(/^notice\..*/, 'notice.*');
+  const faults = oracle.validate(`/webhooks/${type}/post/requestBody/content/application~1json/schema`, event);
+  for (const fault of faults) differences.add(`webhook ${event.type}: ${fault}`);
 }

@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import { Webhook } from 'standardwebhooks';
 import { Proxy, request, serve } from './http.mjs';
 import { fresh, port } from './machine.mjs';
+import { checkWebhook } from './specification.mjs';
 
 const outsidePort = port();
 const outside = `http://127.0.0.1:${outsidePort}`;
@@ -29,6 +30,7 @@ export const hooks = {
 
 async function receiveHook(member, { headers, text }) {
   const attempt = { member, id: headers['webhook-id'], headers, text };
+  checkWebhook(text);
   let answer = 401;
   try {
     new Webhook(hooks.secret).verify(text, headers);
