@@ -211,6 +211,21 @@ describe('links', () => {
     await wallet.sql(`UPDATE users SET guardian = NULL WHERE account = '${wang.account}'`);
   });
 
+  test('a member that is both operator and provider is its own peer', async () => {
+    const types = ['account.freeze', 'account.open', 'account.recover', 'activity.revoke', 'activity.submit', 'redemption.reserve'];
+    await city.addServiceKey('metro', `${metro.folder}/both.key`, types);
+    const api_key = [metro.apiKey('all', ['links', 'rides', 'users'])];
+    const own = { ...wallet.settings.wallet, policy: `${wallet.folder}/policy.txt` };
+    await metro.restart({ key: 'both.key', peers: { metro: metro.url }, wallet: own, api_key });
+    const [user, card] = [fresh(), freshCard()];
+    await metro.ok('/v1/users', { user, policy: sha256(policyText), over_14: true });
+    const path = `/v1/users/${user}/links`;
+    const { id } = await metro.ok(path, { ticket: await ticketFor('metro', card), terms: sha256(consentText), paper: sha256('form') });
+    assert.deepEqual(await results(ride(card, 3000)), ['accepted']);
+    await metro.ok(`${path}/${id}/end`, {});
+    assert.deepEqual([await reasonAt(metro, id), await ridesOf(id)], ['user', 0]);
+  });
+
   test('either side ends a link, which deletes its unsent rides and cannot be undone by a replay', async () => {
     const ticket = await ticketFor('metro', 'user-of-the-app');
     const [consent, link] = [await li.consent(ticket), idOf(ticket)];
@@ -300,6 +315,7 @@ describe('links', () => {
   });
 
   test('erasing and closing reach every provider, and a restored backup revives neither rides nor links', async () => {
+    await settle();
     const [eraser, closer] = await people(2, { cards: ['metro', 'bike'] });
     await li.link('metro');
     await wang.link('metro');
@@ -324,14 +340,15 @@ describe('links', () => {
     // While the operator cannot be asked, the restored provider sends nothing.
     wallet.front.down = true;
     await metro.restore(backup);
-    const size = await city.leaves();
+    const { next } = await city.get('/v1/events?after=now');
     assert.equal((await stored(li.links.metro)).ended, null);
     assert.deepEqual(await metro.runJobs('rides_send'), ['rides_send']);
-    assert.ok(chat.of('metro').some((line) => line.includes('wallet does not report ended links')));
+    await until(() => chat.of('metro').some((line) => line.includes('wallet does not report ended links')));
     wallet.front.down = false;
     assert.deepEqual(await Promise.all([closer, li, wang].map(({ links }) => reasonAt(metro, links.metro))), ['closed', 'user', 'provider']);
     assert.deepEqual(await metro.runJobs(), []);
-    assert.deepEqual([await results(...rides), await city.leaves()], [Array(4).fill('not_linked'), size]);
+    assert.deepEqual((await city.get(`/v1/events?types=activity.submit&after=${next}`)).events, []);
+    assert.deepEqual(await results(...rides), Array(4).fill('not_linked'));
     assert.equal(await ridesOf(eraser.links.metro), 0);
     assert.equal((await newcomer.ask(`/links/${newcomer.links.metro}`)).body.reason, 'lost');
 

@@ -149,6 +149,24 @@ describe('verdicts', () => {
     }
   });
 
+  test('it stops if the node hides the records or refuses the verdict, and only retries a node that is busy', async () => {
+    const answer = (matches, status, code) => {
+      verifier.node.intercept = ({ path }, forward) => (matches.test(path) ? { status, body: { status, code, detail: code } } : forward());
+    };
+    const hidden = await submit(rides(1, 1000));
+    answer(/records$/, 410, 'pruned');
+    await stops([hidden], 'unreadable', /does not show the records \(pruned\)/);
+    await decide(hidden, 'reject');
+
+    const batch = await submit(rides(1, 1000));
+    answer(/dry_run/, 500, 'internal');
+    assert.deepEqual(await verifier.runJobs('verdicts'), ['verdicts']);
+    answer(/dry_run/, 403, 'verifier_not_independent');
+    await stops([batch], 'refused', /refuses the verdict \(verifier_not_independent\)/);
+    verifier.node.intercept = null;
+    await signs(batch);
+  });
+
   test("it stops at a person's daily grams, also across batches, but counts a correction's difference only", async () => {
     const [heavy, options] = [accounts.at(-1), { daysAgo: 2 }];
     const first = record(heavy, 100_000, options);
