@@ -314,6 +314,19 @@ describe('links', () => {
     assert.equal(refusal(await fromShop('link', { consent: countersigned })), '403 consent_not_signed');
   });
 
+  test('a link ends if the dry run of its batch finds no such account, and the other rides are issued', async () => {
+    const card = freshCard();
+    const ticket = await ticketFor('metro', card);
+    const what = { do: 'link', ledger: city.ledger, to: 'metro', ticket, account: fresh(), terms: sha256(consentText), paper: sha256('form') };
+    assert.equal((await tell(metro, peerMessage('link', { consent: envelopeOf(wallet.key, linkType, what) }))).status, 200);
+    await li.link('metro');
+    const before = await li.points();
+    await results(ride(card, 3000), ride(li.cards.metro, 12_000));
+    await settle();
+    const link = idOf(ticket);
+    assert.deepEqual([(await stored(link)).reason, await ridesOf(link), (await li.points()) - before], ['account_unknown', 0, 560]);
+  });
+
   test('erasing and closing reach every provider, and a restored backup revives neither rides nor links', async () => {
     await settle();
     const [eraser, closer] = await people(2, { cards: ['metro', 'bike'] });
