@@ -74,7 +74,7 @@ for (let day = 0; day < 32; day++) {
 const others = ['metro', 'verifier', 'wallet'].flatMap(alarms).filter((line) => !line.includes('event key for'));
 console.log(others.join('\n'));
 assert.deepEqual(others, ['Tanji metro: ⚠ no rides have arrived for more than 24 hours']);
-assert.deepEqual(new Set((await city.get('/v1/activities?limit=1000')).data.map((batch) => batch.class.slice(-4))), new Set([`${year}`, `${year + 1}`]));
+assert.deepEqual(new Set((await city.get('/v1/activities?limit=500')).data.map((batch) => batch.class.slice(-4))), new Set([`${year}`, `${year + 1}`]));
 await city.tanji(`audit ${city.url} --policy ledger/genesis.json`);
 const points = riders.map(expectedPoints).reduce((a, b) => a + b);
 
