@@ -29,12 +29,13 @@ budgets = {
     "node": (16_000, 121_000),
     "api/http": (2_500, 18_000),
     "api/server": (2_200, 16_000),
-    "api/routes": (9_900, 80_000),
+    "api/routes": (10_300, 83_000),
     "api": (3_600, 28_000),
     "tools/tanjid": (5_200, 38_000),
-    "tools/tanji": (27_500, 214_000),
+    "tools/tanji": (27_600, 215_000),
+    "tools/tanji_gateway": (9_800, 78_000),
     "tools/import": (21_100, 170_500),
-    "tools": (6_200, 46_000),
+    "tools": (6_600, 50_000),
 }
 
 token = re.compile(

@@ -7,12 +7,12 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 57_045
+total = 61_285
 budgets = {
     # Everyone
     "README.md": 600,
     "CHANGELOG.md": 1_100,
-    "docs/README.md": 150,
+    "docs/README.md": 160,
     "docs/concepts.md": 1_100,
     "docs/tutorial.md": 650,
     "docs/trust.md": 1_400,
@@ -20,8 +20,8 @@ budgets = {
     "docs/words.md": 750,
     # App developers
     "docs/quickstart.md": 550,
-    "docs/api.md": 2_200,
-    "api/js/README.md": 1_150,
+    "docs/api.md": 2_250,
+    "api/js/README.md": 1_310,
     # Data providers
     "docs/importing.md": 1_395,
     "docs/maps.md": 950,
@@ -32,6 +32,12 @@ budgets = {
     "docs/operating/verifier.md": 905,
     "docs/auditing.md": 1_765,
     "docs/neutral.md": 690,
+    # Gateways
+    "docs/gateway.md": 990,
+    "docs/gateway/provider.md": 780,
+    "docs/gateway/shop.md": 610,
+    "docs/gateway/verifier.md": 620,
+    "docs/gateway/wallet.md": 750,
     # Governing members
     "docs/founding.md": 1_050,
     "docs/operating/governance.md": 1_160,
@@ -47,7 +53,7 @@ budgets = {
     "docs/upgrading.md": 1_510,
     # Specification
     "docs/rules.md": 9_010,
-    "docs/formats.md": 8_070,
+    "docs/formats.md": 8_340,
     # Contributors
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_650,
@@ -61,7 +67,7 @@ per_release = 400
 
 # Generated reference and translations.
 uncounted = ("docs/reference/*", "docs/errors.md", "docs/operating/settings.md", "docs/operating/metrics.md",
-             "docs/operating/alarms.md", "docs/zh/*")
+             "docs/operating/alarms.md", "docs/zh/*", "docs/zh/*/*")
 
 
 def count(text: str) -> int:
