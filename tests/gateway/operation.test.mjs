@@ -230,15 +230,51 @@ describe('operation', () => {
     assert.equal(refusal(await shop.post('/v1/jobs', { jobs: ['none'] })), '404 job_unknown');
   });
 
-  test('/metrics is open only on this machine, and the log has no secret', async () => {
+  test('chat lines keep to the limit of a minute, and a first failure is logged', async () => {
+    const tag = fresh();
+    const heard = () => chat.of('shop').filter((line) => line === tag).length;
+    const say = (n) => shop.sql(`INSERT INTO outbox (id, nonce, kind, target, body, handler, note, digest, keeps_refusal, due)
+      VALUES ('${tag}${n}', '', 'chat', '', '{"msgtype":"text","text":{"content":"${tag}"}}', '', '{}', '', 1, 0)`);
+    await shop.restart({ retry_seconds: Array(200).fill(1) });
+    chat.errcode = 310000;
+    await say(0);
+    await until(() => shop.log().includes('will retry a message to chat: HTTP 200, errcode 310000'));
+    chat.errcode = 0;
+    await until(async () => (await shop.metrics()).tanji_gateway_outbox_open === 0);
+    await shop.restart({ chat_lines_a_minute: 2 });
+    await city.advance(62);
+    for (const n of [1, 2, 3]) await say(n);
+    await shop.runJobs('checkpoint');
+    assert.equal(heard(), 3);
+    await city.advance(62);
+    await until(() => heard() === 4);
+  });
+
+  test('a reader postpones the truncation of the write-ahead log', { skip: city.isPostgres }, async () => {
+    await shop.runJobs('checkpoint');
+    const script = `import sqlite3, signal
+database = sqlite3.connect("${shop.folder}/gateway.sqlite")
+database.execute("BEGIN").execute("SELECT * FROM marks").fetchall()
+print("reading", flush=True)
+signal.pause()`;
+    const reader = launch('python3', ['-I', '-S', '-c', script], { log: `${shop.folder}/reader.log` });
+    const state = async () => (await shop.sql("SELECT value FROM marks WHERE name = 'checkpoint'"))[0].value;
+    try {
+      await until(() => reader.output.includes('reading'));
+      assert.deepEqual([await shop.runJobs('retention'), await state()], [[], 'due']);
+    } finally {
+      reader.kill();
+    }
+    await until(async () => (await state()) === 'done');
+  });
+
+  test('/metrics needs its key also on this machine, and the log has no secret', async () => {
     const card = freshCard();
     await metro.restart({ api_key: [...metro.defaults.api_key, metro.apiKey('small', ['links'], { tickets_a_day: 3 })] });
     const replies = await Promise.all(Array.from({ length: 8 }, () => metro.post('/v1/link-tickets', { card }, { as: 'small' })));
     assert.deepEqual(replies.map(({ status }) => status).sort(), [200, 200, 200, 429, 429, 429, 429, 429]);
-    assert.match((await metro.get('/metrics', { as: null })).text, /^tanji_gateway_alarms_today\{alarm="daily_limit_reached"\} 1$/m);
-    for (const headers of [{ 'x-forwarded-for': '127.0.0.1' }, { forwarded: 'for=192.0.2.1' }, { host: 'gateway.example' }]) {
-      assert.equal(refusal(await metro.get('/metrics', { as: null, headers })), '401 api_key_invalid');
-    }
+    assert.match((await metro.get('/metrics', { as: 'metrics' })).text, /^tanji_gateway_alarms_today\{alarm="daily_limit_reached"\} 1$/m);
+    assert.equal(refusal(await metro.get('/metrics', { as: null })), '401 api_key_invalid');
     for (const secret of [card, chat.key, hooks.secret, metro.secretOf('small')]) {
       assert.ok(![metro.log(), shop.log(), await metro.dump()].some((text) => text.includes(secret)));
     }

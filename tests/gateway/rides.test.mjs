@@ -391,14 +391,14 @@ describe('rides', () => {
     const cards = Array.from({ length: 4 }, newCard);
     const strangers = cards.map((card) => ride(card, 10_000));
     deliver(csvOf(strangers).replace(/.*\n/, ''), 'headless.csv');
-    deliver(csvOf(strangers.map((each) => ({ ...each, end: each.card }))), `${cards[0]}.csv`);
+    deliver(csvOf(strangers.map((each) => ({ ...each, end: each.card }))), `20270610-${cards[0]}.csv`);
     deliver(Buffer.from('PK\x03\x04 cut off'), 'cut.xlsx');
     fs.writeFileSync(Buffer.concat([Buffer.from(`${inbox}/`), Buffer.from([0xb5, 0xd8]), Buffer.from('.csv')]), '');
     deliver(csvOf([all[0].trip(10), ...strangers, { ...strangers[0], start: cards[0] }, all[0].trip(300)]), 'mostly.csv');
     await issue();
     await havePoints(all, 10);
     await hears(/"headless.csv" is in .* unreadable .*: there is no column card/);
-    await hears(/\*\*\*.csv" is in .* unreadable .*: 4 rows gave no ride; 4 × \w+, first in line 2/);
+    await hears(/"20270610-\D*\*\*\*.csv" is in .* unreadable .*: 4 rows gave no ride; 4 × \w+, first in line 2/);
     await hears(/"cut.xlsx" is in .* unreadable .*: the file is cut off/);
     await hears(/"\\xb5\\xd8.csv" is in .* unreadable .*: the file is empty/);
     await hears(/"mostly.csv": 2 rows gave no ride; 1 × input_out_of_range, first in line 8; 1 × \w+, first in line 7/);

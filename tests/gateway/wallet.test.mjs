@@ -135,10 +135,12 @@ describe('wallet', () => {
       return logIn(await openIdLogin(user, { cookies }));
     };
     const past = Math.floor(Date.now() / 1000) - 900;
-    const wrong = [{ iss: 'https://id.example' }, { aud: 'other' }, { aud: [openId.client, 'other'] }, { azp: 'other' }, { exp: past }, { auth_time: past }, { sub: '' }];
-    for (const changes of wrong) refused(await withClaims(changes), 401, 'login_refused');
+    const wrong = [{ iss: 'https://id.example' }, { aud: 'other' }, { aud: [openId.client, 'other'] }, { azp: 'other' }, { exp: past }, { sub: '' }];
+    for (const changes of wrong) refused(await withClaims(changes), 503, 'login_unavailable');
+    refused(await withClaims({ auth_time: past }), 401, 'login_refused');
+    await until(() => ['aud', 'auth_time'].every((name) => wallet.log().includes(`the claim id_token.${name}`)));
     assert.equal(answer(await withClaims({ aud: [openId.client], exp: past + 5000.5 })).account, me.account);
-    openId.proxy.intercept = (asked, forward) => (asked.path === '/token' ? { status: 502 } : forward());
+    openId.proxy.intercept = (asked, forward) => (asked.path === '/token' ? { status: 400, body: { error: 'unauthorized_client' } } : forward());
     refused(await logIn(await openIdLogin(user, { cookies })), 503, 'login_unavailable');
     assert.equal((await loggedIn(user)).login.account, null, 'the same name at WeChat is another login');
   });
@@ -178,6 +180,32 @@ describe('wallet', () => {
     await wallet.restart({ token_secret: 'token.secret' });
     refused(await withToken(token), 401, 'token_invalid');
     assert.equal(answer(await me.logIn()).account, me.account, 'a new secret ends tokens, and keeps logins');
+  });
+
+  test("refused keys cause few reads of an account, and do not lock its phone out", async () => {
+    const [me, other] = await people(2, { cards: [] });
+    for (let n = 0; n < 12; n++) refused(await logInByKey(other, { account: me.account }), 401, 'login_refused');
+    const reads = wallet.node.seen.filter(({ path }) => path === `/v1/accounts/${me.account}`).length;
+    assert.ok(reads >= 5 && reads <= 10, `${reads} reads; five an hour, and an hour may have ended`);
+    assert.equal(answer(await logInByKey(me)).account, me.account);
+  });
+
+  test('a page of notices that another instance has taken is not counted again', async () => {
+    const me = await newcomer();
+    await runJobs('notices');
+    let isTaken = false;
+    wallet.node.intercept = async (asked, forward) => {
+      const reply = await forward();
+      if (asked.path.startsWith('/v1/notices') && reply.body.notices?.some(({ kind }) => kind === 'earned')) {
+        await wallet.sql(`UPDATE marks SET value = '${reply.body.next}' WHERE name = 'notices'`);
+        isTaken = true;
+      }
+      return reply;
+    };
+    await grant([me.account], 1000);
+    await until(() => isTaken);
+    await runJobs('notices');
+    assert.equal((await profile(me)).lifetime_grams, 0);
   });
 
   test("the gateway cosigns only a plain opening, and naming another's account gives nothing", async () => {

@@ -75,7 +75,8 @@ set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_TANJID_PACKAGE_NAME tanjid)
 set(CPACK_DEBIAN_TANJID_PACKAGE_RECOMMENDS tanji)
 # systemd-sysusers makes the user of the service. A container can have it without systemd.
-set(CPACK_DEBIAN_TANJID_PACKAGE_DEPENDS "systemd | systemd-standalone-sysusers | systemd-sysusers")
+set(CPACK_DEBIAN_TANJID_PACKAGE_DEPENDS
+    "ca-certificates, systemd | systemd-standalone-sysusers | systemd-sysusers")
 set(CPACK_DEBIAN_TANJID_PACKAGE_CONTROL_STRICT_PERMISSION ON)
 set(CPACK_DEBIAN_TANJID_PACKAGE_CONTROL_EXTRA
     ${CMAKE_CURRENT_LIST_DIR}/tanjid/postinst
@@ -87,6 +88,7 @@ issues credits and points for it. Each member runs this node, and the gateway
 that connects its users and systems to the ledger.")
 
 set(CPACK_DEBIAN_TANJI_PACKAGE_NAME tanji)
+set(CPACK_DEBIAN_TANJI_PACKAGE_RECOMMENDS ca-certificates)
 set(CPACK_COMPONENT_TANJI_DESCRIPTION "Command line of a shared ledger for carbon credits and points
 Signs and sends commands to a node of Tanji, verifies receipts offline and
 audits the whole ledger. It needs no node of its own.")

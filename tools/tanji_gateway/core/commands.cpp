@@ -25,7 +25,7 @@ secret       = "gateway.secret"  # back it up, and never change it
 token_secret = "token.secret"    # replacing it ends all logins
 database     = "gateway.sqlite"  # or "postgresql://USER@HOST/DATABASE"
 daily_at     = "04:00"
-# trusted_proxies = ["127.0.0.1"]
+trusted_proxies = ["127.0.0.1", "::1"]  # your TLS proxy, which must set X-Forwarded-For
 # chat    = "https://robot.example/send?key=…"
 # peers   = {{ wallet = "https://gateway.wallet.example" }}
 # webhook = {{ url = "https://app.example/tanji", secret = "whsec_{webhook}" }}

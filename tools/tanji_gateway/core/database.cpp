@@ -174,6 +174,11 @@ public:
         PQsetNoticeProcessor(db_.get(), [](void*, const char*) {}, nullptr);
         // A plan that is cached while a table is still empty would scan it also when it has grown.
         script("SET enable_seqscan = off; SET jit = off");
+        // Otherwise the server keeps the locks of a machine that lost power for two hours.
+        script(
+            "SET tcp_keepalives_idle = 30; SET tcp_keepalives_interval = 10;"
+            "SET tcp_keepalives_count = 3; SET tcp_user_timeout = 60000"
+        );
     }
 
     SqlResult query(std::string_view sql, const SqlValues& values) override {
@@ -569,7 +574,12 @@ void Database::upgrade(std::string_view part, const std::vector<std::string_view
 
 void Database::truncate_log() {
     if (!is_postgresql()) {
-        pool_->connect()->query("PRAGMA wal_checkpoint(TRUNCATE)", {});
+        const auto connection = pool_->connect();
+        connection->script("PRAGMA busy_timeout=200");  // it blocks writers while it waits
+        const SqlResult result = connection->query("PRAGMA wal_checkpoint(TRUNCATE)", {});
+        if (result.rows.at(0).integer("busy") != 0) {
+            throw DatabaseError("SQLite: the write-ahead log is in use", true);
+        }
     }
 }
 

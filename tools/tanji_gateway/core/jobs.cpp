@@ -19,6 +19,18 @@ constexpr Day answers_kept_days = 30;
 constexpr TimeS seconds_in_day = 86'400;
 constexpr TimeS key_warning_s = 14 * seconds_in_day;
 
+// A reader, such as a backup, postpones it to a later round.
+void checkpoint_if_due(Gateway& gateway) try {
+    if (gateway.marked("checkpoint") == "due") {
+        gateway.db().truncate_log();
+        gateway.mark("checkpoint", "done");
+    }
+} catch (const DatabaseError& error) {
+    if (!error.is_transient) {
+        throw;
+    }
+}
+
 void delete_old_rows(Gateway& gateway) {
     const auto in_pages = [&](std::string_view sql, std::int64_t before) {
         while (!gateway.is_stopping() && gateway.db().run(sql, {before}) > 0) {
@@ -38,7 +50,8 @@ void delete_old_rows(Gateway& gateway) {
         "LIMIT 2000)",
         today() - answers_kept_days
     );
-    gateway.db().truncate_log();
+    gateway.mark("checkpoint", "due");
+    checkpoint_if_due(gateway);
 }
 
 void check_own_key(Gateway& gateway) {
@@ -96,6 +109,7 @@ void Gateway::say_daily_line() {
 
 void Gateway::add_jobs() {
     daily("retention", [this] { delete_old_rows(*this); });
+    every_round("checkpoint", [this] { checkpoint_if_due(*this); });
     daily("key", [this] { check_own_key(*this); });
     daily("line", [this] { say_daily_line(); });
     gauge("outbox_open", [this] {

@@ -17,6 +17,33 @@ constexpr TimeS command_retry_s = 2;
 constexpr TimeS stuck_retry_s = 60;
 constexpr std::size_t chat_bytes_max = 2'000;  // WeCom accepts 2,048
 
+struct ChatPace {
+    std::int64_t lines_a_minute = 0;
+};
+
+// A robot that gets more than 20 lines in a minute refuses all for ten minutes.
+bool chat_has_room(Gateway& gateway) {
+    const auto sent = gateway.db().one(
+        "SELECT COUNT(*) AS n FROM outbox WHERE status IS NOT NULL AND due >= $1 AND kind = 'chat'",
+        {now() - 60}
+    );
+    return sent.value().integer("n") < gateway.state<ChatPace>().lines_a_minute;
+}
+
+// It quotes no other part of the body, which could repeat a secret.
+std::string delivery_failure(const Answer& answer) {
+    if (answer.status == 0) {
+        return fmt::format("no response ({})", answer.text);
+    }
+    std::string text = fmt::format("HTTP {}", answer.status);
+    for (const char* name : {"errcode", "code"}) {
+        if (const JsonValue* value = answer.json.find(name)) {
+            text += fmt::format(", {} {:.40}", name, to_canonical_text(*value));
+        }
+    }
+    return text;
+}
+
 Answer answer_from(const Problem& problem) {
     const Json body = problem.json();
     return {.status = problem.status, .json = json_of(body.text()), .text = body.text()};
@@ -82,6 +109,8 @@ Outbox::Outbox(Gateway& gateway, FieldReader& settings) : gateway_(gateway) {
         peers_[member] = url + (url.ends_with('/') ? "v1/peer" : "/v1/peer");
     }
     chat_url_ = settings.text_or("chat", "", 2'048).empty() ? "" : gateway.url(settings, "chat");
+    gateway.state<ChatPace>().lines_a_minute =
+        settings.integer("chat_lines_a_minute", 1, 10'000, 18);
     FieldReader hook = settings.object("webhook");
     if (settings.has("webhook")) {
         webhook_url_ = gateway.url(hook, "url");
@@ -359,12 +388,14 @@ std::optional<Answer> Outbox::send_message(const Row& row) {
             return Answer{.status = answer.status};
         }
     }
+    const std::string receiver = kind == "peer" ? row.text("target") : kind;
     if (answer.status != 410 && std::cmp_less(row.integer("tries"), retry_seconds_.size())) {
+        if (row.integer("tries") == 0) {
+            log(fmt::format("will retry a message to {}: {}", receiver, delivery_failure(answer)));
+        }
         return std::nullopt;
     }
-    const std::string receiver = kind == "peer" ? row.text("target") : kind;
-    const Message why =
-        tr("gave up on a message to {}; its last HTTP status was {}", receiver, answer.status);
+    const Message why = tr("gave up on a message to {}: {}", receiver, delivery_failure(answer));
     gateway_.alarm(kind + "_failed", receiver, why);
     return answer_from({504, kind + "_unreachable", why});
 }
@@ -449,6 +480,9 @@ void Outbox::send_due(const std::string& kind, bool is_forced) {
         std::atomic<bool> has_progress = false;
         const auto send_rows = [&] {
             for (std::size_t i = next++; i < rows.size() && !gateway_.is_stopping(); i = next++) {
+                if (kind == "chat" && !chat_url_.empty() && !chat_has_room(gateway_)) {
+                    return;
+                }
                 try {
                     deliver(rows[i].text("id"));
                     has_progress = true;

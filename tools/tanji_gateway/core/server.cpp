@@ -34,15 +34,6 @@ std::string header_of(const api::Request& request, std::string_view name) {
     return value != nullptr ? *value : std::string();
 }
 
-// From this machine, and not through a proxy or a browser's page.
-bool is_local_request(const api::Request& request) {
-    const auto is_forwarded = [](const api::Field& field) {
-        return field.name.contains("forwarded") || field.name == "x-real-ip" || field.name == "via";
-    };
-    return (request.peer == "127.0.0.1" || request.peer == "::1") &&
-           std::ranges::none_of(request.fields, is_forwarded) && api::check_same_origin(request);
-}
-
 void read_request(Call& call, const api::Request& request) {
     call.line = request.method + " " + request.path;
     call.address = api::rate_limit_key(request.peer);
@@ -220,7 +211,7 @@ void Gateway::authorise(Call& call, const api::Request& request, const std::stri
         throw Problem(403, "origin_forbidden", tr("pages of this origin may not call the gateway"));
     }
     call.bearer = api::bearer_token(request.field("authorization")).value_or("");
-    if (scope.empty() || (scope == "metrics" && call.bearer.empty() && is_local_request(request))) {
+    if (scope.empty()) {
         return;
     }
     const auto found = core_->api_keys.find(sha256(call.bearer).hex());

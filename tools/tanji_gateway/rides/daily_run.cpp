@@ -88,10 +88,14 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
     }
     Database& db = gateway.db();
     db.transaction([&] {
-        db.run(
-            "UPDATE ride_batches SET state = $2, correctable_until = $3 WHERE id = $1",
+        const std::int64_t changed = db.run(
+            "UPDATE ride_batches SET state = $2, correctable_until = $3"
+            " WHERE id = $1 AND state = 'submitted'",
             {id, state, number_of(batch, "correctable_until") / ms_per_s}
         );
+        if (changed == 0) {
+            return;  // another instance took over after a lost database session
+        }
         for (const std::int64_t n : record_indexes(list_of(batch, "erased"))) {
             db.run(fmt::format("{} WHERE batch = $1 AND n = $3", erase_ride_sql), {id, now(), n});
         }
@@ -469,11 +473,13 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
                 const Answer answer = try_out(target, upload(id, part, group.region, header));
                 return answer.ok() ? std::optional(ineligible(answer)) : std::nullopt;
             });
-            for (const tools::ImportedRecord& each : std::vector(records)) {
+            std::set<UserId> accounts;
+            for (const tools::ImportedRecord& each : records) {
                 if (closed.has(each.record.account)) {
-                    unlink(each.record.account);
+                    accounts.insert(each.record.account);
                 }
             }
+            std::ranges::for_each(accounts, unlink);
         } else {
             std::vector<SqlValues> rows;
             for (const DueRide& ride : rides) {

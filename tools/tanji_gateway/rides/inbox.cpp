@@ -39,13 +39,20 @@ bool has_writer(const std::filesystem::path& file) {
     return is_open;
 }
 
-// Quoted and escaped. More digits in a row than a date has could be a card.
+// YYYYMMDD, or YYYYMMDDhhmmss.
+bool is_date_stamp(std::string_view digits) {
+    return (digits.size() == 8 || digits.size() == 14) && digits.starts_with("20") &&
+           digits.substr(4, 2) <= "12" && digits.substr(6, 2) <= "31";
+}
+
+// Quoted and escaped. More than four digits in a row could be a card.
 std::string shown_file_name(const std::filesystem::path& file) {
     std::string name = file.filename().string();
-    std::size_t digits = 0;
-    for (char& c : name) {
-        digits = c >= '0' && c <= '9' ? digits + 1 : 0;
-        c = digits > 8 ? '*' : c;
+    for (std::size_t at = 0, size = 0; at < name.size(); at += size + 1) {
+        size = std::min(name.find_first_not_of("0123456789", at), name.size()) - at;
+        if (size > 4 && !is_date_stamp(name.substr(at, size))) {
+            name.replace(at, size, size, '*');
+        }
     }
     return fmt::format("{:?}", name);
 }
@@ -176,7 +183,7 @@ bool RideInbox::read_file(
         return true;  // its writer had only paused; it is read again
     }
     const std::string name = shown_file_name(file);
-    const std::string subject = fmt::format("{} {}", name, watched.since);
+    const std::string subject = fmt::format("{} {}", file.string(), watched.since);
     const bool is_unreadable = !cause.empty() || 2 * faults.count() > rows;
     gateway_.db().transaction([&] {
         gateway_.count(is_unreadable ? "ride_files_unreadable" : "ride_files");
@@ -199,7 +206,11 @@ bool RideInbox::read_file(
     std::error_code error;
     if (is_unreadable) {
         const std::filesystem::path aside = file.parent_path() / aside_folder;
-        std::filesystem::create_directory(aside, file.parent_path(), error);
+        if (std::filesystem::create_directory(aside, error)) {
+            // Without the inbox's setgid bit, which the systemd unit forbids setting.
+            const auto mode = std::filesystem::status(file.parent_path(), error).permissions();
+            std::filesystem::permissions(aside, mode & std::filesystem::perms::all, error);
+        }
         const std::string prefix = fmt::format("{}-{}-", now(), random_id().substr(0, 4));
         std::filesystem::rename(file, aside / (prefix + file.filename().string()), error);
     } else {

@@ -26,7 +26,7 @@ map = "rides.toml"          # what the columns of your files mean
 programme = "green-points"
 event_keys = "event-keys"   # a folder with the ledger's event keys
 terms = "consent.txt"
-inbox = "inbox"
+inbox = "inbox"             # under systemd, other users can only reach /var/spool/tanji-gateway
 )";
 
 constexpr std::string_view ride_map_example =

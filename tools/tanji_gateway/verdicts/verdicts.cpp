@@ -450,6 +450,13 @@ private:
         const bool is_own = text_of(batch, "method") == "program" &&
                             text_of(batch, "verifier") == gateway_.member();
         db_.transaction([&] {
+            // After a lost database session, another instance may be settling it too.
+            db_.lock("verdict " + id);
+            if (!db_.one(
+                    "SELECT id FROM verdict_batches WHERE id = $1 AND state <> 'issued'", {id}
+                )) {
+                return;
+            }
             if (number_of(batch, "issued_at") == 0) {
                 db_.run("DELETE FROM verdict_batches WHERE id = $1", {id});
             } else {

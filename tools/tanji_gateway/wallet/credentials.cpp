@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 #include <vector>
 
 namespace tanji::gateway {
@@ -31,6 +32,12 @@ TimeS numeric_date(const JsonValue& claims, std::string_view name) {
     return parse_int<TimeS>(text.substr(0, text.find('.'))).value_or(whole);
 }
 
+JsonValue id_token_claims(std::string_view token) {
+    const auto parts = dotted_parts(token);
+    const Bytes payload = parts ? from_base64url((*parts)[1]).value_or("") : "";
+    return parse_tolerant_json(payload).value_or(JsonValue{});
+}
+
 }  // namespace
 
 std::optional<Credential> read_credential(std::string_view text) {
@@ -52,20 +59,29 @@ std::string to_text(const Credential& credential) {
     );
 }
 
-std::optional<std::string> subject_of_id_token(std::string_view token, const IdTokenTerms& terms) {
-    const auto parts = dotted_parts(token);
-    const Bytes payload = parts ? from_base64url((*parts)[1]).value_or("") : "";
-    const JsonValue claims = parse_tolerant_json(payload).value_or(JsonValue{});
+std::string_view failed_id_token_claim(std::string_view token, const IdTokenTerms& terms) {
+    const JsonValue claims = id_token_claims(token);
     const bool is_for_client = text_of(claims, "aud") == terms.client ||
                                words_of(claims, "aud") == std::vector{terms.client};
     const std::string subject = text_of(claims, "sub");
-    const bool is_valid =
-        text_of(claims, "iss") == terms.issuer && is_for_client &&
-        (claims.find("azp") == nullptr || text_of(claims, "azp") == terms.client) &&
-        text_of(claims, "nonce") == terms.nonce && numeric_date(claims, "exp") > terms.now &&
-        numeric_date(claims, "auth_time") >= terms.authenticated_since && !subject.empty() &&
-        subject.size() <= 255 && is_plain_text(subject);
-    return is_valid ? std::optional(subject) : std::nullopt;
+    const std::array<std::pair<std::string_view, bool>, 7> checks{{
+        {"iss", text_of(claims, "iss") == terms.issuer},
+        {"aud", is_for_client},
+        {"azp", claims.find("azp") == nullptr || text_of(claims, "azp") == terms.client},
+        {"sub", !subject.empty() && subject.size() <= 255 && is_plain_text(subject)},
+        {"exp", numeric_date(claims, "exp") > terms.now},
+        {"nonce", text_of(claims, "nonce") == terms.nonce},
+        {"auth_time", numeric_date(claims, "auth_time") >= terms.authenticated_since},
+    }};
+    const auto failed =
+        std::ranges::find(checks, false, &std::pair<std::string_view, bool>::second);
+    return failed != checks.end() ? failed->first : std::string_view();
+}
+
+std::optional<std::string> subject_of_id_token(std::string_view token, const IdTokenTerms& terms) {
+    return failed_id_token_claim(token, terms).empty()
+               ? std::optional(text_of(id_token_claims(token), "sub"))
+               : std::nullopt;
 }
 
 std::string claim_code_of(ByteView random) {

@@ -33,6 +33,8 @@ struct IdTokenTerms {
 // The subject of an ID token that meets the terms (OpenID Connect Core 1.0, 3.1.3.7). It does not
 // verify the signature. REQUIRES: the token came from the issuer directly, over verified TLS.
 std::optional<std::string> subject_of_id_token(std::string_view token, const IdTokenTerms& terms);
+// The name of the first claim that fails the terms, or nothing.
+std::string_view failed_id_token_claim(std::string_view token, const IdTokenTerms& terms);
 
 // One character for each byte, in Crockford's base32, in groups of four.
 std::string claim_code_of(ByteView random);

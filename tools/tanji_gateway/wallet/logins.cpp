@@ -1,6 +1,7 @@
 // Logins by WeChat, OpenID Connect, the phone's key, and one tap on demo ledgers. Each yields a
 // token. Tokens and login attempts are authenticated by a MAC, so anonymous callers make the
-// gateway store nothing. An attempt is recorded when it succeeds, which prevents its replay.
+// gateway store only a few refusals an account. An attempt is recorded when it succeeds, which
+// prevents its replay.
 
 #include "ledger/base/text.h"
 #include "tools/tanji_gateway/wallet/credentials.h"
@@ -23,6 +24,7 @@ constexpr TimeS discovery_seconds = 3'600;
 // Later visits use the phone's key, so every OpenID login can demand a fresh authentication.
 constexpr TimeS max_age_seconds = 60;
 constexpr TimeS issuer_skew_seconds = 60;
+constexpr std::int64_t refused_reads_an_hour = 5;
 
 struct OpenIdEndpoints {
     std::string authorization;
@@ -56,6 +58,14 @@ Problem login_refused() {
 Problem login_unavailable(Gateway& gateway, std::string_view way, const std::string& cause) {
     gateway.alarm("login_unavailable", way, tr("Logins by {} fail: {}", way, cause));
     return {503, "login_unavailable", tr("This login is not available now. Try again later")};
+}
+
+// The status with the provider's error code, or why there was no response.
+std::string login_failure(const Answer& answer, std::string_view field) {
+    const Json code = member_of(answer.json, field);
+    return answer.status == 0
+               ? answer.text
+               : fmt::format("HTTP {}, {} {:.40}", answer.status, field, code.text());
 }
 
 std::string read_way(Gateway& gateway, FieldReader& in) {
@@ -107,10 +117,7 @@ std::string wechat_login(Gateway& gateway, FieldReader& in) {
     need(fault != 40'226, 403, "login_blocked", tr("WeChat has blocked this login as risky"));
     need(fault != 45'011, 429, "login_too_often", tr("Too many logins. Try again in a minute"));
     if (!answer.ok() || fault != 0 || openid.empty() || !is_plain_text(openid)) {
-        const Json errcode = member_of(answer.json, "errcode");
-        throw login_unavailable(
-            gateway, "wechat", fmt::format("HTTP {}, errcode {:.16}", answer.status, errcode.text())
-        );
+        throw login_unavailable(gateway, "wechat", login_failure(answer, "errcode"));
     }
     return fmt::format("wechat {} {}", wechat.appid, openid);
 }
@@ -130,7 +137,7 @@ OpenIdEndpoints openid_endpoints(Gateway& gateway) {
         .until = now() + discovery_seconds,
     };
     if (!answer.ok() || !found.authorization.starts_with("http")) {
-        throw login_unavailable(gateway, "oidc", fmt::format("discovery, HTTP {}", answer.status));
+        throw login_unavailable(gateway, "oidc", "discovery, " + login_failure(answer, "error"));
     }
     if (text_of(answer.json, "issuer") != issuer) {
         throw login_unavailable(gateway, "oidc", "discovery: issuer ≠ wallet.login.oidc.issuer");
@@ -211,11 +218,11 @@ std::string openid_login(Gateway& gateway, FieldReader& in) {
         openid_value(gateway, "verifier", text)
     );
     const Answer answer = gateway.fetch(openid_endpoints(gateway).token, std::move(request));
-    if (answer.status == 400 && text_of(answer.json, "error") != "invalid_client") {
+    if (text_of(answer.json, "error") == "invalid_grant") {
         throw login_refused();
     }
     if (!answer.ok()) {
-        throw login_unavailable(gateway, "oidc", fmt::format("token, HTTP {}", answer.status));
+        throw login_unavailable(gateway, "oidc", "token, " + login_failure(answer, "error"));
     }
     const IdTokenTerms terms{
         .issuer = oidc.issuer,
@@ -225,12 +232,50 @@ std::string openid_login(Gateway& gateway, FieldReader& in) {
         .authenticated_since =
             attempt.expires - attempt_seconds - max_age_seconds - issuer_skew_seconds,
     };
-    const auto subject = subject_of_id_token(text_of(answer.json, "id_token"), terms);
+    const std::string token = text_of(answer.json, "id_token");
+    const auto subject = subject_of_id_token(token, terms);
     if (!subject) {
-        throw login_refused();
+        const std::string_view claim = failed_id_token_claim(token, terms);
+        const std::string cause = fmt::format("id_token.{}", claim);
+        log("an OpenID login failed on the claim " + cause);
+        // The browser can spoil these two, by changing the authorisation request.
+        throw claim == "nonce" || claim == "auth_time" ? login_refused()
+                                                       : login_unavailable(gateway, "oidc", cause);
     }
     use_attempt(gateway, attempt);
     return fmt::format("oidc {} {}", oidc.issuer, *subject);
+}
+
+// The account, if the key is valid for it. Each read appears in the account's access log, so after
+// a few refusals in an hour, only the keys that were valid at those refusals cause a read.
+JsonValue account_for_key(Gateway& gateway, const std::string& account, const std::string& key) {
+    const TimeS hour_end = (now() / 3'600 + 1) * 3'600;
+    const std::string refusal = "refused " + account;
+    const auto seen = gateway.db().one(
+        "SELECT (SELECT COUNT(*) FROM used_attempts WHERE expires=$1 AND id>$2 AND id<$3) AS n, "
+        "(SELECT COUNT(*) FROM used_attempts WHERE expires=$1 AND id=$4) AS known",
+        {hour_end, refusal, refusal + "z", account + key}
+    );
+    if (seen->integer("n") >= refused_reads_an_hour && seen->integer("known") == 0) {
+        throw login_refused();
+    }
+    JsonValue view = read_account(gateway, account);
+    if (has_valid_key(view, key)) {
+        return view;
+    }
+    if (!view.is_null()) {
+        gateway.db().transaction([&] {
+            constexpr std::string_view sql =
+                "INSERT INTO used_attempts (expires, id) VALUES ($1, $2) ON CONFLICT DO NOTHING";
+            gateway.db().run(sql, {hour_end, refusal + random_id()});
+            for (const JsonValue& each : list_of(view, "keys")) {
+                if (const std::string other = text_of(each, "public"); has_valid_key(view, other)) {
+                    gateway.db().run(sql, {hour_end, account + other});
+                }
+            }
+        });
+    }
+    throw login_refused();
 }
 
 std::string key_login(Gateway& gateway, FieldReader& in) {
@@ -246,10 +291,10 @@ std::string key_login(Gateway& gateway, FieldReader& in) {
                            text_of(payload, "ledger") == gateway.node().ledger().ledger.hex() &&
                            text_of(payload, "gateway") == gateway.member() &&
                            UserId::from_hex(account) && is_signed_by_phone(envelope, key);
-    const JsonValue view = is_signed ? read_account(gateway, account) : JsonValue{};
-    if (!has_valid_key(view, key)) {
+    if (!is_signed) {
         throw login_refused();
     }
+    const JsonValue view = account_for_key(gateway, account, key);
     gateway.db().transaction([&] {
         use_attempt(gateway, attempt);
         add_older_user(gateway, view);

@@ -112,6 +112,14 @@ std::string notices_from_now(Gateway& gateway) {
     return text_of(gateway.node().read("/v1/notices?after=now"), "next");
 }
 
+// The job's lock ends with its database session, so another instance may have taken over.
+// REQUIRES: inside a transaction.
+void hold_notice_cursor(Gateway& gateway, const std::string& after) {
+    gateway.db().lock("notices");
+    const bool is_unmoved = gateway.marked("notices").value_or("now") == after;
+    need(is_unmoved, 503, "job_overtaken", tr("another instance has taken over the job"));
+}
+
 void follow_notices(Gateway& gateway) {
     for (bool is_caught_up = false; !is_caught_up && !gateway.is_stopping();) {
         const std::string after = gateway.marked("notices").value_or("now");
@@ -127,6 +135,7 @@ void follow_notices(Gateway& gateway) {
                    "are read again")
             );
             gateway.db().transaction([&] {
+                hold_notice_cursor(gateway, after);
                 gateway.mark("notices", next);
                 gateway.mark(recount_mark, "0");
             });
@@ -138,6 +147,7 @@ void follow_notices(Gateway& gateway) {
         is_caught_up = flag_of(page.json, "caught_up");
         if (const std::string next = text_of(page.json, "next"); next != after) {
             gateway.db().transaction([&] {
+                hold_notice_cursor(gateway, after);
                 const std::string recounted = recounted_up_to(gateway);
                 for (const JsonValue& notice : list_of(page.json, "notices")) {
                     take_notice(gateway, notice, recounted);
@@ -151,6 +161,7 @@ void follow_notices(Gateway& gateway) {
 // With `recounts`, it also replaces the months, after an erasure that no notice told of.
 void review_user(Gateway& gateway, const User& user, bool recounts) {
     Database& db = gateway.db();
+    const std::string cursor = gateway.marked("notices").value_or("now");
     const JsonValue view = read_account(gateway, user.account);
     const JsonValue earned = recounts && !view.is_null()
                                  ? gateway.node().read("/v1/accounts/" + user.account + "/earned")
@@ -164,6 +175,7 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
     const TimeS again = due == 0 ? 0 : std::max(due + 1, now() + review_pause_seconds);
     const auto unless_zero = [](TimeS time) { return time != 0 ? time : SqlValue(); };
     db.transaction([&] {
+        hold_notice_cursor(gateway, cursor);
         if (!earned.is_null()) {
             erase_user(gateway, user, number_of(member_of(view, "erasure"), "asked_at"));
             db.run("DELETE FROM earned WHERE account=$1", {user.account});
