@@ -23,7 +23,7 @@ constexpr std::size_t sale_reason_bytes = 64;
 constexpr std::size_t sale_invoice_bytes = 40;
 
 // The node's milliseconds as seconds. Null stays null.
-Json seconds_in(const JsonValue& object, std::string_view name) {
+Json seconds_or_null(const JsonValue& object, std::string_view name) {
     const std::uint64_t* time = member_of(object, name).integer();
     return time != nullptr ? Json(static_cast<TimeMs>(*time) / ms_per_s) : Json(nullptr);
 }
@@ -76,7 +76,7 @@ Json show_own_redemption(Gateway& gateway, const Call& call) {
     }
     for (const std::string_view name :
          {"reserved_at", "hold_until", "confirmed_at", "refund_until"}) {
-        answer.add(name, seconds_in(held, name));
+        answer.add(name, seconds_or_null(held, name));
     }
     return answer;
 }
@@ -207,7 +207,7 @@ Json reserve_at_counter(Gateway& gateway, const Call& call) {
             {"offer", offer},
             {"quantity", quantity},
             {"code", to_text(counter_pickup_code(gateway, id))},
-            {"hold_until", seconds_in(member_of(outcome, "result"), "hold_until")},
+            {"hold_until", seconds_or_null(member_of(outcome, "result"), "hold_until")},
         });
 }
 
@@ -299,7 +299,7 @@ Json logged_as(const JsonValue& outcome) {
     return json_object({
         {"command", member_of(outcome, "command")},
         {"leaf_index", member_of(outcome, "leaf_index")},
-        {"time", seconds_in(outcome, "time")},
+        {"time", seconds_or_null(outcome, "time")},
     });
 }
 
