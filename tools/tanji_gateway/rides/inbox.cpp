@@ -169,7 +169,7 @@ bool RideInbox::read_file(
             if (const auto* const rejected = std::get_if<tools::RejectedRow>(&row)) {
                 ++(faults.add(*rejected) ? rejected_rows : skipped_rows);
             } else {
-                intake.add(std::get<tools::SourceRow>(std::move(row)));
+                intake.add(std::get<tools::SourceRow>(std::exchange(row, {})));
             }
             if (gateway_.is_stopping()) {
                 return false;

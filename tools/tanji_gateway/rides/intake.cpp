@@ -34,7 +34,8 @@ constexpr std::array intake_counters{
 // Digests are uniform, so their first digits serve as the filter's only hash.
 std::size_t filter_bit(std::string_view hex) {
     std::size_t bit = 0;
-    std::from_chars(hex.data(), hex.data() + filter_digits, bit, 16);
+    const std::string_view digits = hex.substr(0, filter_digits);
+    std::from_chars(digits.data(), digits.data() + digits.size(), bit, 16);
     return bit;
 }
 
