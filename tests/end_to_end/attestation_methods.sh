@@ -115,7 +115,7 @@ has "$resent.*its records are missing"
 said 2 member rename certco --name-en Certco --name-zh '　 ' "${governors[@]}"
 has 'a name cannot be blank'
 credits=(inventory credits "$resent" --proof salt.hex "${certco[@]}")
-for serial in 2025-000301-2025-000310 2025-000301-000310 9001-1234567-1234576-VCS-VCU-1-VER-CN-1-1-0; do
+for serial in 2025-000301-2025-000310 2025-000301-000310 2025-001001-1010 9001-1234567-1234576-VCS-VCU-1-VER-CN-1-1-0; do
     said 2 "${credits[@]}" --registry CCER --serials $serial
     has 'looks like a block.*FIRST\.\.LAST'
 done

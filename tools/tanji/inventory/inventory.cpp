@@ -211,8 +211,8 @@ std::string credit_code(std::string_view registry, std::string_view serial) {
     return code.starts_with(registry) ? code : std::string(registry) + code;
 }
 
-// Whether a text may be a block in another notation, with two ascending numbers of about one
-// length: 2025-000301-2025-000310, or Verra's 9001-1234567-1234576-VCS-VCU.
+// Whether a text may be a block in another notation, with two ascending numbers:
+// 2025-000301-2025-000310, 2025-000301-310, or Verra's 9001-1234567-1234576-VCS-VCU.
 bool looks_like_block(std::string_view serial) {
     constexpr std::string_view digits = "0123456789";
     std::vector<std::string_view> numbers;
@@ -229,7 +229,10 @@ bool looks_like_block(std::string_view serial) {
             const bool ascends = first.size() == last.size()
                                      ? first < last
                                      : first.size() + 1 == last.size() && last.starts_with('1');
-            if (ascends && !is_year && (first.size() > 2 || i + 2 == numbers.size())) {
+            const bool is_abridged = i + 2 == numbers.size() && last.size() < first.size() &&
+                                     first.substr(first.size() - last.size()) < last;
+            if ((ascends || is_abridged) && !is_year &&
+                (first.size() > 2 || i + 2 == numbers.size())) {
                 return true;
             }
         }
