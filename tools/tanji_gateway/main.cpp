@@ -12,7 +12,7 @@
 #include <sys/stat.h>
 
 int main(int argc, char** argv) {
-    using namespace tanji;
+    namespace tools = tanji::tools;
     umask(077);  // the database and its copies hold personal data
     static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
     tools::CliContext tool{std::cout, std::cerr};
@@ -20,7 +20,7 @@ int main(int argc, char** argv) {
         "tanji-gateway: connects a member's users and systems to a Tanji ledger", "tanji-gateway"
     };
     app.require_subcommand(1);
-    app.set_version_flag("--version", fmt::format("tanji-gateway {}", program_version()));
+    app.set_version_flag("--version", fmt::format("tanji-gateway {}", tanji::program_version()));
     tools::ParserState state;
     tools::Group top(app, state);
     top.examples(
@@ -30,7 +30,7 @@ int main(int argc, char** argv) {
     );
     top.option("--json", &tool.json, "print JSON on stdout");
     top.option("--lang", &tool.language, "language of messages: zh or en").one_of({"zh", "en"});
-    gateway::register_gateway(top);
+    tanji::gateway::register_gateway(top);
     tools::register_manual(top, app);
     try {
         app.parse(argc, argv);
