@@ -266,6 +266,7 @@ describe('links', () => {
     await settle();
     const [{ batch, n: index }] = await metro.sql(`SELECT batch, n FROM rides WHERE link = '${link}'`);
     const complaint = { day: dayText(Date.now()), note: '不是我 <b>"x"</b>', batch, index };
+    assert.equal(refusal(await li.ask(`/links/${link}/dispute`, { day: '2099-01-01' })), '400 fields_invalid');
     const { dispute } = (await li.ask(`/links/${link}/dispute`, complaint)).body;
     assert.deepEqual((await li.ask(`/links/${link}/dispute`, complaint)).body, { dispute });
     const { ride: number, ...told } = await hookOf('metro', 'ride.disputed', link);

@@ -140,10 +140,11 @@ describe('rides', () => {
       [400, ['/rides/1/distance_m', '/rides/1/end', '/rides/2/card', '/rides/2/km']]);
     for (const rides of [[], Array(1001).fill(good), 'none', [7]]) assert.equal((await metro.post('/v1/rides', { rides })).status, 400);
 
-    const body = await report('metro', [ann.trip(300), ann.trip(10, -1), { ...good, start: good.end }, { ...good, region: '北京' }]);
-    assert.deepEqual(body.results, Array(4).fill('invalid'));
+    const body = await report('metro', [ann.trip(300), ann.trip(10, -1), { ...good, start: good.end }, { ...good, region: '北京' }, { ...good, region: '火星' }]);
+    assert.match(body.errors[1].detail, /report it again/);
+    assert.deepEqual(body.results, Array(5).fill('invalid'));
     assert.deepEqual(body.errors.map((error) => [error.pointer, error.code]),
-      ['input_out_of_range', 'in_future', 'time_invalid', 'region_not_covered'].map((code, n) => [`/rides/${n}`, code]));
+      ['input_out_of_range', 'in_future', 'time_invalid', 'region_not_covered', 'region_not_covered'].map((code, n) => [`/rides/${n}`, code]));
     assert.deepEqual(await send(), []);
   });
 

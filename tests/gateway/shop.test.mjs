@@ -42,6 +42,8 @@ describe('shop', () => {
     await until(() => hooksOf(sale).length === 2);
     const told = hooksOf(sale).map(({ type, data }) => [type, data.command, data.points]).sort();
     assert.deepEqual(told, [['refund.created', back.command, 150], ['sale.created', sale.command, 400]]);
+    const counted = Object.keys(await shop.metrics()).join();
+    for (const name of ['sales', 'refunds']) assert.match(counted, new RegExp(`tanji_gateway_today\\{\\w+="${name}"`));
   });
 
   test('a sale may take fewer points than were reserved, and a release returns all', async () => {

@@ -61,8 +61,8 @@ constexpr std::array<DemoGateway, 5> demo_gateways = {{
      .scopes = R"("links", "rides")",
      .part = rides_part,
      .methodology = "metro-shenzhen@1",
-     .terms = "我同意演示地铁将此卡的乘车时间和里程提供给碳账本成员，用于核算减排量、发放积分。"
-              "记录保存至我申请删除为止，我可随时解绑。\n\n"
+     .terms = "我同意演示地铁将此乘车码的乘车时间和里程提供给碳账本成员，用于核算减排量、"
+              "发放积分。记录保存至我申请删除为止，我可随时解绑。\n\n"
               "I agree that Demo metro gives the times and distances of this card's rides to the "
               "ledger's members, to compute CO₂ savings and award points. They are kept until I "
               "have them erased. I can unlink the card at any time.\n"},
@@ -203,6 +203,11 @@ api::ClientRequest passed_on(const api::Request& request) {
     return sent;
 }
 
+// The path has the page's secret name for its card. As a digest, it cannot name any other card.
+std::string demo_card(std::string_view name) {
+    return fmt::format("DEMO{}", read_u64(sha256(name).view().substr(0, 8)));
+}
+
 std::string ticket_request(const std::string& card) {
     JsonWriter out;
     return out.open_object().member("card", card).close_object().take();
@@ -238,7 +243,7 @@ DemoCity::DemoCity(DemoNodes& nodes, std::uint64_t seed) : nodes_(nodes), seed_(
             api::ClientRequest sent;
             sent.target = target;
             sent.fields = {{"Authorization", "Bearer " + key}};
-            sent.body = body(request.path_param("card"));
+            sent.body = body(demo_card(request.path_param("card")));
             return sent;
         };
         routes.push_back(relay_route(pool, "POST", pattern, url("metro"), rewrite));
@@ -360,13 +365,14 @@ std::string DemoCity::banner() const {
         const std::string address = url(gateway.member);
         text += fmt::format("   {} {}", gateway.member, address.substr(address.rfind(':')));
     }
-    return text + fmt::format(
-                      "\n  Shop API   {0}/v1/openapi.json     API key  {1}\n"
-                      "  Sell       curl {0}/v1/redemptions/confirm -H 'Authorization: Bearer {1}' "
-                      "-H 'Idempotency-Key: order-1' --json '{{\"code\":\"PICKUP_CODE\"}}'\n\n",
-                      url("shop"),
-                      api_key("shop")
-                  );
+    return text +
+           fmt::format(
+               "\n  Shop API   {0}/v1/openapi.json     API key  {1}\n"
+               "  Sell       curl {0}/v1/redemptions/confirm -H 'Authorization: Bearer {1}' "
+               "-H \"Idempotency-Key: sale-$(date +%s)\" --json '{{\"code\":\"PICKUP_CODE\"}}'\n\n",
+               url("shop"),
+               api_key("shop")
+           );
 }
 
 void DemoCity::write_facts(JsonWriter& out) const {

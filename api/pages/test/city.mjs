@@ -18,7 +18,7 @@ const { gateways } = alliance.facts;
 // The wallet's long poll never ends, so `look` cannot wait for a quiet network.
 const lookAt = (window, name) => look({ ...window, isQuiet: () => true }, name);
 
-async function earn(window, [open, link, agree, ride], name) {
+async function earn(window, [open, link, agree, ride], consent, name) {
   const { page } = window;
   const button = (title) => page.getByRole('button', { name: title });
   await page.addInitScript(axe);
@@ -26,6 +26,8 @@ async function earn(window, [open, link, agree, ride], name) {
   await settled(window);
   await look(window, `${name}-start`);
   assert.ok(await button(ride).isDisabled());
+  await page.click('.newcomer summary');
+  await page.getByText(/本账户仅供演示|for the demo only/).waitFor();
   let ms = 0;
   const timed = async (steps) => {
     ms -= Date.now();
@@ -37,7 +39,7 @@ async function earn(window, [open, link, agree, ride], name) {
     await button(link).click();
     await button(agree).waitFor();
   });
-  assert.match(await page.locator('dialog').innerText(), /\d{4}[^]*乘车时间和里程[^]*times and distances/);
+  assert.match(await page.locator('dialog').innerText(), consent);
   await lookAt(window, `${name}-consent`);
   await timed(async () => {
     await button(agree).click();
@@ -68,10 +70,16 @@ async function buyCoffee({ page }) {
 const browser = await openBrowser();
 try {
   const phone = await openPages(browser, url, { width: 390, height: 844, isMobile: true, hasTouch: true, locale: 'zh-CN' });
-  await earn(phone, ['开通碳账户', '绑定乘车码', '同意并绑定', '坐一次地铁'], 'phone');
+  await earn(phone, ['开通碳账户', '绑定乘车码', '同意并绑定', '坐一次地铁'], /\d{4}[^a-z]*乘车时间和里程[^a-z]*$/, 'phone');
   await buyCoffee(phone);
   const desktop = await openPages(browser, url, { width: 1440, height: 900, locale: 'en' });
-  await earn(desktop, ['Open an account', 'Link a metro card', 'Agree and link', 'Ride the metro'], 'desktop');
+  await earn(desktop, ['Open an account', 'Link a metro card', 'Agree and link', 'Ride the metro'], /\d{4}\s+I agree.*times and distances/, 'desktop');
+  await desktop.page.getByRole('button', { name: 'Unlink the card' }).click();
+  await desktop.page.getByText('Link a metro card to earn points').waitFor();
+  // The demo's routes do not reach the card whose number is in the path.
+  await desktop.page.route('**/demo/metro/*/ticket', (route) => route.continue({ url: `${url}/demo/metro/6880012345/ticket` }));
+  await desktop.page.getByRole('button', { name: 'Link a metro card' }).click();
+  assert.match(await desktop.page.locator('dialog h2').innerText(), /ending in (?!2345)\d{4}/);
   assert.deepEqual([...phone.faults, ...desktop.faults], []);
   assert.equal((await fetch(`${url}/gateways/wallet/metrics`)).status, 404);
   assert.equal((await fetch(`${url}/gateways/wallet/v1/me`)).status, 401);

@@ -66,7 +66,7 @@ try {
     ['#/batches', /not public/, /不单独公布/],
     [`#/batches/${untouched.id}`, /people saved/, /人少排了/],
     [`#/batches/${small.batch}`, /verified and credited[^]*only together with other batches/, /已核查并入账[^]*不单独公布/],
-    [`#/batches/${old.id}`, /correction replaced 1 [^]*What counts now\s+not public/, /替换了 1[^]*现在算数\s+不单独公布/],
+    [`#/batches/${old.id}`, /correction replaced 1 [^]*What counts now\s+not public/, /替换了 1[^]*当前有效\s+不单独公布/],
     [`#/batches/${correction.batch}`, /They correct records/, /它们更正这一批/],
     [`#/batches/${whole.id}`, /All of it was taken back[^]*−[1-9]/, /后来全部收回[^]*−[1-9]/],
     [`#/leaf/${correction.leaf}`, /Records replaced\s+1/, /替换的记录\s+1/],

@@ -226,6 +226,9 @@ Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
     const Row link = link_in_path(gateway, user, call);
     FieldReader in = call.fields();
     const Dispute told = read_dispute(in);
+    if (told.day > to_text(civil_from_day(today()))) {
+        in.error("day", tr("must not be in the future"));
+    }
     in.finish();
     Json message = json_object(
         {{"link", link.text("id")},

@@ -1,5 +1,6 @@
 #include "tools/tanji_gateway/rides/intake.h"
 
+#include "tools/import/names.h"
 #include "tools/import/zone.h"
 #include "tools/tanji/terminal/format.h"
 #include "tools/tanji_gateway/links/links.h"
@@ -265,8 +266,20 @@ std::string_view RideIntake::want(const Reported& ride, const Row& link, const S
     if (stored != nullptr && stored->is_cancelled && !ride.reinstates) {
         return "known";
     }
+    // In a file, a place that is no region, such as a station, counts for the default region.
+    const std::string& region = ride.row.region;
+    if (from_ == From::request && !region.empty() && !tools::find_region(region, import_.region)) {
+        const Message detail = tr("{} does not lie in {}", region, import_.region);
+        rejected_ = tools::RejectedRow{ride.row.line, "region_not_covered", detail};
+        return "invalid";
+    }
     auto made = maker_.make(ride.row);
     if (auto* const rejected = std::get_if<tools::RejectedRow>(&made)) {
+        if (rejected->reason == "in_future") {
+            rejected->detail =
+                tr("it has not ended yet: report it again after that, or correct the date or the "
+                   "time zone");
+        }
         rejected_ = std::move(*rejected);
         return "invalid";
     }

@@ -17,7 +17,7 @@ namespace {
 
 using tools::json_amount;
 
-// The log entry of the last sale that a webhook was queued for.
+// The log entry of the last sale that was counted.
 constexpr std::string_view sales_mark = "sales";
 constexpr std::size_t sale_reason_bytes = 64;
 constexpr std::size_t sale_invoice_bytes = 40;
@@ -211,28 +211,23 @@ Json reserve_at_counter(Gateway& gateway, const Call& call) {
         });
 }
 
-bool wants_sales(Gateway& gateway) {
-    return gateway.outbox().wants("sale.created") || gateway.outbox().wants("refund.created");
-}
-
-// Webhooks begin with the first start that wants them, and then also cover downtime.
+// Counters and webhooks begin with the first start, and then also cover downtime.
 void begin_sales(Gateway& gateway) {
     const std::uint64_t size = number_of(gateway.node().read("/v1/ledger"), "size");
     gateway.db().transaction([&] {
         gateway.db().lock(sales_mark);
-        if (!wants_sales(gateway)) {
-            gateway.mark(sales_mark, "");
-        } else if (gateway.marked(sales_mark).value_or("").empty()) {
+        if (gateway.marked(sales_mark).value_or("").empty()) {
             gateway.mark(sales_mark, std::to_string(size - 1));
         }
     });
 }
 
-void queue_sale_webhook(Gateway& gateway, const JsonValue& sale) {
+void announce_sale(Gateway& gateway, const JsonValue& sale) {
     const std::string kind = sale.text_in("kind");
     if (kind != "sale" && kind != "refund") {
         return;
     }
+    gateway.count(kind == "sale" ? "sales" : "refunds");
     Json data = logged_as(sale).add("points", amount_of(sale, "points"));
     for (const std::string_view name : {"redemption", "offer", "quantity", "invoice"}) {
         data.add(name, member_of(sale, name));
@@ -257,7 +252,7 @@ void follow_sales(Gateway& gateway) {
         if (!sales.empty()) {
             gateway.db().transaction([&] {
                 for (const JsonValue& sale : sales) {
-                    queue_sale_webhook(gateway, sale);
+                    announce_sale(gateway, sale);
                 }
                 gateway.mark(sales_mark, std::to_string(number_of(sales.back(), "leaf_index")));
             });

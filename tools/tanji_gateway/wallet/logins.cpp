@@ -427,7 +427,10 @@ void add_logins(Gateway& gateway, FieldReader& in) {
         ways.names.emplace_back("demo");
         gateway.on_start([&gateway] {
             if (!gateway.node().ledger().demo) {
-                tools::fail("wallet.login.demo is only allowed on a demo ledger");
+                tools::fail(
+                    "wallet.login.demo is only allowed on a demo ledger, while `tanjid demo` runs "
+                    "it. With `tanjid start`, remove this setting"
+                );
             }
         });
     }

@@ -123,7 +123,7 @@ export function Sum({ proof, whole, ...shown }: Shown & { proof: Proof; whole: S
       <//>
       ${signed.revocations.length > 0 && html`<${Corrections} ...${shown} whole=${whole} />`}`}
     <li class="total">
-      <h2>${say('现在算数', 'What counts now')}</h2>
+      <h2>${say('当前有效', 'What counts now')}</h2>
       <b class="amount" data-fact data-mark=${counts}>${publicMass(gramsLeft(batch))}</b>
       <div>
         ${batch.corrections && isIssued && html`<p>${say(`${countOf(batch.methodology, batch.corrections.live)}。`, `${countOf(batch.methodology, batch.corrections.live)}.`)}</p>`}

@@ -2,7 +2,8 @@
 // The gateways are real. Only the metro's app is pretended, by the demo's routes below demo/metro/.
 import { toHex } from '../../../js/src/bytes.js';
 import { type Refusal, connect } from '../../../js/src/client.js';
-import { type Gateway, openGateway } from '../../../js/src/gateway.js';
+import { type About, type Gateway, openGateway } from '../../../js/src/gateway.js';
+import { sha256Hex } from '../../../js/src/hash.js';
 import type { Wallet } from '../../../js/src/wallet.js';
 import { nodeAddress } from '../node.js';
 import { Problems } from '../parts/marks.js';
@@ -10,12 +11,13 @@ import { useQuestion } from '../parts/question.js';
 import { to } from '../route.js';
 import { count, say } from '../text.js';
 import { type View, html, useAnswer, useEffect, useLast, useState } from '../view.js';
-import { begin, keep, request, walletNow } from '../wallet/session.js';
+import { begin, keep, ownKeyFile, request, walletNow } from '../wallet/session.js';
 import { told, useWork } from '../wallet/work.js';
 
 interface Person {
   wallet: Wallet;
-  isLinked: boolean;
+  /** The ID of the metro's live link. */
+  link: string | undefined;
   points: number;
 }
 
@@ -38,9 +40,9 @@ async function personNow(address: string): Promise<{ person: Person | null }> {
     if (refusal.code !== 'account_unknown') throw refusal;
     return { links: [] };
   });
-  const isLinked = links.some(({ provider, ended }) => provider === 'metro' && !ended);
+  const link = links.find(({ provider, ended }) => provider === 'metro' && !ended)?.id;
   const points = Number(home.points.find(({ programme }) => programme === 'green-points')?.available ?? 0);
-  return { person: { wallet, isLinked, points } };
+  return { person: { wallet, link, points } };
 }
 
 async function signUp(address: string): Promise<void> {
@@ -50,19 +52,38 @@ async function signUp(address: string): Promise<void> {
   await gateway.signUp({ policy: policy.digest, over_14: true });
 }
 
-/** The card's number follows from the account, so that nothing else is stored. Never retried: each call is a ride. */
-function askMetroApp<Reply>(wallet: Wallet, action: 'ticket' | 'ride'): Promise<Reply> {
-  const path = `demo/metro/68${parseInt(wallet.account().slice(0, 10), 16)}/${action}`;
+/** The card's name follows from the private key, so it is unguessable and needs no storage. Never retried: each call is a ride. */
+function askMetroApp<Reply>(action: 'ticket' | 'ride'): Promise<Reply> {
+  const path = `demo/metro/${sha256Hex(`demo card\n${ownKeyFile()}`)}/${action}`;
   return connect([nodeAddress()], request, 0).call(path, { 'Content-Type': 'application/json' }, '{}');
+}
+
+/** The demo's terms have a Chinese and an English paragraph. */
+function inOwnLanguage(terms: string): string {
+  const [zh = '', en, ...more] = terms.trim().split('\n\n');
+  return en && !more.length ? say(zh, en) : terms.trim();
+}
+
+function Policy({ address }: { address: string }): View {
+  const gateway = connect([new URL(address, nodeAddress()).href], request, 0);
+  const { value, problem } = useAnswer('policy', () => told(gateway.call<About>('/v1/gateway', {})));
+  return html`<details>
+    <summary>${say('开通即表示已满 14 周岁，并同意隐私政策', 'By opening an account, you confirm that you are 14 or older and accept the privacy policy')}</summary>
+    ${problem ? html`<${Problems} problem=${problem} />` : html`<p>${inOwnLanguage(value?.policy.text ?? '')}</p>`}
+  </details>`;
 }
 
 function Status({ person, isRiding }: { person: Person | null; isRiding: boolean }): View {
   if (!person) return say('一分钟体验碳普惠。这是演示账户，密钥保存在本浏览器。', 'Try it in a minute. The key of your demo account stays in this browser.');
-  if (!person.isLinked) return say('碳账户已开通。绑定乘车码后，坐地铁就有积分。', 'Your account is open. Link a metro card to earn points.');
-  if (isRiding) return say('已乘车 12 公里，正在报送和核证…', 'You rode 12 km. The ride is being reported and verified…');
+  if (!person.link) return say('碳账户已开通。绑定乘车码后，坐地铁就有积分。', 'Your account is open. Link a metro card to earn points.');
+  if (isRiding) return say('已乘车 12 公里，正在报送和核查…', 'You rode 12 km. The ride is being reported and verified…');
   if (!person.points) return say('乘车码已绑定，去坐一趟吧。', 'The card is linked. Now take a ride.');
   return html`${say('您有 ', 'You have ')}<b data-points>${count(person.points)}</b>${say(' 绿色积分。', ' green points. ')}
-    <a href=${to('wallet')}>${say('去换杯咖啡', 'Get a coffee')}</a>`;
+    <a href=${to('wallet')}>${say('去换杯咖啡', 'Get a coffee')}</a><br />
+    <small>${say(
+      '减排量的 2% 计入修正储备，用于日后更正，因此钱包里的克数略少。积分不受影响。',
+      'The wallet shows 2% fewer grams than a ride saves: they go to a reserve for later corrections. Points are not reduced.',
+    )}</small>`;
 }
 
 export function Newcomer({ address }: { address: string }): View {
@@ -78,17 +99,23 @@ export function Newcomer({ address }: { address: string }): View {
 
   async function link({ wallet }: Person): Promise<void> {
     const gateway = gatewayOf(wallet, address);
-    const terms = await gateway.preview((await askMetroApp<{ ticket: string }>(wallet, 'ticket')).ticket);
+    const terms = await gateway.preview((await askMetroApp<{ ticket: string }>('ticket')).ticket);
     ask({
       title: say(`演示地铁 App：绑定尾号 ${terms.hint} 的乘车码`, `Demo metro app: link the card ending in ${terms.hint}`),
-      text: terms.text.trim(),
+      text: inOwnLanguage(terms.text),
       button: say('同意并绑定', 'Agree and link'),
       act: () => told(gateway.consent(terms)).then(refresh).then(() => ''),
     });
   }
 
-  async function ride({ wallet, points }: Person): Promise<void> {
-    const { results } = await askMetroApp<{ results: string[] }>(wallet, 'ride');
+  async function unlink(wallet: Wallet, id: string): Promise<void> {
+    await gatewayOf(wallet, address).unlink(id);
+    setPointsAtRide(null);
+    refresh();
+  }
+
+  async function ride({ points }: Person): Promise<void> {
+    const { results } = await askMetroApp<{ results: string[] }>('ride');
     if (results[0] !== 'accepted') throw new Error(say(`这次乘车未计入：${results[0]}`, `The ride does not count: ${results[0]}`));
     setPointsAtRide(points);
   }
@@ -98,7 +125,8 @@ export function Newcomer({ address }: { address: string }): View {
     [say('绑定乘车码', 'Link a metro card'), async () => person && link(person)],
     [say('坐一次地铁', 'Ride the metro'), async () => person && ride(person)],
   ];
-  const next = !person ? 0 : person.isLinked ? 2 : 1;
+  const next = !person ? 0 : person.link ? 2 : 1;
+  const linkId = person?.link;
   return html`<section class="newcomer" aria-label=${say('亲自体验', 'Try it yourself')}>
     <ol>
       ${steps.map(
@@ -110,6 +138,8 @@ export function Newcomer({ address }: { address: string }): View {
       )}
     </ol>
     <p role="status"><${Status} person=${person} isRiding=${person?.points === pointsAtRide} /></p>
+    ${!person && html`<${Policy} address=${address} />`}
+    ${linkId && html`<button class="plain" disabled=${isBusy} onClick=${() => run(() => unlink(person.wallet, linkId))}>${say('解绑乘车码', 'Unlink the card')}</button>`}
     ${problem && html`<${Problems} problem=${problem} />`}${fault}${asked}
   </section>`;
 }

@@ -12,7 +12,7 @@ const names: { [kind: string]: [string, string] } = {
   path: ['从条目到已签名根哈希的路径', 'The path from the entry to the signed root'],
   leaf: ['条目本身', 'The entry itself'],
   part: ['附带的部分', 'An attached part'],
-  pair: ['核证属于这一批次', 'The verdict belongs to this batch'],
+  pair: ['核查结论属于这一批次', 'The verdict belongs to this batch'],
   figure: ['文件里的数字', 'A figure in the file'],
   document: ['文件里的文档', 'A document in the file'],
   revocation: ['没有被撤销', 'It was not revoked'],

@@ -1,4 +1,4 @@
-import{$ as L,$a as W,$b as rt,A,Aa as Le,Ab as N,B as Q,Ba as R,C as Te,E as B,Fa as G,Ga as He,J,Lb as ee,M as m,Mb as Ke,Nb as Qe,Ob as ue,Qb as Ze,Rb as j,S as Ne,Sb as F,T as I,Tb as Xe,U as V,Ua as Ue,Ub as te,V as me,Va as E,Vb as Ye,Wa as Ge,Wb as et,X as T,Xa as Ee,Xb as ne,Ya as We,Yb as tt,Zb as nt,_a as De,_b as st,ac as ot,b as ie,ba as H,bb as de,c as ae,ca as je,e as xe,ea as Me,ec as it,f as Se,fa as Ve,fb as ze,fc as at,g as Ae,ga as w,ha as Re,hc as ct,ia as Fe,ja as _e,jc as pe,l as z,la as Z,lc as mt,ma as Be,mc as lt,o as q,oa as X,p as K,q as Ce,qa as Je,rb as qe,s as y,t as Oe,ta as Ie,u as ce,ub as C,va as U,w as r,wa as le,x as Pe,xa as Y,yb as O,z as _}from"./part-Z5XWE7H3.js";import{d as f}from"./part-RW36OBEU.js";f();f();function dt({filters:e,query:t}){let n=e.flatMap(({name:o,options:i})=>i.filter(([a])=>t.get(o)===a)),s=n.map(([,o])=>o).join(r("，",", "));return m`<details class="opens choose" open=${n.length>0}>
+import{$ as L,$a as W,$b as rt,A,Aa as Le,Ab as N,B as Q,Ba as R,C as Te,E as B,Fa as G,Ga as He,J,Lb as ee,M as m,Mb as Ke,Nb as Qe,Ob as ue,Qb as Ze,Rb as j,S as Ne,Sb as F,T as I,Tb as Xe,U as V,Ua as Ue,Ub as te,V as me,Va as E,Vb as Ye,Wa as Ge,Wb as et,X as T,Xa as Ee,Xb as ne,Ya as We,Yb as tt,Zb as nt,_a as De,_b as st,ac as ot,b as ie,ba as H,bb as de,c as ae,ca as je,e as xe,ea as Me,ec as it,f as Se,fa as Ve,fb as ze,fc as at,g as Ae,ga as w,ha as Re,hc as ct,ia as Fe,ja as _e,jc as pe,l as z,la as Z,lc as mt,ma as Be,mc as lt,o as q,oa as X,p as K,q as Ce,qa as Je,rb as qe,s as y,t as Oe,ta as Ie,u as ce,ub as C,va as U,w as r,wa as le,x as Pe,xa as Y,yb as O,z as _}from"./part-PZBQBQUI.js";import{d as f}from"./part-RW36OBEU.js";f();f();function dt({filters:e,query:t}){let n=e.flatMap(({name:o,options:i})=>i.filter(([a])=>t.get(o)===a)),s=n.map(([,o])=>o).join(r("，",", "));return m`<details class="opens choose" open=${n.length>0}>
     <summary>${s?r(`只看：${s}`,`Only: ${s}`):r("筛选","Show only some")}</summary>
     <div class="filters">
       ${e.map(({name:o,title:i,options:a})=>m`<label>
@@ -47,7 +47,7 @@ import{$ as L,$a as W,$b as rt,A,Aa as Le,Ab as N,B as Q,Ba as R,C as Te,E as B,
       <//>
       ${o.revocations.length>0&&m`<${Ut} ...${n} whole=${t} />`}`}
     <li class="total">
-      <h2>${r("现在算数","What counts now")}</h2>
+      <h2>${r("当前有效","What counts now")}</h2>
       <b class="amount" data-fact data-mark=${u}>${st(j(s))}</b>
       <div>
         ${s.corrections&&c&&m`<p>${r(`${N(s.methodology,s.corrections.live)}。`,`${N(s.methodology,s.corrections.live)}.`)}</p>`}

@@ -1,4 +1,4 @@
-import{B as A,Bb as P,Cb as st,E as N,F as v,Ha as X,M as g,N as F,O as J,S as z,Y as H,ba as K,ea as D,h as L,ia as _,ib as Y,k as C,ka as G,l as I,mc as et,nb as Z,ob as tt,p as S,pb as b,q as $,qa as R,ra as W,t as V,tb as M,ua as q,ub as nt,va as Q,w as u,wa as O,xa as U,ya as x}from"./part-Z5XWE7H3.js";import{d as h}from"./part-RW36OBEU.js";h();function At(){let{value:n}=X(),e=M(n?.genesis.members.map(({region:o})=>o)??[]),t=e&&e!=="CN"?nt(e):"";return g`<div>
+import{B as A,Bb as P,Cb as st,E as N,F as v,Ha as X,M as g,N as F,O as J,S as z,Y as H,ba as K,ea as D,h as L,ia as _,ib as Y,k as C,ka as G,l as I,mc as et,nb as Z,ob as tt,p as S,pb as b,q as $,qa as R,ra as W,t as V,tb as M,ua as q,ub as nt,va as Q,w as u,wa as O,xa as U,ya as x}from"./part-PZBQBQUI.js";import{d as h}from"./part-RW36OBEU.js";h();function At(){let{value:n}=X(),e=M(n?.genesis.members.map(({region:o})=>o)??[]),t=e&&e!=="CN"?nt(e):"";return g`<div>
     <h1 class="finding">
       <span>${u(`${t}${t&&"的"}碳账本开张了，`,`${t?`${t} has`:"This is"} a new ledger for CO₂.`)}</span>${" "}
       <span>${u("第一盏灯还没有亮。","Its first lamp is still dark.")}</span>
