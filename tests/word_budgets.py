@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 61_385
+total = 61_525
 budgets = {
     # Everyone
     "README.md": 600,
@@ -33,11 +33,11 @@ budgets = {
     "docs/auditing.md": 1_765,
     "docs/neutral.md": 690,
     # Gateways
-    "docs/gateway.md": 1_030,
-    "docs/gateway/provider.md": 820,
-    "docs/gateway/shop.md": 610,
+    "docs/gateway.md": 1_100,
+    "docs/gateway/provider.md": 860,
+    "docs/gateway/shop.md": 630,
     "docs/gateway/verifier.md": 620,
-    "docs/gateway/wallet.md": 770,
+    "docs/gateway/wallet.md": 780,
     # Governing members
     "docs/founding.md": 1_050,
     "docs/operating/governance.md": 1_160,
