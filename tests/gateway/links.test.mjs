@@ -297,7 +297,7 @@ describe('links', () => {
     const fromBike = { key: bike.key, from: 'bike', to: 'wallet' };
     assert.equal((await tell(wallet, peerMessage('end', end, fromBike))).status, 200);
     const listed = (await tell(wallet, peerMessage('endings', { at: 'operator' }, fromBike))).body.data;
-    const own = (await wallet.sql("SELECT id FROM user_links WHERE peer = 'bike' AND changed IS NOT NULL")).map(({ id }) => id);
+    const own = (await wallet.sql("SELECT id FROM user_links WHERE peer = 'bike' AND (ended IS NOT NULL OR erased IS NOT NULL)")).map(({ id }) => id);
     assert.deepEqual(listed.map((each) => each.link).sort(), own.sort());
     await metro.restart({ peers: { shop: shop.url } });
     const fromShop = (verb, body) => tell(metro, peerMessage(verb, body, { key: shop.key, from: 'shop' }));
@@ -369,6 +369,47 @@ describe('links', () => {
     await city.advance(2);
     assert.deepEqual(await results(ride(eraser.cards.metro, 3000)), ['accepted'], 'an erasure keeps the link');
     await metro.ok('/v1/links/end', { card: eraser.cards.metro });
+  });
+
+  for (const [restored, other] of [[wallet, metro], [metro, wallet]]) {
+    test(`a link that the restored ${restored.member} lacks ends at its peer, and older links stay`, async () => {
+      await li.link('metro');
+      const backup = await restored.backup();
+      await wang.link('metro');
+      const link = wang.links.metro;
+      await restored.restore(backup);
+      assert.equal(await reasonAt(other, link), 'lost');
+      const { reason, account } = await hookOf(other.member, 'link.ended', link);
+      assert.deepEqual([reason, account], ['lost', other === wallet ? wang.account : undefined]);
+      for (const each of [wallet, metro]) assert.ok((await each.metrics())['tanji_gateway_alarms_today{alarm="links_lost"}'] > 0);
+      assert.deepEqual(await results(ride(li.cards.metro, 3000), ride(wang.cards.metro, 3000)), ['accepted', 'not_linked']);
+      assert.equal((await wang.link('metro', wang.cards.metro)).status, 200);
+    });
+  }
+
+  test('comparing links ends none that is in the making, and none for a database that is newer', async () => {
+    const compare = async () => {
+      for (const each of [metro, wallet]) assert.deepEqual(await each.runJobs('endings'), []);
+    };
+    metro.front.intercept = async (asked, forward) => {
+      if (verbOf(asked) !== 'link') return forward();
+      metro.front.intercept = null;
+      const answer = await forward();
+      await compare();
+      return answer;
+    };
+    assert.equal((await li.link('metro')).status, 200);
+    const link = li.links.metro;
+    await compare();
+
+    const backup = await wallet.backup();
+    await city.advance(2);
+    await wallet.loseDatabase();
+    await compare();
+    const metrics = await wallet.metrics();
+    await wallet.restore(backup);
+    assert.ok(metrics['tanji_gateway_alarms_today{alarm="links_lost"}'] > 0);
+    assert.deepEqual([(await stored(link)).ended, (await stored(link, wallet)).ended], [null, null]);
   });
 
   test('a restored operator learns the endings of 30 days in pages, and ended links are deleted after three years', async () => {

@@ -73,6 +73,40 @@ describe('operation', () => {
     assert.match(await gateway('man'), /^\.TH TANJI-GATEWAY 1 [^]*doc\/tanjid\/docs/);
   });
 
+  test('only init --reserve lets a counter spend, a new key keeps that, and check names what is not ready', async () => {
+    const cwd = `${city.folder}/${fresh()}`;
+    const edit = (from, to) => fs.writeFileSync(`${cwd}/gateway.toml`, fs.readFileSync(`${cwd}/gateway.toml`, 'utf8').replace(from, to));
+    async function typesOf(name, options = '') {
+      await gateway(`init --member metro --out ${cwd} --key ${name}.key ${options}`.trim());
+      return JSON.parse(fs.readFileSync(`${cwd}/${name}.request.json`, 'utf8')).key.types;
+    }
+    const add = (name) => city.tanji(`key add ${cwd}/${name}.request.json`, { by: 'metro' });
+    assert.match(await gateway(`init --member metro --part rides --reserve --out ${cwd}`, { status: 2 }), /needs the part wallet/);
+    const least = await typesOf('gateway', '--part wallet');
+    assert.deepEqual(least, ['account.freeze', 'account.open', 'account.recover']);
+    await add('gateway');
+    fs.appendFileSync(`${cwd}/gateway.toml`, (await gateway('api-key till --scope reserve')).replace(/^the API key.*$/m, ''));
+    assert.match(await gateway('check', { cwd, status: 2 }), /API key till has the scope reserve.*init --reserve/);
+
+    assert.deepEqual(await typesOf('second', '--reserve'), [...least, 'redemption.reserve']);
+    await add('second');
+    edit('"gateway.key"', '"second.key"');
+    assert.deepEqual(await typesOf('third'), [...least, 'redemption.reserve']);
+    const warned = await gateway('check', { cwd });
+    for (const cause of [/until `peers` names/, /privacy-policy.txt is still the draft/, /not ready for users/]) assert.match(warned, cause);
+
+    fs.writeFileSync(`${cwd}/privacy-policy.txt`, 'Our policy\n');
+    edit(/^# peers .*/m, `peers = { bkie = "${metro.url}" }`);
+    assert.match(await gateway('check', { cwd, status: 2 }), /peers: the ledger has no member bkie/);
+    edit('bkie', 'bike');
+    assert.match(await gateway('check', { cwd }), /ready to run/);
+
+    await typesOf('third', '--part rides');
+    await metro.restart({ peers: undefined, rides: { terms: `${cwd}/consent.txt` } });
+    assert.match(metro.log(), /warning: no card can be linked.*\n.*consent.txt is still the draft/);
+    for (const name of ['gateway', 'second']) await city.tanji(`key revoke ${cwd}/${name}.key --reason retired`, { by: 'metro' });
+  });
+
   test('one refusal names every wrong setting, and quotes no value', async () => {
     const secret = fresh();
     const output = await refuses(shop, {

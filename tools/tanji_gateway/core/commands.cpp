@@ -38,13 +38,19 @@ struct InitOptions {
     std::string out = ".";
     std::string key = "gateway.key";
     std::vector<std::string> parts;
+    bool reserves = false;
 };
 
-std::vector<Part> parts_for(const InitOptions& options, const JsonValue& member) {
+// `present` is the folder's settings, or null if it has none.
+std::vector<Part> parts_for(
+    const InitOptions& options, const JsonValue& member, const JsonValue& present
+) {
     std::vector<Part> parts = all_parts();
     std::erase_if(parts, [&](const Part& part) {
-        return !has_role(member, part.role) ||
-               (!options.parts.empty() && !contains(options.parts, part.name));
+        const bool is_wanted = options.parts.empty()
+                                   ? present.is_null() || present.find(part.name) != nullptr
+                                   : contains(options.parts, part.name);
+        return !is_wanted || !has_role(member, part.role);
     });
     if (parts.empty() || parts.size() < options.parts.size()) {
         tools::fail(
@@ -54,7 +60,22 @@ std::vector<Part> parts_for(const InitOptions& options, const JsonValue& member)
                options.member)
         );
     }
+    if (options.reserves && std::ranges::count(parts, "wallet", &Part::name) == 0) {
+        tools::fail(tools::Exit::usage, tr("--reserve needs the part wallet"));
+    }
     return parts;
+}
+
+// What a key may sign. Nothing if the file is gone, or the ledger does not know the key.
+std::vector<std::string> types_of_key(tools::Remote& remote, const std::filesystem::path& file) {
+    if (!is_regular_file(file)) {
+        return {};
+    }
+    const auto row = remote.try_json("/v1/keys/" + tools::load_key(file).id().hex());
+    if (!row && row.error().exit == tools::Exit::not_found) {
+        return {};
+    }
+    return words_of(tools::unwrap(row), "types");
 }
 
 void init_gateway(tools::CliContext& tool, const InitOptions& options) {
@@ -67,8 +88,12 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
             tr("the gateway needs rules 4, but the ledger has rules {}", facts.rules)
         );
     }
-    const std::vector<Part> parts = parts_for(options, tools::fetch_member(remote, options.member));
     const std::filesystem::path folder = options.out;
+    const std::filesystem::path file = folder / "gateway.toml";
+    const JsonValue present =
+        exists(file) ? settings_from_toml(tools::read_file(file, 1024 * 1024), file) : JsonValue();
+    const std::vector<Part> parts =
+        parts_for(options, tools::fetch_member(remote, options.member), present);
     const auto write_new = [&](const std::string& name, std::string_view content) {
         if (!exists(folder / name)) {
             tools::save_file(folder / name, content, true);
@@ -86,7 +111,11 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
         fmt::arg("key", Json(options.key).text()),
         fmt::arg("webhook", to_base64(random_bytes(32)))
     );
-    std::set<std::string> types;
+    const std::vector<std::string> kept = types_of_key(remote, folder / present.text_in("key"));
+    std::set<std::string> types(kept.begin(), kept.end());
+    if (options.reserves) {
+        types.insert("redemption.reserve");
+    }
     for (const Part& part : parts) {
         settings += fmt::format("\n{}", part.example);
         types.insert(part.command_types.begin(), part.command_types.end());
@@ -99,9 +128,7 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
          at = settings.find(placeholder)) {
         settings.replace(at, placeholder.size(), options.member);
     }
-    if (!exists(
-            folder / "gateway.toml"
-        )) {  // otherwise a new secret would hide the loss of the old one
+    if (present.is_null()) {  // otherwise a new secret would hide the loss of the old one
         write_new("gateway.secret", to_hex(random_bytes(32)) + "\n");
         write_new("token.secret", to_hex(random_bytes(32)) + "\n");
     }
@@ -224,6 +251,9 @@ void register_gateway(tools::Group& top) {
             "only this part, not all that the member's roles allow; can be repeated"
     )
         .one_of({"wallet", "rides", "verdicts", "shop"});
+    init.option(
+        "--reserve", &options.reserves, "the key may also spend the points of a counter's users"
+    );
 
     register_api_key(top);
 
@@ -232,8 +262,15 @@ void register_gateway(tools::Group& top) {
     with_gateway(
         check.examples("tanji-gateway check -c gateway.toml"),
         [](tools::CliContext& tool, Gateway& gateway) {
-            gateway.start();
-            tool.print(tr("the gateway of {} is ready to run", gateway.member()));
+            const std::vector<Message> warnings = gateway.start();
+            for (const Message& warning : warnings) {
+                tool.log_info(warning);
+            }
+            tool.print(
+                warnings.empty() ? tr("the gateway of {} is ready to run", gateway.member())
+                                 : tr("the gateway of {} can start, but is not ready for users",
+                                      gateway.member())
+            );
         }
     );
 
@@ -251,7 +288,9 @@ void register_gateway(tools::Group& top) {
                 }
                 std::this_thread::sleep_for(std::chrono::milliseconds(250));
             }
-            gateway.start();
+            for (const Message& warning : gateway.start()) {
+                log(warning.english);
+            }
             gateway.serve();
         }
     );

@@ -91,13 +91,29 @@ std::string Call::parameter(std::string_view name) const {
 
 Gateway::~Gateway() = default;
 
-void Gateway::start() {
+std::vector<Message> Gateway::start() {
     node_->connect();
     tools::Remote remote(node_->tool());
     const JsonValue own = tools::fetch_member(remote, member());
     for (const Part& part : core_->parts) {
         if (!part.role.empty() && has(part.name)) {
             check_part(part, *node_, own);
+        }
+    }
+    for (const auto& [digest, key] : core_->api_keys) {
+        if (has("wallet") && contains(key.scopes, "reserve") &&
+            !node_->may_sign("redemption.reserve")) {
+            tools::fail(
+                tools::Exit::usage,
+                tr("the API key {} has the scope reserve, but the gateway's key may not sign "
+                   "redemption.reserve: tanji-gateway init --reserve --key FILE makes one that may",
+                   key.name)
+            );
+        }
+    }
+    for (const std::string& peer : outbox_->peers()) {
+        if (!is_slug(peer) || node_->get("/v1/members/" + peer).status == 404) {
+            tools::fail(tools::Exit::usage, tr("peers: the ledger has no member {}", peer));
         }
     }
     db_->upgrade("core", core_schema());
@@ -122,6 +138,11 @@ void Gateway::start() {
     for (const auto& check : core_->start_checks) {
         check();
     }
+    return core_->warnings;
+}
+
+void Gateway::warn(const Message& flaw) {
+    core_->warnings.push_back(Message("warning: ", "警告：") + flaw);
 }
 
 void Gateway::allow_origins(const std::vector<std::string>& origins) {

@@ -137,6 +137,8 @@ public:
     void on_peer(std::string verb, std::string role, PeerHandler handler);
     // Runs before the first request, with node and database. It stops the start by tools::fail().
     void on_start(std::function<void()> check);
+    // Names a flaw of the set-up that does not stop the start. REQUIRES: inside on_start().
+    void warn(const Message& flaw);
     // A part's jobs run one at a time across all instances, in the order of these calls. One that
     // throws raises an alarm and runs again later.
     void every_round(std::string name, std::function<void()> job);
@@ -184,7 +186,8 @@ public:
     // --- For the program ---
 
     // Checks key, roles and rules at a node, upgrades the database and runs on_start().
-    void start();
+    // Returns the warnings.
+    std::vector<Message> start();
     // Answers requests and runs jobs until SIGTERM or SIGINT.
     void serve();
     // Runs all jobs once, or only those named, and sends what is due. Returns those that failed.

@@ -47,6 +47,7 @@ struct Gateway::Core {
     std::vector<Endpoint> endpoints;
     std::map<std::string, std::pair<std::string, PeerHandler>> peer_handlers;  // with their roles
     std::vector<std::function<void()>> start_checks;
+    std::vector<Message> warnings;
     std::vector<Job> jobs;
     std::map<std::string, std::function<std::int64_t()>> gauges;
     std::map<std::string, std::function<Json()>> descriptions;

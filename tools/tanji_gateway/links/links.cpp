@@ -78,7 +78,37 @@ void take_ending(Gateway& gateway, const std::string& peer, const JsonValue& end
     }
 }
 
-// One page of a side's recent endings and erasures, for the peer that they concern.
+void alarm_lost_links(Gateway& gateway, const std::string& peer) {
+    gateway.alarm(
+        "links_lost",
+        peer,
+        tr("this gateway or that of {} has lost links, as after restoring a backup: their users "
+           "must link again",
+           peer)
+    );
+}
+
+// Has the peer end a live link that this side lacks. No link in the making is affected: an operator
+// stores its row before the provider does, and lists it only after the provider's answer.
+void end_if_lost(Gateway& gateway, LinkSide side, const std::string& peer, const JsonValue& live) {
+    FieldReader in(live);
+    const std::string id = in.hex("link", link_id_digits);
+    const TimeS changed = in.integer("changed", 0, time_s_max);
+    in.finish();
+    if (gateway.db().one(in_table(side, "SELECT id FROM {0} WHERE id = $1"), {id})) {
+        return;
+    }
+    alarm_lost_links(gateway, peer);
+    if (changed >= gateway.since()) {  // a start with an empty database, by mistake, ends nothing
+        const std::string message = fmt::format("lost {} {}", peer, id);
+        gateway.outbox().forget(message);  // an earlier one that did not arrive
+        gateway.outbox().tell_peer(
+            message, peer, "end", json_object({{"link", id}, {"reason", "lost"}})
+        );
+    }
+}
+
+// One page of a side's recent endings, erasures and live links, for the peer that they concern.
 Json list_endings(Gateway& gateway, const PeerCall& call) {
     FieldReader in(call.message);
     const bool is_provider = in.word("at", {"provider", "operator"}) == "provider";
@@ -89,32 +119,48 @@ Json list_endings(Gateway& gateway, const PeerCall& call) {
     const auto rows = gateway.db().all(
         in_table(
             is_provider ? LinkSide::provider : LinkSide::wallet,
-            "SELECT id, reason, erased, changed FROM {0} WHERE peer = $1 "
+            "SELECT id, since, reason, erased, changed FROM {0} WHERE peer = $1 "
             "AND (changed, id) > ($2, $3) ORDER BY changed, id LIMIT $4"
         ),
         {call.from, changed, id, endings_per_page}
     );
-    const auto ending = [](const Row& row) {
-        return json_object(
-            {{"link", row.text("id")},
-             {"reason", or_null(row.text("reason"))},
-             {"erased", row.integer("erased")}}
-        );
-    };
+    std::vector<Json> endings;
+    std::vector<Json> live;
+    for (const Row& row : rows) {
+        if (!row.is_null("reason") || !row.is_null("erased")) {
+            endings.push_back(json_object(
+                {{"link", row.text("id")},
+                 {"reason", or_null(row.text("reason"))},
+                 {"erased", row.integer("erased")}}
+            ));
+        }
+        if (row.is_null("reason") && !row.is_null("since")) {
+            live.push_back(
+                json_object({{"link", row.text("id")}, {"changed", row.integer("changed")}})
+            );
+        }
+    }
     Json next = nullptr;
     if (rows.size() == endings_per_page) {
         const Row& last = rows.back();
         next = json_object({{"changed", last.integer("changed")}, {"link", last.text("id")}});
     }
-    return json_object({{"data", json_array(rows, ending)}, {"next", next}});
+    return json_object({{"data", Json(endings)}, {"live", Json(live)}, {"next", next}});
 }
 
-// Fetches and applies the endings of the links with one peer. Returns whether it got all.
+bool has_links_with(Gateway& gateway, const std::string& peer) {
+    return std::ranges::any_of(link_sides, [&](LinkSide side) {
+        return gateway.db()
+            .one(in_table(side, "SELECT id FROM {0} WHERE peer = $1 LIMIT 1"), {peer})
+            .has_value();
+    });
+}
+
+// Fetches and applies one peer's endings and live links. Returns whether it got all.
 bool fetch_endings(Gateway& gateway, const std::string& peer) {
     constexpr int pages_max = 100'000;
     for (const LinkSide side : link_sides) {
-        const auto any = in_table(side, "SELECT id FROM {0} WHERE peer = $1 LIMIT 1");
-        bool has_more = gateway.db().one(any, {peer}).has_value();
+        bool has_more = gateway.has(side == LinkSide::provider ? "rides" : "wallet");
         Json after = nullptr;
         for (int pages = 0; has_more; ++pages) {
             const char* const other = side == LinkSide::provider ? "operator" : "provider";
@@ -129,6 +175,9 @@ bool fetch_endings(Gateway& gateway, const std::string& peer) {
                 for (const JsonValue& ending : list_of(page.json, "data")) {
                     take_ending(gateway, peer, ending);
                 }
+                for (const JsonValue& live : list_of(page.json, "live")) {
+                    end_if_lost(gateway, side, peer, live);
+                }
             });
             after = member_of(page.json, "next");
             has_more = !member_of(page.json, "next").is_null();
@@ -140,11 +189,14 @@ bool fetch_endings(Gateway& gateway, const std::string& peer) {
     return true;
 }
 
-// Returns the first peer that has never answered, or nothing.
+// Returns the first peer with links here that has never answered, or nothing.
 std::string fetch_all_endings(Gateway& gateway) {
     std::string silent;
     for (const std::string& peer : gateway.outbox().peers()) {
-        if (!fetch_endings(gateway, peer) && !gateway.is_stopping()) {
+        if (fetch_endings(gateway, peer) || !has_links_with(gateway, peer)) {
+            continue;
+        }
+        if (!gateway.is_stopping()) {
             gateway.alarm(
                 "endings_unknown", peer, tr("the gateway of {} does not report ended links", peer)
             );
@@ -178,6 +230,13 @@ void add_links(Gateway& gateway, FieldReader&) {
         return;
     }
     gateway.state<AskedPeers>();
+    gateway.on_start([&gateway] {
+        if (gateway.outbox().peers().empty()) {
+            gateway.warn(
+                tr("no card can be linked until `peers` names the gateways of the other side")
+            );
+        }
+    });
     if (gateway.has("rides")) {
         add_provider_links(gateway);
     }
@@ -234,6 +293,9 @@ bool end_link(
             "end",
             json_object({{"link", id}, {"reason", reason}})
         );
+    }
+    if (reason == "lost") {
+        alarm_lost_links(gateway, link->text("peer"));
     }
     gateway.count("links_ended");
     return true;

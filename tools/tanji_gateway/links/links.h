@@ -1,8 +1,9 @@
 // Links a provider's card to an account at a wallet operator, with signed consent. The provider
 // issues a single-use ticket, the holder signs it together with the consent text, and the operator
 // countersigns. The operator never learns the card, and the provider stores only its keyed hash. An
-// ended link never becomes live again: for 30 days each gateway fetches its peers' endings and
-// erasures, at every start and nightly, which also repairs a restored backup.
+// ended link never becomes live again: for 30 days each gateway fetches its peers' endings,
+// erasures and new links, at every start and nightly. That repairs a restored backup: a link that
+// one side has lost ends at the other.
 
 #pragma once
 

@@ -108,8 +108,9 @@ void store_link_answer(Gateway& gateway, const Answer& answer, const std::string
     } else if (!answer.ok()) {
         gateway.db().run("DELETE FROM user_links WHERE id = $1 AND since IS NULL", {id});
     } else if (const auto link = gateway.db().one(
-                   "UPDATE user_links SET since = $2 WHERE id = $1 RETURNING id, peer, account",
-                   {id, number_of(answer.json, "since")}
+                   "UPDATE user_links SET since = $2, changed = $3 WHERE id = $1 "
+                   "RETURNING id, peer, account",
+                   {id, number_of(answer.json, "since"), now()}
                )) {
         gateway.outbox().webhook("link.created", "operator " + id, user_link_event(gateway, *link));
         gateway.count("links_created");

@@ -10,6 +10,7 @@
 #include "tools/tanji_gateway/rides/ride_table.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <vector>
 
@@ -178,8 +179,8 @@ TimeS store_link(
         throw link_refusal("too_many_cards");
     }
     db.run(
-        "INSERT INTO links (id, peer, account, card, hint, since, terms, consent) "
-        "VALUES ($1, $2, $3, $4, $5, $6, $7, $8)",
+        "INSERT INTO links (id, peer, account, card, hint, since, terms, consent, changed) "
+        "VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)",
         {id,
          peer,
          consent.account,
@@ -187,7 +188,8 @@ TimeS store_link(
          ticket.text("hint"),
          since,
          consent.terms,
-         to_text(consent.envelope)}
+         to_text(consent.envelope),
+         now()}
     );
     gateway.outbox().webhook(
         "link.created",
@@ -312,7 +314,15 @@ void add_provider_links(Gateway& gateway) {
     FieldReader settings = gateway.section("rides");
     const auto file = gateway.path(settings, "terms");
     auto& terms = gateway.state<ConsentText>();
-    gateway.on_start([&terms, file] { terms.text = load_consent_text(file); });
+    gateway.on_start([&gateway, &terms, file] {
+        terms.text = load_consent_text(file);
+        if (std::ranges::any_of(
+                std::array{"【草稿", "〔报送方〕", "[A draft", "[provider]"},
+                [&](const char* mark) { return terms.text.contains(mark); }
+            )) {
+            gateway.warn(tr("{} is still the draft that init wrote: edit it", file.string()));
+        }
+    });
     gateway.route(
         "POST /v1/link-tickets", "links", std::bind_front(issue_ticket, std::ref(gateway))
     );

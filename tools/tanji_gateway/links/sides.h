@@ -1,6 +1,6 @@
 // What both sides of a link share. Each has a table with the same lifecycle: a row is live until
-// `ended` is set, which never changes again. `changed` is when this gateway stored the ending or an
-// erasure, and decides how long its peer can fetch that.
+// `ended` is set, which never changes again. `changed` is when this gateway stored the link, its
+// ending or an erasure, and decides how long its peer can fetch that.
 
 #pragma once
 

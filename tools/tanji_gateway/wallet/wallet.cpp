@@ -52,11 +52,14 @@ std::optional<User> user_if(const std::optional<Row>& row) {
 
 void add_wallet(Gateway& gateway, FieldReader& in) {
     WalletPolicy& policy = gateway.state<WalletPolicy>();
-    gateway.on_start([&policy, file = gateway.path(in, "policy")] {
+    gateway.on_start([&gateway, &policy, file = gateway.path(in, "policy")] {
         policy.text = tools::read_file(file, policy_bytes_max);
         policy.digest = sha256(policy.text).hex();
         if (policy.text.empty() || !parse_json(Json(policy.text).text())) {
             tools::fail("{} must be a text in UTF-8, and not empty", file.string());
+        }
+        if (policy.text.contains("请用您的用户协议") || policy.text.contains("Replace this text")) {
+            gateway.warn(tr("{} is still the draft that init wrote: edit it", file.string()));
         }
     });
     gateway.describe("policy", [&policy] {
