@@ -33,7 +33,7 @@ budgets = {
     "api": (3_600, 28_000),
     "tools/tanjid": (5_200, 38_000),
     "tools/tanji": (27_600, 215_000),
-    "tools/tanji_gateway": (9_900, 79_000),
+    "tools/tanji_gateway": (10_300, 82_000),
     "tools/import": (21_100, 170_500),
     "tools": (6_600, 50_000),
 }

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 61_525
+total = 61_845
 budgets = {
     # Everyone
     "README.md": 600,
@@ -33,11 +33,11 @@ budgets = {
     "docs/auditing.md": 1_765,
     "docs/neutral.md": 690,
     # Gateways
-    "docs/gateway.md": 1_100,
-    "docs/gateway/provider.md": 860,
+    "docs/gateway.md": 1_150,
+    "docs/gateway/provider.md": 1_050,
     "docs/gateway/shop.md": 630,
     "docs/gateway/verifier.md": 620,
-    "docs/gateway/wallet.md": 780,
+    "docs/gateway/wallet.md": 820,
     # Governing members
     "docs/founding.md": 1_050,
     "docs/operating/governance.md": 1_160,
@@ -53,7 +53,7 @@ budgets = {
     "docs/upgrading.md": 1_510,
     # Specification
     "docs/rules.md": 9_010,
-    "docs/formats.md": 8_340,
+    "docs/formats.md": 8_380,
     # Contributors
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_650,

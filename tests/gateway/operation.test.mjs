@@ -67,6 +67,7 @@ describe('operation', () => {
       const cwd = `${city.folder}/${fresh()}`;
       assert.match(await gateway(`init --member ${member} --node ${wallet.node.url} --out ${cwd}`), /slow has recovery_days = 7/);
       assert.deepEqual(fs.readFileSync(`${cwd}/gateway.toml`, 'utf8').match(/^\[\w+\]/gm).sort(), [`[${part}]`, '[wallet]']);
+      assert.equal(fs.existsSync(`${cwd}/event-keys/`), part === 'rides');
       assert.doesNotMatch(await gateway('check', { cwd, status: 2 }), /not valid TOML|not a known field/);
     }
     assert.match(await gateway(`init --member metro --part shop --out ${city.folder}/none`, { status: 2 }), /lacks the role/);

@@ -89,8 +89,11 @@ export async function people(count, { points = 0, ...options } = {}) {
 /** A ride of 25 minutes, for POST /v1/rides. */
 export function ride(card, distance_m, end = Date.now()) {
   const text = (ms) => new Date(ms).toISOString().replace(/\.\d+/, '');
-  return { card, number: fresh(), start: text(end - 1_500_000), end: text(end), distance_m };
+  return { card, number: fresh(), start: text(end - 1_500_000 - (ridesMade++ % 240) * 1000), end: text(end), distance_m };
 }
+
+// A card has only one ride with the same start and end, so the starts differ.
+let ridesMade = 0;
 
 export const report = (provider, rides) => gateways[provider].ok('/v1/rides', { rides });
 

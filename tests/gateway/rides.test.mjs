@@ -387,6 +387,74 @@ describe('rides', () => {
     await havePoints(all, 50);
   });
 
+  test('a status column that the map ignores is an alarm, and refunded rows earn nothing', async () => {
+    const all = await riders(1);
+    const fileOf = (name, ...words) => deliver(csvOf(words.map((status) => ({ ...all[0].trip(10), status })), [...columns, 'status']), name);
+    fileOf('refunded.csv', '成功', '已退款');
+    fileOf('mixed.csv', '成功', '补登');
+    await issue();
+    await havePoints(all, 20);
+    await hears(/"refunded.csv" is in .* unreadable .*: its status column marks rows as cancelled/);
+    await hears(/"mixed.csv": its status column has several values/);
+  });
+
+  test('a damaged card or number neither revokes nor doubles a ride in silence', async () => {
+    const [digits, letters] = [newCard(), `AB${newCard()}`];
+    const all = await riders(2, { cards: [`00${digits}`, letters] });
+    const [a, b] = [{ ...all[0].trip(10), number: '000123' }, all[1].trip(20)];
+    assert.deepEqual(await results(a, b, { ...b, number: 'twin' }), ['accepted', 'accepted', 'invalid']);
+    await issue();
+    const { errors } = await report('metro', [{ ...a, card: digits }, { ...b, card: letters.toLowerCase() }, { ...a, number: '123' }]);
+    assert.deepEqual(errors.map((error) => error.code), ['card_damaged', 'card_damaged', 'same_times']);
+    await hears(/other leading zeros or letter case/);
+    await hears(/card, start and end of a ride with another number/);
+    deliver(csvOf([{ ...a, number: '123' }, b]), 'twin.csv');
+    await issue();
+    await hears(/"twin.csv": .* same_times, first in line 2/);
+    await havePoints(all, 10, 20);
+
+    const revocations = () => chat.of('metro').filter((line) => line.includes('came again with unlinked cards')).length;
+    const before = revocations();
+    await useMap((map) => `${map}[only]\nstatus = ["ok"]\n`);
+    const rebooked = [{ ...withKm(a, 30), number: '124', status: 'ok' }, { ...a, status: 'cancelled' }];
+    deliver(csvOf([...rebooked, { ...b, card: `${letters} VIP`, status: 'ok' }], [...columns, 'status']));
+    await issue();
+    await until(() => revocations() > before);
+    await havePoints(all, 30, 0);
+  });
+
+  test('a correction that lowers a ride revokes it once the link has ended', async () => {
+    const all = await riders(1);
+    const [before, after, same] = [40, 20, 10].map((km) => all[0].trip(km));
+    await results(before, after, same);
+    await issue();
+    await results(withKm(before, 10));
+    await metro.ok('/v1/links/end', { card: all[0].cards.metro });
+    assert.deepEqual(await results(withKm(after, 10), same), ['cancelled', 'not_linked']);
+    assert.deepEqual(await issue(), []);
+    await havePoints(all, 10);
+    await hears(/corrected downwards after their links had ended/);
+  });
+
+  test('a file that comes again undoes no correction, but serves a newer link', async () => {
+    const card = newCard();
+    const [ann] = await riders(1);
+    const trip = ann.trip(40);
+    const text = csvOf([trip, ride(card, 20_000, daysAgo(1))]);
+    deliver(text);
+    await issue();
+    await results(withKm(trip, 10));
+    const [bo] = await riders(1, { cards: [card] });
+    deliver(text, 'again.csv');
+    await issue();
+    await havePoints([ann, bo], 10, 20);
+    await hears(/"again.csv": it was read before/);
+
+    deliver(csvOf([ride(newCard(), 10_000)]).slice(0, -2), 'short.csv');
+    await send();
+    await hears(/"short.csv": unlike the previous file, it has no final newline/);
+  });
+
   test('an unreadable file is kept aside for a week, and no alarm quotes a card', async () => {
     const all = await riders(1);
     const cards = Array.from({ length: 4 }, newCard);
@@ -422,6 +490,7 @@ describe('rides', () => {
     fs.mkdirSync(keys);
     fs.writeFileSync(`${keys}/unknown.hex`, fresh(), { mode: 0o600 });
     await metro.restart({ rides: { event_keys: keys } });
+    assert.match(metro.log(), /warning: the event key for \d+ is not/);
     const all = await riders(1);
     const trip = all[0].trip(10);
     const reply = await metro.post('/v1/rides', { rides: [trip] });
@@ -511,6 +580,7 @@ describe('rides', () => {
     for (const [rides, words] of [
       [{ programme: 'no-points' }, /no programme no-points/],
       [{ map: 'missing.toml' }, /missing.toml/],
+      [{ quality: 'Z' }, /rides.quality must be/],
       [{ region: '110000' }, /region that metro-shenzhen@1 covers/],
       [{ methodology: 'bike-demo@1' }, /not a provider for bike-demo/],
     ]) {

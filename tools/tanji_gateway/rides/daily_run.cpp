@@ -672,6 +672,7 @@ void delete_old_rides(Gateway& gateway) {
                {before, now()}
            ) > 0) {
     }
+    db.run("DELETE FROM ride_files WHERE read_at < $1", {before});
     db.run(
         "DELETE FROM ride_batches WHERE state IN ('issued', 'revoked', 'rejected', 'lapsed')"
         " AND sent_at < $1 AND correctable_until < $2",

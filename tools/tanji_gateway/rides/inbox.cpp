@@ -1,5 +1,6 @@
 #include "tools/tanji_gateway/rides/inbox.h"
 
+#include "ledger/base/crypto.h"
 #include "tools/import/import_rows.h"
 #include "tools/tanji/terminal/files.h"
 #include "tools/tanji_gateway/rides/intake.h"
@@ -8,6 +9,7 @@
 #include <array>
 #include <cerrno>
 #include <csignal>
+#include <fstream>
 #include <utility>
 #include <vector>
 
@@ -56,6 +58,36 @@ std::string shown_file_name(const std::filesystem::path& file) {
         }
     }
     return fmt::format("{:?}", name);
+}
+
+struct InboxBytes {
+    std::string digest;
+    bool ends_line = false;
+};
+
+InboxBytes scan_inbox_file(const std::filesystem::path& file) {
+    std::ifstream in(file, std::ios::binary);
+    std::string block(1UZ << 16U, '\0');
+    Sha256 hash;
+    char last = '\n';
+    while (in.read(block.data(), std::ssize(block)).gcount() > 0) {
+        const std::string_view part(block.data(), static_cast<std::size_t>(in.gcount()));
+        hash.update(part);
+        last = part.back();
+    }
+    return {hash.finish().hex(), last == '\n' || last == '\r' || last == '\0'};  // UTF-16
+}
+
+// Many programs write no final newline, so only a change of habit suggests a cut.
+bool seems_cut_off(Gateway& gateway, const std::filesystem::path& file, bool ends_line) {
+    constexpr std::string_view mark = "rides.ends_line";
+    const std::string ending = lowercase(file.extension().string());
+    if (ending != ".csv" && ending != ".tsv" && ending != ".txt") {
+        return false;
+    }
+    const bool did_before = gateway.marked(mark) == "yes";
+    gateway.mark(mark, ends_line ? "yes" : "no");
+    return did_before && !ends_line;
 }
 
 // The rows of a file that should have been rides.
@@ -147,7 +179,20 @@ bool RideInbox::read_file(
     std::int64_t rejected_rows = 0;
     std::int64_t skipped_rows = 0;
     Message cause;
-    RideIntake intake(gateway_, rules, RideIntake::From::file, [&](auto, auto, const auto* why) {
+    std::string found;
+    const InboxBytes bytes = scan_inbox_file(file);
+    // With another map or other settings, the same bytes are other rides.
+    const std::string digest = gateway_.mac(
+        {"ride file",
+         bytes.digest,
+         sha256(rules->map_text).hex(),
+         rules->import.region,
+         setup_.settings.quality}
+    );
+    const bool is_repeated =
+        gateway_.db().one("SELECT read_at FROM ride_files WHERE digest = $1", {digest}).has_value();
+    const auto from = is_repeated ? RideIntake::From::repeated_file : RideIntake::From::file;
+    RideIntake intake(gateway_, rules, from, [&](auto, auto, const auto* why) {
         if (why != nullptr) {
             faults.add(*why);
         }
@@ -163,6 +208,14 @@ bool RideInbox::read_file(
         });
         if (!reader) {
             throw table::ReadError(reader.error());
+        }
+        // The reader warns of a status column that the map ignores only in this description.
+        found = (*reader)->found().english;
+        if (found.contains("with `except` in the map")) {
+            throw table::ReadError(tr(
+                "its status column marks rows as cancelled or refunded, but the map ignores that "
+                "column: name it under `only` or `except`"
+            ));
         }
         tools::RegionGrids grids(rules->import);
         for (tools::ReadRow row; redacted([&] { return (*reader)->next(row); }); ++rows) {
@@ -199,9 +252,34 @@ bool RideInbox::read_file(
                    name,
                    cause.empty() ? faults.text() : cause)
             );
-        } else if (faults.count() > 0) {
-            gateway_.alarm("rows_invalid", subject, with_subject(name, faults.text()));
+            return;
         }
+        gateway_.db().run(
+            "INSERT INTO ride_files VALUES ($1, $2) ON CONFLICT DO NOTHING", {digest, now()}
+        );
+        const auto alarm_if = [&](bool is_raised, std::string_view kind, const Message& text) {
+            if (is_raised) {
+                gateway_.alarm(kind, subject, with_subject(name, text));
+            }
+        };
+        alarm_if(faults.count() > 0, "rows_invalid", faults.text());
+        alarm_if(
+            found.contains("with `only` in the map"),
+            "status_ignored",
+            tr("its status column has several values, and all rows were taken: name those that "
+               "count under `only` in the map")
+        );
+        alarm_if(
+            is_repeated && rows > 0,
+            "file_repeated",
+            tr("it was read before, so it changed no known ride")
+        );
+        alarm_if(
+            seems_cut_off(gateway_, file, bytes.ends_line),
+            "file_cut_off",
+            tr("unlike the previous file, it has no final newline. If it was cut off, deliver "
+               "it again")
+        );
     });
     watched.is_read = true;
     std::error_code error;

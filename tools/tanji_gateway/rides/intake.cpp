@@ -8,7 +8,9 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <charconv>
+#include <set>
 #include <utility>
 
 namespace tanji::gateway {
@@ -53,6 +55,28 @@ std::string without_card(std::string number, const std::string& card) {
     return number;
 }
 
+// Whether the digest is that of this card in one letter case, or with other leading zeros.
+bool is_respelled_card(Gateway& gateway, std::string card, const std::string& digest) {
+    constexpr std::size_t zeros_max = 20;
+    card.erase(0, card.find_first_not_of('0'));
+    std::string upper = card;
+    for (char& c : upper) {
+        c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+    }
+    for (const std::string& rest : std::set<std::string>{card, upper, lowercase(card)}) {
+        for (std::size_t zeros = 0; zeros <= zeros_max; ++zeros) {
+            if (card_digest(gateway, std::string(zeros, '0') + rest) == digest) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+std::string ride_times_key(const std::string& link, const auto& ride) {
+    return fmt::format("{} {} {}", link, ride.start, ride.end);
+}
+
 }  // namespace
 
 RideIntake::RideIntake(Gateway& gateway, RideRulesPtr rules, From from, Report report)
@@ -85,6 +109,10 @@ void RideIntake::add(tools::SourceRow row, bool reinstates) {
 void RideIntake::finish() {
     store_page();
     is_removing_ = true;
+    // A ride may take the times of one that the same file cancels.
+    std::ranges::sort(removals_, {}, [](const Reported& ride) {
+        return std::pair(!ride.row.is_cancelled, ride.row.line);
+    });
     for (Reported& ride : std::exchange(removals_, {})) {
         page_.push_back(std::move(ride));
         if (page_.size() >= intake_page) {
@@ -169,6 +197,7 @@ void RideIntake::store_page() {
             .is_cancelled = ride.integer("cancelled") != 0,
         };
     }
+    load_times(links);
     for (Reported& ride : std::exchange(page_, {})) {
         const auto link = links.find(ride.card);
         const bool is_covered =
@@ -195,6 +224,8 @@ void RideIntake::store_page() {
             " VALUES {} ON CONFLICT (tag) DO UPDATE SET link = excluded.link,"
             " ended = excluded.ended, number = excluded.number, micrograms = excluded.micrograms,"
             " wanted = excluded.wanted, cancelled = excluded.cancelled, rejections = 0,"
+            " micrograms_before = CASE WHEN rides.wanted = COALESCE(rides.sent, rides.counted)"
+            " THEN rides.micrograms ELSE rides.micrograms_before END,"
             " state = CASE WHEN rides.state IN ('sent', 'revoking') THEN rides.state ELSE 'new' END"
             " WHERE rides.state NOT IN ('erased', 'conflict')",
             {},
@@ -206,8 +237,62 @@ void RideIntake::store_page() {
             }
         }
         gateway_.mark(delivery_mark, std::to_string(now()));
+        for (const auto& [kind, text] : alarms_) {
+            // A caller has the results, so requests raise each kind only once a day.
+            gateway_.alarm(kind, from_ == From::request ? "" : random_id(), text);
+        }
     });
     counts_.clear();
+    alarms_.clear();
+}
+
+// One probe of the index by link for each linked ride.
+void RideIntake::load_times(const std::map<std::string, Row>& links) {
+    std::vector<SqlValues> ends;
+    for (const Reported& ride : page_) {
+        if (const auto link = links.find(ride.card); link != links.end()) {
+            ends.push_back({link->second.text("id"), std::to_string(ride.row.end)});
+        }
+    }
+    times_.clear();
+    for (const Row& ride : run_in_bulk(
+             gateway_.db(),
+             "SELECT tag, link, wanted FROM (VALUES {}) AS v CROSS JOIN rides"
+             " WHERE ended / 21600 = CAST(v.column2 AS BIGINT) / 21600 AND link = v.column1"
+             " AND ended + 0 = CAST(v.column2 AS BIGINT) AND wanted IS NOT NULL",
+             {},
+             ends
+         )) {
+        const ledger::Record record = ride_record(ride.text("tag"), ride.text("wanted"));
+        times_[ride_times_key(ride.text("link"), record)] = ride.text("tag");
+    }
+}
+
+// A twin is another ride with the same link, start and end.
+bool RideIntake::has_twin(const Reported& ride, const Row& link) const {
+    const auto found = times_.find(ride_times_key(link.text("id"), ride.row));
+    return found != times_.end() && found->second != ride.tag;
+}
+
+bool RideIntake::lowers(const Reported& ride, const Stored& stored) {
+    if (stored.wanted.empty() || ride.row.is_cancelled) {
+        return false;
+    }
+    tools::ImportedRecord old;
+    old.record = ride_record(ride.tag, stored.wanted);
+    maker_.evaluate(old);
+    const auto made = maker_.make(ride.row);
+    const auto* const fresh = std::get_if<tools::ImportedRecord>(&made);
+    return fresh != nullptr && old.required &&
+           (!fresh->required || fresh->micrograms < old.micrograms);
+}
+
+std::string_view RideIntake::refuse(
+    const Reported& ride, const char* reason, const Message& detail
+) {
+    rejected_ = tools::RejectedRow{ride.row.line, reason, detail};
+    alarms_[reason] = detail;
+    return "invalid";
 }
 
 std::string_view RideIntake::decide(const Reported& ride, const Row* link) {
@@ -217,10 +302,25 @@ std::string_view RideIntake::decide(const Reported& ride, const Row* link) {
     // A stored ride that turns out to be that of another, unlinked card is taken back.
     const bool is_moved =
         link == nullptr && stored != nullptr && !stored->card.empty() && stored->card != ride.card;
-    if (link == nullptr && !is_moved && (stored == nullptr || !row.is_cancelled)) {
+    // Without consent no new values are stored, so a lowering correction takes the ride back too.
+    const bool is_taken_back =
+        is_moved || (link == nullptr && stored != nullptr && lowers(ride, *stored));
+    if (link == nullptr && !is_taken_back && (stored == nullptr || !row.is_cancelled)) {
         return "not_linked";
     }
-    if (from_ == From::file && !is_removing_ && (is_moved || row.is_cancelled)) {
+    if (from_ == From::repeated_file && stored != nullptr) {
+        return "known";
+    }
+    if (is_moved && !row.is_cancelled && is_respelled_card(gateway_, row.subject, stored->card)) {
+        return refuse(
+            ride,
+            "card_damaged",
+            tr("a known ride came again with other leading zeros or letter case in its card, and "
+               "stays as it was. Export cards as text: new rides of damaged cards earn nothing")
+        );
+    }
+    if (from_ != From::request && !is_removing_ &&
+        (is_taken_back || row.is_cancelled || has_twin(ride, *link))) {
         return ride_deferred;
     }
     if (stored != nullptr && (stored->state == "erased" || stored->state == "conflict")) {
@@ -241,10 +341,10 @@ std::string_view RideIntake::decide(const Reported& ride, const Row* link) {
         gateway_.alarm("event_key_missing", day.substr(0, 4), detail);
         throw Problem(503, "event_key_missing", detail);
     }
-    if (from_ == From::file && !ride.tag.empty() && !seen_.insert(*Tag::from_hex(ride.tag))) {
+    if (from_ != From::request && !ride.tag.empty() && !seen_.insert(*Tag::from_hex(ride.tag))) {
         return "known";
     }
-    if (!is_moved && !row.is_cancelled) {
+    if (!is_taken_back && !row.is_cancelled) {
         return want(ride, *link, stored);
     }
     const bool is_known =
@@ -254,6 +354,13 @@ std::string_view RideIntake::decide(const Reported& ride, const Row* link) {
         if (stored == nullptr) {
             removed.link = link->text("id");
             removed.card = ride.card;
+        }
+        if (!row.is_cancelled) {
+            alarms_[is_moved ? "rides_moved" : "rides_lowered"] =
+                is_moved ? tr("known rides came again with unlinked cards, and are revoked. If the "
+                              "cards were damaged, report the rides again with the right ones")
+                         : tr("rides were corrected downwards after their links had ended, and "
+                              "are revoked");
         }
         removed.wanted.clear();
         removed.is_cancelled = row.is_cancelled;
@@ -289,6 +396,14 @@ std::string_view RideIntake::want(const Reported& ride, const Row& link, const S
     if (stored != nullptr && stored->wanted == wanted) {
         return "known";
     }
+    if (has_twin(ride, link)) {
+        return refuse(
+            ride,
+            "same_times",
+            tr("a ride has the card, start and end of a ride with another number, and does not "
+               "count. Export numbers as text, or cancel the other ride first")
+        );
+    }
     const std::string_view result = stored == nullptr ? "accepted" : "corrected";
     Stored changed{.link = link.text("id"), .card = ride.card, .wanted = std::move(wanted)};
     write(ride, std::move(changed), imported.required ? imported.micrograms : 0);
@@ -308,7 +423,14 @@ void RideIntake::write(const Reported& ride, Stored stored, Amount micrograms) {
         stored.is_cancelled,
         "new",
     };
-    stored_[ride.tag] = std::move(stored);
+    Stored& kept = stored_[ride.tag];
+    if (!kept.wanted.empty()) {
+        times_.erase(ride_times_key(kept.link, ride_record(ride.tag, kept.wanted)));
+    }
+    if (is_wanted) {
+        times_[ride_times_key(stored.link, ride.row)] = ride.tag;
+    }
+    kept = std::move(stored);
 }
 
 void RideIntake::settle(std::uint64_t line, std::string_view result) {

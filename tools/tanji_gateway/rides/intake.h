@@ -21,8 +21,9 @@ namespace tanji::gateway {
 class RideIntake {
 public:
     // A request's rides apply in their order. In a file, the first row with a number counts, as in
-    // `tanji import`, and no row of the same file cancels it.
-    enum class From : std::uint8_t { request, file };
+    // `tanji import`, and no row of the same file cancels it. A file that was read before may add
+    // rides, such as those of a newer link, but changes none.
+    enum class From : std::uint8_t { request, file, repeated_file };
     // Gets the result of each ride, in any order. `why` is null unless it is `invalid`.
     using Report = std::function<
         void(std::uint64_t line, std::string_view result, const tools::RejectedRow* why)>;
@@ -53,6 +54,10 @@ private:
     bool may_matter(const Reported& ride);
     bool load_tags(Day day);
     void store_page();
+    void load_times(const std::map<std::string, Row>& links);
+    bool has_twin(const Reported& ride, const Row& link) const;
+    bool lowers(const Reported& ride, const Stored& stored);
+    std::string_view refuse(const Reported& ride, const char* reason, const Message& detail);
     std::string_view decide(const Reported& ride, const Row* link);
     std::string_view want(const Reported& ride, const Row& link, const Stored* stored);
     void write(const Reported& ride, Stored stored, Amount micrograms);
@@ -71,10 +76,12 @@ private:
     std::map<Day, bool> days_;  // whether the day has stored rides
     tools::SeenTags seen_;      // in this file
     std::vector<Reported> page_;
-    std::vector<Reported> removals_;  // of a file; they wait for its end
+    std::vector<Reported> removals_;  // of a file; they wait for its end, as do twins
     bool is_removing_ = false;
-    std::map<std::string, Stored> stored_;     // of this page, by tag
-    std::map<std::string, SqlValues> writes_;  // sorted by tag, which avoids deadlocks
+    std::map<std::string, Stored> stored_;        // of this page, by tag
+    std::map<std::string, SqlValues> writes_;     // sorted by tag, which avoids deadlocks
+    std::map<std::string, std::string> times_;    // the tags of rides, by link, start and end
+    std::map<std::string_view, Message> alarms_;  // of this page, by kind
     std::optional<tools::RejectedRow> rejected_;
     std::map<std::string_view, std::int64_t> counts_;
 };

@@ -49,6 +49,9 @@ void load_ride_map(const RideSettings& settings, tools::Remote& remote, RideRule
     rules.import.region = region;
     rules.import.quality =
         settings.quality.empty() ? methodology.discounts_ppm.rbegin()->first : settings.quality[0];
+    if (!methodology.discounts_ppm.contains(rules.import.quality)) {
+        tools::fail("rides.quality must be a quality that {} has", ref);
+    }
 }
 
 // Files that are no key of the ledger are ignored: next year's may arrive before its digest.

@@ -26,17 +26,19 @@ std::string for_rides_of_link(std::string_view statement, std::string_view rest 
 
 std::vector<std::string_view> ride_schema() {
     // While a correction waits, `old_batch` and `old_n` name the record that still counts.
+    // `micrograms_before` are those of the values that the ledger got before the correction.
     // `ride_batches` has the batches and revocations of this database, and adopted batches.
     return {R"(
 CREATE TABLE rides (tag TEXT PRIMARY KEY, link TEXT, ended BIGINT NOT NULL, number TEXT,
     micrograms BIGINT NOT NULL, wanted TEXT, sent TEXT, counted TEXT, cancelled BIGINT NOT NULL,
     state TEXT NOT NULL, batch TEXT, n BIGINT, old_batch TEXT, old_n BIGINT,
-    rejections BIGINT NOT NULL DEFAULT 0);
+    rejections BIGINT NOT NULL DEFAULT 0, micrograms_before BIGINT NOT NULL DEFAULT 0);
 CREATE INDEX rides_due ON rides (ended, tag) WHERE state = 'new';
 CREATE INDEX rides_by_end ON rides (ended);
 CREATE INDEX rides_by_link ON rides ((ended / 21600), link);
 CREATE INDEX rides_by_batch ON rides (batch, n) WHERE batch IS NOT NULL;
 CREATE INDEX rides_by_old_batch ON rides (old_batch) WHERE old_batch IS NOT NULL;
+CREATE TABLE ride_files (digest TEXT PRIMARY KEY, read_at BIGINT NOT NULL);
 CREATE TABLE ride_batches (id TEXT PRIMARY KEY, state TEXT NOT NULL, is_own BIGINT NOT NULL,
     sent_at BIGINT NOT NULL, correctable_until BIGINT NOT NULL DEFAULT 0);
 CREATE INDEX ride_batches_by_state ON ride_batches (state, sent_at))"};
@@ -49,11 +51,12 @@ void delete_unsent_rides(Database& db, const std::string& link) {
         ),
         {link}
     );
-    // The ledger keeps what it has, unless the company said that it is another person's ride.
+    // The ledger keeps what it has, unless the company lowered it or gave it to another person.
     db.run(
         for_rides_of_link(
             "UPDATE rides SET wanted = CASE WHEN substr(wanted, 1, 32) ="
-            " substr(COALESCE(sent, counted), 1, 32) THEN COALESCE(sent, counted) END,"
+            " substr(COALESCE(sent, counted), 1, 32) AND micrograms >= micrograms_before"
+            " THEN COALESCE(sent, counted) END,"
             " state = CASE WHEN state IN ('sent', 'revoking') THEN state ELSE 'new' END",
             "AND wanted <> COALESCE(sent, counted)"
         ),

@@ -25,7 +25,8 @@ namespace tanji::gateway {
 
 // --- For links. What writes joins the caller's transaction ---
 
-// Deletes the rides and corrections of an ended link that the ledger does not have.
+// Deletes the rides and corrections of an ended link that the ledger does not have. A ride with
+// a lowering correction is revoked.
 void delete_unsent_rides(Database& db, const std::string& link);
 // Of the rides that ended up to `until`, keeps only the tags.
 void forget_rides(Database& db, const std::string& link, TimeS until);
@@ -54,7 +55,7 @@ inline constexpr std::string_view delivery_mark = "rides.delivered";
 inline constexpr std::string_view erase_ride_sql =
     "UPDATE rides SET state = 'erased', ended = $2, link = NULL, number = NULL, micrograms = 0,"
     " wanted = NULL, sent = NULL, counted = NULL, batch = NULL, n = NULL, old_batch = NULL,"
-    " old_n = NULL";
+    " old_n = NULL, micrograms_before = 0";
 
 // A record as the columns `wanted`, `sent` and `counted` have it. It begins with the account.
 std::string ride_values(const ledger::Record& record);

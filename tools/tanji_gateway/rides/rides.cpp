@@ -29,6 +29,10 @@ terms = "consent.txt"
 inbox = "inbox"             # under systemd, other users can only reach /var/spool/tanji-gateway
 )";
 
+constexpr std::string_view event_keys_note =
+    "Put each event key here, such as event-2027.hex, with mode 0600.\n"
+    "请把每年的源事件密钥（如 event-2027.hex）放在此处，权限设为 0600。\n";
+
 constexpr std::string_view ride_map_example =
     R"(# Replace this with the output of `tanji import --make-map FILE`.
 methodology = "metro-shenzhen@1"
@@ -161,6 +165,14 @@ Json show_ride_rows(Gateway& gateway, const Call& call) {
     return json_object({{"batch", batch}, {"data", rows}});
 }
 
+Message event_key_lack(int year) {
+    return tr(
+        "the event key for {} is not both on the ledger and in the folder rides.event_keys, "
+        "readable only by its owner",
+        year
+    );
+}
+
 void check_ride_supply(Gateway& gateway) {
     const TimeS last = parse_amount(gateway.marked(delivery_mark).value_or("")).value_or(0);
     if (now() - std::max(last, gateway.since()) > tools::day_s) {
@@ -171,13 +183,7 @@ void check_ride_supply(Gateway& gateway) {
     constexpr int october = 10;
     for (int year = date.year; year <= date.year + (date.month >= october ? 1 : 0); ++year) {
         if (rules->import.event_key(year, time_s_max) == nullptr) {
-            gateway.alarm(
-                "event_key_missing",
-                std::to_string(year),
-                tr("the event key for {} is not both on the ledger and in the folder "
-                   "rides.event_keys, readable only by its owner",
-                   year)
-            );
+            gateway.alarm("event_key_missing", std::to_string(year), event_key_lack(year));
         }
     }
 }
@@ -198,7 +204,11 @@ void add_rides(Gateway& gateway, FieldReader& in) {
         .daily_grams = in.integer("grams_a_person_and_day", 1, 1'000'000'000, 8'000),
     };
     gateway.on_start([&gateway, &setup] {
-        setup.rules(gateway);
+        // Only a warning, because links and the other parts work without the key.
+        if (setup.rules(gateway)->event_key(now(), now()) == nullptr) {
+            log(tr("warning: {}", event_key_lack(civil_from_day(today()).year))
+                    .in(gateway.language()));
+        }
         const std::string& programme = setup.settings.programme;
         if (gateway.node().get("/v1/programmes/" + tools::query_value(programme)).status == 404) {
             tools::fail("rides.programme: the ledger has no programme {}", programme);
@@ -252,7 +262,10 @@ Part rides_part() {
         .command_types = {"activity.revoke", "activity.submit"},
         .schema = ride_schema(),
         .example = rides_example,
-        .files = {{"consent.txt", example_consent()}, {"rides.toml", ride_map_example}},
+        .files =
+            {{"consent.txt", example_consent()},
+             {"rides.toml", ride_map_example},
+             {"event-keys/README", event_keys_note}},
         .add = add_rides,
     };
 }
