@@ -85,7 +85,7 @@ TEST(CertificateList, ReadsCodesWithLettersIfAsked) {
     EXPECT_THAT(
         counted(first + "-PPC2309440305002H2505000000009AB", options), HasSubstr("not a block")
     );
-    EXPECT_THAT(counted("p" + first.substr(1), options), HasSubstr("is not a code"));
+    EXPECT_THAT(counted("p" + first.substr(1), options), HasSubstr("has lower-case letters"));
     EXPECT_THAT(counted(first), HasSubstr("is not a code"));
 }
 
