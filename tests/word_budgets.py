@@ -7,12 +7,12 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 55_000
+total = 61_845
 budgets = {
     # Everyone
     "README.md": 600,
     "CHANGELOG.md": 1_100,
-    "docs/README.md": 150,
+    "docs/README.md": 160,
     "docs/concepts.md": 1_100,
     "docs/tutorial.md": 650,
     "docs/trust.md": 1_400,
@@ -20,21 +20,27 @@ budgets = {
     "docs/words.md": 750,
     # App developers
     "docs/quickstart.md": 550,
-    "docs/api.md": 2_200,
-    "api/js/README.md": 1_150,
+    "docs/api.md": 2_250,
+    "api/js/README.md": 1_310,
     # Data providers
-    "docs/importing.md": 1_350,
+    "docs/importing.md": 1_395,
     "docs/maps.md": 950,
     "docs/methodologies.md": 700,
     "packs/README.md": 650,
     # Merchants, verifiers and auditors
     "docs/operating/merchants.md": 1_150,
-    "docs/operating/verifier.md": 800,
-    "docs/auditing.md": 1_600,
-    "docs/neutral.md": 600,
+    "docs/operating/verifier.md": 905,
+    "docs/auditing.md": 1_765,
+    "docs/neutral.md": 690,
+    # Gateways
+    "docs/gateway.md": 1_150,
+    "docs/gateway/provider.md": 1_050,
+    "docs/gateway/shop.md": 630,
+    "docs/gateway/verifier.md": 620,
+    "docs/gateway/wallet.md": 820,
     # Governing members
     "docs/founding.md": 1_050,
-    "docs/operating/governance.md": 1_050,
+    "docs/operating/governance.md": 1_160,
     # Node operators
     "docs/operating.md": 200,
     "docs/operating/deployment.md": 1_250,
@@ -44,16 +50,16 @@ budgets = {
     "docs/operating/storage.md": 850,
     "docs/operating/recovery.md": 2_000,
     "docs/operating/anchors.md": 1_500,
-    "docs/upgrading.md": 1_350,
+    "docs/upgrading.md": 1_510,
     # Specification
-    "docs/rules.md": 7_700,
-    "docs/formats.md": 7_800,
+    "docs/rules.md": 9_010,
+    "docs/formats.md": 8_380,
     # Contributors
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_650,
     "docs/rationale.md": 1_450,
     "docs/contributing.md": 1_250,
-    "tests/ledger/rules/README.md": 750,
+    "tests/ledger/rules/README.md": 790,
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 600,
 }
@@ -61,7 +67,7 @@ per_release = 400
 
 # Generated reference and translations.
 uncounted = ("docs/reference/*", "docs/errors.md", "docs/operating/settings.md", "docs/operating/metrics.md",
-             "docs/operating/alarms.md", "docs/zh/*")
+             "docs/operating/alarms.md", "docs/zh/*", "docs/zh/*/*")
 
 
 def count(text: str) -> int:

@@ -34,6 +34,7 @@ enum class BodyRule : std::uint8_t {
     upload,    // an activity batch in one of its two encodings
     json,      // /v1/recompute, /v1/estimate
     witness,   // tlog-witness text
+    fields,    // the gateway's routes: JSON, or nothing
 };
 
 enum class Bucket : std::uint8_t { none, ip, compute };
@@ -53,6 +54,7 @@ struct Route {
     std::vector<std::string_view> query;  // the allowed parameters; others are refused
     bool blocking = true;                 // the handler may block, so it runs on a worker thread
     bool diagnostic = false;              // also answered while the node is quarantined
+    bool relays = false;  // the credential is for another server, so admission ignores it
     Handler handler;
     Preview preview;
 };

@@ -12,6 +12,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/points/lot.h"
@@ -19,6 +20,7 @@
 #include "ledger/carbon/points/programme.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/erasure/erasure.h"
+#include "ledger/log/batch.h"
 
 #include <algorithm>
 #include <cassert>
@@ -179,6 +181,7 @@ std::string counted_json(
         return out.null().close_object().take();  // this node has pruned them
     }
     out.open_array();
+    const RecordLinks links(view, id, *batch, results);
     for (std::size_t n = 0; n < records->size(); ++n) {
         const ledger::Record& record = (*records)[n];
         if (record.is_erased() || record.account.hex() != account || n >= results.records.size()) {
@@ -188,8 +191,9 @@ std::string counted_json(
         out.open_object()
             .member("index", n)
             .member("outcome", name_of(static_cast<Outcome>(result.outcome)))
-            .amount_member("ug", result.micrograms)
-            .close_object();
+            .amount_member("ug", result.micrograms);
+        links.write_with_later(out, n);
+        out.close_object();
     }
     return out.close_array().close_object().take();
 }
@@ -205,6 +209,30 @@ Response counted_records(const Request& request, const ledger::View& view) {
         }
     }
     return page.reply();
+}
+
+// The account's allocations by the month of their batches' figures. Reads no record.
+Response show_earned(const Request& request, const ledger::View& view) {
+    authorize_account(request, view, "history");
+    const std::string& account = request.path_param("account");
+    const auto erasure = find_erasure(view, account);
+    Titles titles(view);
+    std::map<std::string, Int128> months;
+    for (const auto& [id, allocation] : find_allocations(view, account)) {
+        const ledger::BatchRow batch = *find_batch(view, id);
+        if (allocation.grams != 0 && (!erasure || batch.leaves.at(1) > erasure->leaf)) {
+            const auto header = ledger::header_in(*leaf_at(view, batch.leaves.front()));
+            const int zone = titles.methodology(batch.methodology).utc_offset_minutes;
+            months[cell_of(*header, batch.credit_class, zone).month] += allocation.grams;
+        }
+    }
+    JsonWriter out;
+    out.open_object();
+    write_objects(out, "months", months, [&](const auto& each) {
+        out.member("month", each.first).amount_member("grams", each.second);
+    });
+    write_as_of(out, view, wants_local_read(request));
+    return json_reply(view, out.close_object().take());
 }
 
 std::string lot_json(const ledger::LotId& id, const ledger::Lot& lot) {
@@ -377,6 +405,9 @@ public:
             if (const auto* rides = found ? find_rides(*found, account_) : nullptr) {
                 out.open_object();
                 write_rides(out, titles_, id, *find_batch(view_, id), rides);
+                if (const auto correction = find_correction(view_, id)) {
+                    out.member("corrects", correction->corrects.hex());
+                }
                 out.close_object();
             }
         }
@@ -482,6 +513,7 @@ std::string order_json(
         .amount_member("points", redemption.points)
         .amount_member("confirmed", redemption.confirmed)
         .amount_member("refunded", redemption.refunded)
+        .member("remaining", remaining_units(redemption))
         .member("state", name_of(redemption.state));
     write_time(out, "reserved_at", redemption.reserved_at);
     write_time(out, "hold_until", redemption.hold_until);
@@ -577,6 +609,7 @@ Response list_orders(const Request& request, const ledger::View& view) {
 void add_account_routes(Router& router, Context& context) {
     Routes routes(router, context, Access::holder);
     routes.show("getAccount", "/v1/accounts/{account}", {}, show_account);
+    routes.show("getEarned", "/v1/accounts/{account}/earned", {}, show_earned);
     routes.list("listLots", "/v1/accounts/{account}/lots", {}, list_lots);
     routes.list("listHolds", "/v1/accounts/{account}/holds", {}, list_holds);
     routes.list("listAccountRecords", "/v1/accounts/{account}/records", {}, counted_records);

@@ -12,7 +12,6 @@
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/member.h"
-#include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/governance/rules_version.h"
 #include "ledger/log/checkpoint.h"
@@ -31,6 +30,18 @@ constexpr std::array<std::string_view, 5> batch_states = {
     "revoked",
 };
 
+// What the pages need to know about this node.
+void write_site(JsonWriter& out, const Context& context) {
+    out.member("demo", context.service.is_demo());
+    if (!context.settings.gateways.empty()) {
+        out.name("gateways").open_object();
+        for (const auto& [role, address] : context.settings.gateways) {
+            out.member(role, address);
+        }
+        out.close_object();
+    }
+}
+
 Response root(Context& context, const Request&, const ledger::View& view) {
     JsonWriter out;
     out.open_object()
@@ -40,6 +51,7 @@ Response root(Context& context, const Request&, const ledger::View& view) {
         .member("ledger", view.head().ledger.hex())
         .member("origin", view.genesis().origin);
     write_bilingual(out, "name", view.genesis().name_zh, view.genesis().name_en);
+    write_site(out, context);
     out.name("links").open_object();
     for (const std::string_view name :
          {"ledger",       "genesis",     "summary",       "savings",    "evidence",  "cluster",
@@ -98,7 +110,7 @@ Response about(Context& context, const Request&, const ledger::View& view) {
         .member("q", ledger::cosign_quorum(voters, genesis.min_cosigners.value_or(0)))
         .member("member", context.service.member());
     write_limits(out, context.settings.limits);
-    out.member("demo", context.service.is_demo());
+    write_site(out, context);
     const auto decided = find_activation(view);
     write_object_or_null(out, "next_rules", decided.has_value(), [&] {
         out.member("rules", decided->rules).member("block", decided->block);
@@ -124,7 +136,8 @@ Response summary(const Request&, const ledger::View& view) {
         return false;  // only counts them
     });
     ledger::ClassSupply total;
-    for (const auto& [name, supply] : find_classes(view)) {
+    for (const auto& [name, exact] : find_classes(view)) {
+        const ledger::ClassSupply supply = public_supply(view, name, exact);
         total.issued += supply.issued;
         total.held += supply.held;
         total.locked += supply.locked;
@@ -140,10 +153,11 @@ Response summary(const Request&, const ledger::View& view) {
     for (std::size_t i = 0; i < states.size(); ++i) {
         out.member(batch_states[i], states[i]);
     }
-    out.close_object().member("records", records).name("grams").raw(class_json("*", total));
+    out.close_object().member("records", records);
+    out.name("grams").raw(class_json(view, "*", total, Figures::open));
     write_objects(out, "points", find_programmes(view), [&](const ledger::Programme& programme) {
         out.member("programme", programme.slug);
-        write_supply(out, find_points(view, programme.slug).value_or(ledger::PointsSupply{}));
+        write_supply(out, view, programme.slug, Figures::open);
     });
     out.member("members", find_members(view).size());
     write_as_of(out, view, false);

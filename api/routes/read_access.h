@@ -8,14 +8,30 @@
 
 #include "api/disclosure_log.h"
 #include "api/http/exchange.h"
+#include "api/json.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/view.h"
 
+#include <initializer_list>
 #include <string>
+#include <string_view>
 
 namespace tanji::api {
+
+struct Context;
+
+// The member of the request's token, or of a read grant that a service key signed. Such a grant
+// reads whatever the member's token reads. Empty for all other callers.
+std::string acting_member(const Request& request, const ledger::View& view);
+// Refuses unless the request has a member token, or a service key's grant that covers `scope`.
+Status check_member_credential(
+    const Request& request, const ledger::View& view, std::string_view scope
+);
+// If a service key or a till signed the request's read grant, lets its member pay for further
+// requests with that grant.
+void charge_grant_to_member(Context& context, const Request& request);
 
 // Refuses with forbidden if the member has left or is suspended: it has no task at all.
 Status check_active(const ledger::View& view, const std::string& member);
@@ -27,6 +43,15 @@ Result<Task> task_in_batch(
     const ledger::View& view,
     const ledger::BatchRow& batch,
     const std::string& member
+);
+
+// Figures::all if, from rules 4 on, the caller has the credential of one of these members and that
+// member is active. It then gets exact amounts, and `object` gets a line in the access log.
+Figures exact_for(
+    const Request& request,
+    const ledger::View& view,
+    std::initializer_list<std::string_view> members,
+    std::string_view object
 );
 
 // Refuses with forbidden unless the member has the account in its custody now.

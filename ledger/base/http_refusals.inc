@@ -276,7 +276,8 @@ TANJI_CODE(batch_totals_mismatch, 422, leaf, "合计不符", "The totals do not 
            "Count, sums or `reduction_ug` differ from the recomputation: `tanji recompute`.")
 TANJI_CODE(record_invalid, 422, leaf, "记录无效", "A record is invalid",
            "`index` and `reason`: account_unknown, in_future, region_not_covered, outside_period, "
-           "source_kind, input_out_of_range, key_value, quality.")
+           "source_kind, input_out_of_range, key_value, quality; in a correction also erased, "
+           "not_in_batch.")
 TANJI_CODE(factor_missing, 422, leaf, "缺少因子", "There is no factor for a record",
            "The factor set has no row for that record, or the factor is above the declared "
            "maximum.")
@@ -294,6 +295,9 @@ TANJI_CODE(index_invalid, 422, leaf, "序号无效", "A record index is out of r
            "An index is out of range, the record no longer counts, or no record would be left.")
 TANJI_CODE(sample_incomplete, 422, leaf, "抽样不足", "Too few records were sampled",
            "Check more records: `GET /v1/activities/{batch}/sample` names them.")
+TANJI_CODE(review_required, 422, leaf, "需要人工核查", "The scheme requires a review by people",
+           "Attest with the method `sample` or `all`, or ask the governors to allow `program` with "
+           "`scheme.review`.")
 TANJI_CODE(draw_key_missing, 409, leaf, "缺少抽样密钥", "The verifier has no draw key for this batch",
            "Add one with `tanji key draw`. It counts for batches that come later. This batch can "
            "only be rejected, or accepted by another verifier.")

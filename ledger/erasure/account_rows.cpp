@@ -1,9 +1,9 @@
 #include "ledger/erasure/account_rows.h"
 
+#include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/parties/account.h"
-#include "ledger/carbon/parties/scheme.h"
 #include "ledger/carbon/points/offer.h"
 #include "ledger/carbon/points/pickup_code.h"
 #include "ledger/carbon/points/redemption.h"
@@ -176,7 +176,8 @@ void AccountRows::redact_allocation(
     const CommandId& id, const BatchRow& batch, ErasureBudget& left
 ) {
     constexpr std::size_t bytes_like_one_read = 1'024;
-    const std::size_t kept = save_grams_at_upgrade(state_, id, batch) * bytes_like_one_read;
+    const std::size_t kept = save_grams_at_upgrade(state_, id, batch) * bytes_like_one_read +
+                             forget_fresh_share(state_, id, account_.user());
     const std::string named = "\"account\":\"" + account_.text() + "\"";
     const Bytes first = schema::allocations(batch.leaves[1]);
     use(left, kept + change_first_entry(state_, first, [&](ByteView text) {
@@ -262,12 +263,8 @@ TimeMs AccountRows::drop_allocations(ErasureBudget& left) {
         if (!is_covered(*batch)) {
             continue;
         }
-        const auto scheme = find_scheme(state_, batch->scheme);
         const TimeMs end =
-            batch->live == 0
-                ? 0
-                : batch->issued_at +
-                      correction_days_at(state_, *scheme, batch->leaves[1]) * ms_per_day;
+            is_correctable(state_, *batch) ? correctable_until(state_, id, *batch) : 0;
         if (end < now_) {
             use(left);
             state_.erase(schema::allocation(account_.text(), id));
@@ -343,6 +340,7 @@ TimeMs AccountRows::drop_keys() {
     if (is_closed) {
         gone.insert(gone.end(), row->keys.begin(), row->keys.end());
         row->keys.clear();
+        row->vouched.clear();
         row->owner = {};
         save(state_, schema::account(account_.text()), *row);
         state_.erase(schema::custody_day(account_.text()));

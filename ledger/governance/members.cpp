@@ -185,14 +185,11 @@ Status check_is_active(const Execution& execution, const std::string& successor)
 Status check_obligations(const Execution& execution, const std::string& member) {
     for (const auto& [credit_class, holding] : find_holdings(execution.state, member)) {
         const std::string scheme = part_of(credit_class, ClassPart::scheme);
-        const Obligation owed = find_obligation(execution.state, member, scheme);
-        if (owed.owed > 0 && holding.held > 0) {
+        const Amount owed =
+            public_debt(find_obligation(execution.state, member, scheme), execution.rules);
+        if (owed > 0 && holding.held > 0) {
             return refuse(
-                ErrorCode::obligation_outstanding,
-                "{} owes {} grams in {}",
-                member,
-                owed.owed,
-                scheme
+                ErrorCode::obligation_outstanding, "{} owes {} grams in {}", member, owed, scheme
             );
         }
     }
@@ -403,6 +400,25 @@ Status MemberRestore::apply(Execution& execution) const {
         shop->barred = false;
         save(execution.state, schema::shop(member), *shop);
     }
+    return {};
+}
+
+MemberRename MemberRename::read(JsonReader& body) {
+    MemberRename rename;
+    rename.member = body.slug("member");
+    read_bilingual(body, "name", rename.name_en, rename.name_zh);
+    return rename;
+}
+
+Status MemberRename::apply(Execution& execution) const {
+    auto found = find_member(execution.state, member);
+    if (!found || find_former_member(execution.state, member)) {
+        return refuse(ErrorCode::member_unknown, "no member {}", member);
+    }
+    TRY(decided_by(execution, member));
+    found->name_en = name_en;
+    found->name_zh = name_zh;
+    save(execution.state, schema::member(member), *found);
     return {};
 }
 

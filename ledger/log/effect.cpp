@@ -78,6 +78,7 @@ void describe(auto& form, Is<ObligationEffect> auto& obligation) {
     form.slug("member", obligation.member);
     form.slug("scheme", obligation.scheme);
     form.amount_or_zero("owed", obligation.owed);
+    form.flag("rounded", obligation.is_rounded);
 }
 
 void describe(auto& form, Is<CountsEffect> auto& counts) {
@@ -113,6 +114,22 @@ void describe(auto& form, Is<BookedEffect> auto& booked) {
     form.amount_or_zero("grams", booked.grams);
 }
 
+void describe(auto& form, Is<FigureEffect> auto& figure) {
+    form.unit("class", figure.credit_class);
+    if (form.has("region", figure.region)) {
+        form.unit("region", *figure.region);
+        form.unit("month", figure.month);
+    }
+    form.signed_amount("grams", figure.grams);
+    form.word("basis", figure.basis);
+}
+
+void describe(auto& form, Is<ReplacedEffect> auto& replaced) {
+    form.id("batch", replaced.batch);
+    form.number("records", replaced.records);
+    form.word("state", replaced.state);
+}
+
 void describe(auto& form, Is<InventoryEffect> auto& inventory) {
     form.id("id", inventory.id);
     form.unit("title", inventory.title);
@@ -124,6 +141,9 @@ void describe(auto& form, Is<InventoryEffect> auto& inventory) {
     form.amount("emitted", inventory.emitted);
     form.amount_or_zero("green", inventory.green);
     form.amount_or_zero("retired", inventory.retired);
+    if (form.has("outside", inventory.outside)) {
+        form.amount("outside", *inventory.outside);
+    }
     form.word("state", inventory.state);
 }
 
@@ -165,6 +185,8 @@ void describe(auto& form, Is<Effects> auto& effects) {
     }
     form.object("booked", effects.booked);
     form.object("inventory", effects.inventory);
+    form.list("figures", effects.figures);
+    form.object("replaced", effects.replaced);
 }
 
 // --- Writing and reading them ---
@@ -187,6 +209,11 @@ public:
     void amount(Name name, Amount amount) { out_.amount_member(name, amount); }
     void amount_or_zero(Name name, Amount amount) { out_.amount_member(name, amount); }
     void signed_amount(Name name, Int128 amount) { out_.amount_member(name, amount); }
+    void flag(Name name, bool is_set) {
+        if (is_set) {
+            out_.member(name, true);
+        }
+    }
 
     template <typename Value>
     bool has(Name, const std::optional<Value>& value) {
@@ -249,6 +276,9 @@ public:
     void amount(Name name, Amount& amount) { amount = in_.amount(name); }
     void amount_or_zero(Name name, Amount& amount) { amount = in_.amount_or_zero(name); }
     void signed_amount(Name name, Int128& amount) { amount = in_.signed_amount(name); }
+    void flag(Name name, bool& is_set) {
+        is_set = value_.find(name) != nullptr && in_.boolean(name);
+    }
 
     template <typename Value>
     bool has(Name name, std::optional<Value>& value) {

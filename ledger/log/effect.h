@@ -96,7 +96,8 @@ struct OfferEffect {
 struct ObligationEffect {
     std::string member;
     std::string scheme;
-    Amount owed = 0;  // the total after the command
+    Amount owed = 0;          // the total after the command
+    bool is_rounded = false;  // down to whole tonnes, from rules 4 on
 
     bool operator==(const ObligationEffect&) const = default;
 };
@@ -139,6 +140,26 @@ struct BookedEffect {
     bool operator==(const BookedEffect&) const = default;
 };
 
+// A published change of a class's grams, from rules 4 on (ledger/carbon/activities/figures.h).
+struct FigureEffect {
+    std::string credit_class;
+    std::optional<std::string> region;  // nothing for whole tonnes
+    std::string month;                  // YYYY-MM; only with a region
+    Int128 grams = 0;
+    std::string basis;  // crowd, tonnes, venues, whole
+
+    bool operator==(const FigureEffect&) const = default;
+};
+
+// What an accepted correction did to the batch that it corrects.
+struct ReplacedEffect {
+    CommandId batch;
+    std::uint64_t records = 0;  // how many were replaced
+    std::string state;          // of that batch afterwards
+
+    bool operator==(const ReplacedEffect&) const = default;
+};
+
 // How much an inventory emitted, and what covers it after the command.
 struct InventoryEffect {
     CommandId id;
@@ -147,8 +168,9 @@ struct InventoryEffect {
     Date to;
     std::optional<std::string> verifier;
     Amount emitted = 0;
-    Amount green = 0;    // covered by green certificates
-    Amount retired = 0;  // covered by retirements
+    Amount green = 0;                    // covered by green certificates
+    Amount retired = 0;                  // covered by retirements
+    std::optional<Amount> outside = {};  // covered by credits of other registries, if there are any
     std::string state;
 
     bool operator==(const InventoryEffect&) const = default;
@@ -189,6 +211,9 @@ struct Effects {
     std::optional<std::uint64_t> accounts;  // how many have records that count, of a submission
     std::optional<BookedEffect> booked;
     std::optional<InventoryEffect> inventory;
+    // From rules 4 on:
+    std::vector<FigureEffect> figures;
+    std::optional<ReplacedEffect> replaced;
 
     bool operator==(const Effects&) const = default;
 };

@@ -71,7 +71,8 @@ Order Script::order_submit(const std::string& actor, const Words& words, const O
     std::vector<Words> items(1);
     for (std::size_t i = 2; i < words.size(); ++i) {
         std::string word = words[i];
-        if (word == "corrects") {
+        if (word == "corrects" || word == "replaces") {
+            header.replaces = word == "replaces";
             header.corrects = id_named(words.at(++i));
             continue;
         }
@@ -120,7 +121,8 @@ Order Script::order_submit(const std::string& actor, const Words& words, const O
     header.region = but("region", "440300");
     header.period_start = std::ranges::min(order.records, {}, &Record::start).start;
     header.period_end = std::ranges::max(order.records, {}, &Record::end).end;
-    if (options.has("days")) {
+    const bool has_days = options.has("days") || header.replaces;
+    if (has_days) {
         const auto days = whole_days(header.period_start, header.period_end, city_offset_minutes);
         header.period_start = days.start;
         header.period_end = days.end;
@@ -150,7 +152,7 @@ Order Script::order_submit(const std::string& actor, const Words& words, const O
             }
         }
     }
-    if (options.has("days")) {  // version 2 has no sums
+    if (has_days) {  // only version 1 has sums
         header.inputs.clear();
         header.reduction_ug = 0;
     }
@@ -171,11 +173,19 @@ std::string Script::proven_draw(const std::string& verifier, const CommandId& ba
     return draw_key_named(verifier).prove(draw_text(world_.ledger_id(), batch, root)).hex();
 }
 
-// From rules 3 on, the verifier looks at all records unless the row says how many.
+// From rules 3 on, the verifier looks at all records unless the row says how many. From rules 4
+// on it names a method instead: `all`, or `sample` if the row names a draw.
 Order Script::order_attest(const std::string& actor, const Words& words, const Options& options) {
     Order order;
     order.type = "activity.attest";
     order.version = prove_samples(genesis_.rules) && !options.has("unproven") ? 2 : 1;
+    if (order.version == 2 && name_attestation_method(genesis_.rules) && !options.has("sampled")) {
+        order.version = 3;
+    }
+    order.version = options.has("method") ? 3 : order.version;
+    const std::string method = options.has("method") ? options.but.at("method")
+                               : options.has("draw") ? "sample"
+                                                     : "all";
     const CommandId batch = id_named(words.at(0));
     JsonWriter out;
     out.open_object().member("batch", batch.hex()).member("verdict", words.at(1));
@@ -188,8 +198,15 @@ Order Script::order_attest(const std::string& actor, const Words& words, const O
         const auto header = submitted_.find(batch);
         const std::uint64_t all = header != submitted_.end() ? header->second.count : 1;
         const std::uint64_t count = sampled.empty() ? all : std::stoull(sampled);
-        out.name("looked").raw(count == 0 ? "[]" : fmt::format("[[0,{}]]", count - 1));
-        const std::string drawer = options.has("draw") ? options.but.at("draw") : actor;
+        if (order.version == 2) {
+            out.name("looked").raw(count == 0 ? "[]" : fmt::format("[[0,{}]]", count - 1));
+        } else {
+            out.member("method", method);
+        }
+        const bool draws = order.version == 2 || method == "sample";
+        const std::string drawer = options.has("draw") ? options.but.at("draw")
+                                   : draws             ? actor
+                                                       : "none";
         out.name("draw");
         drawer == "none" ? out.null() : out.string(proven_draw(drawer, batch));
         out.member("level", "reasonable").member("statement", "for tests");

@@ -129,11 +129,11 @@ ledger::Scheme demo_scheme() {
     return scheme;
 }
 
+}  // namespace
+
 Hash demo_secret(std::uint64_t seed, std::string_view name) {
     return hmac_sha256(fmt::format("tanji/demo@v1\n{}", seed), name);
 }
-
-}  // namespace
 
 SigningKey demo_key(std::uint64_t seed, std::string_view name) {
     return SigningKey::from_seed(demo_secret(seed, name).view());
@@ -160,8 +160,8 @@ DemoAlliance build_demo(const DemoRequest& request) {
         {demo_scheme()}
     );
     demo.genesis.rules = request.rules;
-    if (enforce_k_anonymity(request.rules)) {
-        demo.genesis.k_anonymity = 1;  // the demo has 50 people in nine districts
+    if (wait_for_crowds(request.rules)) {
+        demo.genesis.k_anonymity = 1;  // or these rules would refuse the batches of small districts
     }
     for (std::size_t i = 0; i < request.nodes; ++i) {
         NodeKeys keys{

@@ -35,6 +35,7 @@ public:
     using CountIneligible =
         std::function<std::optional<std::uint64_t>(const std::vector<ImportedRecord>&)>;
 
+    ClosedAccounts() = default;  // keeps no file
     explicit ClosedAccounts(const LedgerInfo& facts);
 
     bool has(const UserId& account) const;
@@ -46,8 +47,13 @@ private:
     std::set<std::string> digests_;
 };
 
-// How many people a batch needs: one until rules 2, and in a dry run without a node.
+// Gives each record a random salt.
+void draw_salts(std::vector<ledger::Record>& records);
+
+// How many people a batch needs: more than one only under rules 3.
 std::uint64_t min_people(const ImportSetup& setup);
+// Whether a RecordPool makes the batches. Otherwise they follow the order of the rows.
+bool pools_records(const ImportSetup& setup);
 
 // A file with rows, and the folder of the list that leads back to them.
 struct RowSource {

@@ -2,6 +2,8 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
+#include "ledger/base/rules.h"
+#include "tools/import/secrets.h"
 #include "tools/import/table/number_column.h"
 #include "tools/import/table_map.h"
 #include "tools/import/zone.h"
@@ -10,6 +12,7 @@
 
 #include <algorithm>
 #include <fstream>
+#include <ranges>
 
 namespace tanji::tools {
 
@@ -25,6 +28,8 @@ Hash content_digest(const std::string& account, const std::string& content) {
 
 constexpr std::string_view note_name = "import-note.json";
 constexpr std::string_view list_of_import = "rows.csv";
+// Two lines for each file that corrected the list, oldest first: its folder, and the file.
+constexpr std::string_view history_name = "corrections";
 constexpr std::size_t operators_max = 20;
 
 void add_operator(std::vector<std::string>& all, const std::string& name) {
@@ -138,21 +143,75 @@ std::optional<TimeS> time_in(std::string_view text) {
 
 }  // namespace
 
+void Correction::find_later_files(const fs::path& list, const ImportOptions& options) {
+    if (!corrects_ || !correct_atomically(ledger_.rules())) {
+        return;
+    }
+    const fs::path corrected = whole_path(options.corrects);
+    std::ifstream lines(list / history_name);
+    bool is_corrected = false;
+    std::string folder_before;
+    for (std::string folder, file; std::getline(lines, folder) && std::getline(lines, file);) {
+        // The files of one run share their folder.
+        is_corrected =
+            corrected == folder || corrected == file || (is_corrected && folder == folder_before);
+        if (is_corrected) {
+            later_files_.clear();
+        } else {
+            later_files_.insert(file);
+        }
+        newest_file_ = file;
+        folder_before = folder;
+    }
+    for (const std::string& own : options.files) {
+        later_files_.erase(whole_path(own).string());
+    }
+}
+
+void Correction::become_newest(const ImportOptions& options, const fs::path& folder) const {
+    if (!corrects_ || folder_.empty() || !correct_atomically(ledger_.rules())) {
+        return;
+    }
+    std::ofstream lines(folder_ / history_name, std::ios::app);
+    for (const std::string& file : options.files) {
+        lines << whole_path(folder).string() << '\n' << whole_path(file).string() << '\n';
+    }
+    if (!lines.flush()) {
+        fail("cannot write {}", (folder_ / history_name).string());
+    }
+}
+
 void Correction::open(const fs::path& folder) {
     folder_ = folder;
     bool too_many = false;
+    std::string file;
+    bool is_later = false;
     read_row_list(folder_, [&](const ListedRow& row) {
         too_many = old_.size() >= records_max;
-        if (!too_many) {
-            // A later line is about a later correction of the same event.
-            old_[key_of(row.tag, row.content)] = {
-                row.batch,
-                row.record,
-                content_digest(row.account, row.content),
-                UserId::from_hex(row.account).value_or(UserId{}),
-                span_of(row).value_or(std::pair<TimeS, TimeS>()).first
-            };
+        if (too_many) {
+            return;
         }
+        const auto [start, end] = span_of(row).value_or(std::pair<TimeS, TimeS>());
+        const Tag key = key_of(row.tag, row.content);
+        if (row.file != file) {
+            file = row.file;
+            is_later = later_files_.contains(whole_path(file).string());
+        }
+        // A later line is about a later correction of the same event.
+        const auto [line, is_new] = old_.try_emplace(key);
+        if (!is_new && correct_atomically(ledger_.rules()) && line->second.batch != row.batch) {
+            before_.emplace(key, line->second);
+        }
+        line->second = {
+            row.batch,
+            row.record,
+            content_digest(row.account, row.content),
+            UserId::from_hex(row.account).value_or(UserId{}),
+            row.tag,
+            start,
+            end,
+            is_later
+        };
     });
     if (too_many) {
         fail("more than {} records can only be corrected in parts", records_max);
@@ -164,6 +223,9 @@ void Correction::ask(const CliContext& tool, bool has_key) {
     for (const auto& [tag, old] : old_) {
         batches.insert(old.batch);
     }
+    for (const auto& [tag, old] : before_) {
+        batches.insert(old.batch);
+    }
     Progress progress(tool, "asked about", "batches", batches.size());
     for (std::uint64_t asked = 0; const CommandId& batch : batches) {
         standings_[batch] =
@@ -171,6 +233,7 @@ void Correction::ask(const CliContext& tool, bool has_key) {
         progress.at(++asked);
     }
     progress.end();
+    choose_lines();
     for (auto at = old_.begin(); at != old_.end();) {
         auto& [key, old] = *at;
         const Standing standing = standing_of(old.batch);
@@ -189,6 +252,30 @@ void Correction::ask(const CliContext& tool, bool has_key) {
         }
         at = old_.erase(at);
     }
+}
+
+// A correction that was rejected, or whose record was excluded, has left the old record as it was.
+// So the file is compared with the newest line that owns its event or waits for it.
+void Correction::choose_lines() {
+    const auto holds = [&](const OldRecord& line) {
+        const Standing standing = standing_of(line.batch);
+        return standing != Standing::gone && standing != Standing::revoked &&
+               ledger_.is_replaceable(line.batch, line.record);
+    };
+    for (auto& [key, line] : std::views::reverse(before_)) {
+        OldRecord& chosen = old_.at(key);
+        // The verdict excludes every record that corrects a revoked batch.
+        const bool is_void = standing_of(line.batch) == Standing::revoked &&
+                             (standing_of(chosen.batch) == Standing::waiting || !holds(chosen)) &&
+                             ledger_.corrects(chosen.batch, line.batch);
+        if (is_void || (holds(line) && !holds(chosen))) {
+            std::swap(line, chosen);
+        }
+        if (is_void || !holds(line)) {
+            superseded_[line.batch].insert(line.record);
+        }
+    }
+    before_.clear();
 }
 
 Standing Correction::standing_of(const CommandId& batch) const {
@@ -221,6 +308,19 @@ void Correction::skip(const ImportedRecord& imported) {
     }
 }
 
+void Correction::skip_closed(const ImportedRecord& imported) {
+    const auto found = find(imported);
+    if (found == old_.end() || found->second.seen || found->second.moves_to) {
+        return;
+    }
+    if (!corrects_ || found->second.account == imported.record.account) {
+        found->second.seen = true;
+        return;
+    }
+    found->second.moves_to = imported.record.account;
+    ++moved_;
+}
+
 Earlier Correction::compare(const ImportedRecord& imported) {
     const ledger::Record& record = imported.record;
     const std::string content = content_of(record);
@@ -241,11 +341,16 @@ Earlier Correction::compare(const ImportedRecord& imported) {
     // If an event stands there twice, its first row counts.
     if (!old.seen) {
         old.seen = true;
-        ++(old.account == record.account ? stayed_ : moved_);
+        moved_ -= old.moves_to ? 1U : 0U;  // an earlier row of a closed account does not count
+        old.moves_to = old.account == record.account ? std::nullopt : std::optional(record.account);
+        ++(old.moves_to ? moved_ : stayed_);
         old.changed = old.content != content_digest(record.account.hex(), content);
         old.is_erased =
             old.is_erased || (corrects_ && old.changed && ledger_.is_erased(old.batch, old.record));
-        old.is_too_old = old.changed && !old.is_erased && record.start < oldest_start_;
+        old.is_atomic = corrects_ && old.changed && (!by_interval_ || old.end == record.end) &&
+                        ledger_.is_replaceable(old.batch, old.record);
+        old.is_too_old =
+            old.changed && !old.is_erased && !old.is_atomic && record.start < oldest_start_;
         old.successor = tools::key_of(record);
     }
     if (old.is_erased || !old.changed) {
@@ -255,17 +360,28 @@ Earlier Correction::compare(const ImportedRecord& imported) {
     return can_change ? Earlier::different : Earlier::left_out;
 }
 
+ImportedRecord Correction::as_replacement(ImportedRecord imported) {
+    const OldRecord& old = find(imported)->second;
+    if (old.is_atomic && (!by_interval_ || old.end == imported.record.end)) {
+        imported.corrects = old.batch;
+        imported.record.tag = old.tag;
+        imported.earlier_tags.clear();
+    }
+    return imported;
+}
+
 void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
     retains_missing_ = retains_missing;
     const std::string list = old_.empty() ? "" : fs::absolute(folder_).string();
     for (auto& [key, old] : old_) {
         if (corrects_ && !old.seen) {
             old.is_erased = ledger_.is_erased(old.batch, old.record);
-            if (const auto added = added_for_.find(old.account); added != added_for_.end()) {
+            const auto added = added_for_.find(old.account);
+            if (added != added_for_.end() && !old.moves_to) {
                 old.successor = added->second;
             }
         }
-        if (corrects_ && old.successor && is_outdated(old) &&
+        if (corrects_ && old.successor && !old.is_atomic && is_outdated(old) &&
             standing_of(old.batch) == Standing::open) {
             ledger_.postpone(*old.successor, {old.batch, old.record, list});
         }
@@ -286,6 +402,24 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
             "{} records move to another account, and their old accounts lose the points", moved_
         );
     }
+    if (const BatchRecords twice = paid_again(); !twice.empty()) {
+        warnings.add(
+            "{} records have no row, and their accounts have a new one, as after a changed date or "
+            "number. The old record is revoked and the new one is paid, so points that were "
+            "already "
+            "spent are paid twice",
+            count_of(twice)
+        );
+        warnings.name_rows(folder_, twice, "paid_again");
+    }
+    if (added_count_ > 0 && !later_files_.empty()) {
+        warnings.add(
+            "{} rows count as new, but a later correction may have removed them. The newest file "
+            "is {}",
+            added_count_,
+            newest_file_
+        );
+    }
     if (const BatchRecords kept = retained_missing(); !kept.empty()) {
         warnings.add(
             "{} records have no valid row and still count, because a rejected row may be theirs. "
@@ -295,11 +429,19 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
         warnings.name_rows(folder_, kept, "still_counts");
     }
     if (const BatchRecords lost = irreversible(); !lost.empty()) {
-        warnings.add(
-            "{} records have no row and are revoked at once. They are of a past year or past the "
-            "reporting deadline, so restoring their rows may not bring their points back",
-            count_of(lost)
-        );
+        if (correct_atomically(ledger_.rules())) {
+            warnings.add(
+                "{} records have no row and are revoked at once. They are past the reporting "
+                "deadline, so restoring their rows may not bring their points back",
+                count_of(lost)
+            );
+        } else {
+            warnings.add(
+                "{} records have no row and are revoked at once. They are of a past year or past "
+                "the reporting deadline, so restoring their rows may not bring their points back",
+                count_of(lost)
+            );
+        }
         warnings.name_rows(folder_, lost, "revoked_for_good");
     }
     warnings.name_rows(folder_, too_old(), "too_old_to_correct");
@@ -324,6 +466,13 @@ bool Correction::is_outdated(const OldRecord& old) const {
 BatchRecords Correction::outdated(Standing standing) const {
     return records_that([&](const OldRecord& old) {
         return is_outdated(old) && standing_of(old.batch) == standing;
+    });
+}
+
+BatchRecords Correction::outdated_with(bool is_atomic) const {
+    return records_that([&](const OldRecord& old) {
+        return is_outdated(old) && standing_of(old.batch) == Standing::open &&
+               old.is_atomic == is_atomic;
     });
 }
 
@@ -377,6 +526,35 @@ void Correction::stop_if_all_queued() const {
     }
 }
 
+void Correction::stop_if_stale() const {
+    const BatchRecords later = records_that([&](const OldRecord& old) {
+        return old.is_later && is_outdated(old) && standing_of(old.batch) == Standing::open;
+    });
+    if (!later.empty()) {
+        fail(
+            "nothing was sent: a later correction has changed {} records, and this file would "
+            "overwrite them. If that is right, correct the newest file: --corrects {}",
+            count_of(later),
+            shell_quote(newest_file_)
+        );
+    }
+}
+
+BatchRecords Correction::paid_again() const {
+    return records_that([&](const OldRecord& old) {
+        return corrects_ && correct_atomically(ledger_.rules()) && !old.seen && old.successor &&
+               is_outdated(old) && standing_of(old.batch) == Standing::open;
+    });
+}
+
+BatchRecords Correction::moved_to_closed(const std::function<bool(const UserId&)>& is_closed
+) const {
+    return records_that([&](const OldRecord& old) {
+        return old.is_atomic && old.moves_to && is_outdated(old) &&
+               standing_of(old.batch) == Standing::open && is_closed(*old.moves_to);
+    });
+}
+
 void Correction::warn_if_changed(const CliContext& tool, const std::string& file) const {
     if (changed() > 0) {
         tool.log_info(
@@ -406,7 +584,15 @@ void Correction::print(const CliContext& tool) const {
             batch.hex()
         ));
     }
-    for (const auto& [batch, records] : outdated()) {
+    for (const auto& [batch, records] : outdated_with(true)) {
+        tool.log_info(
+            tr("batch {}: {} records will be replaced when the verifier accepts the correction. "
+               "They count until then, and only the difference changes points",
+               batch.hex(),
+               records.size())
+        );
+    }
+    for (const auto& [batch, records] : to_revoke()) {
         const std::vector<std::uint32_t> numbers(records.begin(), records.end());
         const std::string ranges = ranges_text(numbers).substr(0, 200);
         tool.log_info(
@@ -448,6 +634,12 @@ void Correction::revoke_missing() const {
          records_that([&](const OldRecord& old) { return is_revoked_at_once(old); })) {
         ledger_.take_back(batch, records);
         dropped.emplace(batch, records);
+    }
+    for (const auto& [batch, records] : superseded_) {
+        // The lines of a rejected correction remind later imports to repeat it.
+        if (corrects_ || standing_of(batch) != Standing::gone) {
+            dropped[batch].insert(records.begin(), records.end());
+        }
     }
     if (!dropped.empty()) {
         drop_rows(folder_, dropped);

@@ -103,7 +103,7 @@ public:
         sender_.emplace(tool_, remote_, options_, setup_, folder_, list_);
         warnings_.emplace(tool_, folder_);
         warnings_->look_around(remote_, options_, setup_, sender_->revocations(), list_);
-        if (min_people(setup_) > 1) {
+        if (pools_records(setup_)) {
             record_pool_.emplace(tool_, remote_, options_, setup_, *sender_, folder_);
         }
         if (is_released()) {
@@ -125,6 +125,9 @@ public:
         if (auto name = settle_names(tool_, options_, setup_, found_)) {
             return name;
         }
+        if (is_correction()) {
+            earlier_->stop_if_stale();
+        }
         if (is_correction() && !options_.dry_run) {
             stop_if_all_is_lost();
             earlier_->stop_if_all_queued();
@@ -132,6 +135,7 @@ public:
         const bool has_records = record_pool_ ? record_pool_->has_work() : records_ > 0;
         const bool has_work = has_records || (is_correction() && earlier_->has_outdated());
         if (!has_work && !options_.dry_run && earlier_) {
+            earlier_->become_newest(options_, folder_);
             earlier_->revoke_missing();  // only updates the list
         }
         if (!has_work || options_.dry_run) {
@@ -144,7 +148,7 @@ public:
             fail("nothing was sent: add --yes to send it without a question");
         }
         ask_about_losses();
-        const bool only_queues = record_pool_ && !record_pool_->has_batches();
+        const bool only_queues = has_threshold() && !record_pool_->has_batches();
         if (!tool_.confirm(
                 only_queues ? tr("Keep these records until there are enough people?")
                             : tr("Sign and send these records?")
@@ -163,6 +167,7 @@ private:
         return earlier == Earlier::erased ||
                (is_correction() && (earlier == Earlier::same || earlier == Earlier::left_out));
     }
+    bool has_threshold() const { return record_pool_ && record_pool_->has_threshold(); }
     bool is_released() const { return is_released_format(options_.format); }
 
     // Without its lists, a correction would move rides to other accounts and send those of cards
@@ -210,6 +215,8 @@ private:
             }
         };
         ask(reused_ > 0, tr("Count only the first row of each number?"));
+        ask(is_correction() && !earlier_->paid_again().empty(),
+            tr("Revoke the old records and pay the new ones?"));
         ask(is_correction() && !earlier_->irreversible().empty(),
             tr("Revoke the records without a row for good?"));
     }
@@ -257,16 +264,20 @@ private:
         }
         earlier_.emplace(sender_->revocations(), setup_.methodology->by_interval, is_correction());
         const bool waited = is_correction() && record_pool_ && record_pool_->drop_queued(list_);
+        earlier_->find_later_files(list_, options_);
         if (!waited || !error) {  // there is no list if all of it waited
             earlier_->open(list_);
         }
         if (setup_.facts) {
             earlier_->ask(tool_, setup_.key.has_value());
         }
+        if (record_pool_) {
+            record_pool_->forget_sent(earlier_->superseded());
+        }
         if (is_correction()) {
             if (record_pool_) {
                 earlier_->retain_older_than(
-                    record_pool_->oldest_start(), record_pool_->year_start()
+                    record_pool_->oldest_start(), has_threshold() ? record_pool_->year_start() : 0
                 );
             }
             continue_list(list_, folder_);
@@ -287,7 +298,7 @@ private:
             }
             ++(is_listed ? closed_ : unlisted_);
             if (earlier_) {
-                earlier_->skip(record);
+                is_listed ? earlier_->skip_closed(record) : earlier_->skip(record);
             }
         };
         const auto reject = [&](std::uint32_t file, const RejectedRow& row) {
@@ -329,7 +340,7 @@ private:
         const std::uint64_t spenders =
             setup_.key && setup_.programme() != nullptr
                 ? sender_->revocations().count_spenders(
-                      is_correction() ? earlier_->outdated() : BatchRecords(), *setup_.programme()
+                      is_correction() ? earlier_->to_revoke() : BatchRecords(), *setup_.programme()
                   )
                 : 0;
         if (spenders > 0) {
@@ -390,13 +401,17 @@ private:
         std::uint64_t unchanged = 0;
         read_rows({
             .take =
-                [&](const ImportedRecord& record, const SourceRow& source) {
+                [&](const ImportedRecord& read, const SourceRow& source) {
                     progress.at(++rows);
-                    note_.add(setup_.rules, record, source);
+                    note_.add(setup_.rules, read, source);
                     if (renamed_) {
-                        renamed_->take(record, source);
+                        renamed_->take(read, source);
                     }
-                    const Earlier earlier = earlier_ ? earlier_->compare(record) : Earlier::unknown;
+                    const Earlier earlier = earlier_ ? earlier_->compare(read) : Earlier::unknown;
+                    const auto changed = earlier == Earlier::different
+                                             ? std::optional(earlier_->as_replacement(read))
+                                             : std::nullopt;
+                    const ImportedRecord& record = changed ? *changed : read;
                     if (source.is_reused) {
                         ++reused_;
                         warnings_->name_row(
@@ -436,7 +451,9 @@ private:
             earlier_->settle(shown.rejected() > 0 && !options_.revoke_missing, *warnings_);
         }
         if (record_pool_) {
-            record_pool_->plan(rejects, std::bind_front(&Preview::reject_record, &shown));
+            record_pool_->plan(rejects, std::bind_front(&Preview::drop_record, &shown));
+        }
+        if (has_threshold()) {
             shown.add_queued(queued_groups(record_pool_->record_queue(), ledger_now_ms() / 1'000));
         }
         if (is_correction()) {
@@ -453,14 +470,13 @@ private:
         if (earlier_ && !is_correction()) {
             earlier_->warn_if_changed(tool_, options_.files.front());
         }
-        if (record_pool_) {
+        if (has_threshold()) {
             print_queue_status(tool_, record_pool_->record_queue());
         }
         warnings_->print();
         rejects.finish();
     }
 
-    // Under rules 3, records are pooled until they are k-anonymous.
     void gather(const ImportedRecord& record, Earlier earlier) {
         sender_->report().count_row();
         if (stays(earlier)) {
@@ -484,12 +500,13 @@ private:
     void send() {
         if (is_correction()) {
             if (record_pool_) {
-                record_pool_->forget_sent(earlier_->outdated());
+                record_pool_->forget_sent(earlier_->to_revoke());
             }
-            // Under rules 3, changed rows go with others that correct nothing.
+            // In a pool, only atomic corrections name a batch.
             setup_.header.corrects = record_pool_ ? std::nullopt : earlier_->first_batch();
         }
         if (earlier_) {
+            earlier_->become_newest(options_, folder_);
             earlier_->revoke_missing();
         }
         if (record_pool_) {
@@ -498,8 +515,28 @@ private:
             send_in_order({});
         }
         sender_->revocations().update_lists();
+        if (is_correction()) {
+            warn_of_closed_targets();
+        }
         sender_->report().finish(false, options_.demo, path_of_rejects());
         conclude(sender_->report().counted(), sender_->report().rejected());
+    }
+
+    // The sender may be the first to learn that an account is closed. The next run knows it.
+    void warn_of_closed_targets() {
+        const BatchRecords stuck = earlier_->moved_to_closed([&](const UserId& account) {
+            return sender_->is_closed(account);
+        });
+        stuck_ = count_of(stuck);
+        if (stuck_ > 0) {
+            warnings_->add(
+                "{} records cannot move, because their new accounts are closed. Repeat the command "
+                "to revoke them",
+                stuck_
+            );
+            warnings_->name_rows(list_, stuck, "still_counts");
+            warnings_->print();
+        }
     }
 
     // As release 274a3bb did, without a preview.
@@ -520,7 +557,9 @@ private:
                     },
             });
             record_pool_->plan(rejects);
-            print_queue_status(tool_, record_pool_->record_queue());
+            if (has_threshold()) {
+                print_queue_status(tool_, record_pool_->record_queue());
+            }
             record_pool_->send();
         } else {
             send_in_order(reject);
@@ -580,13 +619,16 @@ private:
         return options_.rejects.empty() ? (folder_ / "rejects.csv").string() : options_.rejects;
     }
 
-    void conclude(std::uint64_t counted, std::uint64_t rejected) const {
+    void conclude(std::uint64_t counted, std::uint64_t rejected) {
+        const bool is_refused =
+            correct_atomically(setup_.rules.ledger_rules) && sender_->report().conflicts() > 0;
         finish_import({
             .records = records_ + unlisted_ + closed_,
             .counted = counted,
             .rejected = rejected,
-            .left_out = is_correction() ? earlier_->left_out() : 0,
-            .can_count_nothing = is_correction() || (record_pool_ && record_pool_->waiting() > 0),
+            .left_out = is_correction() ? earlier_->left_out() + stuck_ : 0,
+            .can_count_nothing =
+                (is_correction() && !is_refused) || (record_pool_ && record_pool_->waiting() > 0),
             .has_valid_rows = valid_rows_ > late_,
             .rejects = path_of_rejects(),
         });
@@ -605,12 +647,13 @@ private:
     RenamedRecords found_;
     ImportMetadata note_;
     std::optional<BatchSender> sender_;
-    std::optional<RecordPool> record_pool_;  // if a batch needs more than one person
+    std::optional<RecordPool> record_pool_;  // if pools_records()
     std::uint64_t records_ = 0;
     std::uint64_t rejected_ = 0;
     std::uint64_t valid_rows_ = 0;
     std::uint64_t unlisted_ = 0;  // rows that are skipped
     std::uint64_t closed_ = 0;
+    std::uint64_t stuck_ = 0;   // records that could not move to a closed account
     std::uint64_t reused_ = 0;  // rows that differ from an earlier one with their number
     std::uint64_t late_ = 0;    // records that the ledger takes no more
 };

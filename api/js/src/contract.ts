@@ -15,6 +15,15 @@ export interface AccountBatch {
     index: Index;
     outcome: 'counted' | 'cut' | 'capped' | 'zero' | 'ineligible' | 'conflict';
     ug: SignedAmount;
+    /**
+     * What became of the record: null, `excluded`, `revoked`, `freed` or, from rules 4 on,
+     * `replaced`
+     */
+    later?: string | null;
+    /** In a correction: the record that this one is meant to replace */
+    replaces?: RecordLink;
+    /** The record of a correction that has replaced this one */
+    replaced_by?: RecordLink;
   }[] | null;
 }
 
@@ -119,6 +128,11 @@ export interface AccountView {
     /** null while a dispute about new keys is open */
     from: Time | null;
     until: Time | null;
+    /**
+     * Only if the account got its first key after its opening. Until a registrar vouches for the
+     * key, the custodian's daily limit applies to it
+     */
+    vouched?: boolean;
   }[];
   frozen_until: Time | null;
   /** May be in the future: until then a key can object */
@@ -163,14 +177,20 @@ export interface Activity {
   class: string;
   count: Index;
   counts: Counts;
-  /** Without a credential, from rules 3 on: grams × 10⁶ */
+  /** Without a task in the batch, from rules 3 on: `grams` × 10⁶, or 0 while no grams are public */
   counted_ug: SignedAmount;
   verifier: Slug | null;
-  grams: Amount;
-  /** What is left of `grams` after revocations */
-  live_grams?: Amount;
-  reserved: Amount;
-  points: Amount;
+  /** null if `exact` is false and the batch had no figure of its own */
+  grams: Amount | null;
+  /**
+   * What is left of `grams` after revocations and corrections. null if `exact` is false and the
+   * public figures do not tell
+   */
+  live_grams?: Amount | null;
+  /** null if `exact` is false and the batch was issued under rules 4 */
+  reserved: Amount | null;
+  /** null if `exact` is false and the batch was issued under rules 4 */
+  points: Amount | null;
   programme: Slug | null;
   serials: { first: Amount; last: Amount } | null;
   submitted_at: Time | null;
@@ -178,10 +198,19 @@ export interface Activity {
   index: Index;
   leaves: Index[];
   header: ActivitySubmit | ActivitySubmit2 | null;
-  corrections?: { live: Index; reversed: Amount; points_revoked: Amount };
+  corrections?: {
+    live: Index;
+    /** Includes replaced records. null if `exact` is false and the public figures do not tell */
+    reversed: Amount | null;
+    /**
+     * Includes points that a correction carried over. null if `exact` is false and the batch was
+     * issued or changed under rules 4
+     */
+    points_revoked: Amount | null;
+  };
   /**
-   * Only for a single batch that came under rules 3: the verifier draws the sample with its own
-   * key, and the verdict has version 2
+   * Only for a single batch that came under rules 3 or later: the verifier draws the sample
+   * with its own key, and the verdict has version 2, or under rules 4 version 3
    */
   drawn_by?: 'verifier';
   /**
@@ -189,6 +218,33 @@ export interface Activity {
    * have had erased
    */
   erased?: Index[];
+  /**
+   * Only for a single batch and its provider, from rules 4 on: the records that were excluded,
+   * revoked or replaced, and that a correction therefore cannot name
+   */
+  released?: Index[];
+  /**
+   * Only for a single batch with a verdict of version 3. `sample`: people checked every record
+   * that the sampling plan draws. `all`: people checked every record. `program`: a program
+   * recomputed the batch, and no person checked a record
+   */
+  method?: 'sample' | 'all' | 'program';
+  /** From rules 4 on: whether the caller has a task in the batch, and so reads its exact amounts */
+  exact?: boolean;
+  /** From rules 4 on: the batch whose records this correction replaces */
+  corrects?: Id | null;
+  /** From rules 4 on: until when it can be corrected or revoked. null unless it was issued */
+  correctable_until?: Time | null;
+  /**
+   * Only for a single batch, from rules 4 on: what its leaves published. A figure can include
+   * other batches
+   */
+  figures?: { leaf_index: Index } & Figure[];
+  /**
+   * Only for a single batch, from rules 4 on: the accepted corrections that replaced its
+   * records
+   */
+  corrected_by?: Id[];
 }
 
 /** Signed by a verifier of the methodology */
@@ -494,6 +550,7 @@ export type Command =
   | AccountRekeyCommand
   | AccountSettleCommand
   | AccountThawCommand
+  | AccountVouchCommand
   | ActivityAttestCommand
   | ActivityRevokeCommand
   | ActivitySubmitCommand
@@ -513,6 +570,7 @@ export type Command =
   | KeyRevokeCommand
   | MemberAdmitCommand
   | MemberRemoveCommand
+  | MemberRenameCommand
   | MemberRestoreCommand
   | MemberSuspendCommand
   | MembershipDecideCommand
@@ -608,13 +666,19 @@ export interface CreditCancel {
   instruction: Digest | null;
 }
 
+/**
+ * The supply of a class. From rules 4 on, only the scheme's registrar reads it exactly. Other
+ * callers get the published figures, within a tonne: `issued` and `reversed` are their rises
+ * and falls, `held` is what remains after retirements, including the reserve, and `reserved`
+ * is null
+ */
 export interface CreditClass {
   class: string;
   issued: Amount;
   held: Amount;
   locked: Amount;
   frozen: Amount;
-  reserved: Amount;
+  reserved: Amount | null;
   retired: Amount;
   cancelled: Amount;
   exported: Amount;
@@ -760,7 +824,7 @@ export interface EstimateRequest {
  */
 export interface Event {
   id: EventId | null;
-  type: 'account.close' | 'account.erase' | 'account.freeze' | 'account.object' | 'account.open' | 'account.recover' | 'account.rekey' | 'account.settle' | 'account.thaw' | 'activity.attest' | 'activity.lapse' | 'activity.revoke' | 'activity.submit' | 'chain.observe' | 'checkpoint.certified' | 'clearing.close' | 'clearing.paid' | 'credit.assign' | 'credit.cancel' | 'credit.retire' | 'credit.transfer' | 'draw_key.add' | 'event_key.add' | 'factors.publish' | 'inventory.file' | 'inventory.green' | 'key.add' | 'key.revoke' | 'ledger.genesis' | 'member.admit' | 'member.remove' | 'member.restore' | 'member.suspend' | 'membership.abandon' | 'membership.change' | 'membership.decide' | 'methodology.publish' | 'methodology.withdraw' | 'node.move' | 'offer.close' | 'offer.publish' | 'offer.restock' | 'offer.revise' | 'points.expire' | 'points.mature' | 'programme.publish' | 'proposal.expire' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.confirm' | 'redemption.expire' | 'redemption.refund' | 'redemption.release' | 'redemption.reserve' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
+  type: 'account.close' | 'account.erase' | 'account.freeze' | 'account.object' | 'account.open' | 'account.recover' | 'account.rekey' | 'account.settle' | 'account.thaw' | 'account.vouch' | 'activity.attest' | 'activity.lapse' | 'activity.revoke' | 'activity.submit' | 'backlog.book' | 'chain.observe' | 'checkpoint.certified' | 'clearing.close' | 'clearing.paid' | 'credit.assign' | 'credit.cancel' | 'credit.retire' | 'credit.transfer' | 'draw_key.add' | 'event_key.add' | 'factors.publish' | 'inventory.file' | 'inventory.green' | 'key.add' | 'key.revoke' | 'ledger.genesis' | 'member.admit' | 'member.remove' | 'member.rename' | 'member.restore' | 'member.suspend' | 'membership.abandon' | 'membership.change' | 'membership.decide' | 'methodology.publish' | 'methodology.withdraw' | 'node.move' | 'offer.close' | 'offer.publish' | 'offer.restock' | 'offer.revise' | 'points.expire' | 'points.mature' | 'programme.publish' | 'proposal.expire' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.confirm' | 'redemption.expire' | 'redemption.refund' | 'redemption.release' | 'redemption.reserve' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
   leaf_index?: Index;
   index?: Index;
   time?: Time;
@@ -903,6 +967,11 @@ export interface Ledger {
     }[];
   } | null;
   thresholds: Thresholds;
+  /**
+   * The gateways that this node's pages call: URLs, or paths on its host. Absent if its
+   * settings name none
+   */
+  gateways?: { wallet?: string; verifier?: string };
 }
 
 /** Points with the same expiry and sponsor */
@@ -950,12 +1019,14 @@ export interface MemberAdmit {
 /** A key of a member. `until` is the end or the time of its revocation */
 export interface MemberKey {
   keyid: Id;
-  purposes: ('command' | 'governor' | 'till' | 'reader')[];
+  purposes: ('command' | 'governor' | 'till' | 'reader' | 'service')[];
   public: Base64;
   from: Time | null;
   until: Time | null;
   /** Points that a till may refund in a local day; null for other keys */
   refund_limit: Amount | null;
+  /** Only for a service key: the types of commands that it signs */
+  types?: string[];
 }
 
 /** `from` and `until` are the first memberships with and without it */
@@ -1069,6 +1140,10 @@ export interface NodeMove {
   address: string;
 }
 
+/**
+ * From rules 4 on, only the debtor reads `owed` exactly. Other callers get whole tonnes, and
+ * no row below a tonne
+ */
 export interface Obligation { member: Slug; scheme: Slug; owed: Amount; since: Time }
 
 /**
@@ -1171,30 +1246,32 @@ export interface Outcome {
 /** A key of a member, with its owner */
 export interface OwnedKey {
   keyid: Id;
-  purposes: ('command' | 'governor' | 'till' | 'reader')[];
+  purposes: ('command' | 'governor' | 'till' | 'reader' | 'service')[];
   public: Base64;
   from: Time | null;
   until: Time | null;
   /** Points that a till may refund in a local day; null for other keys */
   refund_limit: Amount | null;
+  /** Only for a service key: the types of commands that it signs */
+  types?: string[];
   owner: Slug;
 }
 
 /**
- * All points of a programme, by their state, as the public log books them. From rules 3 on,
- * points that were taken back or given up stay in `pending` and `available` until they
- * expire, although they cannot be spent: a separate sum would reveal single rides. Members
- * with a task in a batch read what was taken back in its `corrections.points_revoked`
+ * All points of a programme, by their state. From rules 4 on, only `held` and `redeemed` are
+ * public; the others are null, except for the programme's owner and named sponsor. Under
+ * rules 3, points that were taken back or given up stay in `pending` and `available` until
+ * they expire, because a separate sum would reveal single rides
  */
 export interface PointsSupply {
-  awarded: Amount;
-  pending: Amount;
-  available: Amount;
+  awarded: Amount | null;
+  pending: Amount | null;
+  available: Amount | null;
   held: Amount;
-  frozen: Amount;
+  frozen: Amount | null;
   redeemed: Amount;
-  expired: Amount;
-  revoked: Amount;
+  expired: Amount | null;
+  revoked: Amount | null;
   conserved: boolean;
 }
 
@@ -1343,6 +1420,7 @@ export type ProblemCode =
   | 'verifier_not_independent'
   | 'index_invalid'
   | 'sample_incomplete'
+  | 'review_required'
   | 'draw_key_missing'
   | 'draw_not_proven'
   | 'too_many_wrong'
@@ -1461,7 +1539,8 @@ export type ProgrammeRef = string;
 
 /**
  * The newest version, all points of the programme, and the unbacked points of each sponsor:
- * those that were spent before they could be revoked
+ * those that were spent before they could be revoked. From rules 4 on, `unbacked` lists a
+ * sponsor only for that sponsor and the programme's owner
  */
 export interface ProgrammeView {
   ref: Ref;
@@ -1625,7 +1704,20 @@ export interface Record {
  */
 export interface RecordCertificate { certificate?: 1; receipts?: Receipt[]; revocations?: Receipt[] }
 
-export interface RecordEntry { index: Index; record: Record; result: RecordResult | null }
+export interface RecordEntry {
+  index: Index;
+  record: Record;
+  result: RecordResult | null;
+  /**
+   * What became of the record: null, `excluded`, `revoked`, `freed` or, from rules 4 on,
+   * `replaced`
+   */
+  later?: string | null;
+  /** In a correction: the record that this one is meant to replace */
+  replaces?: RecordLink;
+  /** The record of a correction that has replaced this one */
+  replaced_by?: RecordLink;
+}
 
 export interface RecordResult {
   result: 1 | 2;
@@ -1643,9 +1735,17 @@ export interface RecordView {
   record: Record;
   outcome?: string;
   ug?: SignedAmount;
+  /**
+   * What became of the record: null, `excluded`, `revoked`, `freed` or, from rules 4 on,
+   * `replaced`
+   */
   later?: string | null;
   state: string;
   reduction: Explanation | null;
+  /** In a correction: the record that this one is meant to replace */
+  replaces?: RecordLink;
+  /** The record of a correction that has replaced this one */
+  replaced_by?: RecordLink;
 }
 
 /** One redemption with all its steps. `account` is null for the merchant, who may not learn it */
@@ -1663,6 +1763,10 @@ export interface Redemption {
   points: Amount;
   confirmed: Amount;
   refunded: Amount;
+  /** Units that refunds of version 2 put back on sale */
+  returned: number;
+  /** Units that the customer has after refunds: not returned, and at least partly paid for */
+  remaining: number;
   reserved_at: Time;
   hold_until: Time;
   confirmed_at: Time | null;
@@ -1772,6 +1876,10 @@ export interface Result {
   points_revoked?: SignedAmount;
   unbacked?: Amount;
   erased_by?: Time;
+  /** From rules 4 on. Never in a dry run */
+  figures?: Figure[];
+  /** How many records the correction replaced */
+  replaced?: Index;
 }
 
 export interface Retirement {
@@ -1849,6 +1957,12 @@ export interface Root {
   name: Bilingual;
   /** Paths by name */
   links: { [name: string]: string };
+  demo?: boolean;
+  /**
+   * The gateways that this node's pages call: URLs, or paths on its host. Absent if its
+   * settings name none
+   */
+  gateways?: { wallet?: string; verifier?: string };
 }
 
 /** Signed by governors, all in one envelope */
@@ -1881,7 +1995,8 @@ export interface Sample {
 /**
  * `data` and `days` belong to the month, `months` has all of them. What was revoked or
  * corrected is subtracted in the month of the correction, so sums can be negative. `batches`
- * and `records` are those of the month that still count
+ * and `records` are those of the month that still count. From rules 4 on, grams are the
+ * published figures, each on the day of its leaf
  */
 export interface Savings {
   month: Month;
@@ -1922,7 +2037,10 @@ export interface Scheme {
   registrar: Slug | null;
   /** Waiting time for changes of an account's keys. The longest of all schemes counts */
   recovery_days: number;
-  /** How many people of a verifier sign a verdict. Only there if it is more than one */
+  /**
+   * How many people of a verifier sign a verdict. Only there if it is not 1. 0 allows the
+   * method `program`
+   */
   reviewers?: number;
 }
 
@@ -2005,7 +2123,7 @@ export interface Version {
 export interface Voucher {
   commitment: Digest;
   offer: OfferId;
-  /** Units of the offer that were bought. One code stands for all of them */
+  /** Units of the offer that remain after refunds. One code stands for all of them */
   quantity: number;
   merchant: Slug;
   points: Amount;
@@ -2175,6 +2293,11 @@ export interface Rides {
   day: Date;
   records: number;
   ug: SignedAmount;
+  /**
+   * These records replace earlier ones of that batch, so only the difference will change the
+   * account
+   */
+  corrects?: Id;
 }
 
 /** What the first screen of a wallet shows */
@@ -2257,6 +2380,8 @@ export interface Order {
   points: Amount;
   confirmed: Amount;
   refunded: Amount;
+  /** Units that the customer has after refunds: not returned, and at least partly paid for */
+  remaining: number;
   state: 'reserved' | 'confirmed' | 'partly_refunded' | 'refunded' | 'released' | 'expired';
   reserved_at: Time;
   hold_until: Time;
@@ -2386,12 +2511,12 @@ export interface AccountThawCommand {
 
 export interface ActivityAttestCommand {
   type: 'activity.attest';
-  v: 1 | 2;
+  v: 1 | 2 | 3;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: ActivityAttest | ActivityAttest2;
+  body: ActivityAttest | ActivityAttest2 | ActivityAttest3;
 }
 
 export interface ActivityRevokeCommand {
@@ -2406,12 +2531,12 @@ export interface ActivityRevokeCommand {
 
 export interface ActivitySubmitCommand {
   type: 'activity.submit';
-  v: 1 | 2;
+  v: 1 | 2 | 3;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: ActivitySubmit | ActivitySubmit2;
+  body: ActivitySubmit | ActivitySubmit2 | ActivitySubmit3;
 }
 
 export interface ChainObserveCommand {
@@ -2506,12 +2631,12 @@ export interface FactorsPublishCommand {
 
 export interface KeyAddCommand {
   type: 'key.add';
-  v: 1;
+  v: 1 | 2;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: KeyAdd;
+  body: KeyAdd | KeyAdd2;
 }
 
 export interface KeyRevokeCommand {
@@ -2696,12 +2821,12 @@ export interface RedemptionConfirmCommand {
 
 export interface RedemptionRefundCommand {
   type: 'redemption.refund';
-  v: 1;
+  v: 1 | 2;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: RedemptionRefund;
+  body: RedemptionRefund | RedemptionRefund2;
 }
 
 export interface RedemptionReleaseCommand {
@@ -2903,7 +3028,7 @@ export interface SubmissionResult {
   conflicts?: Conflict[];
 }
 
-/** The amounts are missing if the batch was rejected */
+/** The amounts are missing if the batch was rejected, and from rules 4 on */
 export interface AttestationResult {
   id: Id;
   state: string;
@@ -2912,15 +3037,25 @@ export interface AttestationResult {
   points?: Amount;
   first?: Amount;
   last?: Amount;
+  /** From rules 4 on. Never in a dry run */
+  figures?: Figure[];
+  /** How many records the correction replaced */
+  replaced?: Index;
 }
 
+/**
+ * The amounts are always there under rules 1 to 3, and never from rules 4 on. Members with a
+ * task in the batch read them in its `corrections`
+ */
 export interface RevocationResult {
   id: Id;
   state: string;
-  reversed: SignedAmount;
-  owed: Amount;
-  points_revoked: SignedAmount;
+  reversed?: SignedAmount;
+  owed?: Amount;
+  points_revoked?: SignedAmount;
   unbacked?: Amount;
+  /** From rules 4 on. Never in a dry run */
+  figures?: Figure[];
 }
 
 export interface RetirementResult {
@@ -2943,12 +3078,12 @@ export interface OfferResult {
 }
 
 export interface PlainOutcome extends Outcome {
-  type: 'chain.observe' | 'clearing.close' | 'clearing.paid' | 'draw_key.add' | 'event_key.add' | 'key.add' | 'key.revoke' | 'member.admit' | 'member.remove' | 'member.restore' | 'member.suspend' | 'membership.decide' | 'methodology.withdraw' | 'node.move' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
+  type: 'chain.observe' | 'clearing.close' | 'clearing.paid' | 'draw_key.add' | 'event_key.add' | 'key.add' | 'key.revoke' | 'member.admit' | 'member.remove' | 'member.rename' | 'member.restore' | 'member.suspend' | 'membership.decide' | 'methodology.withdraw' | 'node.move' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
   result: PlainResult;
 }
 
 export interface AccountOutcome extends Outcome {
-  type: 'account.close' | 'account.freeze' | 'account.object' | 'account.open' | 'account.recover' | 'account.rekey' | 'account.settle' | 'account.thaw' | 'credit.assign' | 'credit.cancel' | 'credit.transfer';
+  type: 'account.close' | 'account.freeze' | 'account.object' | 'account.open' | 'account.recover' | 'account.rekey' | 'account.settle' | 'account.thaw' | 'account.vouch' | 'credit.assign' | 'credit.cancel' | 'credit.transfer';
   result: AccountResult;
 }
 
@@ -3002,7 +3137,13 @@ export interface Effects {
   document?: { ref: Ref; digest: Digest };
   programme?: { slug: Slug; version: Index };
   offer?: { id: OfferId; revision: Index; state: string };
-  obligation?: { member: Slug; scheme: Slug; owed: Amount };
+  obligation?: {
+    member: Slug;
+    scheme: Slug;
+    owed: Amount;
+    /** From rules 4 on: `owed` is rounded down to whole tonnes */
+    rounded?: true;
+  };
   counts?: Counts;
   /** Only under rules 1 and 2 */
   counted_ug?: SignedAmount;
@@ -3037,8 +3178,16 @@ export interface Effects {
     emitted: Amount;
     green: Amount;
     retired: Amount;
+    outside?: Amount;
     state: 'filed' | 'neutral';
   };
+  /** From rules 4 on, in place of a batch's amounts and of its moves */
+  figures?: Figure[];
+  /**
+   * An accepted correction, from rules 4 on: the corrected batch, how many of its records were
+   * replaced, and its state afterwards
+   */
+  replaced?: { batch: Id; records: Index; state: string };
 }
 
 /** A node with its keys */
@@ -3103,7 +3252,7 @@ export interface PublicPart {
 
 /** What `text` says */
 export interface LeafContent {
-  leaf: 1 | 2;
+  leaf: 1 | 2 | 3;
   class: 'open' | 'sealed' | 'system';
   block: Index;
   pos: Index;
@@ -3394,6 +3543,7 @@ export type Action =
   | { type: 'key.revoke'; v: 1; body: KeyRevoke }
   | { type: 'member.admit'; v: 1; body: MemberAdmit }
   | { type: 'member.remove'; v: 1; body: MemberRemove }
+  | { type: 'member.rename'; v: 1; body: MemberRename }
   | { type: 'member.restore'; v: 1; body: MemberRestore }
   | { type: 'member.suspend'; v: 1; body: MemberSuspend }
   | { type: 'membership.decide'; v: 1; body: MembershipDecide }
@@ -3419,7 +3569,7 @@ export interface Warning {
 export interface Notice {
   /** The same on every node. A notice that comes again after a break has the same id */
   id: string;
-  kind: 'added' | 'by_custodian' | 'closing' | 'expiry' | 'frozen' | 'objected' | 'points' | 'recovery' | 'refund' | 'removal' | 'settled' | 'thawed';
+  kind: 'added' | 'by_custodian' | 'closing' | 'earned' | 'erased' | 'expiry' | 'frozen' | 'objected' | 'points' | 'recovery' | 'refund' | 'removal' | 'settled' | 'thawed';
   account: Account;
   time: Time;
   /** For a push message */
@@ -3428,6 +3578,13 @@ export interface Notice {
   points: Amount | null;
   /** Only for `expiry` */
   expires_at: Time | null;
+  /** Only for `earned`, like the next three */
+  cause?: 'correction' | 'issue' | 'revocation';
+  batch?: Id;
+  /** The change of the grams of the account's valid records, before the reserve */
+  grams?: SignedAmount;
+  /** The same by local day of activity */
+  days?: { day: Date; grams: SignedAmount }[];
 }
 
 /** Notices in their order. `next` is the `after` of the next request */
@@ -3438,7 +3595,7 @@ export interface NoticePage {
   caught_up: boolean;
 }
 
-/** Signed by a verifier of the methodology, from rules 3 on */
+/** Signed by a verifier of the methodology under rules 3. Under rules 4 a node refuses it */
 export interface ActivityAttest2 {
   batch: Id;
   verdict: 'accept' | 'accept_except' | 'reject';
@@ -3478,7 +3635,10 @@ export interface DrawKeyAddCommand {
 /** Signed by governors */
 export interface SchemeReview {
   scheme: Slug;
-  /** How many people of a verifier sign a verdict, each with a command key of their own */
+  /**
+   * How many people of a verifier sign a verdict, each with a command key of their own. 0, from
+   * rules 4 on, allows the method `program`; other verdicts then need one person
+   */
   people: number;
 }
 
@@ -3633,12 +3793,12 @@ export interface InventoryGreen {
 
 export interface InventoryGreenCommand {
   type: 'inventory.green';
-  v: 1;
+  v: 1 | 2;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: InventoryGreen;
+  body: InventoryGreen | InventoryGreen2;
 }
 
 /** What a place, an event or a company emitted, and what covers it */
@@ -3657,6 +3817,10 @@ export interface Inventory {
   green: Amount;
   /** Grams that retirements cover */
   retired: Amount;
+  /** Grams that credits of other registries cover */
+  outside: Amount;
+  /** The number of these credits, one tonne each */
+  credits: Index;
   uncovered: Amount;
   certificates: Index;
   state: 'filed' | 'neutral' | 'replaced';
@@ -3686,6 +3850,10 @@ export interface InventoryView {
   green: Amount;
   /** Grams that retirements cover */
   retired: Amount;
+  /** Grams that credits of other registries cover */
+  outside: Amount;
+  /** The number of these credits, one tonne each */
+  credits: Index;
   uncovered: Amount;
   certificates: Index;
   state: 'filed' | 'neutral' | 'replaced';
@@ -3704,6 +3872,171 @@ export interface InventoryView {
   filed: InventoryFile;
 }
 
+/** Signed by a verifier of the methodology, from rules 4 on */
+export interface ActivityAttest3 {
+  batch: Id;
+  verdict: 'accept' | 'accept_except' | 'reject';
+  /**
+   * Records that were wrong. Unless the batch is rejected, they are left out. Empty in a
+   * rejection by `sample`
+   */
+  except: [number, number][];
+  /**
+   * `sample`: people checked every record that the sampling plan draws. `all`: people checked
+   * every record. `program`: a program recomputed the batch, and no person checked a record
+   */
+  method: 'sample' | 'all' | 'program';
+  /**
+   * For `sample`, the proof of the draw (RFC 9381) by the verifier’s draw key. null for the
+   * other methods, and to reject a batch that is older than this key
+   */
+  draw: string | null;
+  level: 'limited' | 'reasonable';
+  /** What the verifier did and found, for everybody to read */
+  statement: string;
+  /** Digest of the full report or the working papers */
+  report: Digest;
+}
+
+/**
+ * Grams that a leaf published, from rules 4 on. `crowd`: all that waited in a cell, once it
+ * covers k people. `tonnes`: whole tonnes that wait in the cells of a class, without region
+ * and month. `venues`: a change that concerns no person. `whole`: an unchanged batch with a
+ * figure of its own was revoked
+ */
+export interface Figure {
+  class: string;
+  region?: string;
+  month?: Month;
+  grams: SignedAmount;
+  basis: 'crowd' | 'tonnes' | 'venues' | 'whole';
+}
+
+/**
+ * The sum of the figures of a class, district and month of the activity. Without region and
+ * month: whole tonnes of the class that still wait in its cells
+ */
+export interface FigureSum {
+  class: string;
+  region: string | null;
+  month: Month | null;
+  grams: SignedAmount;
+}
+
+/**
+ * What happened to a programme's points in a local month, from rules 4 on. `earners` is the
+ * number of accounts that were awarded points
+ */
+export interface ProgrammeReport {
+  month: Month;
+  awarded: Amount;
+  expired: Amount;
+  revoked: Amount;
+  earners: Index;
+}
+
+/** A record of another batch */
+export interface RecordLink { batch: Id; index: Index }
+
+export interface ActivitySubmit3 {
+  provider: Slug;
+  scheme: Slug;
+  methodology: Ref;
+  methodology_digest: Digest;
+  factors: Ref;
+  factors_digest: Digest;
+  programme: Slug | null;
+  rank: 'operator' | 'payer' | 'app';
+  region: string;
+  period_start: Seconds;
+  period_end: Seconds;
+  count: number;
+  records_root: Digest;
+  evidence_count: number;
+  evidence_root: Digest;
+  corrects: Id;
+}
+
+export interface AccountVouchCommand {
+  type: 'account.vouch';
+  v: 1;
+  ledger: Digest;
+  id: Id;
+  not_after: Time;
+  salt: Id;
+  body: AccountVouch;
+}
+
+/**
+ * Signed by a registrar that is independent of the custodian. Frees the key from the
+ * custodian's daily limit
+ */
+export interface AccountVouch {
+  account: Id;
+  key: Id;
+  /** Digest of what was shown. Its signer keeps the papers */
+  evidence: Digest;
+}
+
+/** Signed by governors, or for a shop by its acquirer. The slug stays */
+export interface MemberRename { member: Slug; name: { en: string; zh: string } }
+
+/**
+ * Version 2 of the body, from rules 4 on. Adds a service key, which signs read grants and the
+ * commands in `types`, given in ascending order. A command key of the member suffices
+ */
+export interface KeyAdd2 {
+  member: Slug;
+  key: {
+    public: string;
+    types: ('account.freeze' | 'account.open' | 'account.recover' | 'activity.attest' | 'activity.revoke' | 'activity.submit' | 'offer.close' | 'offer.publish' | 'offer.restock' | 'offer.revise' | 'redemption.confirm' | 'redemption.refund' | 'redemption.release' | 'redemption.reserve' | 'redemption.unpaid' | 'voucher.send' | 'voucher.use')[];
+    until: Time | null;
+    proof: string;
+  };
+}
+
+/** Version 2 of the body, from rules 4 on */
+export interface RedemptionRefund2 {
+  redemption: Id;
+  points: Amount;
+  /** How many units go back on sale now */
+  units: number;
+  reason: string;
+}
+
+/**
+ * Version 2 of the body, from rules 4 on. Claims green certificates (`month` is set) or
+ * credits of another registry (`registry` is set)
+ */
+export interface InventoryGreen2 {
+  inventory: Id;
+  kind: 'green' | 'credit';
+  /** 2 to 16 capital letters and digits: CCER */
+  registry: string | null;
+  /** In which the power was made */
+  month: string | null;
+  /**
+   * Sorted. A green certificate has 32 characters and stands for 1,000 kWh. A credit begins
+   * with its registry and stands for one tonne
+   */
+  codes: string[];
+  /** Digest of what the national system says about the cancellation */
+  proof: Digest;
+  instruction: Digest | null;
+}
+
+export interface MemberRenameCommand {
+  type: 'member.rename';
+  v: 1;
+  ledger: Digest;
+  id: Id;
+  not_after: Time;
+  salt: Id;
+  body: MemberRename;
+}
+
+export interface Earned { months: { month: Month; grams: Amount }[]; as_of: AsOf }
+
 /** Each command with its body and with the `result` of the answer to it. */
 export interface Commands {
   'account.close': { body: AccountClose; result: AccountResult };
@@ -3715,9 +4048,10 @@ export interface Commands {
   'account.rekey': { body: AccountRekey; result: AccountResult };
   'account.settle': { body: AccountSettle; result: AccountResult };
   'account.thaw': { body: AccountThaw; result: AccountResult };
-  'activity.attest': { body: ActivityAttest | ActivityAttest2; result: AttestationResult };
+  'account.vouch': { body: AccountVouch; result: AccountResult };
+  'activity.attest': { body: ActivityAttest | ActivityAttest2 | ActivityAttest3; result: AttestationResult };
   'activity.revoke': { body: ActivityRevoke; result: RevocationResult };
-  'activity.submit': { body: ActivitySubmit | ActivitySubmit2; result: SubmissionResult };
+  'activity.submit': { body: ActivitySubmit | ActivitySubmit2 | ActivitySubmit3; result: SubmissionResult };
   'chain.observe': { body: ChainObserve; result: PlainResult };
   'clearing.close': { body: ClearingClose; result: PlainResult };
   'clearing.paid': { body: ClearingPaid; result: PlainResult };
@@ -3729,11 +4063,12 @@ export interface Commands {
   'event_key.add': { body: EventKeyAdd; result: PlainResult };
   'factors.publish': { body: FactorsPublish; result: DocumentResult };
   'inventory.file': { body: InventoryFile; result: PlainResult };
-  'inventory.green': { body: InventoryGreen; result: PlainResult };
-  'key.add': { body: KeyAdd; result: PlainResult };
+  'inventory.green': { body: InventoryGreen | InventoryGreen2; result: PlainResult };
+  'key.add': { body: KeyAdd | KeyAdd2; result: PlainResult };
   'key.revoke': { body: KeyRevoke; result: PlainResult };
   'member.admit': { body: MemberAdmit; result: PlainResult };
   'member.remove': { body: MemberRemove; result: PlainResult };
+  'member.rename': { body: MemberRename; result: PlainResult };
   'member.restore': { body: MemberRestore; result: PlainResult };
   'member.suspend': { body: MemberSuspend; result: PlainResult };
   'membership.decide': { body: MembershipDecide; result: PlainResult };
@@ -3749,7 +4084,7 @@ export interface Commands {
   'proposal.vote': { body: ProposalVote; result: PlainResult };
   'proposal.withdraw': { body: ProposalWithdraw; result: PlainResult };
   'redemption.confirm': { body: RedemptionConfirm | RedemptionConfirm2; result: ConfirmationResult };
-  'redemption.refund': { body: RedemptionRefund; result: RefundResult };
+  'redemption.refund': { body: RedemptionRefund | RedemptionRefund2; result: RefundResult };
   'redemption.release': { body: RedemptionRelease; result: ReleaseResult };
   'redemption.reserve': { body: RedemptionReserve | RedemptionReserve2; result: ReservationResult };
   'redemption.unpaid': { body: RedemptionUnpaid; result: PlainResult };
@@ -3987,6 +4322,11 @@ export interface Routes {
     query: { consistency?: 'linearizable' | 'local' };
     answer: Home;
   };
+  'GET /v1/accounts/{account}/earned': {
+    path: { account: Account };
+    query: { consistency?: 'linearizable' | 'local' };
+    answer: Earned;
+  };
   'GET /v1/accounts/{account}/history': {
     path: { account: Account };
     query: {
@@ -4071,6 +4411,17 @@ export interface Routes {
     path: { credit_class: Class };
     query: { consistency?: 'linearizable' | 'local' };
     answer: CreditClass;
+  };
+  'GET /v1/figures': {
+    query: {
+      class?: string;
+      region?: string;
+      month?: Month;
+      limit?: number;
+      cursor?: string;
+      consistency?: 'linearizable' | 'local';
+    };
+    answer: { data: FigureSum[]; next: string | null };
   };
   'POST /v1/transfers': {
     query: {
@@ -4573,6 +4924,7 @@ export interface Routes {
       from?: Date;
       to?: Date;
       key?: Id;
+      after?: Index;
       limit?: number;
       cursor?: string;
       consistency?: 'linearizable' | 'local';
@@ -4686,6 +5038,15 @@ export interface Routes {
     };
     answer: { data: ProgrammeMonth[]; next: string | null };
   };
+  'GET /v1/programmes/{programme}/report': {
+    path: { programme: Slug };
+    query: {
+      limit?: number;
+      cursor?: string;
+      consistency?: 'linearizable' | 'local';
+    };
+    answer: { data: ProgrammeReport[]; next: string | null };
+  };
   'GET /v1/accounts/{account}/lots': {
     path: { account: Account };
     query: {
@@ -4719,6 +5080,7 @@ export interface Routes {
     query: {
       after?: string;
       days?: number;
+      include?: 'earned' | 'erased' | 'earned,erased' | 'erased,earned';
       limit?: number;
       wait?: number;
       consistency?: 'linearizable' | 'local';

@@ -1,5 +1,5 @@
 // What happened, in words that everybody understands.
-import type { Event } from '../../js/src/contract.js';
+import type { Event, Figure } from '../../js/src/contract.js';
 import { to } from './route.js';
 import { say } from './text.js';
 
@@ -16,10 +16,12 @@ const titles: { [type in EntryType]: [string, string] } = {
   'account.rekey': ['一个账户换了手机或密钥', 'An account changed its phones or keys'],
   'account.settle': ['一个账户结清了', 'An account was settled'],
   'account.thaw': ['一个账户解冻了', 'An account was thawed'],
+  'account.vouch': ['登记方核实了一个账户的密钥', 'A registrar vouched for a key of an account'],
   'activity.attest': ['核查了一批', 'A verifier decided on a batch'],
   'activity.lapse': ['有的批次到期没有核查', 'Batches were not checked in time'],
   'activity.revoke': ['收回了算错的', 'What was wrong was taken back'],
   'activity.submit': ['报来了一批', 'A batch was reported'],
+  'backlog.book': ['规则升级前等待入账的更正已入账', 'Corrections from before the new rules were booked'],
   'chain.observe': ['记下了公共区块链的一个区块', 'A block of a public chain was noted'],
   'checkpoint.certified': ['各单位签了名', 'The members signed'],
   'clearing.close': ['两家单位对完了一个月的账', 'Two members closed a month'],
@@ -32,13 +34,14 @@ const titles: { [type in EntryType]: [string, string] } = {
   'event_key.add': ['加了一把防止重复计算的密钥', 'A key against double counting was added'],
   'factors.publish': ['公布了排放因子', 'Emission factors were published'],
   'inventory.file': ['提交了排放清单', 'An inventory of emissions was filed'],
-  'inventory.green': ['用绿证抵消了用电排放', 'Green certificates covered electricity'],
+  'inventory.green': ['用绿证或外部碳信用抵消了排放', 'Green certificates or outside credits covered emissions'],
   'key.add': ['一家单位加了密钥', 'A member got a key'],
   'key.revoke': ['一家单位的密钥作废了', 'A key of a member was revoked'],
   'ledger.continues': ['这本账接着上一本', 'This ledger goes on with an earlier one'],
   'ledger.genesis': ['账本开张', 'The ledger was founded'],
   'member.admit': ['来了一家新单位', 'A member was admitted'],
   'member.remove': ['一家单位退出了', 'A member was removed'],
+  'member.rename': ['一家单位更名了', 'A member was renamed'],
   'member.restore': ['一家单位恢复参加', 'A member was restored'],
   'member.suspend': ['一家单位暂停参加', 'A member was suspended'],
   'membership.abandon': ['放弃更换节点', 'A change of nodes was given up'],
@@ -89,6 +92,8 @@ export const titleOfEntry = (type: string, outcome: string | undefined): string 
 
 export interface Effects {
   batch?: { id: string; state: string; grams?: string };
+  figures?: Figure[];
+  replaced?: { batch: string; records: number };
   retirement?: { id: string };
   offer?: { id: string };
   document?: { ref: string };
@@ -100,9 +105,10 @@ export interface Effects {
 
 /** The pages of what an entry is about. */
 export function subjects(type: string, effects: Effects): [string, string][] {
-  const { batch, retirement, offer, document, proposal } = effects;
+  const { batch, replaced, retirement, offer, document, proposal } = effects;
   const found: [string, string][] = [];
   if (batch) found.push([say('这一批的来历', 'The story of this batch'), to('batches', batch.id)]);
+  if (replaced) found.push([say('被更正的批次', 'The batch that it corrects'), to('batches', replaced.batch)]);
   if (retirement) found.push([say('证书', 'The certificate'), to('retirements', retirement.id)]);
   if (offer) found.push([say('这样权益', 'The offer'), to('offers', offer.id)]);
   if (proposal) found.push([say('提案', 'The proposal'), to('proposals', proposal.id)]);

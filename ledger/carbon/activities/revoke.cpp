@@ -1,12 +1,14 @@
 // Executes activity.revoke (docs/rules.md, "Correction"): claws back the credits and points that
 // records of an issued batch earned, within the scheme's correction period. Balances fall at once.
-// Rules 1 and 2 publish the sums in the same leaf; later rules queue them until they are
-// k-anonymous (queued_corrections.h).
+// Rules 1 and 2 publish the sums in the same leaf, rules 3 queue them until they are k-anonymous
+// (queued_corrections.h), and later rules publish only figures (figures.h).
 
 #include "ledger/base/rules.h"
-#include "ledger/carbon/activities/attest.h"
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/figures.h"
+#include "ledger/carbon/activities/issue.h"
 #include "ledger/carbon/activities/queued_corrections.h"
+#include "ledger/carbon/activities/replacement.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/carbon/parties/scheme.h"
@@ -16,6 +18,7 @@
 
 #include <array>
 #include <map>
+#include <set>
 
 namespace tanji::ledger {
 namespace {
@@ -88,6 +91,22 @@ Losses remove_records(BatchEditor& batch, const IndexRanges& ranges, bool free) 
     return lost;
 }
 
+// A correction's allocation can have a rest of the corrected batch. It goes with the account's last
+// valid record.
+void add_rests(const Reader& reader, const BatchEditor& batch, const CommandId& id, Losses& lost) {
+    std::set<UserId> with_records;
+    for (std::uint32_t index = 0; index < batch.row().count; ++index) {
+        if (batch.is_live(index)) {
+            with_records.insert(batch.record(index).account);
+        }
+    }
+    for (auto& [account, loss] : lost) {
+        if (!with_records.contains(account.user())) {
+            loss.micrograms = find_allocation(reader, account.text(), id)->micrograms;
+        }
+    }
+}
+
 // Frees the records that counted nothing, too. They also claimed their events, and a corrected
 // batch has to report those again.
 void free_uncounted_records(BatchEditor& batch) {
@@ -114,14 +133,7 @@ TakeBack lower_allocation(
     const Bytes key = schema::allocation(account.text(), batch);
     auto row = load<AllocationRow>(execution.state, key);
     assert(row.has_value());
-    AllocationRow lowered;
-    lowered.micrograms = row->micrograms - lost;
-    const Int128 grams = std::max<Int128>(0, lowered.micrograms) / micrograms_per_gram;
-    lowered.grams = static_cast<Amount>(std::min<Int128>(row->grams, grams));
-    // An account that was closing got nothing, and all its grams went to the reserve.
-    lowered.reserved = row->held == 0 ? lowered.grams : reserve_of(lowered.grams, reserve_ppm);
-    lowered.held = lowered.grams - lowered.reserved;
-    lowered.points = row->points;
+    const AllocationRow lowered = row->lowered_to(row->micrograms - lost, reserve_ppm);
     reserved += row->reserved - lowered.reserved;
     save(execution.state, key, lowered);
     return {.account = account, .held = row->held - lowered.held};
@@ -150,14 +162,18 @@ std::optional<Programme> awarding_programme(const Execution& execution, const Ba
     return programme;
 }
 
-// Corrects the accounts and publishes the sums at once, under rules 1 and 2.
-Status correct_in_public(
+// Corrects the accounts, the reserve and the obligation at once.
+Status correct_at_once(
     Execution& execution,
-    const BatchRow& row,
+    const BatchEditor& editor,
     const CommandId& batch,
     const Losses& lost,
     const CorrectionTerms& terms
 ) {
+    const BatchRow& row = editor.row();
+    LoweredBatch lowered = {
+        .id = batch, .row = row, .methodology = editor.methodology(), .accounts = {}
+    };
     Correction correction = {
         .scheme = row.scheme,
         .credit_class = row.credit_class,
@@ -167,7 +183,10 @@ Status correct_in_public(
         correction.accounts.push_back(lower_allocation(
             execution, batch, account, loss.micrograms, terms.reserve_ppm, correction.reserved
         ));
+        lowered.grams += correction.accounts.back().held;
+        lowered.accounts.push_back(account.user());
     }
+    lowered.grams += correction.reserved;
     if (terms.credits) {
         TRY(correct(execution, correction));
     }
@@ -181,10 +200,10 @@ Status correct_in_public(
         add_unbacked(execution.state, programme->slug, sponsor, unbacked);
         save(execution.state, schema::unbacked_by(execution.leaf), unbacked);
     }
-    return {};
+    return publish_figures(execution.rules) ? report_revocation(execution, lowered) : Status();
 }
 
-// Corrects the accounts at once, but publishes the sums only when they are k-anonymous.
+// Under rules 3: corrects the accounts at once, but books the sums only when they are k-anonymous.
 Status correct_in_private(
     Execution& execution,
     const BatchEditor& editor,
@@ -248,13 +267,19 @@ Status ActivityRevoke::apply(Execution& execution, const ActivityTools& tools) c
             days
         );
     }
+    if (const auto correction = find_correction(execution.state, batch)) {
+        TRY(check_correction_period(execution, *correction));
+    }
     TRY_ASSIGN(auto found_batch, BatchEditor::find(execution, tools, batch));
     BatchEditor& editor = found_batch;
     if (records) {
         TRY(editor.check_ranges(*records));
     }
-    const auto lost =
+    auto lost =
         remove_records(editor, records ? *records : live_records(editor, found->count), free);
+    if (editor.correction()) {
+        add_rests(execution.state, editor, batch, lost);
+    }
     if (editor.row().live == 0) {
         editor.row().state = BatchState::revoked;
         if (free) {
@@ -274,9 +299,8 @@ Status ActivityRevoke::apply(Execution& execution, const ActivityTools& tools) c
     if (enforce_k_anonymity(execution.rules)) {
         save_grams_at_upgrade(execution.state, batch, *found);
     }
-    TRY(enforce_k_anonymity(execution.rules)
-            ? correct_in_private(execution, editor, batch, lost, terms)
-            : correct_in_public(execution, *found, batch, lost, terms));
+    TRY(wait_for_crowds(execution.rules) ? correct_in_private(execution, editor, batch, lost, terms)
+                                         : correct_at_once(execution, editor, batch, lost, terms));
     editor.save_changes();
     return {};
 }

@@ -3,10 +3,13 @@
 #include "ledger/base/crypto.h"
 #include "ledger/base/multi_hash.h"
 #include "ledger/base/rules.h"
+#include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/custody.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/carbon/points/offer.h"
+#include "ledger/carbon/points/points_book.h"
+#include "ledger/carbon/points/programme.h"
 #include "ledger/erasure/erased_history.h"
 #include "ledger/governance/genesis.h"
 #include "ledger/governance/membership_decide.h"
@@ -84,6 +87,20 @@ bool is_between_accounts(const Move& move) {
     return move.from == move.to;
 }
 
+// From rules 4 on, leaves show only the moves of retirements and redemptions. Any other amount
+// could be subtracted from a figure.
+void hide_moves(Effects& effects) {
+    const auto is_spending = [](std::string_view bucket) {
+        return bucket == name_of(PointsBucket::held) || bucket == name_of(PointsBucket::redeemed);
+    };
+    std::erase_if(effects.points, [&](const Move& move) {
+        return !is_spending(move.from) && !is_spending(move.to);
+    });
+    std::erase_if(effects.credits, [](const Move& move) {
+        return move.to != name_of(CreditBucket::retired);
+    });
+}
+
 // The salt of the command that opened the user's account. Zero if the account is a member, a venue
 // or missing.
 Salt account_salt(const Reader& reader, const std::optional<Account>& account) {
@@ -109,6 +126,56 @@ Salt salt_of(const Execution& execution, const Line& line) {
         both.bytes[i] ^= other.bytes[i];
     }
     return both;
+}
+
+// Advances the ledger's entry secret: a hash chain over users' salts, which outsiders never see.
+// It starts from the first accounts, because a leaf can lack any entry of a user.
+Salt next_entry_secret(State& state, ByteView salts) {
+    constexpr std::size_t first_accounts = 1'000;
+    Bytes before = state.get(schema::entry_secret()).value_or("");
+    if (before.empty()) {
+        const ByteView all = schema::all_accounts;
+        state.scan(all, schema::end_of(all), [&](ByteView, ByteView row) {
+            before.append(decoded<AccountRow>(row).salt.view());
+            return before.size() < first_accounts * Salt::length;
+        });
+    }
+    const Hash hash = sha256("tanji/entry-secret@v1\n", before.append(salts));
+    const ByteView secret = hash.view().substr(0, Salt::length);
+    state.put(schema::entry_secret(), Bytes(secret));
+    return *Salt::from(secret);
+}
+
+// An entry without a user account has no secret of its own. From rules 4 on the leaf hides its
+// amount, which anyone could find by trial against the root or a neighbour's hash.
+void salt_entries(Execution& execution, std::vector<Line>& lines) {
+    struct Unowned {
+        Salt* salt;
+        std::string_view kind;
+        std::uint32_t position;
+    };
+    std::vector<Unowned> unowned;
+    Bytes salts(execution.salt.view());
+    const auto add = [&](std::string_view kind, std::uint32_t at, const Salt& secret, Salt& salt) {
+        if (publish_figures(execution.rules) && secret == Salt{}) {
+            unowned.push_back({.salt = &salt, .kind = kind, .position = at});
+        } else {
+            salt = entry_salt(kind, secret, execution.leaf, at);
+            salts.append(salt.view());
+        }
+    };
+    std::uint32_t position = 0;
+    for (Line& line : lines) {
+        add("line", position++, salt_of(execution, line), line.salt);
+    }
+    position = 0;
+    for (Allocation& each : execution.allocations) {
+        add("allocation", position++, account_salt(execution.state, each.account), each.salt);
+    }
+    const Salt secret = unowned.empty() ? Salt{} : next_entry_secret(execution.state, salts);
+    for (const Unowned& each : unowned) {
+        *each.salt = entry_salt(each.kind, secret, execution.leaf, each.position);
+    }
 }
 
 template <typename Entry>
@@ -518,26 +585,17 @@ bool is_sealed(const Reader& reader, const ParsedCommand& command, std::uint64_t
 LeafEntries close_entries(Execution& execution) {
     LeafEntries entries;
     entries.lines = sum_postings(std::move(execution.postings));
-    std::uint32_t position = 0;
-    for (Line& line : entries.lines) {
-        line.salt = entry_salt("line", salt_of(execution, line), execution.leaf, position++);
-    }
-    position = 0;
-    for (Allocation& allocation : execution.allocations) {
-        allocation.salt = entry_salt(
-            "allocation",
-            account_salt(execution.state, allocation.account),
-            execution.leaf,
-            position++
-        );
-    }
+    salt_entries(execution, entries.lines);
     entries.line_texts = texts_of(entries.lines);
     entries.allocations = texts_of(std::exchange(execution.allocations, {}));
     entries.conflicts = texts_of(std::exchange(execution.conflicts, {}));
     entries.debts = texts_of(hidden_debts(execution));
     execution.effects.credits = total_moves(entries.lines, true);
     execution.effects.points = total_moves(entries.lines, false);
-    if (enforce_k_anonymity(execution.rules)) {
+    if (publish_figures(execution.rules)) {
+        count_programme_activity(execution, execution.effects.points);
+        hide_moves(execution.effects);
+    } else if (enforce_k_anonymity(execution.rules)) {
         std::erase_if(execution.effects.credits, is_between_accounts);
         std::erase_if(execution.effects.points, is_between_accounts);
     }

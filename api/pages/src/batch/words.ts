@@ -1,9 +1,9 @@
 // What happened to a batch, in sentences.
 import type { Activity, Counts } from '../../../js/src/contract.js';
 import { countOf } from '../activities.js';
-import { lookedAt } from './looked.js';
+import { methodText } from './looked.js';
 import { type Revocation, type Signed, lessCounted } from './steps.js';
-import { count, dayNames, say } from '../text.js';
+import { count, dayNames, massText, say } from '../text.js';
 
 const joined = (parts: string[]): string => parts.join(say('', ' '));
 
@@ -35,11 +35,11 @@ export function computedText({ methodology, counts }: Activity): string {
 export function checkedText({ state, methodology }: Activity, { verdict }: Signed, verifier: string): string {
   if (state === 'lapsed') return say('到期也没有人核查，全部不算。', 'Nobody checked it in time, so nothing counts.');
   if (state === 'rejected') return say(`${verifier}没有通过，全部不算。`, `${verifier} did not accept it, so nothing counts.`);
-  const looked = say(`${verifier}抽查了 ${count(lookedAt(verdict))} 条`, `${verifier} looked closely at ${count(lookedAt(verdict))} records`);
   const excluded = (verdict.except ?? []).reduce((sum, [first, last]) => sum + last - first + 1, 0);
-  return excluded
-    ? say(`${looked}，去掉了 ${countOf(methodology, excluded)}。`, `${looked} and left out ${countOf(methodology, excluded)}.`)
-    : say(`${looked}，没有发现问题。`, `${looked} and found nothing wrong.`);
+  const found = excluded
+    ? say(`${verifier}去掉了 ${countOf(methodology, excluded)}。`, `${verifier} left out ${countOf(methodology, excluded)}.`)
+    : say(`${verifier}没有发现问题。`, `${verifier} found nothing wrong.`);
+  return verdict.verdict ? joined([found, methodText(verdict) + say('。', '.')]) : found;
 }
 
 /** `31 人`, or `31 people`. One person can have several accounts, but nobody sees that. */
@@ -51,6 +51,16 @@ export function issuedText({ people }: Signed): string {
   return who + say('每人不满一克的零头舍去。', 'Each amount is rounded down to whole grams.');
 }
 
+/** Why a batch shows no amount. */
+export function unpublishedText({ figure }: Signed): string {
+  return figure
+    ? say(`核查时公布了该区该月的 ${massText(figure.grams)}，其中可能含此前批次的数量。`, `The verdict published ${massText(figure.grams)} for its district and month, which can include earlier batches.`)
+    : say('为保护个人隐私，这一批的减排量不单独公布，人数足够时再合并公布。', 'For privacy, its amount is published only together with other batches, once they cover enough people.');
+}
+
+/** An amount, or that it is not public. */
+export const publicMass = (grams: bigint | string | null): string => (grams === null ? say('不单独公布', 'not public') : massText(grams));
+
 const causes: { [reason: string]: [string, string] } = {
   false_data: ['数据有误', 'the data was wrong'],
   double_counted: ['重复计算', 'they were counted twice'],
@@ -59,7 +69,11 @@ const causes: { [reason: string]: [string, string] } = {
   other: ['其他原因', 'for another reason'],
 };
 
-export function correctedText({ methodology }: Activity, { records, reason }: Revocation, who: string): string {
+export function correctedText({ methodology }: Activity, { records, reason, replacedBy }: Revocation, who: string): string {
+  if (replacedBy) {
+    const replaced = countOf(methodology, records ?? 0);
+    return say(`一批更正通过了核查，替换了 ${replaced}。`, `A verified correction replaced ${replaced}.`);
+  }
   const [zh, en] = causes[reason] ?? [reason, reason];
   const what = records === null ? say('剩下的全部', 'all that was left') : countOf(methodology, records);
   return say(`${who}收回了${what}：${zh}。`, `${who} took back ${what}: ${en}.`);

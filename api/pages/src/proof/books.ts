@@ -1,6 +1,7 @@
 // Adds up every entry of the log, so that totals do not depend on what the node says. The sums are
 // remembered, and the next visit reads only what is new.
 import { fromBase64, toBase64, toHex } from '../../../js/src/bytes.js';
+import type { Figure } from '../../../js/src/contract.js';
 import { leafHash } from '../../../js/src/proof/tree.js';
 import { recallJson, remember } from '../memory.js';
 import { askBytes } from '../node.js';
@@ -22,7 +23,7 @@ export interface Books {
   points: { [unit: string]: Places };
   /**
    * Grams by local month and class, and by local day. What was taken back is subtracted in the month
-   * of its revocation.
+   * of its revocation. From rules 4 on, only figures count, on the day of their entry and in their district.
    */
   months: { [month: string]: { [unit: string]: string } };
   days: { [day: string]: string };
@@ -34,7 +35,7 @@ export interface Books {
   documents: { [ref: string]: string };
   /**
    * The grams that were taken back from batches, also where the provider owes them. Without those that were published
-   * together with other batches.
+   * together with other batches: such a batch has 0.
    */
   taken: { [batch: string]: string };
   /** The batches of each class: the last digits of their ids, one behind the other. */
@@ -55,10 +56,12 @@ interface Entry {
   effects: {
     credits?: Move[];
     points?: Move[];
-    obligation?: { member: string; scheme: string; owed: string };
+    obligation?: { member: string; scheme: string; owed: string; rounded?: boolean };
     document?: { ref: string; digest: string };
     batch?: { id: string };
     booked?: { batches: number };
+    figures?: Figure[];
+    replaced?: { batch: string; records: number };
   };
 }
 
@@ -84,9 +87,9 @@ function readTitle(books: Books, payload: string): void {
   books.titles[methodology] = title;
 }
 
-/** By how much the entry raised what a provider owes. */
+/** By how much the entry raised what a provider owes. The rounded debts of rules 4 are part of figures. */
 function newDebt(books: Books, { obligation }: Entry['effects']): bigint {
-  if (!obligation) return 0n;
+  if (!obligation || obligation.rounded) return 0n;
   const name = `${obligation.member} ${obligation.scheme}`;
   const before = BigInt(books.owed[name] ?? 0);
   books.owed[name] = obligation.owed;
@@ -104,8 +107,12 @@ function classOf({ batches }: Books, id = ''): string {
   return Object.keys(batches).find((unit) => has(batches[unit] ?? '')) ?? '';
 }
 
+/** The class of a figure, with its district in place of the city. */
+const unitOf = ({ class: unit, region }: Figure): string => (region ? unit.replace(/[^:]+(?=:\d+$)/, region) : unit);
+
 /** What the entry added to the savings of a class, or took from them. */
 function savedBy(books: Books, { type, effects }: Entry): [string, bigint][] {
+  if (effects.figures) return effects.figures.map((figure) => [unitOf(figure), BigInt(figure.grams)]);
   const debt = newDebt(books, effects);
   if (type !== 'activity.revoke') {
     const issued = (effects.credits ?? []).filter(({ from }) => from === 'issued');
@@ -125,12 +132,15 @@ function enter(books: Books, text: string, offsetMinutes: number): void {
   const day = new Date(time + offsetMinutes * 60_000).toISOString().slice(0, 10);
   const isOfOne = type === 'activity.revoke' && (effects.booked?.batches ?? 1) === 1;
   const { id } = (isOfOne && effects.batch) || {};
+  const changed = effects.replaced?.records ? effects.replaced.batch : id;
+  if (changed) add(books.taken, changed, 0n);
   for (const [unit, grams] of savedBy(books, entry)) {
     add((books.months[day.slice(0, 7)] ??= {}), unit, grams);
     add(books.days, day, grams);
-    if (id) add(books.taken, id, -grams);
+    if (id && !effects.figures) add(books.taken, id, -grams);
   }
   if (effects.document) books.documents[effects.document.ref] = effects.document.digest;
+  for (const { class: unit, grams } of effects.figures ?? []) move(books.credits, { unit, from: 'issued', to: 'held', amount: grams });
   for (const each of effects.credits ?? []) move(books.credits, each);
   for (const each of effects.points ?? []) move(books.points, each);
 }

@@ -1,7 +1,7 @@
 // Reads a batch for its verifier. Everything that can be proven or computed is: the records are those
 // that the provider signed, the results those of the log, and every record is computed again.
 import { toHex } from '../../../js/src/bytes.js';
-import type { Activity, ActivitySubmit, Record, RecordEntry, Sample } from '../../../js/src/contract.js';
+import type { Activity, ActivitySubmit, Ledger, Record, RecordEntry, Sample } from '../../../js/src/contract.js';
 import { leafHash } from '../../../js/src/proof/tree.js';
 import type { FactorRow, FactorSet, Methodology } from '../formula.js';
 import { Refused } from '../node.js';
@@ -33,6 +33,8 @@ export interface Reviewed {
   hash: string;
   outcome: string;
   ug: bigint;
+  /** From rules 4 on: whether it was excluded, revoked or replaced. The log does not name replaced records. */
+  isGone: boolean;
   computed: Computed;
   /** Whether the ledger's result is possible, given what was computed here. */
   agrees: boolean;
@@ -45,10 +47,15 @@ export interface Review extends Waiting {
   sample: Sample;
   /** Null for batches of rules 1 and 2, where the log draws. */
   draw: Draw | null;
+  /** From rules 4 on, the verdict names its method instead of the checked records. */
+  hasMethod: boolean;
   /** So many people of the verifier have to sign the verdict. */
   people: number;
   records: Reviewed[];
 }
+
+/** What a record is computed with. */
+export type Documents = Pick<Review, 'method' | 'factors'>;
 
 /** How many micrograms of each record can be drawn. Losses count like gains. */
 export const weightsOf = (records: Pick<Reviewed, 'outcome' | 'ug'>[]): bigint[] =>
@@ -69,7 +76,7 @@ export interface Explained {
 
 /** How a record is computed. `steps` gets every part of the formula. */
 export function explain(
-  { method, factors }: Pick<Review, 'method' | 'factors'>,
+  { method, factors }: Documents,
   record: Record,
   steps: Step[] | null = null,
 ): Explained {
@@ -114,7 +121,8 @@ function seedOf(verifier: Verifier, batch: Activity, recordsRoot: string, expect
   const { body } = handedFor(batch.id) ?? {};
   const seed = verifier.draw(batch.id, recordsRoot);
   const isLost = verifier.undrawn.has(batch.id) || (body && 'draw' in body && !body.draw);
-  if (!expected || isLost) return { ...seed, proof: null };
+  // A program draws nothing, so people need no draw key to look at its batch and revoke records.
+  if (!expected || isLost || (batch.method === 'program' && expected !== seed.key)) return { ...seed, proof: null };
   if (body && 'draw' in body && body.draw) {
     return (
       drawIn(body.draw, expected, verifier.ledger, batch.id, recordsRoot) ??
@@ -123,8 +131,8 @@ function seedOf(verifier: Verifier, batch: Activity, recordsRoot: string, expect
   }
   if (expected === seed.key) return seed;
   return refuseDraw(
-    '您的密钥抽取的样本不是本批次的有效样本。请选择本批次报送之前运行 tanji key draw 时所用的密钥文件。',
-    'Your key draws another sample than the one that counts. Choose the key file with which tanji key draw was run before the batch came.',
+    '您的密钥抽取的样本不是本批次的有效样本。请选择本批次报送之前登记的抽样密钥文件。',
+    'Your key draws another sample than the one that counts. Choose the file of the sampling key that was registered before the batch came.',
   );
 }
 
@@ -147,15 +155,17 @@ export async function readReview(verifier: Verifier, id: string): Promise<Review
   const [failed] = failedExamples(method.json);
   if (failed) fail('calculator', `this page computes the example "${failed}" in another way`);
   const documents = { method: method.json, factors: factors.json };
-  const records = entries.map(({ record, result }, index) => {
+  const records = entries.map(({ record, result, later }, index) => {
     const { computed } = explain(documents, record);
     const { outcome = '', ug: said = '0' } = result ?? {};
     const ug = BigInt(said);
     const agrees = isPossible(outcome, ug, computed);
-    return { index, record, hash: toHex(hashes[index] as Uint8Array), outcome, ug, computed, agrees };
+    return { index, record, hash: toHex(hashes[index] as Uint8Array), outcome, ug, isGone: Boolean(later), computed, agrees };
   });
   const waiting = await waitingOf(batch, verifier);
   const draw = seed && { ...seed, drawn: drawGrams(seed.seed, weightsOf(records)), earlier: sample.earlier ?? [] };
   const people = await peopleFor(batch.scheme);
-  return { ...waiting, ...documents, header, submission, sample, draw, people, records };
+  const { rules } = await verifier.read<Ledger>('/v1/ledger');
+  const hasMethod = draw !== null && rules >= 4;
+  return { ...waiting, ...documents, header, submission, sample, draw, hasMethod, people, records };
 }

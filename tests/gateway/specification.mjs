@@ -1,0 +1,31 @@
+// Compares the gateways' answers and webhooks, and the requests that they accepted, with the OpenAPI specification.
+import fs from 'node:fs';
+import { Oracle } from '../contract/oracle.mjs';
+import { root } from './machine.mjs';
+
+export const specification = JSON.parse(fs.readFileSync(`${root}/tools/tanji_gateway/openapi.json`, 'utf8'));
+export const oracle = new Oracle({ paths: {}, ...specification });
+/** Each difference once. */
+export const differences = new Set();
+
+function requestFaults(operation, text) {
+  if (!operation?.requestBody || !text) return [];
+  const at = `/paths/${operation.template.replaceAll('/', '~1')}/post/requestBody/content/application~1json/schema`;
+  return oracle.validate(at, JSON.parse(text)).map((fault) => `the request${fault}`);
+}
+
+export function checkAnswer({ method, path, text: sent }, { status, headers, text, body }) {
+  if (!status || !specification.paths || !['GET', 'POST'].includes(method)) return;
+  const operation = oracle.find(method, path.split('?')[0]);
+  const faults = oracle.faults(method, path, { status, type: headers['content-type'], text });
+  // POST /v1/rides answers 200 also to invalid rides, and lists them in `errors`.
+  if (status < 300 && !body.errors?.length) faults.push(...requestFaults(operation, sent));
+  for (const fault of faults) differences.add(`${method} ${operation?.template ?? path} ${status}: ${fault}`);
+}
+
+export function checkWebhook(text) {
+  const event = JSON.parse(text);
+  const type = event.type.replace(/^notice\..*/, 'notice.*');
+  const faults = oracle.validate(`/webhooks/${type}/post/requestBody/content/application~1json/schema`, event);
+  for (const fault of faults) differences.add(`webhook ${event.type}: ${fault}`);
+}
