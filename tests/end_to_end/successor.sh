@@ -198,7 +198,7 @@ init second certco --genesis two.json --join 5 --address "$(address_of certco 1)
 tanji membership decide --add certco/second/node-5.json --remove 1 --key metro/metro.key \
     --also-key wallet/wallet.key --also-key registry/registry.key >/dev/null 2>&1 || fail "node 1 is not replaced"
 start second certco
-is_replaced() { tanji membership list --json | tail -n 1 | grep -q '"phase":"final".*"node":5'; }
+is_replaced() { tanji membership list --json | tail -n 1 | grep -q '"phase":"final".*"node":5.*"old_voters":\[\]'; }
 await is_replaced
 ! grep -h successor.not_proven ./*.log || fail "a node asks the governors about the file of its own ledger"
 
