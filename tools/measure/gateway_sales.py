@@ -74,6 +74,9 @@ def send(port: int, sales: Sequence[Requests], clients: int) -> float:
                 body = await reader.readexactly(int(head.partition(b"content-length:")[2].split()[0]))
                 if not head.startswith(b"http/1.1 2"):
                     raise Failed(f"{each.split()[1].decode()}: {body.decode()}")
+                if b"connection: close" in head:
+                    writer.close()
+                    reader, writer = await asyncio.open_connection("127.0.0.1", port)
         writer.close()
 
     async def all_clients() -> None:
@@ -210,8 +213,8 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--gateway", type=path, help="another tanji-gateway than the one among the programs")
     parser.add_argument("--database", default="gateway.sqlite", help="an empty postgresql:// database; default: SQLite")
     parser.add_argument("--folder", type=path, default="/var/tmp", help="for the data; default: /var/tmp")
-    for name, usual, about in (("sales", 5_000, "of each way in each round"), ("rounds", 3, "the median counts"),
-                               ("clients", 32, "at once"), ("nodes", 3, "of the demo")):
+    for name, usual, about in (("sales", 1_000, "of each way in each round"), ("rounds", 3, "the median counts"),
+                               ("clients", 16, "at once"), ("nodes", 3, "of the demo")):
         parser.add_argument(f"--{name}", type=int, default=usual, help=f"{about}; default: {usual}")
     return parser.parse_args()
 
