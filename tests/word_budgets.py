@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 61_855
+total = 61_895
 budgets = {
     # Everyone
     "README.md": 600,
@@ -16,7 +16,7 @@ budgets = {
     "docs/concepts.md": 1_100,
     "docs/tutorial.md": 650,
     "docs/trust.md": 1_400,
-    "docs/performance.md": 900,
+    "docs/performance.md": 940,
     "docs/words.md": 750,
     # App developers
     "docs/quickstart.md": 550,
