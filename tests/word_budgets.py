@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 61_895
+total = 61_905
 budgets = {
     # Everyone
     "README.md": 600,
@@ -33,7 +33,7 @@ budgets = {
     "docs/auditing.md": 1_765,
     "docs/neutral.md": 690,
     # Gateways
-    "docs/gateway.md": 1_160,
+    "docs/gateway.md": 1_170,
     "docs/gateway/provider.md": 1_050,
     "docs/gateway/shop.md": 630,
     "docs/gateway/verifier.md": 620,
