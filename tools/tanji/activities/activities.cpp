@@ -19,9 +19,7 @@ namespace {
 
 void add_attest_options(Subcommand& command, AttestOptions& options) {
     command.option("BATCH", &options.batch);
-    command.option(
-        "--all", &options.all, "every waiting batch, signed as one group; with --accept"
-    );
+    command.option("--all", &options.all, "every waiting batch, signed in groups; with --accept");
     command.option("--accept", &options.accept, "accept all records");
     command.option("--reject", &options.reject, "reject all records");
     command.option("--except", &options.except, "accept all records but these: 3,10-14");

@@ -718,16 +718,24 @@ std::optional<CommandReply> refusal_of_verdict(
     return CommandReply{static_cast<std::uint64_t>(tried->status), tried->code, tried->detail};
 }
 
-// Sends the verdicts as groups, each within the 1 MiB that a node takes. A dry run simulates each.
+struct DraftVerdict {
+    Draft draft;
+    std::size_t records = 0;
+};
+
+// Sends the verdicts as groups, each within the 1 MiB that a node takes. One block issues all
+// records of a group while other commands wait, so their number is limited too. A dry run simulates
+// each verdict.
 std::vector<CommandReply> send_verdicts(
     const CliContext& tool,
     Remote& remote,
     const LedgerInfo& facts,
     const AttestOptions& options,
-    std::span<const Draft> drafts
+    std::span<const DraftVerdict> drafts
 ) {
     const SendOptions& send = options.send;
     constexpr std::size_t payload_bytes_of_group = 600'000;
+    constexpr std::size_t records_of_group = 10'000;
     const auto keys = load_keys(tool, send.other_keys);
     std::vector<const SigningKey*> colleagues;  // they sign each verdict alone
     for (const SigningKey& key : std::span(keys).subspan(1)) {
@@ -739,7 +747,8 @@ std::vector<CommandReply> send_verdicts(
     std::vector<ledger::Envelope> group;
     std::vector<std::size_t> places;  // of the group's replies
     std::size_t bytes = 0;
-    for (const Draft& draft : drafts) {
+    std::size_t grouped_records = 0;
+    for (const auto& [draft, records] : drafts) {
         std::string payload = compose(draft.type, facts, draft.body, ttl_of(send), draft.version);
         if (send.dry_run) {
             const auto tried = simulate(
@@ -754,11 +763,13 @@ std::vector<CommandReply> send_verdicts(
                 : refusal_of_verdict(tool, remote, options, ledger::sign_command(payload, signers));
         if (!refusal) {
             bytes += payload.size();
+            grouped_records += records;
             group.push_back(ledger::sign_command(payload, colleagues));
             places.push_back(replies.size());
         }
         replies.push_back(refusal.value_or(CommandReply{}));
-        if (!group.empty() && (bytes > payload_bytes_of_group || &draft == &drafts.back())) {
+        const bool is_full = bytes > payload_bytes_of_group || grouped_records >= records_of_group;
+        if (!group.empty() && (is_full || replies.size() == drafts.size())) {
             auto sent = sign_and_send_many(tool, remote, facts, group, keys.front());
             for (std::size_t i = 0; i < places.size(); ++i) {
                 replies[places[i]] = std::move(sent.at(i));
@@ -766,6 +777,7 @@ std::vector<CommandReply> send_verdicts(
             places.clear();
             group.clear();
             bytes = 0;
+            grouped_records = 0;
         }
     }
     return replies;
@@ -783,7 +795,7 @@ void attest_all(
     brief.quiet = true;
     std::vector<std::string> batches;
     std::vector<Report> reports;
-    std::vector<Draft> drafts;
+    std::vector<DraftVerdict> drafts;
     std::optional<Exit> failed;
     std::string review;
     for (const std::string& batch : acceptable_batches(tool, remote)) {
@@ -808,7 +820,7 @@ void attest_all(
                      : " " + review_of(made->options, made->findings).english;
         batches.push_back(batch);
         reports.push_back(std::move(made->report));
-        drafts.push_back(std::move(made->draft));
+        drafts.push_back({std::move(made->draft), checked.records.size()});
     }
     if (!drafts.empty()) {
         confirm_signing(
