@@ -59,6 +59,8 @@ struct BatchRow {
     std::uint32_t position = 0;     // position of the command in that block
     std::uint32_t live = 0;         // number of records that still count
     std::vector<LeafIndex> leaves;  // every leaf that changed it, from the submission on
+    // From rules 4 on: the submission of the provider's batch that its header names in `corrects`.
+    LeafIndex follows = 0;
 
     template <typename Archive>
     void serialize(Archive& archive) {
@@ -71,6 +73,7 @@ struct BatchRow {
         archive(
             submitted_at, issued_at, block, position, live, counted<std::uint16_t>(leaves, 65'535)
         );
+        trailing(archive, follows);
     }
 };
 
@@ -114,6 +117,7 @@ struct AllocationRow {
     Amount reserved = 0;
     Amount held = 0;
     Amount points = 0;
+    Amount unbacked = 0;  // from rules 4 on: points that it lost and could not give back
 
     // The allocation once its sum is `sum`. Its grams never rise, and its points stay.
     AllocationRow lowered_to(Int128 sum, std::int64_t reserve_ppm) const;
@@ -121,6 +125,7 @@ struct AllocationRow {
     template <typename Archive>
     void serialize(Archive& archive) {
         archive(micrograms, grams, reserved, held, points);
+        trailing(archive, unbacked);
     }
 };
 
