@@ -40,6 +40,8 @@ struct SignedSavings;
 
 namespace tanji::api {
 
+class Archive;
+
 // A signed command and what its payload says. The payload is read once, and everything that handles
 // the request shares the result.
 struct SignedCommand {
@@ -203,6 +205,8 @@ public:
     virtual void latest(Recent wanted, Opened done) = 0;
     // The newest state on this node. It may be behind the leader's.
     virtual std::shared_ptr<const ledger::View> local() = 0;
+    // What lies behind the history horizon. Null if this node has no archive.
+    virtual Archive* archive() { return nullptr; }
 
     // A checkpoint of the tree at that size, signed with this node's log key only.
     // REQUIRES: size ≤ local()->head().size.

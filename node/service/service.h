@@ -69,6 +69,7 @@ public:
         };
         // Which committed block cannot be executed, and why. Empty if there is none.
         std::function<std::string()> blocked_reason = [] { return std::string(); };
+        api::Archive* archive = nullptr;
     };
     explicit NodeService(Dependencies parts)
         : dependencies_(std::move(parts)),
@@ -82,6 +83,7 @@ public:
     std::shared_ptr<const ledger::View> local() override {
         return dependencies_.current_view.get();
     }
+    api::Archive* archive() override { return dependencies_.archive; }
     std::string sign_checkpoint(const ledger::View& view, TreeSize size) override;
     std::shared_ptr<const ledger::SignedSavings> signed_savings() const override {
         return dependencies_.savings();

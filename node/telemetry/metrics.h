@@ -31,6 +31,7 @@ namespace tanji::node {
     gauge(tls_expiry_timestamp_seconds, "Expiry of the TLS certificate. 0: there is none")         \
     gauge(snapshot_block, "Block of the newest snapshot. 0: there is none")                        \
     gauge(records_missing, "Old batches whose records this node needs again and does not have")    \
+    gauge(archive_at_risk, "1 while history is not reaching the archive, or cannot be read back")  \
     gauge(log_first_block, "Oldest block that is kept")                                            \
     gauge(governors_end_timestamp_seconds,                                                         \
         "Expiry of the last governor key. 0: one never expires")                                   \
