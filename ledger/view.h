@@ -84,6 +84,7 @@ public:
     std::optional<CommandRow> command(const CommandId& id) const;
     // The signed command as it was sent, without records. Nothing if this node has pruned it.
     std::optional<Envelope> envelope(const CommandRow& command) const;
+    // Nothing for a leaf that was pruned behind the history horizon. The tiles keep its hash.
     std::optional<std::string> leaf_text(LeafIndex leaf) const;
     // The leaves in [from, until) that this key of a member has signed. Reads only so many leaves
     // that it takes little time: `next` is where the search goes on.

@@ -236,6 +236,7 @@ void carry_out_due(
             expire_proposal(execution.state, *CommandId::from(item.what), execution.leaf);
             break;
         case schema::Due::erase:    // makes no leaf (ledger/erasure/erasure.h)
+        case schema::Due::sales:    // likewise (ledger/history/sales_pruning.h)
         case schema::Due::backlog:  // has a sweep of its own
             break;
     }

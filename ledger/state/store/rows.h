@@ -51,7 +51,7 @@ struct BlockRow {
     }
 };
 
-// A command that was executed. Its id can never be used for another command.
+// A command that was executed. No other command can use its id while this row exists.
 struct CommandRow {
     Hash digest;
     std::string type;

@@ -163,6 +163,8 @@ inline constexpr RowKey<> erased_snapshots{'7', "erased-snapshots"};  // how man
 // Account, key: a key that has left the account, from rules 3 on.
 inline constexpr RowKey<Text, KeyId> former_key{'7', "old-key"};
 inline constexpr RowKey<Text> former_keys_of{'7', "old-key"};  // account
+// From rules 4 on: the accounts that list a refused command whose leaf can be pruned.
+inline constexpr RowKey<LeafIndex> refusal_accounts{'7', "refusal"};
 // Account, id: a refused command that names the account, from rules 3 on.
 inline constexpr RowKey<Text, CommandId> refused_command{'7', "refused"};
 inline constexpr RowKey<Text> refused_commands_of{'7', "refused"};  // account
@@ -215,6 +217,8 @@ inline constexpr RowKey<Text, std::uint32_t> offer_title{'7', "title"};
 inline constexpr RowKey<CommandId> handover{'!'};  // redemption: what rules 2 add
 inline constexpr RowKey<Text, CommandId> voucher_asked{'7', "voucher"};  // merchant, redemption
 inline constexpr RowKey<Text, LeafIndex> sale{'#'};                      // merchant, leaf
+// Offer, sponsor: the sums of redemptions behind the history horizon.
+inline constexpr RowKey<Text, Text> pruned_sales{'^'};
 // The points that a programme redeemed in a month.
 inline constexpr RowKey<Text, std::int64_t> programme_month{'='};
 // Programme, month: the points that it awarded and ended, from rules 4 on.
@@ -228,7 +232,17 @@ inline constexpr RowKey<CommandId, LeafIndex> payment{'+'};  // closing, leaf
 // The programme, the month, debtor and creditor.
 inline constexpr RowKey<Text, std::int64_t, Text, Text> position{'W'};
 // Things that fall due at a time. The sweep handles one kind after the other.
-enum class Due : std::uint8_t { hold, mature, expire, lapse, abandon, proposal, erase, backlog };
+enum class Due : std::uint8_t {
+    hold,
+    mature,
+    expire,
+    lapse,
+    abandon,
+    proposal,
+    erase,
+    backlog,
+    sales,
+};
 inline constexpr std::array due_kinds = {
     Due::hold,
     Due::mature,
@@ -238,6 +252,7 @@ inline constexpr std::array due_kinds = {
     Due::proposal,
     Due::erase,
     Due::backlog,
+    Due::sales,
 };
 Bytes due(Due kind, TimeMs time, ByteView what);
 Bytes due_until(Due kind, TimeMs time);  // above all keys that are due at or before `time`
@@ -284,6 +299,7 @@ inline constexpr ByteView all_obligations = "O";
 inline constexpr ByteView all_retirements = "t";
 inline constexpr ByteView all_programmes = "P";
 inline constexpr ByteView all_offers = "f";
+inline constexpr ByteView all_offer_uses = "N";
 inline constexpr ByteView all_positions = "W";
 Bytes all_due(Due kind);
 inline constexpr ByteView all_certificates = "k";
