@@ -79,6 +79,9 @@ Response Page::reply(Walk walk) {
     } else {
         out_.string(next_);
     }
+    if (pruned_until_ != 0) {
+        out_.member("pruned_until", static_cast<std::uint64_t>(pruned_until_));
+    }
     if (walk == Walk::changing) {
         out_.member("stable", false);
     }

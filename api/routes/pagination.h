@@ -70,6 +70,8 @@ public:
     // Says that there may be another page, and where it begins.
     void set_next_index(std::uint64_t number);
     void set_next_key(ByteView sort_key);
+    // Says that elements up to this time may be missing. 0: the list is complete.
+    void set_pruned_until(TimeMs time) { pruned_until_ = time; }
 
     // {"data":[…],"next":"…"}, or null for `next` on the last page.
     Response reply(Walk walk = Walk::stable);
@@ -87,6 +89,7 @@ private:
     std::size_t size_ = 0;
     Bytes last_;        // the sort key of the last element
     std::string next_;  // the cursor, or empty
+    TimeMs pruned_until_ = 0;
 };
 
 }  // namespace tanji::api

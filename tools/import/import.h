@@ -92,6 +92,8 @@ struct ImportRules {
     std::uint64_t ledger_rules = 0;  // those in force; 0: not known
     std::int64_t shift_days = 0;     // added to all times, but not to the text of tags
     TimeS latest_end = 0;            // later records lie in the future; 0: the time is unknown
+    TimeMs horizon = 0;     // the latest time that the history horizon reaches during the import
+    bool corrects = false;  // its rows may replace older records
 
     // The event key for a record that ends then. Null if it is not known.
     const std::string* event_key(int year, TimeS end) const;

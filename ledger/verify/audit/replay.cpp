@@ -151,7 +151,7 @@ Status Replay::feed_order(const Leaf& leaf) {
     if ((leaves_ == 0) != (leaf.type == "ledger.genesis")) {
         return inconsistent("the first leaf, and no other, must be genesis");
     }
-    if (leaf.leaf_class != LeafClass::system && !ids_.insert(leaf.id).second) {
+    if (leaf.leaf_class != LeafClass::system && !ids_.emplace(leaf.id, time_ms_max).second) {
         return inconsistent("command {} already has a leaf", leaf.id.hex());
     }
     return {};

@@ -109,6 +109,11 @@ public:
     Status feed_debts(const Leaf& leaf, std::span<const std::string> debts) {
         return points_.feed_debts(leaf, debts);
     }
+    void skip_debts() { points_.skip_debts(); }
+    // Whether the governors have allowed nodes to prune, by `now`, a leaf of this time.
+    bool may_be_pruned(TimeMs time, TimeMs now) const {
+        return history_days_min_ != 0 && time < now - history_days_min_ * ms_per_day;
+    }
     const MembershipHistory& membership_history() const { return governance_.membership_history(); }
     // Members, shops and keys after the last leaf.
     const Reader& alliance() const { return governance_.state(); }
@@ -160,7 +165,8 @@ private:
     BlockIndex block_ = 0;
     std::uint64_t pos_ = 0;
     TimeMs time_ = 0;
-    std::set<CommandId> ids_;
+    std::map<CommandId, TimeMs> ids_;  // with the leaf's time, or time_ms_max if it is never pruned
+    std::int64_t history_days_min_ = 0;  // of all `history.set` so far
     std::map<CommandId, Batch> batches_;
     std::map<std::pair<std::string, std::string>, Amount> owed_;
     // Grams that no correction has taken back yet, by provider and class.

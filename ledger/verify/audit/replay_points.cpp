@@ -342,7 +342,7 @@ Status PointsReplay::feed_clearing(
         Owed& owed = owed_[{programme, sponsor, merchant}];
         owed.points += refund ? -each.points : each.points;
         owed.value += refund ? -each.value : each.value;
-        if (owed.points < 0 || owed.value < 0) {
+        if (has_all_debts_ && (owed.points < 0 || owed.value < 0)) {
             return inconsistent("{} gets back more than it owed {}", sponsor, merchant);
         }
         const Amount rate = programmes_.find(programme)->second.micro_per_point;
@@ -400,7 +400,7 @@ Status PointsReplay::feed_hidden_reserve(const Leaf& leaf) {
     if (!moves_only(leaf, tracked.programme)) {
         return inconsistent("it moves points of two programmes");
     }
-    redemptions_.emplace(leaf.id, std::move(tracked));
+    redemptions_.insert_or_assign(leaf.id, std::move(tracked));  // a pruned id can be used again
     return {};
 }
 

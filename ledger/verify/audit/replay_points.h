@@ -35,6 +35,8 @@ public:
     // Takes the debts whose root is in the leaf that was fed last. From rules 2 on, only members
     // can read them. Refuses them if they are not those of the leaf, or do not fit its points.
     Status feed_debts(const Leaf& leaf, std::span<const std::string> debts);
+    // Says that earlier debts were pruned, so a refund may lower a debt that was not fed.
+    void skip_debts() { has_all_debts_ = false; }
     // Checks that the leaf of an issue awards exactly `points` of the batch's programme.
     Status feed_award(const Leaf& leaf, std::string_view programme, Amount points) const;
     // Takes a programme that the leaf publishes, from the body of the command.
@@ -88,6 +90,7 @@ private:
     std::map<CommandId, TrackedRedemption> redemptions_;
     std::set<std::string, std::less<>> vouchers_;
     std::map<std::array<std::string, 3>, Owed> owed_;
+    bool has_all_debts_ = true;
 };
 
 }  // namespace tanji::ledger

@@ -309,6 +309,10 @@ LedgerInfo fetch_ledger_info(Remote& remote) {
     facts.certified_size = number_of(reply, "certified_size");
     facts.rules = number_of(reply, "rules");
     facts.demo = flag_of(reply, "demo");
+    if (const JsonValue* history = reply.find("history")) {
+        facts.horizon = static_cast<TimeMs>(number_of(*history, "time"));
+        facts.history_days = static_cast<std::int64_t>(number_of(*history, "days"));
+    }
     return facts;
 }
 

@@ -139,6 +139,8 @@ struct LedgerInfo {
     TreeSize certified_size = 0;
     std::uint64_t rules = 0;  // 0: not known
     bool demo = false;
+    TimeMs horizon = 0;             // nodes may have pruned the history up to this time; 0: none
+    std::int64_t history_days = 0;  // 0: they prune nothing
 };
 
 LedgerInfo fetch_ledger_info(Remote& remote);
