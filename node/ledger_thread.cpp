@@ -9,6 +9,7 @@
 #include "ledger/state/rocks/rocks_store.h"
 #include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
+#include "ledger/state/store/tag_expiry.h"
 #include "node/service/observers.h"
 #include "node/service/stopped_block.h"
 #include "node/setup/config.h"
@@ -318,6 +319,13 @@ void LedgerThread::tick() {
 void LedgerThread::release_blocks_before(BlockIndex first, std::function<void()> done) {
     thread_.post([this, first, done = std::move(done)] {
         assert(first <= ledger_.head().block);
+        // A retained snapshot is offered with its first certificate, also behind the horizon. No
+        // such snapshot is smaller than the tree that the first retained block claims.
+        if (const LeafIndex horizon = ledger::horizon_cursor(store_); horizon > 0) {
+            const Bytes block = block_reader(log_)(first).value_or("");
+            const auto header = ledger::decode_header(block.substr(0, ledger::header_bytes));
+            drop_certificates(0, header ? std::min(horizon, header->claim_size) : 0);
+        }
         const auto missing =
             ledger::retain_records(store_, block_reader(log_), first, ledger_.head().time);
         flush();
@@ -326,6 +334,26 @@ void LedgerThread::release_blocks_before(BlockIndex first, std::function<void()>
             done();
         }
     });
+}
+
+// Deletes those of the sizes in [from, until), in slices between which blocks are applied.
+void LedgerThread::drop_certificates(TreeSize from, TreeSize until) {
+    constexpr std::size_t slice = 1'000;
+    ledger::Changes dropped;
+    store_.scan(
+        ledger::schema::certificate(from),
+        ledger::schema::certificate(until),
+        [&](ByteView key, ByteView) {
+            dropped.emplace(key, std::nullopt);
+            return dropped.size() < slice;
+        }
+    );
+    store_.write(dropped);
+    is_flushed_ = false;
+    if (dropped.size() == slice) {
+        const TreeSize last = read_u64(dropped.rbegin()->first.substr(1));
+        thread_.post([this, last, until] { drop_certificates(last, until); });
+    }
 }
 
 void LedgerThread::flush_then(std::function<void()> done) {

@@ -116,6 +116,7 @@ private:
         const ledger::DecodedBlock& block, const Hash& hash
     );
     void count(const ledger::Applied& applied, const ledger::DecodedBlock& block);
+    void drop_certificates(TreeSize from, TreeSize until);
     void flush_in_time(bool replaying);
     void flush_if_due();
     void flush();

@@ -4,6 +4,7 @@
 #include "ledger/base/rules.h"
 #include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
+#include "ledger/state/store/tag_expiry.h"
 #include "ledger/state/store/tag_rows.h"
 
 #include <cassert>
@@ -76,20 +77,24 @@ Status differs(std::string_view what) {
     return refuse(ErrorCode::internal, "the snapshot does not match its manifest: {}", what);
 }
 
-// Hashes all leaves of a store again and compares the results with its tiles.
+// Hashes all leaves of a store again and compares the results with its tiles. For a deleted
+// leaf behind the horizon it takes the hash in the tile, which the root covers like any other.
 class TreeCheck {
 public:
-    explicit TreeCheck(const Reader& reader) : reader_(reader) {}
+    explicit TreeCheck(const Reader& reader) : reader_(reader), horizon_(horizon_cursor(reader)) {}
 
     Status run(TreeSize size, const Hash& root) {
         const Bytes leaves = schema::leaf(0).substr(0, 1);
         reader_.scan(leaves, schema::end_of(leaves), [&](ByteView key, ByteView text) {
-            ok_ = ok_ && key == schema::leaf(tree_.size());
-            tree_.append(leaf_hash(text), [&](int level, std::uint64_t index, const Hash& hash) {
-                take(level, index, hash);
-            });
+            while (ok_ && key != schema::leaf(tree_.size())) {
+                append_deleted();
+            }
+            append(leaf_hash(text));
             return ok_;
         });
+        while (ok_ && tree_.size() < size) {
+            append_deleted();
+        }
         for (const auto& [level, row] : rows_) {
             compare(level, row);
         }
@@ -102,6 +107,22 @@ private:
         Bytes hashes;
     };
 
+    void append(const Hash& leaf) {
+        tree_.append(leaf, [&](int level, std::uint64_t index, const Hash& hash) {
+            take(level, index, hash);
+        });
+    }
+    void append_deleted() {
+        const std::uint64_t tile = tree_.size() / tile_entries;
+        if (stored_.hashes.empty() || stored_.tile != tile) {
+            stored_ = {.tile = tile, .hashes = reader_.get(schema::tile(0, tile)).value_or("")};
+        }
+        const std::size_t at = tree_.size() % tile_entries * Hash::length;
+        ok_ = tree_.size() < horizon_ && at + Hash::length <= stored_.hashes.size();
+        if (ok_) {
+            append(*Hash::from(ByteView(stored_.hashes).substr(at, Hash::length)));
+        }
+    }
     void take(int level, std::uint64_t index, const Hash& hash) {
         constexpr int levels_per_tile = 8;
         if (level % levels_per_tile != 0) {
@@ -121,6 +142,8 @@ private:
     }
 
     const Reader& reader_;
+    LeafIndex horizon_;
+    Row stored_;  // the tile of the last deleted leaf
     TreeBuilder tree_;
     std::map<int, Row> rows_;  // for each tile level, the tile that is being filled
     bool ok_ = true;

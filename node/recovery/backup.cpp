@@ -19,7 +19,7 @@
 namespace tanji::node {
 namespace {
 
-constexpr std::uint64_t backup_format = 1;
+constexpr std::uint64_t backup_format = 2;
 constexpr std::size_t head_bytes_max = 256U << 10U;
 constexpr std::size_t backup_note_bytes_max = 64U << 10U;
 

@@ -481,7 +481,8 @@ Status BackupRun::copy_snapshot(const ledger::SnapshotManifest& manifest) const 
 }
 
 Status BackupRun::take_snapshot() {
-    const auto all = SnapshotFolder(source_.directory.snapshots()).kept();
+    const SnapshotFolder folder(source_.directory.snapshots());
+    const auto all = folder.kept();
     const auto newest = std::ranges::find_if(all, [&](const ledger::SnapshotManifest& manifest) {
         return manifest.block <= source_.last;
     });
@@ -490,7 +491,7 @@ Status BackupRun::take_snapshot() {
         return {};
     }
     TRY(drop_snapshots(files_, snapshots_retained - 1));
-    TRY(check_room(newest->bytes));
+    TRY(check_room(folder.bytes_on_disk(newest->block)));
     done_.new_snapshot = newest->block;
     return copy_snapshot(*newest);
 }

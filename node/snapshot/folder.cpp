@@ -10,6 +10,7 @@
 #include <utility>
 
 #include <fmt/format.h>
+#include <zstd.h>
 
 namespace tanji::node {
 namespace {
@@ -20,6 +21,8 @@ using ledger::SnapshotManifest;
 constexpr std::size_t note_bytes_max = 64U << 10U;
 constexpr std::size_t hashes_bytes_max = 64U << 20U;  // enough for 8 TiB
 constexpr std::size_t newest_retained = 2;
+constexpr const char* zstd_suffix = ".zst";
+constexpr int zstd_level = 1;
 
 std::string chunk_in(const std::string& folder, std::uint32_t number) {
     return fmt::format("{}/chunk-{:08}", folder, number);
@@ -42,12 +45,56 @@ Status write_own(const std::string& path, ByteView content) {
     return write_file(path, content, 0600, Existing::replace);
 }
 
+Status write_chunk(const std::string& folder, std::uint32_t number, ByteView chunk) {
+    Bytes frame(ZSTD_compressBound(chunk.size()), '\0');
+    const std::size_t size =
+        ZSTD_compress(frame.data(), frame.size(), chunk.data(), chunk.size(), zstd_level);
+    if (ZSTD_isError(size) != 0) {
+        return refuse(ErrorCode::internal, "cannot compress a chunk: {}", ZSTD_getErrorName(size));
+    }
+    return write_own(chunk_in(folder, number) + zstd_suffix, ByteView(frame).substr(0, size));
+}
+
+// Single-pass decompression allocates no window, so a frame cannot demand more memory than the size
+// in the manifest. The caller checks the hash.
+Result<Bytes> read_chunk(
+    const std::string& folder, const SnapshotManifest& manifest, std::uint32_t number
+) {
+    const std::string path = chunk_in(folder, number) + zstd_suffix;
+    TRY_ASSIGN(const auto frame, read_file(path, ZSTD_compressBound(ledger::snapshot_chunk_bytes)));
+    if (!frame) {
+        return read_whole(chunk_in(folder, number), ledger::snapshot_chunk_bytes);
+    }
+    Bytes chunk(manifest.bytes_of(number), '\0');
+    const std::size_t size =
+        ZSTD_decompress(chunk.data(), chunk.size(), frame->data(), frame->size());
+    if (size != chunk.size()) {
+        return refuse(
+            ErrorCode::internal,
+            "{} has changed since it was written: it does not decompress to {} bytes",
+            path,
+            chunk.size()
+        );
+    }
+    return chunk;
+}
+
+Status decompress_chunks(const std::string& folder, const SnapshotManifest& manifest) {
+    for (std::uint32_t number = 0; number < manifest.chunks; ++number) {
+        const std::string path = chunk_in(folder, number);
+        if (exists(path + zstd_suffix)) {
+            TRY_ASSIGN(const auto chunk, read_chunk(folder, manifest, number));
+            TRY(write_own(path, chunk));
+            TRY(remove_folder(path + zstd_suffix));
+        }
+    }
+    return {};
+}
+
 Status load(const std::string& folder, const SnapshotManifest& manifest, ledger::Store& store) {
     ledger::SnapshotLoader loader(store);
     for (std::uint32_t number = 0; number < manifest.chunks; ++number) {
-        TRY_ASSIGN(
-            const auto chunk, read_whole(chunk_in(folder, number), ledger::snapshot_chunk_bytes)
-        );
+        TRY_ASSIGN(const auto chunk, read_chunk(folder, manifest, number));
         TRY(loader.take(chunk));
     }
     return loader.finish(manifest);
@@ -62,9 +109,7 @@ Result<Bytes> read_again(
     Bytes hashes;
     ledger::TreeBuilder tree;
     for (std::uint32_t number = 0; number < manifest.chunks; ++number) {
-        TRY_ASSIGN(
-            const auto chunk, read_whole(chunk_in(folder, number), ledger::snapshot_chunk_bytes)
-        );
+        TRY_ASSIGN(const auto chunk, read_chunk(folder, manifest, number));
         if (!go_on()) {
             return Bytes();
         }
@@ -110,17 +155,16 @@ Result<std::optional<SnapshotManifest>> SnapshotFolder::make(
 ) {
     Status written = remove_folder(making());
     std::uint32_t number = 0;
-    const auto manifest = written
-                              ? ledger::write_snapshot(
-                                    at,
-                                    blocks,
-                                    membership,
-                                    [&](ByteView chunk) {
-                                        written = write_own(chunk_in(making(), number++), chunk);
-                                        return written && go_on();
-                                    }
-                                )
-                              : std::nullopt;
+    const auto manifest = written ? ledger::write_snapshot(
+                                        at,
+                                        blocks,
+                                        membership,
+                                        [&](ByteView chunk) {
+                                            written = write_chunk(making(), number++, chunk);
+                                            return written && go_on();
+                                        }
+                                    )
+                                  : std::nullopt;
     TRY(written);
     if (!manifest) {
         return std::nullopt;
@@ -171,7 +215,7 @@ Result<SnapshotFolder::Piece> SnapshotFolder::piece(
         return refuse(ErrorCode::not_found, "there is no chunk {}", number);
     }
     const auto stored = read_whole(folder + "/hashes", hashes_bytes_max);
-    auto bytes = read_whole(chunk_in(folder, number), ledger::snapshot_chunk_bytes);
+    auto bytes = read_chunk(folder, manifest, number);
     if (!stored || !bytes) {
         return std::unexpected(stored ? bytes.error() : stored.error());
     }
@@ -192,6 +236,24 @@ Status SnapshotFolder::check(const SnapshotManifest& manifest) const {
     return hashes ? Status{} : std::unexpected(hashes.error());
 }
 
+std::uint64_t SnapshotFolder::bytes_on_disk(BlockIndex block) const {
+    std::uint64_t bytes = 0;
+    std::error_code failed;
+    for (const auto& entry : fs::directory_iterator(of(block), failed)) {
+        const std::uint64_t size = entry.file_size(failed);
+        bytes += failed ? 0 : size;
+    }
+    return bytes;
+}
+
+Status SnapshotFolder::decompress() {
+    for (const SnapshotManifest& manifest : kept()) {
+        TRY(decompress_chunks(of(manifest.block), manifest));
+    }
+    const auto fetched = manifest_in(taking());
+    return fetched ? decompress_chunks(taking(), *fetched) : Status{};
+}
+
 std::optional<SnapshotFolder::Fetching> SnapshotFolder::fetching() const {
     const auto manifest = manifest_in(taking());
     auto header = read_whole(taking() + "/header", ledger::header_bytes);
@@ -203,9 +265,8 @@ std::optional<SnapshotFolder::Fetching> SnapshotFolder::fetching() const {
         .manifest = *manifest, .header = std::move(*header), .certificate = std::move(*certificate)
     };
     for (std::uint32_t number = 0; number < manifest->chunks; ++number) {
-        std::error_code error;
-        const auto size = fs::file_size(chunk_in(taking(), number), error);
-        if (error || size != manifest->bytes_of(number)) {
+        const std::string path = chunk_in(taking(), number);
+        if (!exists(path + zstd_suffix) && !exists(path)) {
             found.missing.insert(number);
         }
     }
@@ -221,7 +282,7 @@ Status SnapshotFolder::begin_download(const Fetching& wanted) {
 }
 
 Status SnapshotFolder::take_chunk(std::uint32_t number, ByteView bytes) {
-    return write_own(chunk_in(taking(), number), bytes);
+    return write_chunk(taking(), number, bytes);
 }
 
 Status SnapshotFolder::abort_download() {

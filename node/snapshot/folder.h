@@ -1,5 +1,6 @@
 // Stores a node's snapshots as chunk files under a Merkle root. A snapshot gets its final name by
 // atomic rename, only when it is complete, synced and read back, so a crash leaves no partial one.
+// Each chunk is compressed with zstd on disk only: hashes and peers see the uncompressed bytes.
 // Several threads may read.
 
 #pragma once
@@ -19,7 +20,9 @@ namespace tanji::node {
 
 // Each snapshot has its own folder:
 //
-//   <block, 20 digits>/  a complete snapshot: manifest, header, hashes, chunk-<number, 8 digits>
+//   <block, 20 digits>/  a complete snapshot: manifest, header, hashes, chunk-<number, 8
+//   digits>.zst
+//                        (uncompressed and without .zst up to storage format 2)
 //   making/              a snapshot that is being written; never read
 //   fetching/            a snapshot from other nodes: manifest, header, certificate, and the
 //                        chunks received so far, each checked
@@ -61,6 +64,10 @@ public:
 
     // Reads all chunks of a retained snapshot. Refused unless they are those of its manifest.
     Status check(const ledger::SnapshotManifest& manifest) const;
+
+    std::uint64_t bytes_on_disk(BlockIndex block) const;
+    // Converts all chunks to storage format 2. An interrupted call leaves every snapshot readable.
+    Status decompress();
 
     // The next functions are about a snapshot that comes from other nodes.
     struct Fetching {

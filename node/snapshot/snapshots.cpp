@@ -89,7 +89,7 @@ void Snapshots::make(const ledger::Reader& at) {
     if (is_kept) {
         return;  // the block was applied again after a crash
     }
-    if (!dependencies_.has_room(all.empty() ? 0 : 2 * all.front().bytes)) {
+    if (!dependencies_.has_room(all.empty() ? 0 : 2 * folder_.bytes_on_disk(all.front().block))) {
         note_fault("the disk has too little free space for it");
         return;
     }

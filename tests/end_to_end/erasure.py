@@ -123,6 +123,8 @@ class Erasure:
                 content = file.read_bytes()
             except (IsADirectoryError, FileNotFoundError):
                 continue
+            if file.suffix == ".zst":
+                content = subprocess.check_output(["zstd", "-d"], input=content)
             wanted = list(self.history)
             if path.parts[0] == "old-records":
                 wanted += names[2:]

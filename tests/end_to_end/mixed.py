@@ -7,6 +7,7 @@ import pathlib
 import random
 import re
 import shutil
+import subprocess
 import sys
 import tempfile
 import time
@@ -83,6 +84,8 @@ class Story:
 
     def upgrade(self, node, programs=None):
         node.stop()
+        if programs:
+            subprocess.run([node.build / "tanjid", "downgrade", "--data-dir", node.folder], check=True)
         node.build = programs or self.build
         node.launch()
         self.cluster.await_ready()

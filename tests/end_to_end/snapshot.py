@@ -159,11 +159,11 @@ class Story:
 def spoil(node):
     """Its newest snapshots as somebody who lies would send them: it believes them itself."""
     for folder in (node.data / "snapshots").iterdir():
-        chunk = folder / "chunk-00000000"
+        chunk = folder / "chunk-00000000.zst"
         if chunk.exists():
-            content = bytearray(chunk.read_bytes())
+            content = bytearray(subprocess.check_output(["zstd", "-dc", chunk]))
             content[len(content) // 2] ^= 1
-            chunk.write_bytes(content)
+            chunk.write_bytes(subprocess.check_output(["zstd"], input=content))
             (folder / "hashes").write_bytes(hashlib.sha256(b"\0" + content).digest())
 
 

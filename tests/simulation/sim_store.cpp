@@ -1,5 +1,8 @@
 #include "tests/simulation/sim_store.h"
 
+#include "ledger/state/store/schema.h"
+#include "ledger/state/store/tag_expiry.h"
+
 #include <cassert>
 #include <utility>
 
@@ -63,6 +66,19 @@ void SimStore::write(const ledger::Changes& changes) {
         replaced.emplace(key, get(key));
     }
     put(own_values(), changes);
+    // The real stores only hide expired tags. Deleting them has to give the same results.
+    if (const LeafIndex cursor = ledger::horizon_cursor(*this); cursor > 0) {
+        const ByteView tags = ledger::schema::all_events;
+        ledger::Changes expired;
+        scan(tags, ledger::schema::end_of(tags), [&](ByteView key, ByteView value) {
+            if (ledger::is_tag_expired(value, cursor)) {
+                expired.emplace(key, std::nullopt);
+                replaced.emplace(key, Bytes(value));
+            }
+            return true;
+        });
+        put(own_values(), expired);
+    }
 }
 
 void SimStore::lose(std::size_t count) {

@@ -5,6 +5,7 @@
 #include "node/setup/key_expiry.h"
 #include "tools/tanjid/commands.h"
 #include "tools/tanjid/fsck.h"
+#include "tools/tanjid/stopped_node.h"
 
 #include <iostream>
 #include <memory>
@@ -213,6 +214,25 @@ void add_fsck(CLI::App& app, int& status) {
     sub->add_flag("--json", shared_options->json, "print the result as JSON");
     sub->callback([&status, shared_options] {
         status = run_fsck(shared_options->data_dir, shared_options->json);
+    });
+}
+
+void add_downgrade(CLI::App& app, int& status) {
+    const auto data_dir = std::make_shared<std::string>("/var/lib/tanji");
+    auto* sub =
+        app.add_subcommand("downgrade", "prepare a stopped node for release 0.2.0 or older");
+    add_data_dir(*sub, *data_dir);
+    sub->callback([&status, data_dir] {
+        create_for_owner_of(*data_dir);
+        if (const auto done = downgrade_storage(*data_dir); !done) {
+            const bool is_usage = done.error().code == ErrorCode::bad_request;
+            status = log_message(
+                is_usage ? exit_configuration : exit_storage, "downgrade: " + done.error().detail
+            );
+            return;
+        }
+        std::cout << "downgrade: ok  storage format 2. Install the older release before you start "
+                     "the node\n";
     });
 }
 

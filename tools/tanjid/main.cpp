@@ -68,6 +68,7 @@ int main(int argc, char** argv) {
     for (const auto add :
          {node::add_backup,
           node::add_fsck,
+          node::add_downgrade,
           node::add_records,
           node::add_stuck,
           node::add_cut,

@@ -2,8 +2,12 @@
 
 #include "ledger/base/json.h"
 #include "ledger/state/rocks/rocks_store.h"
+#include "ledger/state/store/rows.h"
 #include "node/base/file.h"
+#include "node/snapshot/folder.h"
+#include "tools/version/version.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace tanji::node {
@@ -48,6 +52,36 @@ Result<StoppedNode> open_stopped_node(const std::string& data_dir, std::string_v
         .log = std::move(log),
         .ledger = std::move(ledger),
     };
+}
+
+Status downgrade_storage(const std::string& data_dir) {
+    TRY_ASSIGN(const auto node, open_stopped_node(data_dir, "downgrade"));
+    const auto head = ledger::load<ledger::Head>(*node.ledger, ledger::schema::head());
+    const std::uint64_t rules = head ? head->rules : 1;
+    if (rules > 3) {
+        return refuse(
+            ErrorCode::bad_request,
+            "the ledger has rules {}, and release 0.2.0 supports only 1 to 3",
+            rules
+        );
+    }
+    SnapshotFolder snapshots(node.directory.snapshots());
+    std::uint64_t needed = 0;
+    for (const ledger::SnapshotManifest& manifest : snapshots.kept()) {
+        needed +=
+            manifest.bytes - std::min(manifest.bytes, snapshots.bytes_on_disk(manifest.block));
+    }
+    if (free_bytes(node.directory).value_or(UINT64_MAX) < needed) {
+        return refuse(
+            ErrorCode::bad_request,
+            "the uncompressed snapshots need {} MB of free space",
+            (needed >> 20U) + 1
+        );
+    }
+    TRY(snapshots.decompress());
+    return write_version_stamp(
+        node.directory, {.program = std::string(program_version()), .storage = 2, .rules = rules}
+    );
 }
 
 }  // namespace tanji::node

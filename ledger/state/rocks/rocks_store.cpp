@@ -5,6 +5,7 @@
 #include "ledger/state/rocks/rocks_tables.h"
 #include "ledger/state/rocks/rocks_tag_store.h"
 #include "ledger/state/store/schema.h"
+#include "ledger/state/store/tag_expiry.h"
 #include "ledger/state/store/tag_rows.h"
 
 #include <future>
@@ -84,6 +85,7 @@ public:
             tags_.has_old = true;
             return false;
         });
+        tags_.horizon = horizon_cursor(layers_->flushed()->rows());
         auto status = load_row(list_key, stored_list_);
         Bytes recent;
         status = status.ok() ? load_row(recent_key, recent) : status;
@@ -140,9 +142,13 @@ public:
         }
         put_recent(more_tags, before + 1);
         put_recent(tags, before + 1);
+        const LeafIndex horizon = changes.contains(schema::RowKey<>{'7', "horizon"}())
+                                      ? horizon_cursor(layers->after(before + 1))
+                                      : tags_.horizon;
         {
             const std::lock_guard lock(mutex_);
             ++tags_.write;
+            tags_.horizon = horizon;
         }
         if (waiting_bytes_ >= options_.flush_bytes / 2) {
             begin_flush();
@@ -310,7 +316,7 @@ private:
         if (is_table) {
             files_->add(recent, tags_.write);
         }
-        files_->merge();
+        files_->merge(tags_.horizon);
         {
             const std::lock_guard lock(mutex_);
             tags_.tables = files_->present();

@@ -1,6 +1,7 @@
 #include "ledger/state/rocks/rocks_tag_store.h"
 
 #include "ledger/state/store/overlay.h"
+#include "ledger/state/store/tag_expiry.h"
 
 #include <algorithm>
 #include <cassert>
@@ -9,6 +10,7 @@ namespace tanji::ledger::rocks {
 namespace {
 
 constexpr std::uint64_t merge_factor = 3;
+constexpr std::uint64_t expired_share = 8;
 constexpr std::size_t rows_ahead = 16;  // prefetch distance
 constexpr std::uint64_t rows_between_looks = 1 << 16;
 constexpr std::size_t max_tables = 200;  // beyond this, new tags wait for a compaction
@@ -24,6 +26,22 @@ rocksdb::Status names_in(const std::string& directory, std::vector<std::string>&
 // The part of a key that is compared with tags. Empty if the key is outside of them.
 ByteView bound(ByteView key) {
     return key.starts_with(tags_from) ? key.substr(tags_from.size()) : ByteView();
+}
+
+// Tags are hashes, so any run of rows is a random sample. A wrong estimate costs only space or
+// time.
+std::uint64_t estimate_expired(const TagTable& table, LeafIndex horizon) {
+    const std::uint64_t count = std::min<std::uint64_t>(table.rows(), 3 * tag_page_rows);
+    if (count == 0) {
+        return 0;
+    }
+    const Bytes sample = table.read((table.rows() - count) / 2, count);
+    std::uint64_t expired = 0;
+    for (ByteView rows(sample); !rows.empty(); rows.remove_prefix(tag_row_bytes)) {
+        const auto value = value_in(rows.substr(0, tag_row_bytes));
+        expired += value && is_tag_expired(*value, horizon) ? 1U : 0U;
+    }
+    return table.rows() * expired / count;
 }
 
 }  // namespace
@@ -111,19 +129,39 @@ std::uint64_t TagFiles::max_rows_to_merge() const {
     return status.ok() ? std::min(options_.max_rows, free / 4 / tag_row_bytes) : 0;
 }
 
-std::size_t TagFiles::compaction_width() const {
+TagFiles::Compaction TagFiles::pick_by_size() const {
+    const Tables& tables = present_.tables;
     const std::uint64_t max = max_rows_to_merge();
-    std::size_t width = 0;
+    Compaction picked;
     std::uint64_t newer = 0;
-    for (std::size_t i = 0; i < present_.tables.size(); ++i) {
-        const std::uint64_t rows = present_.tables[i]->rows();
-        if (newer + rows > max) {
-            break;
+    for (auto at = tables.begin(); at != tables.end() && newer + (*at)->rows() <= max; ++at) {
+        const std::uint64_t rows = (*at)->rows();
+        if (at != tables.begin() && newer >= merge_factor * rows) {
+            picked = {.inputs = Tables(tables.begin(), at + 1), .rows = newer + rows};
         }
-        width = i > 0 && newer >= merge_factor * rows ? i + 1 : width;
         newer += rows;
     }
-    return width;
+    return picked;
+}
+
+TagFiles::Compaction TagFiles::pick_by_expiry(LeafIndex horizon) const {
+    const Tables& tables = present_.tables;
+    const std::uint64_t max = max_rows_to_merge();
+    Compaction picked;
+    std::uint64_t all = 0;
+    std::uint64_t live = 0;
+    std::uint64_t freed = 0;
+    for (auto at = tables.rbegin(); at != tables.rend(); ++at) {
+        const std::uint64_t expired = live <= max ? estimate_expired(**at, horizon) : 0;
+        all += (*at)->rows();
+        live += (*at)->rows() - expired;
+        if (expired > 0 && live <= max) {
+            freed += expired;
+            // The margin keeps the Bloom filter useful if the sample missed the live rows.
+            picked = {.inputs = Tables(at.base() - 1, tables.end()), .rows = live + freed / 64};
+        }
+    }
+    return freed >= all / expired_share ? picked : Compaction{};
 }
 
 void TagFiles::install_compaction() {
@@ -135,7 +173,7 @@ void TagFiles::install_compaction() {
     compacting_.clear();
 }
 
-void TagFiles::merge() {
+void TagFiles::merge(LeafIndex horizon) {
     if (result_.valid()) {
         const bool is_late = present_.tables.size() > max_tables;
         if (!is_late && result_.wait_for(std::chrono::seconds(0)) != std::future_status::ready) {
@@ -143,35 +181,37 @@ void TagFiles::merge() {
         }
         install_compaction();
     }
-    const std::size_t width = compaction_width();
-    if (width == 0) {
+    Compaction next = horizon > 0 ? pick_by_expiry(horizon) : Compaction{};
+    if (next.inputs.empty()) {
+        next = pick_by_size();
+    }
+    if (next.inputs.empty()) {
         return;
     }
-    compacting_.assign(
-        present_.tables.begin(), present_.tables.begin() + static_cast<std::ptrdiff_t>(width)
-    );
-    const bool keeps_tombstones = options_.keeps_tombstones || width < present_.tables.size();
+    compacting_ = std::move(next.inputs);
+    const bool has_oldest = compacting_.back() == present_.tables.back();
     compaction_output_ = next_number_++;
-    result_ = std::async(std::launch::async, [this, keeps_tombstones] {
+    result_ = std::async(std::launch::async, [this, rows = next.rows, has_oldest, horizon] {
         lower_priority();  // clients do not wait for a merge
-        return merged(compacting_, compaction_output_, keeps_tombstones);
+        // A tag in RocksDB expires before any row that hides it.
+        return merged(rows, options_.keeps_tombstones || !has_oldest, has_oldest ? horizon : 0);
     });
 }
 
 std::shared_ptr<const TagTable> TagFiles::merged(
-    const Tables& tables, std::uint64_t number, bool keeps_tombstones
+    std::uint64_t rows, bool keeps_tombstones, LeafIndex horizon
 ) const {
     std::vector<TagIterator> runs;
-    std::uint64_t rows = 0;
-    for (const auto& table : tables) {
+    runs.reserve(compacting_.size());
+    for (const auto& table : compacting_) {
         runs.emplace_back(*table, ByteView(), ByteView(), Direction::ascending);
-        rows += table->rows();
     }
     TagMergeIterator merge(std::move(runs), Direction::ascending);
-    TagTableWriter writer(options_.directory, number, rows, *present_.hash);
+    TagTableWriter writer(options_.directory, compaction_output_, rows, *present_.hash);
     std::uint64_t read = 0;
     for (ByteView row = merge.next(); !row.empty(); row = merge.next()) {
-        if (keeps_tombstones || value_in(row)) {
+        const auto value = value_in(row);
+        if (value ? !is_tag_expired(*value, horizon) : keeps_tombstones) {
             writer.add(row);
         }
         if (++read % rows_between_looks == 0 && stops_) {
@@ -256,6 +296,11 @@ TagValues RowsWithTags::tags(std::span<const Tag> wanted) const {
         tags_.write,
         [&](std::size_t index, const TagRows::Row& row) { values[index] = row.value; }
     );
+    for (auto& value : values) {
+        if (value && is_tag_expired(value->view(), tags_.horizon)) {
+            value.reset();
+        }
+    }
     return values;
 }
 
@@ -284,7 +329,7 @@ void RowsWithTags::scan(ByteView from, ByteView until, Direction direction, cons
         key.replace(tags_from.size(), Bytes::npos, tag_in(row));
         return ChangedRow{key, value_in(row)};
     };
-    scan_merged(tables_, next, from, until, direction, visit);
+    scan_merged(tables_, next, from, until, direction, skipping_expired(visit, tags_.horizon));
 }
 
 std::vector<TagIterator> RowsWithTags::runs(ByteView from, ByteView until, Direction direction)

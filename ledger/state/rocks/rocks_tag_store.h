@@ -36,7 +36,11 @@ struct TagTables {
 //
 // A background thread compacts the newer tables with an older one as soon as they are together
 // three times as large. Each compaction makes a table about four times as large, so a row is
-// written only a few times. Tables of the largest size stay as they are.
+// written only a few times. Tables of the largest size are not merged further.
+//
+// Expired tags (tag_expiry.h) are in the oldest tables. These are compacted without them as soon as
+// that frees an eighth of all rows. Only a compaction that includes the oldest table drops an
+// expired row, because the row may hide an older one that never expires.
 class TagFiles {
 public:
     struct Options {
@@ -59,8 +63,9 @@ public:
     const TagTables& present() const { return present_; }
     // Writes a new table with the rows as they were after that write.
     void add(const TagRows& tags, std::uint64_t write);
-    // Takes the result of a compaction that has ended, and begins the next one.
-    void merge();
+    // Takes the result of a compaction that has ended, and begins the next one. REQUIRES: `horizon`
+    // is on disk before the next call.
+    void merge(LeafIndex horizon);
 
     // Names the tables and the hash of their filters.
     Bytes list() const;
@@ -70,17 +75,22 @@ public:
 private:
     using Tables = std::vector<std::shared_ptr<const TagTable>>;
 
+    struct Compaction {
+        Tables inputs = {};      // neighbours, newest first. Empty: nothing to do
+        std::uint64_t rows = 0;  // about as many as its result has
+    };
+
     explicit TagFiles(Options options) : options_(std::move(options)) {}
 
     rocksdb::Status load(ByteView list);
-    // How many of the newest tables should be compacted now. 0: none.
-    std::size_t compaction_width() const;
+    Compaction pick_by_size() const;
+    Compaction pick_by_expiry(LeafIndex horizon) const;
     // How many rows the result of a compaction may have. It gets at most a quarter of the free disk
     // space.
     std::uint64_t max_rows_to_merge() const;
     void install_compaction();
     std::shared_ptr<const TagTable> merged(
-        const Tables& tables, std::uint64_t number, bool keeps_tombstones
+        std::uint64_t rows, bool keeps_tombstones, LeafIndex horizon
     ) const;
 
     Options options_;
@@ -106,7 +116,8 @@ struct Tags {
     std::shared_ptr<TagMemTable> recent;
     std::uint64_t write = 0;
     TagTables tables;
-    bool has_old = false;  // whether RocksDB has tags of release 0.1.0
+    LeafIndex horizon = 0;  // tags of earlier leaves have expired
+    bool has_old = false;   // whether RocksDB has tags of release 0.1.0
 };
 
 // The rows after that write whose tags are in [from, until), in order.

@@ -1,6 +1,7 @@
 #include "ledger/state/store/store.h"
 
 #include "ledger/state/store/schema.h"
+#include "ledger/state/store/tag_expiry.h"
 #include "ledger/state/store/tag_rows.h"
 
 #include <utility>
@@ -16,15 +17,20 @@ public:
 
     std::optional<Bytes> get(ByteView key) const override {
         const auto found = values_->find(key);
-        return found != values_->end() ? std::optional(found->second) : std::nullopt;
+        if (found == values_->end() ||
+            (TagRows::tag_of(key) && is_row_expired(key, found->second, horizon_cursor(*this)))) {
+            return std::nullopt;
+        }
+        return found->second;
     }
 
     void scan(ByteView from, ByteView until, const Visit& visit) const override {
         if (!until.empty() && until <= from) {
             return;
         }
+        const Visit live = filtered(from, until, visit);
         const auto end = until.empty() ? values_->end() : values_->lower_bound(until);
-        for (auto at = values_->lower_bound(from); at != end && visit(at->first, at->second);) {
+        for (auto at = values_->lower_bound(from); at != end && live(at->first, at->second);) {
             ++at;
         }
     }
@@ -33,17 +39,24 @@ public:
         if (!until.empty() && until <= from) {
             return;
         }
+        const Visit live = filtered(from, until, visit);
         const auto begin = values_->lower_bound(from);
         auto at = until.empty() ? values_->end() : values_->lower_bound(until);
         while (at != begin) {
             --at;
-            if (!visit(at->first, at->second)) {
+            if (!live(at->first, at->second)) {
                 return;
             }
         }
     }
 
 private:
+    Visit filtered(ByteView from, ByteView until, const Visit& visit) const {
+        return skipping_expired(
+            visit, TagRows::has_keys_in(from, until) ? horizon_cursor(*this) : 0
+        );
+    }
+
     std::shared_ptr<const Values> values_;
 };
 

@@ -201,7 +201,7 @@ TEST(Backup, TakesTheOlderSnapshotIfTheNewerIsDamaged) {
     node.make_snapshot();
     node.grow(1);
     ASSERT_TRUE(node.back_up());
-    test::flip_bit(node.backup() + "/snapshots/00000000000000000009/chunk-00000000", 50);
+    test::flip_bit(node.backup() + "/snapshots/00000000000000000009/chunk-00000000.zst", 50);
     const auto state = node.state();
     ASSERT_TRUE(state) << state.error().detail;
     EXPECT_EQ(state->snapshot->block, 5);
@@ -279,7 +279,7 @@ TEST(Backup, OfANewerFormatIsLeftAlone) {
     ASSERT_TRUE(node.back_up());
     const std::string file = node.backup() + "/backup.json";
     std::string text = test::content_of(file);
-    text.replace(text.find("\"backup\":1"), 10, "\"backup\":2");
+    text.replace(text.find("\"backup\":2"), 10, "\"backup\":3");
     test::put_content(file, text);
     expect_refused(node.back_up(), ErrorCode::internal, "newer release");
     EXPECT_EQ(test::content_of(file), text);

@@ -1,3 +1,4 @@
+#include "ledger/state/execution/tree_store.h"
 #include "node/snapshot/folder.h"
 #include "snapshot_fixture.h"
 
@@ -21,13 +22,42 @@ protected:
         return blocks;
     }
     std::string chunk_of(BlockIndex block, int number) const {
-        return fmt::format("{}/{:020}/chunk-{:08}", folder_.path(), block, number);
+        return fmt::format("{}/{:020}/chunk-{:08}.zst", folder_.path(), block, number);
     }
 
     test::TemporaryDirectory place_;
     SnapshotFolder folder_{place_ / "snapshots"};
     test::History history_;
 };
+
+TEST_F(Folder, OnlyLeavesBehindTheHorizonMayBeMissing) {
+    const auto state = test::state_at(history_, 8);
+    auto head = *ledger::load<ledger::Head>(*state, ledger::schema::head());
+    ledger::State added(*state);
+    ledger::StoredTree tree(added, head.size, head.edge);
+    for (LeafIndex leaf = 1; leaf < 600; ++leaf) {
+        tree.append(ledger::leaf_hash(std::to_string(leaf)));
+    }
+    tree.store();
+    head.size = tree.size();
+    head.root = tree.root();
+    save(added, ledger::schema::head(), head);
+    added.write_to(*state);
+    const auto loads_after = [&](const ledger::Changes& changes) {
+        state->write(changes);
+        const auto made = folder_.make(*state, test::blocks_of(history_), 1, [] { return true; });
+        return folder_.load_stored(**made, *ledger::make_memory_store()).has_value();
+    };
+    EXPECT_FALSE(loads_after({}));
+    EXPECT_FALSE(loads_after({{ledger::schema::horizon(), encode(LeafIndex{599})}}));
+    EXPECT_TRUE(loads_after({{ledger::schema::horizon(), encode(LeafIndex{600})}}));
+    EXPECT_FALSE(loads_after({{ledger::schema::leaf(300), "forged"}}));
+    EXPECT_TRUE(loads_after({{ledger::schema::leaf(300), "300"}}));
+    Bytes tile = state->get(ledger::schema::tile(0, 2)).value();
+    tile.back() ^= 1;
+    EXPECT_FALSE(loads_after({{ledger::schema::tile(0, 2), tile}}));
+    EXPECT_FALSE(loads_after({{ledger::schema::tile(0, 2), std::nullopt}}));
+}
 
 TEST_F(Folder, KeepsTheTwoNewest) {
     EXPECT_THAT(kept(), IsEmpty());
@@ -109,11 +139,57 @@ TEST_F(Folder, ADamagedChunkIsNeitherSentNorInstalled) {
     const auto manifest = make_snapshot(folder_, history_, 8, 2);
     const auto sound = ledger::make_memory_store();
     EXPECT_TRUE(folder_.load_stored(manifest, *sound));
-    test::flip_bit(chunk_of(8, 1), 1'000);
+    test::flip_bit(chunk_of(8, 1), 13);
     EXPECT_TRUE(folder_.piece(manifest, 0));
     EXPECT_FALSE(folder_.piece(manifest, 1));
     const auto store = ledger::make_memory_store();
     EXPECT_FALSE(folder_.load_stored(manifest, *store));
+}
+
+TEST_F(Folder, CompressionChangesNothingThatPeersSee) {
+    std::vector<Bytes> chunks;
+    const auto manifest = ledger::write_snapshot(
+                              *test::state_at(history_, 8, 1),
+                              test::blocks_of(history_),
+                              1,
+                              [&](ByteView chunk) {
+                                  chunks.emplace_back(chunk);
+                                  return true;
+                              }
+    ).value();
+    EXPECT_EQ(make_snapshot(folder_, history_, 8, 1), manifest);
+    EXPECT_LT(folder_.bytes_on_disk(8), manifest.bytes / 100);
+    EXPECT_TRUE(folder_.piece(manifest, 0).value().bytes == chunks[0]);
+
+    ASSERT_TRUE(folder_.decompress());
+    EXPECT_FALSE(fs::exists(chunk_of(8, 1)));
+    EXPECT_EQ(test::content_of(fs::path(chunk_of(8, 1)).replace_extension()), chunks[1]);
+    EXPECT_TRUE(folder_.piece(manifest, 0).value().bytes == chunks[0]);
+    EXPECT_TRUE(folder_.load_stored(manifest, *ledger::make_memory_store()));
+}
+
+TEST_F(Folder, RefusesAChunkThatIsTruncatedOrInflates) {
+    const auto manifest = make_snapshot(folder_, history_, 8);
+    const Bytes whole = test::content_of(chunk_of(8, 0));
+    // A valid frame with a window of 1 GiB, and 64 GiB in run-length blocks of 128 KiB.
+    Bytes inflating("\x28\xb5\x2f\xfd\x00\xa0", 6);
+    for (int block = 1; block < 1 << 19; ++block) {
+        inflating.append("\x02\x00\x10x", 4);
+    }
+    inflating.append("\x03\x00\x10x", 4);
+    for (const Bytes& bad :
+         {inflating,
+          Bytes(),
+          whole.substr(0, whole.size() - 1),
+          whole + whole,
+          whole + Bytes(5U << 20U, 'x')}) {
+        test::put_content(chunk_of(8, 0), bad);
+        const auto checked = folder_.check(manifest);
+        ASSERT_FALSE(checked);
+        EXPECT_THAT(checked.error().detail, testing::HasSubstr("chunk-00000000.zst"));
+        EXPECT_FALSE(folder_.decompress());
+        EXPECT_TRUE(fs::exists(chunk_of(8, 0)));
+    }
 }
 
 TEST_F(Folder, AFetchContinuesAfterARestart) {

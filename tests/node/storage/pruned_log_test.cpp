@@ -222,7 +222,7 @@ TEST_F(PrunedLog, ALostLedgerIsRebuiltFromASnapshot) {
     EXPECT_EQ(applied(*open_ledger_store(directory_, {}, *storage->log)), 16U);
     // The newest snapshot is damaged, so the other one is used.
     fs::remove_all(directory_.ledger());
-    test::flip_bit(fmt::format("{}/{:020}/chunk-00000000", directory_.snapshots(), 16), 99);
+    test::flip_bit(fmt::format("{}/{:020}/chunk-00000000.zst", directory_.snapshots(), 16), 99);
     EXPECT_EQ(applied(*open_ledger_store(directory_, {}, *storage->log)), 8U);
     fs::remove_all(directory_.ledger());
     fs::remove_all(directory_.snapshots());
@@ -290,7 +290,7 @@ TEST_F(PrunedLog, ASnapshotThatDoesNotMatchItsManifestIsDropped) {
     SnapshotFolder theirs(folder_ / "theirs");
     SnapshotFolder own(directory_.snapshots());
     test::fetch_all(theirs, own, test::make_snapshot(theirs, history_, 9));
-    test::flip_bit(directory_.snapshots() + "/fetching/chunk-00000000", 77);
+    test::flip_bit(directory_.snapshots() + "/fetching/chunk-00000000.zst", 77);
     std::vector<std::string> notes;
     EXPECT_EQ(install_state(directory_, {}, notes).value(), std::nullopt);
     EXPECT_THAT(notes.front(), HasSubstr("dropped"));
@@ -307,7 +307,7 @@ TEST_F(PrunedLog, AStartWithMissingChunksContinuesTheFetch) {
     const auto manifest = test::make_snapshot(theirs, history_, 9, 1);
     ASSERT_GT(manifest.chunks, 1U);
     test::fetch_all(theirs, own, manifest);
-    fs::remove(directory_.snapshots() + "/fetching/chunk-00000001");
+    fs::remove(directory_.snapshots() + "/fetching/chunk-00000001.zst");
     std::vector<std::string> notes;
     EXPECT_EQ(install_state(directory_, {}, notes).value(), std::nullopt);
     EXPECT_TRUE(notes.empty());

@@ -127,6 +127,75 @@ TEST_F(TagTablesOnDisk, AreCompactedAndHaveEveryTag) {
     EXPECT_TRUE(check_tag_tables(path_, reads_on));
 }
 
+// Each leaf claims new tags, and frees or claims again some old ones. The model deletes what
+// expires.
+TEST_F(TagTablesOnDisk, ExpireBehindTheHorizonAndLeaveTheDisk) {
+    constexpr LeafIndex window = 6;
+    constexpr LeafIndex freed = LeafIndex{1} << 63U;
+    const auto rows_in = [](const Reader& reader) {
+        Changes rows;
+        reader.scan("e", "f", [&](ByteView key, ByteView value) {
+            return rows.emplace(key, Bytes(value)).second;
+        });
+        return rows;
+    };
+    std::mt19937_64 random(58);
+    auto store = open();
+    const auto memory = make_memory_store();
+    std::map<Bytes, std::pair<LeafIndex, Bytes>> model;
+    for (LeafIndex leaf = window; leaf <= 8 * window; ++leaf) {
+        const LeafIndex horizon = leaf + 1 - window;
+        Changes changes = {{schema::horizon(), encode(horizon)}};
+        const auto put = [&](std::uint64_t tag, LeafIndex field, LeafIndex expiry) {
+            const Bytes key = schema::event(tag_of(tag));
+            model[key] = {expiry, encode(field) + Bytes(4, '\0')};
+            changes[key] = model[key].second;
+        };
+        for (std::uint64_t i = 0; i < tags_per_table; ++i) {
+            put(leaf * tags_per_table + i, leaf, leaf);
+        }
+        for (int i = 0; i < 5; ++i) {
+            put(random() % 200, freed | 3, UINT64_MAX);  // as under rules 3
+            put(random() % 200, freed | leaf << 2U | 3, leaf);
+            put(random() % 200, leaf, leaf);
+        }
+        std::erase_if(model, [&](const auto& row) { return row.second.first < horizon; });
+        memory->write(changes);
+        store->write(changes);
+        store->flush();
+        if (leaf % 16 == 0) {
+            store.reset();
+            store = open();
+        }
+        for (std::uint64_t tag = 0; tag < 200; ++tag) {
+            const Bytes key = schema::event(tag_of(tag));
+            ASSERT_EQ(store->get(key).has_value(), model.contains(key)) << leaf;
+            ASSERT_EQ(store->get(key), memory->get(key)) << leaf;
+        }
+    }
+    const auto before = store->snapshot();
+    EXPECT_TRUE(tests::holds_soon([&] {
+        store->flush();
+        std::uint64_t bytes = 0;
+        for (const fs::path& table : tables()) {
+            std::error_code renamed;
+            bytes += std::min<std::uint64_t>(fs::file_size(table, renamed), UINT32_MAX);
+        }
+        return bytes < model.size() * rocks::tag_row_bytes * 3 / 2;
+    }));
+    EXPECT_EQ(rows_in(*store).size(), model.size());
+    EXPECT_TRUE(rows_in(*store) == rows_in(*memory));
+
+    store->write({{schema::horizon(), encode(LeafIndex{1'000})}});
+    EXPECT_TRUE(tests::holds_soon([&] {
+        store->flush();
+        return tables().size() == 1 && fs::file_size(tables().front()) < 20'000;
+    }));
+    EXPECT_TRUE(rows_in(*before) == rows_in(*memory)) << "a snapshot keeps its own horizon";
+    std::erase_if(model, [](const auto& row) { return row.second.first != UINT64_MAX; });
+    EXPECT_EQ(rows_in(*store).size(), model.size());
+}
+
 // A merge needs room for its result, and must not be what fills the disk.
 TEST_F(TagTablesOnDisk, AreNotCompactedWhileTheDiskIsNearlyFull) {
     const auto store = open();
