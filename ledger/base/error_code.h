@@ -54,6 +54,7 @@ enum class ErrorCode : std::uint8_t {
     command_malformed,
     command_too_large,
     command_type_unknown,
+    command_too_old,
     wrong_ledger,
     id_reused,
     signature_missing,

@@ -105,6 +105,9 @@ TANJI_CODE(command_too_large, 413, final, "命令过大", "The command is too la
            "A stored command has 40,000 bytes at most, a batch 10,000 records and 4 MiB.")
 TANJI_CODE(command_type_unknown, 400, final, "命令类型未知", "The command type is unknown",
            "`tanji send` and the contract list the types of this version.")
+TANJI_CODE(command_too_old, 410, final, "命令早于历史保留期，结果未知",
+           "The command is older than the history horizon, and its outcome is unknown",
+           "Do not sign it again: it may have run. Look for it in your own records or in the archive.")
 TANJI_CODE(wrong_ledger, 422, final, "账本不符", "The command is for another ledger",
            "The payload names another ledger. Compare with `GET /v1/ledger`.")
 TANJI_CODE(id_reused, 409, final, "命令编号已被使用", "This id belongs to another command",

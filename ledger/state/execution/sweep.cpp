@@ -237,6 +237,7 @@ void carry_out_due(
             break;
         case schema::Due::erase:    // makes no leaf (ledger/erasure/erasure.h)
         case schema::Due::sales:    // likewise (ledger/history/sales_pruning.h)
+        case schema::Due::history:  // likewise (ledger/history/horizon.h)
         case schema::Due::backlog:  // has a sweep of its own
             break;
     }

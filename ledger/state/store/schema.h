@@ -65,12 +65,13 @@ using Text = std::string_view;
 
 // The comments name the fields, and then say what the row has if its name does not. Letters and
 // digits are used up, so newer keys begin with signs.
-inline constexpr RowKey<> head{'m'};              // position of the ledger (Head)
-inline constexpr RowKey<> genesis{'g'};           // the file's exact bytes
-inline constexpr RowKey<LeafIndex> leaf{'l'};     // leaf text
-Bytes tile(int level, std::uint64_t tile);        // hashes of a tile, up to 256
-inline constexpr RowKey<BlockIndex> block{'b'};   // block row
-inline constexpr RowKey<CommandId> command{'c'};  // command row
+inline constexpr RowKey<> head{'m'};                // position of the ledger (Head)
+inline constexpr RowKey<> horizon{'7', "horizon"};  // the history horizon (Horizon)
+inline constexpr RowKey<> genesis{'g'};             // the file's exact bytes
+inline constexpr RowKey<LeafIndex> leaf{'l'};       // leaf text
+Bytes tile(int level, std::uint64_t tile);          // hashes of a tile, up to 256
+inline constexpr RowKey<BlockIndex> block{'b'};     // block row
+inline constexpr RowKey<CommandId> command{'c'};    // command row
 inline constexpr RowKey<Text> member{'M'};
 inline constexpr RowKey<KeyId> key{'K'};
 inline constexpr RowKey<Text> scheme{'S'};                // scheme
@@ -242,6 +243,7 @@ enum class Due : std::uint8_t {
     erase,
     backlog,
     sales,
+    history,
 };
 inline constexpr std::array due_kinds = {
     Due::hold,
@@ -253,6 +255,7 @@ inline constexpr std::array due_kinds = {
     Due::erase,
     Due::backlog,
     Due::sales,
+    Due::history,
 };
 Bytes due(Due kind, TimeMs time, ByteView what);
 Bytes due_until(Due kind, TimeMs time);  // above all keys that are due at or before `time`
