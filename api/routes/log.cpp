@@ -228,7 +228,7 @@ bool has_private_size(const ledger::View& view, const ledger::BlockRow& block) {
 
 // The member that runs this node has its blocks on disk anyway.
 bool reads_own_node(const Context& context, const Request& request) {
-    return request.principal.is_member() && request.principal.member == context.service.member();
+    return request.principal.may_read && request.principal.member == context.service.member();
 }
 
 Response show_block(Context& context, const Request& request, const ledger::View& view) {

@@ -49,6 +49,15 @@ Result<Grant> verified_grant(
     return check_grant(request.grant, view.head().ledger, request.received, find, view.head().time);
 }
 
+// The member for whom a token reads here, or nobody. The scope `stream` covers only two routes.
+std::string token_member(const Request& request) {
+    const Principal& token = request.principal;
+    const bool is_out_of_scope = token.may_stream && !token.may_read &&
+                                 request.route->pattern != "/v1/events" &&
+                                 request.route->pattern != "/v1/notices";
+    return is_out_of_scope ? std::string() : token.member;
+}
+
 bool is_by_service_key(const ledger::View& view, const Grant& grant) {
     return find_key(view, grant.key)->is_service();
 }
@@ -108,7 +117,7 @@ Status authorize_batch(
 }  // namespace
 
 Result<std::string> member_of(const Request& request) {
-    if (!request.principal.is_member()) {
+    if (token_member(request).empty()) {
         return refuse(ErrorCode::forbidden, "this endpoint needs the token of a member");
     }
     return request.principal.member;
@@ -116,7 +125,7 @@ Result<std::string> member_of(const Request& request) {
 
 std::string acting_member(const Request& request, const ledger::View& view) {
     if (request.grant.empty()) {
-        return request.principal.member;
+        return token_member(request);
     }
     const auto grant = verified_grant(request, view, Grantors::services_and_tills);
     return grant && is_by_service_key(view, *grant) ? grant->account.text() : std::string();
@@ -185,7 +194,7 @@ Result<TimeMs> may_read_account(
     std::string_view account,
     std::string_view scope
 ) {
-    std::string member = request.principal.member;  // or the account of a holder's grant
+    std::string member = token_member(request);  // or the account of a holder's grant
     std::string credential = request.principal.token_id;
     TimeMs until = ledger::time_never;
     if (!request.grant.empty()) {

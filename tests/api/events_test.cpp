@@ -134,6 +134,17 @@ TEST_F(Events, AccountEventsNeedAGrantOrATokenThatMayStream) {
     EXPECT_EQ(walk("&account=" + alice, token_).size(), 3U);
 }
 
+TEST_F(Events, TheScopeStreamDoesNotOpenReceipts) {
+    ASSERT_EQ(reserve(30).status, 201);
+    const std::string stream = member_token_text("0000000e", std::string(32, 'e'));
+    EXPECT_EQ(walk("&account=" + alice, stream).size(), 3U);
+    const std::string receipt =
+        fmt::format("/v1/leaves/{}/receipt", node_.local()->head().size - 1);
+    ASSERT_EQ(get(receipt).status, 200);
+    EXPECT_NE(get(receipt, token_).body, get(receipt).body);
+    EXPECT_EQ(get(receipt, stream).body, get(receipt).body);
+}
+
 TEST_F(Events, EventsBeforeTheRetainedStartArePruned) {
     desk_.settings().event_retention_leaves = 3;
     const std::uint64_t size = node_.local()->head().size;
