@@ -2,6 +2,7 @@
 
 #include "ledger/base/json_fields.h"
 #include "ledger/base/text.h"
+#include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/state/store/schema.h"
@@ -88,19 +89,31 @@ Status check_declared_signer(
     return {};
 }
 
+// A declaration about a batch needs a registrar of the batch's scheme, and others any registrar.
+Status require_ending_registrar(const Execution& execution, const DeclarationFile& body) {
+    const Bytes scheme =
+        execution.state.get(schema::declarations_by("scheme", body.replaces->hex())).value_or("");
+    Status allowed = refuse_because(
+        ErrorCode::declaration_invalid,
+        "replaces",
+        "only its owner or a registrar can replace or withdraw a declaration"
+    );
+    for (const DeclaredSigner& signer : body.signers) {
+        if (!allowed && signer.role == Role::registrar) {
+            allowed = require_role(execution, signer.member, Role::registrar, scheme);
+        }
+    }
+    return allowed;
+}
+
 // REQUIRES: the body replaces or withdraws a declaration.
 Status end_declaration(Execution& execution, const DeclarationFile& body) {
     auto earlier = find_declaration(execution.state, *body.replaces);
     if (!earlier) {
         return refuse(ErrorCode::declaration_unknown, "no declaration {}", body.replaces->hex());
     }
-    if (present_member(execution.state, earlier->owner) != body.account.text() &&
-        !body.has_signer(Role::registrar)) {
-        return refuse_because(
-            ErrorCode::declaration_invalid,
-            "replaces",
-            "only its owner or a registrar can replace or withdraw a declaration"
-        );
+    if (present_member(execution.state, earlier->owner) != body.account.text()) {
+        TRY(require_ending_registrar(execution, body));
     }
     if (!earlier->is_current()) {
         return refuse(
@@ -133,6 +146,11 @@ void store_declaration(Execution& execution, const DeclarationFile& body) {
     const Declaration row = declaration_row(body, execution.id, execution.leaf);
     save(execution.state, schema::declaration(number), row);
     save(execution.state, schema::declarations_by("id", execution.id.hex()), number);
+    const auto id =
+        body.about ? execution.state.get(schema::batch_of_leaf(*body.about)) : std::nullopt;
+    if (const auto batch = id ? find_batch(execution.state, *CommandId::from(*id)) : std::nullopt) {
+        execution.state.put(schema::declarations_by("scheme", execution.id.hex()), batch->scheme);
+    }
     DeclarationQuery values = {.owner = row.owner, .kind = body.kind};
     values.digest = body.digest ? body.digest->hex() : "";
     values.about = body.about ? std::to_string(*body.about) : "";

@@ -38,8 +38,11 @@ public:
         return key_named(node + "/" + std::string(purpose));
     }
 
-    explicit AllianceWorld(std::optional<std::uint64_t> min_cosigners = {}) {
+    explicit AllianceWorld(
+        std::optional<std::uint64_t> min_cosigners = {}, std::optional<std::uint64_t> rules = {}
+    ) {
         Genesis genesis = empty_genesis(start);
+        genesis.rules = rules.value_or(genesis.rules);
         genesis.min_cosigners = min_cosigners;
         for (const std::string member : {"bike", "mall", "metro", "power", "rail"}) {
             const RoleGrant enrols_shops = {.role = Role::acquirer, .scope = {}};

@@ -1,4 +1,5 @@
 #include "ledger/declarations/kind.h"
+#include "ledger/snapshot/snapshot.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "ledger/verify/audit/replay.h"
 #include "ledger/verify/receipt/compact.h"
@@ -73,6 +74,44 @@ TEST_F(Declarations, TheAuditFindsAnAppliedLeafWithARoleThatTheSignerLacked) {
     const Status fed = replay.feed(forged);
     ASSERT_FALSE(fed);
     EXPECT_THAT(fed.error().detail, testing::HasSubstr("acme is not verifier"));
+}
+
+TEST_F(Declarations, OnlyTheRegistrarOfItsSchemeClosesAnObjectionAlsoAfterASnapshot) {
+    World& world = script_.world();
+    script_.given(R"(governors as role.grant {"member":"acme","role":"registrar","scope":["ant"],)"
+                  R"("rank":null,"until":null})");
+    script_.given("szmetro submit B1 ride G1 u1 8570 m");
+    body_.kind = "objection";
+    body_.about = world.view()->head().size - 1;
+    body_.replaces = file({"mall"}).id;
+
+    const BlockReader blocks = [&](BlockIndex index) {
+        return std::optional(world.blocks().at(index - 1));
+    };
+    const auto store = make_memory_store();
+    SnapshotLoader loader(*store);
+    const auto manifest = write_snapshot(world.store(), blocks, 1, [&](ByteView chunk) {
+        return loader.take(chunk).has_value();
+    });
+    ASSERT_TRUE(manifest && loader.finish(*manifest));
+
+    body_.kind = "answer";
+    body_.about.reset();
+    body_.account = *Account::parse("acme");
+    body_.signers = {{"acme", Role::registrar}};
+    EXPECT_EQ(file({"acme"}).code, "role_missing");
+    body_.signers.push_back({"registry", Role::registrar});
+    const CommandId answer = file({"acme", "registry"}).id;
+    world.expect_audit_agrees();
+
+    Ledger joined(*store, blocks);
+    while (joined.head().block < world.blocks().size()) {
+        ASSERT_TRUE(
+            joined.apply(*decode_block(world.blocks()[joined.head().block], world.ledger_id()))
+        );
+    }
+    EXPECT_EQ(joined.head().root, world.ledger().head().root);
+    EXPECT_EQ(find_declarations(*store, {.kind = "objection"}).rows.at(0).ended_by, answer);
 }
 
 TEST_F(Declarations, BoundedSearchesFindEachMatchOnceNewestFirst) {

@@ -1,5 +1,6 @@
 #include "ledger/governance/successor.h"
 
+#include "ledger/declarations/declaration.h"
 #include "ledger/governance/successor_state.h"
 #include "ledger/log/checkpoint.h"
 #include "ledger/state/execution/decoded_block.h"
@@ -86,8 +87,17 @@ Status audit(const View& view, const Genesis& genesis) {
 }
 
 TEST(Successor, GoesOnWithStateAndTreeAndHasItsOwnNodes) {
-    AllianceWorld alliance;
+    AllianceWorld alliance({}, 4);
     ASSERT_TRUE(alliance.decide({.nodes = {alliance.joining(5, "rail")}}).outcome->applied());
+    Order declaration;
+    declaration.type = declaration_type;
+    declaration.body =
+        R"({"owner":"mall","kind":"epd","subject":"beam","title":"Beam","note":null,"digest":null,)"
+        R"("media_type":null,"figures":[],"from":"2026-01-01","until":null,"about":null,)"
+        R"("signers":[],"replaces":null,"withdrawn":false,"definition":null,"instruction":null})";
+    declaration.signers = {"mall"};
+    declaration.id = id_named("declaration");
+    ASSERT_TRUE(alliance.seal(declaration).leaf.value().applied);
     const Head before = alliance.ledger().head();
     const Genesis old = alliance.view()->genesis();
 
@@ -117,6 +127,7 @@ TEST(Successor, GoesOnWithStateAndTreeAndHasItsOwnNodes) {
     EXPECT_EQ(membership_history.newest().membership.voters, (std::vector<std::uint64_t>{1, 2}));
     EXPECT_FALSE(membership_history.decision);
     EXPECT_TRUE(find_member(alliance.store(), "mall"));
+    EXPECT_EQ(find_declarations(*view, {.owner = "mall"}).rows.at(0).id, declaration.id);
 
     const Status whole = audit(*view, *successor);
     EXPECT_TRUE(whole) << whole.error().detail;
