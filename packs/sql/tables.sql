@@ -1,5 +1,6 @@
 -- The tables of the SQL replica (docs/replica.md). `tanji replica` creates them, and is their only writer.
-CREATE SCHEMA IF NOT EXISTS tanji;
+-- IF NOT EXISTS would need the privilege to create a schema even if an administrator has made it.
+DO $$ BEGIN IF to_regnamespace('tanji') IS NULL THEN CREATE SCHEMA tanji; END IF; END $$;
 
 -- One row: the loader's position, committed together with the leaves.
 CREATE TABLE tanji.log (
@@ -9,7 +10,7 @@ CREATE TABLE tanji.log (
     root text,
     checkpoint text,         -- cosigned; it covers at least `size` leaves
     checked_at timestamptz,  -- when the replica last had all leaves of its source
-    views text               -- SHA-256 of the installed views.sql
+    views text               -- SHA-256 of the installed views.sql, and the number of views
 );
 INSERT INTO tanji.log (size) VALUES (0);
 

@@ -100,6 +100,7 @@ FROM span, generate_series(
     date_trunc('month', tanji.local_day(first, zone)::timestamp), tanji.local_day(last, zone), '1 month') AS day;
 
 -- Points by month of booking. Where leaves do not show them, they come from the report or are NULL.
+-- Awards below `step` are NULL too, because the report rounds them down to 0.
 -- In the month of the upgrade, the report lacks what expired or was revoked under older rules.
 CREATE OR REPLACE VIEW tanji.points AS
 WITH programmes AS MATERIALIZED (
@@ -123,7 +124,7 @@ WITH programmes AS MATERIALIZED (
     FROM tanji.reported_points, jsonb_to_recordset(points) AS p(programme text, step numeric, period jsonb)
 )
 SELECT programme, month,
-    CASE WHEN private_points THEN (period->>'awarded')::numeric ELSE coalesce(awarded, 0) END AS awarded,
+    CASE WHEN private_points THEN nullif((period->>'awarded')::numeric, 0) ELSE coalesce(awarded, 0) END AS awarded,
     coalesce(redeemed, 0) AS redeemed,
     coalesce(refunded, 0) AS refunded,
     CASE WHEN private_points THEN (period->>'expired')::numeric + coalesce(before_rules_4, 0)

@@ -130,21 +130,38 @@ supply=$(curl -sf "$TANJI_NODE/v1/programmes/green-points" | jq -r .supply.redee
 expect 'SELECT sum(awarded), sum(redeemed) FROM points' "|$supply"
 said 1 replica "$TANJI_NODE" "$db" --token-file certco.token
 said 0 replica "$TANJI_NODE" "$db" --token-file report.token
-IFS='|' read -r month awarded < <(sql 'SELECT month, awarded FROM points WHERE step > 1 ORDER BY 2 DESC')
+IFS='|' read -r month awarded < <(sql 'SELECT month, coalesce(awarded, 0) FROM points WHERE step > 1 ORDER BY 2 DESC')
 curl -sf "$TANJI_NODE/v1/report?period=$month" -H "Authorization: Bearer $(cat report.token)" |
     jq -e --arg awarded "$awarded" '.points[0].period.awarded == $awarded' >/dev/null || fail "awarded: $awarded"
+sql "UPDATE reported_points SET points = jsonb_set(points, '{0,period,awarded}', '\"0\"')" >/dev/null
+expect 'SELECT count(awarded) FROM points WHERE step > 1' 0
 
 # --- No message has the password.
 for address in "tanji:secret%zz@$server/postgres" "tanji:my/secret@$server/postgres" "tanji:my@secret@$server/postgres"; do
     said 2 replica site "postgresql://$address"
     if grep secret said; then fail "the password is shown"; fi
 done
-said 5 replica site "$db-missing"
+said 2 replica site "$db-missing"
 has 'does not exist'
 
+# --- An administrator's schema is used, and a dropped view is restored.
+sql "CREATE USER loader PASSWORD 'secret'"
+sql 'CREATE DATABASE managed'
+psql -Xq "${db%/*}/managed" -c 'CREATE SCHEMA tanji AUTHORIZATION loader'
+said 0 replica "$TANJI_NODE" "postgresql://loader:secret@$server/managed"
+sql 'DROP VIEW inventory_totals'
+said 0 replica "$TANJI_NODE" "$db"
+sql 'SELECT FROM inventory_totals' >/dev/null
+
 # --- Following survives restarts, and excludes a second loader.
-tanji replica "$TANJI_NODE" "$db" --follow --every 1 >follow.log 2>&1 &
+kill -INT $postgres
+wait $postgres || true
+PGOPTIONS='-c idle_session_timeout=900' tanji replica "$TANJI_NODE" "$db" --follow --every 1 >>follow.log 2>&1 &
 loader=$!
+await grep retrying follow.log
+start_postgres
+await grep 'following the log again' follow.log
+: >follow.log
 open
 await is_current
 said 5 replica site "$db"

@@ -69,11 +69,19 @@ Postgres::Postgres(const std::string& address) {
     }
     // Otherwise the server keeps the locks of a machine that lost power for two hours.
     run("SET tcp_keepalives_idle = 30; SET tcp_keepalives_interval = 5");
+    run("SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'idle_session_timeout'");
 }
 
 void Postgres::fail_connection() const {
     const std::string_view message = PQerrorMessage(connection_.get());
-    fail(Exit::unavailable, "PostgreSQL: {}", message.substr(0, message.find('\n')));
+    // libpq has no SQLSTATE for a failed login. A message in another language counts as an outage.
+    const bool is_permanent =
+        message.contains("does not exist") || message.contains("authentication failed");
+    fail(
+        is_permanent ? Exit::usage : Exit::unavailable,
+        "PostgreSQL: {}",
+        message.substr(0, message.find('\n'))
+    );
 }
 
 Postgres::Rows Postgres::take_result(pg_result* result) {

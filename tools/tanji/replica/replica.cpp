@@ -67,12 +67,15 @@ public:
         }
     }
 
-    // Replacing a view waits for its readers, so an unchanged pack is skipped.
+    // Replacing a view waits for its readers, so an unchanged pack is skipped unless a view is
+    // gone.
     void install_views() {
         const std::string digest = sha256(assets::replica_views).hex();
-        if (db_.run("SELECT FROM tanji.log WHERE views = $1", {digest}).empty()) {
+        const std::string mark =
+            "(SELECT $1 || ' ' || count(*) FROM pg_views WHERE schemaname = 'tanji')";
+        if (db_.run("SELECT FROM tanji.log WHERE views = " + mark, {digest}).empty()) {
             db_.run(std::string(assets::replica_views));
-            db_.run("UPDATE tanji.log SET views = $1", {digest});
+            db_.run("UPDATE tanji.log SET views = " + mark, {digest});
         }
     }
 
@@ -199,7 +202,6 @@ public:
     ReplicaLoader(const CliContext& tool, const ReplicaOptions& options)
         : tool_(tool),
           options_(options),
-          db_(options.database),
           source_(AuditSource::of(tool, options.source)) {
         tool_.node = options.source;
     }
