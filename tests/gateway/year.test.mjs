@@ -112,8 +112,10 @@ describe("a city's year", () => {
     assert.equal(await signed(), 0);
     await city.advance(31 * dayS);
     assert.equal(await signed(), await heldBy(citizen.account));
+    write('2027-09/skipped.csv', 'account,reason\nlisted,account_unknown\n');
     await play('pool --gateway');
     assert.deepEqual(rowsOf('pooled.csv').map(([account]) => account), [citizen.account, citizen.account]);
+    assert.deepEqual([rowsOf('skipped.csv').length, rowsOf('skipped-gateway.csv').length], [1, 0]);
     await wallet.restart({ wallet: { pooling: { reward: { en: 'Less' } } } });
     assert.equal((await app.pooling()).since, null);
 

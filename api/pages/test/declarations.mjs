@@ -2,6 +2,7 @@
 // code knows, printed codes offline and online, objections, the notice board, labels and targets.
 /* global Buffer, URL, console, document, fetch, process */
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { hex, sha256 } from '../../../tests/contract/alliance.mjs';
 import { axe, look, openDesk } from './at_desk.mjs';
 import { openPages, openWindow, settled, show } from './browser.mjs';
@@ -21,10 +22,12 @@ const waterKind = {
   label: { en: 'Water footprint', zh: '水足迹' },
   roles: ['verifier'],
   within: '/data',
+  read: { subject: ['/product'], until: ['/end'] },
   figures: [{ name: 'use', label: { en: 'Water used', zh: '用水量' }, unit: 'L', value_at: ['/absent', '/sites/*/l~1kg'] }],
 };
 // A double cannot tell this number from its neighbour.
 const waterFile = '\uFEFF{"data":[{"name":"3\\" pipe \\\\","sites":[{"l/kg":null},{"l/kg":-9.0071992547409930E+2}]}]}';
+const conflicts = { outlasts: '{"end":"2020-01-01"}', subject: '{"product":"Pipe"}' };
 const water = (value, file = waterFile) => ({ kind: 'water', ...ofFile(file), figures: [{ name: 'use', value, unit: 'L' }] });
 
 async function declare(alliance, changes, isApplied = true) {
@@ -50,6 +53,8 @@ async function fileAll(alliance) {
     valid: await file({ ...water('-900.7199254740993'), signers: [{ member: 'verico', role: 'verifier' }] }),
     doubtful: await file({ ...water('-900.7199254740992'), title: markup + 'W'.repeat(60) }),
     malformed: await file(water('1', '{"data":01}')),
+    outlasts: await file({ kind: 'water', ...ofFile(conflicts.outlasts) }),
+    subject: await file({ kind: 'water', ...ofFile(conflicts.subject) }),
     expired: await file({ kind: 'product-footprint', until: inDays(-3) }),
     long: await file({ owner: 'registry', kind: 'kind', subject: 'long', signers: registrar, definition: JSON.stringify({ filler: hex(3000) }) }),
     pending: await file({ from: inDays(3) }),
@@ -104,6 +109,11 @@ async function checkFindings(window, ids) {
   assert.match(await textOf(window), /Duplicate/);
   await compare(waterFile, 'differs');
   await look(window, 'declaration-doubtful');
+  for (const [result, headline] of [['outlasts', /^Contradicts its file/], ['subject', /^Valid/]]) {
+    await show(window, `#/declarations/${ids[result]}`);
+    await compare(conflicts[result], result);
+    assert.match(await textOf(window, '[data-state]'), headline);
+  }
   await show(window, `#/declarations/${ids.malformed}`);
   await compare('{"data":01}', 'unreadable');
   await show(window, `#/declarations/${ids.long}`);
@@ -132,7 +142,7 @@ async function print({ page }, folder) {
 }
 
 /** The saved page on a phone that never had a network, and a scanner that opens the node's page. */
-async function checkCodes(browser, online, { url, facts }, ids, photo) {
+async function checkCodes(browser, online, { url, facts, folder }, ids, photo, programs) {
   const get = async (path) => (await (await fetch(`${url}/v1/${path}`)).text()).trim();
   const { page, context, faults } = await openWindow(browser, 'file://', { locale: 'en', width: 360, offline: true });
   await page.goto(new URL('../dist/tanji.html', import.meta.url).href);
@@ -146,6 +156,8 @@ async function checkCodes(browser, online, { url, facts }, ids, photo) {
     return verdicts.first().innerText();
   };
   assert.match(await scan(photo), /^Valid$[^]*Only an online check[^]*kind is unknown[^]*-900\.7199254740993/m);
+  execFileSync(`${programs}/tanji`, ['declaration', 'code', ids.valid, '--svg', `${folder}/label.svg`, '--node', url]);
+  assert.match(await scan(`${folder}/label.svg`), /^Valid$/m);
   const offline = { valid: /^Valid$/m, replaced: /^Valid$/m, withdrawn: /^Valid$/m, pending: /^Not yet valid$/m, expired: /^Expired$[^]*No verifier signed/m };
   for (const [state, expected] of Object.entries(offline)) {
     const code = await get(`declarations/${ids[state]}/code`);
@@ -208,14 +220,14 @@ async function checkBoard(window, alliance) {
 }
 
 /** `batch` awaits its verdict. */
-export async function checkDeclarations(browser, alliance, batch) {
+export async function checkDeclarations(browser, alliance, batch, programs) {
   const ids = await fileAll(alliance);
   const english = await open(browser, alliance, 'en');
   await checkFindings(english, ids);
   const photo = await print(english, process.env.PICTURES ?? alliance.folder);
   await show(english, `#/declarations/withdraw/${ids.withdrawn}`);
   await sign(english, alliance, 'shop');
-  await checkCodes(browser, english, alliance, ids, photo);
+  await checkCodes(browser, english, alliance, ids, photo, programs);
   await checkObjection(browser, english, alliance, batch);
   await checkBoard(english, alliance);
   await show(english, '#/declarations/new/monthly-report');

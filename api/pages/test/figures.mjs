@@ -101,7 +101,7 @@ try {
   await exportLists(browser, alliance, folder);
   console.log(`figures: the report, exports, and ${pages.length} pages in two languages`);
   await Promise.all(browser.contexts().map((context) => context.close()));
-  await checkDeclarations(browser, alliance, (await ask('activities?state=submitted')).data[0].id);
+  await checkDeclarations(browser, alliance, (await ask('activities?state=submitted')).data[0].id, programs);
 } catch (fault) {
   await keepPictures(browser, folder);
   throw fault;

@@ -451,10 +451,11 @@ void save_receipt(const Delivered& delivered, const std::string& file) {
 
 namespace {
 
-// Whether governors decide this, or a member decides about its own keys, shops and nodes. The first
-// word of the type tells.
+// Whether governors decide this, or a member decides about its own keys, shops, nodes and
+// declarations. The first word of the type tells.
 bool is_decision(const ledger::Envelope& envelope) {
     constexpr std::array others = {
+        std::string_view("declaration"),
         std::string_view("event_key"),
         std::string_view("node"),
         std::string_view("proposal"),

@@ -150,7 +150,13 @@ public:
         flush();
     }
 
-    // `pooled.csv` covers all runs with this folder, and `skipped.csv` only this one.
+    // A run without a list must not overwrite what the list's run skipped.
+    std::filesystem::path skipped_path() const {
+        return journal_.parent_path() /
+               (options_.list.empty() ? "skipped-gateway.csv" : "skipped.csv");
+    }
+
+    // `pooled.csv` covers all runs with this folder, and the skipped accounts only this one.
     void write_tables() const {
         std::set<std::string> rows;
         for (const std::string& name : file_names(journal_)) {
@@ -161,7 +167,7 @@ public:
         }
         const auto pooled = fmt::format("account,class,grams,command\n{}", fmt::join(rows, ""));
         save_file(journal_.parent_path() / "pooled.csv", pooled, true);
-        save_file(journal_.parent_path() / "skipped.csv", "account,reason\n" + skipped_, true);
+        save_file(skipped_path(), "account,reason\n" + skipped_, true);
     }
 
     // Returns whether nothing was skipped.
@@ -344,7 +350,7 @@ void pool_credits(CliContext& tool, const PoolOptions& options) {
     }
     unwrap(ended);
     if (!run.print_summary() && !options.dry_run) {
-        fail(Exit::partly, "some accounts were skipped: see {}/skipped.csv", options.out);
+        fail(Exit::partly, "some accounts were skipped: see {}", run.skipped_path().string());
     }
 }
 

@@ -122,16 +122,27 @@ public:
                                                            : options_.media_type;
             document_ = read_declared_document(options_.file, body_.media_type, kind_);
         }
+        const bool is_pact = document_ && kind_.name == "product-footprint";
+        if (is_pact && text_of(*document_, "specVersion").starts_with("2.")) {
+            fail("{} is PACT 2: export it as PACT 3", options_.file);
+        }
         set_figures();
         set_about();
         body_.subject = field("subject", "--subject", options_.subject).value_or(body_.subject);
         body_.title = field("title", "--title", options_.title).value_or(body_.subject);
         body_.from = day("from", "--from", options_.from).value_or(body_.from);
         body_.until = day("until", "--to", options_.to);
+        if (is_pact && !body_.until) {
+            set_pact_period();
+        }
         if (document_) {
             compare_declared_figures(body_, kind_, *document_, Exit::usage);
+            for (const Message& warning : declared_file_warnings(body_, kind_, *document_)) {
+                tool_.log_info(tr("warning: {}", warning));
+            }
         }
         require_fields();
+        check_values();
         for (const std::string& role : kind_.roles) {
             claim_role(role);
         }
@@ -199,6 +210,58 @@ private:
         return date;
     }
 
+    // Without a validity period, a PACT footprint expires three years after its reference period.
+    void set_pact_period() {
+        const auto ends = ledger::texts_at(*document_, {"/pcf/referencePeriodEnd"});
+        if (auto end = day("until", "--to", only_stated(ends, "--to"))) {
+            body_.from = day("from", "--from", options_.from).value_or(*end);
+            end->year += 3;
+            if (end->month == 2 && end->day == 29) {
+                end->day = 28;
+            }
+            body_.until = end;
+        }
+    }
+
+    void check_values() const {
+        if (std::max(body_.subject.size(), body_.title.size()) > 128) {
+            fail(
+                "the subject and title can have 128 bytes each: shorten them with --subject and "
+                "--title"
+            );
+        }
+        if (body_.until && *body_.until < body_.from) {
+            fail("the period ends on {}: give an earlier --from", to_text(*body_.until));
+        }
+        const bool is_notice = kind_.name == "offered" || kind_.name == "wanted";
+        for (const auto& [name, value, unit] : body_.figures) {
+            if (is_notice && name == "tonnes" &&
+                (value == "0" || value.starts_with('-') || unit != "tCO2e")) {
+                fail("--figure tonnes must be a positive quantity in tCO2e");
+            }
+        }
+    }
+
+    void warn_of_repetition() {
+        const JsonValue page = remote_.get_json(fmt::format(
+            "/v1/declarations?state=current&kind={}&owner={}&q={}",
+            body_.kind,
+            body_.account.text(),
+            query_value(body_.subject)
+        ));
+        for (const JsonValue& row : list_of(page, "data")) {
+            const std::string id = text_of(row, "id");
+            if (text_of(row, "subject") == body_.subject && id != options_.replaces) {
+                tool_.log_info(
+                    tr("warning: declaration {} has the same owner, kind and subject; --replaces "
+                       "corrects one",
+                       id)
+                );
+                return;
+            }
+        }
+    }
+
     void set_about() {
         const JsonValue* inherited = earlier_.find("about");
         if (!options_.batch.empty()) {
@@ -244,7 +307,8 @@ private:
                 body_.figures.push_back({.name = figure.name, .value = value, .unit = unit});
             } else if (document_ && !figure.is_optional && !figure.value_at.empty()) {
                 fail(
-                    "{} has no number at {}, which the kind {} needs",
+                    "{} has no number at {}, which the kind {} needs; to give figures by hand, add "
+                    "--media-type text/plain",
                     options_.file,
                     figure.value_at.front(),
                     kind_.name
@@ -284,6 +348,7 @@ private:
             for (const Message& line : describe_declaration(body_, kind_)) {
                 tool_.log_info(line);
             }
+            warn_of_repetition();
         }
         for (const Message& missing : missing_declared_roles(body_, kind_)) {
             tool_.log_info(tr("warning: readers will see “{}”; --signer adds a signer", missing));

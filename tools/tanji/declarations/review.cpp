@@ -34,7 +34,10 @@ JsonValue read_declared_json(const std::string& path) {
 }
 
 Message review_declared_file(
-    const DeclarationFile& body, const DeclarationKind& kind, const std::string& path
+    const DeclarationFile& body,
+    const DeclarationKind& kind,
+    const std::string& path,
+    std::vector<Message>& warnings
 ) {
     if (declared_file_digest(path) != body.digest) {
         not_proven("{} is not the declared file, or was changed: its SHA-256 differs", path);
@@ -44,6 +47,7 @@ Message review_declared_file(
         return tr("{} is the declared file; no figures were read from it", path);
     }
     compare_declared_figures(body, kind, *document, Exit::unproven);
+    std::ranges::move(declared_file_warnings(body, kind, *document), std::back_inserter(warnings));
     return tr("{} is the declared file, and the figures read from it match", path);
 }
 
@@ -134,6 +138,13 @@ void compare_declared_figures(
             continue;
         }
         const StatedFigure stated = stated_figure(document, *figure);
+        if (stated.units.size() > 1) {
+            fail(
+                exit,
+                "the file mixes units at {}, so its figures cannot be compared",
+                figure->unit_at.front()
+            );
+        }
         if (!stated.values.contains(value) || !stated.units.contains(unit)) {
             fail(
                 exit,
@@ -144,6 +155,25 @@ void compare_declared_figures(
             );
         }
     }
+}
+
+std::vector<Message> declared_file_warnings(
+    const DeclarationFile& body, const DeclarationKind& kind, const JsonValue& document
+) {
+    std::vector<Message> warnings;
+    if (const auto pointers = kind.defaults.find("subject"); pointers != kind.defaults.end()) {
+        const auto subjects = ledger::texts_at(document, pointers->second);
+        if (!subjects.empty() && !subjects.contains(body.subject)) {
+            warnings.push_back(tr("the file has another subject at {}", pointers->second.front()));
+        }
+    }
+    if (text_of(document, "status") == "Deprecated") {
+        warnings.push_back(tr("the file has the status Deprecated"));
+    }
+    if (flag_of(document, "private")) {
+        warnings.push_back(tr("the file is marked private"));
+    }
+    return warnings;
 }
 
 std::vector<std::string> missing_declared_fields(
@@ -237,7 +267,7 @@ DeclarationReview review_declaration(
     }
     review.lines = describe_declaration(body, kind);
     if (!file.empty()) {
-        review.lines.push_back(review_declared_file(body, kind, file));
+        review.lines.push_back(review_declared_file(body, kind, file, review.warnings));
     }
     (review.state == "valid" ? review.lines : review.warnings)
         .push_back(tr("the declaration is {}", look_up(review.state, "declaration")));

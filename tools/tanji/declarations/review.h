@@ -39,6 +39,13 @@ void compare_declared_figures(
     Exit exit
 );
 
+// Differences from the file that its owner may intend, such as another name for the subject.
+std::vector<Message> declared_file_warnings(
+    const ledger::DeclarationFile& body,
+    const ledger::DeclarationKind& kind,
+    const JsonValue& document
+);
+
 // The fields and figures that the kind requires and the declaration lacks.
 std::vector<std::string> missing_declared_fields(
     const ledger::DeclarationFile& body, const ledger::DeclarationKind& kind

@@ -139,7 +139,7 @@ async function readRoot(file: Blob, { within }: Kind): Promise<unknown> {
 
 export interface Comparison {
   /** `same`: the digest matches, and no figure could be looked up. `agrees`: the figures in `details` match too. */
-  result: 'same' | 'agrees' | 'changed' | 'differs' | 'unreadable';
+  result: 'same' | 'agrees' | 'changed' | 'differs' | 'outlasts' | 'subject' | 'unreadable';
   details: string[];
 }
 
@@ -147,7 +147,7 @@ export async function compareFile(file: Blob, body: Body, kind: Kind | undefined
   if ((await digestOf(file)) !== body.digest) return { result: 'changed', details: [] };
   const ruleOf = ({ name }: Figure) => kind?.figures?.find((rule) => rule.name === name);
   const figures = body.figures.filter((figure) => ruleOf(figure)?.value_at?.length);
-  if (!kind || !(figures.length || kind.read?.until) || !/^application\/json$|\+json$/.test(body.media_type ?? '')) return { result: 'same', details: [] };
+  if (!kind || !(figures.length || kind.read) || !/^application\/json$|\+json$/.test(body.media_type ?? '')) return { result: 'same', details: [] };
   let root: unknown;
   try {
     root = await readRoot(file, kind);
@@ -158,13 +158,16 @@ export async function compareFile(file: Blob, body: Body, kind: Kind | undefined
     const rule = ruleOf(figure);
     const values = scalarsAt(root, rule?.value_at) ?? [];
     const units = scalarsAt(root, rule?.unit_at) ?? [rule?.unit ?? ''];
-    if (values.some((value) => canonicalDecimal(value) === figure.value) && units.includes(figure.unit)) return [];
+    if (values.some((value) => canonicalDecimal(value) === figure.value) && units.every((unit) => unit === figure.unit)) return [];
     const [label, declared] = [figureLabel(kind, figure.name), `${figure.value} ${figure.unit}`.trim()];
-    const found = values.length ? `${values[0]} ${units[0]}`.slice(0, 80) : say('空', 'nothing');
+    const found = values.length ? `${values[0]} ${[...new Set(units)].join(', ')}`.slice(0, 80) : say('空', 'nothing');
     return [say(`${label}：声明为 ${declared}，文件中为 ${found}`, `${label}: declared ${declared}, the file has ${found}`)];
   });
   const end = scalarsAt(root, kind.read?.until)?.sort().at(-1)?.match(/^\d{4}-\d\d-\d\d/)?.[0];
+  const result = details.length ? 'differs' : 'outlasts';
   if (end && (!body.until || end < body.until)) details.push(say(`文件的有效期仅至 ${end}`, `The file expires earlier, on ${end}`));
-  if (details.length) return { result: 'differs', details };
+  if (details.length) return { result, details };
+  const subjects = scalarsAt(root, kind.read?.subject);
+  if (subjects && !subjects.includes(body.subject)) return { result: 'subject', details: [subjects.join(', ').slice(0, 128)] };
   return { result: figures.length ? 'agrees' : 'same', details: figures.map(({ name }) => figureLabel(kind, name)) };
 }

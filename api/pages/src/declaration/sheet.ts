@@ -30,7 +30,8 @@ interface Shown {
 
 const bodyOf = ({ payload }: Leaf): Body => (JSON.parse(payload) as { body: Body }).body;
 
-function FileCheck({ body, kind }: { body: Body; kind: Kind | undefined }): View {
+/** The field that compares a file, and a headline if the declared file contradicts the declaration. */
+function useFileCheck(body: Body, kind: Kind | undefined): { field: View; conflict: string | null } {
   const [{ file, attempt }, setChosen] = useState({ file: null as File | null, attempt: 0 });
   const { value, check } = useAnswer(`${attempt} ${say('zh', 'en')} ${JSON.stringify(kind)}`, async () => file && compareFile(file, body, kind));
   const texts = {
@@ -38,9 +39,11 @@ function FileCheck({ body, kind }: { body: Body; kind: Kind | undefined }): View
     agrees: say('文件与声明一致，以下数据相符：', 'This is the declared file, and these figures match:'),
     changed: say('文件已被修改，或不是所声明的文件。', 'The file was changed, or is not the declared one.'),
     differs: say('声明的数据与文件不一致。', 'The figures differ from the file.'),
+    outlasts: say('声明的有效期超出了文件的有效期。', 'The declaration outlasts its file.'),
+    subject: say('这是所声明的文件，但其中的对象与声明不同：', 'This is the declared file, but it has another subject:'),
     unreadable: say('这是所声明的文件，但无法读取其中的数据。', 'This is the declared file, but its figures cannot be read.'),
   };
-  return html`<div class="noprint">
+  const field = html`<div class="noprint">
     <p class="fields"><label>
       ${say('比对文件（不会上传）', 'Compare a file (it is not uploaded)')}
       <input type="file" name="declared" onChange=${chosen((next) => setChosen({ file: next, attempt: attempt + 1 }))} />
@@ -54,12 +57,15 @@ function FileCheck({ body, kind }: { body: Body; kind: Kind | undefined }): View
       </div>`}
     </div>
   </div>`;
+  const isConflict = value?.result === 'differs' || value?.result === 'outlasts';
+  return { field, conflict: isConflict ? say('与文件不符', 'Contradicts its file') : null };
 }
 
-function Status({ leaf, told }: Shown): View {
+function Status({ leaf, told, conflict }: Shown & { conflict: string | null }): View {
   const state = stateOf(bodyOf(leaf), told?.state);
-  return html`<div class=${state === 'valid' ? 'noprint' : ''} data-state=${state} data-online=${String(told !== null)}>
-    <p class="big"><b>${stateNames()[state]}</b></p>
+  const headline = state === 'valid' ? conflict : null;
+  return html`<div class=${state === 'valid' && !conflict ? 'noprint' : ''} data-state=${headline ? 'conflict' : state} data-online=${String(told !== null)}>
+    <p class="big"><b>${headline ?? stateNames()[state]}</b></p>
     <p class="soft">
       ${told
         ? say('签名已验证，最新状态由本站提供。', 'The signatures are verified. This site supplied the current state.')
@@ -97,12 +103,13 @@ function Sheet(shown: Shown): View {
   const { leaf, told, isSynthetic, children } = shown;
   const body = bodyOf(leaf);
   const kind = useKinds().get(body.kind);
+  const { field, conflict } = useFileCheck(body, kind);
   const warnings: unknown[] = body.withdrawn ? [] : findings(body, kind);
   if (told?.duplicate_of) {
     warnings.push(html`<a href=${to('declarations', told.duplicate_of)}>${say('重复声明：同一文件此前已有声明。', 'Duplicate: this file was declared earlier.')}</a>`);
   }
   return html`<div class="declaration">
-    <${Status} ...${shown} />
+    <${Status} ...${shown} conflict=${conflict} />
     <section class="sheet">
       ${isSynthetic && html`<${SyntheticLabel} />`}
       <h1><span><bdi>${body.title}</bdi></span> <span>${titleOf(kind?.label, body.kind)}</span></h1>
@@ -112,7 +119,7 @@ function Sheet(shown: Shown): View {
       </dl>
       ${children}
     </section>
-    ${body.digest && html`<${FileCheck} body=${body} kind=${kind} />`}
+    ${body.digest && field}
   </div>`;
 }
 

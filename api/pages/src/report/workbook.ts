@@ -32,7 +32,7 @@ function summary(model: Model, ledger: string, signers: string): Sheet {
     [say('报告期', 'Period'), periodName(report.period), null, finality(model)],
     [say('核证减排量（吨）', 'Verified reductions (t)'), micro(total.grams), signed, say('按行为发生月份，已扣除公布的更正', 'By month of activity, net of published corrections')],
     [say('环比（%）', 'Change (%)'), total.change, signed, say('只比较已结束的月份', 'Finished months only')],
-    [say('累计减排量（吨）', 'Since the start (t)'), micro(model.cumulative), signed],
+    [say('开办至今累计减排量（吨）', 'From the start to today (t)'), micro(model.cumulative), signed],
     [say('日均减排（克）', 'Per day (g)'), model.perDay, signed],
     [say('累计开户', 'Accounts'), whole(accounts.opened), log],
     [say('本期新增', 'New accounts'), whole(accounts.new), log],

@@ -32,7 +32,11 @@ Page({
   },
 
   scan() {
-    return act(this, async (session) => this.preview(session, (await wx.scanCode({})).result));
+    return act(this, async (session) => {
+      // A code of this mini-program has its ticket in `path`.
+      const { path, result } = await wx.scanCode({});
+      await this.preview(session, `${result} ${path}`);
+    });
   },
 
   /**
