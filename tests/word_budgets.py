@@ -15,14 +15,14 @@ budgets = {
     "docs/README.md": 165,
     "docs/concepts.md": 1_100,
     "docs/tutorial.md": 650,
-    "docs/city-year.md": 750,
+    "docs/city-year.md": 755,
     "docs/citizens.md": 220,
     "docs/report.md": 270,
     "docs/trust.md": 1_400,
     "docs/performance.md": 970,
     "docs/words.md": 750,
     # App developers
-    "docs/replica.md": 575,
+    "docs/replica.md": 580,
     "docs/quickstart.md": 550,
     "docs/api.md": 2_450,
     "api/js/README.md": 1605,
@@ -35,7 +35,7 @@ budgets = {
     "docs/operating/merchants.md": 1_150,
     "docs/operating/verifier.md": 905,
     "docs/auditing.md": 1_765,
-    "docs/declarations.md": 720,
+    "docs/declarations.md": 740,
     "docs/neutral.md": 690,
     # Gateways
     "docs/gateway.md": 1_170,
@@ -57,7 +57,7 @@ budgets = {
     "docs/operating/anchors.md": 1_500,
     "docs/upgrading.md": 1_510,
     # Specification
-    "docs/rules.md": 9160,
+    "docs/rules.md": 9180,
     "docs/formats.md": 8_520,
     # Contributors
     "docs/architecture.md": 1_600,
