@@ -179,7 +179,7 @@ tanji_embed(anchor
 tanji_library(ledger
     ledger ledger/state/store ledger/carbon/parties ledger/carbon/methodology ledger/inventories
     ledger/carbon/credits ledger/carbon/points ledger/carbon/activities ledger/governance ledger/erasure
-    ledger/declarations ledger/state/execution ledger/snapshot ledger/verify/audit)
+    ledger/declarations ledger/history ledger/state/execution ledger/snapshot ledger/verify/audit)
 target_link_libraries(ledger PUBLIC proof PRIVATE cereal::cereal)
 
 # The shipped kinds of declarations, as one JSON array.

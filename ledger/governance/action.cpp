@@ -22,10 +22,11 @@ Body read_as(JsonReader& body) {
 }  // namespace
 
 const Action::Kind* Action::find_kind(std::string_view type, std::uint64_t rules) {
-    static constexpr std::array<Kind, 20> kinds = {{
+    static constexpr std::array<Kind, 21> kinds = {{
         {"credit.cancel", "member", read_as<Body, CreditCancel>},
         {"event_key.add", "key", read_as<Body, EventKeyAdd>},
         {"factors.publish", "factors", read_as<Body, FactorsPublish>},
+        {"history.set", "rules", read_as<Body, HistorySet>, 4},
         {"key.add", "key", read_as<Body, KeyAdd>},
         {"key.revoke", "key", read_as<Body, KeyRevoke>},
         {"member.admit", "member", read_as<Body, MemberAdmit>},

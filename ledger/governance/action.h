@@ -7,6 +7,7 @@
 #include "ledger/carbon/credits/commands.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/points/programme.h"
+#include "ledger/governance/history_set.h"
 #include "ledger/governance/key_commands.h"
 #include "ledger/governance/members.h"
 #include "ledger/governance/membership_decide.h"
@@ -64,6 +65,7 @@ private:
         SchemePublish,
         SchemeReview,
         ThresholdSet,
+        HistorySet,
         EventKeyAdd>;
     struct Kind;
     static const Kind* find_kind(std::string_view type, std::uint64_t rules);

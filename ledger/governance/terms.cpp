@@ -5,6 +5,8 @@
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/governance/genesis.h"
+#include "ledger/governance/history_set.h"
+#include "ledger/state/store/horizon_row.h"
 #include "ledger/state/store/schema.h"
 
 #include <algorithm>
@@ -51,6 +53,7 @@ std::vector<std::string> read_accepted(JsonReader& in) {
 }
 
 constexpr std::uint64_t people_max = 3;
+constexpr TimeMs history_notice_ms = 30 * ms_per_day;
 
 }  // namespace
 
@@ -145,6 +148,22 @@ Status SchemeReview::apply(Execution& execution) const {
         return refuse(ErrorCode::scheme_unknown, "no scheme {}", scheme);
     }
     save(execution.state, schema::reviewers(scheme), people);
+    return {};
+}
+
+HistorySet HistorySet::read(JsonReader& body) {
+    HistorySet set;
+    set.days = static_cast<std::int64_t>(body.integer("days", 90, 36'500));
+    return set;
+}
+
+Status HistorySet::apply(Execution& execution) const {
+    TRY(require_governors(execution, "rules"));
+    Horizon horizon = horizon_of(execution.state);
+    horizon.days = horizon.days_at(execution.now);
+    horizon.next_days = days;
+    horizon.next_from = execution.now + history_notice_ms;
+    save(execution.state, schema::horizon(), horizon);
     return {};
 }
 

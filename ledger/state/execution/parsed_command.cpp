@@ -136,6 +136,7 @@ constexpr std::array types = {
     since_rules_3<DrawKeyAdd>("draw_key.add"),
     since_rules_2<EventKeyAdd>("event_key.add"),
     CommandType{"factors.publish", read_body<FactorsPublish>},
+    CommandType{"history.set", read_body<HistorySet>, 1, 4},
     since_rules_3<InventoryFile>("inventory.file"),
     since_rules_3<InventoryGreen>("inventory.green"),
     CommandType{"inventory.green", read_body_2<InventoryGreen>, 2, 4},

@@ -77,6 +77,7 @@ using Body = std::variant<
     SchemePublish,
     SchemeReview,
     ThresholdSet,
+    HistorySet,
     MethodologyWithdraw,
     DrawKeyAdd,
     EventKeyAdd,
