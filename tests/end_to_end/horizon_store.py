@@ -4,6 +4,7 @@ and a successor. By hand, it runs them on a backlog that keeps the sweep busy fo
     horizon_store.py FOLDER_OF_THE_PROGRAMS RCLONE RCLONE_THAT_SERVES_S3
 """
 
+import hashlib
 import json
 import struct
 import subprocess
@@ -44,7 +45,7 @@ def next_snapshot(story):
     due = metric(story, "metro", "raft_applied_index") // 16 * 16 + 16
     while metric(story, "metro", "raft_applied_index") < due:
         now = int(story.clock.now() * 1000)
-        offer = {**story.signer.offer("", 1, None), "offer": "grid.fuse", "opens_at": now, "closes_at": now + 10**6}
+        offer = {**story.signer.offer("", 1, None), "offer": f"grid.f{now}", "opens_at": now, "closes_at": now + 10**6}
         story.send("offer.publish", offer, "grid")
     until(lambda: all(metric(story, member, "snapshot_block") >= due for member in NODES), "the snapshot is written")
 
@@ -128,8 +129,8 @@ def at_end(story):
     assert cursor_at(story.url) >= cursor
     status, text = Api(story.port).ask("POST", "/v1/commands", story.old_sale)
     assert status == 410 and "command_too_old" in text, text
-    sent, said = story.report("after-the-fire.csv", story.old_rides[:1], status=8)
-    assert not sent and "too_old" in said, said
+    story.signer.facts["ledger"] = hashlib.sha256((story.folder / "successor.json").read_bytes()).hexdigest()
+    story.resubmit_old_batch()
     assert story.points(card) == points
 
 

@@ -142,7 +142,7 @@ public:
         }
         put_recent(more_tags, before + 1);
         put_recent(tags, before + 1);
-        const LeafIndex horizon = changes.contains(schema::RowKey<>{'7', "horizon"}())
+        const LeafIndex horizon = changes.contains(schema::horizon())
                                       ? horizon_cursor(layers->after(before + 1))
                                       : tags_.horizon;
         {

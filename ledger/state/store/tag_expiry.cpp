@@ -6,7 +6,7 @@
 namespace tanji::ledger {
 
 LeafIndex horizon_cursor(const Reader& reader) {
-    const auto row = reader.get(schema::RowKey<>{'7', "horizon"}());
+    const auto row = reader.get(schema::horizon());
     return row && row->size() >= sizeof(LeafIndex) ? read_u64(*row) : 0;
 }
 

@@ -196,6 +196,38 @@ TEST_F(TagTablesOnDisk, ExpireBehindTheHorizonAndLeaveTheDisk) {
     EXPECT_EQ(rows_in(*store).size(), model.size());
 }
 
+// Three years with a horizon of 90 days, by keys in order and at random. 400 MB are live, so that
+// RocksDB has several levels.
+TEST_F(TagTablesOnDisk, DISABLED_TheStoreStaysFlatOverYears) {
+    const auto store = open();
+    const Bytes noise = random_bytes(4'500);
+    std::array<std::uint64_t, 3> peak{};
+    for (std::uint64_t day = 0; day < 3 * 365; ++day) {
+        Changes changes;
+        for (LeafIndex leaf = day * 500; leaf < (day + 1) * 500; ++leaf) {
+            changes[schema::leaf(leaf)] = changes["y" + tag_of(leaf).hex()] = noise;
+            changes[schema::event(tag_of(leaf))] = encode(leaf) + Bytes(4, '\0');
+            if (day >= 90) {
+                const LeafIndex old = leaf - 90 * 500;
+                changes[schema::leaf(old)] = changes["y" + tag_of(old).hex()] = std::nullopt;
+                changes[schema::horizon()] = encode(old + 1);
+            }
+        }
+        store->write(changes);
+        std::uint64_t bytes = 0;
+        for (const auto& entry : fs::directory_iterator(path_)) {
+            std::error_code deleted;
+            const std::uint64_t size = entry.file_size(deleted);
+            bytes += deleted ? 0 : size;
+        }
+        peak.at(day / 365) = std::max(peak.at(day / 365), bytes);
+    }
+    fmt::print(
+        "peak MB in each year: {}, {}, {}\n", peak[0] >> 20U, peak[1] >> 20U, peak[2] >> 20U
+    );
+    EXPECT_LT(peak[2], peak[1] * 5 / 4);
+}
+
 // A merge needs room for its result, and must not be what fills the disk.
 TEST_F(TagTablesOnDisk, AreNotCompactedWhileTheDiskIsNearlyFull) {
     const auto store = open();
