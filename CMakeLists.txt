@@ -39,7 +39,10 @@ pkg_check_modules(xlsxwriter REQUIRED IMPORTED_TARGET xlsxwriter)
 pkg_check_modules(qrencode REQUIRED IMPORTED_TARGET libqrencode)
 pkg_check_modules(sqlite REQUIRED IMPORTED_TARGET sqlite3)
 pkg_check_modules(pq REQUIRED IMPORTED_TARGET libpq)
-pkg_check_modules(zstd REQUIRED IMPORTED_TARGET libzstd)
+# RocksDB searches for zstd under these names.
+unset(zstd_INCLUDE_DIRS CACHE)
+unset(zstd_LIBRARIES CACHE)
+pkg_check_modules(libzstd REQUIRED IMPORTED_TARGET libzstd)
 find_package(RocksDB REQUIRED)
 find_package(cereal REQUIRED)
 find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS json url)
@@ -259,7 +262,7 @@ tanji_library(node
 target_link_libraries(node
     PUBLIC api client replica cluster files anchors
     PRIVATE version rocks_store RocksDB::rocksdb cereal::cereal OpenSSL::SSL PkgConfig::toml
-            PkgConfig::systemd PkgConfig::zstd spdlog::spdlog prometheus-cpp::core Threads::Threads)
+            PkgConfig::systemd PkgConfig::libzstd spdlog::spdlog prometheus-cpp::core Threads::Threads)
 
 tanji_embed(node docs/systemd/tanjid.service systemd_unit)
 
