@@ -5,6 +5,7 @@
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/governance/terms.h"
+#include "ledger/history/horizon.h"
 #include "ledger/log/entry.h"
 #include "ledger/state/execution/command_outcome.h"
 #include "ledger/state/execution/parsed_command.h"
@@ -197,6 +198,9 @@ std::vector<View::HistoryLine> View::history(
             texts = lines(*leaf);
             changed.clear();
         }
+        if (texts.empty()) {
+            return true;  // the leaf is being pruned
+        }
         const std::uint32_t number = read_u32(key_suffix.substr(sizeof(std::uint64_t)));
         const auto line = visible_line(texts.at(number));
         assert(line.has_value());
@@ -259,6 +263,12 @@ std::optional<Envelope> View::envelope(const CommandRow& command) const {
 }
 
 std::optional<std::vector<Record>> View::records(const BatchRow& row) const {
+    // A block can outlive the results, which callers expect beside the records.
+    if (const LeafIndex leaf = row.leaves.front();
+        leaf < horizon_of(*this).cursor &&
+        !get(schema::results(*CommandId::from(*get(schema::batch_of_leaf(leaf)))))) {
+        return std::nullopt;
+    }
     const auto batch = find_records(*reader_, blocks_, {row.block, row.position});
     return batch ? std::optional(batch->records) : std::nullopt;
 }
@@ -298,7 +308,8 @@ std::optional<std::string> View::leaf_text(LeafIndex leaf) const {
 }
 
 std::vector<std::string> View::lines(LeafIndex leaf) const {
-    return entries_at(*reader_, schema::lines(leaf));
+    return are_lines_partial(*reader_, leaf) ? std::vector<std::string>()
+                                             : entries_at(*reader_, schema::lines(leaf));
 }
 
 std::vector<std::string> View::allocations(LeafIndex leaf) const {

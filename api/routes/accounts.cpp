@@ -21,6 +21,7 @@
 #include "ledger/carbon/points/programme.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/erasure/erasure.h"
+#include "ledger/history/horizon.h"
 #include "ledger/log/batch.h"
 
 #include <algorithm>
@@ -145,9 +146,12 @@ Response show_account(const Request& request, const ledger::View& view) {
     out.close_object();
 
     // The newest line identifies the balances, because every change of them has a line. Changes of
-    // keys have none, and points that expire can get theirs later. An erasure removes older lines.
+    // keys have none, and points that expire can get theirs later. Erasure and pruning remove
+    // older lines.
     const std::uint64_t first = erasure ? erasure->leaf : row ? row->leaf : 0;
-    const std::uint64_t changed = view.newest_leaf_of(account).value_or(first);
+    const LeafIndex last_pruned = std::max<LeafIndex>(horizon_of(view).cursor, 1) - 1;
+    const std::uint64_t changed =
+        std::max(view.newest_leaf_of(account).value_or(first), last_pruned);
     const std::string etag = fmt::format("W/\"{}-{}-{}\"", changed, keys, usable.expired);
     Response response = json_reply(view, out.take());
     response.fields.pop_back();  // its Cache-Control

@@ -17,6 +17,7 @@
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/parties/scheme.h"
+#include "ledger/history/horizon.h"
 #include "ledger/inventories/inventory.h"
 #include "ledger/log/entry.h"
 #include "ledger/state/execution/parsed_command.h"
@@ -327,10 +328,14 @@ bool is_gift(const ledger::Line& line, const std::string& account) {
 }
 
 // How many people gave the account grams in the period. Nothing if they are below the k-anonymity
-// threshold.
+// threshold, or if gifts may have been pruned.
 std::optional<std::uint64_t> givers(const ledger::View& view, const Inventory& inventory) {
     constexpr std::size_t lines_at_once = 1'000;
     const int offset = view.genesis().utc_offset_minutes;
+    const ledger::Horizon horizon = horizon_of(view);
+    if (horizon.cursor > 0 && local_day(horizon.time / ms_per_s, offset) >= inventory.first_day) {
+        return std::nullopt;
+    }
     std::set<std::string> people;
     std::optional<std::pair<LeafIndex, std::uint32_t>> before;
     for (bool goes_on = true; goes_on;) {

@@ -233,11 +233,11 @@ bool reads_own_node(const Context& context, const Request& request) {
 
 Response show_block(Context& context, const Request& request, const ledger::View& view) {
     const BlockIndex index = path_number(request, "index");
-    const auto row =
-        or_404(view.block(index), "there is no such block: the newest is {}", view.head().block);
-    if (!view.block_bytes(index)) {
+    const auto found = view.block(index);
+    if (index > 0 && index <= view.head().block && (!found || !view.block_bytes(index))) {
         throw Refused(refuse(ErrorCode::pruned, "this node no longer keeps block {}", index));
     }
+    const auto row = or_404(found, "there is no such block: the newest is {}", view.head().block);
     return has_private_size(view, row)
                ? json_reply(view, block_json(view, index, row, reads_own_node(context, request)))
                : static_reply(request, view, block_json(view, index, row, true));

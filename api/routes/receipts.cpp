@@ -184,6 +184,10 @@ void add_allocation_of(
     ledger::Receipt& receipt, const ledger::View& view, const std::string& account
 ) {
     const std::vector<std::string> allocations = view.allocations(receipt.leaf_index);
+    if (allocations.empty() ||
+        allocations.size() < ledger::read_leaf(receipt.leaf)->effects.allocations->count) {
+        return;  // a proof needs all, and some are pruned
+    }
     for (std::size_t n = 0; n < allocations.size(); ++n) {
         const auto allocation = ledger::read_allocation(allocations[n]);
         if (allocation && allocation->account.text() == account) {

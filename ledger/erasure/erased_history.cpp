@@ -136,13 +136,14 @@ Bytes without_erased(const Reader& reader, const ErasedPeople& people, Bytes com
     }
     auto records = read_attachment(stored->attachment);
     assert(records.has_value());
-    const StoredResults results = find_results(reader, head->id);
-    const bool has_salts = find_batch_sample(reader, head->id).has_value();  // both since rules 3
+    const auto results = find_results(reader, head->id).records;  // none behind the horizon
+    // Samples and salts both exist since rules 3.
+    const bool has_salts = !results.empty() && find_batch_sample(reader, head->id);
     for (std::uint32_t i = 0; i < records->size(); ++i) {
         Record& record = (*records)[i];
         if (!record.is_erased() &&
             people.erased_after(record.account.view(), batch->leaves.front())) {
-            erase(record, i, results.records.at(i), has_salts);
+            erase(record, i, has_salts ? results.at(i) : StoredResult{}, has_salts);
         }
     }
     stored->attachment = to_attachment(*records);

@@ -3,6 +3,7 @@
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/erasure/account_rows.h"
 #include "ledger/erasure/erased_history.h"
+#include "ledger/state/store/horizon_keys.h"
 #include "ledger/state/store/schema.h"
 
 #include <cassert>
@@ -113,6 +114,7 @@ Status AccountErase::apply(Execution& execution) const {
     save(state, schema::erasure(account.text()), erasure);
     state.put(schema::erased_account(execution.leaf, account.text()), {});
     state.put(schema::due(schema::Due::erase, execution.now, account.user().view()), {});
+    state.erase(schema::lifetime(account.text()));
     // With the old salt, the hashes of erased lines could be tried for every account.
     row->salt = execution.salt;
     save(state, schema::account(account.text()), *row);

@@ -160,6 +160,10 @@ HistorySet HistorySet::read(JsonReader& body) {
 Status HistorySet::apply(Execution& execution) const {
     TRY(require_governors(execution, "rules"));
     Horizon horizon = horizon_of(execution.state);
+    if (horizon.next_days == 0) {  // from then on the sweep renews its timer
+        const TimeMs first_sweep = execution.now + history_notice_ms;
+        execution.state.put(schema::due(schema::Due::history, first_sweep, {}), {});
+    }
     horizon.days = horizon.days_at(execution.now);
     horizon.next_days = days;
     horizon.next_from = execution.now + history_notice_ms;

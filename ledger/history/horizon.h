@@ -30,7 +30,13 @@ std::optional<PrunedBatch> find_pruned_batch(const Reader& reader, const Command
 // if nothing happened to any record after the submission.
 Bytes find_later_flags(const Reader& reader, const CommandId& batch);
 
-// Does one block's share of the sweep, and sets the timer (Due::history) for the next one.
-void prune_history(const Execution& execution);
+// Whether the sweep is in the middle of the leaf's lines. The rest no longer matches its root.
+bool are_lines_partial(const Reader& reader, LeafIndex leaf);
+
+// An unfinished sweep resumes after this pause, which leaves most of the time to commands.
+inline constexpr TimeMs pruning_pause_ms = 10;
+
+// Does one block's share of the sweep, and moves its timer (Due::history) on from `due`.
+void prune_history(const Execution& execution, TimeMs due);
 
 }  // namespace tanji::ledger

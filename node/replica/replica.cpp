@@ -1,5 +1,6 @@
 #include "node/replica/replica.h"
 
+#include "ledger/history/horizon.h"
 #include "ledger/state/execution/parsed_command.h"
 
 #include <algorithm>
@@ -504,12 +505,16 @@ void Replica::abandon() {
 }
 
 // Without new commands, empty blocks still let holds end and batches lapse. They also keep ledger
-// time within max_step_ms of the clock. What was too much for the last block goes on at once.
+// time within max_step_ms of the clock. What was too much for the last block goes on at once,
+// or after the pause of pruning.
 bool Replica::is_time_for_empty_block(TimeMs now) const {
     if (time_frozen_) {
         return false;
     }
-    const bool is_late = next_due_ && *next_due_ <= last_block_time_;
+    const bool is_late =
+        next_due_ &&
+        *next_due_ <=
+            std::clamp(now, last_block_time_, last_block_time_ + ledger::pruning_pause_ms);
     const bool due = next_due_ && *next_due_ <= now && now >= last_block_time_ + due_check_ms;
     return is_late || due || now >= last_block_time_ + settings_.max_step_ms;
 }

@@ -1,5 +1,8 @@
 #include "ledger/carbon/activities/double_counting.h"
 
+#include "ledger/base/rules.h"
+#include "ledger/state/store/horizon_row.h"
+#include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
 
 #include <algorithm>
@@ -182,9 +185,15 @@ void release_event(
     const std::optional<ClaimedBy>& taken,
     const SourceMemory& memory
 ) {
-    assert(taken == by);
-    if (memory.any()) {
-        save(state, schema::event(record.tag), ClaimedBy::nobody(memory));
+    if (taken != by) {  // the claim was pruned, and another record may have the event now
+        assert(by.leaf < horizon_of(state).cursor);
+    } else if (memory.any()) {
+        ClaimedBy freed = ClaimedBy::nobody(memory);
+        // From rules 4 on, the row expires when the claim would have (state/store/tag_expiry.h).
+        if (publish_figures(load<Head>(state, schema::head()).value_or(Head{}).rules)) {
+            freed.leaf |= by.leaf << 2U;
+        }
+        save(state, schema::event(record.tag), freed);
     } else {
         state.erase(schema::event(record.tag));
     }
@@ -205,7 +214,10 @@ void release_source(
     const Interval interval = interval_claimed(record.start, record.end, methodology.tolerance_s);
     const Bytes key = schema::interval(methodology.kind, record.tag, interval.start);
     const auto taken = load<ClaimedInterval>(state, key);
-    assert(taken && taken->by == by);
+    if (!taken || taken->by != by) {
+        assert(by.leaf < horizon_of(state).cursor);
+        return;
+    }
     state.erase(key);
     if (memory.any()) {
         remember_interval(state, methodology, record, memory);

@@ -10,6 +10,8 @@
 #include "ledger/carbon/parties/scheme.h"
 #include "ledger/carbon/points/lot.h"
 #include "ledger/carbon/points/programme.h"
+#include "ledger/state/store/horizon_keys.h"
+#include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
 
 #include <algorithm>
@@ -168,6 +170,7 @@ Status issue(
     }
     AnonymitySet crowd;
     std::vector<FreshShare> shares;
+    std::vector<std::string> unlisted;
     // Points are awarded by the version in force now, even if the batch was submitted under an
     // older one.
     const auto programme =
@@ -214,6 +217,7 @@ Status issue(
         row.reserved += given.reserved;
         save(execution.state, schema::allocation(account.text(), id), given);
         if (enforce_k_anonymity(execution.rules) && given.grams == 0) {
+            unlisted.push_back(account.text());
             continue;  // the number of allocations is that of the people behind the grams
         }
         execution.allocations.push_back({
@@ -229,6 +233,7 @@ Status issue(
     row.state = BatchState::issued;
     row.issued_at = execution.now;
     if (publish_figures(execution.rules)) {
+        put_entries(execution.state, schema::unlisted_accounts(id), unlisted, true);
         execution.effects.batch = BatchEffect{.id = id, .state = "issued"};
         return batch.correction()
                    ? replacement.finish(id, std::move(shares))

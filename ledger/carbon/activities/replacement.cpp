@@ -7,6 +7,7 @@
 #include "ledger/carbon/parties/scheme.h"
 #include "ledger/carbon/points/lot.h"
 #include "ledger/carbon/points/points_book.h"
+#include "ledger/state/store/horizon_row.h"
 #include "ledger/state/store/schema.h"
 
 #include <algorithm>
@@ -152,6 +153,13 @@ SourceMemory CorrectedBatch::memory_of(std::uint32_t index) const {
 bool Replacement::can_replace(std::uint32_t index) const {
     const std::uint32_t old = batch_.correction()->replaces[index];
     if (!old_ || !is_replaceable(old_->results()[old]) || old_->record(old).is_erased()) {
+        return false;
+    }
+    // Once the old claim is pruned, a report with another date can have claimed the event.
+    const ClaimedBy claim = {.leaf = old_->row().leaves.front(), .index = old};
+    const State& state = execution_.state;
+    if (claim.leaf < horizon_of(state).cursor &&
+        owner_of_source(state, old_->methodology(), old_->record(old)).value_or(claim) != claim) {
         return false;
     }
     const UserId& account = batch_.record(index).account;

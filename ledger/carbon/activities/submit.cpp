@@ -21,6 +21,7 @@
 #include "ledger/carbon/parties/scheme.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/log/merkle.h"
+#include "ledger/state/store/horizon_row.h"
 #include "ledger/state/store/schema.h"
 
 #include <algorithm>
@@ -45,6 +46,7 @@ public:
     Status check_programme() const;
     Status check_obligation() const;
     Status check_period() const;
+    Status check_horizon() const;
     Status check_records();
     Status evaluate();
     Status check_totals() const;
@@ -435,6 +437,25 @@ Status BatchSubmission::check_period() const {
     return {};
 }
 
+// An event whose tag is pruned had ended by the horizon's time. Intervals and cap windows stay for
+// their whole year, and a correction claims no new event.
+Status BatchSubmission::check_horizon() const {
+    constexpr TimeMs margin_ms = 2 * ms_per_day;  // two reports of one ride can differ in time
+    const Horizon horizon = horizon_of(execution_.state);
+    const TimeS limit = (horizon.time + margin_ms) / ms_per_s;
+    const bool is_behind = corrected_ || methodology().by_interval
+                               ? local_year(header_.period_start) < local_year(limit)
+                               : header_.period_start <= limit;
+    if (horizon.cursor > 0 && is_behind) {
+        return refuse(
+            ErrorCode::period_too_old,
+            "the period begins behind the history horizon: duplicates until {} cannot be detected",
+            to_text(civil_from_day(local_day(limit, methodology().utc_offset_minutes)))
+        );
+    }
+    return {};
+}
+
 bool BatchSubmission::is_known(const UserId& account) {
     if (tools_.accounts.has(account)) {
         return true;
@@ -547,6 +568,7 @@ Status ActivitySubmit::apply(Execution& execution, const ActivityTools& tools) c
              +[](BatchSubmission& s) { return s.check_programme(); },
              +[](BatchSubmission& s) { return s.check_obligation(); },
              +[](BatchSubmission& s) { return s.check_period(); },
+             +[](BatchSubmission& s) { return s.check_horizon(); },
              +[](BatchSubmission& s) { return s.check_records(); },
              +[](BatchSubmission& s) { return s.evaluate(); },
              +[](BatchSubmission& s) { return s.check_totals(); },

@@ -15,6 +15,7 @@
 #include "ledger/governance/membership_decide.h"
 #include "ledger/governance/rules_version.h"
 #include "ledger/governance/successor_state.h"
+#include "ledger/history/horizon.h"
 #include "ledger/log/merkle.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "ledger/state/store/schema.h"
@@ -374,6 +375,9 @@ void BlockRun::sweep(NextDue& stored) {
     if (erase_on_request(rules_) && is_due(schema::Due::erase, stored)) {
         Execution execution = begin(state_, {}, {}, 0);
         erased_ = erase_due(execution, tools_);
+    }
+    if (const auto due = stored.of(schema::Due::history); due && *due <= header_.time_ms) {
+        prune_history(begin(state_, {}, {}, 0), *due);
     }
 }
 

@@ -62,4 +62,10 @@ inline Lifetime lifetime_of(const Reader& reader, std::string_view account) {
     return load<Lifetime>(reader, schema::lifetime(account)).value_or(Lifetime{});
 }
 
+// Deletes up to `limit` texts from the end of `count` entries (rows.h), and returns them, last
+// first. It changes one row, so it may return fewer. REQUIRES: both numbers are positive.
+std::vector<std::string> pop_entries(
+    State& state, const Bytes& first, std::size_t count, std::size_t limit
+);
+
 }  // namespace tanji::ledger

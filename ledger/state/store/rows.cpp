@@ -1,5 +1,6 @@
 #include "ledger/state/store/rows.h"
 
+#include "ledger/state/store/horizon_row.h"
 #include "ledger/state/store/schema.h"
 
 #include <cassert>
@@ -67,6 +68,32 @@ std::vector<std::string> entries_at(const Reader& reader, const Bytes& first) {
             split_into(row, texts);
             return true;
         });
+    }
+    return texts;
+}
+
+std::vector<std::string> pop_entries(
+    State& state, const Bytes& first, std::size_t count, std::size_t limit
+) {
+    const Bytes key =
+        key_of_piece(first, static_cast<std::uint32_t>((count - 1) / entries_per_row));
+    auto row = state.get(key);
+    if (!row) {  // all entries are in the first row, which is too long to write again and again
+        put_entries(state, first, entries_at(state, first), true);
+        row = state.get(key);
+    }
+    assert(row.has_value());
+    std::vector<std::string> texts;
+    while (!row->empty() && texts.size() < limit) {
+        row->pop_back();
+        const std::size_t begin = row->rfind('\n') + 1;
+        texts.push_back(row->substr(begin));
+        row->resize(begin);
+    }
+    if (row->empty()) {
+        state.erase(key);
+    } else {
+        state.put(key, std::move(*row));
     }
     return texts;
 }

@@ -17,6 +17,7 @@
 #include "ledger/carbon/points/offer.h"
 #include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/redemption.h"
+#include "ledger/history/horizon.h"
 #include "ledger/inventories/inventory.h"
 #include "ledger/state/store/schema.h"
 #include "ledger/state/store/store.h"
@@ -570,7 +571,7 @@ std::vector<std::string> recount_figures(const Reader& store) {
 
 class Recount {
 public:
-    explicit Recount(const Reader& store) : store_(store) {}
+    explicit Recount(const Reader& store) : store_(store), cursor_(horizon_of(store).cursor) {}
 
     std::vector<std::string> run() {
         check_classes();
@@ -598,6 +599,7 @@ private:
     void check_points();
 
     const Reader& store_;
+    LeafIndex cursor_;  // claims behind the horizon are not counted
     std::vector<std::string> violations_;
     std::map<std::string, Amount> issued_;  // grams issued by the batches of each class
     std::uint64_t taken_ = 0;               // number of events and intervals taken by records
@@ -637,7 +639,8 @@ void Recount::check_classes() {
 void Recount::check_records(const CommandId& id, const BatchRow& row) {
     const auto results = load<StoredResults>(store_, schema::results(id));
     require(
-        results && results->records.size() == row.count,
+        results ? results->records.size() == row.count
+                : row.leaves.front() < cursor_ && find_pruned_batch(store_, id),
         "batch {}: its results are missing or incomplete",
         id.hex()
     );
@@ -653,7 +656,7 @@ void Recount::check_records(const CommandId& id, const BatchRow& row) {
         const bool holds = outcome != Outcome::conflict && !waits &&
                            (result.later == StoredResult::Later::nothing ||
                             result.later == StoredResult::Later::revoked);
-        taken_ += holds ? 1 : 0;
+        taken_ += holds && row.leaves.front() >= cursor_ ? 1 : 0;
     }
     require(live == row.live, "batch {}: {} live records, not {}", id.hex(), live, row.live);
 }
@@ -695,7 +698,7 @@ void Recount::check_intervals() {
         store_,
         schema::all_intervals,
         [&](ByteView key, const ClaimedInterval& row) {
-            ++taken;
+            taken += row.by.leaf >= cursor_ ? 1U : 0U;
             const ByteView of = key.substr(0, key.size() - sizeof(std::uint64_t));
             const auto start = static_cast<TimeS>(read_u64(key.substr(of.size())));
             require(of != subject || start >= end, "two taken intervals overlap");
@@ -741,6 +744,11 @@ void check_invariants(
         return change.second.has_value();
     });
     assert(std::cmp_equal(leaves, after.size - before.size));
+    if (state.changes().contains(schema::horizon())) {
+        const Horizon was = horizon_of(store);
+        const Horizon is = horizon_of(state);
+        assert(was.cursor <= is.cursor && is.cursor <= before.size && was.time <= is.time);
+    }
     check_holdings(store, state);
     check_points(store, state);
     if (publish_figures(before.rules)) {
