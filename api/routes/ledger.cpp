@@ -14,6 +14,7 @@
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/governance/rules_version.h"
+#include "ledger/history/horizon.h"
 #include "ledger/log/checkpoint.h"
 #include "ledger/log/policy.h"
 
@@ -75,6 +76,26 @@ void write_limits(JsonWriter& out, const Limits& limits) {
         .close_object();
 }
 
+void write_history_horizon(JsonWriter& out, const ledger::View& view) {
+    const ledger::Horizon horizon = horizon_of(view);
+    if (horizon.next_days == 0) {
+        return;
+    }
+    out.name("history")
+        .open_object()
+        .member("days", static_cast<std::uint64_t>(horizon.days_at(view.head().time)))
+        .member("leaf", horizon.cursor);
+    write_time(out, "time", horizon.time);
+    if (view.head().time < horizon.next_from) {
+        out.name("next").open_object().member(
+            "days", static_cast<std::uint64_t>(horizon.next_days)
+        );
+        write_time(out, "from", horizon.next_from);
+        out.close_object();
+    }
+    out.close_object();
+}
+
 // Governors that want the next rules, while they are too few.
 void write_rules_votes(JsonWriter& out, const ledger::View& view) {
     const auto votes = find_activation_votes(view, view.head().time).votes;
@@ -116,6 +137,7 @@ Response about(Context& context, const Request&, const ledger::View& view) {
         out.member("rules", decided->rules).member("block", decided->block);
     });
     write_rules_votes(out, view);
+    write_history_horizon(out, view);
     out.name("thresholds").open_object();
     for (const auto& [action, threshold] : view.thresholds()) {
         out.member(action, name_of(threshold));

@@ -260,7 +260,7 @@ TANJI_CODE(factor_set_superseded, 409, leaf, "因子集已更新", "The factor s
 TANJI_CODE(obligation_overdue, 409, leaf, "补偿义务逾期", "An obligation is overdue",
            "Pay with `credit.cancel`, then submit.")
 TANJI_CODE(period_too_old, 409, leaf, "超过报送期限", "The period was reported too late",
-           "The methodology’s `report_within_days` have passed.")
+           "The methodology’s `report_within_days` have passed, or the period is behind the history horizon.")
 TANJI_CODE(digest_mismatch, 422, leaf, "摘要不符", "The digest does not match the document",
            "The digest in the header is not that of the published document.")
 TANJI_CODE(programme_not_applicable, 422, leaf, "积分计划不适用",

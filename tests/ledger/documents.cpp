@@ -131,9 +131,10 @@ std::string methodology_text(const TestMethod& method, const Variant& variant) {
         method.tolerance_s
     );
     text += fmt::format(
-        R"("handling":{{"report_within_days":{},"settle_days":{},"attest_within_days":60}},)",
+        R"("handling":{{"report_within_days":{},"settle_days":{},"attest_within_days":{}}},)",
         variant.report_within_days,
-        method.settle_days
+        method.settle_days,
+        variant.attest_within_days
     );
     text += fmt::format(
         R"("inputs":[{}],"keys":[],)",

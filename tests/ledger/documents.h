@@ -32,6 +32,7 @@ struct Variant {
     std::string factor_mode;  // to ask for a factor that is not in the set
     std::string valid_to;     // date
     int report_within_days = 31;
+    int attest_within_days = 60;
 };
 
 std::string methodology_text(const TestMethod& method, const Variant& variant = {});

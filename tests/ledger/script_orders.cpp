@@ -187,6 +187,9 @@ Order Script::order_publish(const std::string& actor, const Words& words, const 
     variant.wrong_vector = options.has("wrong_vector");
     variant.factor_mode = options.has("mode") ? options.but.at("mode") : "";
     variant.valid_to = options.has("valid_to") ? options.but.at("valid_to") : "";
+    if (options.has("attest_within")) {
+        variant.attest_within_days = std::stoi(options.but.at("attest_within"));
+    }
     if (options.has("report_within")) {
         variant.report_within_days = std::stoi(options.but.at("report_within"));
     }

@@ -9,6 +9,7 @@
 #include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/carbon/points/redemption.h"
+#include "ledger/history/horizon.h"
 #include "ledger/log/batch.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "ledger/state/store/schema.h"
@@ -307,6 +308,12 @@ Facts Script::view_of_account(const std::string& subject) {
     seen["owed"] = std::to_string(find_obligation(world_.store(), holder.text(), "sz-ph").owed);
     const auto view = world_.view();
     seen["lines"] = std::to_string(view->history(holder.text(), std::nullopt, 1'000).size());
+    seen["allocations"] = std::to_string(find_allocations(*view, holder.text()).size());
+    Amount pruned = 0;
+    for (const LifetimeTotal& total : lifetime_of(*view, holder.text()).totals) {
+        pruned += total.grams;
+    }
+    seen["pruned"] = std::to_string(pruned);
     seen["holds"] = std::to_string(find_holds(*view, holder.text(), 1'000).size());
     return seen;
 }

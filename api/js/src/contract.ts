@@ -567,6 +567,7 @@ export type Command =
   | DrawKeyAddCommand
   | EventKeyAddCommand
   | FactorsPublishCommand
+  | HistorySetCommand
   | InventoryFileCommand
   | InventoryGreenCommand
   | KeyAddCommand
@@ -827,7 +828,7 @@ export interface EstimateRequest {
  */
 export interface Event {
   id: EventId | null;
-  type: 'account.close' | 'account.erase' | 'account.freeze' | 'account.object' | 'account.open' | 'account.recover' | 'account.rekey' | 'account.settle' | 'account.thaw' | 'account.vouch' | 'activity.attest' | 'activity.lapse' | 'activity.revoke' | 'activity.submit' | 'backlog.book' | 'chain.observe' | 'checkpoint.certified' | 'clearing.close' | 'clearing.paid' | 'credit.assign' | 'credit.cancel' | 'credit.retire' | 'credit.transfer' | 'declaration.file' | 'draw_key.add' | 'event_key.add' | 'factors.publish' | 'inventory.file' | 'inventory.green' | 'key.add' | 'key.revoke' | 'ledger.genesis' | 'member.admit' | 'member.remove' | 'member.rename' | 'member.restore' | 'member.suspend' | 'membership.abandon' | 'membership.change' | 'membership.decide' | 'methodology.publish' | 'methodology.withdraw' | 'node.move' | 'offer.close' | 'offer.publish' | 'offer.restock' | 'offer.revise' | 'points.expire' | 'points.mature' | 'programme.publish' | 'proposal.expire' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.confirm' | 'redemption.expire' | 'redemption.refund' | 'redemption.release' | 'redemption.reserve' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
+  type: 'account.close' | 'account.erase' | 'account.freeze' | 'account.object' | 'account.open' | 'account.recover' | 'account.rekey' | 'account.settle' | 'account.thaw' | 'account.vouch' | 'activity.attest' | 'activity.lapse' | 'activity.revoke' | 'activity.submit' | 'backlog.book' | 'chain.observe' | 'checkpoint.certified' | 'clearing.close' | 'clearing.paid' | 'credit.assign' | 'credit.cancel' | 'credit.retire' | 'credit.transfer' | 'declaration.file' | 'draw_key.add' | 'event_key.add' | 'factors.publish' | 'history.set' | 'inventory.file' | 'inventory.green' | 'key.add' | 'key.revoke' | 'ledger.genesis' | 'member.admit' | 'member.remove' | 'member.rename' | 'member.restore' | 'member.suspend' | 'membership.abandon' | 'membership.change' | 'membership.decide' | 'methodology.publish' | 'methodology.withdraw' | 'node.move' | 'offer.close' | 'offer.publish' | 'offer.restock' | 'offer.revise' | 'points.expire' | 'points.mature' | 'programme.publish' | 'proposal.expire' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.confirm' | 'redemption.expire' | 'redemption.refund' | 'redemption.release' | 'redemption.reserve' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
   leaf_index?: Index;
   index?: Index;
   time?: Time;
@@ -975,6 +976,17 @@ export interface Ledger {
    * settings name none
    */
   gateways?: { wallet?: string; verifier?: string };
+  /** The history horizon. Absent until governors decide `history.set` */
+  history?: {
+    /** The retention in force; 0 keeps everything */
+    days: Index;
+    /** The first entry that is not behind the horizon */
+    leaf: Index;
+    /** The time of the entry before it, or 0 */
+    time: Time;
+    /** A decision that is not in force yet */
+    next?: { days: Index; from: Time };
+  };
 }
 
 /** Points with the same expiry and sponsor */
@@ -1343,6 +1355,7 @@ export type ProblemCode =
   | 'command_malformed'
   | 'command_too_large'
   | 'command_type_unknown'
+  | 'command_too_old'
   | 'wrong_ledger'
   | 'id_reused'
   | 'signature_missing'
@@ -3215,7 +3228,7 @@ export interface OfferResult {
 }
 
 export interface PlainOutcome extends Outcome {
-  type: 'chain.observe' | 'clearing.close' | 'clearing.paid' | 'declaration.file' | 'draw_key.add' | 'event_key.add' | 'key.add' | 'key.revoke' | 'member.admit' | 'member.remove' | 'member.rename' | 'member.restore' | 'member.suspend' | 'membership.decide' | 'methodology.withdraw' | 'node.move' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
+  type: 'chain.observe' | 'clearing.close' | 'clearing.paid' | 'declaration.file' | 'draw_key.add' | 'event_key.add' | 'history.set' | 'key.add' | 'key.revoke' | 'member.admit' | 'member.remove' | 'member.rename' | 'member.restore' | 'member.suspend' | 'membership.decide' | 'methodology.withdraw' | 'node.move' | 'proposal.open' | 'proposal.vote' | 'proposal.withdraw' | 'redemption.unpaid' | 'role.end' | 'role.grant' | 'role.limit' | 'rules.activate' | 'scheme.publish' | 'scheme.review' | 'shop.enrol' | 'threshold.set' | 'voucher.ask' | 'voucher.send' | 'voucher.use';
   result: PlainResult;
 }
 
@@ -3676,6 +3689,7 @@ export type Action =
   | { type: 'credit.cancel'; v: 1; body: CreditCancel }
   | { type: 'event_key.add'; v: 1; body: EventKeyAdd }
   | { type: 'factors.publish'; v: 1; body: FactorsPublish }
+  | { type: 'history.set'; v: 1; body: HistorySet }
   | { type: 'key.add'; v: 1; body: KeyAdd }
   | { type: 'key.revoke'; v: 1; body: KeyRevoke }
   | { type: 'member.admit'; v: 1; body: MemberAdmit }
@@ -4211,6 +4225,19 @@ export interface AccountVouch {
   evidence: Digest;
 }
 
+/** Signed by governors. Takes effect after 30 days */
+export interface HistorySet { days: number }
+
+export interface HistorySetCommand {
+  type: 'history.set';
+  v: 1;
+  ledger: Digest;
+  id: Id;
+  not_after: Time;
+  salt: Id;
+  body: HistorySet;
+}
+
 /** Signed by governors, or for a shop by its acquirer. The slug stays */
 export interface MemberRename { member: Slug; name: { en: string; zh: string } }
 
@@ -4301,6 +4328,7 @@ export interface Commands {
   'draw_key.add': { body: DrawKeyAdd; result: PlainResult };
   'event_key.add': { body: EventKeyAdd; result: PlainResult };
   'factors.publish': { body: FactorsPublish; result: DocumentResult };
+  'history.set': { body: HistorySet; result: PlainResult };
   'inventory.file': { body: InventoryFile; result: PlainResult };
   'inventory.green': { body: InventoryGreen | InventoryGreen2; result: PlainResult };
   'key.add': { body: KeyAdd | KeyAdd2; result: PlainResult };

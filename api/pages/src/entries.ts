@@ -34,6 +34,7 @@ const titles: { [type in EntryType]: [string, string] } = {
   'draw_key.add': ['抽样密钥登记', 'Sampling key registered'],
   'event_key.add': ['去重密钥新增', 'Deduplication key added'],
   'factors.publish': ['排放因子发布', 'Emission factors published'],
+  'history.set': ['历史保留期设置', 'History retention set'],
   'inventory.file': ['排放清单提交', 'Emissions inventory filed'],
   'inventory.green': ['绿证或外部碳信用抵消', 'Green certificates or external credits applied'],
   'key.add': ['成员密钥新增', 'Member key added'],

@@ -173,6 +173,17 @@ Changes threshold_changed(Remote& remote, const JsonValue& body) {
     };
 }
 
+Changes retention_changed(Remote& remote, const JsonValue& body) {
+    const auto terms = remote.try_json("/v1/ledger");
+    const JsonValue* history = terms ? terms->find("history") : nullptr;
+    const bool is_set = history != nullptr && number_of(*history, "days") != 0;
+    return {
+        {"days until rides and sales are deleted",
+         is_set ? plain(history->find("days")) : nothing,
+         plain(body.find("days"))}
+    };
+}
+
 Changes event_key_added(Remote& remote, const JsonValue& body) {
     const std::uint64_t year = number_of(body, "year");
     std::string now = nothing;
@@ -262,6 +273,9 @@ std::vector<Change> changes_by(Remote& remote, const JsonValue& action) {
     }
     if (type == "threshold.set") {
         return threshold_changed(remote, *body);
+    }
+    if (type == "history.set") {
+        return retention_changed(remote, *body);
     }
     if (type == "event_key.add") {
         return event_key_added(remote, *body);

@@ -363,6 +363,23 @@ void register_review(Group& schemes) {
     });
 }
 
+void register_history_days(Group& rules) {
+    constexpr unsigned min_days = 90;
+    constexpr unsigned max_days = 36'500;
+    Subcommand command =
+        rules.add("history", "set how long nodes keep rides and sales; from rules 4 on");
+    command.examples("tanji rules history --days 400 --key governor.pem --propose");
+    const auto& days = command.number<unsigned>(
+        "--days", "older history is deleted for good, starting 30 days after the decision"
+    );
+    command.required();
+    command.between(min_days, max_days);
+    const auto& send = command.include(add_decision_options);
+    command.run([&](CliContext& tool) {
+        decide(tool, "history.set", json_object({{"days", days}}), send);
+    });
+}
+
 // tanji event-key
 
 // The digest of the secret in the file. Makes the file if it is missing, so that a command that was
@@ -433,9 +450,10 @@ void register_terms(Group& top) {
 }
 
 void register_rules(Group& top) {
-    Group rules = top.group("rules", "vote to activate the next rules version");
+    Group rules = top.group("rules", "vote on the rules version and history retention");
     rules.examples("tanji rules activate latest --key governor.pem");
     register_activate_rules(rules);
+    register_history_days(rules);
 }
 
 void register_schemes(Group& top) {

@@ -195,6 +195,9 @@ std::optional<std::size_t> governors_needed(const EnvelopeView& view, std::size_
     if (type == "event_key.add") {
         return needed_for("key");
     }
+    if (type == "history.set") {
+        return needed_for("rules");
+    }
     if (type != "threshold.set") {
         return needed_for(type.substr(0, type.find('.')));
     }
