@@ -9,6 +9,7 @@
 #include "ledger/carbon/points/programme.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/carbon/points/sale.h"
+#include "ledger/state/store/horizon_row.h"
 
 #include <algorithm>
 #include <array>
@@ -209,6 +210,12 @@ Clearing read_clearing(
         for (const auto& [merchant, named] : merchants) {
             read_parts(view, wanted, merchant, parts_max, clearing);
         }
+        // Redemptions of these months can be pruned.
+        const TimeMs horizon = horizon_of(view).time;
+        clearing.more =
+            clearing.more || std::ranges::any_of(clearing.positions, [&](const auto& each) {
+                return start_of_month(*find_programme(view, each.programme), each.month) <= horizon;
+            });
     }
     return clearing;
 }
@@ -335,7 +342,9 @@ std::string clearing_row_json(
     const std::string offer = read.text_in("offer");
     const std::string merchant = ledger::merchant_of(offer);
     const auto id = CommandId::from_hex(read.text_in("redemption"));
-    const auto redemption = id ? find_redemption(view, *id) : std::nullopt;
+    // A later redemption can have the id of a pruned one.
+    const bool is_kept = id && view.get(ledger::schema::redemption_step(*id, leaf));
+    const auto redemption = is_kept ? find_redemption(view, *id) : std::nullopt;
     const auto title =
         redemption ? find_offer_title(view, offer, redemption->revision) : std::nullopt;
     JsonWriter out;
@@ -346,7 +355,7 @@ std::string clearing_row_json(
     } else {
         out.name("title").null();
     }
-    write_text_or_null(out, "invoice", id ? find_handover(view, *id).invoice : std::string());
+    write_text_or_null(out, "invoice", is_kept ? find_handover(view, *id).invoice : std::string());
     if (is_responsible_for(view, reader, merchant)) {
         write_sale(out, view, merchant, leaf);
     } else {

@@ -13,6 +13,7 @@
 #include "ledger/carbon/points/sale.h"
 #include "ledger/log/entry.h"
 #include "ledger/log/merkle.h"
+#include "ledger/state/store/horizon_row.h"
 
 #include <algorithm>
 #include <memory>
@@ -256,6 +257,9 @@ Response show_debts(const Request& request, const ledger::View& view) {
     const LeafIndex leaf = path_number(request, "n");
     // The same answer whether there are none or the reader may not see them.
     std::string debts = debts_json(view, leaf, view.debts(leaf), reader.member);
+    if (debts.empty() && leaf < horizon_of(view).cursor) {
+        throw Refused(refuse(ErrorCode::pruned, "leaf {} is behind the history horizon", leaf));
+    }
     if (debts.empty()) {
         throw Refused(refuse(
             ErrorCode::not_found, "leaf {} has no debts that {} may see", leaf, reader.member
@@ -269,7 +273,8 @@ Response show_debts(const Request& request, const ledger::View& view) {
 Response list_debts(const Request& request, const ledger::View& view) {
     const MemberReader reader = or_refuse(authorize_member(request, view));
     Page page(request, view);
-    const LeafIndex from = page.first("from", 0);
+    const LeafIndex from = std::max(page.first("from", 0), horizon_of(view).cursor);
+    page.set_pruned_until(horizon_of(view).time);
     log_read(request, reader, "debts");
     const auto found = view.debts_from(from, debts_per_read);
     for (const auto& [leaf, texts] : found) {

@@ -11,8 +11,10 @@
 #include "api/routes/receipts.h"
 #include "api/server/admission_control.h"
 #include "ledger/base/json.h"
+#include "ledger/history/sales_pruning.h"
 #include "ledger/log/group.h"
 #include "ledger/state/execution/parsed_command.h"
+#include "ledger/state/store/horizon_row.h"
 
 #include <atomic>
 
@@ -152,6 +154,9 @@ Response status_of(const Request& request, const ledger::View& view) {
     JsonWriter out;
     out.open_object().member("command", id.hex());
     if (!row) {
+        if (not_after) {
+            or_refuse(check_outcome_kept(view, static_cast<TimeMs>(*not_after)));
+        }
         const bool expired = not_after && static_cast<TimeMs>(*not_after) < view.head().time;
         out.member("status", expired ? "expired" : "unknown").member("certified", false);
         return json_reply(view, out.close_object().take());
@@ -204,7 +209,14 @@ void find_receipt(
     const ledger::View& view,
     const CommandId& id
 ) {
-    const auto row = or_404(view.command(id), "the command {} has not been executed", id.hex());
+    const auto row =
+        horizon_of(view).cursor == 0
+            ? or_404(view.command(id), "the command {} has not been executed", id.hex())
+            : or_404(
+                  view.command(id),
+                  "the command {} is unknown, or behind the history horizon",
+                  id.hex()
+              );
     // It may run on the thread that waits, where nothing else answers refusals.
     const auto send = [&context, request, respond, leaf = row.leaf] {
         catch_refusals(*request, respond, [&] { send_receipt(context, request, respond, leaf); });

@@ -13,6 +13,7 @@
 #include "ledger/carbon/points/offer.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/carbon/points/redemption.h"
+#include "ledger/state/store/horizon_row.h"
 
 namespace tanji::api {
 namespace {
@@ -223,6 +224,7 @@ std::optional<ledger::RedemptionState> state_filter(const Request& request) {
 
 Response list_redemptions(const Request& request, const ledger::View& view) {
     Page page(request, view);
+    page.set_pruned_until(horizon_of(view).time);
     const auto state = state_filter(request);
     const std::string* account = request.parameter("account");
     const std::string* merchant = request.parameter("merchant");

@@ -8,6 +8,7 @@
 #include "ledger/carbon/points/programme.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/carbon/points/sale.h"
+#include "ledger/state/store/horizon_row.h"
 #include "ledger/state/store/overlay.h"
 #include "ledger/state/store/schema.h"
 
@@ -50,7 +51,10 @@ ledger::Leaf leaf_of_sale(const View& view, LeafIndex index) {
 // Reads the rows of a merchant. Remembers programmes, because a merchant has only a few.
 class SalesReader {
 public:
-    SalesReader(const View& view, const SalesFilter& filter) : view_(view), filter_(filter) {}
+    SalesReader(const View& view, const SalesFilter& filter)
+        : view_(view),
+          filter_(filter),
+          oldest_(horizon_of(view).cursor) {}
 
     // Calls `take` with each row that the filter covers, newest first, from leaf `before`
     // backwards, until it returns false. Returns where the next page begins, if there may be more
@@ -61,7 +65,7 @@ public:
         for (std::size_t looked = 0; looked < sales_looked_at_max;) {
             const auto rows = find_sales(view_, filter_.merchant, before, sales_page_size);
             for (const auto& [index, sale] : rows) {
-                if (is_older_than_filter(sale)) {
+                if (index < oldest_ || is_older_than_filter(sale)) {
                     return std::nullopt;
                 }
                 ++looked;
@@ -92,14 +96,14 @@ public:
             }
             return !next;
         };
-        const Bytes from = ledger::schema::sale(filter_.merchant, first);
+        const Bytes from = ledger::schema::sale(filter_.merchant, std::max(first, oldest_));
         view_.scan(from, ledger::schema::end_of(prefix), visit);
         return next;
     }
 
     // The leaf below which every row is older than the filter.
     LeafIndex newest() const {
-        LeafIndex low = 0;
+        LeafIndex low = oldest_;
         LeafIndex high = view_.head().size;
         if (!filter_.last) {
             return high;
@@ -159,6 +163,7 @@ private:
 
     const View& view_;
     const SalesFilter& filter_;
+    LeafIndex oldest_;  // rows behind the history horizon are incomplete
     std::map<std::string, ledger::Programme> programmes_;
 };
 
@@ -255,6 +260,15 @@ SalesFilter sales_filter(const Request& request, const View& view) {
     SalesFilter filter = read_sales_filter(request);
     or_refuse(page_limit(request));  // a wrong limit is refused before authorisation
     authorize_sales(request, view, filter);
+    // A reconciliation would take pruned sales for missing ones.
+    const ledger::Horizon horizon = horizon_of(view);
+    const Day pruned = local_day(horizon.time / ms_per_s, utc_offset_minutes_max);
+    const auto earliest = filter.first ? filter.first : filter.last;
+    if (horizon.cursor > 0 && earliest && *earliest <= pruned) {
+        throw Refused(refuse(
+            ErrorCode::pruned, "sales until {} are behind the history horizon", day_text(pruned)
+        ));
+    }
     return filter;
 }
 
@@ -270,6 +284,7 @@ Response list_sales(const Request& request, const View& view) {
     const SalesFilter filter = sales_filter(request, view);
     Page page(request, view);
     SalesReader book(view, filter);
+    page.set_pruned_until(horizon_of(view).time);
     const auto take = [&](const SaleRow& row) {
         if (page.is_full()) {
             return false;
@@ -302,8 +317,12 @@ Response list_days(const Request& request, const View& view) {
         sum.value += row.sale.value;
         return true;
     });
+    const TimeMs horizon = horizon_of(view).time;
+    page.set_pruned_until(horizon);
     for (auto& [day, sums] : days) {
-        page.add(day_json(book, day.first, day.second, sums));
+        if (day.first > day_of(book.programme(day.second), horizon)) {  // else partly pruned
+            page.add(day_json(book, day.first, day.second, sums));
+        }
     }
     return page.reply();
 }

@@ -7,6 +7,8 @@
  "指令的有效期 {not_after} 早于账本时间 {now}"},
 {"not_after_too_far", "not_after {not_after} is more than seven days after {now}",
  "指令的有效期 {not_after} 比账本时间 {now} 晚七天以上"},
+{"outcome_pruned", "the command may have been executed: the ledger no longer keeps outcomes that old",
+ "该指令可能已执行：账本已不再保留这么早的执行结果"},
 {"id_spent", "leaf {leaf} already has this id",
  "第 {leaf} 叶已将此编号用于其他内容"},
 {"only_batches_have_records", "only a batch can come with records", "只有批次可以附带记录"},

@@ -203,11 +203,13 @@ bool AccountRows::forget_refusals(ErasureBudget& left) {
             return false;
         }
         use(left);
-        auto row = load<CommandRow>(state_, schema::command(id));
-        assert(row.has_value());
-        row->message.clear();
-        row->values.clear();
-        save(state_, schema::command(id), *row);
+        // The list outlives pruned refusals of rules 3.
+        if (auto row = load<CommandRow>(state_, schema::command(id))) {
+            row->message.clear();
+            row->values.clear();
+            save(state_, schema::command(id), *row);
+            state_.erase(schema::refusal_accounts(row->leaf));
+        }
         state_.erase(schema::refused_command(account_.text(), id));
     }
     return true;

@@ -4,6 +4,7 @@
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/scheme.h"
 #include "ledger/erasure/erasure.h"
+#include "ledger/history/sales_pruning.h"
 #include "ledger/log/leaf.h"
 #include "ledger/state/store/rows.h"
 
@@ -169,6 +170,7 @@ bool HistoryPruner::pass_leaf() {
         enqueue(leaf.id, now_);
     }
     progress_.keeps_block = is_batch || leaf.type.starts_with("ledger.");
+    spend(prune_sales(state_, index, leaf, now_));
     return true;
 }
 

@@ -4,6 +4,7 @@
 // The readiness checks of /readyz are here, too.
 
 #include "ledger/base/lanes.h"
+#include "ledger/history/sales_pruning.h"
 #include "ledger/state/execution/decoded_block.h"
 #include "ledger/state/execution/guards.h"
 #include "ledger/state/execution/parsed_command.h"
@@ -123,13 +124,18 @@ std::optional<NodeService::Unverified> NodeService::read(
         expected_ledger(dependencies_.store, command, dependencies_.ledger),
         ledger::rules_in_force(dependencies_.store)
     );
-    if (!parsed) {
-        then(refusal(parsed));
+    const bool dry_run = checked.request.dry_run;
+    auto known = parsed && !dry_run ? replayed(**parsed) : std::nullopt;
+    // After the lookups, because a block can prune the command meanwhile. Before any other refusal,
+    // which would tell a till to charge again.
+    Status kept =
+        ledger::check_outcome_kept(dependencies_.store, command.payload, command.envelope);
+    if (!kept || !parsed) {
+        then(kept ? refusal(parsed) : refusal(kept));
         return std::nullopt;
     }
     checked.parsed = std::move(*parsed);
-    const bool dry_run = checked.request.dry_run;
-    if (auto known = dry_run ? std::nullopt : replayed(*checked.parsed)) {
+    if (known) {
         if (!*known) {
             then(refusal(*known));
             return std::nullopt;
@@ -213,8 +219,9 @@ void NodeService::answer_checked(
 }
 
 Status NodeService::check_signatures(const api::SignedCommand& command) {
-    if (command.payload.ledger !=
-        expected_ledger(dependencies_.store, command, dependencies_.ledger)) {
+    const Hash expected = expected_ledger(dependencies_.store, command, dependencies_.ledger);
+    TRY(ledger::check_outcome_kept(dependencies_.store, command.payload, command.envelope));
+    if (command.payload.ledger != expected) {
         return refuse_at(
             ErrorCode::wrong_ledger, "/ledger", "this ledger is {}", dependencies_.ledger.hex()
         );

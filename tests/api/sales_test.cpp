@@ -83,6 +83,49 @@ TEST_F(Counter, ATillReadsWhatItSellsAndNoMore) {
     EXPECT_EQ(get(sales + late_till_.id().hex(), own(till_)).status, 403);
 }
 
+TEST_F(Counter, NoReadTakesAPrunedSaleForOneThatNeverHappened) {
+    const std::string latte = reserve_latte();
+    sell(latte, till_);
+    const std::string debts = fmt::format("/v1/leaves/{}/debts", node_.local()->head().size - 1);
+    const std::string status = fmt::format("/v1/commands/{}?not_after=", latte);
+    const std::string not_after = std::to_string(node_.not_after);
+    const ledger::Envelope with_voucher = reservation(30);
+    ASSERT_EQ(desk_.post("/v1/commands", with_voucher).status, 200);
+    ASSERT_EQ(confirm(31, 30, "50").status, 200);
+    apply("rules.activate", R"({"rules":3,"block":null})", governors_);
+    apply("rules.activate", R"({"rules":4,"block":null})", governors_);
+    apply("history.set", R"({"days":90})", governors_);
+    EXPECT_EQ(at(get("/v1/clearing?detail=true", token_), "redemptions_more"), "false");
+    node_.pass(100 * ms_per_day);
+    for (int n = 40; n < 45; ++n) {
+        node_.pass(1'000);
+        tick(n);
+    }
+    sell(reserve_latte(), till_);
+    node_.certify();
+
+    EXPECT_EQ(at(get(status + not_after), "code"), R"("command_too_old")");
+    EXPECT_EQ(at(get(status + std::to_string(node_.now - ms_per_day)), "status"), R"("expired")");
+    EXPECT_EQ(get("/v1/redemptions/" + latte, own(till_)).status, 404);
+    EXPECT_EQ(get(debts, token_).status, 410);
+    EXPECT_EQ(count(get("/v1/debts", token_)), 1U);
+    for (const std::string route : {"/v1/sales?merchant=tea", "/v1/sales/days?merchant=tea"}) {
+        EXPECT_EQ(count(get(route, own(reader_))), 1U);
+        EXPECT_NE(at(get(route, own(reader_)), "pruned_until"), "");
+        EXPECT_EQ(count(get(route + "&from=2027-01-01&to=2027-12-31", own(reader_))), 1U);
+        EXPECT_EQ(get(route + "&from=2026-11-21", own(reader_)).status, 410);
+    }
+    EXPECT_EQ(at(get("/v1/clearing?detail=true", token_), "redemptions_more"), "true");
+    const std::string rows =
+        "/v1/clearing/rows?programme=sz-green&month=2026-11&first=mall&second=metro";
+    EXPECT_EQ(at(get(rows, token_), "data/0/title"), "null");
+    EXPECT_EQ(at(get(rows, token_), "data/1/title/zh"), R"("咖啡")");
+
+    EXPECT_EQ(at(get("/v1/vouchers/" + commitment(30)), "release"), R"("released")");
+    EXPECT_EQ(at(desk_.post("/v1/commands", with_voucher), "result/points"), R"("50")");
+    EXPECT_EQ(get("/v1/commands/" + id_of(31) + "/receipt").status, 200);
+}
+
 TEST_F(Counter, SaleHasTimeAndTill) {
     const std::string latte = reserve_latte();
     sell(latte, till_);

@@ -271,7 +271,9 @@ void Script::run_file(const std::string& path) {
     if (!planted_) {
         world_.expect_replay_is_equal();
         world_.expect_audit_agrees();
-        expect_records_agree(*world_.view());
+        if (!world_.store().get(schema::horizon())) {
+            expect_records_agree(*world_.view());
+        }
     }
 }
 

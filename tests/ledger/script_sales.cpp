@@ -2,6 +2,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/points/clearing.h"
 #include "ledger/carbon/points/sale.h"
+#include "ledger/history/sales_pruning.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "tests/ledger/script.h"
 #include "tests/ledger/script_text.h"
@@ -72,9 +73,12 @@ Script::Facts Script::view_of_month(const std::string& name) const {
     for (const std::string& row : rows) {
         digest = sha256(digest.view(), row);
     }
-    EXPECT_EQ(digest, found->digest);
-    EXPECT_EQ(rows.size(), found->rows);
+    if (!are_rows_pruned(*world_.view(), *found)) {
+        EXPECT_EQ(digest, found->digest);
+        EXPECT_EQ(rows.size(), found->rows);
+    }
     return {
+        {"stored", std::to_string(rows.size())},
         {"rows", std::to_string(found->rows)},
         {"first", owes_text(found->first_owes)},
         {"second", owes_text(found->second_owes)},

@@ -221,6 +221,8 @@ bool Script::directive(std::string_view text) {
         end_block();
     } else if (first == "tick") {
         world().tick();
+    } else if (first == "drain") {
+        world().drain();
     } else if (first == "sweep") {
         check_sweep(text.substr(first.size()));
     } else if (first == "see") {

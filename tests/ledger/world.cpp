@@ -8,6 +8,7 @@
 #include "ledger/carbon/points/clearing.h"
 #include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/programme.h"
+#include "ledger/history/sales_pruning.h"
 #include "ledger/log/note.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "ledger/state/store/schema.h"
@@ -150,7 +151,7 @@ Applied World::apply_block(const Bytes& block) {
     return applied;
 }
 
-void World::check_leaves(TreeSize from) const {
+void World::check_leaves(TreeSize from) {
     const KnownKeys keys = [&](const KeyId& id) {
         const auto row = find_key(*store_, id);
         return row ? std::optional(row->key) : std::nullopt;
@@ -161,6 +162,9 @@ void World::check_leaves(TreeSize from) const {
         const auto leaf = read_leaf(*text);
         ASSERT_TRUE(leaf) << "leaf " << index << ": " << leaf.error().detail << "\n" << *text;
         EXPECT_EQ(to_text(*leaf), *text);
+        if (is_prunable(leaf->type)) {
+            prunable_[index] = {*text, entries_at(*store_, schema::debts(index))};
+        }
         EXPECT_EQ(leaf->block, ledger_->head().block);
         const auto checked = check_payload(*leaf, ledger_id(), keys);
         EXPECT_TRUE(checked) << checked.error().detail;
@@ -226,6 +230,19 @@ std::vector<Done> World::seal(const std::vector<StoredCommand>& commands) {
 
 Applied World::tick() {
     return apply_block(make_block({}));
+}
+
+void World::drain() {
+    tick();
+    while (ledger_->next_due().value_or(time_ms_max) < now + 60'000) {
+        now = std::max(now, *ledger_->next_due());
+        tick();
+    }
+}
+
+std::string World::leaf_text(LeafIndex index) const {
+    const auto text = store_->get(schema::leaf(index));
+    return text ? *text : prunable_.at(index).first;
 }
 
 Applied World::introduce(const Membership& membership) {
@@ -301,14 +318,15 @@ void World::expect_audit_agrees() const {
     const auto view = ledger_->view();
     Replay replay(view->genesis());
     for (LeafIndex index = 0; index < view->head().size; ++index) {
-        const std::string text = *view->leaf_text(index);
+        const std::string text = leaf_text(index);
         const auto leaf = read_leaf(text);
         ASSERT_TRUE(leaf);
         const auto checked = check_leaf(*leaf, view->genesis());
         ASSERT_TRUE(checked) << checked.error().detail << "\n" << text;
         const auto fed = replay.feed(*leaf);
         ASSERT_TRUE(fed) << fed.error().detail << "\n" << text;
-        const auto owed = replay.feed_debts(*leaf, view->debts(index));
+        const auto debts = view->leaf_text(index) ? view->debts(index) : prunable_.at(index).second;
+        const auto owed = replay.feed_debts(*leaf, debts);
         ASSERT_TRUE(owed) << owed.error().detail << "\n" << text;
     }
     EXPECT_EQ(replay.leaves(), view->head().size);

@@ -75,11 +75,15 @@ public:
     const std::vector<std::string>& refusals() const { return refusals_; }
     // The bytes of all blocks, from block 1 on.
     const std::vector<Bytes>& blocks() const { return blocks_; }
+    // Also of a leaf that the ledger has pruned.
+    std::string leaf_text(LeafIndex index) const;
     // Declares a user's account that must not occur in any leaf.
     void hide(const UserId& user) { hidden_.insert(user.hex()); }
 
     // Applies a block without commands at `now`. It only sweeps.
     Applied tick();
+    // Applies such blocks until nothing is due within a minute.
+    void drain();
     // Applies a block that introduces this membership.
     Applied introduce(const Membership& membership);
     // Checks that replaying all blocks into another store gives the same roots, keys and values.
@@ -92,12 +96,13 @@ private:
         const;
     Applied apply_block(const Bytes& block);
     Done check_outcome(const Result<CommandOutcome>& outcome);
-    void check_leaves(TreeSize from) const;
+    void check_leaves(TreeSize from);
     Ledger::BlockReader reader() const;
 
     std::unique_ptr<Store> store_;
     std::vector<Bytes> blocks_;
     std::unique_ptr<Ledger> ledger_;
+    std::map<LeafIndex, std::pair<std::string, std::vector<std::string>>> prunable_;  // text, debts
     std::set<std::string> hidden_;
     std::vector<std::string> refusals_;
     mutable std::uint64_t salts_ = 0;

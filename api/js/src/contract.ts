@@ -5176,6 +5176,8 @@ export interface Routes {
        * elements
        */
       stable?: false;
+      /** the history horizon: elements up to this time may be missing */
+      pruned_until?: number;
     };
   };
   'POST /v1/redemptions': {
@@ -5237,7 +5239,12 @@ export interface Routes {
       cursor?: string;
       consistency?: 'linearizable' | 'local';
     };
-    answer: { data: Sale[]; next: string | null };
+    answer: {
+      data: Sale[];
+      next: string | null;
+      /** the history horizon: elements up to this time may be missing */
+      pruned_until?: number;
+    };
   };
   'GET /v1/sales/days': {
     query: {
@@ -5249,7 +5256,12 @@ export interface Routes {
       cursor?: string;
       consistency?: 'linearizable' | 'local';
     };
-    answer: { data: SalesDay[]; next: string | null };
+    answer: {
+      data: SalesDay[];
+      next: string | null;
+      /** the history horizon: elements up to this time may be missing */
+      pruned_until?: number;
+    };
   };
   'GET /v1/vouchers': {
     query: {
@@ -5312,7 +5324,12 @@ export interface Routes {
       cursor?: string;
       consistency?: 'linearizable' | 'local';
     };
-    answer: { data: LeafDebts[]; next: string | null };
+    answer: {
+      data: LeafDebts[];
+      next: string | null;
+      /** the history horizon: elements up to this time may be missing */
+      pruned_until?: number;
+    };
   };
   'GET /v1/programmes': {
     query: {

@@ -344,7 +344,9 @@ void OfferLimit::use(std::uint64_t quantity) {
 void restore_limit(State& state, const Redemption& redemption) {
     const Bytes key = schema::offer_use(redemption.account.text(), redemption.offer);
     auto use = load<OfferUse>(state, key);
-    assert(use.has_value());
+    if (!use) {
+        return;  // the offer was closed behind the history horizon
+    }
     lower(use->units, redemption.quantity);
     if (use->day == redemption.day) {
         lower(use->units_day, redemption.quantity);

@@ -16,6 +16,7 @@
 #include "ledger/governance/rules_version.h"
 #include "ledger/governance/successor_state.h"
 #include "ledger/history/horizon.h"
+#include "ledger/history/sales_pruning.h"
 #include "ledger/log/merkle.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "ledger/state/store/schema.h"
@@ -27,8 +28,6 @@
 
 namespace tanji::ledger {
 namespace {
-
-constexpr TimeMs not_after_max_ms = 7 * ms_per_day;
 
 Status check_not_after(const ParsedCommand& command, TimeMs now) {
     if (command.head.not_after < now) {
@@ -379,6 +378,9 @@ void BlockRun::sweep(NextDue& stored) {
     if (const auto due = stored.of(schema::Due::history); due && *due <= header_.time_ms) {
         prune_history(begin(state_, {}, {}, 0), *due);
     }
+    if (is_due(schema::Due::sales, stored)) {
+        prune_due_sales(state_, header_.time_ms);
+    }
 }
 
 void BlockRun::close_sweep(Execution& execution, const SweepKind& kind, const Swept& swept) {
@@ -443,10 +445,15 @@ void BlockRun::record_refused(const ParsedCommand& command, const Error& refused
     );
     std::vector<std::string> named = refused.values;
     named.push_back(account);
+    Bytes listed;
     for (const std::string& each : named) {
-        if (UserId::from_hex(each) && find_account(state_, each)) {
+        if (const auto user = UserId::from_hex(each); user && find_account(state_, each)) {
             state_.put(schema::refused_command(each, command.head.id), {});
+            listed.append(user->view());
         }
+    }
+    if (publish_figures(rules_) && is_prunable(command.head.type) && !listed.empty()) {
+        state_.put(schema::refusal_accounts(tree_.size()), std::move(listed));
     }
 }
 
@@ -480,6 +487,9 @@ Result<CommandOutcome> BlockRun::execute(
     const ParsedCommand& command, std::uint32_t position, const VerifiedKeys& verified
 ) {
     const CommandId& id = command.head.id;
+    if (command.head.not_after < header_.time_ms) {
+        TRY(check_outcome_kept(state_, command.head, command.envelope));
+    }
     if (const auto row = load<CommandRow>(state_, schema::command(id))) {
         if (row->digest != command.digest) {
             return refuse_at(ErrorCode::id_reused, "/id", "leaf {} already has this id", row->leaf);
@@ -498,6 +508,8 @@ Result<CommandOutcome> BlockRun::execute(
     if (done) {
         if (const auto* attest = std::get_if<ActivityAttest>(&command.body)) {
             record_decided(execution, attest->batch);
+        } else if (const auto* use = std::get_if<VoucherUse>(&command.body)) {
+            schedule_used_voucher(changes, use->voucher, header_.time_ms);
         }
         state_.absorb(std::move(changes));
     } else {

@@ -18,6 +18,7 @@
 #include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/history/horizon.h"
+#include "ledger/history/sales_pruning.h"
 #include "ledger/inventories/inventory.h"
 #include "ledger/state/store/schema.h"
 #include "ledger/state/store/store.h"
@@ -72,7 +73,7 @@ std::vector<std::string> recount_clearing_months(const Reader& store) {
             .points = Int128{month.first_owes.points} + month.second_owes.points,
             .value = Int128{month.first_owes.value} + month.second_owes.value,
         };
-        if (add_up(store, key) != stated) {
+        if (!are_rows_pruned(store, month) && add_up(store, key) != stated) {
             const ByteView name = key.substr(1, key.find('\0') - 1);
             violations.push_back(
                 fmt::format("programme {}: the rows of a clearing month do not add up", name)
@@ -158,7 +159,7 @@ std::vector<std::string> recount_inventories(const Reader& store) {
 class PointsSums {
 public:
     // The first letters of the keys that it checks.
-    static constexpr ByteView letters = "QuqRWf";
+    static constexpr ByteView letters = "QuqRWf^";
 
     // Adds (sign 1) or subtracts (sign −1) a row.
     void add(ByteView key, ByteView value, int sign);
@@ -190,6 +191,7 @@ private:
     void add_purse(ByteView key, ByteView value, int sign);
     void add_lot(ByteView key, ByteView value, int sign);
     void add_redemption(ByteView value, int sign);
+    void add_pruned(ByteView key, ByteView value, int sign);
     void add_position(ByteView value, int sign);
     void add_offer(ByteView key, ByteView value, int sign);
 
@@ -232,6 +234,8 @@ void PointsSums::add(ByteView key, ByteView value, int sign) {
             return add_lot(key, value, sign);
         case 'R':
             return add_redemption(value, sign);
+        case '^':
+            return add_pruned(key, value, sign);
         case 'W':
             return add_position(value, sign);
         case 'f':
@@ -302,6 +306,17 @@ void PointsSums::add_redemption(ByteView value, int sign) {
         broken_.emplace_back("the parts of a redemption do not add up to its points");
     }
     sums[row.is_held() ? PointsBucket::held : PointsBucket::redeemed] += Int128{sign} * open;
+}
+
+void PointsSums::add_pruned(ByteView key, ByteView value, int sign) {
+    const auto row = decoded<PrunedSales>(value);
+    const std::string offer(key.substr(1, key.find('\0') - 1));
+    offers_[offer].quantities += Int128{sign} * row.quantity;
+    programmes_[row.programme].redemptions[PointsBucket::redeemed] += Int128{sign} * row.points;
+    // What a merchant owes itself cancels out in violations().
+    Owed& owed = owed_[{row.programme, last_text(key), merchant_of(offer)}];
+    owed.points += Int128{sign} * row.points;
+    owed.value += sign * row.value;
 }
 
 void PointsSums::add_position(ByteView value, int sign) {

@@ -93,6 +93,11 @@ public:
         in_loop([this, space] { replica_->set_disk_space(space); });
     }
 
+    // Writes a row past the rules.
+    void put(const Bytes& key, const Bytes& value) {
+        in_loop([&] { store_->write({{key, value}}); });
+    }
+
     // Opens an account as the wallet's member. The account's name is 32 times that letter.
     ledger::Envelope open_account(char name, char id, std::int64_t life_ms = 60'000) {
         JsonWriter out;

@@ -1,4 +1,5 @@
 #include "ledger/state/execution/parsed_command.h"
+#include "ledger/state/store/horizon_row.h"
 #include "tests/node/running/held_node.h"
 #include "tests/support/soon.h"
 
@@ -69,6 +70,49 @@ TEST_F(ServiceTest, AKnownOutcomeIsAnsweredUncertifiedAtTheDeadline) {
     ASSERT_TRUE(answer) << answer.error().detail;
     EXPECT_FALSE(answer->certified);
     EXPECT_EQ(answer->outcome.leaf, leaf);
+}
+
+TEST_F(ServiceTest, ACommandBehindTheHorizonIsTooOldBeforeAnyOtherRefusal) {
+    node_.lead();
+    const auto kept = node_.open_account('a', '1', -100 * ms_per_day);
+    const LeafIndex leaf = commit(kept);
+    ledger::Horizon horizon;
+    horizon.cursor = 1;
+    horizon.time = node_.now_ms() - 90 * ms_per_day;
+    node_.put(ledger::schema::horizon(), encode(horizon));
+    const BlockIndex before = node_.head();
+    const auto for_predecessor = [&](ledger::Envelope envelope) {
+        const std::string own = node_.service().local()->head().ledger.hex();
+        envelope.payload.replace(envelope.payload.find(own), own.size(), own.size(), '7');
+        return envelope;
+    };
+    const auto old = node_.open_account('b', '2', -100 * ms_per_day);
+    const auto id_taken = node_.open_account('c', '1', -100 * ms_per_day);
+    auto key_erased = old;
+    key_erased.signatures.front().keyid.bytes[0] ^= 1;
+    for (const auto& each : {old, for_predecessor(old), id_taken, key_erased}) {
+        for (const bool dry_run : {false, true}) {
+            const api::CommandRequest request = {
+                .command = read(each), .attachment = {}, .dry_run = dry_run
+            };
+            EXPECT_EQ(node_.submit(request).get().error().code, ErrorCode::command_too_old);
+            std::promise<HeldNode::Answer> in_group;
+            node_.service().submit_many(
+                {request}, [](auto) {}, [&](auto all) { in_group.set_value(all.front()); }
+            );
+            EXPECT_EQ(in_group.get_future().get().error().code, ErrorCode::command_too_old);
+        }
+        EXPECT_EQ(
+            node_.service().check_signatures(*read(each)).error().code, ErrorCode::command_too_old
+        );
+    }
+    const auto recent = read(for_predecessor(node_.open_account('d', '4', -80 * ms_per_day)));
+    EXPECT_EQ(
+        node_.submit({.command = recent, .attachment = {}}).get().error().code,
+        ErrorCode::wrong_ledger
+    );
+    EXPECT_EQ(commit(kept), leaf);
+    EXPECT_EQ(node_.head(), before);
 }
 
 TEST_F(ServiceTest, CommandsOfOneRequestShareABlockAndFailAlone) {
