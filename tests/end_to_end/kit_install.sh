@@ -54,7 +54,7 @@ try() {
     node use.mjs
     for how in 'node10 --module commonjs --ignoreDeprecations 6.0' 'bundler --module esnext'; do
         # shellcheck disable=SC2086
-        node "$contract/node_modules/typescript/bin/tsc" --strict --noEmit --target es2018 --lib es2018 --moduleResolution $how use.ts
+        node "$contract/node_modules/typescript/bin/tsc" --strict --skipDefaultLibCheck --noEmit --target es2018 --lib es2018 --moduleResolution $how use.ts
     done
     echo "kit_install: $1: ok"
 }

@@ -8,6 +8,7 @@ import os
 import random
 import socket
 import sys
+import time
 
 
 def is_free(port: int) -> bool:
@@ -25,6 +26,7 @@ def free_ports(count: int = 3) -> int:
         first = random.randrange(begin, end - count, 10)
         if all(is_free(port) for port in range(first, first + count)):
             return first
+        time.sleep(0.02)  # all may be in TIME_WAIT
 
 
 if __name__ == "__main__":
