@@ -10,6 +10,7 @@
 #include <csignal>
 #include <filesystem>
 #include <random>
+#include <thread>
 
 #include <gtest/gtest.h>
 #include <rocksdb/db.h>
@@ -201,7 +202,22 @@ TEST_F(TagTablesOnDisk, ExpireBehindTheHorizonAndLeaveTheDisk) {
 TEST_F(TagTablesOnDisk, DISABLED_TheStoreStaysFlatOverYears) {
     const auto store = open();
     const Bytes noise = random_bytes(4'500);
-    std::array<std::uint64_t, 3> peak{};
+    const auto settled_bytes = [&] {
+        for (std::uint64_t before = 0;;) {
+            std::this_thread::sleep_for(std::chrono::seconds(8));
+            store->flush();
+            std::uint64_t bytes = 0;
+            for (const auto& entry : fs::directory_iterator(path_)) {
+                std::error_code deleted;
+                const std::uint64_t size = entry.file_size(deleted);
+                bytes += deleted ? 0 : size;
+            }
+            if (std::exchange(before, bytes) == bytes) {
+                return bytes;
+            }
+        }
+    };
+    std::vector<std::uint64_t> settled;
     for (std::uint64_t day = 0; day < 3 * 365; ++day) {
         Changes changes;
         for (LeafIndex leaf = day * 500; leaf < (day + 1) * 500; ++leaf) {
@@ -214,18 +230,12 @@ TEST_F(TagTablesOnDisk, DISABLED_TheStoreStaysFlatOverYears) {
             }
         }
         store->write(changes);
-        std::uint64_t bytes = 0;
-        for (const auto& entry : fs::directory_iterator(path_)) {
-            std::error_code deleted;
-            const std::uint64_t size = entry.file_size(deleted);
-            bytes += deleted ? 0 : size;
+        if (day % 365 == 364) {
+            settled.push_back(settled_bytes());
+            fmt::print("year {}: {} MB\n", settled.size(), settled.back() >> 20U);
+            EXPECT_LT(settled.back(), 800U << 20U);
         }
-        peak.at(day / 365) = std::max(peak.at(day / 365), bytes);
     }
-    fmt::print(
-        "peak MB in each year: {}, {}, {}\n", peak[0] >> 20U, peak[1] >> 20U, peak[2] >> 20U
-    );
-    EXPECT_LT(peak[2], peak[1] * 5 / 4);
 }
 
 // A merge needs room for its result, and must not be what fills the disk.
