@@ -96,12 +96,13 @@ TEST_F(Counter, NoReadTakesAPrunedSaleForOneThatNeverHappened) {
     apply("rules.activate", R"({"rules":4,"block":null})", governors_);
     apply("history.set", R"({"days":90})", governors_);
     EXPECT_EQ(at(get("/v1/clearing?detail=true", token_), "redemptions_more"), "false");
-    node_.pass(100 * ms_per_day);
+    node_.pass(15 * ms_per_day);
+    sell(reserve_latte(), till_);
+    node_.pass(85 * ms_per_day);
     for (int n = 40; n < 45; ++n) {
         node_.pass(1'000);
         tick(n);
     }
-    sell(reserve_latte(), till_);
     node_.certify();
 
     EXPECT_EQ(at(get(status + not_after), "code"), R"("command_too_old")");
@@ -112,7 +113,7 @@ TEST_F(Counter, NoReadTakesAPrunedSaleForOneThatNeverHappened) {
     for (const std::string route : {"/v1/sales?merchant=tea", "/v1/sales/days?merchant=tea"}) {
         EXPECT_EQ(count(get(route, own(reader_))), 1U);
         EXPECT_NE(at(get(route, own(reader_)), "pruned_until"), "");
-        EXPECT_EQ(count(get(route + "&from=2027-01-01&to=2027-12-31", own(reader_))), 1U);
+        EXPECT_EQ(count(get(route + "&from=2026-11-22&to=2027-12-31", own(reader_))), 1U);
         EXPECT_EQ(get(route + "&from=2026-11-21", own(reader_)).status, 410);
     }
     EXPECT_EQ(at(get("/v1/clearing?detail=true", token_), "redemptions_more"), "true");

@@ -85,7 +85,7 @@ Order Script::order_of(std::string_view text) {
     if (!until.empty()) {
         order.not_after = until.front() == '+'
                               ? world_.now + std::stoll(until.substr(1)) * ms_per_day
-                              : time_of_day(until);
+                              : time_named(until);
     }
     return order;
 }
