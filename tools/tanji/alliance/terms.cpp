@@ -368,9 +368,9 @@ void register_history_days(Group& rules) {
     constexpr unsigned max_days = 36'500;
     Subcommand command =
         rules.add("history", "set how long nodes keep rides and sales; from rules 4 on");
-    command.examples("tanji rules history --days 400 --key governor.pem --propose");
+    command.examples("tanji rules history --keep-days 400 --key governor.pem --propose");
     const auto& days = command.number<unsigned>(
-        "--days", "older history is deleted for good, starting 30 days after the decision"
+        "--keep-days", "older history is deleted for good, starting 30 days after the decision"
     );
     command.required();
     command.between(min_days, max_days);
