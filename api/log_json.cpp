@@ -3,8 +3,11 @@
 #include "api/json.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
+#include "ledger/carbon/parties/account.h"
+#include "ledger/history/horizon.h"
 #include "ledger/log/block.h"
 #include "ledger/log/note.h"
+#include "ledger/state/store/schema.h"
 
 namespace tanji::api {
 namespace {
@@ -107,20 +110,36 @@ std::optional<ledger::Leaf> leaf_at(const ledger::View& view, LeafIndex index) {
     return text && leaf ? std::optional(std::move(*leaf)) : std::nullopt;
 }
 
-// A binary search works because ledger time never goes back.
+// A binary search works because ledger time never goes back. A pruned leaf takes the time of the
+// next one that is left.
 LeafIndex first_leaf_since(const ledger::View& view, TimeMs time) {
-    LeafIndex low = 0;
+    const ledger::Horizon horizon = horizon_of(view);
+    LeafIndex low = time > horizon.time ? horizon.cursor : 0;
     LeafIndex high = view.head().size;
     while (low < high) {
         const LeafIndex middle = low + (high - low) / 2;
-        const auto leaf = leaf_at(view, middle);
-        if (leaf && leaf->time < time) {
+        bool is_earlier = false;
+        view.scan(
+            ledger::schema::leaf(middle),
+            ledger::schema::leaf(high),
+            [&](ByteView, ByteView text) {
+                is_earlier = ledger::read_leaf(text)->time < time;
+                return false;
+            }
+        );
+        if (is_earlier) {
             low = middle + 1;
         } else {
             high = middle;
         }
     }
     return low;
+}
+
+TimeMs pruned_until(const ledger::View& view, const std::string& account, LeafIndex first) {
+    const ledger::Horizon horizon = horizon_of(view);
+    const auto row = find_account(view, account);
+    return std::max(first, row ? row->leaf : 0) < horizon.cursor ? horizon.time : 0;
 }
 
 }  // namespace tanji::api

@@ -29,4 +29,7 @@ std::optional<ledger::Leaf> leaf_at(const ledger::View& view, LeafIndex index);
 // The first leaf at or after `time`. The size of the tree if there is none.
 LeafIndex first_leaf_since(const ledger::View& view, TimeMs time);
 
+// The time up to which the account's history from leaf `first` on is incomplete, or 0.
+TimeMs pruned_until(const ledger::View& view, const std::string& account, LeafIndex first);
+
 }  // namespace tanji::api

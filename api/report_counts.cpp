@@ -7,6 +7,7 @@
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/parties/account.h"
+#include "ledger/history/horizon.h"
 #include "ledger/log/batch.h"
 
 #include <vector>
@@ -70,6 +71,19 @@ bool has_private_issue(const ledger::View& view, const CommandId& id, const ledg
 ledger::Month activity_month(Day start, Day end, bool is_in_figures) {
     const ledger::Month december = month_containing(start) / 12 * 12 + 11;
     return std::min(december, month_containing(is_in_figures ? end : std::max(start, end - 1)));
+}
+
+using SchemePeriods = std::set<std::pair<std::string, ReportPeriod>>;
+
+SchemePeriods pruned_years(const ledger::Lifetime& lifetime) {
+    SchemePeriods years;
+    for (const ledger::LifetimeTotal& total : lifetime.totals) {
+        if (total.grams > 0) {
+            const ReportPeriod year{.first = ledger::Month{total.year} * 12, .months = 12};
+            years.insert({{total.scheme, year}, {"", year}});
+        }
+    }
+    return years;
 }
 
 BatchTotals batch_totals(const ledger::BatchRow& row) {
@@ -148,21 +162,21 @@ ActiveAccounts count_active_accounts(
 ) {
     ActiveAccounts active;
     Bytes account;
-    std::set<std::pair<std::string_view, ReportPeriod>> counted;
-    const auto count_in = [&](std::string_view scheme, ledger::Month month) {
+    SchemePeriods counted;
+    const auto count_in = [&](const std::string& scheme, ledger::Month month) {
         for (const std::int64_t months : {1, 3, 12}) {
             const ReportPeriod period{.first = month - month % months, .months = months};
             if (!counted.insert({scheme, period}).second) {
                 return;  // then the longer periods have the account, too
             }
-            ++active[{std::string(scheme), period}];
+            ++active.counts[{scheme, period}];
         }
     };
     const auto add = [&](ByteView key, const ledger::AllocationRow& row) {
         const ByteView owner = key.substr(0, key.find('\0') + 1);
         if (owner != account) {
             account = owner;
-            counted.clear();
+            counted = pruned_years(lifetime_of(view, owner.substr(0, owner.size() - 1)));
         }
         const auto batch = counts.batches.find(*CommandId::from(key.substr(owner.size())));
         if (row.grams > 0 && batch != counts.batches.end()) {
@@ -172,6 +186,21 @@ ActiveAccounts count_active_accounts(
     };
     const Bytes all_allocations(1, ledger::schema::allocation.first);
     scan_until_stopped<ledger::AllocationRow>(view, all_allocations, stop, add);
+    const auto add_years = [&](ByteView, const ledger::Lifetime& lifetime) {
+        for (const auto& year : pruned_years(lifetime)) {
+            ++active.counts[year];
+        }
+    };
+    const Bytes all_lifetimes(1, ledger::schema::lifetime.first);
+    scan_until_stopped<ledger::Lifetime>(view, all_lifetimes, stop, add_years);
+    for (const auto& [id, batch] : counts.batches) {
+        if (find_pruned_batch(view, id)) {
+            for (const std::int64_t months : {1, 3}) {
+                const ReportPeriod period{.first = batch.month / months * months, .months = months};
+                active.pruned.insert({{batch.scheme, period}, {"", period}});
+            }
+        }
+    }
     return active;
 }
 

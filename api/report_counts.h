@@ -88,7 +88,11 @@ ReportCounts count_for_report(
 );
 
 // How many accounts have grams from a period, by scheme; "" stands for all schemes. Private.
-using ActiveAccounts = std::map<std::pair<std::string, ReportPeriod>, std::uint64_t>;
+struct ActiveAccounts {
+    std::map<std::pair<std::string, ReportPeriod>, std::uint64_t> counts;
+    // Months and quarters whose counts are incomplete. Lifetime totals keep those of years.
+    std::set<std::pair<std::string, ReportPeriod>> pruned;
+};
 ActiveAccounts count_active_accounts(
     const ledger::View& view, const ReportCounts& counts, const std::stop_token& stop
 );

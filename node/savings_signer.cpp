@@ -1,5 +1,6 @@
 #include "node/savings_signer.h"
 
+#include "ledger/history/horizon.h"
 #include "node/replica/cosigner_set.h"
 
 #include <algorithm>
@@ -18,17 +19,17 @@ constexpr LeafIndex leaves_a_second = 50'000;
 constexpr std::size_t signatures_waiting_max = 64;
 
 // The size of the tree after the last block before `until`. Many blocks can be later, if ledger
-// time is ahead of the clock.
+// time is ahead of the clock. Blocks without a row are behind the history horizon.
 TreeSize size_before(const ledger::View& view, TimeMs until) {
-    TreeSize size = 0;
+    TreeSize size = horizon_of(view).cursor;
     BlockIndex last = 0;  // known to be before it
     BlockIndex later = view.head().block + 1;
     while (last + 1 < later) {
         const BlockIndex middle = last + (later - last) / 2;
         const auto row = view.block(middle);
-        const bool is_before = row && row->time < until;
+        const bool is_before = !row || row->time < until;
         (is_before ? last : later) = middle;
-        size = is_before ? row->size : size;
+        size = is_before && row ? std::max(size, row->size) : size;
     }
     return size;
 }
@@ -54,7 +55,7 @@ void SavingsSigner::work() {
     const TreeSize size = size_before(*view, until);
     const LeafIndex end = std::min(size, read_ + leaves_a_second);
     for (; read_ < end; ++read_) {
-        const auto text = view->leaf_text(read_);
+        const auto text = view->leaf_text(read_);  // pruned leaves change no sum
         if (text && ledger::Savings::may_change(*text)) {
             savings_.add(*ledger::read_leaf(*text));
         }
@@ -71,7 +72,8 @@ void SavingsSigner::work() {
 // The signature is sent in every period, because a node may have missed it.
 void SavingsSigner::sign(const ledger::View& view, TreeSize size) {
     if (draft_.size != size) {
-        const TimeMs time = ledger::read_leaf(*view.leaf_text(size - 1))->time;
+        const auto last = view.leaf_text(size - 1);  // if pruned, it is the horizon's leaf
+        const TimeMs time = last ? ledger::read_leaf(*last)->time : horizon_of(view).time;
         if (agreed_2_ && agreed_2_->size != draft_.size) {
             agreed_2_ = nullptr;
         }

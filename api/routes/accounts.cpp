@@ -246,6 +246,13 @@ Response show_earned(const Request& request, const ledger::View& view) {
     }
     JsonWriter batches;
     batches.open_array();
+    Int128 pruned = 0;
+    for (const ledger::LifetimeTotal& total : lifetime_of(view, account).totals) {
+        pruned += total.grams;
+    }
+    // Months up to this one may lack allocations. A period can end a day after its submission.
+    const Day last_day = horizon_of(view).time / ms_per_day + 2;
+    const std::string through = pruned != 0 ? to_text(civil_from_day(last_day)).substr(0, 7) : "";
     std::map<std::string, Int128> months;
     for (const auto& [id, allocation] : find_allocations(view, account)) {
         const ledger::BatchRow batch = *find_batch(view, id);
@@ -253,8 +260,8 @@ Response show_earned(const Request& request, const ledger::View& view) {
             const auto header = ledger::header_in(*leaf_at(view, batch.leaves.front()));
             const int zone = titles.methodology(batch.methodology).utc_offset_minutes;
             const std::string month = cell_of(*header, batch.credit_class, zone).month;
-            months[month] += allocation.grams;
-            if (from != nullptr && month >= *from) {
+            (month <= through ? pruned : months[month]) += allocation.grams;
+            if (from != nullptr && month >= *from && month > through) {
                 batches.open_object()
                     .member("month", month)
                     .member("leaf_index", batch.leaves.at(1));
@@ -267,6 +274,10 @@ Response show_earned(const Request& request, const ledger::View& view) {
     write_objects(out, "months", months, [&](const auto& each) {
         out.member("month", each.first).amount_member("grams", each.second);
     });
+    if (!through.empty()) {
+        out.name("pruned").open_object().member("through", through);
+        out.amount_member("grams", pruned).close_object();
+    }
     if (from != nullptr) {
         out.name("batches").raw(batches.close_array().take());
     }
@@ -639,6 +650,7 @@ Response list_orders(const Request& request, const ledger::View& view) {
     const auto to = day_parameter(request, "to");
     const LeafIndex first = from ? first_leaf_of_day(view, *from) : 0;
     const LeafIndex end = to ? first_leaf_of_day(view, *to + 1) : view.head().size;
+    page.set_pruned_until(pruned_until(view, request.path_param("account"), first));
     add_orders(page, view, request.path_param("account"), first, std::min(end, page.first(end)));
     return page.reply();
 }

@@ -121,7 +121,7 @@ private:
                 const CommandId& correction = unread_.emplace_back(leaf->effects.batch->id);
                 const auto replaces = find_correction(view_, correction)->replaces;
                 const auto results = find_results(view_, correction).records;
-                for (std::size_t n = 0; n < replaces.size(); ++n) {
+                for (std::size_t n = 0; n < std::min(replaces.size(), results.size()); ++n) {
                     if (results.at(n).later != ledger::StoredResult::Later::excluded) {
                         ends.at(replaces[n]) = std::min(ends.at(replaces[n]), index);
                     }
@@ -141,7 +141,9 @@ private:
     Status add_batch(const CommandId& id, const ledger::BatchRow& batch) {
         const std::vector<LeafIndex> ends = ends_of(batch);
         const auto records = view_.records(batch);
-        if (!records) {  // those of a batch that this leaf leaves alone affect only the rounding
+        const auto results = find_results(view_, id).records;
+        // Those of a batch that this leaf leaves alone affect only the rounding.
+        if (!records || results.empty()) {
             return std::ranges::binary_search(batch.leaves, leaf_)
                        ? refuse(
                              ErrorCode::pruned,
@@ -152,7 +154,6 @@ private:
                        : Status();
         }
         records_read_ += records->size();
-        const auto results = find_results(view_, id).records;
         const int zone = titles_.methodology(batch.methodology).utc_offset_minutes;
         const bool is_new = batch.leaves.at(first_revocation - 1) == leaf_;
         const std::uint32_t offset = id == batch_ ? 0 : ledger::batch_records_max;

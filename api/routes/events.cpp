@@ -10,6 +10,7 @@
 #include "api/routes/handlers.h"
 #include "api/routes/long_poll.h"
 #include "ledger/base/json.h"
+#include "ledger/history/horizon.h"
 #include "ledger/state/execution/parsed_command.h"
 
 #include <algorithm>
@@ -34,6 +35,11 @@ struct FeedRequest {
 constexpr std::size_t events_per_read = 100;
 constexpr int pages_at_once = 4;
 constexpr std::size_t piece_bytes = 128 * 1024;  // a piece may exceed this by one event
+
+// Whether the history horizon has passed events that follow this one.
+bool lacks_events_after(const ledger::View& view, const std::optional<EventId>& after) {
+    return (after ? after->leaf + 1 : 0) < horizon_of(view).cursor;
+}
 
 // Sends events as fast as the reader takes them. Between two pieces it keeps only its position in
 // the log.
@@ -96,6 +102,10 @@ private:
 
     std::string news() {
         const auto view = context_.service.local();
+        if (lacks_events_after(*view, order_.after)) {
+            ended_ = true;  // the reader learns why when it reconnects
+            return {};
+        }
         std::string text;
         std::size_t count = 0;
         bool caught_up = false;
@@ -230,7 +240,7 @@ std::optional<EventId> resume_position(
     const ledger::View& view, const std::optional<EventId>& after, std::uint64_t retained
 ) {
     const TreeSize size = view.head().size;
-    const LeafIndex oldest = size > retained ? size - retained : 0;
+    const LeafIndex oldest = std::max(horizon_of(view).cursor, size - std::min(size, retained));
     if (oldest == 0) {
         return after;
     }

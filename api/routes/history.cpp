@@ -304,6 +304,10 @@ Response list_history(Context& context, const Request& request, const ledger::Vi
         before = std::min(before, HistoryPosition{read_u64(last), read_u32(last.substr(8))});
     }
     const std::string& account = request.path_param("account");
+    const std::string* type = request.parameter("type");
+    if (type == nullptr || *type != "credit.retire") {  // retirements are never pruned
+        page.set_pruned_until(pruned_until(view, account, filter.first));
+    }
     LineSources sources(view, *context.rides, account);
     const auto next = read_lines(
         page,

@@ -9,6 +9,7 @@
 #include "ledger/base/json_fields.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/points/lot.h"
+#include "ledger/history/horizon.h"
 
 #include <algorithm>
 #include <array>
@@ -45,11 +46,10 @@ NoticeCursor place_of(Context& context, const Request& request, const ledger::Vi
     }
     const TreeSize size = view.head().size;
     const std::uint64_t retained = context.settings.event_retention_leaves;
-    if (size > retained && position->leaf < size - retained) {
+    const LeafIndex oldest = std::max(horizon_of(view).cursor, size - std::min(size, retained));
+    if (position->leaf < oldest) {
         throw Refused(refuse(
-            ErrorCode::pruned,
-            "this node has notices from leaf {} on: go on with after=now",
-            size - retained
+            ErrorCode::pruned, "this node has notices from leaf {} on: go on with after=now", oldest
         ));
     }
     return std::move(*position);

@@ -257,10 +257,12 @@ private:
             added += period_.contains(month) ? accounts : 0;
         }
         out_.name("accounts").open_object().member("opened", opened).member("new", added);
-        if (active != nullptr) {
-            const auto found = active->find({scheme_, period_});
+        if (active != nullptr && active->pruned.contains({scheme_, period_})) {
+            out_.member("pruned", true).name("active").null();
+        } else if (active != nullptr) {
+            const auto found = active->counts.find({scheme_, period_});
             const std::uint64_t k = view_.genesis().k_anonymity;
-            out_.member("active", found != active->end() ? found->second / k * k : 0);
+            out_.member("active", found != active->counts.end() ? found->second / k * k : 0);
         } else {
             out_.name("active").null();
         }

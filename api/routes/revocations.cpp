@@ -7,6 +7,7 @@
 #include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/parties/scheme.h"
+#include "ledger/history/horizon.h"
 #include "ledger/log/entry.h"
 
 #include <algorithm>
@@ -106,7 +107,8 @@ GramsAndPoints remainder_of(
     if (batch.leaves.size() <= first_revocation) {
         return {.grams = batch.grams, .points = batch.points};
     }
-    GramsAndPoints left;
+    const auto pruned = find_pruned_batch(view, id).value_or(ledger::PrunedBatch{});
+    GramsAndPoints left{.grams = pruned.grams, .points = pruned.points};
     for (const std::string& text : allocations_of(view, batch)) {
         if (ledger::is_erased(text)) {
             const ledger::GivenToErased given = ledger::given_to_erased(text);

@@ -93,10 +93,10 @@ class Alliance:
     def draw(self, size):
         return self.dice.getrandbits(8 * size).to_bytes(size, "big")
 
-    def sign(self, kind, body, *keys, version=1, until=None):
+    def sign(self, kind, body, *keys, version=1, until=None, command_id=""):
         """(id, DSSE envelope) of a command; `version` is that of its body. It is valid until then, or
         for an hour."""
-        number = self.draw(16)
+        number = bytes.fromhex(command_id) or self.draw(16)
         payload = json.dumps({
             "type": kind, "v": version, "ledger": self.facts["ledger"], "id": number.hex(),
             "not_after": int((until or time.time() + 3_600) * 1000), "salt": self.draw(16).hex(),

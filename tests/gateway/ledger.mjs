@@ -48,6 +48,13 @@ export const ledger = {
     });
   },
 
+  async addTokens() {
+    for (const member of members) {
+      const output = await run(`${programs}/tanjid`, `token add --member ${member} --days 365 --data-dir ledger/metro/data`);
+      fs.writeFileSync(tokenFile(member), output.split('\n').find((line) => /^\S{32,}$/.test(line)), { mode: 0o600 });
+    }
+  },
+
   /** `by` is a member, `all` for every member, or a key file. */
   tanji(line, { by, status = 0 } = {}) {
     const signers = by === 'all' ? members.map(keyFile) : by ? [keyFile(by) ?? by] : [];
@@ -106,10 +113,7 @@ fs.mkdirSync(ledger.eventKeys);
 for (const file of files.filter((each) => /ledger\/event-\d+\.hex$/.test(each))) {
   fs.copyFileSync(file, `${ledger.eventKeys}/${file.split('/').at(-1)}`);
 }
-for (const member of members) {
-  const output = await run(`${programs}/tanjid`, `token add --member ${member} --days 365 --data-dir ledger/metro/data`);
-  fs.writeFileSync(tokenFile(member), output.split('\n').find((line) => /^\S{32,}$/.test(line)), { mode: 0o600 });
-}
+await ledger.addTokens();
 await ledger.tanji('trust add ledger/genesis.json');
 await ledger.apply('scheme.review', { scheme: 'sz-ph', people: 0 }, Object.values(keys));
 for (const words of [

@@ -259,10 +259,8 @@ describe('wallet app', () => {
       assert.equal((await me.app.overview()).verification.state, 'failed');
     }
     const pruned = (pattern) => (url) => pattern.test(url) && { status: 410, code: 'pruned' };
-    for (const pattern of [/earned/, /receipt|result-proof/]) {
-      assert.deepEqual(await verifyWith(pruned(pattern)), { state: 'partial', provenGrams: 0, unproven: 'pruned', reason: null });
-      assert.equal(me.app.last().totalGrams, 560);
-    }
+    assert.deepEqual(await verifyWith(pruned(/receipt|result-proof/)), { state: 'partial', provenGrams: 0, unproven: 'pruned', reason: null });
+    assert.equal(me.app.last().totalGrams, 560);
     assert.equal((await me.app.ride(batch, 0)).proof, null);
     assert.equal((await verifyWith(null)).state, 'verified');
     assert.equal((await verifyWith(pruned(/receipt|history/))).state, 'verified');
@@ -330,5 +328,53 @@ describe('wallet app', () => {
     t.diagnostic(`${JSON.stringify(done)}, ${expired} points expired`);
     assert.ok(expired > 0, 'too few rounds for this seed');
     assert.deepEqual(Object.keys(done).sort(), Object.keys(actions).sort());
+  });
+
+  test('across the history horizon totals and months stay, and an unknown outcome is never signed anew', async () => {
+    const day = 86_400;
+    await city.tanji('scheme publish sz-ph --set correction_days=30', { by: 'all' });
+    await city.tanji('send history.set days=90', { by: 'all' });
+    await city.addTokens();
+    const [me, absent, unseen] = [await citizen(), await citizen(), await citizen()];
+    for (const each of [me, absent]) await earn(each, 12_000);
+    const first = [dayOf(Date.now()).slice(0, 7), 560];
+    await me.app.verify();
+
+    // The ledger executes a sale whose answer is lost. Then two gateways are down for four months.
+    const { code } = await me.app.redeem(await coffeeOf(me));
+    const sell = () => shop.post('/v1/redemptions/confirm', { code }, { idempotencyKey: 'sale-before-the-horizon' });
+    const isCommand = ({ path }) => path.includes('until=certified');
+    shop.node.intercept = async (asked, forward) => forward().then((reply) => (isCommand(asked) ? null : reply));
+    assert.equal((await sell()).body.code, 'outcome_unknown');
+    await Promise.all([shop.stop(), wallet.stop()]);
+    await attest(await submit([unseen.account], 12_000));
+    await city.advance(125 * day);
+    await until(async () => (await unseen.wallet.internal.mine('/earned')).pruned, 'the sweep');
+    await city.reset();
+    for (const days of [0, 31]) {
+      await city.advance(days * day);
+      await shop.runJobs();
+      assert.equal((await sell()).body.code, 'command_too_old');
+    }
+    assert.deepEqual(shop.node.seen.filter(({ method, path }) => method === 'POST' && /commands|redemptions/.test(path)), []);
+
+    await wallet.runJobs();
+    await earn(me, 6000);
+    const shown = async ({ app, gateway }) => {
+      await app.overview();
+      const { totalGrams, undatedGrams, street, verification } = await app.verify();
+      assert.equal((await gateway.me()).lifetime_grams, totalGrams);
+      const months = street.houses.filter(({ grams }) => grams).map(({ month, grams }) => [month, grams]);
+      return [totalGrams, undatedGrams, months, verification.state, verification.unproven];
+    };
+    assert.deepEqual(await shown(me), [840, 0, [first, [dayOf(Date.now()).slice(0, 7), 280]], 'verified', null]);
+    assert.deepEqual(await shown(absent), [560, 0, [first], 'partial', 'pruned']);
+    assert.deepEqual(await shown(unseen), [560, 560, [], 'partial', 'pruned']);
+    const { data, pruned_until } = await me.app.rides();
+    assert.deepEqual([data.map(({ grams }) => grams), pruned_until], [[280], (await city.get('/v1/ledger')).history.time]);
+    assert.deepEqual(await (await citizen()).app.rides(), { data: [], next: null });
+    await unseen.app.erase();
+    await wallet.runJobs();
+    assert.deepEqual(await shown(unseen), [560, 0, [], 'partial', 'erased']);
   });
 });

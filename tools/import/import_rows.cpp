@@ -161,6 +161,12 @@ void ImportRows::read(const RowHandler& handler) {
                     continue;
                 }
                 const auto& imported = std::get<ImportedRecord>(made);
+                // A correction compares the row first, or it would take its record for missing.
+                if (const auto old = reject_behind_horizon(setup_.rules, imported);
+                    old && !setup_.rules.corrects) {
+                    handler.reject(i, *old);
+                    continue;
+                }
                 if (differs_from_earlier(recent, imported.record) && imported.repeated) {
                     source.is_reused = true;
                     source.doubt =
@@ -234,6 +240,25 @@ RejectedRow late_row(const ledger::Methodology& methodology, std::uint64_t line)
         line,
         "period_too_old",
         tr("{} accepts reports within {} days", methodology.ref, methodology.report_within_days)
+    };
+}
+
+std::optional<RejectedRow> reject_behind_horizon(
+    const ImportRules& rules, const ImportedRecord& made
+) {
+    const Day new_year = day_from_civil({.year = made.year + 1, .month = 1, .day = 1});
+    const int zone = rules.methodology->utc_offset_minutes;
+    const bool has_whole_year = rules.methodology->by_interval || made.corrects;
+    const TimeS compared =
+        start_of_day(has_whole_year ? new_year : local_day(made.record.start, zone), zone);
+    if (rules.horizon == 0 || compared > rules.horizon / ms_per_s + 2 * day_s) {
+        return std::nullopt;
+    }
+    return RejectedRow{
+        made.row.line,
+        "period_too_old",
+        tr("the ledger has pruned the history of that time, and can no longer check it for "
+           "duplicates")
     };
 }
 

@@ -87,6 +87,10 @@ bool is_past_deadline(
 );
 // A row of such a batch.
 RejectedRow late_row(const ledger::Methodology& methodology, std::uint64_t line);
+// Rejects a record for which the history horizon would refuse its whole batch.
+std::optional<RejectedRow> reject_behind_horizon(
+    const ImportRules& rules, const ImportedRecord& made
+);
 // The refusal of a file whose rows are all too old, with the code of the ledger.
 CliError all_rows_are_late(const ledger::Methodology& methodology, TimeS newest);
 

@@ -86,6 +86,12 @@ public:
         if (setup_.is_published && !(is_released() && options_.dry_run)) {
             setup_.rules.latest_end = ledger_now_ms() / 1'000;
         }
+        if (setup_.facts && setup_.facts->history_days != 0) {
+            constexpr TimeMs import_ms_max = 3'600'000;
+            const TimeMs due = ledger_now_ms() - setup_.facts->history_days * ms_per_day;
+            setup_.rules.horizon = std::max(setup_.facts->horizon, due + import_ms_max);
+        }
+        setup_.rules.corrects = is_correction();
         rows_.emplace(tool_, options_, setup_);
         choose_programme(tool_, options_, remote_, setup_);
         if (!is_released()) {
@@ -399,6 +405,13 @@ private:
         Progress progress(tool_, "read", "rows", 0);
         std::uint64_t rows = 0;
         std::uint64_t unchanged = 0;
+        const auto reject = [&](std::uint32_t file, const RejectedRow& row) {
+            shown.reject(file, row);
+            rejects.add(options_.files[file], row);
+            if (record_pool_) {
+                count_reject(row);
+            }
+        };
         read_rows({
             .take =
                 [&](const ImportedRecord& read, const SourceRow& source) {
@@ -412,6 +425,11 @@ private:
                                              ? std::optional(earlier_->as_replacement(read))
                                              : std::nullopt;
                     const ImportedRecord& record = changed ? *changed : read;
+                    if (const auto old = reject_behind_horizon(setup_.rules, record);
+                        old && !stays(earlier)) {
+                        reject(record.row.file, *old);
+                        return;
+                    }
                     if (source.is_reused) {
                         ++reused_;
                         warnings_->name_row(
@@ -433,11 +451,7 @@ private:
             .reject =
                 [&](std::uint32_t file, const RejectedRow& row) {
                     progress.at(++rows);
-                    shown.reject(file, row);
-                    rejects.add(options_.files[file], row);
-                    if (record_pool_) {
-                        count_reject(row);
-                    }
+                    reject(file, row);
                 },
         });
         progress.end();

@@ -2031,6 +2031,8 @@ export interface Report {
      * multiple of `k`
      */
     active: Index | null;
+    /** True if `active` is null because allocations of the period are behind the history horizon */
+    pruned?: boolean;
   };
   /** Issued records that still count, by month of activity */
   records: Index;
@@ -4300,6 +4302,11 @@ export interface Earned {
   as_of: AsOf;
   /** Only with `batches_from`, unordered. `leaf_index` is that of the attestation */
   batches?: { month: Month; leaf_index: Index; grams: Amount }[];
+  /**
+   * Once the history horizon has pruned allocations of the account: the sum of all months up to
+   * `through`. `months` and `batches` omit them
+   */
+  pruned?: { through: Month; grams: Amount };
 }
 
 /** Each command with its body and with the `result` of the answer to it. */
@@ -4610,7 +4617,12 @@ export interface Routes {
       cursor?: string;
       consistency?: 'linearizable' | 'local';
     };
-    answer: { data: HistoryLine[]; next: string | null };
+    answer: {
+      data: HistoryLine[];
+      next: string | null;
+      /** Elements up to this time may be missing, because they are behind the history horizon */
+      pruned_until?: Time;
+    };
   };
   'GET /v1/accounts/{account}/orders': {
     path: { account: Account };
@@ -4621,7 +4633,12 @@ export interface Routes {
       cursor?: string;
       consistency?: 'linearizable' | 'local';
     };
-    answer: { data: Order[]; next: string | null };
+    answer: {
+      data: Order[];
+      next: string | null;
+      /** Elements up to this time may be missing, because they are behind the history horizon */
+      pruned_until?: Time;
+    };
   };
   'GET /v1/accounts/{account}/reads': {
     path: { account: Account };

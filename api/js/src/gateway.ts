@@ -62,6 +62,8 @@ export interface Me {
   /** The gateway has not added up this account's months yet. */
   counting: boolean;
   lifetime_grams: number;
+  /** The part of it that the ledger pruned before the gateway learned its months. */
+  undated_grams?: number;
   months: { month: string; grams: number }[];
   ahead_of_percent: number | null;
   groups: { id: string; name: string; kind: string; people: number; grams: number | null; invitation: string }[];

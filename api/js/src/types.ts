@@ -105,6 +105,8 @@ export interface Page<Item> {
   data: Item[];
   /** For the next page. Null on the last one. */
   next: string | null;
+  /** Items up to this time may be missing, because they are behind the history horizon. */
+  pruned_until?: number;
 }
 
 /** What one node answers. */

@@ -1,5 +1,5 @@
 // Finds what somebody may mean by a number, an id, a digest or a name.
-import type { Activity, Block, CommandStatus, Document, Inventory, Leaf, Member, Offer, OwnedKey, ProgrammeView, Voucher } from '../../js/src/contract.js';
+import type { Activity, Block, CommandStatus, Document, Inventory, Leaf, Ledger, Member, Offer, OwnedKey, ProgrammeView, Voucher } from '../../js/src/contract.js';
 import { type Declaration, pathOf, readDeclarations, stateNames } from './declaration/records.js';
 import { entryTitle, titleOfEntry } from './entries.js';
 import { type Page, Refused, askJson } from './node.js';
@@ -70,7 +70,7 @@ async function byId(id: string): Promise<Found[]> {
 
 async function byDigest(digest: string): Promise<Found[]> {
   const found = await inDeclarations({ digest });
-  const { ledger, size } = await askJson<{ ledger: string; size: number }>('v1/ledger');
+  const { ledger, size, history } = await askJson<Ledger>('v1/ledger');
   if (digest === ledger) found.push({ title: say('本账本的编号', 'The id of this ledger'), link: to('leaf', '0') });
   for (const kind of ['methodologies', 'factors']) {
     const { data } = await askJson<Page<Document>>(`v1/${kind}?limit=500`);
@@ -86,7 +86,7 @@ async function byDigest(digest: string): Promise<Found[]> {
   for (const { index, hash, root } of blocks) {
     if (hash === digest || root === digest) found.push({ title: `${say('区块', 'Block')} ${index}`, link: to('blocks', `${index}`) });
   }
-  const from = Math.max(0, size - searchedBack);
+  const from = Math.max(history?.leaf ?? 0, size - searchedBack);
   const { data: leaves } = await askJson<Page<Leaf>>(`v1/leaves?from=${from}&limit=${searchedBack}`);
   for (const { leaf_index: leaf, hash, text } of leaves) {
     if (hash === digest || text.includes(digest)) {
@@ -149,8 +149,8 @@ async function byName(words: string): Promise<Found[]> {
 
 /** Pages print the first 8 digits of an id. */
 async function byBeginning(digits: string): Promise<Found[]> {
-  const { ledger, size } = await askJson<{ ledger: string; size: number }>('v1/ledger');
-  const from = Math.max(0, size - searchedBack);
+  const { ledger, size, history } = await askJson<Ledger>('v1/ledger');
+  const from = Math.max(history?.leaf ?? 0, size - searchedBack);
   const [batches, leaves] = await Promise.all([
     askJson<Page<Activity>>(`v1/activities?limit=${searchedBack}`),
     askJson<Page<Leaf>>(`v1/leaves?from=${from}&limit=${searchedBack}`),

@@ -158,6 +158,27 @@ async function tillAndVoucher(till) {
   await next(till);
 }
 
+/** This ledger has no history horizon, so the answer is a stand-in's. */
+async function tillAndUnknownOutcome(till) {
+  const isRefund = ({ pathname }) => pathname.endsWith('/refund');
+  let posts = 0;
+  await openRefund(till, await sell('cinema', 1));
+  await till.page.route(isRefund, (route) => {
+    posts += 1;
+    return route.fulfill({ status: 410, json: { status: 410, code: 'command_too_old', retryable: false } });
+  });
+  await till.page.click('.refund .key:not(.quiet)');
+  await outcomeAt(till);
+  await till.page.reload();
+  const { text } = await outcomeAt(till);
+  assert.match(text, /结果未知|Outcome unknown/);
+  assert.doesNotMatch(text, /失败|FAIL/);
+  assert.equal(posts, 1);
+  await look(till, 'unknown');
+  await till.page.unroute(isRefund);
+  await next(till);
+}
+
 async function expire(codes) {
   const programme = JSON.parse(readFileSync(new URL('../../../packs/green-points.json', import.meta.url), 'utf8'));
   writeFileSync(`${folder}/points.json`, JSON.stringify({ ...programme, version: 2, refund_grace_days: 0 }));
@@ -176,7 +197,9 @@ async function wallet(browser, options) {
   const window = await openPages(browser, url, options);
   const { page } = window;
   await page.addInitScript(axe);
+  await page.route('**/orders?*', async (route) => route.fulfill({ json: { ...(await (await route.fetch()).json()), pruned_until: Date.now() } }));
   await openWithKey(page, url, holder, 'orders');
+  await page.locator('[data-pruned]').waitFor();
   await page.locator('[data-refunded]', { hasText: /10 had expired|10 积分退款时已过期/ }).first().waitFor();
   assert.match(await page.innerText('[data-voucher=open]'), /all 2|2 份/);
   await page.locator('[data-voucher=used]').first().scrollIntoViewIfNeeded();
@@ -201,6 +224,7 @@ try {
     const till = await openTill(browser, url, keyOf('shop'), { script: axe, keep: true, ...screen });
     await tillAndStock(till);
     await tillAndVoucher(till);
+    await tillAndUnknownOutcome(till);
     tills.push({ till, code: await sell('mug', 1) });
   }
   await sell('cinema', 2, '--voucher');

@@ -7,6 +7,8 @@
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/governance/successor_state.h"
+#include "ledger/history/horizon.h"
+#include "ledger/history/sales_pruning.h"
 #include "ledger/log/sample.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "ledger/verify/audit/replay_leaf.h"
@@ -133,7 +135,7 @@ std::uint64_t Replay::rules_at(LeafIndex index) const {
 }
 
 // Checks that blocks and time never go back, that positions count up from 0 in each block, and that
-// no id occurs twice.
+// no id occurs twice, unless nodes were allowed to prune it in between.
 Status Replay::feed_order(const Leaf& leaf) {
     const bool same_block = leaves_ > 0 && leaf.block == block_;
     if (leaves_ > 0 && leaf.block < block_) {
@@ -151,9 +153,14 @@ Status Replay::feed_order(const Leaf& leaf) {
     if ((leaves_ == 0) != (leaf.type == "ledger.genesis")) {
         return inconsistent("the first leaf, and no other, must be genesis");
     }
-    if (leaf.leaf_class != LeafClass::system && !ids_.emplace(leaf.id, time_ms_max).second) {
+    if (leaf.leaf_class == LeafClass::system) {
+        return {};
+    }
+    const auto [earlier, is_new] = ids_.try_emplace(leaf.id);
+    if (!is_new && !may_be_pruned(earlier->second, leaf.time)) {
         return inconsistent("command {} already has a leaf", leaf.id.hex());
     }
+    earlier->second = is_prunable(leaf.type) ? leaf.time : time_ms_max;
     return {};
 }
 
@@ -202,6 +209,9 @@ Status Replay::feed_effects(const Leaf& leaf) {
     TRY(points_.feed(leaf, governance_.rules()));
     if (decides) {
         TRY(governance_.feed(leaf, leaves_));
+        if (const std::int64_t days = horizon_of(governance_.state()).next_days; days != 0) {
+            history_days_min_ = history_days_min_ == 0 ? days : std::min(history_days_min_, days);
+        }
         if (const auto action = governance_.executed_action(leaf)) {
             return feed_action(leaf, *action);
         }

@@ -17,10 +17,11 @@ namespace tanji::ledger {
 namespace {
 
 // The types of leaves that change members, keys, roles, documents, terms or nodes.
-constexpr std::array<std::string_view, 15> decided_nouns = {
+constexpr std::array<std::string_view, 16> decided_nouns = {
     "draw_key",
     "event_key",
     "factors",
+    "history",
     "key",
     "member",
     "membership",

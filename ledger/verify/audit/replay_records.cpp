@@ -124,7 +124,8 @@ Result<bool> RecordsReplay::feed_submit(
         return false;
     };
     // All batches of a scheme share its caps, and losses are carried over from batch to batch.
-    if ((!methodology.caps.empty() || methodology.net) && unread_schemes_.contains(header.scheme)) {
+    if ((!methodology.caps.empty() || methodology.net) && unread_schemes_.contains(header.scheme) &&
+        !pruned_schemes_.contains(header.scheme)) {
         return skip();
     }
     // It is no longer known what an erased record left of a cap that several people share. The
@@ -327,14 +328,17 @@ Status RecordsReplay::find_closed_accounts(const Leaf& leaf, RecomputedBatch& co
     return {};
 }
 
-// Records that a person had erased have used up a part of its caps. Only the ledger knows how much,
+// Erased or pruned records have used up a part of a person's caps. Only the ledger knows how much,
 // so this takes its word where it says that a cap was reached. That can only lower what the
 // person's other records give. Returns what they give at most, by record.
 Result<std::map<std::uint32_t, Amount>> RecordsReplay::reported_caps(
-    const Leaf& leaf, const RecomputedBatch& computed
+    const Batch& batch, const Leaf& leaf, const RecomputedBatch& computed
 ) {
+    const CountsEffect counts = leaf.effects.counts.value_or(CountsEffect{});
+    const bool follows_pruned =
+        pruned_schemes_.contains(batch.header.scheme) && counts.cut + counts.capped > 0;
     const auto is_unsure = [&](const Record& record) {
-        return !record.is_erased() && erased_people_.contains(record.account);
+        return !record.is_erased() && (follows_pruned || erased_people_.contains(record.account));
     };
     std::map<std::uint32_t, Amount> max;
     if (std::ranges::none_of(computed.records, is_unsure)) {
@@ -357,7 +361,7 @@ Status RecordsReplay::apply_caps(const Batch& batch, const Leaf& leaf, Recompute
     if (methodology.caps.empty()) {
         return {};
     }
-    TRY_ASSIGN(const auto max, reported_caps(leaf, computed));
+    TRY_ASSIGN(const auto max, reported_caps(batch, leaf, computed));
     WindowMap& windows = windows_[batch.header.scheme];
     for (std::uint32_t i = 0; i < computed.records.size(); ++i) {
         StoredResult& result = computed.results[i];

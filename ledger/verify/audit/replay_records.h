@@ -62,6 +62,9 @@ public:
         const BatchHeader& header,
         const Methodology& methodology
     );
+    // Says that batches of this scheme are behind the history horizon. Later ones are recomputed
+    // all the same, with the ledger's word on where a cap was reached.
+    void note_pruned(const std::string& scheme) { pruned_schemes_.insert(scheme); }
     // Takes any other leaf. Only those that change a batch matter. `rules` are those under which it
     // was executed.
     Status feed(const Leaf& leaf, std::uint64_t rules);
@@ -112,7 +115,7 @@ private:
     );
     Status find_closed_accounts(const Leaf& leaf, RecomputedBatch& computed);
     Result<std::map<std::uint32_t, Amount>> reported_caps(
-        const Leaf& leaf, const RecomputedBatch& computed
+        const Batch& batch, const Leaf& leaf, const RecomputedBatch& computed
     );
     Status apply_caps(const Batch& batch, const Leaf& leaf, RecomputedBatch& computed);
     Status compare_results(const Leaf& leaf, const RecomputedBatch& computed);
@@ -159,6 +162,7 @@ private:
     std::set<std::pair<LeafIndex, std::uint64_t>> erased_;  // records: submission and index
     std::set<UserId> erased_people_;
     std::set<std::string, std::less<>> unread_schemes_;
+    std::set<std::string, std::less<>> pruned_schemes_;
     // Methodologies of which a batch was left out and issued.
     std::set<std::string, std::less<>> unknown_losses_;
     std::map<CommandId, FigureCell> cells_;  // of all batches

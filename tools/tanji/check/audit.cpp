@@ -263,6 +263,7 @@ private:
     void take(std::uint64_t n, const Bundle& bundle);
     void check_history();
     void open_debts();
+    void read_horizon();
     CliContext asking_node() const;
 
     TreeSize size() const { return checkpoint_.checkpoint.size; }
@@ -280,6 +281,8 @@ private:
     ledger::NoteVerdict checkpoint_;
     bool doubtful_ = false;  // certified only by a later membership, or not at all
     bool is_pinned_ = false;
+    TimeMs horizon_ = 0;       // as the node states it
+    TimeMs pruned_until_ = 0;  // private data up to this time is not audited
     std::optional<ledger::Replay> replay_;
     std::optional<SavingsAudit> savings_;
     std::optional<DebtsAudit> debts_;
@@ -389,9 +392,10 @@ void Audit::run() {
     read_checkpoint(source);
     history_.gather(tool_, *genesis_, checkpoint_.checkpoint, source);
     replay_.emplace(*genesis_);
+    read_horizon();
     open_debts();
     if (!tool_.token_file.empty()) {
-        records_.emplace(tool_, options_, jobs_);
+        records_.emplace(tool_, options_, jobs_, pruned_until_);
         custody_.emplace(asking_node(), jobs_).find_oldest_block();
     }
     const auto begun = std::chrono::steady_clock::now();
@@ -402,6 +406,12 @@ void Audit::run() {
     check_quorum();
     if (tree_.root() != checkpoint_.checkpoint.root) {
         not_proven("the {} leaves do not have the root of the checkpoint", size());
+    }
+    if (horizon_ != 0 && !replay_->may_be_pruned(horizon_, ledger_now_ms() + ms_per_day)) {
+        not_proven(
+            "the node has pruned its history up to {}, but no decision in this log allows that",
+            local_time_text(horizon_)
+        );
     }
     check_history();
     if (debts_) {
@@ -421,6 +431,7 @@ void Audit::run() {
          .custody = custody_ ? &*custody_ : nullptr,
          .savings = savings_->checked(policies),
          .savings_2 = savings_->checked_2(policies),
+         .pruned_until = pruned_until_,
          .is_pinned = is_pinned_,
          .seconds = took.count(),
          .cpu_seconds = ticks / CLOCKS_PER_SEC}
@@ -437,11 +448,22 @@ CliContext Audit::asking_node() const {
     return asking;
 }
 
+// The horizon advances during the audit, so the day after it is skipped too.
+void Audit::read_horizon() {
+    if (!tool_.token_file.empty() || !options_.debts.empty()) {
+        CliContext asking = asking_node();
+        asking.token_file.clear();
+        Remote remote(asking);
+        horizon_ = fetch_ledger_info(remote).horizon;
+        pruned_until_ = horizon_ != 0 ? horizon_ + ms_per_day : 0;
+    }
+}
+
 void Audit::open_debts() {
     if (options_.debts.empty()) {
         return;
     }
-    debts_.emplace(DebtsAudit::open(asking_node(), options_.debts));
+    debts_.emplace(DebtsAudit::open(asking_node(), options_.debts, pruned_until_));
 }
 
 // Checks that this log is the history that others know, then saves its state for the next audit.

@@ -156,6 +156,9 @@ CustodyAudit::Shown CustodyAudit::ask(Remote& remote, LeafIndex index, const Lea
         std::this_thread::sleep_for(std::chrono::milliseconds(100));
         text = remote.try_text(target);
     }
+    if (!text && text.error().code == "pruned") {
+        return std::nullopt;
+    }
     const auto receipt = ledger::read_receipt(unwrap(std::move(text)));
     if (!receipt) {
         not_proven("{}: no receipt of leaf {}", remote.url(), index);

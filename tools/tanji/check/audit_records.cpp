@@ -86,7 +86,9 @@ Result<std::vector<std::string>> RecordsAudit::Reader::allocations(const Command
     return ready ? *std::exchange(ready, std::nullopt) : NodeBatches::allocations(batch);
 }
 
-RecordsAudit::RecordsAudit(const CliContext& tool, const AuditOptions& options, unsigned jobs)
+RecordsAudit::RecordsAudit(
+    const CliContext& tool, const AuditOptions& options, unsigned jobs, TimeMs pruned_until
+)
     : nodes_([&] {
           std::deque<Reader> nodes;
           for (unsigned i = 0; i < jobs; ++i) {
@@ -94,7 +96,8 @@ RecordsAudit::RecordsAudit(const CliContext& tool, const AuditOptions& options, 
           }
           return nodes;
       }()),
-      replay_(nodes_.front(), sha256(random_bytes(Hash::length))) {}
+      replay_(nodes_.front(), sha256(random_bytes(Hash::length))),
+      pruned_until_(pruned_until) {}
 
 // Asks once for all batches of the same provider and methodology. More does not matter.
 bool RecordsAudit::may_read(const CommandId& id, const ledger::Replay::Batch& batch) {
@@ -112,12 +115,14 @@ std::vector<RecordsAudit::Step> RecordsAudit::steps_of(
     std::vector<Step> steps;
     for (const Leaf& leaf : leaves) {
         Step step{.index = next_++, .leaf = &leaf, .rules = 0, .header = {}};
+        first_kept_ = leaf.time <= pruned_until_ ? next_ : first_kept_;
         if (!leaf.applied || (!leaf.type.starts_with("activity.") && leaf.type != "backlog.book")) {
             continue;
         }
         step.rules = replay.rules_at(step.index);
         if (const auto& batch = leaf.effects.batch) {
-            step.readable = may_read(batch->id, replay.batches().at(batch->id));
+            const ledger::Replay::Batch& known = replay.batches().at(batch->id);
+            step.readable = known.submitted >= first_kept_ && may_read(batch->id, known);
         }
         if (leaf.type == "activity.submit") {
             step.header = *ledger::header_in(leaf);
@@ -152,6 +157,9 @@ void RecordsAudit::take_step(const Step& step, Read read) {
             failed_at(step.index, step.leaf->type, step.leaf->id, fed.error());
         }
         return;
+    }
+    if (step.index < first_kept_) {
+        replay_.note_pruned(step.header->scheme);
     }
     // Members read a batch only until its corrections end (docs/api.md, "Tasks").
     const bool has_ended =

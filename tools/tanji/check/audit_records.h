@@ -76,8 +76,11 @@ private:
 
 class RecordsAudit {
 public:
-    // Reads from the audited node, or from `--node` if a saved copy is audited.
-    RecordsAudit(const CliContext& tool, const AuditOptions& options, unsigned jobs);
+    // Reads from the audited node, or from `--node` if a saved copy is audited. Skips the batches
+    // up to `pruned_until`.
+    RecordsAudit(
+        const CliContext& tool, const AuditOptions& options, unsigned jobs, TimeMs pruned_until
+    );
 
     // Takes the next leaves of the log. REQUIRES: `replay` has taken them.
     void take(std::span<const ledger::Leaf> leaves, const ledger::Replay& replay);
@@ -127,6 +130,8 @@ private:
     // What the token may read, by scheme, methodology and provider.
     std::map<std::array<std::string, 3>, bool> readable_;
     std::vector<PrunedBatch> pruned_;
+    TimeMs pruned_until_;
+    LeafIndex first_kept_ = 0;  // the first leaf after that time
     LeafIndex next_ = 0;
     std::uint64_t recomputed_ = 0;
     std::uint64_t left_out_ = 0;

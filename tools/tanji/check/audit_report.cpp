@@ -342,6 +342,9 @@ void print_audit(const CliContext& tool, const Audited& audited) {
             out.member("conserved", has_figures(replay) || totals.conserved()).close_object();
         }
         out.close_array();
+        if (audited.pruned_until != 0) {
+            out.member("pruned_until", static_cast<std::uint64_t>(audited.pruned_until));
+        }
         if (audited.debts != nullptr) {
             out.member("debts", audited.debts->debts());
         }
@@ -363,6 +366,13 @@ void print_audit(const CliContext& tool, const Audited& audited) {
     }
     if (audited.savings_2 > 0) {
         tool.tick(true, phrase("audit_savings_by_activity", facts, tool.language));
+    }
+    if (audited.pruned_until != 0) {
+        const Message note =
+            tr("Records, debts and custody up to {} are behind the history horizon, and were not "
+               "audited.",
+               local_time_text(audited.pruned_until));
+        tool.out << "    " << note.in(tool.language) << '\n';
     }
     if (audited.debts != nullptr) {
         print_debts(tool, *audited.debts);

@@ -33,8 +33,9 @@ struct Audited {
     const DebtsAudit* debts = nullptr;      // null unless they were checked
     const RecordsAudit* records = nullptr;  // null unless records were computed again
     const CustodyAudit* custody = nullptr;  // null without a token
-    TreeSize savings = 0;    // so many leaves have the sums that members signed; 0: not known
-    TreeSize savings_2 = 0;  // the same for their version 2
+    TreeSize savings = 0;     // so many leaves have the sums that members signed; 0: not known
+    TreeSize savings_2 = 0;   // the same for their version 2
+    TimeMs pruned_until = 0;  // private data up to this time was not audited
     // false: the ledger's identity comes only from the log itself
     bool is_pinned = true;
     double seconds = 0;

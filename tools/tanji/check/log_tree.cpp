@@ -201,7 +201,18 @@ AuditSource AuditSource::of_folder(const std::filesystem::path& folder) {
 
 std::string AuditSource::get(std::string_view name) {
     if (remote_ != nullptr) {
-        return remote_->get_text(path_ + "/log/" + std::string(name));
+        auto text = remote_->try_text(path_ + "/log/" + std::string(name));
+        if (!text && text.error().code == "pruned") {
+            fail(
+                Exit::not_found,
+                tr("{} is behind the history horizon, and {} has no valid archive file for it: use "
+                   "a node with an archive, or a mirror",
+                   name,
+                   remote_->url()),
+                "pruned"
+            );
+        }
+        return unwrap(std::move(text));
     }
     return read_file(folder_ / name);
 }
@@ -217,7 +228,7 @@ std::string fetch(
     AuditSource& source, const std::string& name, const std::filesystem::path& folder
 ) {
     auto bytes = try_call([&] { return source.get(name); });
-    if (!bytes && bytes.error().exit != Exit::unavailable) {
+    if (!bytes && bytes.error().exit != Exit::unavailable && bytes.error().code != "pruned") {
         fail(Exit::unproven, "{} is missing: {}", name, bytes.error().message);
     }
     if (!bytes) {

@@ -388,8 +388,11 @@ void conclude(const std::vector<Delivered>& delivered) {
     for (const Delivered& each : delivered) {
         if (!each.applied()) {
             const bool malformed = each.code == "command_malformed";
+            const bool may_have_run = each.code == "command_too_old";
             throw CliError{
-                malformed ? Exit::usage : Exit::refused,
+                malformed      ? Exit::usage
+                : may_have_run ? Exit::unavailable
+                               : Exit::refused,
                 each.detail.empty() ? fmt::format("the node replied with status {}", each.status)
                                     : each.detail,
                 each.code,

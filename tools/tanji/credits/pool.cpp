@@ -279,7 +279,7 @@ private:
             } else if (replies[i].code != "command_expired") {  // which is signed anew
                 skip(account, replies[i].code);
             }
-            if (!is_keyless) {
+            if (!is_keyless && replies[i].code != "command_too_old") {  // its outcome is unknown
                 outcomes.push_back(json_object({{"id", id}, {"applied", replies[i].applied()}}));
             }
         }

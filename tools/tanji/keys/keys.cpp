@@ -302,6 +302,14 @@ JsonValue::Array sold_since(
         fail(Exit::refused, "the key that reads has ended");
     }
     const auto owner = remote.get_json("/v1/keys/" + key.hex());
+    // The route refuses a day that is partly pruned in any time zone.
+    if (const TimeMs horizon = fetch_ledger_info(remote).horizon;
+        horizon != 0 && since < horizon + 2 * ms_per_day) {
+        since = horizon + 2 * ms_per_day;
+        tool.log_info(tr(
+            "sales before {} are behind the history horizon, and not shown", local_time_text(since)
+        ));
+    }
     auto sales = remote.get_list(
         fmt::format(
             "/v1/sales?merchant={}&key={}&from={}",

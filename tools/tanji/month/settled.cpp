@@ -222,7 +222,9 @@ void DebtsAudit::Sum::add(std::string_view entry) {
     digest = sha256(digest.view(), entry);
 }
 
-DebtsAudit DebtsAudit::open(const CliContext& tool, const std::string& programme) {
+DebtsAudit DebtsAudit::open(
+    const CliContext& tool, const std::string& programme, TimeMs pruned_until
+) {
     auto reader = AuthorisedReader::open(tool);
     auto found = reader.get("/v1/programmes/" + programme);
     const std::string owner = text_of(found, "owner");
@@ -230,6 +232,7 @@ DebtsAudit DebtsAudit::open(const CliContext& tool, const std::string& programme
         fail(Exit::refused, "only {}, who owns {}, may read all its debts", owner, programme);
     }
     DebtsAudit audit(std::move(reader), programme);
+    audit.pruned_until_ = pruned_until;
     auto months = read_months(audit.reader_, {.month = {}, .programme = programme, .member = {}});
     for (const SettledMonth& month : months) {
         if (!month.closing.empty()) {
@@ -284,10 +287,14 @@ std::vector<std::string> DebtsAudit::debts_of(LeafIndex index) {
 
 void DebtsAudit::take(LeafIndex index, const ledger::Leaf& leaf, ledger::Replay& replay) {
     if (const auto closing = closings_.find(leaf.id.hex()); closing != closings_.end()) {
-        closed_[closing->second] = true;
+        closed_[closing->second] = leaf.time;
     }
     if (!leaf.effects.debts || leaf.effects.points.empty() ||
         leaf.effects.points.front().unit != programme_) {
+        return;
+    }
+    if (leaf.time <= pruned_until_) {
+        replay.skip_debts();
         return;
     }
     auto texts = debts_of(index);
@@ -333,9 +340,13 @@ void DebtsAudit::add(
 void DebtsAudit::compare(TreeSize size) {
     auto months = read_months(reader_, {.month = {}, .programme = programme_, .member = {}});
     for (const SettledMonth& month : months) {
+        const Key key{month.month, month.members[0], month.members[1]};
+        if (closed_.contains(key) && closed_.at(key) <= pruned_until_) {
+            continue;
+        }
         Sum shown;
         read_rows(reader_, month, [&](const SettledRow& row) {
-            if (row.leaf < size) {  // later ones are not in the audited log
+            if (row.time > pruned_until_ && row.leaf < size) {  // others were not audited
                 shown.add(entry_text(
                     row.leaf,
                     row.time,
@@ -346,7 +357,7 @@ void DebtsAudit::compare(TreeSize size) {
                 ));
             }
         });
-        const auto proven = proven_.extract({month.month, month.members[0], month.members[1]});
+        const auto proven = proven_.extract(key);
         if (shown != (proven.empty() ? Sum{} : proven.mapped())) {
             not_proven(
                 "the clearing month {} of {} and {} has other rows than the log",

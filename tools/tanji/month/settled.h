@@ -104,8 +104,10 @@ SettledMonth month_with(AuthorisedReader& reader, const ClearingOptions& options
 class DebtsAudit {
 public:
     // `tool` has the node that shows the debts, and the key of the owner. REQUIRES: the audited log
-    // is not newer than that node.
-    static DebtsAudit open(const CliContext& tool, const std::string& programme);
+    // is not newer than that node. Debts up to `pruned_until` are skipped.
+    static DebtsAudit open(
+        const CliContext& tool, const std::string& programme, TimeMs pruned_until
+    );
 
     // Checks the debts of leaf `index`, which `replay` has taken last.
     void take(LeafIndex index, const ledger::Leaf& leaf, ledger::Replay& replay);
@@ -148,8 +150,9 @@ private:
 
     AuthorisedReader reader_;
     std::string programme_;
+    TimeMs pruned_until_ = 0;
     std::map<std::string, Key> closings_;  // by their ids
-    std::map<Key, bool> closed_;           // those before the last leaf
+    std::map<Key, TimeMs> closed_;         // those before the last leaf, with their time
     std::deque<Shown> shown_;
     std::string list_;  // the first page; a cursor belongs to its filters
     std::string next_;  // cursor of the next page

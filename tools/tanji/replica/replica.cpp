@@ -234,7 +234,8 @@ void ReplicaLoader::run() {
         }
         // A mirror deletes its older partial tiles, so a missing file is transient too.
         const Exit exit = loaded ? Exit::done : loaded.error().exit;
-        if (exit != Exit::unavailable && exit != Exit::not_found) {
+        if ((exit != Exit::unavailable && exit != Exit::not_found) ||
+            loaded.error().code == "pruned") {
             unwrap(loaded);
         }
         const std::string error = loaded ? "" : loaded.error().message;

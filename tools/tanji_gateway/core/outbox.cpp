@@ -429,11 +429,13 @@ Answer Outbox::deliver(const std::string& id) {
         );
         throw unknown_outcome();
     }
+    // An unknown outcome is stored for ever, so that its idempotency key is never signed anew.
+    const TimeS answered = answer->code() == "command_too_old" ? time_s_max : now();
     db.transaction([&] {
         const std::int64_t stored = db.run(
             "UPDATE outbox SET status = $3, answer = $4, due = $5, body = NULL, note = NULL "
             "WHERE id = $1 AND nonce = $2 AND status IS NULL",
-            {id, nonce, answer->status, answer->text, now()}
+            {id, nonce, answer->status, answer->text, answered}
         );
         if (stored == 0) {
             return;

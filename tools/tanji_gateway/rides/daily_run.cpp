@@ -81,8 +81,11 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
                                                                : std::set<std::int64_t>();
     std::vector<SqlValues> conflicts;
     if (number_of(member_of(batch, "counts"), "conflict") > 0) {
-        const JsonValue listed = node.read("/v1/activities/" + id + "/conflicts");
-        for (const JsonValue& each : list_of(listed, "data")) {
+        const Answer listed = node.get("/v1/activities/" + id + "/conflicts");
+        if (!listed.ok() && listed.code() != "pruned") {
+            throw listed.problem();
+        }
+        for (const JsonValue& each : list_of(listed.json, "data")) {
             conflicts.push_back({number_of(member_of(each, "conflict"), "record")});
         }
     }
@@ -459,6 +462,21 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
             restate(std::exchange(rides, {}), "conflict");
         } else if (text_of(tried.json, "reason") == "account_unknown") {
             unlink(records[index].record.account);
+        } else if (tried.code() == "period_too_old") {
+            // The history horizon refuses a batch for its first day.
+            const auto day = [&](const tools::ImportedRecord& each) {
+                return local_day(each.record.start, rules_->methodology.utc_offset_minutes);
+            };
+            const Day first = day(std::ranges::min(records, {}, day));
+            DueRides late;
+            drop([&](std::size_t i) {
+                const bool is_late = day(records[i]) == first;
+                if (is_late) {
+                    late.push_back(rides[i]);
+                }
+                return is_late;
+            });
+            restate(late, "too_late");
         } else if (tried.code() == "record_invalid") {
             alarm_refusal(tried);
             restate({&rides[index], 1}, "wrong");

@@ -49,6 +49,36 @@ void add_grams(Gateway& gateway, const std::string& account, const JsonValue& pa
     }
 }
 
+// Replaces the months with the node's. Of those behind the history horizon it knows only the sum.
+// They stay as far as they fit into it, and the rest gets the month ''.
+void replace_months(Gateway& gateway, const std::string& account, const JsonValue& earned) {
+    Database& db = gateway.db();
+    const JsonValue& pruned = member_of(earned, "pruned");
+    const std::vector<Row> old = db.all(
+        "SELECT month, grams FROM earned WHERE account=$1 AND month<>'' AND month<=$2 ORDER BY "
+        "month",
+        {account, text_of(pruned, "through")}
+    );
+    db.run("DELETE FROM earned WHERE account=$1", {account});
+    std::int64_t left = parse_int<std::int64_t>(text_of(pruned, "grams")).value_or(0);
+    const auto keep = [&](const std::string& month, std::int64_t grams) {
+        if (grams > 0) {
+            db.run(
+                "INSERT INTO earned (account, month, grams) VALUES ($1, $2, $3)",
+                {account, month, grams}
+            );
+            left -= grams;
+        }
+    };
+    for (const Row& row : old) {
+        keep(row.text("month"), std::min(left, row.integer("grams")));
+    }
+    keep("", left);
+    for (const JsonValue& month : list_of(earned, "months")) {
+        add_grams(gateway, account, month);
+    }
+}
+
 // Keeps only the total. Does nothing for an erasure that was carried out.
 void erase_user(Gateway& gateway, const User& user, std::uint64_t asked_ms) {
     const auto changed = gateway.db().run(
@@ -94,7 +124,10 @@ void take_notice(Gateway& gateway, const JsonValue& notice, const std::string& r
     const std::int64_t leaf = parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0);
     const bool awaits_recount = row->is_null("counted_to") || user.account > recounted;
     if (kind == "earned" && !awaits_recount && leaf >= row->integer("counted_to")) {
-        if (flag_of(notice, "recount")) {
+        const bool may_change_undated =
+            text_of(notice, "cause") != "issue" &&
+            db.one("SELECT grams FROM earned WHERE account=$1 AND month=''", {account});
+        if (flag_of(notice, "recount") || may_change_undated) {
             db.run("UPDATE users SET counted_to=NULL, review_at=0 WHERE account=$1", {account});
         } else {
             for (const JsonValue& day : list_of(notice, "days")) {
@@ -184,10 +217,7 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
         hold_notice_cursor(gateway, cursor);
         if (!earned.is_null()) {
             erase_user(gateway, user, number_of(member_of(view, "erasure"), "asked_at"));
-            db.run("DELETE FROM earned WHERE account=$1", {user.account});
-            for (const JsonValue& month : list_of(earned, "months")) {
-                add_grams(gateway, user.account, month);
-            }
+            replace_months(gateway, user.account, earned);
             db.run(
                 "UPDATE users SET counted_to=$2 WHERE account=$1",
                 {user.account, number_of(member_of(earned, "as_of"), "size")}

@@ -155,9 +155,12 @@ Json profile_of(Gateway& gateway, const User& user) {
     const std::string month = running_month();
     std::int64_t total = own.integer("kept_grams");
     std::int64_t this_month = 0;
+    std::int64_t undated = 0;
     std::vector<Json> months;
     for (const Row& row : rows) {
-        if (!row.is_null("month")) {
+        if (!row.is_null("month") && row.text("month").empty()) {
+            undated = row.integer("grams");
+        } else if (!row.is_null("month")) {
             const std::int64_t grams = row.integer("grams");
             months.push_back(json_object({{"month", row.text("month")}, {"grams", grams}}));
             total += grams;
@@ -184,7 +187,8 @@ Json profile_of(Gateway& gateway, const User& user) {
         {"closes_at", own.is_null("closes_at") ? Json(nullptr) : Json(own.integer("closes_at"))},
         {"recovery", own.is_null("recovers_at") ? Json(nullptr) : recovery},
         {"counting", own.is_null("counted_to")},
-        {"lifetime_grams", total},
+        {"lifetime_grams", total + undated},
+        {"undated_grams", undated},
         {"months", months},
         {"ahead_of_percent", rank_of(gateway, month, this_month)},
         {"groups", groups},

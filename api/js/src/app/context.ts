@@ -19,8 +19,9 @@ export interface Stored {
   me?: Me | null;
   months?: Months;
   keptGrams?: number;
-  /** The node no longer tells the months, so they are the gateway's or the last known. */
-  isPruned?: boolean;
+  undatedGrams?: number;
+  /** The node tells only the sum of the months up to this one, so they are the gateway's or the last known. */
+  prunedThrough?: string;
   proven?: ProvenMonths;
   /** Digest of the policy under which `proven` was verified. */
   policy?: string;

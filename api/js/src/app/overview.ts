@@ -58,6 +58,8 @@ export interface Overview {
   totalGrams: number;
   /** The part of the total that the gateway kept after an erasure. It has no house and no proof. */
   keptGrams: number;
+  /** The part behind the history horizon whose months neither phone nor gateway knows. It has no house and no proof. */
+  undatedGrams: number;
   monthGrams: number;
   givableGrams: number;
   /** Largest balance first. */
@@ -79,11 +81,11 @@ const dayBefore = (day: string): string => new Date(Date.parse(day) - 1).toISOSt
 const monthNumber = (date: string): number => Number(date.slice(0, 4)) * 12 + Number(date.slice(5, 7)) - 1;
 
 /** Grams that fill no window carry over to the next month. */
-function streetOf(months: Months, waiting: Waiting[], today: string): Street {
+function streetOf(months: Months, undated: number, waiting: Waiting[], today: string): Street {
   const numbers = [today, ...Object.keys(months), ...waiting.map(({ day }) => day)].map(monthNumber);
-  const total = totalOf(months);
+  const total = undated + totalOf(months);
   const houses: House[] = [];
-  let [issued, expected] = [0, total];
+  let [issued, expected] = [undated, total];
   for (let n = Math.min(...numbers), last = Math.max(...numbers); n <= last; n++) {
     const month = new Date(Date.UTC(Math.floor(n / 12), n % 12)).toISOString().slice(0, 7);
     const grams = months[month] || 0;
@@ -124,18 +126,18 @@ export function overviewCalls(context: Context) {
   let verifying: Promise<unknown> = Promise.resolve();
 
   function overviewOf(home: Home, months = stored().months || {}): Overview {
-    const { keptGrams = 0, me = null } = stored();
+    const { keptGrams = 0, undatedGrams = 0, me = null } = stored();
     const today = context.dayOf(Math.max(home.as_of.time, wallet.now()));
     const waiting = waitingOf(home).sort((a, b) => b.day.localeCompare(a.day));
     const monthGrams = months[today.slice(0, 7)] || 0;
     const rank = (monthGrams && me?.ahead_of_percent) || 0;
     return {
-      ...{ keptGrams, monthGrams, waiting, today, home, me },
-      totalGrams: keptGrams + totalOf(months),
+      ...{ keptGrams, undatedGrams, monthGrams, waiting, today, home, me },
+      totalGrams: keptGrams + undatedGrams + totalOf(months),
       givableGrams: Number(home.grams),
       points: home.points.map(pointsOf).sort((a, b) => b.available - a.available),
       aheadOfPercent: rank >= 50 ? rank : null,
-      street: streetOf(months, waiting, today),
+      street: streetOf(months, undatedGrams, waiting, today),
       waitingGrams: sum(waiting.map(({ grams }) => grams)),
       verification: total.verification(),
     };
@@ -194,10 +196,10 @@ export function overviewCalls(context: Context) {
     /** `wallet.erase`, which also deletes the months and proofs on this phone. */
     async erase(): Promise<number> {
       const deadline = await wallet.erase();
-      await save(({ me = null, months, keptGrams: before = 0 }) => {
-        const keptGrams = me ? before + totalOf(months) : 0;
-        const left = me && { ...me, lifetime_grams: keptGrams, months: [], groups: [], ahead_of_percent: null };
-        return { me: left, keptGrams, months: {}, proven: {}, failure: null, shops: {} };
+      await save(({ me = null, months, keptGrams: before = 0, undatedGrams = 0 }) => {
+        const keptGrams = me ? before + undatedGrams + totalOf(months) : 0;
+        const left = me && { ...me, lifetime_grams: keptGrams, undated_grams: 0, months: [], groups: [], ahead_of_percent: null };
+        return { me: left, keptGrams, undatedGrams: 0, months: {}, proven: {}, failure: null, shops: {} };
       });
       return deadline;
     },

@@ -158,6 +158,7 @@ export function rideCalls(context: Context) {
       const rides: Ride[] = [];
       const seen = new Set<string>();
       let next: string | null = before;
+      let prunedUntil: number | undefined;
       while (next !== null && rides.length < ridesPerPage) {
         const page: Page<HistoryLine> | null = await wallet
           .history({ before: next, limit: linesPerRequest, type: 'activity.attest' })
@@ -171,9 +172,10 @@ export function rideCalls(context: Context) {
         });
         await Promise.all(reads);
         next = page && page.next;
+        prunedUntil = page?.pruned_until;
         if (seen.size >= ridesPerPage) break; // their records may be pruned
       }
-      return { data: byDay(rides), next };
+      return { data: byDay(rides), next, ...(prunedUntil && { pruned_until: prunedUntil }) };
     },
 
     async ride(batch: string, index: number): Promise<RideDetail> {

@@ -1,13 +1,13 @@
 // The lifetime total and its verification. The node lists the attestations that make up each month. For each,
 // the phone verifies once that a certified leaf allocated at least these grams to this account, and counts no
 // leaf twice. No proof shows that the list is complete, or what later corrections took back. That, and the
-// month of a batch, is the node's word.
+// month of a batch, is the node's word. Behind the history horizon, only proofs from before remain.
 import { sleep } from '../client.js';
 import type { Earned } from '../contract.js';
 import type { Me } from '../gateway.js';
 import { sha256Hex } from '../hash.js';
 import { Fault, must } from '../proof/check.js';
-import { type Context, chunksOf, entryOf, nullIf, sum } from './context.js';
+import { type Context, type Stored, chunksOf, entryOf, nullIf, sum } from './context.js';
 
 /** Grams by month. */
 export type Months = { [month: string]: number };
@@ -43,32 +43,49 @@ function monthsOf({ months }: Earned | Me): Months {
   return all;
 }
 
+const keptBy = (me: Me): number => me.lifetime_grams - totalOf(monthsOf(me)) - (me.undated_grams || 0);
+
 export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
   const { mine, read } = wallet.internal;
   const policy = sha256Hex(wallet.internal.policy);
   const proven = (): ProvenMonths => (stored().policy === policy && stored().proven) || {};
 
   function unverifiedMonths(): string[] {
-    const { months = {} } = stored();
-    return Object.keys(months).filter((month) => proven()[month]?.grams !== months[month]).sort();
+    const { months = {}, prunedThrough = '' } = stored();
+    return Object.keys(months).filter((month) => month > prunedThrough && proven()[month]?.grams !== months[month]).sort();
   }
 
   /** Also deletes the proofs of months that were erased. */
-  const saveMonths = (months: Months, keptGrams: number, isPruned = stored().isPruned) =>
+  const saveMonths = (months: Months, rest: Pick<Stored, 'keptGrams' | 'undatedGrams' | 'prunedThrough'>) =>
     save(() => {
       const left: ProvenMonths = {};
       for (const [month, proof] of Object.entries(proven())) if (month in months) left[month] = proof;
-      return { months, keptGrams, isPruned, policy, proven: left };
+      return { ...rest, months, policy, proven: left };
     });
 
-  /** Takes the node's months. The gateway can add to them only after an erasure. Null if they are pruned. */
-  async function readNode(query = ''): Promise<Earned | null> {
-    const earned = await mine<Earned>(`/earned${query}`).catch(nullIf('pruned'));
+  /** The months behind the history horizon: the gateway's or this phone's, if they add up to the node's sum. */
+  function prunedMonths(through: string, grams: number): Months {
+    const { me, months = {}, undatedGrams = 0 } = stored();
+    const matching = (all: Months, undated = 0): Months | null => {
+      const old: Months = {};
+      for (const [month, each] of Object.entries(all)) if (month <= through) old[month] = each;
+      return totalOf(old) + undated === grams ? old : null;
+    };
+    return matching(months) || (me && matching(monthsOf(me), me.undated_grams)) || matching(months, undatedGrams) || {};
+  }
+
+  /** Takes the node's total. The gateway can add to it only after an erasure. */
+  async function readNode(query = ''): Promise<Earned> {
+    const earned = await mine<Earned>(`/earned${query}`);
+    const { through = '', grams = 0 } = { ...earned.pruned };
     const { me } = stored();
-    const months = earned ? monthsOf(earned) : me ? monthsOf(me) : stored().months || {};
+    const old = prunedMonths(through, Number(grams));
+    const months = { ...old, ...monthsOf(earned) };
+    const undatedGrams = Number(grams) - totalOf(old);
     // The gateway may not have seen the newest ride or erasure yet.
-    const kept = me ? me.lifetime_grams - Math.min(totalOf(monthsOf(me)), totalOf(months)) : 0;
-    await saveMonths(months, kept > 0 && (await wallet.erasure()) ? kept : 0, !earned);
+    const kept = me ? Math.max(keptBy(me), me.lifetime_grams - totalOf(months) - undatedGrams) : 0;
+    const keptGrams = kept > 0 && (await wallet.erasure()) ? kept : 0;
+    await saveMonths(months, { keptGrams, undatedGrams, prunedThrough: through });
     return earned;
   }
 
@@ -111,11 +128,12 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
   async function verifyChanges(onProgress: () => void): Promise<boolean> {
     const [from = dayOf(wallet.now()).slice(0, 7)] = unverifiedMonths();
     const earned = await readNode(`?batches_from=${from}`);
-    if (!earned) return true;
     const { batches = [], as_of: { certified_size: size } } = earned;
     if (batches.some(({ leaf_index }) => leaf_index >= size)) return false;
     const leaves = batches.map(({ leaf_index }) => `${leaf_index}`);
-    for (const [month, { issued }] of Object.entries(proven())) if (month < from) leaves.push(...Object.keys(issued));
+    for (const [month, { issued }] of Object.entries(proven())) {
+      if (month < from || month <= (earned.pruned?.through || '')) leaves.push(...Object.keys(issued));
+    }
     must(new Set(leaves).size === leaves.length, 'the total does not match its proofs');
     for (const { month, grams } of earned.months.filter((each) => each.month >= from).reverse()) {
       const own = batches.filter((each) => each.month === month);
@@ -126,10 +144,10 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
   }
 
   return {
-    /** The node's months, or null after an erasure, when only the gateway knows the total. Stores nothing. */
+    /** The node's months, or null if only the gateway knows all: after an erasure or pruning. Stores nothing. */
     async peek(): Promise<Months | null> {
       const [earned, erasure] = await Promise.all([mine<Earned>('/earned'), wallet.erasure()]);
-      return erasure ? null : monthsOf(earned);
+      return erasure || earned.pruned ? null : monthsOf(earned);
     },
 
     /** Takes the gateway's months. The node decides if they differ from the stored ones, which may be newer. */
@@ -137,8 +155,10 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
       if (me) await save(() => ({ me }));
       if (!me || me.counting) return readNode();
       const months = monthsOf(me);
-      const isUnchanged = JSON.stringify(stored().months || months) === JSON.stringify(months);
-      return isUnchanged ? saveMonths(months, me.lifetime_grams - totalOf(months)) : readNode();
+      const isUnchanged =
+        JSON.stringify(stored().months || months) === JSON.stringify(months) &&
+        (stored().undatedGrams || 0) === (me.undated_grams || 0);
+      return isUnchanged ? saveMonths(months, { keptGrams: keptBy(me) }) : readNode();
     },
 
     /** Stores the result. A node that is unreachable or refuses leaves the state as it was. */
@@ -155,13 +175,13 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
     },
 
     verification(): Verification {
-      const { months = {}, keptGrams, isPruned, failure: reason = null } = stored();
+      const { months = {}, keptGrams, undatedGrams, failure: reason = null } = stored();
       const current = Object.entries(proven()).filter(([month, { grams }]) => months[month] === grams);
       const provenGrams = sum(current.map(([, each]) => each.provenGrams));
-      if (reason || (!isPruned && unverifiedMonths().length)) {
+      if (reason || unverifiedMonths().length) {
         return { state: reason ? 'failed' : 'pending', provenGrams, unproven: null, reason };
       }
-      const unproven = keptGrams ? 'erased' : isPruned || provenGrams < totalOf(months) ? 'pruned' : null;
+      const unproven = keptGrams ? 'erased' : undatedGrams || provenGrams < totalOf(months) ? 'pruned' : null;
       return { state: unproven ? 'partial' : 'verified', provenGrams, unproven, reason };
     },
   };

@@ -1,5 +1,5 @@
 // The log: everything that ever happened, the newest first.
-import type { Leaf } from '../../../js/src/contract.js';
+import type { Leaf, Ledger } from '../../../js/src/contract.js';
 import { type Effects, titleOfEntry } from '../entries.js';
 import { askJson } from '../node.js';
 import { Instead } from '../parts/marks.js';
@@ -17,8 +17,8 @@ interface Part {
 }
 
 async function read(wanted: string | null): Promise<Part> {
-  const { size } = await askJson<{ size: number }>('v1/ledger');
-  const from = wanted && /^\d+$/.test(wanted) ? Number(wanted) : Math.max(0, size - shown);
+  const { size, history } = await askJson<Ledger>('v1/ledger');
+  const from = wanted && /^\d+$/.test(wanted) ? Number(wanted) : Math.max(history?.leaf ?? 0, size - shown);
   if (from >= size) return { from: size, size, leaves: [] };
   const { data } = await askJson<{ data: Leaf[] }>(`v1/leaves?from=${from}&limit=${shown}`);
   return { from, size, leaves: data.reverse() };

@@ -50,11 +50,12 @@ interface Newest {
 
 /** The newest ones. The node has no list with those of users, but each is public as an event. */
 async function newest(): Promise<Newest> {
-  const { size } = await askJson<{ size: number }>('v1/ledger');
+  const { size, history } = await askJson<{ size: number; history?: { leaf: number } }>('v1/ledger');
+  const oldest = Math.max(0, (history?.leaf ?? 0) - 1);
   const events: Retired[] = [];
   let from = size;
-  for (let n = 0; n < pagesSearched && from > 0 && events.length < 50; n += 1) {
-    from = Math.max(0, from - leavesOfPage);
+  for (let n = 0; n < pagesSearched && from > oldest && events.length < 50; n += 1) {
+    from = Math.max(oldest, from - leavesOfPage);
     const path = `v1/events?after=${from}.0&types=credit.retire&limit=${leavesOfPage}`;
     const page = await askJson<{ events: Retired[] }>(path);
     const known = new Set(events.map(({ id }) => id));

@@ -119,7 +119,8 @@ function Houses(model: Model): View {
   </div>`;
 }
 
-function activeAccounts({ accounts: { active, opened }, access, k }: Report): [value: string, note: string] {
+function activeAccounts({ accounts: { active, opened, pruned }, access, k }: Report): [value: string, note: string] {
+  if (pruned) return ['—', say('已超出保留期', 'Past the retention period')];
   if (active === null) return ['—', access === 'public' ? say('仅登记机构可见', 'Registrar only') : say('正在统计', 'Being counted')];
   return active ? [`${count(active)}+`, say(`占开户数 ${shareOf(active, opened)}`, `${shareOf(active, opened)} of accounts`)] : [`<${k}`, ''];
 }

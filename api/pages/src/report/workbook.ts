@@ -36,7 +36,7 @@ function summary(model: Model, ledger: string, signers: string): Sheet {
     [say('日均减排（克）', 'Per day (g)'), model.perDay, signed],
     [say('累计开户', 'Accounts'), whole(accounts.opened), log],
     [say('本期新增', 'New accounts'), whole(accounts.new), log],
-    [say('本期活跃', 'Active accounts'), whole(accounts.active), node, restricted(say(`按 ${k} 户向下取整`, `Rounded down to a multiple of ${k}`))],
+    [say('本期活跃', 'Active accounts'), whole(accounts.active), node, restricted(accounts.pruned ? say('已超出保留期', 'Past the retention period') : say(`按 ${k} 户向下取整`, `Rounded down to a multiple of ${k}`))],
     [say('户均减排（克）', 'Per active account (g)'), model.perAccount, node, restricted(say('上限', 'Upper bound'))],
     [say('低碳行为（次）', 'Records'), whole(report.records), log],
     [say('待核证（条）', 'Pending records'), whole(waiting.records), log],

@@ -4,7 +4,7 @@ import { checkName } from '../proof/checks.js';
 import { expiredIn } from '../proof/leaf.js';
 import { useProof } from '../parts/facts.js';
 import { Mark } from '../parts/marks.js';
-import { count, say, titleOf } from '../text.js';
+import { count, say, time as dateTime, titleOf } from '../text.js';
 import { type View, html, useAnswer } from '../view.js';
 import { detailOf } from './client.js';
 import { useLate } from './late.js';
@@ -20,7 +20,8 @@ interface Ticket {
   next: () => void;
 }
 
-export function wordOf({ about: { act } }: Sent, look: Look): string {
+export function wordOf({ about: { act }, answer }: Sent, look: Look): string {
+  if (answer?.problem?.code === 'command_too_old') return say('结果未知', 'CHECK');
   if (look === 'wait') return say('请稍候', 'WAIT');
   if (act === 'refund') return look === 'good' ? say('已退款', 'DONE') : say('退款失败', 'FAIL');
   return look === 'good' ? say('核销成功', 'SOLD') : stopWord();
@@ -42,6 +43,12 @@ function Reason({ sent, till, answer }: { sent: Sent; till: Till | null; answer:
   );
   if (code === 'command_expired') {
     return say('网络超时，本次操作未生效，请重新扫码。', 'The request timed out and had no effect. Scan the code again.');
+  }
+  if (code === 'command_too_old') {
+    return say(
+      `${dateTime(sent.signed)} 的操作已超出账本的保留期，结果未知。请勿重复操作，请核对当月对账单。`,
+      `Outcome unknown: the ledger’s history no longer reaches back to ${dateTime(sent.signed)}. Do not enter this again. Check that month’s statement.`,
+    );
   }
   return bought?.sold_at && till ? soldText(bought, till) : detailOf(problem);
 }

@@ -21,7 +21,7 @@ function verdictOf({ state, provenGrams, unproven, reason }: Overview['verificat
   if (state === 'pending') return say('待本机验真…', 'Not yet checked on this phone…');
   return parts(
     provenGrams > 0 && say(`其中 ${massText(provenGrams)}已验真`, `${massText(provenGrams)} of it checked`),
-    unproven === 'erased' ? say('已删除的记录无法验真', 'Deleted records cannot be checked') : say('较早的记录已归档', 'Older records are archived'),
+    unproven === 'erased' ? say('已删除的记录无法验真', 'Deleted records cannot be checked') : say('较早的记录已超出保留期', 'Older records are past the retention period'),
   );
 }
 

@@ -1,7 +1,7 @@
 // Lists of the kit, which come page by page.
 import type { Page } from '../../../js/src/types.js';
 import { Problems, Waiting } from '../parts/marks.js';
-import { say } from '../text.js';
+import { say, time } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import { told } from './work.js';
 
@@ -12,9 +12,9 @@ const limit = 20;
 async function readPages<T>(read: Read<T>, pages: number): Promise<Page<T>> {
   const all: Page<T> = { data: [], next: '' };
   for (let n = 0; n < pages && all.next !== null; n += 1) {
-    const { data, next } = await read({ before: all.next, limit });
+    const { data, ...rest } = await read({ before: all.next, limit });
     all.data.push(...data);
-    all.next = next;
+    Object.assign(all, rest);
   }
   return all;
 }
@@ -28,15 +28,21 @@ interface Listed<T> {
   empty: string;
 }
 
+const prunedNote = (until: string): View => html`<p class="w-aside" data-pruned>
+  ${say(`${until} 及更早的明细已超出保留期，不再完整显示。累计减排、积分和证书不受影响。`, `Entries up to ${until} are past the retention period, and most are no longer listed. Your total, points and certificates are unaffected.`)}
+</p>`;
+
 /** The newest lines, and a button for older ones. */
 export function Lines<T>({ name, read, version, rows, empty }: Listed<T>): View {
   const [pages, setPages] = useState(1);
   const { value, problem } = useAnswer(name, () => told(readPages(read, pages)), version + pages);
   if (problem) return html`<${Problems} problem=${problem} />`;
   if (!value) return Waiting();
-  if (!value.data.length && !value.next) return html`<p class="w-aside">${empty}</p>`;
+  const end = !value.next && value.pruned_until ? prunedNote(time(value.pruned_until)) : null;
+  if (!value.data.length && !value.next) return end ?? html`<p class="w-aside">${empty}</p>`;
   return html`<div>
     <ul class="w-entries">${rows(value.data, value.next !== null).map((row) => html`<li>${row}</li>`)}</ul>
     ${value.next && html`<button class="quiet" onClick=${() => setPages(pages + 1)}>${say('加载更多', 'Load more')}</button>`}
+    ${end}
   </div>`;
 }

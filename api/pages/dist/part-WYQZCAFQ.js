@@ -1,15 +1,15 @@
-import{a as gt,b as se,c as wt,d as Te}from"./part-REHP2WLY.js";import{$ as Et,B as D,C as T,D as B,E as X,F as H,G as j,H as te,I as A,J as pe,K as Oe,L as Pe,M as fe,N as Rt,O as Ot,P as Pt,Q as Be,R as At,S as ie,T as Fe,U as Z,V as K,W as Lt,X as Ae,Y as jt,Z as Mt,_ as Nt,a as vt,aa as N,ba as It,ca as he,d as be,da as Dt,e as Ce,ea as Wt,f as We,g as kt,ga as oe,h as Ge,ha as He,i as ue,ia as Le,ja as Gt,k as St,l as xt,m as Re,n as Vt,o as ae,p as J,q as Tt,r as I,s as Q,t as ee,u as $e,v as Y,w as ve,x as Ct,y as qe,z as b}from"./part-ZECA33DH.js";import{f as yt,g as bt,l as P,m as R,n as q}from"./part-4QYLIRQW.js";import"./part-2QIFQZ6P.js";import"./part-7SYGCKQX.js";import{Ba as dt,D as V,E as Ie,F as C,H as _,I as nt,M as s,N as w,Nb as ht,O as ne,P as st,U,Ua as mt,Wa as O,Xa as Ve,Ya as me,Za as ut,_a as $t,bb as pt,d as y,db as re,eb as G,fb as L,g as et,h as tt,hc as ye,j as g,kb as De,lb as ft,o as ot,qa as it,sa as xe,t as e,ta as rt,va as at,w as k,wa as lt,x as S,y as Se,za as ct,zc as z}from"./part-RVM2YCZA.js";y();y();y();y();y();function qt(t,o,n,i=0,r=0){let l=gt(o,"raw",{ecc:"low",border:3,textEncoder:it}),a=n/l.length;t.fillStyle="#fff",t.fillRect(i,r,n,n),t.fillStyle="#000",l.forEach((c,d)=>c.forEach((m,$)=>{if(!m)return;let[u,p]=[i+$*a,r+d*a].map(Math.round),f=[i+($+1)*a,r+(d+1)*a].map(Math.round);t.fillRect(u,p,f[0]-u,f[1]-p)}))}var[ce,je,Bt,we,le]=[350,590,20,390,3],[_e,Ao]=["#e8efeb","#a1b1a8"],Lo={far:"#1e2a24",front:"#34463b",lit:"#ffc53d",off:"#1b2620",leaf:"#41574a",white:"#fff",hollow:"#ffc53d",wire:"#7d9185",plot:"#34463b"};function ge(t,o,n,i,r,l=ce-2*Bt){t.font=`${i>15?"bold ":""}${i}px ${getComputedStyle(document.body).fontFamily}`,t.fillStyle=r;let a=[""];for(let c of o.match(/\n|[\u3000-\u9fff][，。」）]*|[^\u3000-\u9fff\s]+ *| +/g)??[])c===`
-`||t.measureText(a.at(-1)+c.trim()).width>l?a.push(c.trimStart()):a[a.length-1]+=c;a.slice(0,2).forEach((c,d)=>t.fillText(c+(d&&a[2]?"…":""),Bt,n+d*i*1.4,l))}function jo(t,o){let n=ce/390;t.save(),t.transform(n,0,0,n,ce-o.width*n,we);for(let[i,r]of o.shapes)t.fillStyle=t.strokeStyle=Lo[i],["hollow","wire","plot"].includes(i)?t.stroke(new Path2D(r)):t.fill(new Path2D(r));t.restore()}function Mo(t){let o=Object.assign(document.createElement("canvas"),{width:ce*le,height:je*le}),n=o.getContext("2d");if(!n)return"";let i=(r,l)=>{n.fillStyle=l,n.fillRect(0,r,ce,je)};return n.scale(le,le),i(0,"#0d1411"),ge(n,N(qe(),Ct()),38,15,_e),ge(n,t.greeting,76,15,Ao),ge(n,t.headline,126,30,_e),n.fill(new Path2D("M305 165a14 14 0 1 0 12 19 12 12 0 0 1-12-19z")),jo(n,t.scene),i(we,"#25332b"),ge(n,t.caption,we+31,15,_e),i(we+74,"#fff"),ge(n,t.invitation,we+118,16,"#13211a",205),ge(n,_(Date.now()),we+166,13,"#53635a"),n.resetTransform(),qt(n,t.address,106*le,(ce-116)*le,(je-116)*le),o.toDataURL()}function Me(t){let o=N(qe(),t.greeting,t.headline,t.caption),{value:n}=O(o,async()=>Mo(t));if(!n)return null;let i=()=>new File([Uint8Array.from(lt(n.split(",")[1]??"")??[])],"tanji.png",{type:"image/png"}),r=()=>z("tanji.png","image/png",i()),l=()=>{let a=[i()];return navigator.canShare({files:a})?navigator.share({files:a}).catch(()=>null):r()};return s`<img class="w-card" data-picture src=${n} alt=${o} width=${ce} height=${je} />
+import{a as gt,b as se,c as wt,d as Te}from"./part-HVVLEQH4.js";import{$ as Et,B as D,C,D as B,E as X,F as _,G as j,H as te,I as A,J as pe,K as Oe,L as Pe,M as fe,N as Rt,O as Ot,P as Pt,Q as Be,R as At,S as ie,T as Fe,U as Z,V as K,W as Lt,X as Ae,Y as jt,Z as Nt,_ as Mt,a as vt,aa as M,ba as It,ca as he,d as be,da as Dt,e as Ce,ea as Wt,f as We,g as kt,ga as oe,h as Ge,ha as _e,i as ue,ia as Le,ja as Gt,k as St,l as xt,m as Re,n as Vt,o as ae,p as J,q as Tt,r as I,s as Q,t as ee,u as $e,v as Y,w as ve,x as Ct,y as qe,z as b}from"./part-TKSWBKDS.js";import{f as yt,g as bt,l as P,m as R,n as q}from"./part-EDBQD4FS.js";import"./part-H4RHQPWR.js";import"./part-XVAUXIBN.js";import{Ba as dt,D as V,E as Ie,F as T,H,I as nt,M as s,N as w,Nb as ht,O as ne,P as st,U,Ua as mt,Wa as O,Xa as Ve,Ya as me,Za as ut,_a as $t,bb as pt,d as y,db as re,eb as G,fb as L,g as et,h as tt,hc as ye,j as g,kb as De,lb as ft,o as ot,qa as it,sa as xe,t as e,ta as rt,va as at,w as k,wa as lt,x as S,y as Se,za as ct,zc as z}from"./part-GTOHDB7O.js";y();y();y();y();y();function qt(t,o,n,i=0,r=0){let l=gt(o,"raw",{ecc:"low",border:3,textEncoder:it}),a=n/l.length;t.fillStyle="#fff",t.fillRect(i,r,n,n),t.fillStyle="#000",l.forEach((c,d)=>c.forEach((m,$)=>{if(!m)return;let[u,p]=[i+$*a,r+d*a].map(Math.round),f=[i+($+1)*a,r+(d+1)*a].map(Math.round);t.fillRect(u,p,f[0]-u,f[1]-p)}))}var[ce,je,Bt,we,le]=[350,590,20,390,3],[He,Ao]=["#e8efeb","#a1b1a8"],Lo={far:"#1e2a24",front:"#34463b",lit:"#ffc53d",off:"#1b2620",leaf:"#41574a",white:"#fff",hollow:"#ffc53d",wire:"#7d9185",plot:"#34463b"};function ge(t,o,n,i,r,l=ce-2*Bt){t.font=`${i>15?"bold ":""}${i}px ${getComputedStyle(document.body).fontFamily}`,t.fillStyle=r;let a=[""];for(let c of o.match(/\n|[\u3000-\u9fff][，。」）]*|[^\u3000-\u9fff\s]+ *| +/g)??[])c===`
+`||t.measureText(a.at(-1)+c.trim()).width>l?a.push(c.trimStart()):a[a.length-1]+=c;a.slice(0,2).forEach((c,d)=>t.fillText(c+(d&&a[2]?"…":""),Bt,n+d*i*1.4,l))}function jo(t,o){let n=ce/390;t.save(),t.transform(n,0,0,n,ce-o.width*n,we);for(let[i,r]of o.shapes)t.fillStyle=t.strokeStyle=Lo[i],["hollow","wire","plot"].includes(i)?t.stroke(new Path2D(r)):t.fill(new Path2D(r));t.restore()}function No(t){let o=Object.assign(document.createElement("canvas"),{width:ce*le,height:je*le}),n=o.getContext("2d");if(!n)return"";let i=(r,l)=>{n.fillStyle=l,n.fillRect(0,r,ce,je)};return n.scale(le,le),i(0,"#0d1411"),ge(n,M(qe(),Ct()),38,15,He),ge(n,t.greeting,76,15,Ao),ge(n,t.headline,126,30,He),n.fill(new Path2D("M305 165a14 14 0 1 0 12 19 12 12 0 0 1-12-19z")),jo(n,t.scene),i(we,"#25332b"),ge(n,t.caption,we+31,15,He),i(we+74,"#fff"),ge(n,t.invitation,we+118,16,"#13211a",205),ge(n,H(Date.now()),we+166,13,"#53635a"),n.resetTransform(),qt(n,t.address,106*le,(ce-116)*le,(je-116)*le),o.toDataURL()}function Ne(t){let o=M(qe(),t.greeting,t.headline,t.caption),{value:n}=O(o,async()=>No(t));if(!n)return null;let i=()=>new File([Uint8Array.from(lt(n.split(",")[1]??"")??[])],"tanji.png",{type:"image/png"}),r=()=>z("tanji.png","image/png",i()),l=()=>{let a=[i()];return navigator.canShare({files:a})?navigator.share({files:a}).catch(()=>null):r()};return s`<img class="w-card" data-picture src=${n} alt=${o} width=${ce} height=${je} />
     <small class="w-center">${e("卡片不含您的行程和账户信息","The card shows neither your trips nor your account")}</small>
     <div class="w-actions">
       <button class="quiet" onClick=${r}>${e("保存图片","Save picture")}</button>
       ${"canShare"in navigator&&s`<button onClick=${l}>${e("分享给朋友","Share")}</button>`}
     </div>`}function Ft({card:t,title:o}){let[n,i]=w(!1);return s`<button class="quiet" onClick=${()=>i(!0)}>${o}</button>
-    ${n&&s`<${D} title=${o} close=${()=>i(!1)}><${Me} ...${t} /><//>`}`}function Ht({overview:{totalGrams:t,street:o}}){let n={greeting:e("我的小街","My street"),headline:e(`累计减排二氧化碳
+    ${n&&s`<${D} title=${o} close=${()=>i(!1)}><${Ne} ...${t} /><//>`}`}function _t({overview:{totalGrams:t,street:o}}){let n={greeting:e("我的小街","My street"),headline:e(`累计减排二氧化碳
 ${V(t)}`,`I have saved
 ${V(t)} of CO₂`),scene:Ot(o.houses),caption:Ae(o.lit)+e("。每扇窗，相当于一盏灯亮一周的排放。",". Each equals a week's emissions of one lamp."),invitation:e(`扫码加入
 一起点亮万家灯火`,`Scan to join in
-and light up the city`),address:U()};return s`<${b} back="" heading=${e("晒晒我的小街","Share my street")}><${Me} ...${n} /><//>`}var Ye=({missingGrams:t,isNeutral:o})=>t?e(`还差 ${V(t)}`,`${V(t)} to go`):o?e("已实现碳中和","Carbon neutral"):e("已全部抵消","Fully offset");function No({app:t,overview:o,refresh:n,cause:i,grams:r,thank:l,close:a}){let{isBusy:c,isPending:d,fault:m,run:$}=R(),u=p=>{let f=q(p),h=f("name");$(async()=>l(await t.give(i,r||Number(f("grams")),{name:h}).finally(n)))};return s`<${D} title=${r?e(`捐出 ${V(r)}`,`Give ${V(r)}`):e("捐出减排量","Give savings")} close=${a}>
+and light up the city`),address:U()};return s`<${b} back="" heading=${e("晒晒我的小街","Share my street")}><${Ne} ...${n} /><//>`}var Ye=({missingGrams:t,isNeutral:o})=>t?e(`还差 ${V(t)}`,`${V(t)} to go`):o?e("已实现碳中和","Carbon neutral"):e("已全部抵消","Fully offset");function Mo({app:t,overview:o,refresh:n,cause:i,grams:r,thank:l,close:a}){let{isBusy:c,isPending:d,fault:m,run:$}=R(),u=p=>{let f=q(p),h=f("name");$(async()=>l(await t.give(i,r||Number(f("grams")),{name:h}).finally(n)))};return s`<${D} title=${r?e(`捐出 ${V(r)}`,`Give ${V(r)}`):e("捐出减排量","Give savings")} close=${a}>
     <small>${e(`用于抵消「${J(i)}」的排放，捐出后不可撤回。`,`It offsets the emissions of ${J(i)} and cannot be taken back.`)}</small>
     <dl class="w-sum">
       ${A(e("可捐减排量","Savings to give"),s`${V(o.givableGrams)}${r>0&&s`<b> − ${V(r)}</b>`}`)}
@@ -39,9 +39,9 @@ and light up the city`),address:U()};return s`<${b} back="" heading=${e("晒晒�
       <small>${e("不花钱，不扣积分，累计减排不变","No money, no points, and your total stays")}</small>
     </div>
   `,u=r?e("您的减排量暂不适用于这个项目","This cause cannot accept your savings"):e("低碳出行攒下减排量，就能来捐","Take a green trip first, and give what it saves");return s`
-    ${i>0&&H(e("我来出一份力","Do my part"),s`<small>${e(`可捐 ${V(r)}`,`${V(r)} to give`)}</small>`)}
+    ${i>0&&_(e("我来出一份力","Do my part"),s`<small>${e(`可捐 ${V(r)}`,`${V(r)} to give`)}</small>`)}
     ${i>0&&(n?$:s`<p class="w-aside">${u}</p>`)}
-    ${c!==null&&s`<${No} ...${t} grams=${c} close=${()=>d(null)} />`}
+    ${c!==null&&s`<${Mo} ...${t} grams=${c} close=${()=>d(null)} />`}
   `}function Io({gift:{cause:t,grams:o,window:n,name:i,isPending:r,certificates:l}}){let a={greeting:e("谢谢您","Thank you")+(i&&e("，",", ")+i),headline:o>=t.windowGrams?e(`第 ${n} 扇窗，
 是您点亮的`,`You lit
 window ${n}`):e(`这里的灯光，
@@ -50,7 +50,7 @@ light a window`),scene:Be(t,n),caption:e(`捐出 ${V(o)}减排量，助力「${J
 扫码查看进度`,`
 Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back="" heading=${e("捐赠成功","Thank you")}>
     ${r&&s`<p class="w-aside">${e("其余部分正在提交，请勿重复捐赠","The rest is still being sent: do not give it again")}</p>`}
-    <${Me} ...${a} />
+    <${Ne} ...${a} />
     <p class="w-links">
       ${l.map(({retirement:c,verdict:d})=>d.ok?s`<a href=${g("certificate",c)}>${e("查看证书","Open the certificate")}</a>`:he(d.checks.find(({ok:m})=>!m)?.why))}
     </p>
@@ -62,12 +62,12 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
     </p>
     <${At} scene=${Be(t)} road=${8} title=${e(`${t.windows} 扇窗，已点亮 ${t.lit} 扇`,`${t.lit} of ${t.windows} windows are lit`)} />
     <p class="w-hint">${e(`每 ${n}点亮一扇`,`${n} lights a window`)}${t.missingGrams>0&&e("，下一扇等您来",". The next is yours")}</p>
-  `}function _t(t){let{app:o,overview:n,version:i,rest:[r]}=t,l=O(`causes ${n.givableGrams}`,()=>P(o.causes()),i),a=me("causes",l.value),[c,d]=w(null),m=st(void 0);if(m.current??=a?.[0]?.id,c)return s`<${Io} gift=${c} />`;let $=a?.find(({id:h})=>h===(r||m.current)),u=s`
-    ${a?.map(h=>h!==$&&s`<${T} lead=${B("heart")} href=${g("wallet","give",h.id)} title=${J(h)} detail=${Ye(h)} />`)}
-    <${T} lead=${B("list")} href=${g("wallet","offset")} title=${e("抵消排放，领取证书","Offset my own emissions")} />
+  `}function Ht(t){let{app:o,overview:n,version:i,rest:[r]}=t,l=O(`causes ${n.givableGrams}`,()=>P(o.causes()),i),a=me("causes",l.value),[c,d]=w(null),m=st(void 0);if(m.current??=a?.[0]?.id,c)return s`<${Io} gift=${c} />`;let $=a?.find(({id:h})=>h===(r||m.current)),u=s`
+    ${a?.map(h=>h!==$&&s`<${C} lead=${B("heart")} href=${g("wallet","give",h.id)} title=${J(h)} detail=${Ye(h)} />`)}
+    <${C} lead=${B("list")} href=${g("wallet","offset")} title=${e("抵消排放，领取证书","Offset my own emissions")} />
   `,p=e("公益","Give");if(!$){let h=r?e("这个项目不存在，或已停止接受捐赠","This cause does not exist or has closed"):e("暂无正在募集的项目","No cause is collecting at the moment");return s`<${b} heading=${p}>${a?s`<p class="w-aside">${h}</p>`:G(l)??L()}${u}<//>`}let f=V($.coveredGrams);return s`<${b} title=${p} sky=${s`<${Do} ...${$} />`}>
     <div class="w-progress">
-      ${H(Ye($),s`<small>${e(`已抵消 ${f}`,`${f} offset`)}</small>`)}${Pe($.coveredGrams,$.emittedGrams)}
+      ${_(Ye($),s`<small>${e(`已抵消 ${f}`,`${f} offset`)}</small>`)}${Pe($.coveredGrams,$.emittedGrams)}
       ${X($.verifier?e("排放清单 · 已经第三方核查","Its inventory · verified"):e("排放清单 · 自行申报","Its inventory · self-declared"),g("inventory",$.id))}
     </div>
     <${Eo} ...${t} cause=${$} thank=${d} />
@@ -84,10 +84,10 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
   </select></label>
 `;function Yt({gateway:t,overview:{me:o},query:n,refresh:i}){let{isBusy:r,fault:l,run:a}=R(),[c,d]=w(null),m=n.get("invitation"),$=(f,h)=>a(async()=>{await t?.me(f),h?.reset(),d(null),Y("groups"),i()}),u=f=>{let h=q(f),x=m?{join_group:m}:{new_group:{name:h("name"),kind:h("kind")}};$({...x,share_grams:h("share")!==""},f.currentTarget)},p=m?e("接受邀请，加入小组","Accept the invitation"):e("创建小组","Create a group");return s`<${b} back="me" heading=${e("我的小组","Groups")}>
     <p class="soft">${e("和家人、同学、同事一起减排。本月合计每晚更新。","Save together with family, classmates or colleagues. This month's sums update nightly.")}</p>
-    ${o?.groups.map(f=>s`<${T} data-group lead=${B("home")} onClick=${()=>d(f)} title=${f.name}
+    ${o?.groups.map(f=>s`<${C} data-group lead=${B("home")} onClick=${()=>d(f)} title=${f.name}
       detail=${e(`${S(f.people)} 人`,`${S(f.people)} ${f.people===1?"person":"people"}`)}
       end=${f.grams===null?s`<small>${e("暂无合计","No sum yet")}</small>`:s`<b>${V(f.grams)}</b>`} />`)}
-    ${H(p)}
+    ${_(p)}
     <form class="fields" onSubmit=${u}>
       ${!m&&s`<${Go} />`}
       <label class="check"><input type="checkbox" name="share" required />${e("我同意计入小组合计，组员可能由此推算出我的减排量","Add my savings to the sum. Members may infer them from it")}</label>
@@ -97,17 +97,20 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
       <${Wo} ...${c} />${l}
       <div class="w-actions"><button class="w-danger" disabled=${r} onClick=${()=>$({leave_group:c.id})}>${e("退出小组","Leave the group")}</button></div>
     <//>`}
-  <//>`}y();y();var qo=20;async function Bo(t,o){let n={data:[],next:""};for(let i=0;i<o&&n.next!==null;i+=1){let{data:r,next:l}=await t({before:n.next,limit:qo});n.data.push(...r),n.next=l}return n}function de({name:t,read:o,version:n,rows:i,empty:r}){let[l,a]=w(1),{value:c,problem:d}=O(t,()=>P(Bo(o,l)),n+l);return d?s`<${re} problem=${d} />`:c?!c.data.length&&!c.next?s`<p class="w-aside">${r}</p>`:s`<div>
-    <ul class="w-entries">${i(c.data,c.next!==null).map(m=>s`<li>${m}</li>`)}</ul>
+  <//>`}y();y();var qo=20;async function Bo(t,o){let n={data:[],next:""};for(let i=0;i<o&&n.next!==null;i+=1){let{data:r,...l}=await t({before:n.next,limit:qo});n.data.push(...r),Object.assign(n,l)}return n}var Fo=t=>s`<p class="w-aside" data-pruned>
+  ${e(`${t} 及更早的明细已超出保留期，不再完整显示。累计减排、积分和证书不受影响。`,`Entries up to ${t} are past the retention period, and most are no longer listed. Your total, points and certificates are unaffected.`)}
+</p>`;function de({name:t,read:o,version:n,rows:i,empty:r}){let[l,a]=w(1),{value:c,problem:d}=O(t,()=>P(Bo(o,l)),n+l);if(d)return s`<${re} problem=${d} />`;if(!c)return L();let m=!c.next&&c.pruned_until?Fo(T(c.pruned_until)):null;return!c.data.length&&!c.next?m??s`<p class="w-aside">${r}</p>`:s`<div>
+    <ul class="w-entries">${i(c.data,c.next!==null).map($=>s`<li>${$}</li>`)}</ul>
     ${c.next&&s`<button class="quiet" onClick=${()=>a(l+1)}>${e("加载更多","Load more")}</button>`}
-  </div>`:L()}y();var Kt=t=>ot(t).slice(11,16);function Ut({status:t,grams:o}){return{counted:o<0?e("高于基准，抵减同期减排量","Above the baseline"):"",cut:e("超出上限，部分计入","Partly counted: limit reached"),capped:e("已达上限，未计入","Not counted: limit reached"),zero:e("未产生减排","No saving"),ineligible:e("不符合计入条件","Not eligible"),conflict:e("重复报送，未计入","Not counted: reported twice"),excluded:e("核证未通过","Excluded by the verifier"),revoked:e("已撤销","Revoked"),replaced:e("已更正","Replaced by a correction")}[t]}function zt(t){let{app:o,overview:n,version:i}=t,r=a=>s`<${T} data-trip=${a.mode} lead=${B($e(a.title))} href=${g("wallet","ride",a.batch,`${a.index}`)}
+    ${m}
+  </div>`}y();var Kt=t=>ot(t).slice(11,16);function Ut({status:t,grams:o}){return{counted:o<0?e("高于基准，抵减同期减排量","Above the baseline"):"",cut:e("超出上限，部分计入","Partly counted: limit reached"),capped:e("已达上限，未计入","Not counted: limit reached"),zero:e("未产生减排","No saving"),ineligible:e("不符合计入条件","Not eligible"),conflict:e("重复报送，未计入","Not counted: reported twice"),excluded:e("核证未通过","Excluded by the verifier"),revoked:e("已撤销","Revoked"),replaced:e("已更正","Replaced by a correction")}[t]}function zt(t){let{app:o,overview:n,version:i}=t,r=a=>s`<${C} data-trip=${a.mode} lead=${B($e(a.title))} href=${g("wallet","ride",a.batch,`${a.index}`)}
     title="${Fe(a)} ${a.metres===null?"":`${Se(Math.round(a.metres/100),1,1)} ${e("公里","km")}`}"
-    detail=${N(Kt(a.start),Ut(a))} end=${s`<b>${Lt(a.grams)}</b>`} />`,l=({day:a,grams:c,rides:d})=>s`<div>
-    ${H(a===n.today?e("今天","Today"):ie(a),s`<small>${e(`已核证 ${K(c)}`,`${K(c)} verified`)}</small>`)}
+    detail=${M(Kt(a.start),Ut(a))} end=${s`<b>${Lt(a.grams)}</b>`} />`,l=({day:a,grams:c,rides:d})=>s`<div>
+    ${_(a===n.today?e("今天","Today"):ie(a),s`<small>${e(`已核证 ${K(c)}`,`${K(c)} verified`)}</small>`)}
     ${d.map(r)}
   </div>`;return s`<${Dt} ...${t} />
-    <${de} name="wallet rides" read=${o.rides} version=${i} rows=${a=>vt([],a).map(l)} empty=${e("暂无已核证的行程","No verified trips yet")} />`}function Fo({arithmetic:t,explanation:o,methodology:n}){let i=(l,a,c)=>s`<span><b>${l.toLocaleString("en",{maximumFractionDigits:a})}</b><small>${c}</small></span>`,r=(l,a)=>A(l,`${Se(a,6,1)} ${e("克","g")}`);return s`
-    ${H(e("怎么算的","How it is worked out"),X(e("方法学来源","Source"),g("methodologies",n)))}
+    <${de} name="wallet rides" read=${o.rides} version=${i} rows=${a=>vt([],a).map(l)} empty=${e("暂无已核证的行程","No verified trips yet")} />`}function _o({arithmetic:t,explanation:o,methodology:n}){let i=(l,a,c)=>s`<span><b>${l.toLocaleString("en",{maximumFractionDigits:a})}</b><small>${c}</small></span>`,r=(l,a)=>A(l,`${Se(a,6,1)} ${e("克","g")}`);return s`
+    ${_(e("怎么算的","How it is worked out"),X(e("方法学来源","Source"),g("methodologies",n)))}
     ${t?s`<p class="w-times">${i(t.km,3,e("公里","km"))}×${i(t.gramsPerKm,3,e("克/公里","g/km"))}=${i(t.grams,1,e("克","g"))}</p>`:o&&s`<dl class="w-sum">
           ${r(e("基准排放","Baseline emissions"),o.baseline)}${r(e("实际排放","Actual emissions"),o.project)}
           ${o.leakage!=="0"&&r(e("泄漏排放","Leakage"),o.leakage)}
@@ -115,19 +118,19 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
           ${r(e("减排量","Saving"),o.micrograms)}
         </dl>`}
   `}var Ho=({rides:t,grams:o,points:n,givableGrams:i,bufferGrams:r,bufferPercent:l})=>s`
-  ${H(e("怎么到账的","How it was credited"))}
+  ${_(e("怎么到账的","How it was credited"))}
   ${t>1&&s`<small>${e(`同批 ${t} 条记录一起结算，取整后共 ${K(o)}`,`Your ${t} records in this batch are settled together: ${K(o)}`)}</small>`}
   <div class="w-ruled" data-settlement>
-    <${T} title=${e("累计减排","Saved so far")} end=${s`<b>+${K(o)}</b>`} />
-    <${T} title=${e("积分","Points")} end=${s`<b>+${S(n)}</b>`} />
-    <${T} title=${e("可捐减排量","Savings to give")} end=${s`<b>+${K(i)}</b>`}
+    <${C} title=${e("累计减排","Saved so far")} end=${s`<b>+${K(o)}</b>`} />
+    <${C} title=${e("积分","Points")} end=${s`<b>+${S(n)}</b>`} />
+    <${C} title=${e("可捐减排量","Savings to give")} end=${s`<b>+${K(i)}</b>`}
       detail=${r>0&&e(`已留出 ${l}% 缓冲储备：${K(r)}`,`After a ${l}% buffer of ${K(r)}`)} />
   </div>
   ${r>0&&te(e(`为什么留 ${l}%？`,`Why keep ${l}%?`),e("万一有记录出错、减排量又已捐出，就用大家留下的这一点补上。缓冲储备不退还，也不影响您的积分和累计减排。","If a record turns out wrong after its grams were given away, this shared buffer covers it. It is not paid back, and it lowers neither your points nor your total."))}
-`;function _o({ride:t,proof:o,close:n}){let[i,r,l]=[K(t.grams),k(t.providerName),k(t.verifierName)],a=mt(o.verdict.cosigners??[]).length,c={sample:e("抽样核查","a sample was checked"),all:e("逐条核查","all records were checked"),program:e("程序自动核查","checked automatically")};return s`<${D} title=${e(`这 ${i}，有据可查`,`These ${i} can be traced`)} close=${n}>
+`;function Yo({ride:t,proof:o,close:n}){let[i,r,l]=[K(t.grams),k(t.providerName),k(t.verifierName)],a=mt(o.verdict.cosigners??[]).length,c={sample:e("抽样核查","a sample was checked"),all:e("逐条核查","all records were checked"),program:e("程序自动核查","checked automatically")};return s`<${D} title=${e(`这 ${i}，有据可查`,`These ${i} can be traced`)} close=${n}>
     <div class="w-steps">
-      ${j("tick",e(`${r} 报送`,`Sent by ${r}`),N(C(t.submittedAt),e(`同批共 ${S(t.batchRides)} 条`,`in a batch of ${S(t.batchRides)}`)))}
-      ${l&&j("tick",e(`${l} 核证`,`Verified by ${l}`),N(C(t.verifiedAt),t.method&&c[t.method]))}
+      ${j("tick",e(`${r} 报送`,`Sent by ${r}`),M(T(t.submittedAt),e(`同批共 ${S(t.batchRides)} 条`,`in a batch of ${S(t.batchRides)}`)))}
+      ${l&&j("tick",e(`${l} 核证`,`Verified by ${l}`),M(T(t.verifiedAt),t.method&&c[t.method]))}
       ${j("tick",e(`${a} 家单位 签名入账`,`Signed by ${a} ${a===1?"organisation":"organisations"}`),e(`账本第 ${o.verdict.index} 条`,`Ledger entry ${o.verdict.index}`))}
       ${j("tick",e("您的手机 刚刚验真","Checked by your phone just now"),e("签名有效，行程和减排量与账本一致","The signatures are valid and cover this trip and its result"))}
     </div>
@@ -136,20 +139,20 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
       <a class="button quiet" href=${g("batches",t.batch)}>${e("查看这一批","See the batch")}</a>
       <button onClick=${()=>z(`trip-${t.day}-${t.index}.json`,"application/json",o.file)}>${e("保存凭证","Save the proof")}</button>
     </div>
-  <//>`}function Yo({app:t,ride:o}){let{ask:n,asked:i}=oe(),[r,l]=w(!1),a=k(o.providerName),c=e("这不是我的行程","This is not my trip"),d={title:c,text:e(`将通知${a}核实。如确有误，对应的减排量和积分会被扣回。`,`${a} will be asked to check it. If it is wrong, its savings and points are taken back.`),button:e("提交反馈","Report it"),act:()=>P(t.dispute(o)).then(()=>l(!0)).then(()=>"")};return r?s`<small role="status" data-disputed>${e(`已反馈给${a}`,`Reported to ${a}`)}</small>`:s`<button class="plain" data-dispute onClick=${()=>n(d)}>${c}</button>${i}`}function Jt(t){let[o="",n]=t.rest,i=O("ride",()=>P(t.app.ride(o,Number(n)))),[r,l]=w(!1),[a,c]=[i.value,e("行程详情","Trip")];if(!a)return s`<${b} back="history" heading=${c}>${G(i)??L()}<//>`;let{proof:d,settlement:m}=a,$=s`<div class="w-trip">
-    <p>${N(Fe(a),e("本次减排","CO₂ saved"))}<b class="w-figure">${Oe([S(a.grams),e("克","g")])}</b></p>
+  <//>`}function Ko({app:t,ride:o}){let{ask:n,asked:i}=oe(),[r,l]=w(!1),a=k(o.providerName),c=e("这不是我的行程","This is not my trip"),d={title:c,text:e(`将通知${a}核实。如确有误，对应的减排量和积分会被扣回。`,`${a} will be asked to check it. If it is wrong, its savings and points are taken back.`),button:e("提交反馈","Report it"),act:()=>P(t.dispute(o)).then(()=>l(!0)).then(()=>"")};return r?s`<small role="status" data-disputed>${e(`已反馈给${a}`,`Reported to ${a}`)}</small>`:s`<button class="plain" data-dispute onClick=${()=>n(d)}>${c}</button>${i}`}function Jt(t){let[o="",n]=t.rest,i=O("ride",()=>P(t.app.ride(o,Number(n)))),[r,l]=w(!1),[a,c]=[i.value,e("行程详情","Trip")];if(!a)return s`<${b} back="history" heading=${c}>${G(i)??L()}<//>`;let{proof:d,settlement:m}=a,$=s`<div class="w-trip">
+    <p>${M(Fe(a),e("本次减排","CO₂ saved"))}<b class="w-figure">${Oe([S(a.grams),e("克","g")])}</b></p>
     ${Q(ee(a.title))}
-    <small>${N(C(a.start)+(a.metres===null?"":`–${Kt(a.end)}`),ht(a.region),Ut(a))}</small>
+    <small>${M(T(a.start)+(a.metres===null?"":`–${Kt(a.end)}`),ht(a.region),Ut(a))}</small>
   </div>`,u=s`
     ${d?.ok&&s`<button class="quiet" data-proof onClick=${()=>l(!0)}>${fe(e("已验真，查看凭证","Checked: see the proof"))}</button>`}
     ${!d&&s`<small>${e("这条记录未计入或已归档，暂无凭证","No proof: this record does not count, or is archived")}</small>`}
-    ${a.canDispute&&s`<${Yo} ...${t} ride=${a} />`}
+    ${a.canDispute&&s`<${Ko} ...${t} ride=${a} />`}
   `;return s`<${b} back="history" heading=${c} sky=${$} foot=${u}>
     ${d&&!d.ok&&s`<p>${he(d.reason)}</p>`}
-    <${Fo} ...${a} />
+    <${_o} ...${a} />
     ${m&&s`<${Ho} ...${m} />`}
-    ${r&&s`<${_o} ride=${a} proof=${d} close=${()=>l(!1)} />`}
-  <//>`}function Ko(t,o){try{return t.voucher(o)}catch{return e("商户发来的券码不正确","the shop has sent a wrong code")}}function Ke({wallet:t,order:o}){let{isBusy:n,fault:i,run:r}=R(),l=Ko(t,o),{remaining:a,voucher:c}=o;if(c?.used_at){let d=C(c.used_at);return s`<small data-voucher="used">${e("券码","Voucher")} ${l&&s`<code>${l}</code> · `}${e(`已于 ${d} 使用`,`used at ${d}`)}</small>`}if(l){let d=e(`一码含 ${a} 份，须一次用完`,`one code for all ${a}, used at once`);return s`<small data-voucher="open">${e("券码","Voucher")} <code>${l}</code>${a>1&&` · ${d}`}</small>`}return s`<small>
+    ${r&&s`<${Yo} ride=${a} proof=${d} close=${()=>l(!1)} />`}
+  <//>`}function Uo(t,o){try{return t.voucher(o)}catch{return e("商户发来的券码不正确","the shop has sent a wrong code")}}function Ke({wallet:t,order:o}){let{isBusy:n,fault:i,run:r}=R(),l=Uo(t,o),{remaining:a,voucher:c}=o;if(c?.used_at){let d=T(c.used_at);return s`<small data-voucher="used">${e("券码","Voucher")} ${l&&s`<code>${l}</code> · `}${e(`已于 ${d} 使用`,`used at ${d}`)}</small>`}if(l){let d=e(`一码含 ${a} 份，须一次用完`,`one code for all ${a}, used at once`);return s`<small data-voucher="open">${e("券码","Voucher")} <code>${l}</code>${a>1&&` · ${d}`}</small>`}return s`<small>
     <button class="quiet" disabled=${n} onClick=${()=>r(()=>t.askVoucher(o.redemption))}>
       ${e("请商户把券码发到这里","Ask the shop to send the voucher here")}
     </button>
@@ -160,21 +163,21 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
     <a href=${g("wallet","order",r.redemption)}>${k(r.title,r.offer)}${r.quantity>1&&` × ${r.quantity}`}</a>
     <span class="amount">${S(r.points)} ${jt(o,r.programme)}</span>
     <small>
-      <span data-order=${r.state}>${Nt(r)}</span>
-      ${" "}· ${k(r.merchant_name,r.merchant)} · ${C(r.confirmed_at??r.reserved_at)}
+      <span data-order=${r.state}>${Mt(r)}</span>
+      ${" "}· ${k(r.merchant_name,r.merchant)} · ${T(r.confirmed_at??r.reserved_at)}
     </small>
     ${r.refunded!=="0"&&s`<${Ue} wallet=${t} order=${r} />`}
     ${r.voucher&&s`<${Ke} wallet=${t} order=${r} />`}
   `;return s`<${b} back="rewards" heading=${e("我的兑换","My orders")}>
     <${de} name="wallet orders" read=${t.orders} version=${n} rows=${r=>r.map(i)} empty=${e("暂无兑换记录","No orders yet")} />
-  <//>`}function Uo(t,o){let n=new Map;for(let r of t){let l=n.get(r.leaf_index);l?l.push(r):n.set(r.leaf_index,[r])}return[...n.values()].slice(0,o?-1:void 0).filter(r=>r.some(({amount:l})=>l!=="0"))}function zo(t){let o=new Map;for(let n of t)o.set(n.unit,{...n,amount:`${Ie([n.amount,o.get(n.unit)?.amount??0])}`});return[...o.values()].filter(({amount:n})=>n!=="0")}function Jo({inventory:t}){let{value:o}=Ve(`v1/inventories/${t}`);return o?e(`捐给「${J(o)}」`,`Gift to ${J(o)}`):e("公益捐赠","Gift")}function Qo({index:t,otherwise:o}){let{value:n}=O(`leaf ${t}`,()=>De(t)),i=n?.body.inventory??n?.leaf?.public?.inventory;return i?s`<${Jo} inventory=${i} />`:o}function Xo({wallet:t,overview:{home:o},version:n,type:i}){let r=c=>{let{title:d,detail:m,day:$,link:u}=It(c[0],t),p=c[0].source?.retirement;return s`<${T} title=${p?s`<${Qo} index=${c[0].leaf_index} otherwise=${d} />`:d}
-      detail=${pe(m,$||C(c[0].time),u&&s`<a href=${u.to}>${u.words}</a>`)}
-      end=${zo(c).map((f,h)=>s`<${h?"small":"b"}>${Mt(f,o)}<//>`)} />`};return s`<${de} name="wallet history" read=${c=>t.history({...c,type:i})} version=${n} rows=${(c,d)=>Uo(c,d).map(r)} empty=${e("暂无记录","Nothing here yet")} />`}function Xt(t){let[o=""]=t.rest,n=(i,r)=>s`<a href=${g("wallet","history",i)} aria-current=${i===o?"page":null}>${r}</a>`;return s`<${b} back="" heading=${e("明细","Activity")}>
+  <//>`}function zo(t,o){let n=new Map;for(let r of t){let l=n.get(r.leaf_index);l?l.push(r):n.set(r.leaf_index,[r])}return[...n.values()].slice(0,o?-1:void 0).filter(r=>r.some(({amount:l})=>l!=="0"))}function Jo(t){let o=new Map;for(let n of t)o.set(n.unit,{...n,amount:`${Ie([n.amount,o.get(n.unit)?.amount??0])}`});return[...o.values()].filter(({amount:n})=>n!=="0")}function Qo({inventory:t}){let{value:o}=Ve(`v1/inventories/${t}`);return o?e(`捐给「${J(o)}」`,`Gift to ${J(o)}`):e("公益捐赠","Gift")}function Xo({index:t,otherwise:o}){let{value:n}=O(`leaf ${t}`,()=>De(t)),i=n?.body.inventory??n?.leaf?.public?.inventory;return i?s`<${Qo} inventory=${i} />`:o}function Zo({wallet:t,overview:{home:o},version:n,type:i}){let r=c=>{let{title:d,detail:m,day:$,link:u}=It(c[0],t),p=c[0].source?.retirement;return s`<${C} title=${p?s`<${Xo} index=${c[0].leaf_index} otherwise=${d} />`:d}
+      detail=${pe(m,$||T(c[0].time),u&&s`<a href=${u.to}>${u.words}</a>`)}
+      end=${Jo(c).map((f,h)=>s`<${h?"small":"b"}>${Nt(f,o)}<//>`)} />`};return s`<${de} name="wallet history" read=${c=>t.history({...c,type:i})} version=${n} rows=${(c,d)=>zo(c,d).map(r)} empty=${e("暂无记录","Nothing here yet")} />`}function Xt(t){let[o=""]=t.rest,n=(i,r)=>s`<a href=${g("wallet","history",i)} aria-current=${i===o?"page":null}>${r}</a>`;return s`<${b} back="" heading=${e("明细","Activity")}>
     <p class="w-chips">${n("",e("减排","Savings"))}${n("all",e("收支","Transactions"))}${n("gifts",e("捐赠与证书","Gifts"))}</p>
     ${o==="all"&&s`<p class="w-aside">${e("这里的克数是可捐减排量，已扣除缓冲储备。","Grams here are savings to give, net of the buffer.")}</p>`}
-    ${o?s`<${Xo} ...${t} type=${o==="gifts"?"credit.retire":""} />`:s`<${zt} ...${t} />`}
+    ${o?s`<${Zo} ...${t} type=${o==="gifts"?"credit.retire":""} />`:s`<${zt} ...${t} />`}
     ${o==="gifts"&&X(e("抵消排放，领取证书","Offset emissions and get a certificate"),g("wallet","offset"))}
-  <//>`}y();y();var Ne=({gateway:t})=>O("about",async()=>t&&P(t.about()));async function ze({gateway:t},o){if(!t)return;let{url:n,attempt:i}=await t.beginLogin();He("login",JSON.stringify({attempt:i,answers:o})),location.assign(n)}async function Zt({gateway:t,reopen:o},{acceptance:n,claim:i}){We(),await(i?t?.claim(i,n):t?.signUp(n)),Le(o,i?"":"link")}function Je(t){let o=Ne(t),{isBusy:n,fault:i,run:r}=R(),[l,a]=w(!1),[c,d]=w(!1),[m,$]=w(t.isLoggedIn),{gateway:u}=t;if(!u)return s`<${Gt} ...${t} />`;let p=s`<h1>${e("开通碳账户","Open a carbon account")}</h1>`;if(!o.value)return s`<${b} back="">${p}${G(o)??L()}<//>`;let{logins:f,policy:h}=o.value,x=f.includes("oidc");if(!x&&!f.includes("demo"))return s`<${b} back="">${p}<p>${e("请在运营方的小程序或服务网点开通。","Sign up in the operator's mini-program or at its service desk.")}</p><//>`;let v=W=>{let E=q(W),ke={acceptance:{policy:h.digest,over_14:E("age")==="over"},claim:E("claim")};r(async()=>!m&&x?ze(t,ke):(m||await u.login({login:"demo"}),$(!0),Zt(t,ke)))},F=(W,E)=>s`<label class="w-option"><input type="radio" name="age" value=${W} required onChange=${()=>a(W==="under")} />${E}</label>`;return s`<${b} back="">
+  <//>`}y();y();var Me=({gateway:t})=>O("about",async()=>t&&P(t.about()));async function ze({gateway:t},o){if(!t)return;let{url:n,attempt:i}=await t.beginLogin();_e("login",JSON.stringify({attempt:i,answers:o})),location.assign(n)}async function Zt({gateway:t,reopen:o},{acceptance:n,claim:i}){We(),await(i?t?.claim(i,n):t?.signUp(n)),Le(o,i?"":"link")}function Je(t){let o=Me(t),{isBusy:n,fault:i,run:r}=R(),[l,a]=w(!1),[c,d]=w(!1),[m,$]=w(t.isLoggedIn),{gateway:u}=t;if(!u)return s`<${Gt} ...${t} />`;let p=s`<h1>${e("开通碳账户","Open a carbon account")}</h1>`;if(!o.value)return s`<${b} back="">${p}${G(o)??L()}<//>`;let{logins:f,policy:h}=o.value,x=f.includes("oidc");if(!x&&!f.includes("demo"))return s`<${b} back="">${p}<p>${e("请在运营方的小程序或服务网点开通。","Sign up in the operator's mini-program or at its service desk.")}</p><//>`;let v=W=>{let E=q(W),ke={acceptance:{policy:h.digest,over_14:E("age")==="over"},claim:E("claim")};r(async()=>!m&&x?ze(t,ke):(m||await u.login({login:"demo"}),$(!0),Zt(t,ke)))},F=(W,E)=>s`<label class="w-option"><input type="radio" name="age" value=${W} required onChange=${()=>a(W==="under")} />${E}</label>`;return s`<${b} back="">
     ${p}
     <p class="soft">${x?e("验证身份后开通，手机丢了也能找回账户","Your login gets you back in if you lose your phone"):e("演示账户，无需手机号","A demo account needs no phone number")}</p>
     <form class="fields" onSubmit=${v}>
@@ -196,16 +199,16 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
     </form>
     ${te(e("这部手机就是账户的钥匙","This phone becomes the key to your account"),e("密钥保存在此浏览器中，请勿使用公用设备。登录信息不写入账本。","The key stays in this browser, so do not use a shared device. Your login never enters the ledger."))}
     ${c&&s`<${D} title=${e("隐私政策","Privacy policy")} close=${()=>d(!1)}><p class="w-terms">${ae(h.text)}</p><//>`}
-  <//>`}function eo(t){let{value:o}=Ne(t),{fault:n,run:i}=R();return s`<${b} back="">
+  <//>`}function eo(t){let{value:o}=Me(t),{fault:n,run:i}=R();return s`<${b} back="">
     <h1>${e("在这部手机上登录","Sign in on this phone")}</h1>
     <div class="w-roomy">
-      <${T} lead=${B("phone")} href=${g("wallet","join")} title=${e("用已登录的手机授权","With my other phone")} detail=${e("扫码后立即可用","Scan a code; works at once")} />
-      ${o?.logins.includes("oidc")&&s`<${T} lead=${B("me")} data-recover onClick=${()=>i(()=>ze(t))} title=${e("验证身份，找回账户","Recover my account")}
+      <${C} lead=${B("phone")} href=${g("wallet","join")} title=${e("用已登录的手机授权","With my other phone")} detail=${e("扫码后立即可用","Scan a code; works at once")} />
+      ${o?.logins.includes("oidc")&&s`<${C} lead=${B("me")} data-recover onClick=${()=>i(()=>ze(t))} title=${e("验证身份，找回账户","Recover my account")}
         detail=${e("手机丢失或数据被清除时使用，有等待期","If your phone or its data is gone; has a waiting period")} />`}
-      <${T} lead=${B("lock")} href=${g("wallet","key")} title=${e("用密钥文件登录","With a key file")} />
+      <${C} lead=${B("lock")} href=${g("wallet","key")} title=${e("用密钥文件登录","With a key file")} />
     </div>
     ${n}
-  <//>`}var to=t=>et("recovery",JSON.stringify(t??{at:0,disputed:!1}));async function Zo({gateway:t}){for(let o=250;o<=16e3;o*=2){await new Promise(i=>setTimeout(i,o));let n=await t?.me().catch(()=>null);if(n?.recovery!==null)return n?.recovery??null}return null}function oo({reopen:t},o){to(o),Y(),t()}function en(t){let{isBusy:o,fault:n,run:i}=R(),r=l=>{let a=q(l)("lost")!=="";i(async()=>{We(),await t.gateway?.recover({lost:a}),to(null),oo(t,await Zo(t))})};return s`<${b} back="signin">
+  <//>`}var to=t=>et("recovery",JSON.stringify(t??{at:0,disputed:!1}));async function en({gateway:t}){for(let o=250;o<=16e3;o*=2){await new Promise(i=>setTimeout(i,o));let n=await t?.me().catch(()=>null);if(n?.recovery!==null)return n?.recovery??null}return null}function oo({reopen:t},o){to(o),Y(),t()}function tn(t){let{isBusy:o,fault:n,run:i}=R(),r=l=>{let a=q(l)("lost")!=="";i(async()=>{We(),await t.gateway?.recover({lost:a}),to(null),oo(t,await en(t))})};return s`<${b} back="signin">
     <h1>${e("找回您的碳账户","Recover your account")}</h1>
     <p class="soft">${e("您已有账户。等待期结束后，它将转到这部手机，旧手机随即停用。","You already have an account. After a waiting period it moves to this phone, and your old phone stops working.")}</p>
     <form class="fields" onSubmit=${r}>
@@ -213,22 +216,22 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
       <button data-recover-now disabled=${o}>${e("申请找回","Start the recovery")}</button>
       ${n}
     </form>
-  <//>`}function no(t){let{gateway:o,wallet:n,query:i}=t,{isBusy:r,fault:l,run:a}=R(),[c,d]=w(null);async function m(){let{attempt:$,answers:u}=JSON.parse(He("login")||"{}"),[p,f]=[i.get("code"),i.get("state")];if(history.replaceState(null,"",g("wallet","login")),!o||!$||!p||!f)throw new Error(e("登录已取消或已过期，请重试。","The login was cancelled or has expired. Try again."));let{account:h}=await o.login({login:"oidc",code:p,state:f,attempt:$});if(!h)return u?Zt(t,u):d("signup");let x=h===n.account()&&(await o.me()).recovery;return x?oo(t,x):d("recover")}return ne(()=>a(m),[]),c?s`<${c==="signup"?Je:en} ...${t} isLoggedIn />`:s`<${b} back="" heading=${e("登录","Sign in")}>${r&&L()}${l}<//>`}function tn(t){let{fault:o,run:n}=R(),{at:i,disputed:r,wallet:l}=t,a=i*1e3>l.now()?e(`${C(i*1e3)} 起可用`,`Ready on ${C(i*1e3)}`):e("尚未生效，请查询最新进度","Not ready yet: check the status");return s`
+  <//>`}function no(t){let{gateway:o,wallet:n,query:i}=t,{isBusy:r,fault:l,run:a}=R(),[c,d]=w(null);async function m(){let{attempt:$,answers:u}=JSON.parse(_e("login")||"{}"),[p,f]=[i.get("code"),i.get("state")];if(history.replaceState(null,"",g("wallet","login")),!o||!$||!p||!f)throw new Error(e("登录已取消或已过期，请重试。","The login was cancelled or has expired. Try again."));let{account:h}=await o.login({login:"oidc",code:p,state:f,attempt:$});if(!h)return u?Zt(t,u):d("signup");let x=h===n.account()&&(await o.me()).recovery;return x?oo(t,x):d("recover")}return ne(()=>a(m),[]),c?s`<${c==="signup"?Je:tn} ...${t} isLoggedIn />`:s`<${b} back="" heading=${e("登录","Sign in")}>${r&&L()}${l}<//>`}function on(t){let{fault:o,run:n}=R(),{at:i,disputed:r,wallet:l}=t,a=i*1e3>l.now()?e(`${T(i*1e3)} 起可用`,`Ready on ${T(i*1e3)}`):e("尚未生效，请查询最新进度","Not ready yet: check the status");return s`
     <h1 data-recovery>${e("正在找回账户","Your account is being recovered")}</h1>
     ${r?j("stop",e("旧手机提出了异议","Your old phone has objected"),e("请携带身份证明联系运营方","Contact the operator with proof of your identity")):j("clock",a,e("为防止冒领，旧手机会收到提醒，并可提出异议","To prevent theft, your old phone is warned and can object"))}
     ${j("metro",e("出行照常攒积分","Trips still earn points"),e("等待期间，这部手机不能兑换或捐赠","This phone cannot redeem or give until then"))}
     ${j("lock",e("请勿清除浏览器数据","Keep this browser's data"),e("可以关闭页面，到时再来","You can close the page and come back"))}
     <div class="w-actions"><button class="quiet" onClick=${()=>n(()=>ze(t))}>${e("登录查询最新进度","Sign in to check the status")}</button></div>
     ${o}
-  `}var on=9*6e4;function nn({wallet:t,site:o}){let[n,i]=w(0),r=O("join",()=>P(t.join(t.account())),n);return ve(()=>i(n+1),on),s`
+  `}var nn=9*6e4;function sn({wallet:t,site:o}){let[n,i]=w(0),r=O("join",()=>P(t.join(t.account())),n);return ve(()=>i(n+1),nn),s`
     <h1>${e("连接这部手机","Connect this phone")}</h1>
     <p class="soft">${e("请在已登录的手机上打开「我的 → 我的设备 → 添加一部手机」，扫描此码。","On a phone that is signed in, open Me → Devices → Add a phone, and scan this code.")}</p>
     ${r.value?s`<${se} text=${r.value} title=${e("连接码","Pairing code")} />
           <details><summary>${e("没有相机？","No camera?")}</summary><p><code data-join>${r.value}</code></p></details>`:G(r)??L()}
     ${o.isDemo&&te(e("演示重新启动过？","Was the demo restarted?"),e("原账户已不存在，请选择「重新开始」。","Then your account is gone. Choose “Start again”."))}
-  `}function sn(t){let o=tt("recovery"),{ask:n,asked:i}=oe();return ve(()=>t.wallet.home().then(t.refresh,()=>null),o?3e4:2e3),s`<${b} foot=${s`<button class="plain" onClick=${()=>n({title:e("重新开始？","Start again?"),text:e("本机的密钥将被删除，正在进行的找回或连接需要重新申请。","This deletes the key on this phone. A recovery or pairing must then be started again."),button:e("删除密钥","Delete the key"),act:async()=>(ue(),Y(),t.reopen(),"")})}>${e("重新开始","Start again")}</button>`}>
-    <${o?tn:nn} ...${t} ...${o} />${i}
-  <//>`}var Qe=t=>e(`尾号 ${t}`,`Card ending in ${t}`);function rn({gateway:t,refresh:o,terms:n,name:i,close:r}){let{isBusy:l,fault:a,run:c}=R(),d=k(i,n.provider);async function m(){await t?.consent(n),o(),Y()}return s`<${D} title=${e(`授权${d}同步您的行程`,`Let ${d} share your trips`)} close=${r}>
+  `}function rn(t){let o=tt("recovery"),{ask:n,asked:i}=oe();return ve(()=>t.wallet.home().then(t.refresh,()=>null),o?3e4:2e3),s`<${b} foot=${s`<button class="plain" onClick=${()=>n({title:e("重新开始？","Start again?"),text:e("本机的密钥将被删除，正在进行的找回或连接需要重新申请。","This deletes the key on this phone. A recovery or pairing must then be started again."),button:e("删除密钥","Delete the key"),act:async()=>(ue(),Y(),t.reopen(),"")})}>${e("重新开始","Start again")}</button>`}>
+    <${o?on:sn} ...${t} ...${o} />${i}
+  <//>`}var Qe=t=>e(`尾号 ${t}`,`Card ending in ${t}`);function an({gateway:t,refresh:o,terms:n,name:i,close:r}){let{isBusy:l,fault:a,run:c}=R(),d=k(i,n.provider);async function m(){await t?.consent(n),o(),Y()}return s`<${D} title=${e(`授权${d}同步您的行程`,`Let ${d} share your trips`)} close=${r}>
     ${j($e(i),Qe(n.hint),n.first_day?e(`同步 ${ie(n.first_day)}起的行程`,`Trips from ${ie(n.first_day)} on are shared`):e("请确认是您本人的卡，只同步今后的行程","Check that it is yours. Only future trips are shared"))}
     ${j("eye",e("用来核算减排量和积分","Used to work out savings and points"),e("记录由联盟成员保存，对外只公布汇总数","The ledger's members store the records; only totals are public"))}
     ${j("stop",e("随时可在「我的」解绑","Unlink at any time under Me"),e("解绑即停止同步，已有记录可自行删除","Sharing stops at once, and you can delete past records"))}
@@ -238,7 +241,7 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
       <button class="quiet" disabled=${l} onClick=${r}>${e("暂不授权","Not now")}</button>
       <button data-agree disabled=${l} onClick=${()=>c(m)}>${e("同意并绑定","Agree and link")}</button>
     </div>
-  <//>`}function an({take:t}){let[o,n]=w("off"),i=r=>{n("off"),t(new URLSearchParams(r.split("?").at(-1)).get("ticket")??r)};return s`<details>
+  <//>`}function ln({take:t}){let[o,n]=w("off"),i=r=>{n("off"),t(new URLSearchParams(r.split("?").at(-1)).get("ticket")??r)};return s`<details>
     <summary>${e("扫描或输入绑定码","Scan or enter a linking code")}</summary>
     <form class="fields" onSubmit=${r=>i(q(r)("ticket"))}>
       ${o==="on"&&s`<${Te} take=${i} fail=${()=>n("missing")} accepts=${Boolean} />`}
@@ -250,7 +253,7 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
         <button>${e("下一步","Continue")}</button>
       </div>
     </form>
-  </details>`}function so(t){let{gateway:o,site:n,query:i}=t,r=ye(),l=Ne(t),{isBusy:a,fault:c,run:d}=R(),[m,$]=w(),u=async v=>$(await o?.preview(v)),p=i.get("ticket");ne(()=>{p&&(Y("link"),d(()=>u(p)))},[p]);let f=e("去绑定","Link"),h=(v,F)=>s`<${T} lead=${Q(ee(r.get(v)))} end=${F}
+  </details>`}function so(t){let{gateway:o,site:n,query:i}=t,r=ye(),l=Me(t),{isBusy:a,fault:c,run:d}=R(),[m,$]=w(),u=async v=>$(await o?.preview(v)),p=i.get("ticket");ne(()=>{p&&(Y("link"),d(()=>u(p)))},[p]);let f=e("去绑定","Link"),h=(v,F)=>s`<${C} lead=${Q(ee(r.get(v)))} end=${F}
     title=${s`<b>${k(r.get(v),v)}</b>`} detail=${e("授权后自动同步行程","Trips sync automatically")} />`,x=()=>d(async()=>u((await Vt("ticket")).ticket));return s`<${b} back="" foot=${s`<p class="w-links"><a href=${g("wallet")}>${e("先逛逛，稍后再绑","Look around first")}</a></p>`}>
     <small>${fe(e("碳账户已开通","Your carbon account is open"))}</small>
     <h1>${e("绑定一项，开始攒积分","Link a card to start earning")}</h1>
@@ -261,13 +264,13 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
     </div>
     ${G(l)??(o&&!l.value&&L())}${c}
     ${te(e("用的是实体交通卡？","Using a plastic card?"),e("带卡到客服中心，扫码即可绑定。","Take it to a service desk and scan their code."))}
-    ${o&&s`<${an} take=${v=>d(()=>u(v))} />`}
-    ${m&&s`<${rn} ...${t} terms=${m} name=${r.get(m.provider)} close=${()=>$(void 0)} />`}
-  <//>`}function ln({gateway:t,refresh:o,link:n,name:i,close:r}){let{isBusy:l,fault:a,run:c}=R(),d=O(n.id,async()=>t&&P(t.ask(`/links/${n.id}`))),m=d.value?.rides?.last_delivery;async function $(){await t?.unlink(n.id),o(),r()}let u=_(n.since*1e3);return s`<${D} title=${k(i,n.provider)} lead=${B($e(i),!0)} close=${r}
-    detail=${s`<small>${N(Qe(n.hint),e(`${u}起`,`since ${u}`))}</small>`}>
+    ${o&&s`<${ln} take=${v=>d(()=>u(v))} />`}
+    ${m&&s`<${an} ...${t} terms=${m} name=${r.get(m.provider)} close=${()=>$(void 0)} />`}
+  <//>`}function cn({gateway:t,refresh:o,link:n,name:i,close:r}){let{isBusy:l,fault:a,run:c}=R(),d=O(n.id,async()=>t&&P(t.ask(`/links/${n.id}`))),m=d.value?.rides?.last_delivery;async function $(){await t?.unlink(n.id),o(),r()}let u=H(n.since*1e3);return s`<${D} title=${k(i,n.provider)} lead=${B($e(i),!0)} close=${r}
+    detail=${s`<small>${M(Qe(n.hint),e(`${u}起`,`since ${u}`))}</small>`}>
     ${d.value?s`<p class="w-aside w-terms">${ae(d.value.text)}</p>`:G(d)??L()}
     <dl class="w-facts">
-      ${m&&A(e("最近同步","Last sync"),C(m*1e3))}
+      ${m&&A(e("最近同步","Last sync"),T(m*1e3))}
       ${A(e("解绑之后","If you unlink"),e("新行程不再同步，尚未报送的行程将被删除","New trips are not shared, and unsent trips are deleted"),e("已有积分和待核证行程不受影响","Points and trips awaiting verification stay"))}
     </dl>
     ${a}
@@ -275,11 +278,11 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
       <button class="w-danger" data-unlink disabled=${l} onClick=${()=>c($)}>${e("解除绑定","Unlink")}</button>
       <button class="quiet" disabled=${l} onClick=${r}>${e("保持绑定","Keep it")}</button>
     </div>
-  <//>`}function io(t){let o=ye(),[n,i]=w(null),r=t.overview.me?.links??[],l=d=>!r.some(({provider:m,since:$})=>m===d.provider&&$>d.since),a=r.filter(d=>!d.ended||/^(replaced|provider|lost)$/.test(d.reason??"")&&l(d)),c=d=>{let m=d.reason==="replaced"?e("已被其他账户绑定","Now linked to another account"):e("已失效，请重新绑定","Ended: link it again"),$=d.ended?{href:g("wallet","link"),detail:m}:{onClick:()=>i(d),"data-card":d.provider},u=o.get(d.provider);return s`<${T} lead=${I($e(u))} title=${k(u,d.provider)} end=${s`<small>${Qe(d.hint)}</small>`} ...${$} />`};return s`
-    ${H(e("我的绑定","Linked cards"),X(e("添加","Add"),g("wallet","link")))}
+  <//>`}function io(t){let o=ye(),[n,i]=w(null),r=t.overview.me?.links??[],l=d=>!r.some(({provider:m,since:$})=>m===d.provider&&$>d.since),a=r.filter(d=>!d.ended||/^(replaced|provider|lost)$/.test(d.reason??"")&&l(d)),c=d=>{let m=d.reason==="replaced"?e("已被其他账户绑定","Now linked to another account"):e("已失效，请重新绑定","Ended: link it again"),$=d.ended?{href:g("wallet","link"),detail:m}:{onClick:()=>i(d),"data-card":d.provider},u=o.get(d.provider);return s`<${C} lead=${I($e(u))} title=${k(u,d.provider)} end=${s`<small>${Qe(d.hint)}</small>`} ...${$} />`};return s`
+    ${_(e("我的绑定","Linked cards"),X(e("添加","Add"),g("wallet","link")))}
     ${a.length?a.map(c):s`<small>${e("绑定乘车码后，出行就有积分","Link a card to earn points")}</small>`}
-    ${n&&s`<${ln} ...${t} link=${n} name=${o.get(n.provider)} close=${()=>i(null)} />`}
-  `}y();y();var Xe=3,cn=7*864e5,dn=1e3;function mn({overview:{me:t,waiting:o,home:n}}){let i=t?e("减排数据中，运营方只保留一个数：累计减排。","Of your savings, the operator keeps one number: your total. "):e("累计减排将重新计算。","Your total starts again. ");return s`
+    ${n&&s`<${cn} ...${t} link=${n} name=${o.get(n.provider)} close=${()=>i(null)} />`}
+  `}y();y();var Xe=3,dn=7*864e5,mn=1e3;function un({overview:{me:t,waiting:o,home:n}}){let i=t?e("减排数据中，运营方只保留一个数：累计减排。","Of your savings, the operator keeps one number: your total. "):e("累计减排将重新计算。","Your total starts again. ");return s`
     <small>
       ${e("删除后无法恢复。证书和券码请先保存。","This cannot be undone. Save your certificates and voucher codes first. ")}
       ${n.holds.length>0&&e("如有券码尚未收到，请收到后再删除。","If you are waiting for a voucher code, delete after it has arrived.")}
@@ -287,34 +290,34 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
     ${j("bin",e("将删除","Deleted"),e("出行和用电记录、明细、已完成的订单。小街会从头再建。","Trips and power use, your activity list and finished orders. Your street starts again. ")+(t?.groups.length?e("您也会退出所有小组。","You leave all groups."):""))}
     ${j("lock",e("会保留","Kept"),e("积分、可捐减排量、待领取的礼品。","Points, savings to give and rewards to collect. ")+i+e("账本中每批的克数留作更正之用，期满后删除。","The ledger keeps grams per batch until corrections close."))}
     ${j("clock",e("何时生效","When"),e("本机立即删除，各单位 7 天内删除。","Here at once, everywhere within 7 days. ")+(o.length?e("待核证的行程，核证后删除。","Waiting trips go after verification."):""))}
-  `}function un({erasure:t,now:o}){let{asked_at:n,texts:i,rest:r}=t;if(!i)return s`<p class="w-aside" role="status">${e("正在删除…","Deleting…")}</p>`;let l=n+cn;return s`<div class="w-aside" role="status" data-erased>
-    <p><b>${e(`${C(n)} 之前的行为数据已删除。`,`Your activity before ${C(n)} is deleted.`)}</b></p>
+  `}function $n({erasure:t,now:o}){let{asked_at:n,texts:i,rest:r}=t;if(!i)return s`<p class="w-aside" role="status">${e("正在删除…","Deleting…")}</p>`;let l=n+dn;return s`<div class="w-aside" role="status" data-erased>
+    <p><b>${e(`${T(n)} 之前的行为数据已删除。`,`Your activity before ${T(n)} is deleted.`)}</b></p>
     <p>
-      ${l>o&&e(`节点上的最后副本最迟在${_(l)}删除。`,`The last copies on the nodes go by ${_(l)}. `)}
-      ${r&&e(`每批给了您多少克，更正时还需要，${_(r)}删除。`,`How many grams each batch gave you is still needed for corrections, and goes on ${_(r)}.`)}
+      ${l>o&&e(`节点上的最后副本最迟在${H(l)}删除。`,`The last copies on the nodes go by ${H(l)}. `)}
+      ${r&&e(`每批给了您多少克，更正时还需要，${H(r)}删除。`,`How many grams each batch gave you is still needed for corrections, and goes on ${H(r)}.`)}
     </p>
-  </div>`}function $n(t){let{wallet:o,app:n,gateway:i,overview:r,refresh:l,close:a}=t,{isBusy:c,fault:d,run:m}=R(),$=r.me?.links.filter(({ended:E})=>!E)??[],[u,p]=w(0),f=()=>p(E=>E+1),h=async()=>({newest:await P(o.erasure())}),{value:x,problem:v}=O("wallet erasure",h,u);ne(()=>{if(!u||!x?.newest)return;if(x.newest.texts){l();return}let E=setTimeout(f,dn);return()=>clearTimeout(E)},[x]);let F=E=>{let ke=q(E)("unlink")?$:[];m(async()=>{for(let{id:Po}of ke)await i?.unlink(Po);await n.erase(),f()})},W=s`${v&&s`<${re} problem=${v} />`}
-    ${x?.newest&&s`<${un} erasure=${x.newest} now=${o.now()} />`}`;return u?s`${W}<div class="w-actions"><button onClick=${a}>${e("完成","Done")}</button></div>`:s`<form onSubmit=${F}>
-    <${mn} ...${t} />${W}
+  </div>`}function pn(t){let{wallet:o,app:n,gateway:i,overview:r,refresh:l,close:a}=t,{isBusy:c,fault:d,run:m}=R(),$=r.me?.links.filter(({ended:E})=>!E)??[],[u,p]=w(0),f=()=>p(E=>E+1),h=async()=>({newest:await P(o.erasure())}),{value:x,problem:v}=O("wallet erasure",h,u);ne(()=>{if(!u||!x?.newest)return;if(x.newest.texts){l();return}let E=setTimeout(f,mn);return()=>clearTimeout(E)},[x]);let F=E=>{let ke=q(E)("unlink")?$:[];m(async()=>{for(let{id:Po}of ke)await i?.unlink(Po);await n.erase(),f()})},W=s`${v&&s`<${re} problem=${v} />`}
+    ${x?.newest&&s`<${$n} erasure=${x.newest} now=${o.now()} />`}`;return u?s`${W}<div class="w-actions"><button onClick=${a}>${e("完成","Done")}</button></div>`:s`<form onSubmit=${F}>
+    <${un} ...${t} />${W}
     ${$.length>0&&s`<label class="check"><input type="checkbox" name="unlink" />${e("同时解除全部绑定，不再同步新记录","Also unlink everything, so that nothing new is sent")}</label>`}
     ${d}
     <div class="w-actions">
       <button class="w-danger" data-erase-now disabled=${c}>${e("永久删除","Delete for good")}</button>
       <button type="button" class="quiet" disabled=${c} onClick=${a}>${e("暂不删除","Keep my data")}</button>
     </div>
-  </form>`}function pn(t){let{value:o,problem:n}=Ve("v1/ledger");return n?s`<${re} problem=${n} />`:o?o.rules>=Xe?s`<${$n} ...${t} />`:s`<p data-cannot-erase>
+  </form>`}function fn(t){let{value:o,problem:n}=Ve("v1/ledger");return n?s`<${re} problem=${n} />`:o?o.rules>=Xe?s`<${pn} ...${t} />`:s`<p data-cannot-erase>
     ${e(`当前账本（规则 ${o.rules}）暂不支持删除，需由成员单位升级到规则 ${Xe}。`,`This ledger cannot delete data under rules ${o.rules}. Its members must first upgrade it to rules ${Xe}.`)}
-  </p>`:L()}var ro=t=>s`<${D} title=${e("删除我的行为数据","Delete my activity data")} close=${t.close}><${pn} ...${t} /><//>`;y();var ao=()=>e("减排量归集","Pooling"),lo=({app:t,version:o})=>O("pooling",()=>P(t.pooling()),o),Ee=({since:t,waitingGrams:o})=>t!==null||o>0;function co({app:t,refresh:o}){let{isBusy:n,fault:i,run:r}=R(),l=()=>{throw new Error(e("本机已停止签署，但暂时无法通知平台，已签署的部分仍可能被归集。请联网后重试。","This phone has stopped signing, but cannot reach the operator, who may still pool what was signed. Try again online."))};return s`<div class="w-actions">
+  </p>`:L()}var ro=t=>s`<${D} title=${e("删除我的行为数据","Delete my activity data")} close=${t.close}><${fn} ...${t} /><//>`;y();var ao=()=>e("减排量归集","Pooling"),lo=({app:t,version:o})=>O("pooling",()=>P(t.pooling()),o),Ee=({since:t,waitingGrams:o})=>t!==null||o>0;function co({app:t,refresh:o}){let{isBusy:n,fault:i,run:r}=R(),l=()=>{throw new Error(e("本机已停止签署，但暂时无法通知平台，已签署的部分仍可能被归集。请联网后重试。","This phone has stopped signing, but cannot reach the operator, who may still pool what was signed. Try again online."))};return s`<div class="w-actions">
     <button class="quiet" data-stop-pooling disabled=${n} onClick=${()=>r(()=>t.stopPooling().then(o,l))}>${e("停止归集","Stop pooling")}</button>
-  </div>${i}`}function mo(t){let{value:o}=lo(t);if(!o||!(o.offer||Ee(o)))return null;let n=o.since?e("已授权：每月把减排量转让给平台","On: your savings go to the operator each month"):e("未授权","Off");return s`<${T} data-pooling=${o.since?"on":"off"} lead=${I("out")} href=${g("wallet","pooling")} title=${ao()} detail=${n} />
-    ${Ee(o)&&s`<${co} ...${t} />`}`}function fn(t){let{app:o,refresh:n,overview:i,pooling:r}=t,{offer:l,since:a,signsHere:c,waitingGrams:d,pooledGrams:m}=r,{isBusy:$,fault:u,run:p}=R(),f=O(`member ${l?.to}`,async()=>l&&o.memberName(l.to));if(!l)return s`<p class="soft">${e("此账户暂不支持归集。","Pooling is not offered for this account.")}</p>`;let[h,x]=[k(f.value??void 0,l.to),V(Number(i.home.grams))];return s`
+  </div>${i}`}function mo(t){let{value:o}=lo(t);if(!o||!(o.offer||Ee(o)))return null;let n=o.since?e("已授权：每月把减排量转让给平台","On: your savings go to the operator each month"):e("未授权","Off");return s`<${C} data-pooling=${o.since?"on":"off"} lead=${I("out")} href=${g("wallet","pooling")} title=${ao()} detail=${n} />
+    ${Ee(o)&&s`<${co} ...${t} />`}`}function hn(t){let{app:o,refresh:n,overview:i,pooling:r}=t,{offer:l,since:a,signsHere:c,waitingGrams:d,pooledGrams:m}=r,{isBusy:$,fault:u,run:p}=R(),f=O(`member ${l?.to}`,async()=>l&&o.memberName(l.to));if(!l)return s`<p class="soft">${e("此账户暂不支持归集。","Pooling is not offered for this account.")}</p>`;let[h,x]=[k(f.value??void 0,l.to),V(Number(i.home.grams))];return s`
     ${j("out",e("你转让的","You give up"),e(`现有的 ${x}和今后的减排量归${h}所有，可由其出售。转让后不能收回，也不能再用于捐赠或抵消。`,`Your ${x} and future savings go to ${h}, which may sell them. You cannot take them back, give them, or offset with them.`))}
     ${j("gift",e(`你得到的（由${h}发放）`,`You get, from ${h}`),k(l.reward))}
     ${j("home",e("保持不变的","You keep"),e("累计减排、已点亮的窗和全部积分。","Your lifetime total, your street and all your points."))}
     ${j("stop",e("随时可以停止","Stop at any time"),e("打开碳账户时，本机每月自动签署一次。停止后，平台尚未提交的部分仍归你所有。","This phone signs once a month, when you open the wallet. If you stop, you keep what the operator has not submitted."))}
     <p class="w-aside w-terms">${ae(l.text)}</p>
     ${(Ee(r)||m>0)&&s`<dl class="w-facts" data-pooled>
-      ${a&&A(e("授权时间","Agreed"),C(a*1e3),c?null:e("由另一台设备签署","Another device signs"))}
+      ${a&&A(e("授权时间","Agreed"),T(a*1e3),c?null:e("由另一台设备签署","Another device signs"))}
       ${A(e("待归集","Signed, not yet pooled"),V(d))}
       ${A(e("已归集","Pooled so far"),V(m))}
     </dl>`}
@@ -325,7 +328,7 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
     </div>${u}`}
     ${Ee(r)&&s`<${co} ...${t} />`}
   `}function uo(t){let o=lo(t);return s`<${b} back="me" heading=${ao()}>
-    ${o.value?s`<${fn} ...${t} pooling=${o.value} />`:G(o)??L()}
+    ${o.value?s`<${hn} ...${t} pooling=${o.value} />`:G(o)??L()}
   <//>`}function $o(t){let{overview:{me:o,street:n},redraw:i}=t,[r,l]=w(!1),a=()=>{ut(),i()},c=s`<p class="w-links">
     <a href=${g("")}>${e("全市数据","City figures")}</a><${Rt} redraw=${i} />
     <button class="plain" onClick=${a}>${e("外观：","Theme: ")}${$t()}</button>
@@ -340,25 +343,25 @@ Scan to see the progress`),address:U()+g("inventory",t.id)};return s`<${b} back=
       <a href=${g("wallet","history","gifts")}>${I("heart")}${e("我的证书","Certificates")}</a>
     </p>
     ${o&&s`<${io} ...${t} />`}
-    ${H(e("账户","Account"))}
-    ${o&&s`<${T} lead=${I("home")} href=${g("wallet","groups")} title=${e("我的小组","Groups")} detail=${o.groups.map(({name:d})=>d).join(" · ")} />`}
-    <${T} lead=${I("phone")} href=${g("wallet","devices")} title=${e("我的设备","Devices")}
+    ${_(e("账户","Account"))}
+    ${o&&s`<${C} lead=${I("home")} href=${g("wallet","groups")} title=${e("我的小组","Groups")} detail=${o.groups.map(({name:d})=>d).join(" · ")} />`}
+    <${C} lead=${I("phone")} href=${g("wallet","devices")} title=${e("我的设备","Devices")}
       detail=${be()?e("添加、挂失或退出登录","Add one, report one lost, or sign out"):e("密钥未保存，关闭页面后需重新登录","Your key is not stored: closing the page signs you out")} />
     ${o&&s`<${mo} ...${t} />`}
-    ${H(e("隐私与数据","Privacy and data"))}
-    <${T} lead=${I("eye")} href=${g("wallet","readers")} title=${e("谁看过我的数据","Who has read my data")} />
-    <${T} lead=${I("bin")} data-erase onClick=${()=>l(!0)} title=${e("删除我的行为数据","Delete my activity data")} />
+    ${_(e("隐私与数据","Privacy and data"))}
+    <${C} lead=${I("eye")} href=${g("wallet","readers")} title=${e("谁看过我的数据","Who has read my data")} />
+    <${C} lead=${I("bin")} data-erase onClick=${()=>l(!0)} title=${e("删除我的行为数据","Delete my activity data")} />
     ${r&&s`<${ro} ...${t} close=${()=>l(!1)} />`}
   <//>`}y();y();function po(t){let o=bt(t);return o&&xe(o)}function fo(t){let o=ct(rt(yt+t)??[]);return`-----BEGIN PRIVATE KEY-----
 ${at(o)}
 -----END PRIVATE KEY-----
-`}var hn=1e4,gn="[0-9a-f]{32}";async function wn(t){let o=t.get("file"),n=o instanceof File&&o.size>0&&o.size<hn,i=po(n?await o.text():String(t.get("text")));if(i)return i;throw new Error(e("这不是密钥文件。密钥文件以 -----BEGIN PRIVATE KEY----- 开头。","This is not a key file. One begins with -----BEGIN PRIVATE KEY-----."))}async function yn(t,o){Ge(String(o.get("account")),await wn(o));try{await(await kt(t)).wallet.home()}catch(n){throw ue(),n.code!=="grant_invalid"?n:new Error(e("这把密钥不属于这个账户。","This key does not belong to the account."))}}async function bn(t){let o=xe(crypto.getRandomValues(new Uint8Array(32)));Ge(String(t.get("account")),o)}function ho({account:t}){return s`<label>
+`}var gn=1e4,wn="[0-9a-f]{32}";async function yn(t){let o=t.get("file"),n=o instanceof File&&o.size>0&&o.size<gn,i=po(n?await o.text():String(t.get("text")));if(i)return i;throw new Error(e("这不是密钥文件。密钥文件以 -----BEGIN PRIVATE KEY----- 开头。","This is not a key file. One begins with -----BEGIN PRIVATE KEY-----."))}async function bn(t,o){Ge(String(o.get("account")),await yn(o));try{await(await kt(t)).wallet.home()}catch(n){throw ue(),n.code!=="grant_invalid"?n:new Error(e("这把密钥不属于这个账户。","This key does not belong to the account."))}}async function vn(t){let o=xe(crypto.getRandomValues(new Uint8Array(32)));Ge(String(t.get("account")),o)}function ho({account:t}){return s`<label>
     ${e("账户编号","Account number")}
-    <input name="account" required pattern=${gn} value=${t} autocomplete="off" spellcheck=${!1} placeholder=${e("32 位","32 digits")} />
+    <input name="account" required pattern=${wn} value=${t} autocomplete="off" spellcheck=${!1} placeholder=${e("32 位","32 digits")} />
   </label>`}var go=()=>s`<label class="check">
   <input name="keep" type="checkbox" />
   ${e("在此浏览器中保存密钥。否则关闭页面后就会忘记。","Keep the key in this browser. Otherwise it is forgotten when the page is closed.")}
-</label>`;function wo(t,o){let{isBusy:n,fault:i,run:r}=R();return{isBusy:n,fault:i,submit:a=>{a.preventDefault();let c=new FormData(a.currentTarget);r(async()=>{await t(c),c.has("keep")&&Ce(!0),Le(o)})}}}function yo({site:t,reopen:o}){let{isBusy:n,fault:i,submit:r}=wo(l=>yn(t,l),o);return s`<${b} back="">
+</label>`;function wo(t,o){let{isBusy:n,fault:i,run:r}=R();return{isBusy:n,fault:i,submit:a=>{a.preventDefault();let c=new FormData(a.currentTarget);r(async()=>{await t(c),c.has("keep")&&Ce(!0),Le(o)})}}}function yo({site:t,reopen:o}){let{isBusy:n,fault:i,submit:r}=wo(l=>bn(t,l),o);return s`<${b} back="">
     <h1>${e("用密钥文件登录","Sign in with a key file")}</h1>
     <p class="soft">${e("密钥只在本机签名，不会上传。请只在您信任的运营方网站上使用。","The key signs on this device and is never uploaded. Use it only on the site of an operator that you trust.")}</p>
     <form class="fields" data-open="key" onSubmit=${r}>
@@ -376,7 +379,7 @@ ${at(o)}
       <code>tanjid demo --keep DIR</code>${e(" 把账户编号写入 "," writes account numbers to ")}<code>demo.json</code>
       ${e("，密钥写入 ",", and keys to ")}<code>keys/wallet-1.key</code>
     </p>`}
-  <//>`}function bo({reopen:t,rest:[o=""]}){let{isBusy:n,fault:i,submit:r}=wo(bn,t);return s`<${b} back="">
+  <//>`}function bo({reopen:t,rest:[o=""]}){let{isBusy:n,fault:i,submit:r}=wo(vn,t);return s`<${b} back="">
     <h1>${e("用已登录的手机授权","Sign in with your other phone")}</h1>
     <p class="soft">
       ${e("在已登录的手机上打开「我的 → 我的设备 → 添加一部手机」，即可看到账户编号。","Your other phone shows the account number under Me → Devices → Add a phone.")}
@@ -387,9 +390,9 @@ ${at(o)}
       <button disabled=${n}>${e("显示连接码","Show the pairing code")}</button>
     </form>
     ${i}
-  <//>`}y();function vn({wallet:t,pickup:{until:o,holdSeconds:n}}){let[i,r]=w(t.now());ve(()=>r(t.now()),1e3);let l=Math.min(Math.floor((o-i)/1e3),n??1/0);if(l<=0)return s`<p class="fault">${e("兑换已过期，积分将自动退回","This code has expired. Your points will be returned")}</p>`;let a=[l/3600,l/60%60,l%60].map(c=>`${Math.floor(c)}`.padStart(2,"0")).join(":");return s`<small>${e("剩余领取时间","Time left")}</small>
+  <//>`}y();function kn({wallet:t,pickup:{until:o,holdSeconds:n}}){let[i,r]=w(t.now());ve(()=>r(t.now()),1e3);let l=Math.min(Math.floor((o-i)/1e3),n??1/0);if(l<=0)return s`<p class="fault">${e("兑换已过期，积分将自动退回","This code has expired. Your points will be returned")}</p>`;let a=[l/3600,l/60%60,l%60].map(c=>`${Math.floor(c)}`.padStart(2,"0")).join(":");return s`<small>${e("剩余领取时间","Time left")}</small>
     <b class="w-clock" role="timer">${a}</b>${n&&Pe(l,n)}
-    <small>${e(`${C(o)} 过期，未领取自动退回积分`,`Points return after ${C(o)}`)}</small>`}function kn({wallet:t,site:o,refresh:n,pickup:i,order:r}){let{isBusy:l,fault:a,run:c}=R(),{code:d,title:m,details:$,merchantName:u,isAnswered:p}=i,f=s`
+    <small>${e(`${T(o)} 过期，未领取自动退回积分`,`Points return after ${T(o)}`)}</small>`}function Sn({wallet:t,site:o,refresh:n,pickup:i,order:r}){let{isBusy:l,fault:a,run:c}=R(),{code:d,title:m,details:$,merchantName:u,isAnswered:p}=i,f=s`
     <small>${e("没有网络也能出示，请勿截图转发","Works offline. Do not pass on a screenshot")}</small>${a}
     <button class="quiet" data-cancel disabled=${l||!p} onClick=${()=>c(()=>t.cancel(i.redemption).then(n))}>
       ${e("取消兑换，退回积分","Cancel and get the points back")}
@@ -397,24 +400,24 @@ ${at(o)}
   `;return s`<${b} back="rewards" title=${e("待领取","To collect")} foot=${f}>
     <div class="w-center">
       <h1>${e("请向店员出示","Show this to the staff")}</h1>
-      <p class="soft">${N(k(m)+(i.quantity>1?` × ${i.quantity}`:""),Z(i.points))}</p>
+      <p class="soft">${M(k(m)+(i.quantity>1?` × ${i.quantity}`:""),Z(i.points))}</p>
       <${se} text=${d} title=${e("取货码","Pickup code")} />
       <code class="w-digits" data-code>${d.match(/.{1,4}/g)?.map(h=>s`<span>${h}</span>`)}</code>
-      ${p?s`<${vn} wallet=${t} pickup=${i} />`:s`<p class="fault" data-sending>${e("正在提交，请勿重复兑换","Being sent: do not redeem it again")}</p>`}
+      ${p?s`<${kn} wallet=${t} pickup=${i} />`:s`<p class="fault" data-sending>${e("正在提交，请勿重复兑换","Being sent: do not redeem it again")}</p>`}
     </div>
-    ${u&&s`<${T} lead=${Q(ee(m,$?.icon))} title=${k(u)} detail=${pe(k($?.address),k($?.hours))} />`}
+    ${u&&s`<${C} lead=${Q(ee(m,$?.icon))} title=${k(u)} detail=${pe(k($?.address),k($?.hours))} />`}
     ${r&&Re(o)&&s`<${Tt} merchant=${r.redemption.merchant} code=${d} />`}
-  <//>`}function Sn({wallet:t,overview:o,version:n,pickup:i,order:{state:r,redemption:l,proof:a}}){let{id:c,title:d,quantity:m,confirmed:$,refunded:u,confirmed_at:p,programme:f}=l,{value:h}=O("newest orders",()=>t.orders({limit:10}),n),x=h?.data.find(E=>E.redemption===c&&E.voucher),v={reserved:e("请在下单的手机上出示取货码","The code is on the phone that ordered this"),sold:e("已核销，正在确认…","Collected; confirming…"),certified:e("兑换成功","Redeemed"),failed:e("凭证异常，请联系商户","The receipt is invalid: ask the shop"),refunded:e("商户已退款","Refunded"),released:e("兑换已取消","Order cancelled"),expired:e("兑换已过期","Order expired")},F=s`<div class="w-actions">
+  <//>`}function xn({wallet:t,overview:o,version:n,pickup:i,order:{state:r,redemption:l,proof:a}}){let{id:c,title:d,quantity:m,confirmed:$,refunded:u,confirmed_at:p,programme:f}=l,{value:h}=O("newest orders",()=>t.orders({limit:10}),n),x=h?.data.find(E=>E.redemption===c&&E.voucher),v={reserved:e("请在下单的手机上出示取货码","The code is on the phone that ordered this"),sold:e("已核销，正在确认…","Collected; confirming…"),certified:e("兑换成功","Redeemed"),failed:e("凭证异常，请联系商户","The receipt is invalid: ask the shop"),refunded:e("商户已退款","Refunded"),released:e("兑换已取消","Order cancelled"),expired:e("兑换已过期","Order expired")},F=s`<div class="w-actions">
     <a class="button quiet" href=${g("wallet","rewards")}>${e("再逛逛","Browse more")}</a>
     <a class="button" data-done href=${g("wallet")}>${e("完成","Done")}</a>
   </div>`,W=V(o.totalGrams);return s`<${b} back="orders" foot=${F}>
     <div class="w-done">${Q(ee(d,i?.details?.icon))}${r==="certified"&&I("tick")}</div>
     <div class="w-center" role="alert"><h1 data-ended=${r}>${v[r]}</h1></div>
-    <${T} title=${s`<b>${k(d)}${m>1&&` × ${m}`}</b>`} detail=${k(i?.merchantName)} end=${p&&s`<b>−${Z($)}</b>`} />
+    <${C} title=${s`<b>${k(d)}${m>1&&` × ${m}`}</b>`} detail=${k(i?.merchantName)} end=${p&&s`<b>−${Z($)}</b>`} />
     ${u!=="0"&&s`<${Ue} wallet=${t} order=${{redemption:c,refunded:u}} />`}
     ${x&&s`<${Ke} wallet=${t} order=${x} />`}
     <dl class="w-sum">
-      ${p&&A(e("领取时间","Collected"),C(p))}
+      ${p&&A(e("领取时间","Collected"),T(p))}
       ${A(e("剩余积分","Points left"),s`<span data-balance=${f}>${S(o.points.find(E=>E.programme===f)?.available??0)}</span>`)}
       ${A(e("累计减排","Saved so far"),e(`仍是 ${W}`,`Still ${W}`))}
       ${a?.ok&&A(e("兑换凭证","Receipt"),s`<button class="w-more" onClick=${()=>z(`receipt-${c}.json`,"application/json",a.file)}>
@@ -422,7 +425,7 @@ ${at(o)}
       </button>`)}
     </dl>
     ${r==="failed"&&he(a?.reason)}
-  <//>`}function vo(t){let{app:o,rest:[n=""]}=t,[i,r]=w(null);ne(()=>o.watchOrder(n,r),[n]);let l=me(n,o.pickups().find(({redemption:d})=>d===n)??null),a=O(n,async()=>l??P(o.order(n))),c=l&&(!i||i.state==="reserved");return c||i?s`<${c?kn:Sn} ...${t} pickup=${l} order=${i} />`:s`<${b} back="orders" heading=${e("我的兑换","My orders")}>${G(a)??L()}<//>`}y();y();var ko=t=>/^([0-9a-f]{32}\.){2}\d+\.[\w+/=]+\.[\w+/=]+(\..{0,60})?$/.test(t);function So({take:t,isBusy:o}){let[n,i]=w(!1),[r,l]=w(""),a=$=>{let u=$!==null&&ko($);i(!1),l(u?"":e("这不是新手机显示的码。","This is not the code that a new phone shows.")),u&&t($)},c=()=>{i(!1),l(e("没有可用的相机，请改用照片。","There is no camera here. Use a photo instead."))},d=async $=>{let u=$.currentTarget,[p]=u.files??[];p&&a(await wt(p)),u.value=""},m=$=>a(q($)("code"));return s`<div>
+  <//>`}function vo(t){let{app:o,rest:[n=""]}=t,[i,r]=w(null);ne(()=>o.watchOrder(n,r),[n]);let l=me(n,o.pickups().find(({redemption:d})=>d===n)??null),a=O(n,async()=>l??P(o.order(n))),c=l&&(!i||i.state==="reserved");return c||i?s`<${c?Sn:xn} ...${t} pickup=${l} order=${i} />`:s`<${b} back="orders" heading=${e("我的兑换","My orders")}>${G(a)??L()}<//>`}y();y();var ko=t=>/^([0-9a-f]{32}\.){2}\d+\.[\w+/=]+\.[\w+/=]+(\..{0,60})?$/.test(t);function So({take:t,isBusy:o}){let[n,i]=w(!1),[r,l]=w(""),a=$=>{let u=$!==null&&ko($);i(!1),l(u?"":e("这不是新手机显示的码。","This is not the code that a new phone shows.")),u&&t($)},c=()=>{i(!1),l(e("没有可用的相机，请改用照片。","There is no camera here. Use a photo instead."))},d=async $=>{let u=$.currentTarget,[p]=u.files??[];p&&a(await wt(p)),u.value=""},m=$=>a(q($)("code"));return s`<div>
     <p class="buttons">
       <button type="button" onClick=${()=>i(!n)}>
         ${n?e("关闭相机","Close the camera"):e("用相机扫描","Scan with the camera")}
@@ -441,9 +444,9 @@ ${at(o)}
       <button class="quiet" disabled=${o}>${e("添加","Add the phone")}</button>
     </form>
     <p class="fault" role="alert">${r}</p>
-  </div>`}function xn({wallet:t,phone:o,done:n}){let{ask:i,asked:r}=oe(),{keyid:l,name:a,isThis:c,from:d,until:m}=o,$=a||(c?e("这部手机","This phone"):e("另一部手机","Another phone")),u=h=>async()=>(await P(h()),n(),""),p=()=>i({title:e(`移除“${$}”？`,`Remove “${$}”?`),text:e("等待期过后，那部手机不能再使用账户，通常是一周后。在此之前可以反悔。","That phone stops working with your account after the waiting time, usually a week. Until then, you can change your mind."),button:e("移除","Remove it"),act:u(()=>t.removePhone(l))}),f=()=>i({title:e(`“${$}”丢失或被盗？`,`Is “${$}” lost or stolen?`),text:e("账户会马上冻结，那部手机随后停用。30 天内谁都不能使用积分和减排量，您也不能；钱包运营方核实后可以提前解冻。新的积分仍会到账。","Your account is frozen at once, and that phone is removed. For 30 days nobody can spend anything, you neither, unless the operator of the wallet ends it sooner. New points still arrive."),button:e("马上冻结","Freeze it now"),act:u(()=>t.stopPhone(l))});return s`<li>
-    <${T} lead=${B("phone",c)} title=${$} end=${c&&a&&s`<small>${e("本机","This phone")}</small>`}
-      detail=${N(d?e(`${C(d)} 起`,`Since ${C(d)}`):"",m?e(`${C(m)} 停用`,`Ends ${C(m)}`):"")} />
+  </div>`}function Vn({wallet:t,phone:o,done:n}){let{ask:i,asked:r}=oe(),{keyid:l,name:a,isThis:c,from:d,until:m}=o,$=a||(c?e("这部手机","This phone"):e("另一部手机","Another phone")),u=h=>async()=>(await P(h()),n(),""),p=()=>i({title:e(`移除“${$}”？`,`Remove “${$}”?`),text:e("等待期过后，那部手机不能再使用账户，通常是一周后。在此之前可以反悔。","That phone stops working with your account after the waiting time, usually a week. Until then, you can change your mind."),button:e("移除","Remove it"),act:u(()=>t.removePhone(l))}),f=()=>i({title:e(`“${$}”丢失或被盗？`,`Is “${$}” lost or stolen?`),text:e("账户会马上冻结，那部手机随后停用。30 天内谁都不能使用积分和减排量，您也不能；钱包运营方核实后可以提前解冻。新的积分仍会到账。","Your account is frozen at once, and that phone is removed. For 30 days nobody can spend anything, you neither, unless the operator of the wallet ends it sooner. New points still arrive."),button:e("马上冻结","Freeze it now"),act:u(()=>t.stopPhone(l))});return s`<li>
+    <${C} lead=${B("phone",c)} title=${$} end=${c&&a&&s`<small>${e("本机","This phone")}</small>`}
+      detail=${M(d?e(`${T(d)} 起`,`Since ${T(d)}`):"",m?e(`${T(m)} 停用`,`Ends ${T(m)}`):"")} />
     ${o.vouched===!1&&s`<p data-unvouched>
       ${e("这部手机可能受每日额度限制。向登记机构出示身份证明、账户编号和此密钥编号，即可解除：","A daily limit may apply to this phone. To lift it, show a registrar your ID, the number of your account and this key: ")}<code>${l}</code>
     </p>`}
@@ -452,7 +455,7 @@ ${at(o)}
       ${m===null&&s`<button class="quiet" onClick=${p}>${e("移除","Remove")}</button>`}
     </p>`}
     ${r}
-  </li>`}function Vn({wallet:t,done:o}){let n=`${U()}${g("wallet","join",t.account())}`,{isBusy:i,fault:r,run:l}=R(),[a,c]=w(!1),d=m=>l(async()=>{await t.addPhone(m),c(!0),o()});return s`<details class="opens">
+  </li>`}function Tn({wallet:t,done:o}){let n=`${U()}${g("wallet","join",t.account())}`,{isBusy:i,fault:r,run:l}=R(),[a,c]=w(!1),d=m=>l(async()=>{await t.addPhone(m),c(!0),o()});return s`<details class="opens">
     <summary>${e("添加一部手机","Add a phone")}</summary>
     <ol>
       <li>
@@ -467,7 +470,7 @@ ${at(o)}
     </ol>
     ${r}
     <p role="status">${a&&e("新手机现在可以使用这个账户。","The new phone can use the account now.")}</p>
-  </details>`}function Tn({reopen:t}){let[o,n]=w(be),{ask:i,asked:r}=oe(),l=c=>{Ce(c.currentTarget.checked),n(be())},a=()=>i({title:e("退出并删除本机密钥？","Sign out and delete the key?"),text:e("如果没有保存密钥文件，也没有别的手机能用这个账户，就只有钱包运营方能帮您找回。","Without a saved key file or another phone, only the operator of the wallet can get you back in."),button:e("确认退出","Sign out"),act:async()=>(ue(),Y(),t(),"")});return s`<details class="opens">
+  </details>`}function Cn({reopen:t}){let[o,n]=w(be),{ask:i,asked:r}=oe(),l=c=>{Ce(c.currentTarget.checked),n(be())},a=()=>i({title:e("退出并删除本机密钥？","Sign out and delete the key?"),text:e("如果没有保存密钥文件，也没有别的手机能用这个账户，就只有钱包运营方能帮您找回。","Without a saved key file or another phone, only the operator of the wallet can get you back in."),button:e("确认退出","Sign out"),act:async()=>(ue(),Y(),t(),"")});return s`<details class="opens">
     <summary>${e("本机密钥与退出登录","Your key, and signing out")}</summary>
     <div>
       <label class="check">
@@ -486,12 +489,12 @@ ${at(o)}
     ${l&&s`<${re} problem=${l} />`}
     ${!l&&!r&&L()}
     <ul class="w-entries">
-      ${r?.map(a=>s`<${xn} key=${a.keyid} wallet=${t} phone=${a} done=${n} />`)}
+      ${r?.map(a=>s`<${Vn} key=${a.keyid} wallet=${t} phone=${a} done=${n} />`)}
     </ul>
-    <${Vn} wallet=${t} done=${n} />
-    <${Tn} reopen=${i} />
-  <//>`}y();var Cn=200,Rn=({task:t})=>({custodian:e("账户运营方","operator"),provider:e("报送单位","provider"),verifier:e("核查机构","verifier"),registrar:e("登记机构","registrar"),auditor:e("审计","auditor"),merchant:e("商户","shop")})[t];function On(t){let o=new Map;for(let n of t){let{time:i,member:r,task:l,what:a,token_by:c,node_member:d,batch:m,redemption:$}=n,u=[_(i),r,l,a,c,d,m&&"batch",$].join(),p=o.get(u)??{newest:n,times:0,batches:[]};p.times+=n.times,m&&p.batches.push(m),o.set(u,p)}return[...o.values()]}function Vo({newest:t,batches:o}){let n=S(o.length),i=o[1]?e(` ${n} 批`,`${n} batches`):e("一批","a batch"),r=e(`您在${i}中的出行记录`,`your rides in ${i}`),l=e(`您从${i}出行得到的减排量`,`what you got from ${i}`);return{account:e("您的余额和订单","your balance and purchases"),history:e("您的明细","your history"),records:o[0]?r:e("您的出行记录","your rides"),allocations:l,purchase:e("您在该店的一笔订单","a purchase of yours there"),notices:e("要发给您的通知","your notifications")}[t.what]}function Pn({read:t,names:o}){let{newest:n,times:i,batches:r}=t,l=k(n.member_name,n.member),a=n.token_by&&k(o.get(n.token_by),n.token_by),c=i>1&&!r[1],d=r[1]?"":r[0];return s`
-    <span><b>${l}</b> <span class="soft">${Rn(n)}</span></span>
+    <${Tn} wallet=${t} done=${n} />
+    <${Cn} reopen=${i} />
+  <//>`}y();var Rn=200,On=({task:t})=>({custodian:e("账户运营方","operator"),provider:e("报送单位","provider"),verifier:e("核查机构","verifier"),registrar:e("登记机构","registrar"),auditor:e("审计","auditor"),merchant:e("商户","shop")})[t];function Pn(t){let o=new Map;for(let n of t){let{time:i,member:r,task:l,what:a,token_by:c,node_member:d,batch:m,redemption:$}=n,u=[H(i),r,l,a,c,d,m&&"batch",$].join(),p=o.get(u)??{newest:n,times:0,batches:[]};p.times+=n.times,m&&p.batches.push(m),o.set(u,p)}return[...o.values()]}function Vo({newest:t,batches:o}){let n=S(o.length),i=o[1]?e(` ${n} 批`,`${n} batches`):e("一批","a batch"),r=e(`您在${i}中的出行记录`,`your rides in ${i}`),l=e(`您从${i}出行得到的减排量`,`what you got from ${i}`);return{account:e("您的余额和订单","your balance and purchases"),history:e("您的明细","your history"),records:o[0]?r:e("您的出行记录","your rides"),allocations:l,purchase:e("您在该店的一笔订单","a purchase of yours there"),notices:e("要发给您的通知","your notifications")}[t.what]}function An({read:t,names:o}){let{newest:n,times:i,batches:r}=t,l=k(n.member_name,n.member),a=n.token_by&&k(o.get(n.token_by),n.token_by),c=i>1&&!r[1],d=r[1]?"":r[0];return s`
+    <span><b>${l}</b> <span class="soft">${On(n)}</span></span>
     <span class="soft">${nt(n.time)}</span>
     <small data-read=${n.what}>${e(`查看了${Vo(t)}`,`Read ${Vo(t)}`)}</small>
     <small>
@@ -501,17 +504,17 @@ ${at(o)}
       ${a&&d&&" · "}
       ${d&&s`<a href=${g("batches",d)}>${e("看这一批","See the batch")}</a>`}
     </small>
-  `}function An({reads:t,names:o}){let n=t.missing.map(i=>k(o.get(i),i)).join(e("、",", "));return s`<p class="w-aside">
-    ${e(`清单从${_(t.since)}开始。`,`The list begins on ${_(t.since)}. `)}
+  `}function Ln({reads:t,names:o}){let n=t.missing.map(i=>k(o.get(i),i)).join(e("、",", "));return s`<p class="w-aside">
+    ${e(`清单从${H(t.since)}开始。`,`The list begins on ${H(t.since)}. `)}
     ${n&&e(`这里只有本节点的记录，${n}的节点另有清单。`,`It is from this node. These members have nodes with lists of their own: ${n}. `)}
     ${e("节点的运维人员直接读取磁盘时，不会留下记录。","Nobody sees it when the operator of a node reads its disk.")}
-  </p>`}function To({wallet:t,version:o}){let n=ye(),[i,r]=w(null),l=async({before:c})=>{let d=await t.reads({before:c,limit:Cn});return c||r(d),d},a=c=>On(c).map(d=>s`<${Pn} read=${d} names=${n} />`);return s`<${b} back="me">
+  </p>`}function To({wallet:t,version:o}){let n=ye(),[i,r]=w(null),l=async({before:c})=>{let d=await t.reads({before:c,limit:Rn});return c||r(d),d},a=c=>Pn(c).map(d=>s`<${An} read=${d} names=${n} />`);return s`<${b} back="me">
     <h1>${e("谁看过我的数据","Who has read my data")}</h1>
     <p class="soft">${e("只有职责需要时才能查看，查看会留下记录。","Organisations may read only for a task, and reads are logged.")}</p>
     <${de} name="wallet reads" read=${l} version=${o} rows=${a} empty=${e("暂无查看记录","No reads are logged")} />
-    ${i&&s`<${An} reads=${i} names=${n} />`}
+    ${i&&s`<${Ln} reads=${i} names=${n} />`}
     <small>${e("公众能看到捐赠和兑换的数额，但看不到是谁；行程只公布整批的总数。","The public sees amounts given and spent, but not by whom, and trips only as the total of a batch.")}</small>
-  <//>`}y();function Ln({wallet:t,made:o}){let{retirement:n,file:i,verdict:r,grams:l,name:a}=o,c={greeting:a,headline:e(`我抵消了 ${V(l)}二氧化碳`,`I offset ${V(l)} of CO₂`),scene:Pt(),caption:e("这些减排量已用于抵消排放，不可重复使用。","These credits are retired and cannot be used again."),invitation:e("扫码验证证书","Scan to verify the certificate"),address:U()+g("certificate",n)};return s`<div class="w-aside" role="status">
+  <//>`}y();function jn({wallet:t,made:o}){let{retirement:n,file:i,verdict:r,grams:l,name:a}=o,c={greeting:a,headline:e(`我抵消了 ${V(l)}二氧化碳`,`I offset ${V(l)} of CO₂`),scene:Pt(),caption:e("这些减排量已用于抵消排放，不可重复使用。","These credits are retired and cannot be used again."),invitation:e("扫码验证证书","Scan to verify the certificate"),address:U()+g("certificate",n)};return s`<div class="w-aside" role="status">
     <p>
       <b>${e(`已抵消 ${S(l)} 克。`,`${S(l)} g offset.`)}</b>
       ${" "}<${pt} is=${r.ok?"checked":"wrong"} full />
@@ -526,7 +529,7 @@ ${at(o)}
   </div>`}function Co({wallet:t,overview:{home:o}}){let[n,i]=w(null),{ask:r,asked:l}=oe(),a=o.credits.filter(u=>u.held!=="0"),[c,d]=w(""),m=a.find(u=>u.class===c)??a[0],$=u=>{let p=q(u),f=u.currentTarget,[h,x,v]=[p("grams"),p("name"),p("class")];r({title:e(`用 ${S(h)} 克抵消排放？`,`Offset ${S(h)} g?`),text:e("将从可捐减排量中扣除，积分和累计减排不变。这一步无法撤销。","It comes out of your savings to give. Your points and total stay. This cannot be undone."),button:e("确认抵消","Offset"),act:async()=>{let F=await P(t.retire(h,{class:v,name:x}));return i({...F,grams:h,name:x}),f.reset(),""}})};return s`<${b} back="give">
     <h1>${e("抵消排放，领取证书","Offset emissions and get a certificate")}</h1>
     <p class="soft">${e("用减排量抵消自己的排放，累计减排不变。","Use your savings against your own emissions. Your total stays.")}</p>
-    ${n&&s`<${Ln} wallet=${t} made=${n} />`}
+    ${n&&s`<${jn} wallet=${t} made=${n} />`}
     ${!m&&s`<p class="w-aside">${e("暂无可用的减排量","You have no savings to use")}</p>`}
     ${m&&s`<form class="fields" onSubmit=${$}>
         <label>
@@ -548,14 +551,14 @@ ${at(o)}
         <button>${e("下一步","Continue")}</button>
       </form>`}
     ${l}
-  <//>`}y();var Ze=({title:t,details:o})=>ee(t,o?.icon);function Ro(t){let o=Ze(t);return["ride","card","bike"].includes(o)?e("出行","Travel"):["drink","food"].includes(o)?e("餐饮","Food"):o==="charge"?e("充电","Charging"):e("生活","Everyday")}function jn(t){let[o,n]=t%3600===0?[3600,"hour"]:t>=60?[60,"minute"]:[1,"second"];return Math.floor(t/o).toLocaleString(e("zh-CN","en-GB"),{style:"unit",unit:n,unitDisplay:"long"})}function Mn({reward:{offer:t,details:o,merchantName:n,holdSeconds:i},now:r}){let[l,a]=[jn(i),C(r+i*1e3)],{limit:c,refund_days:d}=t,m=c&&{offer:e("每人","per person"),day:e("每人每天","a day"),month:e("每人每月","a month")}[c.window],$=k(o?.terms)||t.terms!==dt("")&&e("暂无法显示，请向商户咨询","Not available here: ask the shop");return s`<dl class="w-facts">
+  <//>`}y();var Ze=({title:t,details:o})=>ee(t,o?.icon);function Ro(t){let o=Ze(t);return["ride","card","bike"].includes(o)?e("出行","Travel"):["drink","food"].includes(o)?e("餐饮","Food"):o==="charge"?e("充电","Charging"):e("生活","Everyday")}function Nn(t){let[o,n]=t%3600===0?[3600,"hour"]:t>=60?[60,"minute"]:[1,"second"];return Math.floor(t/o).toLocaleString(e("zh-CN","en-GB"),{style:"unit",unit:n,unitDisplay:"long"})}function Mn({reward:{offer:t,details:o,merchantName:n,holdSeconds:i},now:r}){let[l,a]=[Nn(i),T(r+i*1e3)],{limit:c,refund_days:d}=t,m=c&&{offer:e("每人","per person"),day:e("每人每天","a day"),month:e("每人每月","a month")}[c.window],$=k(o?.terms)||t.terms!==dt("")&&e("暂无法显示，请向商户咨询","Not available here: ask the shop");return s`<dl class="w-facts">
     ${A(e("领取门店","Where"),k(n),pe(k(o?.address),k(o?.hours)))}
     ${A(e("领取时限","When"),s`<b>${e(`${l}内`,`Within ${l}`)}</b>`,e(`${a} 前出示取货码`,`Collect by ${a}`))}
     ${A(e("过期未领","If missed"),e("积分自动退回","Your points are returned"))}
     ${A(e("取消退还","Cancelling"),e("领取前可随时取消","Any time before pickup"),d?e(`领取后 ${d} 天内，可联系商户退积分`,`The shop has a ${d}-day refund period`):e("领取后不可退","No refund after pickup"))}
     ${c&&A(e("限兑","Limit"),e(`${m} ${c.units} 份`,`${c.units} ${m}`))}
     ${$&&A(e("使用须知","Terms"),s`<span class="w-terms">${$}</span>`)}
-  </dl>`}function Nn({app:t,wallet:o,refresh:n,reward:i}){let{isBusy:r,fault:l,run:a}=R(),[c,d]=w(1),{offer:m,price:$,missingPoints:u,pointsAfter:p,stock:f}=i,h=W=>{W.preventDefault(),a(async()=>Y("order",(await t.redeem(i,c).finally(n)).redemption))},x=Z($)+(c>1?` × ${c}`:""),v=f===0?e("已兑完","Sold out"):u?e(`还差 ${Z(u)}`,`${Z(u)} to go`):"",F=s`<b>${Z($)}</b>
+  </dl>`}function En({app:t,wallet:o,refresh:n,reward:i}){let{isBusy:r,fault:l,run:a}=R(),[c,d]=w(1),{offer:m,price:$,missingPoints:u,pointsAfter:p,stock:f}=i,h=W=>{W.preventDefault(),a(async()=>Y("order",(await t.redeem(i,c).finally(n)).redemption))},x=Z($)+(c>1?` × ${c}`:""),v=f===0?e("已兑完","Sold out"):u?e(`还差 ${Z(u)}`,`${Z(u)} to go`):"",F=s`<b>${Z($)}</b>
     ${!v&&!r&&c===1&&s`<small>${e(`兑换后剩余 ${S(p)}`,`${S(p)} left afterwards`)}</small>`}`;return s`<${D} title=${k(i.title)} lead=${Q(Ze(i))} detail=${F} close=${()=>Y("rewards")}>
     <${Mn} reward=${i} now=${o.now()} />
     <form onSubmit=${h}>
@@ -569,22 +572,22 @@ ${at(o)}
         <small>${e("兑换只扣积分，累计减排不变","This spends points only; your total stays")}</small>
       </div>
     </form>
-  <//>`}function En({expiring:t,pending:o,held:n}){return N(t&&e(`${Z(t.points)}有效期至 ${ie(t.on)}`,`${Z(t.points)} valid through ${ie(t.on)}`),o>0&&e(`${S(o)} 即将到账`,`${S(o)} pending`),n>0&&e(`${S(n)} 待核销`,`${S(n)} reserved`))}function In(t){let{offer:o,title:n,price:i,merchantName:r,stock:l,missingPoints:a}=t,c=a?e(`还差 ${S(a)}`,`${S(a)} to go`):l!==null&&e(`剩 ${S(l)} 份`,`${S(l)} left`);return s`<a key=${o.offer} data-buy=${o.offer} href=${g("wallet","rewards",o.offer)}>
+  <//>`}function In({expiring:t,pending:o,held:n}){return M(t&&e(`${Z(t.points)}有效期至 ${ie(t.on)}`,`${Z(t.points)} valid through ${ie(t.on)}`),o>0&&e(`${S(o)} 即将到账`,`${S(o)} pending`),n>0&&e(`${S(n)} 待核销`,`${S(n)} reserved`))}function Dn(t){let{offer:o,title:n,price:i,merchantName:r,stock:l,missingPoints:a}=t,c=a?e(`还差 ${S(a)}`,`${S(a)} to go`):l!==null&&e(`剩 ${S(l)} 份`,`${S(l)} left`);return s`<a key=${o.offer} data-buy=${o.offer} href=${g("wallet","rewards",o.offer)}>
     ${Q(Ze(t))}
     <p><span>${k(n)}</span><b>${Oe([S(i),e("积分","points")])}</b></p>
-    <small>${N(k(r),c)}</small>
+    <small>${M(k(r),c)}</small>
   </a>`}function Oo(t){let{app:o,overview:{points:n},version:i,rest:[r]}=t,l=O(JSON.stringify(n),()=>P(o.rewards()),i),a=me("rewards",l.value),[c,d]=w(n[0]?.programme),[m,$]=w(""),u=n.find(v=>v.programme===c)??n[0],p=a?.filter(({offer:v})=>!u||v.programme===u.programme)??[],f=["",...new Set(p.map(Ro))],h=f.includes(m)?m:"",x=a?.find(({offer:v})=>v.offer===r);return s`<${b} heading=${e("兑好礼","Rewards")}>
     <div class="w-head w-purse">
       <p><b data-balance=${u?.programme}>${S(u?.available??0)}</b> ${k(u?.title,e("积分","points"))}</p>
       ${X(e("我的兑换","My orders"),g("wallet","orders"))}
     </div>
-    <small>${u&&En(u)}</small>
+    <small>${u&&In(u)}</small>
     ${n.map(v=>v!==u&&s`<button class="w-more" onClick=${()=>d(v.programme)}>${k(v.title)} ${S(v.available)}${I("next")}</button>`)}
     <${Wt} ...${t} />
     ${f.length>2&&s`<p class="w-chips">${f.map(v=>s`<button aria-pressed=${v===h} onClick=${()=>$(v)}>${v||e("全部","All")}</button>`)}</p>`}
     ${!a&&(G(l)??L())}
     ${a&&r&&!x&&s`<p class="w-aside" role="status">${e("这份好礼已下架或已兑完","This reward is no longer available")}</p>`}
     ${a&&!p.length&&s`<p class="w-aside">${e("暂无可兑换的好礼","There are no rewards at the moment")}</p>`}
-    <div class="w-goods">${p.filter(v=>!h||Ro(v)===h).map(In)}</div>
-    ${x&&s`<${Nn} key=${r} ...${t} reward=${x} />`}
-  <//>`}var il=new Map([["join",bo],["key",yo],["login",no],["signin",eo],["signup",Je]]),rl=new Map([["devices",xo],["give",_t],["groups",Yt],["history",Xt],["link",so],["me",$o],["offset",Co],["order",vo],["orders",Qt],["pooling",uo],["readers",To],["rewards",Oo],["ride",Jt],["street",Ht]]);export{sn as Locked,no as Login,rl as ofAccount,il as ofVisitor};
+    <div class="w-goods">${p.filter(v=>!h||Ro(v)===h).map(Dn)}</div>
+    ${x&&s`<${En} key=${r} ...${t} reward=${x} />`}
+  <//>`}var rl=new Map([["join",bo],["key",yo],["login",no],["signin",eo],["signup",Je]]),al=new Map([["devices",xo],["give",Ht],["groups",Yt],["history",Xt],["link",so],["me",$o],["offset",Co],["order",vo],["orders",Qt],["pooling",uo],["readers",To],["rewards",Oo],["ride",Jt],["street",_t]]);export{rn as Locked,no as Login,al as ofAccount,rl as ofVisitor};
