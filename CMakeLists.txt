@@ -258,7 +258,7 @@ target_link_libraries(qr_code PRIVATE fmt::fmt PkgConfig::qrencode)
 
 tanji_library(node
     node node/telemetry node/storage node/snapshot node/recovery node/peers node/service node/setup
-    tools/tanjid)
+    node/archive tools/tanjid)
 target_link_libraries(node
     PUBLIC api client replica cluster files anchors
     PRIVATE version rocks_store RocksDB::rocksdb cereal::cereal OpenSSL::SSL PkgConfig::toml

@@ -365,14 +365,21 @@ Result<Bytes> View::entry_bundle(std::uint64_t tile, std::uint32_t width, int le
     }
     Bytes bundle;
     std::size_t longest = 0;
+    std::uint32_t found = 0;
     const LeafIndex first = tile * tile_entries;
     reader_->scan(schema::leaf(first), schema::leaf(first + width), [&](ByteView, ByteView text) {
+        ++found;
         longest = std::max(longest, text.size());
         if (level == long_entries_level || longest <= leaf_bytes_max) {
             append_entry(bundle, text, level);
         }
         return true;
     });
+    if (found < width) {
+        return refuse(
+            ErrorCode::pruned, "this is behind the history horizon: ask a node with an archive"
+        );
+    }
     const int fitting = longest > leaf_bytes_max ? long_entries_level : entries_level;
     if (level != fitting) {
         return refuse(

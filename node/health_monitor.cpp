@@ -234,6 +234,7 @@ api::Diagnostics HealthMonitor::diagnostics() const {
         "backup", backup_warning(read_last_backup(context_.directory.path), context_.clock.now_ms())
     );
     warn("old_records", dependencies_.old_records());
+    warn("archive", dependencies_.archive());
     warn("erasure", dependencies_.erasure.warning());
     warn("stopgaps", about_stopgaps(context_.config.consensus));
     const std::string lacks = dependencies_.records.about_missing();

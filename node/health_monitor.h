@@ -40,6 +40,7 @@ public:
         std::function<std::string()> joining;
         // The same about the records of deleted blocks.
         std::function<std::string()> old_records;
+        std::function<std::string()> archive;
         const NodeErasure& erasure;
     };
     explicit HealthMonitor(const Dependencies& parts)

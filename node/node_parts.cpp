@@ -147,6 +147,7 @@ void Node::Parts::make_service() {
         .savings = [this] { return savings->newest(); },
         .check_entry = [this](const auto& command) { return blocks->check_entry(command); },
         .blocked_reason = [this] { return blocks->blocked_reason(); },
+        .archive = context.config.storage.archive.empty() ? nullptr : archiver.get(),
     });
     anchors = std::make_unique<NodeAnchors>(NodeAnchors::Dependencies{
         .context = context,
@@ -167,6 +168,7 @@ std::expected<void, StartError> Node::Parts::start_api() {
         .snapshots = *snapshots,
         .joining = [this] { return catch_up_options().warning(); },
         .old_records = [this] { return writer->archive_warning(); },
+        .archive = [this] { return archiver->warning(); },
         .erasure = *erasure,
     });
     node_operator = std::make_unique<NodeOperator>(NodeOperator::Dependencies{
@@ -213,6 +215,7 @@ void Node::Parts::measure() {
     context.metrics.set(
         Gauge::join_possible, has_state && catch_up_options().is_possible() ? 1 : 0
     );
+    context.metrics.set(Gauge::archive_at_risk, archiver->warning().empty() ? 0 : 1);
     context.metrics.set(Gauge::records_missing, static_cast<double>(records->missing()));
 }
 
@@ -290,6 +293,7 @@ void Node::Parts::poll(std::chrono::steady_clock::time_point now) {
     if (!is_quarantined()) {
         savings->tick();
     }
+    archiver->tick();
     disclosure_log->tidy(context.clock.now_ms());
     erasure->look(now);
     health_monitor->poll(now);
@@ -368,6 +372,7 @@ void Node::Parts::stop() {
     if (ticker.joinable()) {
         ticker.join();
     }
+    stop_part(archiver);
     stop_part(scrubber);
     stop_part(erasure);
     stop_part(snapshots);
@@ -391,6 +396,21 @@ void Node::Parts::stop() {
         forget_unread(context.directory);
         context.logger.log(LogLevel::info, "node", "node.stopped");
     }
+}
+
+void Node::Parts::make_archiver() {
+    archiver = std::make_unique<Archiver>(Archiver::Dependencies{
+        .folder = context.config.storage.archive,
+        .url = context.config.storage.archive_url,
+        .data_dir = context.directory.path,
+        .free_bytes_min = 2 * context.disk_limits().low,  // the spool must never stop the ledger
+        .view = [this] { return current_view->get(); },
+        .now = [this] { return context.clock.now_ms(); },
+        .is_quarantined = [this] { return is_quarantined(); },
+        .warn = [this](
+                    std::string_view event, const std::string& message
+                ) { context.logger.log_message(LogLevel::warn, "storage", event, message); },
+    });
 }
 
 // Creates the signers of the monthly totals and of chain anchors.

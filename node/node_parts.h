@@ -6,6 +6,7 @@
 
 #include "node/alliance_keeper.h"
 #include "node/anchors/witness_source.h"
+#include "node/archive/archiver.h"
 #include "node/health_monitor.h"
 #include "node/ledger_thread.h"
 #include "node/node.h"
@@ -58,6 +59,7 @@ struct Node::Parts {
     std::unique_ptr<ledger::Store> store;
     std::unique_ptr<CurrentView> current_view;
     std::unique_ptr<LedgerThread> ledger_thread;
+    std::unique_ptr<Archiver> archiver;
     std::unique_ptr<LogWriter> writer;
     std::unique_ptr<AllianceRecorder> alliance;
     std::unique_ptr<ChainSigners> chain_signers;  // null: this node signs for no contract
@@ -115,6 +117,7 @@ struct Node::Parts {
         const Superblock& superblock,
         const std::shared_ptr<const ledger::MembershipHistory>& membership_history
     );
+    void make_archiver();
     void make_signers();
     void make_snapshots(const ledger::MembershipHistory& membership_history);
     void make_records();

@@ -70,6 +70,7 @@ std::expected<void, StartError> Node::Parts::start_replica(OpenedData data) {
             return log->block(index).value_or(std::nullopt);
         });
     make_writer(std::move(storage));
+    make_archiver();
     make_signers();
     alliance = std::make_unique<AllianceRecorder>(context, *current_view);
     const auto proven = alliance->read(*membership_history);

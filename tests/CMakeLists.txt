@@ -81,7 +81,7 @@ set(TANJI_PROGRAMS "${PROJECT_BINARY_DIR}" CACHE PATH
 file(GLOB stories CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/end_to_end/*.sh)
 # These stories have elections, kills or full disks, whose deadlines need a processor at once. But they
 # mostly wait, so they run beside other tests, one at a time. Stories start first, as they take longest.
-set(with_elections alarms away backup chain chain_contradiction chain_move cluster collusion erasure joining
+set(with_elections alarms away backup chain chain_contradiction chain_move cluster collusion erasure horizon joining
     kill_rounds membership mixed newer_rules_in_use operate poison proxies race records rewritten rules_4 snapshot
     stopped timestamps trust two_away two_tills wrong_time)
 # These run in `tools/test`. All others have the label `full`, and run in `tools/test --full`.

@@ -25,6 +25,7 @@ budgets = {
     "node/storage": (3_600, 26_000),
     "node/net": (3_300, 25_000),
     "node/anchors": (3_500, 27_000),
+    "node/archive": (900, 7_500),
     "node/recovery": (1_600, 12_000),
     "node": (16_000, 121_000),
     "api/http": (2_500, 18_000),

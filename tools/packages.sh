@@ -25,7 +25,7 @@ test_packages=(
 # What no step before the tests needs.
 story_packages=(
     golang-go golang-golang-x-mod-dev nginx haproxy prometheus 'chromium | chromium-browser' fonts-noto-cjk
-    'chromium-headless-shell | chromium-browser'
+    'chromium-headless-shell | chromium-browser' rclone
     lintian man-db zsh python3-cryptography 'default-jdk-headless | openjdk-17-jdk-headless' postgresql
 )
 # What tools/benchmark measures beside Tanji, and what its Go programs are compiled with.

@@ -1,6 +1,7 @@
 #include "api/routes/activities.h"
 
 #include "api/http/conditions.h"
+#include "api/routes/archived.h"
 #include "api/routes/charging.h"
 #include "api/routes/command_request.h"
 #include "api/routes/read_access.h"
@@ -118,6 +119,11 @@ Response show_sample(const Request& request, const ledger::View& view, const Fou
 
 Response show_conflicts(const Request&, const ledger::View& view, const FoundBatch& batch) {
     const auto texts = view.conflicts(batch.row.leaves.front());
+    if (texts.empty() && batch.row.counts.at(static_cast<std::size_t>(Outcome::conflict)) > 0) {
+        throw Refused(
+            refuse(ErrorCode::pruned, "these conflict receipts are behind the history horizon")
+        );
+    }
     JsonWriter out;
     out.open_object()
         .member("batch", batch.id.hex())
@@ -180,19 +186,17 @@ Response lines_reply(Page& page, std::string_view form, std::span<const std::str
 
 Response show_records(const Request& request, const ledger::View& view, const FoundBatch& batch) {
     const auto form = or_refuse(negotiate(request, {ndjson_type, "application/json", batch_type}));
-    const Refused pruned(
-        refuse(ErrorCode::pruned, "this node no longer keeps the records of this batch")
-    );
+    require_results(view, batch.id);
     if (form == batch_type && wants_all(request)) {
         auto bytes = view.record_bytes(batch.row);
         if (!bytes) {
-            throw pruned;
+            throw NeedsArchive(Archive::Batch{batch.id});
         }
         return page_or_all(request, view, form).reply_as(form, std::move(*bytes));
     }
     const auto records = view.records(batch.row);
     if (!records) {
-        throw pruned;
+        throw NeedsArchive(Archive::Batch{batch.id});
     }
     Page page = page_or_all(request, view, form);
     const Page::Part part = page.part_of(records->size());
@@ -213,7 +217,7 @@ Response show_records(const Request& request, const ledger::View& view, const Fo
 Response show_allocations(
     const Request& request, const ledger::View& view, const FoundBatch& batch
 ) {
-    const std::vector<std::string> texts = allocations_of(view, batch.row);
+    const std::vector<std::string> texts = require_allocations(view, batch.id, batch.row);
     const auto form = or_refuse(negotiate(request, {"application/json", ndjson_type}));
     Page page = page_or_all(request, view, form);
     const Page::Part part = page.part_of(texts.size());

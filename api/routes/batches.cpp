@@ -3,6 +3,7 @@
 #include "api/json.h"
 #include "api/log_json.h"
 #include "api/result_json.h"
+#include "api/routes/archived.h"
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
 #include "api/routes/receipts.h"
@@ -258,11 +259,10 @@ FoundRecord find_record(const Request& request, const ledger::View& view) {
         throw Refused(refuse(ErrorCode::not_found, "there is no record {} in batch {}", n, id.hex())
         );
     }
+    require_results(view, id);
     auto records = view.records(*row);
     if (!records || n >= records->size()) {
-        throw Refused(
-            refuse(ErrorCode::pruned, "this node no longer keeps the records of this batch")
-        );
+        throw NeedsArchive(Archive::Batch{id});
     }
     return {.id = id, .batch = *row, .records = std::move(*records), .n = n};
 }
@@ -270,7 +270,20 @@ FoundRecord find_record(const Request& request, const ledger::View& view) {
 // The same for the record's holder, with a read grant for `records`, and the members that the batch
 // concerns.
 FoundRecord find_own_record(const Request& request, const ledger::View& view) {
-    FoundRecord found = find_record(request, view);
+    FoundRecord found;
+    try {
+        found = find_record(request, view);
+    } catch (const NeedsArchive&) {
+        // Only the file tells whose record it is. All else is checked before it is fetched.
+        const CommandId id = path_id(request, "batch");
+        if (check_member_credential(request, view, "records")) {
+            or_refuse(may_read_batch(request, view, id, *find_batch(view, id), std::nullopt));
+        } else {
+            const std::string account = granted_account(request, view).value_or("");
+            or_refuse(may_read_account(request, view, account, "records"));
+        }
+        throw;
+    }
     const ledger::Record& record = found.record();
     if (!check_member_credential(request, view, "records")) {
         // An erased record has no account, so no holder's grant covers it.
@@ -396,11 +409,10 @@ struct Allocated {
     std::size_t n = 0;
 };
 
-std::optional<Allocated> find_allocation(
-    const ledger::View& view, const ledger::BatchRow& batch, const std::string& account
-) {
-    const std::string named = "\"account\":\"" + account + "\"";
-    std::vector<std::string> texts = allocations_of(view, batch);
+std::optional<Allocated> find_allocation(const ledger::View& view, const FoundRecord& found) {
+    const ledger::BatchRow& batch = found.batch;
+    const std::string named = "\"account\":\"" + found.record().account.hex() + "\"";
+    std::vector<std::string> texts = require_allocations(view, found.id, batch);
     for (std::size_t n = 0; n < texts.size(); ++n) {
         if (texts[n].contains(named)) {
             return Allocated{.leaf = batch.leaves[1], .texts = std::move(texts), .n = n};
@@ -444,7 +456,7 @@ Response prove_result(Context& context, const Request& request, const ledger::Vi
     submitted.parts.push_back(entry_part(Kind::result, found.n, *results));
     certificate.receipts.push_back(std::move(submitted));
 
-    const auto allocated = find_allocation(view, found.batch, found.record().account.hex());
+    const auto allocated = find_allocation(view, found);
     if (allocated) {
         ledger::Receipt issued = make_receipt(context.service, view, allocated->leaf);
         issued.parts.push_back(entry_part(Kind::allocation, allocated->n, allocated->texts));
@@ -527,9 +539,9 @@ RecordLinks::RecordLinks(
       correction_(find_correction(view, id)) {
     for (const CommandId& later : corrections_of(view, id, batch)) {
         const std::vector<std::uint32_t> replaces = find_correction(view, later)->replaces;
-        const ledger::StoredResults theirs = find_results(view, later);
+        const auto theirs = later_changes(view, later);
         for (std::size_t n = 0; n < replaces.size(); ++n) {
-            if (theirs.records.at(n).later != Later::excluded) {
+            if (theirs.at(n) != Later::excluded) {
                 replaced_by_.try_emplace(replaces[n], later, n);
             }
         }

@@ -6,6 +6,7 @@
 
 #include "api/clearing_json.h"
 #include "api/http/conditions.h"
+#include "api/routes/archived.h"
 #include "api/routes/handlers.h"
 #include "ledger/base/json_fields.h"
 #include "ledger/carbon/parties/member.h"
@@ -205,6 +206,14 @@ Response list_rows(const Request& request, const ledger::View& view) {
     const Page::Part part = page.part_of(month.rows);
     log_read(request, reader, pair.first + "+" + pair.second);
     if (part.first < part.end) {
+        const Bytes key =
+            ledger::schema::clearing_month(pair.programme, pair.month, pair.first, pair.second);
+        if (!view.get(ledger::schema::clearing_row(key, part.first + 1)) ||
+            !view.get(ledger::schema::clearing_row(key, part.end))) {
+            throw NeedsArchive(
+                Archive::MonthRows{.closing = month.closing, .from = part.first, .until = part.end}
+            );
+        }
         for (const std::string& row :
              find_clearing_rows(view, pair, part.first + 1, part.end - part.first)) {
             page.add(clearing_row_json(view, pair, row, reader.member));

@@ -2,6 +2,7 @@
 
 #include "api/http/conditions.h"
 #include "api/http/problem.h"
+#include "api/routes/archived.h"
 #include "api/routes/notices.h"
 #include "api/routes/report.h"
 #include "ledger/base/crypto.h"
@@ -10,19 +11,41 @@
 namespace tanji::api {
 namespace {
 
-Response answer(const Request& request, const Read& read, const ledger::View& view) {
+void answer(
+    Archive* archive,
+    const RequestPtr& request,
+    const Respond& respond,
+    const Read& read,
+    const ViewPtr& view
+) {
     try {
-        return read(request, view);
+        respond(read(*request, *view));
     } catch (const Refused& refused) {
-        Response response = problem(refused.error, request);
-        add_position(response, view);
-        return response;
+        const auto* needs = dynamic_cast<const NeedsArchive*>(&refused);
+        if (needs == nullptr || archive == nullptr) {
+            Response response = problem(refused.error, *request);
+            add_position(response, *view);
+            respond(std::move(response));
+            return;
+        }
+        request->shown.clear();  // the second run notes it again
+        archive->restore(
+            view,
+            needs->wanted,
+            [request, respond, read](const Result<ViewPtr>& restored) {
+                if (restored) {
+                    respond.resume([=] { answer(nullptr, request, respond, read, *restored); });
+                } else {
+                    respond(problem(restored.error(), *request));
+                }
+            }
+        );
     }
 }
 
 Handler reading_here(Context& context, Read read) {
     return [&context, read = std::move(read)](const RequestPtr& request, const Respond& respond) {
-        respond(answer(*request, read, *context.service.local()));
+        answer(context.service.archive(), request, respond, read, context.service.local());
     };
 }
 
@@ -66,9 +89,14 @@ void open_view(
 
 Handler reading(Context& context, Read read) {
     return [&context, read = std::move(read)](RequestPtr request, Respond respond) {
-        open_view(context, request, respond, [request, respond, read](const ViewPtr& view) {
-            respond(answer(*request, read, *view));
-        });
+        open_view(
+            context,
+            request,
+            respond,
+            [&context, request, respond, read](const ViewPtr& view) {
+                answer(context.service.archive(), request, respond, read, view);
+            }
+        );
     };
 }
 
@@ -77,14 +105,22 @@ Handler fixed(Context& context, Read read) {
         try {
             respond(read(*request, *context.service.local()));
             return;
+        } catch (const NeedsArchive&) {
+            answer(context.service.archive(), request, respond, read, context.service.local());
+            return;
         } catch (const Refused& refused) {
             if (refused.error.code != ErrorCode::not_found) {
                 throw;
             }
         }
-        open_view(context, request, respond, [request, respond, read](const ViewPtr& view) {
-            respond(answer(*request, read, *view));
-        });
+        open_view(
+            context,
+            request,
+            respond,
+            [&context, request, respond, read](const ViewPtr& view) {
+                answer(context.service.archive(), request, respond, read, view);
+            }
+        );
     };
 }
 

@@ -6,6 +6,7 @@
 #include "api/http/conditions.h"
 #include "api/http/headers.h"
 #include "api/log_json.h"
+#include "api/routes/archived.h"
 #include "api/routes/handlers.h"
 #include "api/routes/receipts.h"
 #include "api/service.h"
@@ -103,6 +104,10 @@ Response tip(Context& context, const Request&, const ledger::View& view) {
 }
 
 Bytes tile_bytes(const ledger::View& view, const ledger::Tile& wanted) {
+    if (wanted.level < 0 && wanted.width <= ledger::tile_width(0, wanted.n, view.head().size)) {
+        const LeafIndex first = wanted.n * ledger::tile_entries;
+        require_leaves(view, first, first + wanted.width);
+    }
     return wanted.level < 0 ? or_refuse(view.entry_bundle(wanted.n, wanted.width, wanted.level))
                             : or_404(
                                   view.tile(wanted.level, wanted.n, wanted.width),
@@ -178,6 +183,7 @@ LeafIndex find_leaf(const Request& request, const ledger::View& view) {
     if (leaf >= view.head().size) {
         throw Refused(no_such_leaf(view));
     }
+    require_leaves(view, leaf, leaf + 1);
     return leaf;
 }
 
@@ -204,6 +210,7 @@ Response leaf_receipt(Context& context, const Request& request, const ledger::Vi
 Response list_leaves(const Request& request, const ledger::View& view) {
     Page page(request, view);
     LeafIndex leaf = page.first("from", 0);
+    require_leaves(view, leaf, leaf + page.limit());
     for (; leaf < view.head().size && !page.is_full(); ++leaf) {
         page.add(leaf_json(view, leaf, view.leaf_text(leaf).value_or("null")));
     }
@@ -218,7 +225,8 @@ Response list_leaves(const Request& request, const ledger::View& view) {
 bool has_private_size(const ledger::View& view, const ledger::BlockRow& block) {
     for (LeafIndex leaf = block.first; leaf < block.size; ++leaf) {
         const std::string text = view.leaf_text(leaf).value_or("");  // canonical, so not parsed
-        if (text.contains(R"("class":"sealed")") && !text.contains(R"("type":"account.open")") &&
+        const bool may_be_sealed = text.empty() || text.contains(R"("class":"sealed")");
+        if (may_be_sealed && !text.contains(R"("type":"account.open")") &&
             !text.contains(R"("type":"activity.submit")")) {
             return true;
         }

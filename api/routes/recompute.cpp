@@ -4,6 +4,7 @@
 // recomputing a stored batch needs the right to read its records.
 
 #include "api/json.h"
+#include "api/routes/archived.h"
 #include "api/routes/handlers.h"
 #include "api/routes/read_access.h"
 #include "ledger/base/json.h"
@@ -212,11 +213,10 @@ std::string recompute_batch(
     }
     const auto row = or_404(find_batch(view, id), "there is no batch {}", id.hex());
     or_refuse(may_read_batch(request, view, id, row, PersonalData::records));
+    require_results(view, id);
     const auto records = view.records(row);
     if (!records) {
-        throw Refused(
-            refuse(ErrorCode::pruned, "this node no longer keeps the records of this batch")
-        );
+        throw NeedsArchive(Archive::Batch{id});
     }
     const Documents documents = find_documents(view, row.methodology, row.factors);
     const std::vector<std::size_t> indexes = read_indexes(chosen, records->size());

@@ -225,6 +225,13 @@ groups:
         annotations:
           summary: The node at {{ $labels.instance }} has not completed an erasure within 7 days.
           description: Run `tanjid status`. It says what the node waits for.
+      - alert: TanjiArchiveAtRisk
+        expr: tanji_archive_at_risk > 0
+        for: 15m
+        labels: {severity: ticket}
+        annotations:
+          summary: The archive of {{ $labels.instance }} is missing, late, full or damaged.
+          description: Run `tanjid status`. The history horizon does not wait for the archive.
       - alert: TanjiBackupOld
         expr: tanji_backup_timestamp_seconds > 0 and time() - tanji_backup_timestamp_seconds > 86400
         labels: {severity: ticket}

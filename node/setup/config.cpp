@@ -210,6 +210,9 @@ public:
         if (!config_.timestamps.urls.empty() && config_.timestamps.ca_file.empty()) {
             fault(where("timestamps.urls"), "`timestamps.ca_file` is required with it");
         }
+        if (!config_.storage.archive.empty() && config_.storage.archive_url.empty()) {
+            fault(where("storage.archive"), "`storage.archive_url` is required with it");
+        }
         // Anyone who reaches this address can drain the node.
         if (!is_loopback(config_.admin.listen)) {
             fault(where("admin.listen"), "`admin.listen` must be a loopback address");

@@ -251,6 +251,12 @@ std::vector<ConfigKey> make_keys() {
         {"storage.log_keep_blocks",
          "Blocks that pruning keeps. 0: all of them. An erasure overrides this.",
          whole(0, 1'000'000'000'000, AT(storage.log_keep_blocks))},
+        {"storage.archive",
+         "Folder for history that rclone moves to object storage. Empty: no archive.",
+         TextKey{any_text, AT(storage.archive)}},
+        {"storage.archive_url",
+         "HTTP server from which the node reads that history. Required with storage.archive.",
+         TextKey{url, AT(storage.archive_url)}},
 
         {"timestamps.urls",
          "Timestamp authorities (RFC 3161) for checkpoints.",

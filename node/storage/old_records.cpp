@@ -72,7 +72,34 @@ bool is_fault_until(const fs::path& file, BlockIndex last) {
     return fault != nullptr && fault->header.index <= last;
 }
 
+// The stored command. Empty if the files are missing or hold no batch.
+Result<Bytes> read_saved_batch(const std::string& container) {
+    const auto bytes = read_file(container, ledger::container_bytes_max);
+    const auto signature = read_file(signature_of(container), signature_bytes_max);
+    if (!bytes || !signature) {
+        return std::unexpected(bytes ? signature.error() : bytes.error());
+    }
+    const auto signatures = ledger::read_signature_header(signature->value_or(""));
+    const auto batch = ledger::read_container(bytes->value_or(""));
+    if (!signatures || !batch) {
+        return {};
+    }
+    return ledger::to_stored({
+        .envelope =
+            {.payload_type = std::string(ledger::command_payload_type),
+             .payload = batch->payload,
+             .signatures = *signatures},
+        .attachment = ledger::to_attachment(batch->records),
+    });
+}
+
 }  // namespace
+
+Bytes find_old_batch(const std::string& data_dir, const CommandId& batch) {
+    return read_saved_batch(fmt::format("{}/old-records/{}{}", data_dir, batch.hex(), container_end)
+    )
+        .value_or("");
+}
 
 RecordArchive::RecordArchive(const std::string& data_dir, std::uint64_t max)
     : folder_(data_dir + "/old-records"),
@@ -208,30 +235,17 @@ Result<bool> RecordArchive::persist(
 
 // An operator may take the files away meanwhile. What is not a batch is left alone.
 Status RecordArchive::erase_in(const std::string& container, const Redactor& without_erased) const {
-    const auto bytes = read_file(container, ledger::container_bytes_max);
-    const auto signature = read_file(signature_of(container), signature_bytes_max);
-    if (!bytes || !signature) {
-        return std::unexpected(bytes ? signature.error() : bytes.error());
-    }
-    const auto signatures = ledger::read_signature_header(signature->value_or(""));
-    const auto batch = ledger::read_container(bytes->value_or(""));
-    if (!signatures || !batch) {
+    TRY_ASSIGN(const Bytes stored, read_saved_batch(container));
+    if (stored.empty()) {
         return {};
     }
-    const Bytes stored = ledger::to_stored({
-        .envelope =
-            {.payload_type = std::string(ledger::command_payload_type),
-             .payload = batch->payload,
-             .signatures = *signatures},
-        .attachment = ledger::to_attachment(batch->records),
-    });
     const Bytes rest = without_erased(stored);
     if (rest == stored) {
         return {};
     }
     const auto left = ledger::read_stored(rest);
     const auto records = ledger::read_attachment(left ? left->attachment : Bytes());
-    return records ? save(container, ledger::to_container(batch->payload, *records))
+    return records ? save(container, ledger::to_container(left->envelope.payload, *records))
                    : std::unexpected(records.error());
 }
 

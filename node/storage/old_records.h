@@ -84,6 +84,9 @@ private:
     Sums sums_;  // protected by mutex_
 };
 
+// The stored command of a batch in `old-records`, not verified. Empty if it is not there.
+Bytes find_old_batch(const std::string& data_dir, const CommandId& batch);
+
 // Deletes the files that a node keeps for operators and that may have texts erased since, in blocks
 // up to `last`: damaged logs and ledgers, commands of blocks that were truncated, and proofs of a
 // leader's fault. Such a proof has a whole command, and cannot be checked without it. Returns a

@@ -106,6 +106,7 @@ TEST_F(Measured, EveryMetricOfThePageHasAPlausibleValue) {
         "tanji_anchor_missing_leaves",
         "tanji_anchor_size",  // this and the next are there only with a source of anchors
         "tanji_anchor_timestamp_seconds",
+        "tanji_archive_at_risk",
         "tanji_backlog_bytes",
         "tanji_backup_timestamp_seconds",
         "tanji_clock_jumped_seconds",

@@ -1,0 +1,50 @@
+#include "api/routes/archived.h"
+
+#include "api/log_json.h"
+#include "api/routes/revocations.h"
+#include "ledger/state/store/schema.h"
+#include "ledger/state/store/tag_expiry.h"
+
+#include <algorithm>
+
+namespace tanji::api {
+
+NeedsArchive::NeedsArchive(const Archive::Wanted& rows)
+    : Refused(
+          std::holds_alternative<Archive::Batch>(rows)
+              ? refuse(ErrorCode::pruned, "this node no longer keeps the records of this batch")
+              : refuse(
+                    ErrorCode::pruned,
+                    "this is behind the history horizon: ask a node with an archive"
+                )
+      ),
+      wanted(rows) {}
+
+void require_leaves(const ledger::View& view, LeafIndex from, LeafIndex until) {
+    until = std::min(until, horizon_cursor(view));
+    for (LeafIndex leaf = from; leaf < until; ++leaf) {
+        if (!view.leaf_text(leaf)) {
+            throw NeedsArchive(Archive::Leaves{.from = leaf, .until = until});
+        }
+    }
+}
+
+void require_results(const ledger::View& view, const CommandId& batch) {
+    if (!view.get(ledger::schema::results(batch))) {
+        throw NeedsArchive(Archive::Batch{batch});
+    }
+}
+
+std::vector<std::string> require_allocations(
+    const ledger::View& view, const CommandId& id, const ledger::BatchRow& batch
+) {
+    std::vector<std::string> texts = allocations_of(view, batch);
+    const auto verdict = batch.issued_at != 0 ? leaf_at(view, batch.leaves.at(1)) : std::nullopt;
+    if (verdict &&
+        texts.size() < verdict->effects.allocations.value_or(ledger::CountRoot{}).count) {
+        throw NeedsArchive(Archive::Batch{id});
+    }
+    return texts;
+}
+
+}  // namespace tanji::api

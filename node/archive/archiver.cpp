@@ -1,0 +1,275 @@
+#include "node/archive/archiver.h"
+
+#include "api/client/client.h"
+#include "ledger/base/crypto.h"
+#include "ledger/state/store/schema.h"
+#include "node/base/file.h"
+#include "node/storage/directory.h"
+#include "node/storage/old_records.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include <fmt/format.h>
+
+namespace tanji::node {
+namespace {
+
+constexpr TimeMs upload_within_ms = 2 * ms_per_day;
+constexpr TimeMs single_after_ms = 7 * ms_per_day;
+constexpr TimeMs confirm_retry_ms = 60'000;
+constexpr std::chrono::seconds longest_walk(2);  // a view pins old rows of the store
+constexpr std::uint32_t download_timeout_ms = 10'000;
+constexpr std::size_t archived_bytes_max = 64U << 20U;
+constexpr std::size_t archive_note_bytes_max = 4'096;
+constexpr std::size_t queued_restores_max = 32;
+
+// 0 for a leaf that is deleted, and therefore old.
+TimeMs time_of_leaf(const ledger::View& view, LeafIndex index) {
+    const auto leaf = ledger::read_leaf(view.leaf_text(index).value_or(""));
+    return leaf ? leaf->time : 0;
+}
+
+std::string archive_note(const std::string& path) {
+    return read_file(path, archive_note_bytes_max).value_or(std::nullopt).value_or("");
+}
+
+}  // namespace
+
+Archiver::Archiver(Dependencies parts)
+    : dependencies_(std::move(parts)),
+      files_(
+          [this](const std::string& name) { return fetch(name); },
+          [this](const CommandId& batch) { return find_old_batch(dependencies_.data_dir, batch); }
+      ) {
+    if (dependencies_.folder.empty()) {
+        return;
+    }
+    previous_ = dependencies_.view();
+    const auto read = [&](JsonReader& in) {
+        written_.next = in.integer("written", 0, ledger::tree_size_max);
+        confirmed_.next = in.integer("confirmed", 0, ledger::tree_size_max);
+    };
+    // After damage, and in a successor, everything is written again.
+    if (!read_ledger_file(
+            path_of("progress"), archive_note_bytes_max, previous_->head().ledger, read
+        )) {
+        written_ = confirmed_ = {};
+    }
+}
+
+std::string Archiver::path_of(std::string_view name) const {
+    return fmt::format("{}/archive-{}", dependencies_.data_dir, name);
+}
+
+void Archiver::tick() {
+    if (is_busy_.exchange(true)) {
+        return;
+    }
+    writer_.post([this] {
+        const Status done = work();
+        const std::lock_guard lock(mutex_);
+        std::string message = archive_note(path_of("lost"));
+        if (!done) {
+            message += (message.empty() ? "" : ". Also, ") + done.error().detail;
+        }
+        if (!message.empty() && message != warning_ && !stops_) {
+            dependencies_.warn("archive.at_risk", message);
+        }
+        warning_ = std::move(message);
+        is_busy_ = false;
+    });
+}
+
+Status Archiver::work() {
+    if (dependencies_.folder.empty()) {
+        return dependencies_.view()->get(ledger::schema::horizon())
+                   ? refuse(
+                         ErrorCode::internal,
+                         "the ledger has a history horizon, but storage.archive is not set: this "
+                         "node deletes history without archiving it"
+                     )
+                   : Status();
+    }
+    const ViewPtr view = std::exchange(previous_, dependencies_.view());
+    if (dependencies_.is_quarantined()) {
+        return {};
+    }
+    TRY(make_directory(dependencies_.folder));
+    if (!exists(path_of("password"))) {
+        TRY(write_file(path_of("password"), to_hex(random_bytes(16)), secret_mode, Existing::refuse)
+        );
+    }
+    const auto before =
+        std::pair(written_.next / ledger::tile_entries, confirmed_.next / ledger::tile_entries);
+    const TimeMs now = std::max(dependencies_.now(), previous_->head().time);
+    TRY(walk(view, now, written_, &Archiver::write));
+    if (confirmation_ || std::abs(now - confirmed_at_) >= confirm_retry_ms) {
+        confirmed_at_ = now;
+        confirmation_ = walk(view, now - upload_within_ms, confirmed_, &Archiver::confirm);
+    }
+    // Saved once per bundle. A restart repeats the rest, which changes nothing in the store.
+    if (before !=
+        std::pair(written_.next / ledger::tile_entries, confirmed_.next / ledger::tile_entries)) {
+        JsonWriter out;
+        out.open_object().member("ledger", view->head().ledger.hex());
+        out.member("written", written_.next).member("confirmed", confirmed_.next);
+        TRY(write_file(
+            path_of("progress"), out.close_object().take(), secret_mode, Existing::replace
+        ));
+    }
+    return confirmation_;
+}
+
+// Visits the files that were due by that time.
+Status Archiver::walk(const ViewPtr& view, TimeMs until, Cursor& cursor, Visit visit) {
+    const auto deadline = std::chrono::steady_clock::now() + longest_walk;
+    const TreeSize size = view->head().size;
+    const TreeSize certified = previous_->certificate() ? previous_->certificate()->size : 0;
+    for (; cursor.next < size; ++cursor.next) {
+        // Waiting for the certificate keeps a divergent node's files out of a shared bucket.
+        const TimeMs due = cursor.next < certified ? until : until - single_after_ms;
+        const auto files = files_.completed_by(view, cursor.next);
+        if (!files.empty() && time_of_leaf(*view, cursor.next) > due) {
+            break;
+        }
+        for (const ArchiveFiles::File& file : files) {
+            TRY((this->*visit)(file));
+        }
+        if (stops_ || std::chrono::steady_clock::now() > deadline) {
+            ++cursor.next;
+            break;
+        }
+    }
+    cursor.single = std::max(cursor.single, size - size % ledger::tile_entries);
+    for (; cursor.single < size && time_of_leaf(*view, cursor.single) <= until - single_after_ms;
+         ++cursor.single) {
+        TRY((this->*visit)(ArchiveFiles::single_leaf(view, cursor.single)));
+    }
+    return {};
+}
+
+Status Archiver::write(const ArchiveFiles::File& file) {
+    const std::string& folder = dependencies_.folder;
+    if (free_bytes({.path = folder}).value_or(UINT64_MAX) < dependencies_.free_bytes_min) {
+        return refuse(
+            ErrorCode::storage_full,
+            "archiving has stopped: the disk of {} has less than {} MB free",
+            folder,
+            dependencies_.free_bytes_min >> 20U
+        );
+    }
+    auto content = file.content();
+    if (!content) {
+        // Another node may have archived it. confirm() finds out.
+        return content.error().code == ErrorCode::overloaded ? refusal(content) : Status();
+    }
+    const auto save = [&] {
+        return write_file(folder + "/" + file.name, *content, secret_mode, Existing::replace);
+    };
+    return save() ? Status() : save();  // rclone may just have removed the empty folder
+}
+
+Status Archiver::confirm(const ArchiveFiles::File& file) {
+    const bool is_spooled = exists(dependencies_.folder + "/" + file.name);
+    const auto found = download(file.name, true);
+    if (found) {
+        return {};
+    }
+    if (found.error().code != ErrorCode::pruned) {
+        return refuse(
+            ErrorCode::internal,
+            "{}: check tanji-archive-reader.service and storage.archive_url",
+            found.error().detail
+        );
+    }
+    if (is_spooled || file.content()) {
+        return refuse(
+            ErrorCode::internal,
+            "{} has not reached the object store within two days: check tanji-archive.timer",
+            file.name
+        );
+    }
+    report_lost(file.name + " is neither in the object store nor on this node");
+    return {};
+}
+
+// The alarm lasts until the operator deletes the note.
+void Archiver::report_lost(const std::string& message) {
+    dependencies_.warn("archive.lost", message);
+    const std::string path = path_of("lost");
+    const std::string note =
+        fmt::format("{}. Copy it from another member's archive, then delete {}", message, path);
+    const std::lock_guard lock(mutex_);
+    std::ignore = write_file(path, note, secret_mode, Existing::refuse);  // the first one stays
+}
+
+// Its errors reach API clients, so they name no address.
+Result<Bytes> Archiver::download(const std::string& name, bool first_byte) const {
+    const api::SplitUrl url = api::split_url(dependencies_.url);
+    api::ClientRequest request;
+    request.target = url.target + (url.target.ends_with('/') ? "" : "/") + name;
+    request.fields.push_back(
+        {"Authorization", "Basic " + to_base64("tanji:" + archive_note(path_of("password")))}
+    );
+    if (first_byte) {
+        request.fields.push_back({"Range", "bytes=0-0"});
+    }
+    auto client = api::Client::open(
+        {.url = url.server,
+         .timeout_ms = download_timeout_ms,
+         .ca_file = {},
+         .reply_bytes_max = archived_bytes_max}
+    );
+    auto reply =
+        client && !stops_ ? client->send(request) : Result<api::ClientReply>(std::unexpect);
+    if (!reply) {
+        return refuse(ErrorCode::overloaded, "the archive does not answer");
+    }
+    if (reply->status == 404) {
+        return refuse(ErrorCode::pruned, "the archive does not have the file {}", name);
+    }
+    if (reply->status != 200 && reply->status != 206) {
+        return refuse(
+            ErrorCode::overloaded, "the archive answers with HTTP status {}", reply->status
+        );
+    }
+    return std::move(reply->body);
+}
+
+Result<Bytes> Archiver::fetch(const std::string& name) const {
+    auto spooled = read_file(dependencies_.folder + "/" + name, archived_bytes_max);
+    return spooled && *spooled ? std::move(**spooled) : download(name, false);
+}
+
+void Archiver::restore(ViewPtr view, Wanted wanted, Restored done) {
+    WorkThread& reader = readers_.at(next_reader_++ % readers_.size());
+    if (reader.waiting() >= queued_restores_max) {
+        done(refuse(ErrorCode::overloaded, "too many requests are waiting for the archive"));
+        return;
+    }
+    reader.post([this, view = std::move(view), wanted, done = std::move(done)] {
+        auto restored = files_.restore(view, wanted);
+        if (!restored && restored.error().code == ErrorCode::digest_mismatch) {
+            report_lost(restored.error().detail);
+            restored.error().code = ErrorCode::pruned;
+        }
+        done(std::move(restored));
+    });
+}
+
+std::string Archiver::warning() const {
+    const std::lock_guard lock(mutex_);
+    return warning_;
+}
+
+void Archiver::stop() {
+    stops_ = true;
+    for (WorkThread& reader : readers_) {
+        reader.stop();
+    }
+    writer_.stop();
+    previous_.reset();
+}
+
+}  // namespace tanji::node
