@@ -117,7 +117,7 @@ said 0 rules history --keep-days 400 --key city/metro/metro.key --propose --yes
 proposal=$(curl -sf "$TANJI_NODE/v1/proposals" | jq -r '.data[0].id')
 said 0 proposal show "$proposal"
 has 'days until rides and sales are deleted.*400'
-said 0 proposal vote "$proposal" approve --key city/certco/certco.key --yes
+said 0 proposal vote "$proposal" --key city/certco/certco.key --yes
 curl -sf "$TANJI_NODE/v1/ledger" | jq -e '.history | .days == 0 and .leaf == 0 and .next.days == 400' >/dev/null ||
     fail "the retention period is not announced"
 
