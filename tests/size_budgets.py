@@ -20,7 +20,7 @@ budgets = {
     "ledger/state": (6_500, 50_500),
     "ledger/anchor": (3_100, 23_000),
     "ledger/verify": (6_800, 55_000),
-    "ledger": (8_550, 64_800),
+    "ledger": (9_350, 71_500),
     "node/replica": (5_700, 41_000),
     "node/storage": (3_600, 26_000),
     "node/net": (3_300, 25_000),

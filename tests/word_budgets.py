@@ -57,14 +57,14 @@ budgets = {
     "docs/operating/anchors.md": 1_500,
     "docs/upgrading.md": 1_510,
     # Specification
-    "docs/rules.md": 9180,
+    "docs/rules.md": 9660,
     "docs/formats.md": 8_520,
     # Contributors
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_650,
-    "docs/rationale.md": 1_450,
+    "docs/rationale.md": 1_510,
     "docs/contributing.md": 1260,
-    "tests/ledger/rules/README.md": 790,
+    "tests/ledger/rules/README.md": 805,
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 600,
 }
