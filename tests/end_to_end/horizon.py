@@ -5,6 +5,7 @@ Rides, a sale, a closed month and a yearly reading fall behind the horizon. They
 again, and years later they are proven from the object store. The modules horizon_*.py add their own steps.
 """
 
+import calendar
 import hashlib
 import importlib
 import json
@@ -40,7 +41,7 @@ class ObjectStore:
         story.save("rclone.conf", "[store]", "type = s3", "provider = Other", f"endpoint = http://{endpoint}",
                    "region = local", "access_key_id = test", "secret_access_key = secret", "no_check_bucket = true",
                    "[archive]", "type = alias", f"remote = {'store:history' if server else self.bucket}")
-        self.environment = {"PATH": os.environ["PATH"], "HOME": str(story.folder), "RCLONE_DIR_CACHE_TIME": "0s",
+        self.environment = {"PATH": os.environ["PATH"], "HOME": str(story.folder), "RCLONE_DIR_CACHE_TIME": "100ms",
                             "RCLONE_CONFIG": str(story.folder / "rclone.conf"), "AWS_EC2_METADATA_DISABLED": "true"}
         if server:
             story.spawn("s3", [server, "serve", "s3", "s3", "--addr", endpoint, "--auth-key", "test,secret"],
@@ -112,6 +113,17 @@ class Story(City):
         ended = [name for name, process in self.processes.items() if process.poll() is not None]
         assert not ended, f"{ended} ended"
         return all(ask(self.url_of(member) + "/readyz")[0] == 200 for member in NODES if member in self.processes)
+
+    def go_to(self, year, month, day):
+        """Months pass in two steps, so that the nodes see their newest leaves become a week old."""
+        if "metro" in self.processes and calendar.timegm((year, month, day, 0, 0, 0)) > self.clock.now() + 40 * 86_400:
+            last = self.get("/v1/ledger")["size"] - 1
+            self.clock.shift(self.clock.ahead + 8 * 86_400)
+            names = (f"public/leaves/{last // 256}/{last}", f"public/tile/entries/{last // 256:03}")
+            for member in ARCHIVING:
+                paths = [folder / name for folder in (self.spool(member), self.store.bucket) for name in names]
+                until(lambda: any(path.exists() for path in paths), f"{member} archives leaf {last}")
+        super().go_to(year, month, day)
 
     def observe(self):
         pass
@@ -303,6 +315,7 @@ def complete_bundle(story):
     until((story.spool("metro") / "public/tile/entries/000").exists, "the bundle is written")
     story.await_archived()
     shutil.rmtree(story.store.bucket / "public/leaves/0")
+    time.sleep(0.3)
 
 
 def old_proofs(story):
@@ -352,8 +365,10 @@ def changed_file(story, file, path, member, has_checksum=False):
         story.refused(path, member, 410, "does not match the ledger")
     story.await_alarm("metro", "does not match the ledger")
     file.unlink()
+    time.sleep(0.3)  # rclone caches listings
     story.refused(path, member, 410, "does not have the file")
     file.write_bytes(good)
+    time.sleep(0.3)
     (story.folder / "city/metro/data/archive-lost").unlink()
     story.get(path, member)
 
