@@ -6,6 +6,7 @@ and a successor. By hand, it runs them on a backlog that keeps the sweep busy fo
 
 import hashlib
 import json
+import os
 import struct
 import subprocess
 
@@ -51,14 +52,14 @@ def next_snapshot(story):
 
 
 def init(story, name, port, *words):
-    story.run("tanjid", "init", "--member", "metro", "--data-dir", f"city/{name}/data", "--out", f"city/{name}",
+    story.run("tanjid", "init", "--data-dir", f"city/{name}/data", "--out", f"city/{name}",
               "--listen", f"127.0.0.1:{port}", "--peers", f"127.0.0.1:{port + 1}", "--admin", f"127.0.0.1:{port + 2}",
               *words)
 
 
 def init_learner(story, name, number, *words):
     init(story, name, story.port + 40, "--address", f"127.0.0.1:{story.port + 41}", "--genesis", "city/genesis.json",
-         "--join", number, "--learner", *words)
+         "--member", "grid", "--join", number, "--learner", *words)
 
 
 def before_sweep(story):
@@ -120,7 +121,7 @@ def at_end(story):
               "--out", "successor.json", "city/metro/metro.member.json")
     for member in NODES:
         story.run("tanjid", "successor", "sign", "successor.json", "--key", story.key_file(member), "--disk-lost")
-    init(story, "successor", story.port, "--genesis", "successor.json", "--from", "backup")
+    init(story, "successor", story.port, "--member", "metro", "--genesis", "successor.json", "--from", "backup")
     story.tokens["wallet"] = story.run("tanjid", "token", "add", "--member", "wallet",
                                        "--data-dir", "city/successor/data").strip()
     story.launch("successor")
@@ -137,13 +138,16 @@ def at_end(story):
 def play_with_backlog(story):
     """The clock jumps only once, so the crash and the join both fall into one run of the sweep."""
     story.found()
-    story.old_rides = story.rides(f"{YEAR}-12-26", 1_000)
-    for day in range(26, 0, -1):
-        rows = [ride.row().replace("-12-26", f"-12-{day:02}").replace(",R", f",R{day}-") for ride in story.old_rides]
+    story.old_rides = story.rides(f"{YEAR}-12-26", 30)
+    (story.old_batch,), _ = story.report("first.csv", story.old_rides)
+    story.attest(story.old_batch)
+    story.old_sale, story.old_leaf = story.sell(story.old_rides[0].card)
+    story.records = [story.get(f"/v1/records/{story.old_batch}/{n}", "metro") for n in range(30)]
+    rides = story.rides(f"{YEAR}-12-26", int(os.environ.get("TANJI_ACCOUNTS", 5_000)))
+    for day in range(1, 26):
+        rows = [ride.row().replace("-12-26", f"-12-{day:02}").replace(",R", f",R{day}-") for ride in rides]
         name = story.save(f"{day}.csv", "operator,rider,ride,start,end,km", *rows)
         story.attest(*story.import_file(name, "--methodology", "metro-shenzhen@1", by="metro")[0])
-        if day == 26:
-            story.old_sale, story.old_leaf = story.sell(story.old_rides[0].card)
     story.tanji("send", "history.set", "days=90", by=story.governors)
     story.go_to(YEAR + 1, 2, 2)
     story.await_alarm("metro", "has not reached the object store")
