@@ -52,13 +52,14 @@ budgets = {
     "docs/operating/monitoring.md": 1_050,
     "docs/operating/log-events.md": 900,
     "docs/operating/backup.md": 800,
-    "docs/operating/storage.md": 850,
+    "docs/operating/archive.md": 620,
+    "docs/operating/storage.md": 870,
     "docs/operating/recovery.md": 2_000,
     "docs/operating/anchors.md": 1_500,
     "docs/upgrading.md": 1_510,
     # Specification
     "docs/rules.md": 9660,
-    "docs/formats.md": 8_520,
+    "docs/formats.md": 8_710,
     # Contributors
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_650,
