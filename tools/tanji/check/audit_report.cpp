@@ -369,7 +369,7 @@ void print_audit(const CliContext& tool, const Audited& audited) {
     }
     if (audited.pruned_until != 0) {
         const Message note =
-            tr("Records, debts and custody up to {} are behind the history horizon, and were not "
+            tr("Records and debts up to {} are behind the history horizon, and were not "
                "audited.",
                local_time_text(audited.pruned_until));
         tool.out << "    " << note.in(tool.language) << '\n';
