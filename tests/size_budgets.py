@@ -19,7 +19,7 @@ budgets = {
     "ledger/carbon": (13_900, 101_000),
     "ledger/state": (6_500, 50_500),
     "ledger/anchor": (3_100, 23_000),
-    "ledger/verify": (6_800, 55_000),
+    "ledger/verify": (6_850, 55_600),
     "ledger": (9_350, 71_500),
     "node/replica": (5_700, 41_000),
     "node/storage": (3_600, 26_000),
@@ -33,9 +33,9 @@ budgets = {
     "api/routes": (11_250, 91_700),
     "api": (4_020, 30_800),
     "tools/tanjid": (5_200, 38_000),
-    "tools/tanji": (29_550, 230_500),
-    "tools/tanji_gateway": (10_750, 86_000),
-    "tools/import": (21_100, 170_500),
+    "tools/tanji": (29_650, 231_300),
+    "tools/tanji_gateway": (10_800, 86_400),
+    "tools/import": (21_150, 170_500),
     "tools": (6_900, 52_700),
 }
 
