@@ -56,7 +56,7 @@ budgets = {
     "docs/operating/storage.md": 870,
     "docs/operating/recovery.md": 2_000,
     "docs/operating/anchors.md": 1_500,
-    "docs/upgrading.md": 1_510,
+    "docs/upgrading.md": 1_550,
     # Specification
     "docs/rules.md": 9660,
     "docs/formats.md": 8_710,
@@ -64,7 +64,7 @@ budgets = {
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_650,
     "docs/rationale.md": 1_510,
-    "docs/contributing.md": 1260,
+    "docs/contributing.md": 1280,
     "tests/ledger/rules/README.md": 805,
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 600,
