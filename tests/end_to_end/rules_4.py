@@ -359,7 +359,8 @@ def awkward_corrections(city: City) -> None:
 
     rides[1].day = f"{YEAR}-12-31"
     sent, said = correct(3, 1)
-    assert "spent are paid twice" in said, said
+    assert "Spent points are offset" in said, said
+    assert first in json.dumps(city.log()[-1]), "the new batch does not name the old one"
     city.attest(*sent)
 
     # The importer learns only while it sends that the card is closed.

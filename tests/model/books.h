@@ -56,6 +56,7 @@ struct Share {              // what one account got from a batch
     Amount reserved = 0;
     Amount held = 0;
     Amount points = 0;
+    Amount unbacked = 0;  // under rules 4
     bool is_erased = false;
 };
 using Shares = std::map<std::string, Share>;  // by account
@@ -108,8 +109,9 @@ struct BatchState {
     std::int64_t end = 0;
     std::uint64_t submitted_under = 0;  // rules
     std::uint64_t issued_under = 0;
-    std::string attested_by;             // the method of a verdict of version 3
-    std::string corrects;                // empty: it replaces nothing
+    std::string attested_by;  // the method of a verdict of version 3
+    std::string corrects;     // empty: it replaces nothing
+    std::string follows;      // the batch of its provider that its header names, under rules 4
     TimeMs inherited_deadline = no_end;  // for corrections
     CellName cell;
     bool of_venues = false;

@@ -77,6 +77,17 @@ private:
     std::string issue(const std::string& name, BatchState batch, const Ranges& except);
     // Returns the deficits that the accounts have afterwards.
     std::map<std::string, Amount> allocate(BatchState& batch, const Replacement* replacement) const;
+    // The points that the account's share is worth, before offsets and caps.
+    Int128 worth_of(
+        const BatchState& batch, const Replacement* replacement, const std::string& account
+    ) const;
+    // How many of these points count as paid, by the earlier batch in which they became unbacked.
+    std::map<std::string, Amount> offsets(
+        const BatchState& batch, const std::string& account, Int128 points
+    ) const;
+    Amount book_offsets(
+        const BatchState& batch, Replacement* replacement, const std::string& account
+    );
     // The points that each account gets now. Nothing if they overflow.
     std::optional<std::map<std::string, Amount>> earnings(
         const BatchState& batch, const Replacement* replacement

@@ -237,6 +237,10 @@ std::string Model::submit(const Act& act, const Submit& body) {
     batch.start = body.start;
     batch.end = body.end;
     batch.corrects = replaces ? body.corrects : "";
+    if (const auto old = books_.batches.find(body.corrects);
+        books_.rules >= 4 && old != books_.batches.end() && old->second.provider == body.provider) {
+        batch.follows = body.corrects;
+    }
     batch.cell = {
         .credit_class = batch.credit_class,
         .region = body.region,
@@ -396,9 +400,10 @@ std::optional<std::map<std::string, Amount>> Model::earnings(
     const auto totals = books_.totals.find(batch.programme);
     Int128 awarded = totals == books_.totals.end() ? 0 : totals->second.awarded;
     for (const auto& [account, share] : batch.shares) {
-        const Int128 full = replacement != nullptr && replacement->old.version != 0
-                                ? points_of_gain(*replacement, account, share.grams)
-                                : points_for(terms, share.grams);
+        Int128 full = worth_of(batch, replacement, account);
+        for (const auto& [old, paid] : offsets(batch, account, full)) {
+            full -= paid;
+        }
         const Int128 points =
             batch.leaving.contains(account) ? 0 : within_caps(terms, account, full);
         awarded += points;
@@ -440,7 +445,8 @@ std::string Model::issue(const std::string& name, BatchState batch, const Ranges
         return "amount_overflow";
     }
     for (const auto& [account, points] : *earned) {
-        batch.shares[account].points = points;
+        batch.shares[account].points =
+            points + book_offsets(batch, replacement ? &*replacement : nullptr, account);
         award(batch, account, points);
     }
     books_.deficits = std::move(deficits);
@@ -528,6 +534,7 @@ std::string Model::revoke(const Signers& signers, const Revoke& act) {
     for (auto& [account, row] : lost) {
         Share& share = after[account];
         row.unbacked = correct_points(batch, account, share.grams, share.points);
+        share.unbacked += books_.rules >= 4 ? row.unbacked : 0;
     }
     batch.shares = std::move(after);
     const bool by_registrar = std::ranges::any_of(signers, [&](const std::string& signer) {

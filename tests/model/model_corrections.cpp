@@ -89,7 +89,7 @@ Amount Model::correct_points(
 }
 
 void Model::add_unbacked(const BatchState& batch, Amount points) {
-    if (points > 0 && mistake_ != Mistake::unbacked_forgotten) {
+    if (points != 0 && mistake_ != Mistake::unbacked_forgotten) {
         const ProgrammeTerms& terms = books_.programmes.at(batch.programme).at(batch.version - 1);
         const std::string& sponsor = terms.sponsor.empty() ? batch.provider : terms.sponsor;
         books_.unbacked[{batch.programme, sponsor}] += points;

@@ -127,6 +127,50 @@ Int128 Model::points_of_gain(
     );
 }
 
+Int128 Model::worth_of(
+    const BatchState& batch, const Replacement* replacement, const std::string& account
+) const {
+    const Amount grams = batch.shares.at(account).grams;
+    return replacement != nullptr && replacement->old.version != 0
+               ? points_of_gain(*replacement, account, grams)
+               : points_for(books_.newest(batch.programme), grams);
+}
+
+std::map<std::string, Amount> Model::offsets(
+    const BatchState& batch, const std::string& account, Int128 points
+) const {
+    std::map<std::string, Amount> paid;
+    for (std::string name = batch.follows; !name.empty() && paid.size() < 8;) {
+        const BatchState& old = books_.batches.at(name);
+        if (old.version == 0 || old.programme != batch.programme ||
+            books_.now > books_.correctable_until(old)) {
+            break;
+        }
+        const Share share = share_in(old.shares, account);
+        paid[name] =
+            share.is_erased ? 0 : static_cast<Amount>(std::min<Int128>(share.unbacked, points));
+        points -= paid[name];
+        name = old.follows;
+    }
+    std::erase_if(paid, [](const auto& each) { return each.second == 0; });
+    return paid;
+}
+
+Amount Model::book_offsets(
+    const BatchState& batch, Replacement* replacement, const std::string& account
+) {
+    Amount sum = 0;
+    for (const auto& [name, paid] :
+         offsets(batch, account, worth_of(batch, replacement, account))) {
+        BatchState& old = books_.batches.at(name);
+        (name == batch.corrects ? replacement->kept : old.shares).at(account).unbacked -= paid;
+        add_unbacked(old, -paid);
+        reach("unbacked_offset");
+        sum += paid;
+    }
+    return sum;
+}
+
 // Takes back what an account's loss was worth, and divides its points between the two batches.
 void Model::carry_points(BatchState& batch, Replacement& replacement) {
     const BatchState& old = replacement.old;
@@ -140,6 +184,7 @@ void Model::carry_points(BatchState& batch, Replacement& replacement) {
         if (grams < before.grams) {
             const Amount spent = correct_points(old, account, grams, total);
             add_unbacked(old, spent);
+            kept.unbacked += spent;
             reach("correction_takes_points", total < before.points);
             reach("correction_of_spent_points", spent > 0);
             reach("correction_keeps_points", total > points_for(terms, grams));

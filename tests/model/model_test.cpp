@@ -140,7 +140,7 @@ TEST(Figures, ModelAndLedgerAgreeAboutEverything) {
         "correction_of_spent_points gain_after_kept_points attested_by_sample attested_by_all "
         "attested_by_program program_meets_drawn service_key_signs service_key_attests "
         "service_key_refused unvouched_key_limited vouched_key_spends units_after_partial_refund "
-        "code_with_letters outside_credit",
+        "code_with_letters outside_credit unbacked_offset",
         {"activity.attest review_required",
          "activity.attest revocation_too_late",
          "activity.submit revocation_too_late",

@@ -284,9 +284,14 @@ BatchOutcome BatchSender::send(BatchDraft& draft) {
     if (draft.records.empty()) {
         return BatchOutcome::known;
     }
-    const bool replaces = std::ranges::any_of(draft.imported, [&](const ImportedRecord& each) {
-        return !revocations_.replaced_by(key_of(each.record)).empty();
-    });
+    bool replaces = false;
+    for (const ImportedRecord& each : draft.imported) {
+        if (const auto old = revocations_.replaced_by(key_of(each.record)); !old.empty()) {
+            draft.follows = old.front().batch;
+            replaces = true;
+            break;
+        }
+    }
     if (replaces || is_in_doubt) {
         const Delivered tried = try_out(draft);
         if (tried.code == crowd_too_small) {

@@ -405,9 +405,8 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
     if (const BatchRecords twice = paid_again(); !twice.empty()) {
         warnings.add(
             "{} records have no row, and their accounts have a new one, as after a changed date or "
-            "number. The old record is revoked and the new one is paid, so points that were "
-            "already "
-            "spent are paid twice",
+            "number. The old record is revoked and the new one is paid. Spent points are "
+            "offset for one old batch per new one, and otherwise paid twice",
             count_of(twice)
         );
         warnings.name_rows(folder_, twice, "paid_again");

@@ -319,6 +319,8 @@ ledger::BatchHeader header_of(
     if (draft.corrects()) {
         header.corrects = draft.corrects();
         header.replaces = true;
+    } else if (draft.follows && correct_atomically(rules.ledger_rules)) {
+        header.corrects = draft.follows;
     }
     header.evidence_count = evidence.size();
     header.evidence_root = ledger::tree_root(evidence);

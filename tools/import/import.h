@@ -181,6 +181,8 @@ struct BatchDraft {
     Int128 reduction_ug = 0;
     std::uint64_t repeated = 0;
     ExpectedGrams expected;
+    // The batch from which records were revoked for these. The ledger offsets its spent points.
+    std::optional<CommandId> follows = {};
 
     // The records of a batch all replace those of one other batch, or none does.
     std::optional<CommandId> corrects() const {

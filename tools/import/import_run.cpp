@@ -516,7 +516,7 @@ private:
             if (record_pool_) {
                 record_pool_->forget_sent(earlier_->to_revoke());
             }
-            // In a pool, only atomic corrections name a batch.
+            // In a pool, each batch names its own predecessor.
             setup_.header.corrects = record_pool_ ? std::nullopt : earlier_->first_batch();
         }
         if (earlier_) {

@@ -86,7 +86,7 @@ RecordResult result_entry(
 }
 
 AllocationRow AllocationRow::lowered_to(Int128 sum, std::int64_t reserve_ppm) const {
-    AllocationRow lowered = {.micrograms = sum, .points = points};
+    AllocationRow lowered = {.micrograms = sum, .points = points, .unbacked = unbacked};
     lowered.grams = static_cast<Amount>(std::clamp<Int128>(sum / micrograms_per_gram, 0, grams));
     // An account that was closing got nothing, and all its grams went to the reserve.
     lowered.reserved = held == 0 ? lowered.grams : reserve_of(lowered.grams, reserve_ppm);

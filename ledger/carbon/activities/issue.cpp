@@ -168,6 +168,7 @@ Status issue(
         sums[account].returned =
             Int128{share.before.grams - share.after.grams} * micrograms_per_gram;
     }
+    UnbackedOffset offset(execution, row);
     AnonymitySet crowd;
     std::vector<FreshShare> shares;
     std::vector<std::string> unlisted;
@@ -204,12 +205,12 @@ Status issue(
             TRY(book_credits(execution, row.credit_class, account, given));
         }
         if (old_programme) {
-            TRY_ASSIGN(auto points, replacement.settle_points(*programme, account, given.grams));
+            TRY_ASSIGN(
+                auto points, replacement.settle_points(*programme, account, given.grams, offset)
+            );
             given.points = points;
         } else if (programme && !leaves) {
-            TRY_ASSIGN(
-                auto points, award_points(execution, *programme, row.provider, account, given.grams)
-            );
+            TRY_ASSIGN(auto points, offset.award_for(*programme, account, given.grams));
             given.points = points;
         }
         row.points += given.points;  // no overflow: below the programme's total

@@ -252,7 +252,7 @@ void Replacement::split_allocations(const std::map<Account, Int128>& lost) {
 }
 
 Result<Amount> Replacement::settle_points(
-    const Programme& current, const Account& account, Amount grams
+    const Programme& current, const Account& account, Amount grams, UnbackedOffset& offset
 ) {
     OldShare none = {.before = {}};
     const auto found = shares_.find(account);
@@ -263,19 +263,17 @@ Result<Amount> Replacement::settle_points(
     if (total_grams < share.before.grams) {
         const TakenBack taken = claw_back_points(execution_, old, account, points, total_grams);
         unbacked_ += taken.unbacked;
+        share.after.unbacked += taken.unbacked;
         points = taken.points;
     } else if (total_grams > share.before.grams) {
         // Points that a cap withheld stay lost, and those left under `keep` count as earned.
         const Int128 had = std::max<Int128>(points, points_for(old, share.before.grams));
-        const auto earned = static_cast<Amount>(
-            std::clamp<Int128>(points_for(old, total_grams) - had, 0, amount_max + 1)
-        );
-        Programme terms = current;  // its caps, delay and expiry, for an amount in points
-        terms.rate_points = terms.rate_grams = 1;
-        TRY_ASSIGN(
-            const auto awarded,
-            award_points(execution_, terms, batch_.row().provider, account, earned)
-        );
+        const Int128 earned = points_for(old, total_grams) - had;
+        TRY_ASSIGN(const auto awarded, offset.award(current, account, earned));
+        if (share.before.unbacked > 0) {  // the offset has changed the stored row
+            const CommandId& id = batch_.correction()->corrects;
+            share.after.unbacked = find_allocation(execution_.state, account.text(), id)->unbacked;
+        }
         points += awarded;
     }
     share.after.points = static_cast<Amount>(

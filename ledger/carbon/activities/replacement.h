@@ -8,6 +8,7 @@
 #include "ledger/base/result.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/figures.h"
+#include "ledger/carbon/activities/unbacked_offset.h"
 #include "ledger/carbon/points/programme.h"
 
 #include <cstdint>
@@ -79,7 +80,9 @@ public:
     const std::optional<Programme>& old_programme() const { return old_programme_; }
     // Awards or takes back the points for the account's difference, now that it gets `grams` from
     // the correction. Returns the points of its new allocation. REQUIRES: old_programme().
-    Result<Amount> settle_points(const Programme& current, const Account& account, Amount grams);
+    Result<Amount> settle_points(
+        const Programme& current, const Account& account, Amount grams, UnbackedOffset& offset
+    );
 
     // Takes back the old grams, reports both batches to the figures, and stores the old one. The
     // new grams come first, so an account that has given its grams away still covers them.

@@ -149,6 +149,7 @@ TakenBack take_points(
     const TakenBack taken =
         claw_back_points(execution, programme, account, given->points, given->grams);
     given->points = taken.points;
+    given->unbacked += correct_atomically(execution.rules) ? taken.unbacked : 0;
     save(execution.state, key, *given);
     return taken;
 }

@@ -211,6 +211,10 @@ void BatchSubmission::store() {
         .position = execution_.position,
         .leaves = {execution_.leaf},
     };
+    if (header_.corrects && correct_atomically(execution_.rules)) {
+        const auto old = find_batch(execution_.state, *header_.corrects);
+        row.follows = old && old->provider == row.provider ? old->leaves.front() : 0;
+    }
     for (const StoredResult& result : results_.records) {
         ++row.counts.at(result.outcome);
         row.counted_ug += result.micrograms;

@@ -1,0 +1,39 @@
+// Offsets unbacked points (docs/rules.md, "Replacement"). An allocation remembers the points that
+// its account lost and could not give back. A batch that names the old one in `corrects` counts
+// them as paid, so a ride that is lowered and raised again, or revoked and sent with another date,
+// earns its points once. Other batches ignore them: an account never owes points.
+
+#pragma once
+
+#include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/points/programme.h"
+
+#include <string>
+#include <vector>
+
+namespace tanji::ledger {
+
+class UnbackedOffset {
+public:
+    // Finds the predecessors of the batch that is being issued. Keeps the references.
+    UnbackedOffset(Execution& execution, const BatchRow& batch);
+
+    // Offsets the earned points, and awards the rest under the programme's caps, delay and expiry.
+    // Returns the sum of both.
+    Result<Amount> award(const Programme& programme, const Account& account, Int128 earned);
+    // The same for what the grams earn.
+    Result<Amount> award_for(const Programme& programme, const Account& account, Amount grams);
+
+private:
+    struct Predecessor {
+        CommandId id;
+        LeafIndex issued = 0;
+        std::string sponsor;
+    };
+
+    Execution& execution_;
+    const BatchRow& batch_;
+    std::vector<Predecessor> predecessors_;  // the newest first
+};
+
+}  // namespace tanji::ledger
