@@ -45,6 +45,8 @@ class Author {
 public:
     explicit Author(std::uint64_t seed) : draw_(seed, "story"), generator_(seed, model_) {
         generator_.upgrade_after(Draw(seed, "upgrade").between(4, 12));
+        wants_horizon_ =
+            seed >= first_horizon_seed || (seed >= first_rules_4_seed && seed % 3 == 0);
     }
 
     Story write_quiet() {
@@ -139,7 +141,28 @@ private:
         );
     }
 
+    // The governors set the horizon as soon as they can. Then weeks pass now and then, and the
+    // sweep that follows often meets a trouble.
+    void move_horizon(std::vector<Event>& events) {
+        if (!std::exchange(has_horizon_, true) || draw_.below(25) == 0) {
+            events.push_back(
+                {.kind = Kind::history_set, .count = draw_.coin() ? 90 : draw_.between(90, 200)}
+            );
+        } else if (draw_.below(4) == 0) {
+            pass(draw_.between(20, 120));
+            constexpr std::array troubles = {
+                Kind::restart, Kind::power_cut, Kind::state_lost, Kind::node_joins, Kind::clock_off
+            };
+            if (draw_.coin()) {
+                events.push_back(draw_event(troubles.at(draw_.below(troubles.size()))));
+            }
+        }
+    }
+
     void add_moment(std::vector<Event> events, const std::function<void(Moment&)>& fill) {
+        if (wants_horizon_ && model_.books().rules >= 4 && story_.moments.size() > 2) {
+            move_horizon(events);
+        }
         Moment moment;
         moment.events = std::move(events);
         fill(moment);
@@ -396,6 +419,8 @@ private:
     model::Generator generator_;
     Story story_;
     std::uint64_t number_ = 0;
+    bool wants_horizon_ = false;
+    bool has_horizon_ = false;
     TimeMs true_time_ = model::city_founded;
     TimeMs before_ = model::city_founded;
 };

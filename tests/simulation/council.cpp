@@ -23,6 +23,9 @@ bool is_decided(const std::string& type) {
 // Most thresholds are called like the commands that need them.
 std::string threshold_for(const std::string& type) {
     const std::string noun = type.substr(0, type.find('.'));
+    if (noun == "history") {
+        return "rules";
+    }
     return noun == "event_key" ? "key" : noun == "credit" ? "member" : noun;
 }
 

@@ -109,16 +109,7 @@ Life::Life(const Story& story, const std::string& trace_file)
                       members_.at(to - 1)->fetch(snapshot);
                   }
               },
-          .executed =
-              [this](const ledger::Applied& applied, const ledger::DecodedBlock& block) {
-                  ledger_time_ = std::max(ledger_time_, block.header.time_ms);
-                  if (applied.block == counted_ + 1) {
-                      ++counted_;
-                      if (const std::string fault = council_.take(block, applied); !fault.empty()) {
-                          judge_.blame("governors", fault);
-                      }
-                  }
-              },
+          .executed = std::bind_front(&Life::check_block, this),
           .start = [this](NodeId node) { nemesis_.start(node); },
       },
       nemesis_(world_, members_),
@@ -149,7 +140,27 @@ void Life::found() {
     }
 }
 
+// Checks each block when the first node has applied it.
+void Life::check_block(
+    const ledger::Applied& applied, const ledger::DecodedBlock& block, const ledger::Reader& state
+) {
+    ledger_time_ = std::max(ledger_time_, block.header.time_ms);
+    if (applied.block != counted_ + 1) {
+        return;
+    }
+    ++counted_;
+    if (const std::string fault = council_.take(block, applied); !fault.empty()) {
+        judge_.blame("governors", fault);
+    }
+    if (const std::string fault = archivist_.take(block, applied, state); !fault.empty()) {
+        judge_.blame("horizon", fault);
+    }
+}
+
 Member& Life::add_member(NodeId node, std::string cosigner) {
+    if (archivist_.has_swept()) {
+        ++counts_["horizon: nodes that joined"];
+    }
     return *members_.emplace_back(std::make_unique<Member>(world_, node, std::move(cosigner)));
 }
 
@@ -191,7 +202,18 @@ bool Life::run(Micros time, const std::function<bool()>& is_done) {
 
 // Events
 
+void Life::count_under_horizon(const Event& event) {
+    using enum Event::Kind;
+    const Event::Kind kind = event.kind;
+    counts_["horizon: crashes"] += kind == restart || kind == power_cut ? 1U : 0U;
+    counts_["horizon: wrong clocks"] +=
+        kind == clock_off || kind == clocks_off || kind == wrong_day ? 1U : 0U;
+}
+
 void Life::happen(const Event& event) {
+    if (archivist_.has_swept()) {
+        count_under_horizon(event);
+    }
     const std::vector<Member*> all = nodes();
     Member& node = *all.at(event.which % all.size());
     switch (event.kind) {
@@ -232,6 +254,7 @@ void Life::happen(const Event& event) {
         case Event::Kind::new_rules:
         case Event::Kind::event_key:
         case Event::Kind::rules_3:
+        case Event::Kind::history_set:
             govern(event);
             break;
         case Event::Kind::node_joins:

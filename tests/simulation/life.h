@@ -1,6 +1,7 @@
 #pragma once
 
 #include "tests/model/orders.h"
+#include "tests/simulation/archivist.h"
 #include "tests/simulation/council.h"
 #include "tests/simulation/nemesis.h"
 #include "tests/simulation/story.h"
@@ -65,6 +66,7 @@ public:
     const Members& all() const { return members_; }
     std::vector<Member*> nodes() const;
     Judge& judge() { return judge_; }
+    const Archivist& archivist() const { return archivist_; }
     TimeMs now() const;
     // How far a wrong clock has left the ledger's time ahead. It stands still for so long.
     Micros ledger_ahead() const {
@@ -74,6 +76,12 @@ public:
 
 private:
     void found();
+    void check_block(
+        const ledger::Applied& applied,
+        const ledger::DecodedBlock& block,
+        const ledger::Reader& state
+    );
+    void count_under_horizon(const Event& event);
     void happen(const Event& event);
     std::optional<Decision> draw_change(const Event& event) const;
     void change_nodes(const Event& event);
@@ -111,6 +119,7 @@ private:
     World world_;
     Nemesis nemesis_;
     Council council_;
+    Archivist archivist_;
     struct Trouble {
         Event event;  // `count`: for how many moments it still lasts
         NodeId node = 0;

@@ -91,6 +91,8 @@ std::optional<std::string> Life::ask(
                         answer->code = reply->outcome.error
                                            ? std::string(name_of(reply->outcome.error->code))
                                            : "ok";
+                    } else if (!reply && reply.error().code == ErrorCode::command_too_old) {
+                        answer->code = "command_too_old";
                     }
                 }
             );
@@ -134,7 +136,9 @@ std::optional<std::string> Life::ask_governed(
     Member& node, std::string_view type, const std::string& body, Micros time
 ) {
     const auto code = ask(node, governed(type, body), false, time);
-    return code == "command_expired" ? ask(node, governed(type, body), false, time) : code;
+    return code == "command_expired" || code == "command_too_old"
+               ? ask(node, governed(type, body), false, time)
+               : code;
 }
 
 void Life::govern(const Event& event) {
@@ -153,6 +157,9 @@ void Life::govern(const Event& event) {
             all.at(event.which % all.size())->id(),
             10'000 + event.count
         );
+    } else if (event.kind == Event::Kind::history_set) {
+        type = "history.set";
+        body = fmt::format(R"({{"days":{}}})", event.count);
     } else if (event.kind == Event::Kind::event_key) {
         type = "event_key.add";
         body = fmt::format(

@@ -54,7 +54,8 @@ struct World {
     std::function<void(NodeId, const consensus::Membership&)> changing;
     std::function<void(NodeId from, NodeId to, const SnapshotPtr& snapshot)> offer;
     // Called after a node has applied a block. May be empty.
-    std::function<void(const ledger::Applied&, const ledger::DecodedBlock&)> executed;
+    std::function<void(const ledger::Applied&, const ledger::DecodedBlock&, const ledger::Reader&)>
+        executed;
     std::function<void(NodeId)> start;  // starts the process of a node that is down
     std::int64_t later_ms = 0;          // days that were skipped, for all clocks
 };

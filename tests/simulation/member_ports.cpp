@@ -268,7 +268,7 @@ void Member::work() {
             auto applied = std::make_shared<ledger::Applied>(apply_block(*decoded));
             world_.judge.applied(node_, *applied, *decoded, store_);
             if (world_.executed) {
-                world_.executed(*applied, *decoded);
+                world_.executed(*applied, *decoded, store_);
             }
             keep_snapshot(*applied);
             post(0, [this, decoded, applied, due = ledger_->next_due()] {

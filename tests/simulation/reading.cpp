@@ -14,6 +14,7 @@
 #include "ledger/governance/proposals.h"
 #include "ledger/governance/terms.h"
 #include "ledger/log/merkle.h"
+#include "ledger/state/store/tag_expiry.h"
 #include "ledger/verify/audit/replay.h"
 
 #include <set>
@@ -27,18 +28,22 @@ constexpr std::size_t page_rows = 7;  // more than one page of most things
 constexpr auto any_row = [](const auto&...) { return true; };
 
 // What outsiders compute from the public leaves, and the tree over them.
-std::string audit(const ledger::View& view) {
+std::string audit(const ledger::View& view, const std::vector<std::string>& archived) {
+    const LeafIndex cursor = ledger::horizon_cursor(view);
     ledger::Replay replay(view.genesis());
     for (LeafIndex index = 0; index < view.head().size; ++index) {
-        const auto leaf = ledger::read_leaf(view.leaf_text(index).value_or(""));
+        const auto leaf = ledger::read_leaf(
+            view.leaf_text(index).value_or(index < cursor ? archived.at(index) : "")
+        );
         if (!leaf) {
             return fmt::format("leaf {} cannot be read: {}", index, leaf.error().detail);
         }
         Status passed = ledger::check_leaf(*leaf, view.genesis());
         passed = passed ? ledger::check_command_known(*leaf) : passed;
         passed = passed ? replay.feed(*leaf) : passed;
-        passed =
-            passed && leaf->effects.debts ? replay.feed_debts(*leaf, view.debts(index)) : passed;
+        passed = passed && leaf->effects.debts && cursor == 0
+                     ? replay.feed_debts(*leaf, view.debts(index))
+                     : passed;
         if (!passed) {
             return fmt::format(
                 "an audit refuses leaf {} ({}): {}", index, leaf->type, passed.error().detail
@@ -62,7 +67,8 @@ std::string read_tiles(const ledger::View& view) {
         const auto width = static_cast<std::uint32_t>(
             std::min<std::uint64_t>(ledger::tile_entries, size - tile * ledger::tile_entries)
         );
-        const bool is_served = view.entry_bundle(tile, width) ||
+        const bool is_served = tile * ledger::tile_entries < ledger::horizon_cursor(view) ||
+                               view.entry_bundle(tile, width) ||
                                view.entry_bundle(tile, width, ledger::long_entries_level);
         if (!is_served || !view.tile(0, tile, width)) {
             return fmt::format("the leaves from {} on cannot be read", tile * ledger::tile_entries);
@@ -168,7 +174,9 @@ void read_entries(const ledger::View& view) {
 
 }  // namespace
 
-std::string read_everything(const ledger::View& view) {
+std::string read_everything(
+    const ledger::View& view, const std::vector<std::string>& archived_leaves
+) {
     read_decisions(view);
     read_points(view);
     read_entries(view);
@@ -182,7 +190,7 @@ std::string read_everything(const ledger::View& view) {
         read_account(view, account);
     }
     const std::string fault = read_tiles(view);
-    return fault.empty() ? audit(view) : fault;
+    return fault.empty() ? audit(view, archived_leaves) : fault;
 }
 
 }  // namespace tanji::simulation

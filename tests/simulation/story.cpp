@@ -33,6 +33,7 @@ constexpr std::array<std::string_view, event_kinds> names = {
     "the governors choose rules 2",
     "the governors add the event key of the next year",
     "the governors choose rules 3",
+    "the governors keep the history for some days:",
 };
 
 bool publishes_scheme(const Act& act) {
@@ -45,7 +46,8 @@ bool publishes_scheme(const Act& act) {
 
 std::string text_of(const Event& event) {
     const std::string_view name = names.at(static_cast<std::size_t>(event.kind));
-    if (event.kind == Event::Kind::busy || event.kind == Event::Kind::disks_full) {
+    if (event.kind == Event::Kind::busy || event.kind == Event::Kind::history_set ||
+        event.kind == Event::Kind::disks_full) {
         return fmt::format("{} {}", name, event.count);
     }
     if (event.kind == Event::Kind::away || event.kind == Event::Kind::cut_off ||

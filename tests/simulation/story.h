@@ -31,7 +31,8 @@ struct Event {
         node_moves,
         new_rules,  // for ledgers that began with rules 1
         event_key,
-        rules_3,  // at most once in a life
+        rules_3,      // at most once in a life
+        history_set,  // `count` days
     };
     Kind kind = Kind::restart;
     std::uint64_t which = 0;  // chooses the node
@@ -40,7 +41,7 @@ struct Event {
     // comes before they are done.
     std::uint64_t count = 0;
 };
-inline constexpr std::uint64_t event_kinds = 18;
+inline constexpr std::uint64_t event_kinds = 19;
 std::string text_of(const Event& event);
 
 struct Moment {

@@ -60,8 +60,13 @@ private:
 
     std::string each_executes() {
         for (Member* node : life_.nodes()) {
-            const auto command = life_.observation(node->id());
-            if (!life_.ask(*node, command, false, timeout)) {
+            auto command = life_.observation(node->id());
+            auto code = life_.ask(*node, command, false, timeout);
+            if (code == "command_too_old") {  // ledger time was ahead of what the signer knew
+                command = life_.observation(node->id());
+                code = life_.ask(*node, command, false, timeout);
+            }
+            if (!code || code == "command_too_old") {
                 return fmt::format("node {} executes no new command{}", node->id(), complaints());
             }
             if (!life_.ask(*node, command, true, timeout)) {
@@ -250,7 +255,9 @@ private:
 
     std::string everything_can_be_read() {
         const Member& node = *life_.nodes().front();
-        if (std::string fault = read_everything(*node.view()); !fault.empty()) {
+        life_.archivist().count(node.store(), life_.counts());
+        if (std::string fault = read_everything(*node.view(), life_.archivist().leaves());
+            !fault.empty()) {
             return fault;
         }
         const auto violations = ledger::recount(node.store());

@@ -218,7 +218,11 @@ TEST_P(YearsOfRules4, PassWithoutStoppingAnAlliance) {
     }
     show(sums);
     for (const char* what :
-         {"executed rules.activate", "executed corrections", "executed verdicts of rules 4"}) {
+         {"executed rules.activate",
+          "executed corrections",
+          "executed verdicts of rules 4",
+          "horizon: leaves deleted",
+          "horizon: nodes that joined"}) {
         EXPECT_GT(sums[what], 0U) << what;
     }
 }
