@@ -106,6 +106,7 @@ struct Submit {
     int version = 1;            // later ones name the whole days around that time
     std::string region = "440300";
     std::string corrects = {};  // empty: none. Only version 3 replaces its records
+    std::int64_t reaches = 0;   // the period goes on until then, within the same year
     bool operator==(const Submit&) const = default;
 };
 

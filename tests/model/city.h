@@ -5,6 +5,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 // What exists at the start, for model and ledger alike: members with their roles, schemes, and
@@ -24,6 +25,26 @@ inline bool city_upgrades = false;
 inline bool reaches_rules_4() {
     return city_rules >= 4 || city_upgrades;
 }
+
+// The city begins with these rules and this crowd until the end of the test.
+class Under {
+public:
+    explicit Under(std::uint64_t rules, std::size_t crowd = 1, bool upgrades = false)
+        : before_(std::exchange(city_rules, rules)) {
+        city_crowd = crowd;
+        city_upgrades = upgrades;
+    }
+    ~Under() {
+        city_rules = before_;
+        city_crowd = 1;
+        city_upgrades = false;
+    }
+    Under(const Under&) = delete;
+    Under& operator=(const Under&) = delete;
+
+private:
+    std::uint64_t before_;
+};
 
 // Whether the verifier looks at enough records. In version 2, it looks at all or, if the act has
 // too few for version 1, at none.

@@ -141,7 +141,7 @@ std::string Model::check_period(const Submit& body) const {
         years_touched > (may_cross ? 2 : 1)) {
         return "period_invalid";
     }
-    std::int64_t end = last_second(body.end);
+    std::int64_t end = last_second(std::max(body.end, body.reaches));
     if (years_touched == 2) {  // it counts until the end of 1 January
         end = std::min(end, start_of(next_new_year(body.start) + 1, city_offset) / 1'000 - 1);
     }

@@ -70,26 +70,6 @@ TEST_P(Seeds, ModelAndLedgerAgreeAboutEverything) {
 }
 INSTANTIATE_TEST_SUITE_P(Part, Seeds, ::testing::Range<std::uint64_t>(1, 3));
 
-// The city begins with these rules and this crowd until the end of the test.
-class Under {
-public:
-    explicit Under(std::uint64_t rules, std::size_t crowd = 1, bool upgrades = false)
-        : before_(std::exchange(city_rules, rules)) {
-        city_crowd = crowd;
-        city_upgrades = upgrades;
-    }
-    ~Under() {
-        city_rules = before_;
-        city_crowd = 1;
-        city_upgrades = false;
-    }
-    Under(const Under&) = delete;
-    Under& operator=(const Under&) = delete;
-
-private:
-    std::uint64_t before_;
-};
-
 TEST(Rules3, ModelAndLedgerAgreeAboutEverything) {
     const Under rules(3);
     Target();

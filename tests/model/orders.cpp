@@ -219,8 +219,8 @@ void Bodies::operator()(const Submit& body) const {
     header.region = body.region;
     header.period_start =
         body.version == 1 ? body.start : first_second_of_day(body.start, city_offset);
-    header.period_end =
-        body.version == 1 ? body.end : first_second_of_day(body.end, city_offset) + 86'399;
+    const std::int64_t end = std::max(body.end, body.reaches);
+    header.period_end = body.version == 1 ? end : first_second_of_day(end, city_offset) + 86'399;
     if (!body.corrects.empty()) {
         header.corrects = id_named(body.corrects);
     }

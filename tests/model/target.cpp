@@ -1,5 +1,6 @@
 #include "tests/model/target.h"
 
+#include "ledger/snapshot/snapshot.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "ledger/verify/audit/invariants.h"
 #include "tests/ledger/world.h"
@@ -68,10 +69,24 @@ void Target::copy(const ledger::Reader& store, std::vector<Bytes> blocks) {
     first_leaves_ = ledger_->head().size;
 }
 
+Status Target::restore_from_snapshot() {
+    auto store = ledger::make_memory_store();
+    ledger::SnapshotLoader loader(*store);
+    const auto manifest = write_snapshot(*store_, reader(), 1, [&](ByteView chunk) {
+        return loader.take(chunk).has_value();
+    });
+    TRY(loader.finish(manifest.value()));
+    blocks_.assign(blocks_.size(), {});
+    ledger_ = std::make_unique<ledger::Ledger>(*store, reader());
+    store_ = std::move(store);
+    return {};
+}
+
 ledger::Ledger::BlockReader Target::reader() const {
     return [this](BlockIndex index) -> std::optional<Bytes> {
-        return index >= 1 && index <= blocks_.size() ? std::optional(blocks_[index - 1])
-                                                     : std::nullopt;
+        return index >= 1 && index <= blocks_.size() && !blocks_[index - 1].empty()
+                   ? std::optional(blocks_[index - 1])
+                   : std::nullopt;
     };
 }
 

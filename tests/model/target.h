@@ -20,6 +20,10 @@ public:
 
     // Applies a block with these acts. Returns `ok` or a code for each. Ticks give no command.
     std::vector<std::string> apply(TimeMs now, const std::vector<Act>& acts);
+    std::vector<std::string> seal(TimeMs now, const std::vector<ledger::StoredCommand>& commands);
+    // Continues from a snapshot of its state, without the earlier blocks.
+    Status restore_from_snapshot();
+    std::optional<TimeMs> next_due() const { return ledger_->next_due(); }
 
     // What the act would give at that time, if nothing else happened before it.
     std::string would(const Act& act, TimeMs at) const;
@@ -33,7 +37,6 @@ public:
 private:
     void copy(const ledger::Reader& store, std::vector<Bytes> blocks);
     ledger::Ledger::BlockReader reader() const;
-    std::vector<std::string> seal(TimeMs now, const std::vector<ledger::StoredCommand>& commands);
     std::vector<std::string> apply_block(const Bytes& block);
 
     std::unique_ptr<ledger::Store> store_;
