@@ -6,6 +6,8 @@
 #include "ledger/history/horizon.h"
 
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/points/pickup_code.h"
+#include "ledger/carbon/points/redemption.h"
 #include "ledger/state/store/schema.h"
 #include "ledger/verify/audit/replay.h"
 #include "tests/ledger/world.h"
@@ -31,8 +33,8 @@ using ledger::test::dump;
 // The first bytes of keys (ledger/state/store/schema.h). Rows of the first kinds must be deleted in
 // some seed, those of the second are all gone in the end, and those of the third never differ.
 constexpr std::string_view swept_kinds = "LyX~eiwAxrRE!zZV#%lcb";
-constexpr std::string_view emptied_kinds = "X~eiwxrA";
-constexpr std::string_view permanent_kinds = "aBHCOsdtuqQUfW=$+MK";
+constexpr std::string_view emptied_kinds = "XeiwxrA";
+constexpr std::string_view permanent_kinds = "aHCOsdtuqQUfW=$+MK";
 
 int year_of(std::int64_t seconds) {
     return month_of_day(day_at(seconds * 1'000, city_offset)).year;
@@ -85,6 +87,7 @@ public:
     void play() {
         for (int step = 0; step < 100 && !testing::Test::HasFailure(); ++step) {
             apply(generator_.next().acts);
+            sell();
             if (step < 3 || books().rules < 4) {
                 continue;
             }
@@ -95,8 +98,8 @@ public:
             if (one_in(5)) {
                 model_.begin(books().now + pick(one_in(4) ? 200 * day_ms : 40 * day_ms));
                 send_old_bytes();
-                report_late();
-                report_late();
+                report_late(false);
+                report_late(true);
             }
             if (step % 30 == 0) {
                 check_store();
@@ -155,6 +158,7 @@ private:
         ASSERT_EQ(swept_.seal(books().now, {command}).at(0), "ok");
         settings_[books().now + 30 * day_ms] = days;
         model_.apply(filler);
+        one_sided_.insert(filler.name);
         whole_.apply(books().now, {filler});
         compare();
     }
@@ -179,6 +183,43 @@ private:
         apply({act});
     }
 
+    // The generator alone seldom completes a sale. It refunds these, and closes their months.
+    void sell() {
+        model_.begin(books().now);
+        std::vector<Act> acts;
+        const auto add = [&](Body body, const std::string& signer) {
+            model_.apply(acts.emplace_back(new_act(std::move(body), {signer})));
+            return acts.back().name;
+        };
+        std::vector<Books::Purse> purses;
+        for (const auto& [purse, lots] : books().lots) {
+            if (books().usable(purse.first, purse.second) >= 5) {
+                purses.push_back(purse);
+            }
+        }
+        if (!purses.empty()) {
+            const auto& [account, programme] = purses[random_() % purses.size()];
+            const std::string offer = fmt::format("mall.h{}", number_);
+            const OfferTerms terms = {
+                .price = 5,
+                .opens_at = books().now,
+                .closes_at = books().now + 30 * day_ms,
+                .window = "offer",
+                .refund_days = pick(365),
+            };
+            add(PublishOffer{.offer = offer, .programme = programme, .terms = terms}, "mall");
+            const std::string sale =
+                add(Reserve{.account = account, .offer = offer, .points = 5}, account);
+            add(
+                Confirm{
+                    .redemption = sale, .points = 5, .voucher = one_in(2) ? sale : "", .version = 2
+                },
+                "mall"
+            );
+        }
+        apply(acts);
+    }
+
     void send_old_bytes() {
         std::vector<Act> acts;
         for (const auto& [name, command] : books().commands) {
@@ -192,12 +233,13 @@ private:
 
     // Reports a batch of this year again, in a period that reaches until now. New records of the
     // same day and account meet its caps.
-    void report_late() {
+    void report_late(bool of_meter) {
         const std::int64_t now = books().now / 1'000;
         std::vector<const Act*> reports;
         for (const auto& [name, command] : books().commands) {
             const auto* batch = std::get_if<Submit>(&command.act.body);
             if (batch != nullptr && command.outcome == "ok" && batch->version < 3 &&
+                city_method(batch->method).is_meter == of_meter &&
                 year_of(batch->start) == year_of(now)) {
                 reports.push_back(&command.act);
             }
@@ -215,9 +257,9 @@ private:
         model_.begin(books().now);
         const Act act = new_act(batch, old.signers);
         apply({act});
-        const bool is_refused = too_old_.contains(act.name);
+        const bool is_refused = one_sided_.contains(act.name);
         model_.apply(is_refused ? expired(act) : act);
-        if (!is_refused && old.at < horizon_.time && city_method(batch.method).is_meter) {
+        if (!is_refused && old.at < horizon_.time && of_meter) {
             ++counts_["readings repeated behind the horizon"];
         }
     }
@@ -225,8 +267,14 @@ private:
     // Applies a block to both. The ledger without a horizon skips what the other finds too old.
     void apply(std::vector<Act> acts) {
         std::erase_if(acts, [&](const Act& act) {
-            return act.is_tick() || too_old_.contains(act.name);
+            return act.is_tick() || one_sided_.contains(act.name);
         });
+        for (Act& act : acts) {  // a pruned voucher's commitment may be sold again
+            const auto known = books().commands.find(act.name);
+            if (known != books().commands.end() && known->second.outcome == "voucher_reused") {
+                act.not_after = known->second.act.at - 1;
+            }
+        }
         const std::vector<std::string> outcomes = swept_.apply(books().now, acts);
         const TimeMs horizon = ledger::horizon_of(swept_.store()).time;
         std::vector<Act> same;
@@ -239,7 +287,7 @@ private:
                 ++counts_[outcome];
             } else if (outcome == "period_too_old" && !sent_.contains(act.name) &&
                        is_too_old(std::get<Submit>(act.body), horizon)) {
-                too_old_.insert(act.name);
+                one_sided_.insert(act.name);
                 ++counts_[outcome];
                 same.push_back(expired(act));
                 expected.emplace_back("command_expired");
@@ -255,7 +303,12 @@ private:
         for (std::size_t i = 0; i < same.size(); ++i) {
             const bool is_forgotten =
                 expected[i] == "redemption_unknown" || expected[i] == "voucher_unknown";
-            EXPECT_TRUE(found.at(i) == expected[i] || (is_forgotten && found[i] != "ok"))
+            // These have no deadline but the horizon, and move no points.
+            static const std::set<std::string> notices = {
+                "redemption.unpaid", "voucher.ask", "voucher.send"
+            };
+            const bool is_void = found.at(i) != "ok" || notices.contains(type_of(same[i]));
+            EXPECT_TRUE(found[i] == expected[i] || (is_forgotten && is_void))
                 << row_of(same[i]) << ": " << expected[i] << ", without a horizon " << found[i];
         }
         compare();
@@ -348,6 +401,13 @@ private:
         }
         send_old_bytes();
         check_store();
+        for (const auto& [name, modelled] : books().redemptions) {
+            const CommandId id = ledger::test::id_named(name);
+            const auto sale = find_redemption(whole_.store(), id);
+            const bool has_unused_voucher = sale && sale->is_redeemed() && sale->voucher &&
+                                            find_handover(whole_.store(), id).used_at == 0;
+            EXPECT_EQ(find_redemption(swept_.store(), id).has_value(), has_unused_voucher) << name;
+        }
         for (const auto& [key, value] : dump(swept_.store())) {
             // Rules 3 leave freed tags, and allocations without grams.
             const bool may_stay = city_upgrades && (key.front() == 'e' || key.front() == 'A');
@@ -367,7 +427,7 @@ private:
     ledger::Horizon horizon_;
     std::map<TimeMs, std::int64_t> settings_;  // days, by the time from which they count
     std::set<std::string> sent_;
-    std::set<std::string> too_old_;  // batches that only the ledger with the horizon got
+    std::set<std::string> one_sided_;  // commands that only the ledger with the horizon got
     std::uint64_t number_ = 0;
 };
 
@@ -387,6 +447,7 @@ TEST(Horizon, ChangesNoBalanceAndNoTotal) {
         const Under rules(upgrades ? 3 : 4, seed % 3 == 0 ? 1 : 3, upgrades);
         Twins(seed, counts).play();
     }
+    ASSERT_FALSE(HasFailure());
     for (const auto& [what, count] : counts) {
         fmt::print("{:>8} {}\n", count, what);
     }
