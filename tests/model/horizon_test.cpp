@@ -264,12 +264,29 @@ private:
         }
     }
 
+    // The generator also repeats events with a false date, which a horizon cannot detect. They
+    // become other events, as with tags that contain the date.
+    void rename_misdated(const std::string& name, Submit& batch) {
+        const std::int64_t day = batch.version == 3 ? days_[batch.corrects] : batch.start / 86'400;
+        days_[name] = day;
+        for (Event& event : batch.events) {
+            if (event.event.front() == 'e' &&
+                std::abs(days_.try_emplace(event.event, day).first->second - day) > 1) {
+                event.event += fmt::format("/{}", day);
+            }
+        }
+    }
+
     // Applies a block to both. The ledger without a horizon skips what the other finds too old.
     void apply(std::vector<Act> acts) {
         std::erase_if(acts, [&](const Act& act) {
             return act.is_tick() || one_sided_.contains(act.name);
         });
-        for (Act& act : acts) {  // a pruned voucher's commitment may be sold again
+        for (Act& act : acts) {
+            if (auto* batch = std::get_if<Submit>(&act.body)) {
+                rename_misdated(act.name, *batch);
+            }
+            // A pruned voucher's commitment may be sold again.
             const auto known = books().commands.find(act.name);
             if (known != books().commands.end() && known->second.outcome == "voucher_reused") {
                 act.not_after = known->second.act.at - 1;
@@ -427,6 +444,7 @@ private:
     ledger::Horizon horizon_;
     std::map<TimeMs, std::int64_t> settings_;  // days, by the time from which they count
     std::set<std::string> sent_;
+    std::map<std::string, std::int64_t> days_;  // of batches, and of events as first reported
     std::set<std::string> one_sided_;  // commands that only the ledger with the horizon got
     std::uint64_t number_ = 0;
 };
