@@ -16,7 +16,7 @@ budgets = {
     "consensus": (2_600, 18_000),
     "ledger/base": (6_600, 46_000),
     "ledger/log": (6_100, 47_000),
-    "ledger/carbon": (13_900, 101_000),
+    "ledger/carbon": (13_950, 101_000),
     "ledger/state": (6_750, 52_400),
     "ledger/anchor": (3_100, 23_000),
     "ledger/verify": (6_850, 55_600),

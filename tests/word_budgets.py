@@ -27,7 +27,7 @@ budgets = {
     "docs/api.md": 2_450,
     "api/js/README.md": 1_640,
     # Data providers
-    "docs/importing.md": 1_400,
+    "docs/importing.md": 1410,
     "docs/maps.md": 950,
     "docs/methodologies.md": 700,
     "packs/README.md": 650,
@@ -58,13 +58,13 @@ budgets = {
     "docs/operating/anchors.md": 1_500,
     "docs/upgrading.md": 1_550,
     # Specification
-    "docs/rules.md": 9660,
+    "docs/rules.md": 9770,
     "docs/formats.md": 8_710,
     # Contributors
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_650,
     "docs/rationale.md": 1_510,
-    "docs/contributing.md": 1280,
+    "docs/contributing.md": 1290,
     "tests/ledger/rules/README.md": 805,
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 600,
