@@ -50,6 +50,15 @@ bool is_too_old(const Submit& batch, TimeMs horizon) {
            limit;
 }
 
+// Whether the row is an interval or a cap window whose year is not behind the horizon.
+bool is_of_open_year(const Bytes& key, TimeMs horizon) {
+    const int year = year_of(horizon / 1'000);
+    if (key.front() == 'i') {
+        return year_of(static_cast<std::int64_t>(read_u64(key.substr(key.size() - 8)))) >= year;
+    }
+    return key.front() == 'w' && std::stoi(key.substr(key.rfind('/') + 1)) >= year;
+}
+
 // A command that takes a leaf, and changes nothing.
 Act expired(Act act) {
     act.not_after = act.at - 1;
@@ -388,7 +397,7 @@ private:
             if (found == rows.end()) {
                 ++counts_["deleted " + key.substr(0, key.front() == '7' ? key.find('\0') : 1)];
             }
-            if (permanent_kinds.contains(key.front())) {
+            if (permanent_kinds.contains(key.front()) || is_of_open_year(key, horizon_.time)) {
                 EXPECT_TRUE(found != rows.end() && found->second == value)
                     << testing::PrintToString(key);
             }
