@@ -573,20 +573,22 @@ std::string order_json(
     return out.close_object().take();
 }
 
-// Adds orders of which the holder had erased the history. The ledger keeps them until they can
-// neither be confirmed nor refunded.
+// Adds orders whose history is erased or pruned. The ledger keeps them while they can be confirmed
+// or refunded, and pruning also keeps unused vouchers.
 void add_kept_orders(
     Page& page, const ledger::View& view, const std::string& account, LeafIndex first, LeafIndex end
 ) {
     const auto erasure = find_erasure(view, account);
-    if (!erasure || erasure->hidden_at == 0) {
+    const LeafIndex erased = erasure && erasure->hidden_at != 0 ? erasure->leaf : 0;
+    end = std::min(end, std::max(erased, horizon_of(view).cursor));
+    if (first >= end) {
         return;
     }
     const auto all = [](const auto&...) { return true; };
     std::map<LeafIndex, std::pair<CommandId, ledger::Redemption>> kept;
     for (auto& order : redemptions_of_account(view, account, std::nullopt, SIZE_MAX, all)) {
         const LeafIndex reserved = find_steps(view, order.first).front().first;
-        if (reserved >= first && reserved < std::min(end, erasure->leaf)) {
+        if (reserved >= first && reserved < end) {
             kept.emplace(reserved, std::move(order));
         }
     }
@@ -605,11 +607,13 @@ void add_orders(
     Page& page, const ledger::View& view, const std::string& account, LeafIndex first, LeafIndex end
 ) {
     const Titles titles(view);
+    const LeafIndex oldest = std::max(first, horizon_of(view).cursor);
     for (std::size_t looked = 0; looked < order_lines_max;) {
         const auto lines = view.history(account, std::pair(end, 0U), order_page_lines);
         for (const ledger::View::HistoryLine& line : lines) {
             ++looked;
-            if (line.leaf < first) {
+            if (line.leaf < oldest) {
+                add_kept_orders(page, view, account, first, end);
                 return;
             }
             if (line.leaf == end) {

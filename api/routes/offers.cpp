@@ -185,8 +185,12 @@ Result<RedemptionFor> may_read_redemption(
 
 Response show_redemption(const Request& request, const ledger::View& view) {
     const CommandId id = path_id(request, "id");
-    const auto redemption =
-        or_404(find_redemption(view, id), "there is no redemption {}", id.hex());
+    const auto redemption = or_404(
+        find_redemption(view, id),
+        "there is no redemption {}{}",
+        id.hex(),
+        horizon_of(view).cursor > 0 ? ", or it is behind the history horizon" : ""
+    );
     const RedemptionFor reader = or_refuse(may_read_redemption(request, view, id, redemption));
     return json_reply(view, redemption_json(view, id, redemption, reader));
 }

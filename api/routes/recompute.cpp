@@ -223,6 +223,9 @@ std::string recompute_batch(
     const ledger::StoredResults results = find_results(view, id);
     Recomputation recomputation(documents);
     for (const std::size_t index : indexes) {
+        if ((*records)[index].is_erased()) {
+            continue;
+        }
         const ledger::StoredResult* decided =
             index < results.records.size() ? &results.records[index] : nullptr;
         recomputation.add(index, (*records)[index], decided);

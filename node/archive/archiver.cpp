@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <fstream>
 
 #include <fmt/format.h>
 
@@ -32,6 +33,13 @@ TimeMs time_of_leaf(const ledger::View& view, LeafIndex index) {
 
 std::string archive_note(const std::string& path) {
     return read_file(path, archive_note_bytes_max).value_or(std::nullopt).value_or("");
+}
+
+// Private files may expire, public ones never.
+bool is_store_fault(const api::Archive::Wanted& wanted, const Error& error) {
+    return error.code == ErrorCode::overloaded ||
+           (error.code == ErrorCode::pruned && std::holds_alternative<api::Archive::Leaves>(wanted)
+           );
 }
 
 }  // namespace
@@ -118,7 +126,26 @@ Status Archiver::work() {
             path_of("progress"), out.close_object().take(), secret_mode, Existing::replace
         ));
     }
-    return confirmation_;
+    return confirmation_ ? retry_failed_read(now) : confirmation_;
+}
+
+// Repeats a client's failed read, so that the alarm lasts as long as the fault.
+Status Archiver::retry_failed_read(TimeMs now) {
+    std::unique_lock lock(mutex_);
+    if (!failed_read_ || (!retry_ && std::abs(now - retried_at_) < confirm_retry_ms)) {
+        return retry_;
+    }
+    const Wanted wanted = *std::exchange(failed_read_, std::nullopt);
+    lock.unlock();
+    auto restored = files_.restore(dependencies_.view(), wanted);
+    retried_at_ = now;
+    retry_ = {};
+    if (!restored && is_store_fault(wanted, restored.error())) {
+        retry_ = refusal(restored);
+        lock.lock();
+        failed_read_ = wanted;
+    }
+    return retry_;
 }
 
 // Visits the files that were due by that time.
@@ -190,6 +217,7 @@ Status Archiver::confirm(const ArchiveFiles::File& file) {
             file.name
         );
     }
+    std::ofstream(path_of("missing"), std::ios::app) << file.name << '\n';  // the log drops repeats
     report_lost(file.name + " is neither in the object store nor on this node");
     return {};
 }
@@ -253,6 +281,9 @@ void Archiver::restore(ViewPtr view, Wanted wanted, Restored done) {
         if (!restored && restored.error().code == ErrorCode::digest_mismatch) {
             report_lost(restored.error().detail);
             restored.error().code = ErrorCode::pruned;
+        } else if (!restored && is_store_fault(wanted, restored.error())) {
+            const std::lock_guard lock(mutex_);
+            failed_read_ = wanted;
         }
         done(std::move(restored));
     });

@@ -15,6 +15,7 @@
 #include <cstdint>
 #include <functional>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -53,6 +54,7 @@ private:
     using Visit = Status (Archiver::*)(const ArchiveFiles::File&);
 
     Status work();
+    Status retry_failed_read(TimeMs now);
     Status walk(const ViewPtr& view, TimeMs until, Cursor& cursor, Visit visit);
     Status write(const ArchiveFiles::File& file);
     Status confirm(const ArchiveFiles::File& file);
@@ -70,10 +72,13 @@ private:
     Cursor confirmed_;
     Status confirmation_;
     TimeMs confirmed_at_ = 0;
+    Status retry_;
+    TimeMs retried_at_ = 0;
     std::atomic<bool> is_busy_ = false;
     std::atomic<bool> stops_ = false;
     mutable std::mutex mutex_;
-    std::string warning_;  // protected by mutex_
+    std::string warning_;                // protected by mutex_
+    std::optional<Wanted> failed_read_;  // protected by mutex_
     std::atomic<std::size_t> next_reader_ = 0;
     std::array<WorkThread, 2> readers_;
     WorkThread writer_;

@@ -123,6 +123,10 @@ TEST_F(Counter, NoReadTakesAPrunedSaleForOneThatNeverHappened) {
     EXPECT_EQ(at(get(rows, token_), "data/1/title/zh"), R"("咖啡")");
 
     EXPECT_EQ(at(get("/v1/vouchers/" + commitment(30)), "release"), R"("released")");
+    const Response orders = get("/v1/accounts/" + alice + "/orders", token_);
+    EXPECT_EQ(count(orders), 2U);
+    EXPECT_EQ(at(orders, "data/1/voucher/commitment"), '"' + commitment(30) + '"');
+    EXPECT_TRUE(get("/v1/redemptions/" + latte, own(till_)).body.contains("horizon"));
     EXPECT_EQ(at(desk_.post("/v1/commands", with_voucher), "result/points"), R"("50")");
     EXPECT_EQ(get("/v1/commands/" + id_of(31) + "/receipt").status, 200);
 }

@@ -324,7 +324,8 @@ def old_proofs(story):
     assert story.get(f"{record}/{story.kept}", "metro") == story.records[story.kept]
     assert len(story.get(ride, "metro")["receipts"]) == 2
     story.verify(ride, "metro")
-    story.verify(sale)
+    story.tanji("receipt", story.old_leaf, "--save", "sale.json")
+    story.tanji("verify", "sale.json")
     assert story.get(f"{record}/{story.revoked}", "metro")["later"] == "revoked"
     assert story.get(f"{record}/{story.revoked}/proof")["revocations"]
     assert [row["row"] for row in story.get(story.month, "grid")["data"]] == story.month_rows != []
@@ -341,6 +342,8 @@ def old_proofs(story):
     for path in lists:
         status, text = ask(story.url + path, story.tokens["metro"])
         assert status == 200 and account not in text, text
+    recomputed = story.tanji("--json", "recompute", "--batch", story.old_batch, "--token-file", "metro.token")
+    assert len(json.loads(recomputed)["records"]) == sum(each["record"]["account"] != account for each in story.records)
     story.verify(ride, "metro")
 
     changed_file(story, story.store.file("000"), sale, "")
@@ -349,9 +352,12 @@ def old_proofs(story):
 
     story.kill("reader")
     story.refused(ride, "metro", 503, "overloaded")
+    story.clock.shift(story.clock.ahead + 61)
+    story.await_alarm("metro", "does not answer")
     story.refused(ride, "grid", 403, "forbidden")
     story.refused(story.month, "certco", 403, "forbidden")
     story.store.start_reader()
+    story.await_archived()
 
 
 def changed_file(story, file, path, member, has_checksum=False):

@@ -2,6 +2,7 @@
 SQL replica. tests/gateway/wallet_app.test.mjs takes wallet and gateway across a horizon."""
 
 import base64
+import dataclasses
 import glob
 import json
 import os
@@ -79,6 +80,12 @@ def after_sweep(story):
         assert "period_too_old" in said, said
         story.attest(batch)
         story.expect_points(rides)
+
+    changed = [*story.old_rides[:-1], dataclasses.replace(story.old_rides[-1], metres=1_234)]
+    batches, said = story.report("last-year.csv", changed, "--corrects", "first.csv", status=8)
+    assert not batches and "too old to be sent" in said and "will be replaced" not in said, said
+    said = story.report("short.csv", changed[:-1], "--corrects", "last-year.csv", "--dry-run")[1]
+    assert "may not bring their points back" in said, said
 
 
 def at_end(story):

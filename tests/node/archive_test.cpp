@@ -1,13 +1,16 @@
-// What tests/end_to_end/horizon.sh does not reach: large months, long leaves, and a sweep that
-// overtakes the archive.
+// What tests/end_to_end/horizon.sh does not reach: large months, long leaves, a sweep that
+// overtakes the archive, and randomly damaged files.
 
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/points/clearing.h"
 #include "node/archive/archiver.h"
 #include "node/base/file.h"
+#include "tests/node/running/node_fixture.h"
+#include "tests/support/seed.h"
 
 #include <chrono>
 #include <map>
+#include <random>
 #include <thread>
 
 #include <gtest/gtest.h>
@@ -38,19 +41,60 @@ protected:
         }
     }
 
+    // A damaged file is refused, or `read` finds the same as in the intact one.
+    void fuzz(
+        const ArchiveFiles::ViewPtr& state, const api::Archive::Wanted& wanted, int runs, auto read
+    ) {
+        const auto expected = read(*files_.restore(state, wanted).value());
+        Bytes& file = bucket_.rbegin()->second;
+        const bool has_checksum = std::holds_alternative<api::Archive::Batch>(wanted);
+        const Bytes intact = file.substr(has_checksum ? Hash::length : 0);
+        std::mt19937_64 random(tests::chosen_seed());
+        for (int run = 0; run < runs; ++run) {
+            file = intact;
+            const std::size_t at = random() % file.size();
+            const std::size_t length = 1 + random() % 8;
+            switch (random() % 6) {
+                case 0:
+                    file.resize(at);
+                    break;
+                case 1:
+                    file.erase(at, length);
+                    break;
+                case 2:
+                    file.insert(at, intact, random() % intact.size(), length);
+                    break;
+                case 3:
+                    file.replace(at, length, length, run % 2 == 0 ? '\0' : '\xff');
+                    break;
+                default:
+                    file[at] = static_cast<char>(file[at] ^ (1 << (length - 1)));
+            }
+            if (has_checksum) {
+                file.insert(0, sha256(file).view());
+            }
+            ArchiveFiles uncached([&](const std::string& name) { return fetch(name); }, nullptr);
+            const auto restored = uncached.restore(state, wanted);
+            ASSERT_TRUE(
+                restored ? read(**restored) == expected
+                         : restored.error().code == ErrorCode::digest_mismatch
+            ) << "run "
+              << run;
+        }
+    }
+
+    Result<Bytes> fetch(const std::string& name) {
+        ++fetches_;
+        return bucket_.contains(name) ? Result<Bytes>(bucket_[name])
+                                      : refuse(ErrorCode::pruned, "none");
+    }
+
     std::unique_ptr<ledger::Store> store_ = ledger::make_memory_store();
     ledger::Head head_;
     Bytes tile_;
     std::map<std::string, Bytes> bucket_;
     int fetches_ = 0;
-    ArchiveFiles files_{
-        [this](const std::string& name) {
-            ++fetches_;
-            return bucket_.contains(name) ? Result<Bytes>(bucket_[name])
-                                          : refuse(ErrorCode::pruned, "none");
-        },
-        nullptr
-    };
+    ArchiveFiles files_{[this](const std::string& name) { return fetch(name); }, nullptr};
 };
 
 TEST_F(ArchivedRows, APageOfALargeMonthReadsOnlyItsOwnFiles) {
@@ -92,6 +136,9 @@ TEST_F(ArchivedRows, APageOfALargeMonthReadsOnlyItsOwnFiles) {
     fetches_ = 0;
     EXPECT_EQ(find_clearing_rows(*page(8'998).value(), pair, 8'999, 9).back(), "9000");
     EXPECT_EQ(fetches_, 1);
+    fuzz(view(), api::Archive::MonthRows{month.closing, 8'192, 9'000}, 30, [&](const auto& state) {
+        return find_clearing_rows(state, pair, 8'193, 808);
+    });
 }
 
 TEST_F(ArchivedRows, ABundleWithALongLeafComesBack) {
@@ -107,6 +154,44 @@ TEST_F(ArchivedRows, ABundleWithALongLeafComesBack) {
     put(ledger::schema::leaf(0), std::nullopt);
     EXPECT_EQ(bundle(view()).error().code, ErrorCode::pruned);
     EXPECT_EQ(bundle(files_.restore(view(), api::Archive::Leaves{0, 1}).value()).value(), before);
+}
+
+TEST_F(ArchivedRows, ADamagedBundleIsRefused) {
+    while (head_.size < ledger::tile_entries) {
+        append(std::to_string(head_.size));
+    }
+    archive_last();
+    put(ledger::schema::leaf(0), std::nullopt);
+    fuzz(view(), api::Archive::Leaves{0, 1}, 500, [](const ledger::View& state) {
+        return state.entry_bundle(0, ledger::tile_entries, ledger::entries_level).value();
+    });
+}
+
+TEST_F(ArchivedRows, ADamagedBatchWithAValidChecksumIsRefused) {
+    test::RunningNode running;
+    running.seed_data();
+    const auto state = running.service().local();
+    CommandId id;
+    ledger::BatchRow smallest;
+    ledger::for_each_row<ledger::BatchRow>(
+        *state,
+        ledger::schema::all_batches,
+        [&](ByteView key, const ledger::BatchRow& row) {
+            if (row.issued_at != 0 && (id.is_zero() || row.count < smallest.count)) {
+                id = *CommandId::from(key);
+                smallest = row;
+            }
+        }
+    );
+    const auto file = files_.completed_by(state, smallest.leaves.at(1)).back();
+    bucket_[file.name] = file.content().value();
+    fuzz(state, api::Archive::Batch{id}, 1'000, [&](const ledger::View& restored) {
+        return std::tuple(
+            restored.record_bytes(smallest).value(),
+            encode(find_results(restored, id)),
+            restored.allocations(smallest.leaves[1])
+        );
+    });
 }
 
 TEST_F(ArchivedRows, ALeafThatIsSweptAtStartupIsStillWritten) {

@@ -75,6 +75,8 @@ public:
     // The record as a part of an atomic correction, if it can be one. REQUIRES: compare() has
     // found it different.
     ImportedRecord as_replacement(ImportedRecord record);
+    // Keeps the old record after all. REQUIRES: compare() has found this one different.
+    void mark_too_old(const ImportedRecord& record) { find(record)->second.is_too_old = true; }
     // What was sent for this row stays, whatever the row says.
     void skip(const ImportedRecord& record);
     // The same for a row of a closed account. If another account has its record, that is revoked.

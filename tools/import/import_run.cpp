@@ -283,11 +283,21 @@ private:
         if (is_correction()) {
             if (record_pool_) {
                 earlier_->retain_older_than(
-                    record_pool_->oldest_start(), has_threshold() ? record_pool_->year_start() : 0
+                    record_pool_->oldest_start(),
+                    std::max(has_threshold() ? record_pool_->year_start() : 0, horizon_start())
                 );
             }
             continue_list(list_, folder_);
         }
+    }
+
+    // The history horizon refuses new records that begin earlier.
+    TimeS horizon_start() const {
+        const int zone = setup_.methodology->utc_offset_minutes;
+        const Day limit = local_day(setup_.rules.horizon / ms_per_s, zone) + 2;
+        const Day new_year =
+            day_from_civil({.year = civil_from_day(limit).year, .month = 1, .day = 1});
+        return start_of_day(setup_.methodology->by_interval ? new_year : limit + 1, zone);
     }
 
     // Reads the rows, without those of other cards and of closed accounts.
@@ -427,6 +437,9 @@ private:
                     const ImportedRecord& record = changed ? *changed : read;
                     if (const auto old = reject_behind_horizon(setup_.rules, record);
                         old && !stays(earlier)) {
+                        if (changed) {
+                            earlier_->mark_too_old(read);
+                        }
                         reject(record.row.file, *old);
                         return;
                     }

@@ -179,6 +179,15 @@ async function tillAndUnknownOutcome(till) {
   await next(till);
 }
 
+async function tillAndPrunedWeeks({ page }) {
+  const counter = page.url();
+  await page.route('**/v1/sales?*', (route) => route.fulfill({ status: 410, json: { status: 410, code: 'pruned', retryable: false } }));
+  await page.goto(`${url}/#/shop/sales`);
+  assert.match(await page.innerText('.week .note'), /^(已超出保留期|Past the retention period)/);
+  await page.unroute('**/v1/sales?*');
+  await page.goto(counter);
+}
+
 async function expire(codes) {
   const programme = JSON.parse(readFileSync(new URL('../../../packs/green-points.json', import.meta.url), 'utf8'));
   writeFileSync(`${folder}/points.json`, JSON.stringify({ ...programme, version: 2, refund_grace_days: 0 }));
@@ -225,6 +234,7 @@ try {
     await tillAndStock(till);
     await tillAndVoucher(till);
     await tillAndUnknownOutcome(till);
+    await tillAndPrunedWeeks(till);
     tills.push({ till, code: await sell('mug', 1) });
   }
   await sell('cinema', 2, '--voucher');

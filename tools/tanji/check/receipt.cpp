@@ -1,6 +1,7 @@
 #include "tools/tanji/check/receipt.h"
 
 #include "ledger/anchor/timestamp.h"
+#include "ledger/base/amount.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/log/batch.h"
@@ -129,11 +130,14 @@ std::string receipt_of_record(CliContext& tool, Remote& remote, const ReceiptOpt
 }
 
 void fetch_receipt(CliContext& tool, const ReceiptOptions& options) {
-    if (!CommandId::from_hex(options.id)) {
+    // Behind the history horizon, a sale is found only by the index of its leaf.
+    const bool is_leaf = !options.record && !options.upgrade && parse_amount(options.id);
+    if (!is_leaf && !CommandId::from_hex(options.id)) {
         fail("{} is not the id of a command: expected 32 hexadecimal digits", options.id);
     }
     Remote remote(tool);
-    std::string target = fmt::format("/v1/commands/{}/receipt", options.id);
+    std::string target =
+        fmt::format("/v1/{}/{}/receipt", is_leaf ? "leaves" : "commands", options.id);
     if (options.upgrade) {
         target += fmt::format("?until=certified&wait={}", std::min(tool.timeout_s, 30U));
     }

@@ -123,7 +123,8 @@ Known find_by_code(const CliContext& tool, Remote& remote, const std::string& co
     if (!found && found.error().exit == Exit::not_found) {
         fail(
             Exit::not_found,
-            tr("this shop has given no voucher with the code {}", code),
+            tr("this shop has no voucher with the code {}: it is mistyped, or was used long ago",
+               code),
             "voucher_unknown"
         );
     }

@@ -80,7 +80,7 @@ const windowsOf = (grams: number): number => Math.floor(grams / windowGrams);
 const dayBefore = (day: string): string => new Date(Date.parse(day) - 1).toISOString().slice(0, 10);
 const monthNumber = (date: string): number => Number(date.slice(0, 4)) * 12 + Number(date.slice(5, 7)) - 1;
 
-/** Grams that fill no window carry over to the next month. */
+/** Grams that fill no window carry over to the next month. Undated ones light the first house. */
 function streetOf(months: Months, undated: number, waiting: Waiting[], today: string): Street {
   const numbers = [today, ...Object.keys(months), ...waiting.map(({ day }) => day)].map(monthNumber);
   const total = undated + totalOf(months);
@@ -90,7 +90,7 @@ function streetOf(months: Months, undated: number, waiting: Waiting[], today: st
     const month = new Date(Date.UTC(Math.floor(n / 12), n % 12)).toISOString().slice(0, 7);
     const grams = months[month] || 0;
     const coming = sum(waiting.filter(({ day }) => day.startsWith(month)).map((each) => each.grams));
-    const lit = windowsOf(issued + grams) - windowsOf(issued);
+    const lit = windowsOf(issued + grams) - (houses.length ? windowsOf(issued) : 0);
     houses.push({ month, grams, lit, hollow: windowsOf(expected + coming) - windowsOf(expected) });
     issued += grams;
     expected += coming;

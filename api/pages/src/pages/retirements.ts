@@ -85,9 +85,9 @@ function Retirements(): View {
         />`;
       })}
     </ol>
-    ${!value.events.length && html`<${Nothing}>${say('暂无抵消记录。', 'No retirements yet.')}<//>`}
+    ${!value.events.length && html`<${Nothing}>${value.isAll ? say('暂无抵消记录。', 'No retirements yet.') : say('近期没有抵消记录。', 'No recent retirements.')}<//>`}
     ${!value.isAll &&
-    html`<p class="soft">${say('仅显示最近的记录，更早的记录可按编号搜索。', 'These are the latest ones. Search for the id of an earlier one.')}</p>`}
+    html`<p class="soft">${say('仅显示最近的记录，更早的记录可按编号搜索。', 'Only recent ones are listed. Search for the id of an earlier one.')}</p>`}
   </article>`;
 }
 

@@ -83,11 +83,13 @@ const isMissing = ({ status }: Problem): boolean => status === 400 || status ===
 function advice(problem: Problem): string {
   if (isMissing(problem)) return say('编号可能有误，或不属于本账本。', 'The ID may be wrong, or belong to another ledger.');
   if (problem.status === 0) return say('请检查网络，或访问其他成员单位的网站。', "Check your connection, or try another member's site.");
+  if (problem.code === 'pruned') return say('本节点不再保存这么早的明细。', 'This node no longer keeps details that old.');
   return say('请稍后重试。', 'Try again later.');
 }
 
 function problemTitle(problem: Problem): string {
   if (isMissing(problem)) return say('未找到', 'Not found');
+  if (problem.code === 'pruned') return say('已超出保留期', 'Past the retention period');
   return problem.status === 0 ? say('无法连接服务器', 'The node does not answer') : say('服务器无响应', 'No answer');
 }
 

@@ -3,7 +3,7 @@ import { type Refusal, connect } from '../../../js/src/client.js';
 import type { Problem } from '../../../js/src/contract.js';
 import { overFetch } from '../../../js/src/transport.js';
 import { Refused, nodeAddress } from '../node.js';
-import { languageNow } from '../text.js';
+import { languageNow, say } from '../text.js';
 
 const answerWithinMs = 8_000;
 const patienceMs = 10_000;
@@ -26,6 +26,7 @@ export async function read<T>(path: string, headers = {}): Promise<T> {
   } catch (fault) {
     const { problem } = fault as Refusal;
     const { status = 0, code = 'no_answer' } = problem;
-    throw new Refused({ status, code, detail: detailOf(problem) });
+    const detail = code === 'pruned' ? say('所选时段有明细已超出保留期，无法完整列出。', detailOf(problem)) : detailOf(problem);
+    throw new Refused({ status, code, detail });
   }
 }

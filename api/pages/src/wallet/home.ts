@@ -112,6 +112,7 @@ function LastRide({ app, overview }: Shown): View {
   const days = value.data.map((day) => day.rides.filter(({ status }) => status !== 'revoked' && status !== 'excluded'));
   const rides = days.find(({ length }) => length) ?? [];
   const ride = rides.find(({ metres }) => metres !== null) ?? rides[0];
+  if (!ride && value.pruned_until) return html`<${Row} lead=${disc('clock')} title=${say('近期暂无已核证的行程', 'No recent verified trips')} />`;
   if (!ride) return html`<${Row} lead=${disc('clock')} title=${say('暂无已核证的行程', 'No verified trips yet')} />`;
   return html`<${Row} data-last-ride lead=${disc(iconFor(ride.title))} href=${to('wallet', 'ride', ride.batch, `${ride.index}`)}
     title=${modeName(ride)} detail=${time(ride.start)} end=${html`<b>${signedGrams(ride.grams)}</b>`} />`;
