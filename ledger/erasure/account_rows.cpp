@@ -9,7 +9,6 @@
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/log/entry.h"
 #include "ledger/log/leaf.h"
-#include "ledger/state/store/horizon_keys.h"
 #include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
 

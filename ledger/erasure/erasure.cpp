@@ -3,7 +3,6 @@
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/erasure/account_rows.h"
 #include "ledger/erasure/erased_history.h"
-#include "ledger/state/store/horizon_keys.h"
 #include "ledger/state/store/schema.h"
 
 #include <cassert>

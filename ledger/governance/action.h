@@ -7,7 +7,6 @@
 #include "ledger/carbon/credits/commands.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/points/programme.h"
-#include "ledger/governance/history_set.h"
 #include "ledger/governance/key_commands.h"
 #include "ledger/governance/members.h"
 #include "ledger/governance/membership_decide.h"

@@ -5,7 +5,6 @@
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/governance/genesis.h"
-#include "ledger/governance/history_set.h"
 #include "ledger/state/store/horizon_row.h"
 #include "ledger/state/store/schema.h"
 

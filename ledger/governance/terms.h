@@ -52,6 +52,15 @@ struct SchemeReview : PublicCommand {
     Status apply(Execution& execution) const;
 };
 
+// For how many days the state keeps history. A notice period gives every operator time to set up
+// an archive.
+struct HistorySet : PublicCommand {
+    std::int64_t days = 0;
+
+    static HistorySet read(JsonReader& body);
+    Status apply(Execution& execution) const;
+};
+
 // Event keys: members share them, and derive deduplication tags from them. The ledger has only
 // their digests.
 

@@ -20,9 +20,8 @@ namespace tanji::node {
 
 // Each snapshot has its own folder:
 //
-//   <block, 20 digits>/  a complete snapshot: manifest, header, hashes, chunk-<number, 8
-//   digits>.zst
-//                        (uncompressed and without .zst up to storage format 2)
+//   <block, 20 digits>/  a complete snapshot: manifest, header, hashes and
+//                        chunk-<number, 8 digits>.zst (uncompressed up to storage format 2)
 //   making/              a snapshot that is being written; never read
 //   fetching/            a snapshot from other nodes: manifest, header, certificate, and the
 //                        chunks received so far, each checked

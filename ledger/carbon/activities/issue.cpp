@@ -10,7 +10,6 @@
 #include "ledger/carbon/parties/scheme.h"
 #include "ledger/carbon/points/lot.h"
 #include "ledger/carbon/points/programme.h"
-#include "ledger/state/store/horizon_keys.h"
 #include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
 

@@ -5,8 +5,8 @@
 #pragma once
 
 #include "ledger/base/amount.h"
-#include "ledger/state/store/horizon_keys.h"
 #include "ledger/state/store/overlay.h"
+#include "ledger/state/store/schema.h"
 
 #include <cstdint>
 #include <string>
@@ -61,11 +61,5 @@ struct Lifetime {
 inline Lifetime lifetime_of(const Reader& reader, std::string_view account) {
     return load<Lifetime>(reader, schema::lifetime(account)).value_or(Lifetime{});
 }
-
-// Deletes up to `limit` texts from the end of `count` entries (rows.h), and returns them, last
-// first. It changes one row, so it may return fewer. REQUIRES: both numbers are positive.
-std::vector<std::string> pop_entries(
-    State& state, const Bytes& first, std::size_t count, std::size_t limit
-);
 
 }  // namespace tanji::ledger

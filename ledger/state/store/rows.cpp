@@ -1,6 +1,5 @@
 #include "ledger/state/store/rows.h"
 
-#include "ledger/state/store/horizon_row.h"
 #include "ledger/state/store/schema.h"
 
 #include <cassert>

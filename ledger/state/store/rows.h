@@ -95,6 +95,12 @@ void put_entries(
 );
 std::vector<std::string> entries_at(const Reader& reader, const Bytes& first);
 
+// Deletes up to `limit` texts from the end of `count` entries, and returns them, last
+// first. It changes one row, so it may return fewer. REQUIRES: both numbers are positive.
+std::vector<std::string> pop_entries(
+    State& state, const Bytes& first, std::size_t count, std::size_t limit
+);
+
 // Replaces one text, and returns how many bytes that took. REQUIRES: there is such an entry.
 std::size_t change_entry(
     State& state,

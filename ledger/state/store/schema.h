@@ -232,6 +232,16 @@ inline constexpr RowKey<CommandId> closing{'$'};             // the clearing mon
 inline constexpr RowKey<CommandId, LeafIndex> payment{'+'};  // closing, leaf
 // The programme, the month, debtor and creditor.
 inline constexpr RowKey<Text, std::int64_t, Text, Text> position{'W'};
+// Pruning (ledger/history/horizon.h), from rules 4 on.
+inline constexpr RowKey<> pruning{'7', "pruning"};  // where the sweep resumes
+// Time, batch: its allocations and results are pruned then.
+inline constexpr RowKey<TimeMs, CommandId> batch_to_prune{'7', "prune-batch"};
+inline constexpr RowKey<> all_batches_to_prune{'7', "prune-batch"};
+inline constexpr RowKey<CommandId> pruned_batch{'7', "pruned-batch"};
+inline constexpr RowKey<Text> lifetime{'*'};  // account: the sums of its pruned allocations
+// Batch: the accounts that have an allocation row, but no grams and hence no text.
+inline constexpr RowKey<CommandId> unlisted_accounts{'7', "unlisted"};
+inline constexpr RowKey<> all_known_intervals{'7', "known"};
 // Things that fall due at a time. The sweep handles one kind after the other.
 enum class Due : std::uint8_t {
     hold,
@@ -303,6 +313,7 @@ inline constexpr ByteView all_retirements = "t";
 inline constexpr ByteView all_programmes = "P";
 inline constexpr ByteView all_offers = "f";
 inline constexpr ByteView all_offer_uses = "N";
+inline constexpr ByteView all_windows = "w";
 inline constexpr ByteView all_positions = "W";
 Bytes all_due(Due kind);
 inline constexpr ByteView all_certificates = "k";
