@@ -671,7 +671,7 @@ void Recount::check_records(const CommandId& id, const BatchRow& row) {
         const bool holds = outcome != Outcome::conflict && !waits &&
                            (result.later == StoredResult::Later::nothing ||
                             result.later == StoredResult::Later::revoked);
-        taken_ += holds && row.leaves.front() >= cursor_ ? 1 : 0;
+        taken_ += holds && row.leaves.front() >= cursor_ ? 1U : 0U;
     }
     require(live == row.live, "batch {}: {} live records, not {}", id.hex(), live, row.live);
 }
