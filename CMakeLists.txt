@@ -39,10 +39,7 @@ pkg_check_modules(xlsxwriter REQUIRED IMPORTED_TARGET xlsxwriter)
 pkg_check_modules(qrencode REQUIRED IMPORTED_TARGET libqrencode)
 pkg_check_modules(sqlite REQUIRED IMPORTED_TARGET sqlite3)
 pkg_check_modules(pq REQUIRED IMPORTED_TARGET libpq)
-# RocksDB searches for zstd under these names.
-unset(zstd_INCLUDE_DIRS CACHE)
-unset(zstd_LIBRARIES CACHE)
-pkg_check_modules(libzstd REQUIRED IMPORTED_TARGET libzstd)
+pkg_check_modules(libzstd REQUIRED IMPORTED_TARGET libzstd)  # RocksDB uses the prefix zstd
 find_package(RocksDB REQUIRED)
 find_package(cereal REQUIRED)
 find_package(Boost 1.81 CONFIG REQUIRED COMPONENTS json url)
