@@ -119,6 +119,13 @@ void print_rules_3_limits(const CliContext& tool, Remote& remote) {
     );
 }
 
+// What can stop a member's scripts after the activation.
+void print_rules_4_changes(const CliContext& tool) {
+    tool.log_info("under rules 4, verifiers and auditors need tanji or the SDK 0.3.0 or later");
+    tool.log_info("`tanji attest` needs --method sample or all, unless the scheme allows program");
+    tool.log_info("exact amounts of batches, reserves and awarded points need a token");
+}
+
 void register_activate_rules(Group& group) {
     Subcommand command = group.add(
         "activate", "vote for the next rules version; it activates once enough governors have voted"
@@ -162,6 +169,8 @@ void register_activate_rules(Group& group) {
         }
         if (present != 0 && rules == 3) {
             print_rules_3_limits(tool, remote);
+        } else if (present != 0 && rules == 4) {
+            print_rules_4_changes(tool);
         }
         const Json body =
             json_object({{"rules", rules}, {"block", block == 0 ? nullptr : Json(block)}});
