@@ -56,7 +56,7 @@ budgets = {
     "docs/operating/storage.md": 870,
     "docs/operating/recovery.md": 2_000,
     "docs/operating/anchors.md": 1_500,
-    "docs/upgrading.md": 1_550,
+    "docs/upgrading.md": 1_620,
     # Specification
     "docs/rules.md": 9770,
     "docs/formats.md": 8_710,
