@@ -88,7 +88,7 @@ def written_contract() -> str:
 # What refuses a command, and the folders and files that do. The others refuse key files and blocks.
 refuses = re.compile(r"\b(?:refuse\w*|reject_number|not_empty|invalid|error|add|fail)\(")
 folders = ("base", "carbon/parties", "carbon/methodology", "carbon/credits", "carbon/points", "carbon/activities",
-           "governance")
+           "declarations", "erasure", "governance", "history", "inventories")
 files = ("state/execution/block_run.cpp", "state/execution/parsed_command.cpp", "base/json.h")
 others = re.compile(r"crypto|genesis|successor.*|membership")
 
@@ -128,6 +128,11 @@ def wrong_sentences() -> Iterator[str]:
             yield f"ledger/base/stored_sentences.inc has to keep the released text of {name}: {released}"
         if name not in names.values():
             yield f"the code does not say {name} any more, which was released"
+    # Rules 2 to 4 added these. Ledgers store the name and the values in this order, so only the wording may change.
+    for line in (root / "tests/golden/sentences-4.txt").read_text().splitlines():
+        name, *gaps = line.split()
+        if name not in english or re.findall(r"(?<!\{)\{(\w+)\}", english[name]) != gaps:
+            yield f"closed rules store this sentence with these values: {line}"
 
 
 def differences(write: bool = False) -> Iterator[str]:

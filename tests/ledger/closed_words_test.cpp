@@ -74,8 +74,9 @@ void add_lists(std::set<std::string>& lines) {
     const std::regex list(R"((?:// From rules (\d+) on[^\n]*\n\s*(?:inline )?constexpr )?)"
                           R"(std::array<std::string_view, \d+>\s+(\w+)\s*(?:=\s*)?\{([^}]*)\})");
     const auto ledger = std::filesystem::path(tests::data_folder).parent_path() / "ledger";
-    Words files = {"log/batch.cpp", "log/entry.cpp", "log/leaf.cpp"};
-    for (const std::string_view folder : {"carbon", "governance", "inventories"}) {
+    Words files = {"log/batch.cpp", "log/entry.cpp", "log/leaf.cpp", "log/sample.h"};
+    for (const std::string_view folder :
+         {"carbon", "declarations", "governance", "history", "inventories"}) {
         for (const auto& entry : std::filesystem::recursive_directory_iterator(ledger / folder)) {
             if (entry.is_regular_file()) {
                 files.push_back(entry.path().string());

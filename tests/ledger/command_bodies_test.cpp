@@ -108,19 +108,19 @@ std::string errors_under(std::uint64_t rules, const ValidBody& body) {
                : "";
 }
 
-// The golden file of rules 3 has only the commands about which they say something new.
+// After rules 2, a golden file has only the commands whose errors differ from the previous version.
 TEST(CommandBodies, FaultsAreFoundInTheSameOrderWithTheSameWords) {
-    std::string under_2;
-    std::string under_3;
-    for (const ValidBody& body : valid_bodies()) {
-        const std::string before = errors_under(2, body);
-        under_2 += before;
-        if (const std::string after = errors_under(3, body); after != before) {
-            under_3 += after;
+    for (std::uint64_t rules = 2; rules <= closed_rules; ++rules) {
+        std::string changed;
+        for (const ValidBody& body : valid_bodies()) {
+            const std::string errors = errors_under(rules, body);
+            if (rules == 2 || errors != errors_under(rules - 1, body)) {
+                changed += errors;
+            }
         }
+        const std::string file = rules == 2 ? "bodies.txt" : fmt::format("bodies-{}.txt", rules);
+        tests::expect_golden(file, changed);
     }
-    tests::expect_golden("bodies.txt", under_2);
-    tests::expect_golden("bodies-3.txt", under_3);
 }
 
 TEST(CommandBodies, EveryCommandHasAValidOne) {
