@@ -89,6 +89,7 @@ class Story:
         node.build = programs or self.build
         node.launch()
         self.cluster.await_ready()
+        self.await_announcements()
 
     def lead(self, node):
         """That node leads."""
@@ -130,6 +131,14 @@ class Story:
         """The newest rules that the other node has announced to that node, or 1."""
         rows = Client(node.admin, 10).ask("GET", "/admin/status").json()["nodes"]
         return next(row["rules_known"] for row in rows if row["node"] == other.number) or 1
+
+    def await_announcements(self):
+        """All upgraded nodes know of each other which rules they support."""
+        upgraded = [node for node in self.cluster.nodes if node.build == self.build]
+        deadline = time.monotonic() + RECOVERY_S
+        while len({self.rules_known(node, other) for node in upgraded for other in upgraded}) > 1:
+            check(time.monotonic() < deadline, "an upgraded node does not announce its rules")
+            time.sleep(0.1)
 
     def stay_with_old_rules(self, node, newer, lacking):
         """While a released node takes part, the ledger cannot go on under newer rules."""
@@ -195,8 +204,7 @@ class Story:
             self.upgrade(fourth)
             self.upgrade(third)
         released_rules = self.rules_known(fourth, first)
-        if released_rules <= old_rules:
-            self.stay_with_old_rules(fourth, old_rules + 1, ": 1, 2.")
+        self.stay_with_old_rules(fourth, released_rules + 1, ": 1, 2.")
         with self.load("a released leader dies"):
             self.lose(first)
         with self.load("a new leader dies"):
@@ -212,6 +220,16 @@ class Story:
         self.use_rules(second, 3)  # without the load, whose batches are no crowds
         if released_rules >= 3:
             self.roll_back(first, second, rules=3)
+            self.stay_with_old_rules(fourth, 4, ": 1, 2.")
+            self.upgrade(second)
+            self.lead(second)
+            self.stay_with_old_rules(second, 4, ": 1.")
+            self.upgrade(first)
+        self.use_rules(second, 4)
+        self.checker.quiet()
+        self.check_logs()
+        check(all(node.ledger()["rules"] == 4 for node in self.cluster.nodes), "a node lacks rules 4")
+        print("mixed: all nodes are upgraded and have rules 4", flush=True)
         self.check_with(self.build)
         for node in self.cluster.nodes:
             node.stop()

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A ledger that was founded without --rules goes on under rules 3. One batch waits for its verdict during the
-# step, and two others were corrected before it. The scheme has no credits, so its leaves do not tell the grams.
+# A ledger that was founded without --rules goes on under rules 3 and 4. One batch waits for its verdict during the
+# first step, and two others were corrected before it. The scheme has no credits, so its leaves do not tell the grams.
 #
 #     tests/end_to_end/newer_rules.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
@@ -101,6 +101,7 @@ figures >before
 
 run tanji rules activate latest "${governors[@]}"
 has 'at least 20 people'
+has 'rules 3 come first'
 has 'rules 3 are in force'
 unchanged_by "the step"
 revoke "$second" --records 1
@@ -126,6 +127,12 @@ restart
 # Five rides of 350 g: one of the first batch, two of the third, and two of the second, whose correction is private.
 [ "$(curl -sf "$TANJI_NODE/v1/savings" | jq '[.months[].grams | tonumber] | add')" = 1750 ] ||
     fail "a batch that was revoked whole still counts"
+
+figures >before
+run tanji rules activate latest "${governors[@]}"
+has 'needs --method'
+has 'rules 4 are in force'
+unchanged_by "the step to rules 4"
 run tanji audit "$TANJI_NODE" --policy city/genesis.json --token-file token
 stop
 run tanjid fsck --data-dir city/metro/data

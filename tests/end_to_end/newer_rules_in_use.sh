@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Four nodes go to rules 3 while people write, after they have deleted their first blocks. One node is away
 # meanwhile. Then the leader dies, an old batch is corrected, a new node joins, and all disks are lost.
+# The successor goes to rules 4 with a queued correction, a submitted batch and rides in the importer's queue.
 #
 #     tests/end_to_end/newer_rules_in_use.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
@@ -65,15 +66,22 @@ has_pruned() {
     open --until certified
     for each in "${@:2}"; do [ "$(metric "$each" log_first_block)" -gt "$1" ] || return 1; done
 }
-# import DAYS_AGO: 20 rides of 350 g.
-import() {
-    local day keys=()
+# rides DAYS_AGO FIRST LAST: a table with a ride of 350 g for each of these riders.
+rides() {
+    local day
     day=$(date -d "$1 days ago" +%F)
-    echo operator,rider,ride,start,end,km >"$day.csv"
-    for i in $(seq 20); do echo "SZMC,rider-$i,$1-$i,$day 08:00,$day 09:00,7.5"; done >>"$day.csv"
+    echo operator,rider,ride,start,end,km
+    for i in $(seq "$2" "$3"); do echo "SZMC,rider-$i,$1-$i,$day 08:00,$day 09:00,7.5"; done
+}
+send() { # FILE OPTIONS...
+    local keys=()
     for key in city/event-*.hex; do keys+=(--event-key "$key"); done
-    run tanji import "$day.csv" --methodology metro-shenzhen@1 --region 440305 "${keys[@]}" \
+    run tanji import "$@" --methodology metro-shenzhen@1 --region 440305 --programme green-points "${keys[@]}" \
         --account-salt salt.hex --open-accounts --key city/metro/metro.key --yes
+}
+import() { # DAYS_AGO [FIRST LAST]
+    rides "$1" "${2:-1}" "${3:-20}" >"day-$1.csv"
+    send "day-$1.csv"
 }
 accept() { # LEDGER
     (umask 077 && tanjid token add --member certco --scope read --data-dir "$1/metro/data" >token 2>/dev/null)
@@ -85,16 +93,29 @@ has_saved() { # NODE GRAMS
     curl -sf "http://$(address "$1" 0)/v1/savings" | jq -e "[.months[].grams | tonumber] | add == $2"
 }
 all_have_saved() { for node in "${!pid_of[@]}"; do await has_saved "$node" "$1"; done; }
+# have_points FIRST LAST POINTS: on every node, each of these riders has so many.
+have_points() {
+    local accounts found
+    accounts=$(for i in $(seq "$1" "$2"); do tanji account of "rider-$i" --account-salt salt.hex; done | paste -sd,)
+    for node in "${!pid_of[@]}"; do
+        found=$(curl -s -H "Authorization: Bearer $(<"$node.token")" "http://$(address "$node" 0)/v1/accounts/{$accounts}" |
+            jq '[.points[].available | tonumber] | add // 0' | sort -u)
+        [ "$found" = "$3" ] || fail "at $node, riders $1 to $2 have $found points, not $3"
+    done
+}
+has_booked_backlog() { tanji list leaf --limit 100000 --json | jq -se 'any(.value.type == "backlog.book")'; }
 
 run tanjid cluster new --members metro,wallet,registry,certco --origin log.example/in-use --out city --loopback \
     --port "$port" --rules 2 --snapshot-every 8 --scheme city-ph --role registry:registrar \
-    --role metro:provider:metro-shenzhen:operator --role certco:verifier:metro-shenzhen
+    --role metro:provider:metro-shenzhen:operator --role certco:verifier:metro-shenzhen --role wallet:programme:green-points
 certco=(--key city/certco/certco.key)
 governors=(--key city/metro/metro.key --also-key city/wallet/wallet.key --also-key city/registry/registry.key --yes)
 (umask 077 && openssl rand -hex 32 >salt.hex)
 start city metro wallet registry certco
 run tanji publish factors "$packs/factors.json" "${governors[@]}"
 run tanji publish methodology "$packs/metro-shenzhen.json" --scheme city-ph "${governors[@]}"
+jq '.schemes = ["city-ph"]' "$packs/green-points.json" >programme.json
+run tanji publish programme programme.json "${governors[@]}"
 import 6
 accept city
 first=$batch
@@ -166,8 +187,36 @@ revoke "$second"
 import 2
 accept next
 all_have_saved 21000
+echo "a successor has taken over"
+
+for node in "${members[@]}"; do
+    (umask 077 && tanjid token add --member metro --scope read --data-dir "next/$node/data" >"$node.token" 2>/dev/null)
+done
+import 1
+# Rider 1 did not ride, and rider 2 rode twice as far.
+sed '/rider-1,/d; /rider-2,/s/7\.5$/15/' day-2.csv >corrected.csv
+send corrected.csv --corrects day-2.csv --revoke-missing
+import 7 21 23
+has '^4 rides wait for a crowd'
+have_points 1 1 700
+have_points 2 20 1050
+all_have_saved 21000
+
+run tanji rules activate 4 "${governors[@]}"
+await has_booked_backlog
+all_have_saved 21000 # one rider's correction gets no figure
+import 8 24 24
+run tanji import --waiting
+has 'no records are waiting'
+have_points 2 2 1050 # the old ride counts until its replacement is attested
+run tanji attest --all --accept --method all "${certco[@]}" --token-file token --yes
+have_points 1 1 1050
+have_points 2 2 1750
+have_points 3 20 1400
+have_points 21 24 350
+echo "under rules 4, everything that was queued has earned its points"
 await open --until certified
 run tanji audit "$TANJI_NODE" --policy next.json
 end TERM "${members[@]}"
-run tanjid fsck --data-dir next/metro/data
+for node in "${members[@]}"; do run tanjid fsck --data-dir "next/$node/data"; done
 echo "newer_rules_in_use: ok"
