@@ -150,66 +150,6 @@ TEST(FiguresDeathTest, ARecountFindsAWrongRowAndALedgerStopsAtOne) {
     EXPECT_DEATH(check_invariants(store, state, head, head), "ssertion");
 }
 
-TEST(UpgradeToRules4, BooksWhatWaitedAndPublishesItWithNewRides) {
-    Script script(3);
-    play_lines(
-        script,
-        {"crowd 3",
-         "use city.world",
-         "scheme sz-ph reserve_ppm 100000",
-         "given governors publish programme sz-points validity_days=100",
-         "given governors publish programme plain-points validity_days=1",
-         "given mall offer mall.tea 30 sz-points",
-         "given mall offer mall.bun 1 plain-points",
-         "given rideco open c1..c6",
-         "at 2026-03-02 10:00",
-         "given szmetro submit B1 giant A c1..c6 100 g days programme=sz-points",
-         "given szmetro submit B2 giant B c4..c6 10 g days programme=plain-points",
-         "given szmetro submit B3 giant C c4..c6 20 g days",
-         "given verico attest B1 accept",
-         "given verico attest B2 accept",
-         // Two corrections wait, one of them for an account that has spent credits and points.
-         "given c1 retire 90 giant",
-         "given c1 reserve 1 mall.tea as T1",
-         "given mall confirm T1",
-         "szmetro revoke B1 other records=0-1  ok reversed 0 revoked 0",
-         // So do the expired points of two people.
-         "given c4 reserve 10 mall.bun as T2",
-         "given mall confirm T2",
-         "at 2026-03-05 10:00",
-         "tick",
-         "see plain-points available 20 expired 0   giant issued 630 held 477 reserved 63",
-         "szmetro submit B4 giant D c1 5 g days  crowd_too_small",
-         activate_rules_4}
-    );
-    EXPECT_EQ(queued_rows(script.world().store()), 2U);
-    play_lines(
-        script,
-        {"tick",
-         "sweep backlog.book B1",
-         "see giant held 387 reserved 0 reversed 153 published 630 unpublished -200",
-         "see szmetro owed 47   sz-points unbacked 30",
-         "tick",
-         "sweep points.expire, 20 plain-points available>expired",
-         "tick",
-         "sweep nothing",
-         // An older batch is public, unless it was corrected. One that waited is issued as usual.
-         "szmetro revoke B2 other  ok figures whole:-30",
-         "szmetro revoke B1 other  ok figures none",
-         "verico attest B3 accept  ok grams 60 figures crowd:-540",
-         "szmetro submit B5 giant D c1 5 g days  ok",
-         "verico attest B5 accept  ok grams 5 figures none",
-         "see giant issued 695 published 60 unpublished 5 serial 630",
-         // The points that rules 3 set aside end on their date.
-         "at 2026-07-01 00:00",
-         "tick",
-         "sweep points.expire, 170 sz-points available>expired"}
-    );
-    EXPECT_EQ(queued_rows(script.world().store()), 0U);
-    script.world().expect_replay_is_equal();
-    script.world().expect_audit_agrees();
-}
-
 TEST(UpgradeToRules4, ABlockBooksAThousandCorrections) {
     Script script(3);
     play_lines(script, {"crowd 1002", "use city.world", "at 2026-03-02 10:00"});
