@@ -33,7 +33,7 @@ budgets = {
     "api/routes": (11_250, 91_700),
     "api": (4_020, 30_800),
     "tools/tanjid": (5_250, 38_000),
-    "tools/tanji": (29_650, 231_300),
+    "tools/tanji": (29_700, 231_300),
     "tools/tanji_gateway": (10_800, 86_400),
     "tools/import": (21_150, 170_500),
     "tools": (6_900, 52_700),

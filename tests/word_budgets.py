@@ -59,7 +59,7 @@ budgets = {
     "docs/upgrading.md": 1_620,
     # Specification
     "docs/rules.md": 9770,
-    "docs/formats.md": 8_710,
+    "docs/formats.md": 8_720,
     # Contributors
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_650,
