@@ -53,6 +53,11 @@ class Key:
         SODIUM.crypto_sign_detached(signature, None, message, ctypes.c_ulonglong(len(message)), self.secret)
         return signature.raw
 
+    def envelope(self, command: Json) -> Json:
+        payload = json.dumps(command).encode()
+        signature = {"keyid": self.id, "sig": base64.b64encode(self.sign(COMMAND, payload)).decode()}
+        return {"payloadType": COMMAND, "payload": base64.b64encode(payload).decode(), "signatures": [signature]}
+
 
 def request(path: str, body: Json | None = None, bearer: str = "") -> bytes:
     text = json.dumps(body) if body else ""
@@ -115,11 +120,9 @@ class Market:
                               env={**home, "TANJI_NODE": f"http://127.0.0.1:{self.port}"})
 
     def command(self, key: Key, kind: str, version: int, body: Json, command_id: str = "") -> Json:
-        payload = json.dumps({
+        return key.envelope({
             "type": kind, "v": version, "ledger": self.ledger, "id": command_id or secrets.token_hex(16),
-            "not_after": int(time.time() + 3_600) * 1_000, "salt": secrets.token_hex(16), "body": body}).encode()
-        signature = {"keyid": key.id, "sig": base64.b64encode(key.sign(COMMAND, payload)).decode()}
-        return {"payloadType": COMMAND, "payload": base64.b64encode(payload).decode(), "signatures": [signature]}
+            "not_after": int(time.time() + 3_600) * 1_000, "salt": secrets.token_hex(16), "body": body})
 
     def fund_accounts(self) -> list[str]:
         """Returns the accounts, which have no keys."""

@@ -16,6 +16,7 @@ from typing import Any
 
 sys.dont_write_bytecode = True
 
+import retention  # noqa: E402
 from facts import facts  # noqa: E402
 from place import Failed, Place, Process, Word, free_ports, get, until  # noqa: E402
 from tables import aligned, number  # noqa: E402
@@ -77,6 +78,9 @@ def read_options() -> argparse.Namespace:
                         help="folder of tanjid and tanji")
     parser.add_argument("--sizes", type=counts, default=[10**6, 10**7], metavar="LIST",
                         help="numbers of records (default: 1e6,1e7)")
+    parser.add_argument("--years", type=int, choices=(3, 6, 9),
+                        help="instead of --sizes: issue rides and sell for so many simulated years, report what "
+                             "stays with and without a history horizon, and exit with 1 if too much does")
     parser.add_argument("--accounts", type=lambda text: round(float(text)), default=1_000, metavar="N",
                         help=f"accounts that are opened for every {PORTION:,} records (default: 1,000)")
     parser.add_argument("--set", action="append", default=[], metavar="NAME=VALUE", dest="settings",
@@ -216,9 +220,24 @@ def table(sizes: list[Size]) -> str:
     return "\n".join(aligned(rows))
 
 
+def measure_retention(options: argparse.Namespace) -> int:
+    try:
+        runs = retention.simulate_all(options)
+    except (Failed, OSError) as failure:
+        sys.exit(f"tools/measure/growth.py: {failure}")
+    passed = [retention.report(run) for run in runs]
+    if options.json:
+        values = {"machine": facts(options.folder, options.programs.resolve()),
+                  "runs": [dataclasses.asdict(run) for run in runs]}
+        options.json.write_text(json.dumps(values, ensure_ascii=False, indent=1) + "\n")
+    return 0 if all(passed) else 1
+
+
 def main() -> int:
     options = read_options()
     os.umask(0o077)
+    if options.years:
+        return measure_retention(options)
     place = Place(options.folder.resolve())
     try:
         sizes = measure(Node(place, options), options)
