@@ -111,6 +111,7 @@ for release in "$here"/*/; do
     fi
     close
     tanjid fsck --data-dir "$data"
+    python3 -B "$here/horizon.py" "$programs" "$work"
 
     here_and_now pruned pruned/metro/node.toml
     open pruned/metro/node.toml

@@ -1,0 +1,132 @@
+"""A release's ledger goes to rules 4, and a history horizon sweeps it.
+
+    tests/released/horizon.py PROGRAMS FOLDER
+
+FOLDER/city is stopped and under rules 3. Two copies live through the same dates, one with a horizon. Their
+balances and totals must be equal while the points are still valid, and again when no batch can be corrected.
+"""
+
+import functools
+import http.server
+import json
+import pathlib
+import shutil
+import sys
+import threading
+import time
+
+from programs import PATIENCE_S, Release, ask, signed_by, until
+
+TOTALS = ("/v1/classes", "/v1/programmes", "/v1/obligations", "/v1/retirements", "/v1/clearing", "/v1/offers")
+
+
+class ArchiveReader(http.server.SimpleHTTPRequestHandler):
+    def log_message(self, *_):
+        pass
+
+
+class Copy(Release):
+    def __init__(self, programs, work, name):
+        shutil.copytree(work / "city", work / name / "city")
+        super().__init__(programs, work / name)
+        self.environment.update(TANJI_TEST_TIME_PASSES="1", ASAN_OPTIONS="verify_asan_link_order=0")
+        self.config, = self.folder.glob("city/*/node.toml")
+        self.config.write_text(self.config.read_text().replace(f"{work}/city", f"{self.folder}/city"))
+        self.data = next(self.folder.rglob("mark")).parent
+        self.archive = self.folder / "archive"
+        members = json.loads((self.folder / "city/genesis.json").read_text())["members"]
+        self.governors = signed_by([f"city/keys/{each['member']}.key" for each in members])
+
+    def open(self):
+        reader = http.server.HTTPServer(("127.0.0.1", self.port + 3),
+                                        functools.partial(ArchiveReader, directory=self.archive))
+        threading.Thread(target=reader.serve_forever, daemon=True).start()
+        settings = [f"{name}.listen=127.0.0.1:{self.port + n}" for n, name in enumerate(("api", "peers", "admin"))]
+        settings += ["drain.delay_s=0", "rate.ip=[0,0]", "rate.member=[0,0]", "storage.min_free_mb=64",
+                     f"storage.archive={self.archive}", f"storage.archive_url=http://127.0.0.1:{self.port + 3}"]
+        self.start("start", "-c", self.config, *(f"--set={each}" for each in settings))
+        self.go_to(0)
+
+    def go_to(self, day):
+        self.clock.shift(day * 86_400)
+        self.tokens = [self.run("tanjid", "token", "add", "--member", member, "--data-dir", self.data).strip()
+                       for member in ("wallet", "metro", "registry")]
+        until(lambda: ask(self.url + "/v1/clearing", self.tokens[-1])[0] == 200, "the node knows the tokens")
+        self.run("tanji", "open", "--key", "city/keys/metro.key", "--until", "certified")
+
+    def get(self, path):
+        """As the first member that may read it."""
+        for token in self.tokens:
+            status, text = ask(self.url + path, token)
+            if status == 200:
+                return json.loads(text)
+        raise AssertionError(f"{path}: {text}")
+
+    def balances(self, accounts):
+        found = {}
+        for account in accounts:
+            now, earned = (self.get(f"/v1/accounts/{account}{tail}") for tail in ("", "/earned"))
+            lifetime = sum(int(each["grams"]) for each in (*earned["months"], earned.get("pruned", {"grams": 0})))
+            found[account] = now["points"], now["credits"], lifetime
+        return found
+
+    def figures(self, accounts):
+        return {**self.balances(accounts), **{path: {**self.get(path), "as_of": None} for path in TOTALS}}
+
+
+def await_equal(swept, kept, accounts):
+    """Timers, such as the expiry of points, may still be running on either."""
+    deadline = time.monotonic() + PATIENCE_S
+    while (ours := swept.figures(accounts)) != (theirs := kept.figures(accounts)):
+        assert time.monotonic() < deadline, [(key, ours[key], theirs[key]) for key in ours if ours[key] != theirs[key]]
+        time.sleep(0.5)
+
+
+def play(swept, kept):
+    batches = [each["id"] for each in kept.rows("/v1/activities") if each["state"] == "issued"]
+    pages = [kept.get(f"/v1/activities/{batch}/allocations?limit=500")["data"] for batch in batches]
+    accounts = sorted({each["account"] for page in pages for each in page if each.get("account")})
+    before = swept.balances(accounts)
+    assert any(all(each) for each in before.values()), "nobody has points, credits and a lifetime total"
+    for copy in (swept, kept):
+        copy.run("tanji", "rules", "activate", 4, *copy.governors)
+        until(lambda: copy.get("/v1/ledger")["rules"] == 4, "rules 4 are active")
+    assert swept.balances(accounts) == before, "rules 4 changed a balance"
+    swept.run("tanji", "send", "history.set", "days=90", *swept.governors)
+
+    for archived_on, swept_on in ((10, 110), (120, 800)):
+        size = swept.get("/v1/ledger")["size"]
+        for copy in (swept, kept):
+            copy.go_to(archived_on)
+        files = (f"leaves/{(size - 1) // 256}/{size - 1}", f"tile/entries/{(size - 1) // 256:03}")
+        until(lambda: any((swept.archive / "public" / each).exists() for each in files), "the log is archived")
+        for copy in (swept, kept):
+            copy.go_to(swept_on)
+        until(lambda: swept.get("/v1/ledger")["history"]["leaf"] >= size, "the horizon passes the release's leaves")
+        await_equal(swept, kept, accounts)
+    for account in accounts:
+        until(lambda: not swept.get(f"/v1/accounts/{account}/earned")["months"], "the allocations are deleted")
+    await_equal(swept, kept, accounts)
+    print(swept.run("tanji", "audit", swept.url, "--policy", "city/genesis.json"))
+    swept.stop()
+    print(swept.run("tanjid", "fsck", "--data-dir", swept.data))
+    print(f"{len(accounts)} accounts are equal with and without a horizon")
+
+
+def main():
+    copies = []
+    try:
+        for name in ("swept", "kept"):
+            copies.append(Copy(sys.argv[1], pathlib.Path(sys.argv[2]), name))
+            copies[-1].open()
+        play(*copies)
+    finally:
+        for copy in copies:
+            if copy.node:
+                copy.node.kill()
+                copy.node.wait()
+            shutil.rmtree(copy.folder)
+
+
+if __name__ == "__main__":
+    main()
