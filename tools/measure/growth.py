@@ -221,11 +221,13 @@ def table(sizes: list[Size]) -> str:
 
 
 def measure_retention(options: argparse.Namespace) -> int:
+    runs, passed = [], []
     try:
-        runs = retention.simulate_all(options)
+        for run in retention.simulate_all(options):
+            runs.append(run)
+            passed.append(retention.report(run))
     except (Failed, OSError) as failure:
         sys.exit(f"tools/measure/growth.py: {failure}")
-    passed = [retention.report(run) for run in runs]
     if options.json:
         values = {"machine": facts(options.folder, options.programs.resolve()),
                   "runs": [dataclasses.asdict(run) for run in runs]}

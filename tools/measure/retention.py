@@ -9,7 +9,6 @@ Without a horizon growth is linear, so those ledgers run for only a third as lon
 import argparse
 import collections
 import concurrent.futures
-import contextlib
 import dataclasses
 import pathlib
 import re
@@ -17,10 +16,11 @@ import struct
 import subprocess
 import sys
 import threading
+from collections.abc import Iterator
 
 from gateway_sales import ROOT
-from place import Place, until
-from simulated_city import CUSTOMERS, RETENTION_DAYS, City
+from place import until
+from simulated_city import CUSTOMERS, RETENTION_DAYS, City, workspace
 from tables import aligned
 
 PER_DAY = {"ride": 1_000, "sale": 40}
@@ -85,7 +85,7 @@ def take_sample(city: City, day: int) -> Sample:
 def simulate(options: argparse.Namespace, unit: str, has_horizon: bool) -> Run:
     period = round(options.years * 365 / (3 if has_horizon else 9))
     samples = []
-    with contextlib.closing(Place(options.folder.resolve())) as place:
+    with workspace(options.folder) as place:
         with CHOOSING_PORTS:
             city = City(place, options.programs, archives=has_horizon, settings=options.settings)
         (city.data / "old-records").mkdir(exist_ok=True)
@@ -113,10 +113,11 @@ def simulate(options: argparse.Namespace, unit: str, has_horizon: bool) -> Run:
     return Run(unit, has_horizon, samples)
 
 
-def simulate_all(options: argparse.Namespace) -> list[Run]:
+def simulate_all(options: argparse.Namespace) -> Iterator[Run]:
+    """A failure is raised last, so that it does not discard the other runs."""
     with concurrent.futures.ThreadPoolExecutor() as pool:
         runs = [pool.submit(simulate, options, unit, has_horizon) for has_horizon in (True, False) for unit in PER_DAY]
-        return [run.result() for run in runs]
+        yield from (run.result() for run in sorted(runs, key=lambda run: run.exception() is not None))
 
 
 def report(run: Run) -> bool:

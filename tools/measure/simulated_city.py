@@ -4,6 +4,7 @@ A metro imports SYNTHETIC rides, a verifier attests them, and a shop sells for p
 the clock of all programs, so that a day takes only as long as its work.
 """
 
+import contextlib
 import datetime
 import hashlib
 import json
@@ -13,7 +14,7 @@ import secrets
 import shutil
 import sys
 import time
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from gateway_sales import ROOT, Json, Key, request, send
 from place import Failed, Place, Word, free_ports, get, until
@@ -25,6 +26,19 @@ RETENTION_DAYS = 90  # the horizon, and the time for corrections
 CUSTOMERS = 50
 DAY = datetime.timedelta(days=1)
 ZONE = datetime.timezone(datetime.timedelta(hours=8))
+
+
+@contextlib.contextmanager
+def workspace(parent: pathlib.Path) -> Iterator[Place]:
+    """After a failure, prints the servers' exit statuses and the end of their logs before deleting them."""
+    with contextlib.closing(Place(parent.resolve())) as place:
+        try:
+            yield place
+        except Exception:
+            print("exit statuses:", [process.poll() for process, _ in place.running],
+                  *(log.read_text(errors="replace")[-3_000:] for log in place.folder.glob("*.log")),
+                  sep="\n", file=sys.stderr)
+            raise
 
 
 class City:
@@ -73,7 +87,7 @@ class City:
 
     def get(self, path: str) -> Json:
         if not (text := get(self.port, path)):
-            raise Failed(f"GET {path} failed: {(self.place.folder / 'tanjid.log').read_text()[-500:]}")
+            raise Failed(f"GET {path} failed")
         return dict(json.loads(text))
 
     def publish_terms(self) -> None:

@@ -8,7 +8,6 @@ percentile during the sweep is more than twice that of the sales before and afte
 
 import argparse
 import concurrent.futures
-import contextlib
 import math
 import pathlib
 import statistics
@@ -19,8 +18,8 @@ from collections.abc import Callable
 
 sys.dont_write_bytecode = True
 from gateway_sales import send  # noqa: E402
-from place import Failed, Place, get  # noqa: E402
-from simulated_city import RETENTION_DAYS, City  # noqa: E402
+from place import Failed, get  # noqa: E402
+from simulated_city import RETENTION_DAYS, City, workspace  # noqa: E402
 from tills import SALES, TILLS  # noqa: E402
 
 BACKLOG_DAYS = 20
@@ -92,11 +91,11 @@ def main() -> int:
     parser.add_argument("--rides", type=int, default=100_000, help="in the backlog (default: %(default)s)")
     parser.add_argument("--sales", type=int, default=4_000, help="in the backlog (default: %(default)s)")
     options = parser.parse_args()
-    with contextlib.closing(Place(pathlib.Path(tempfile.gettempdir()))) as place:
-        try:
+    try:
+        with workspace(pathlib.Path(tempfile.gettempdir())) as place:
             return 0 if measure(City(place, options.programs, nodes=options.nodes), options.rides, options.sales) else 1
-        except (Failed, OSError) as failure:
-            sys.exit(str(failure))
+    except (Failed, OSError) as failure:
+        sys.exit(str(failure))
 
 
 if __name__ == "__main__":
