@@ -19,7 +19,8 @@ budgets = {
     "docs/citizens.md": 220,
     "docs/report.md": 270,
     "docs/trust.md": 1_400,
-    "docs/performance.md": 970,
+    "docs/performance.md": 810,
+    "docs/capacity.md": 470,
     "docs/words.md": 750,
     # App developers
     "docs/replica.md": 580,

@@ -141,7 +141,7 @@ class City:
         send(self.port, [[self.command("verico", "activity.attest", {
             "batch": batch["id"], "verdict": "accept", "except": [], "method": "all", "draw": None, "level": "limited",
             "statement": "SYNTHETIC " * 20, "report": secrets.token_hex(32)}) for batch in batches]], clients=1)
-        return str(max(batches, key=lambda batch: batch["index"])["id"])
+        return str(max(batches, key=lambda batch: int(batch["index"]))["id"])
 
     def command(self, member: str, kind: str, body: Json, command_id: str = "", level: str = "committed") -> bytes:
         version = 3 if kind == "activity.attest" else 2
