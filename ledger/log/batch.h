@@ -57,7 +57,7 @@ struct BatchHeader {
     std::uint64_t evidence_count = 0;
     Hash evidence_root;
     std::optional<CommandId> corrects;
-    // Version 3: each record replaces one of the batch `corrects`. Otherwise that is only a label.
+    // Version 3: each record replaces one of the batch `corrects`.
     bool replaces = false;
 
     // The version of the command's body.
