@@ -7,11 +7,11 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 65_470
+total = 67_915
 budgets = {
     # Everyone
     "README.md": 610,
-    "CHANGELOG.md": 1_140,
+    "CHANGELOG.md": 1_180,
     "docs/README.md": 165,
     "docs/concepts.md": 1_100,
     "docs/tutorial.md": 650,
@@ -25,17 +25,17 @@ budgets = {
     # App developers
     "docs/replica.md": 580,
     "docs/quickstart.md": 550,
-    "docs/api.md": 2_450,
+    "docs/api.md": 2_500,
     "api/js/README.md": 1_640,
     # Data providers
-    "docs/importing.md": 1410,
+    "docs/importing.md": 1_415,
     "docs/maps.md": 950,
     "docs/methodologies.md": 700,
     "packs/README.md": 650,
     # Merchants, verifiers and auditors
     "docs/operating/merchants.md": 1_150,
     "docs/operating/verifier.md": 905,
-    "docs/auditing.md": 1_765,
+    "docs/auditing.md": 1_780,
     "docs/declarations.md": 740,
     "docs/neutral.md": 690,
     # Gateways
@@ -53,14 +53,14 @@ budgets = {
     "docs/operating/monitoring.md": 1_050,
     "docs/operating/log-events.md": 900,
     "docs/operating/backup.md": 800,
-    "docs/operating/archive.md": 640,
+    "docs/operating/archive.md": 845,
     "docs/operating/storage.md": 870,
     "docs/operating/recovery.md": 2_000,
     "docs/operating/anchors.md": 1_500,
     "docs/upgrading.md": 1_620,
     # Specification
-    "docs/rules.md": 9770,
-    "docs/formats.md": 8_720,
+    "docs/rules.md": 9_775,
+    "docs/formats.md": 8_725,
     # Contributors
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_650,
@@ -70,7 +70,7 @@ budgets = {
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 600,
 }
-per_release = 470
+per_release = 515
 
 # Generated reference and translations.
 uncounted = ("docs/reference/*", "docs/errors.md", "docs/operating/settings.md", "docs/operating/metrics.md",
