@@ -214,7 +214,7 @@ TEST(Ledger, ParsingReportsTheFirstFault) {
     );
     const auto types = command_types();
     EXPECT_TRUE(std::ranges::is_sorted(types));
-    EXPECT_EQ(types.size(), 61U);
+    EXPECT_EQ(types.size(), 62U);
 }
 
 TEST(Ledger, NextSweepIsWhenTheOldestBatchLapses) {
