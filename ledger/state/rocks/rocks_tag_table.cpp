@@ -161,6 +161,9 @@ rocksdb::Status TagTable::load(const std::string& path) {
 }
 
 rocksdb::Status TagTable::load_part(std::uint64_t offset, ByteView sum, Bytes& part) const {
+    if (part.empty()) {  // all tags of a compaction had expired. RocksDB fails a read of no bytes
+        return {};
+    }
     rocksdb::Slice read;
     if (auto status = file_->Read(offset, part.size(), &read, part.data()); !status.ok()) {
         return status;

@@ -197,6 +197,28 @@ TEST_F(TagTablesOnDisk, ExpireBehindTheHorizonAndLeaveTheDisk) {
     EXPECT_EQ(rows_in(*store).size(), model.size());
 }
 
+TEST_F(TagTablesOnDisk, CompactToAnEmptyTableWhenEveryTagHasExpired) {
+    auto store = open();
+    Changes changes = {{schema::horizon(), encode(LeafIndex{2})}};
+    for (std::uint64_t i = 0; i < tags_per_table; ++i) {
+        changes[schema::event(tag_of(i))] = encode(LeafIndex{1}) + Bytes(4, '\0');
+    }
+    store->write(changes);
+    EXPECT_TRUE(tests::holds_soon([&] {
+        store->flush();
+        const auto left = tables();
+        return left.size() == 1 && fs::file_size(left.front()) < 4'096;  // no page
+    }));
+    store.reset();
+    store = open();
+    EXPECT_FALSE(store->get(schema::event(tag_of(0))));
+    store->scan("e", "f", [](ByteView, ByteView) {
+        ADD_FAILURE() << "a tag is left";
+        return false;
+    });
+    EXPECT_TRUE(check_tag_tables(path_, reads_on));
+}
+
 // Three years with a horizon of 90 days, by keys in order and at random. 400 MB are live, so that
 // RocksDB has several levels.
 TEST_F(TagTablesOnDisk, DISABLED_TheStoreStaysFlatOverYears) {
