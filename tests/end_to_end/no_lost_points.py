@@ -65,6 +65,7 @@ class Story:
         self.done = collections.Counter()
         # Under rules 4, by card: the points of issued records, those that were spent, and the expected balance.
         self.worth, self.spent, self.balance = (collections.Counter() for _ in range(3))
+        self.unbacked = collections.Counter()  # spent points whose records were taken back
         self.listed, self.later = {}, {}  # by batch: its entry in the list, and what became of each record
 
     def found(self):
@@ -118,8 +119,20 @@ class Story:
                 if counted and not later and listed["state"] == "issued":
                     worth[counted[0].card] += counted[1] * POINTS_PER_10_KM
         for card in self.accounts:
-            self.balance[card] = max(0, self.balance[card] + worth[card] - self.worth[card])
+            gained = worth[card] - self.worth[card]
+            self.unbacked[card] += max(0, -gained - self.balance[card])
+            self.balance[card] = max(0, self.balance[card] + gained)
+            if gained > 0 and self.unbacked[card]:  # a correction of the same batch counts them as paid
+                offset = self.balance[card] - self.points_of(self.accounts[card])
+                assert 0 <= offset <= min(gained, self.unbacked[card]), f"{card}: {offset} of {gained} were offset"
+                self.balance[card] -= offset
+                self.unbacked[card] -= offset
+                self.done["points offset"] += offset
         self.worth = worth
+
+    def points_of(self, account):
+        purses = json.loads(self.get(f"/v1/accounts/{account}", "wallet"))["points"]
+        return sum(int(purse["available"]) for purse in purses)
 
     def get(self, path, member):
         status, text = ask(self.city.url + path, self.tokens[member])
@@ -304,8 +317,7 @@ class Story:
                     values = {valid, ride.issued, 0 if ride.was_removed else valid} if is_named else {valid}
                     possible = {each + value for each in possible for value in values}
                     told += [ride] if valid != ride.issued else []
-            purses = json.loads(self.get(f"/v1/accounts/{account}", "wallet"))["points"]
-            points = sum(int(purse["available"]) for purse in purses)
+            points = self.points_of(account)
             if self.rules > 3:
                 if points != self.balance[card]:
                     yield f"{card} has {points} points, not {self.balance[card]}, after spending {self.spent[card]}"

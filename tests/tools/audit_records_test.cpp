@@ -28,6 +28,9 @@ protected:
             if (request.target.starts_with("/v1/blocks/")) {
                 return FakeReply{.status = 200, .body = "{}"};  // no block is deleted
             }
+            if (request.target.starts_with("/v1/ledger")) {  // it has no history horizon
+                return FakeReply{.status = 200, .body = fmt::format(R"({{"ledger":"{:064}"}})", 0)};
+            }
             requests.push_back(request.target);
             return FakeReply{
                 .status = status,
