@@ -1,7 +1,7 @@
 // The importer for people who do not type commands: drop a file, answer with buttons, see the grams, send it.
 import { html } from 'htm/preact';
 import type { VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { codeOfRegion } from '../regions.js';
 import { languageNow, say, setLanguage, titleOf } from '../text.js';
 import { nextTheme, themeName } from '../theme.js';
@@ -191,7 +191,7 @@ function Head({ file, redraw }: { file: string; redraw: () => void }): VNode {
 
 /** The whole window takes files: people miss a frame. */
 function useDrop(take: (file: File) => void): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     const over = (event: DragEvent): void => {
       event.preventDefault();
       document.body.classList.add('over');
@@ -234,7 +234,7 @@ export function ImportPage(): VNode {
     document.title = `${work?.file ?? say('导入数据', 'Import')} · ${say('碳迹', 'Tanji')}`;
   });
   // People can type at once, and those who hear the page begin with what is new.
-  useEffect(() => {
+  useLayoutEffect(() => {
     const find = (selector: string): HTMLElement | null => document.querySelector(`main ${selector}`);
     (find('input[name=answer]') ?? find('h1'))?.focus();
   }, [scene]);
