@@ -10,6 +10,7 @@ import argparse
 import concurrent.futures
 import math
 import pathlib
+import re
 import statistics
 import sys
 import tempfile
@@ -27,10 +28,18 @@ USUAL_S = 10
 MIN_SALES = 200  # for a 99th percentile
 
 
+def leader_port(city: City) -> int:
+    """At a follower, the wait for the next cosigning round would hide the sweep's effect."""
+    leaders = re.findall(r'"msg":"leads","peer":(\d+)', (city.place.folder / "tanjid.log").read_text())
+    return city.port + 10 * (int(leaders[-1]) - 1)
+
+
 def sell_until(city: City, is_done: Callable[[], bool]) -> list[float]:
     """The milliseconds of each sale."""
+    port = leader_port(city)
+
     def sell(requests: list[bytes], arrival: float) -> float:
-        send(city.port, [requests], clients=1)
+        send(port, [requests], clients=1)
         return (time.monotonic() - arrival) * 1_000
 
     sales = []
