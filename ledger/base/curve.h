@@ -1,6 +1,6 @@
-// Public key validation: the prime-order subgroup check on edwards25519. It has its own field
-// arithmetic, because the result is part of the rules and libraries have changed theirs between
-// releases. It is not constant-time, so pass only public values.
+// Public key validation: the prime-order subgroup check on edwards25519. The result is part of the
+// rules, and libsodium's own check has changed between releases (CVE-2025-69277). So this one tests
+// the defining equation, with libsodium's scalar multiplication.
 
 #pragma once
 

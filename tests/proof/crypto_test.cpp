@@ -46,7 +46,7 @@ PublicKey sum(const PublicKey& a, const PublicKey& b) {
     return sum;
 }
 
-// The check by libsodium that the ledger used before it had its own.
+// libsodium's own subgroup check.
 bool is_acceptable_to_libsodium(const PublicKey& key) {
     PublicKey converted;
     if (crypto_sign_ed25519_pk_to_curve25519(converted.bytes.data(), key.bytes.data()) != 0) {
