@@ -5,19 +5,23 @@
 
 #pragma once
 
-#ifdef __x86_64__
+#if defined(__x86_64__) || defined(TANJI_PORTABLE_LANES)
 
 #include <array>
 #include <bit>
 #include <cstddef>
 #include <cstdint>
 
+// tests/portable supplies its own intrinsics and attributes.
+#ifndef TANJI_PORTABLE_LANES
 #include <immintrin.h>
 
 // Each function names its target itself. A compiler option or a pragma would also apply to inline
 // functions of other headers, and the linker could hand those copies to the rest of the program.
 #define TANJI_LANES [[gnu::target("avx512f,avx512ifma")]]
 #define TANJI_LANES_INLINE TANJI_LANES [[gnu::always_inline]] inline
+#endif
+
 // Limbs stay in registers only if the loop over them is unrolled.
 #define TANJI_UNROLLED _Pragma("GCC unroll 10")
 

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#ifdef __x86_64__
+#if defined(__x86_64__) || defined(TANJI_PORTABLE_LANES)
 
 #include "ledger/base/lane_field.h"
 

@@ -13,7 +13,7 @@
 
 namespace tanji {
 
-#ifdef __x86_64__
+#if defined(__x86_64__) || defined(TANJI_PORTABLE_LANES)
 
 namespace lanes {
 namespace {
@@ -186,10 +186,19 @@ struct PreparedKey {
     lanes::KeyTable pieces;
 };
 
-// The compilers' run-time libraries also check that the kernel saves the vector registers.
 bool has_lanes() {
+    // Read here, so that it applies to every program. No verdict depends on it.
+    static const bool is_enabled = [] {
+        const char* value = std::getenv("TANJI_NO_AVX512");  // NOLINT(concurrency-mt-unsafe)
+        return value == nullptr || *value == '\0';
+    }();
+#ifdef TANJI_PORTABLE_LANES
+    return is_enabled;
+#else
+    // The compilers' run-time libraries also check that the kernel saves the vector registers.
     __builtin_cpu_init();
-    return __builtin_cpu_supports("avx512f") && __builtin_cpu_supports("avx512ifma");
+    return is_enabled && __builtin_cpu_supports("avx512f") && __builtin_cpu_supports("avx512ifma");
+#endif
 }
 
 std::bitset<lane_count> verify_in_lanes(std::span<const SignatureCheck> checks) {

@@ -15,7 +15,8 @@ namespace tanji {
 
 inline constexpr std::size_t lane_count = 8;
 
-// Whether this processor has AVX-512 IFMA. Without it the functions below accept nothing.
+// Whether this processor has AVX-512 IFMA, and the environment variable TANJI_NO_AVX512 is unset or
+// empty. Otherwise the functions below accept nothing.
 bool has_lanes();
 
 // For each check, whether it is canonical and satisfies its own equation. One check takes as long

@@ -14,7 +14,7 @@
 #include <gtest/gtest.h>
 #include <openssl/bn.h>
 
-#ifdef __x86_64__
+#if defined(__x86_64__) || defined(TANJI_PORTABLE_LANES)
 
 namespace tanji::lanes {
 namespace {
@@ -101,11 +101,18 @@ TANJI_LANES void compare_inverses(const Eight& a) {
     EXPECT_EQ(to_bytes(inverse(in_lanes<Number>(a))), reference(BN_mod_exp, a, exponent));
 }
 
+// (2^52 − 1)² = (2^52 − 2)·2^52 + 1, and the sum wraps at 64 bits.
+TANJI_LANES void check_factor_width() {
+    const Vector ones = ~Vector{};
+    EXPECT_EQ(nonzero_lanes(plus_low(ones, ones, ones)), 0);
+    EXPECT_EQ(nonzero_lanes(plus_high(ones, ones, ones) ^ (2 * limb_mask - 1)), 0);
+}
+
 class LaneField : public testing::Test {
 protected:
     void SetUp() override {
         if (!has_lanes()) {
-            GTEST_SKIP() << "this processor does not have AVX-512 IFMA";
+            GTEST_SKIP() << "no AVX-512 IFMA; portable.LaneField tests the same formulas";
         }
         random_.seed(tests::chosen_seed());
     }
@@ -129,6 +136,11 @@ protected:
 private:
     std::mt19937_64 random_;
 };
+
+// An emulation that read whole factors would hide a missing carry.
+TEST_F(LaneField, ReadsOnly52BitsOfAFactor) {
+    check_factor_width();
+}
 
 TEST_F(LaneField, MultipliesExtremeLimbs) {
     for (int round = 0; round < 300; ++round) {

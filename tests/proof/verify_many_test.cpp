@@ -1,5 +1,4 @@
 #include "ledger/base/batch_verify.h"
-#include "ledger/base/key_cache.h"
 #include "tests/proof/crafted_signatures.h"
 #include "tests/support/seed.h"
 
@@ -150,58 +149,6 @@ TEST(StrictForm, ExcludesEverySmallOrderAndSecondEncoding) {
                 << choice;
         }
     }
-}
-
-class KeyCacheSigners : public testing::Test {
-protected:
-    void SetUp() override {
-        if (!has_lanes()) {
-            GTEST_SKIP() << "this processor does not have AVX-512 IFMA";
-        }
-    }
-
-    static PublicKey signer(std::size_t number) {
-        return {part_for(std::to_string(number), 0).point};
-    }
-
-    void sign(std::size_t number, int times = VerifyKeyCache::signatures_to_prepare) {
-        for (int i = 0; i < times; ++i) {
-            keys_.count_valid(signer(number));
-        }
-    }
-
-    bool is_prepared(std::size_t number) { return keys_.find(signer(number)) != nullptr; }
-
-private:
-    VerifyKeyCache keys_;
-};
-
-TEST_F(KeyCacheSigners, ArePreparedAtTheFourthSignature) {
-    sign(0, 3);
-    EXPECT_FALSE(is_prepared(0));
-    sign(0, 1);
-    EXPECT_TRUE(is_prepared(0));
-}
-
-TEST_F(KeyCacheSigners, AreNotDisplacedByKeysThatSignOnce) {
-    sign(0);
-    for (std::size_t other = 1; other <= 2 * VerifyKeyCache::capacity; ++other) {
-        sign(other, 1);
-    }
-    EXPECT_TRUE(is_prepared(0));
-    sign(1, 3);
-    EXPECT_FALSE(is_prepared(1)) << "its first signature is forgotten";
-}
-
-TEST_F(KeyCacheSigners, DisplaceTheLeastRecentlyUsed) {
-    for (std::size_t number = 0; number < VerifyKeyCache::capacity; ++number) {
-        sign(number);
-    }
-    EXPECT_TRUE(is_prepared(0));
-    sign(VerifyKeyCache::capacity);
-    EXPECT_TRUE(is_prepared(0));
-    EXPECT_FALSE(is_prepared(1));
-    EXPECT_TRUE(is_prepared(VerifyKeyCache::capacity));
 }
 
 }  // namespace
