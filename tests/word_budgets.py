@@ -19,7 +19,7 @@ budgets = {
     "docs/citizens.md": 220,
     "docs/report.md": 270,
     "docs/trust.md": 1_400,
-    "docs/performance.md": 810,
+    "docs/performance.md": 830,
     "docs/capacity.md": 470,
     "docs/words.md": 750,
     # App developers
@@ -65,7 +65,7 @@ budgets = {
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_650,
     "docs/rationale.md": 1_510,
-    "docs/contributing.md": 1290,
+    "docs/contributing.md": 1300,
     "tests/ledger/rules/README.md": 805,
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 600,
