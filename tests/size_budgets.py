@@ -31,12 +31,12 @@ budgets = {
     "api/http": (2_500, 18_000),
     "api/server": (2_200, 16_000),
     "api/routes": (11_250, 91_800),
-    "api": (4_020, 30_800),
+    "api": (4_190, 32_200),
     "tools/tanjid": (5_250, 38_000),
     "tools/tanji": (29_700, 231_400),
     "tools/tanji_gateway": (10_800, 86_400),
     "tools/import": (21_150, 170_600),
-    "tools": (6_900, 52_700),
+    "tools": (6_900, 53_100),
 }
 
 token = re.compile(

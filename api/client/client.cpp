@@ -1,11 +1,15 @@
 #include "api/client/client.h"
 
+#include "api/client/client_pool.h"
 #include "ledger/base/text.h"
 
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <list>
+#include <map>
 #include <optional>
+#include <utility>
 
 #include <boost/asio/buffer.hpp>
 #include <boost/asio/connect.hpp>
@@ -15,6 +19,7 @@
 #include <boost/asio/ssl/context.hpp>
 #include <boost/asio/ssl/host_name_verification.hpp>
 #include <boost/asio/ssl/stream.hpp>
+#include <boost/asio/steady_timer.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
@@ -36,7 +41,10 @@ struct Endpoint {
 
 class ClientConnection {
 public:
-    ClientConnection(ClientSettings settings, Endpoint endpoint);
+    // With a `shared` event loop, the blocking calls must not be used.
+    ClientConnection(
+        ClientSettings settings, Endpoint endpoint, asio::io_context* shared = nullptr
+    );
 
     const ClientSettings& settings() const { return settings_; }
     const Endpoint& endpoint() const { return endpoint_; }
@@ -56,19 +64,25 @@ public:
     // Appends new bytes to `unread`. Appends none if the peer has closed the connection.
     Status read();
 
+    std::string head_of(const ClientRequest& request) const;
+
     std::string unread;
 
-private:
+protected:
     using Plain = boost::asio::ip::tcp::socket;
     using Tls = boost::asio::ssl::stream<boost::asio::ip::tcp::socket>;
 
     bool wait(const bool& done);
     Status error(std::string_view what, boost::system::error_code failed, bool in_time) const;
     Status prepare_tls();
+    // Makes a new socket and resolves the host.
+    Result<tcp::resolver::results_type> prepare();
+    tcp::socket& socket() { return tls_ ? tls_->next_layer() : *plain_; }
 
     ClientSettings settings_;
     Endpoint endpoint_;
-    boost::asio::io_context context_{1};
+    asio::io_context own_context_{1};
+    asio::io_context& context_;
     std::optional<boost::asio::ssl::context> tls_context_;
     std::optional<Plain> plain_;
     std::optional<Tls> tls_;
@@ -97,9 +111,12 @@ Result<Endpoint> read_url(std::string_view text) {
     return endpoint;
 }
 
-ClientConnection::ClientConnection(ClientSettings settings, Endpoint endpoint)
+ClientConnection::ClientConnection(
+    ClientSettings settings, Endpoint endpoint, asio::io_context* shared
+)
     : settings_(std::move(settings)),
-      endpoint_(std::move(endpoint)) {}
+      endpoint_(std::move(endpoint)),
+      context_(shared != nullptr ? *shared : own_context_) {}
 
 // Runs the event loop until the operation is done or the deadline has passed. Returns whether it
 // was done in time.
@@ -138,7 +155,7 @@ Status ClientConnection::error(std::string_view what, error_code failed, bool in
     );
 }
 
-Status ClientConnection::connect() {
+Result<tcp::resolver::results_type> ClientConnection::prepare() {
     close();
     tls_.reset();
     plain_.reset();
@@ -150,24 +167,29 @@ Status ClientConnection::connect() {
         endpoints = resolver.resolve("127.0.0.1", endpoint_.port, failed);
     }
     if (failed) {
-        return error("cannot find", failed, true);
+        TRY(error("cannot find", failed, true));
     }
     if (endpoint_.tls) {
         TRY(prepare_tls());
     } else {
         plain_.emplace(context_);
     }
-    tcp::socket& socket = tls_ ? tls_->next_layer() : *plain_;
+    return endpoints;
+}
+
+Status ClientConnection::connect() {
+    TRY_ASSIGN(const auto endpoints, prepare());
+    error_code failed;
     bool done = false;
     const auto finish = [&](error_code result, auto&&...) {
         failed = result;
         done = true;
     };
-    asio::async_connect(socket, endpoints, finish);
+    asio::async_connect(socket(), endpoints, finish);
     if (const bool in_time = wait(done); !in_time || failed) {
         return error("cannot connect to", failed, in_time);
     }
-    socket.set_option(tcp::no_delay(true), failed);
+    socket().set_option(tcp::no_delay(true), failed);
     if (tls_) {
         done = false;
         tls_->async_handshake(asio::ssl::stream_base::client, finish);
@@ -261,6 +283,126 @@ bool equal_names(std::string_view a, std::string_view b) {
     return std::ranges::equal(a, b, {}, to_lower, to_lower);
 }
 
+std::string ClientConnection::head_of(const ClientRequest& request) const {
+    std::string head;
+    head.reserve(256);
+    head.append(request.method).append(" ").append(request.target).append(" HTTP/1.1\r\nHost: ");
+    if (endpoint().host.contains(':')) {
+        head.append("[").append(endpoint().host).append("]");
+    } else {
+        head.append(endpoint().host);
+    }
+    head.append(":").append(endpoint().port).append("\r\n");
+    for (const HeaderField& entry : request.fields) {
+        head.append(entry.name).append(": ").append(entry.value).append("\r\n");
+    }
+    if (!request.body.empty() || request.method == "POST") {
+        head.append("Content-Length: ").append(std::to_string(request.body.size())).append("\r\n");
+    }
+    return head.append("\r\n");
+}
+
+// One request at a time, without blocking. Like Client, it retries once if a reused connection
+// breaks before the reply begins.
+class PooledConnection : public ClientConnection {
+public:
+    using ClientConnection::ClientConnection;
+
+    void send(const ClientRequest& request, ClientPool::Handler done) {
+        message_ = head_of(request) + request.body;
+        done_ = std::move(done);
+        end_at(steady_clock::now() + std::chrono::milliseconds(settings_.timeout_ms));
+        timer_.expires_at(deadline_);
+        timer_.async_wait([this](error_code cancelled) {
+            if (!cancelled && !has_time()) {
+                close();
+            }
+        });
+        parser_.emplace().eager(true);
+        parser_->body_limit(settings_.reply_bytes_max);
+        may_retry_ = connected_;
+        connected_ ? write_request() : open();
+    }
+
+private:
+    // A completion handler that continues with `next` unless the operation has failed.
+    auto then(void (PooledConnection::*next)()) {
+        return [this, next](error_code failed, auto&&...) {
+            failed ? abort(failed) : (this->*next)();
+        };
+    }
+
+    void open() {
+        if (const auto endpoints = prepare()) {
+            asio::async_connect(socket(), *endpoints, then(&PooledConnection::shake_hands));
+        } else {
+            asio::post(context_, [this, why = endpoints.error()] { finish(std::unexpected(why)); });
+        }
+    }
+
+    void shake_hands() {
+        error_code ignored;
+        socket().set_option(tcp::no_delay(true), ignored);
+        connected_ = true;
+        room_.resize(read_bytes);
+        tls_ ? tls_->async_handshake(Tls::client, then(&PooledConnection::write_request))
+             : write_request();
+    }
+
+    void write_request() {
+        // Reads even if writing failed: a server may refuse a body early, answer and close.
+        const auto next = [this](error_code, std::size_t) { read_more(); };
+        tls_ ? asio::async_write(*tls_, asio::buffer(message_), next)
+             : asio::async_write(*plain_, asio::buffer(message_), next);
+    }
+
+    void read_more() {
+        const auto next = [this](error_code failed, std::size_t count) {
+            failed ? abort(failed) : parse(count);
+        };
+        tls_ ? tls_->async_read_some(asio::buffer(room_), next)
+             : plain_->async_read_some(asio::buffer(room_), next);
+    }
+
+    void parse(std::size_t count) {
+        may_retry_ = false;
+        unread.append(room_.data(), count);
+        error_code failed;
+        while (!parser_->is_done() && !unread.empty() && !failed) {
+            unread.erase(0, parser_->put(asio::buffer(unread), failed));
+        }
+        if (!parser_->is_done()) {
+            failed&& failed != http::error::need_more ? abort(failed) : read_more();
+            return;
+        }
+        auto reply = parser_->release();
+        if (!reply.keep_alive()) {
+            close();
+        }
+        finish(ClientReply{static_cast<int>(reply.result_int()), {}, std::move(reply.body())});
+    }
+
+    void abort(error_code failed) {
+        close();
+        if (std::exchange(may_retry_, false) && has_time()) {
+            open();
+        } else {
+            finish(std::unexpected(error("no reply from", failed, has_time()).error()));
+        }
+    }
+
+    void finish(Result<ClientReply> reply) {
+        timer_.cancel();
+        std::exchange(done_, nullptr)(std::move(reply));
+    }
+
+    asio::steady_timer timer_{context_};
+    std::string message_;
+    std::optional<http::response_parser<http::string_body>> parser_;
+    ClientPool::Handler done_;
+    bool may_retry_ = false;
+};
+
 }  // namespace
 
 SplitUrl split_url(std::string_view url) {
@@ -286,7 +428,6 @@ struct Client::BufferedStream : ClientConnection {
     using ClientConnection::ClientConnection;
 
     Result<ClientReply> read_reply(bool to_head);
-    std::string head_of(const ClientRequest& request) const;
     Result<ClientReply> exchange(const ClientRequest& request);
     void begin() { end_at(steady_clock::now() + std::chrono::milliseconds(settings().timeout_ms)); }
 
@@ -352,25 +493,6 @@ Result<ClientReply> Client::BufferedStream::read_reply(bool to_head) {
         close();
     }
     return reply;
-}
-
-std::string Client::BufferedStream::head_of(const ClientRequest& request) const {
-    std::string head;
-    head.reserve(256);
-    head.append(request.method).append(" ").append(request.target).append(" HTTP/1.1\r\nHost: ");
-    if (endpoint().host.contains(':')) {
-        head.append("[").append(endpoint().host).append("]");
-    } else {
-        head.append(endpoint().host);
-    }
-    head.append(":").append(endpoint().port).append("\r\n");
-    for (const HeaderField& entry : request.fields) {
-        head.append(entry.name).append(": ").append(entry.value).append("\r\n");
-    }
-    if (!request.body.empty() || request.method == "POST") {
-        head.append("Content-Length: ").append(std::to_string(request.body.size())).append("\r\n");
-    }
-    return head.append("\r\n");
 }
 
 Result<ClientReply> Client::BufferedStream::exchange(const ClientRequest& request) {
@@ -457,6 +579,42 @@ std::vector<Result<ClientReply>> Client::send_all(std::span<const ClientRequest>
         }
     }
     return replies;
+}
+
+struct ClientPool::Loop {
+    asio::io_context context{1};
+    std::list<PooledConnection> connections;
+    std::map<std::string, std::vector<PooledConnection*>> idle;  // by URL
+};
+
+ClientPool::ClientPool() : loop_(std::make_unique<Loop>()) {}
+ClientPool::~ClientPool() = default;
+
+void ClientPool::send(const ClientSettings& server, const ClientRequest& request, Handler done) {
+    auto& idle = loop_->idle[server.url];
+    if (idle.empty()) {
+        idle.push_back(
+            &loop_->connections.emplace_back(server, read_url(server.url).value(), &loop_->context)
+        );
+    }
+    PooledConnection* connection = idle.back();
+    idle.pop_back();
+    connection->send(
+        request,
+        [&idle, connection, done = std::move(done)](Result<ClientReply> reply) {
+            idle.push_back(connection);
+            done(std::move(reply));
+        }
+    );
+}
+
+void ClientPool::call_at(steady_clock::time_point time, std::function<void()> call) {
+    const auto timer = std::make_shared<asio::steady_timer>(loop_->context, time);
+    timer->async_wait([timer, call = std::move(call)](error_code) { call(); });
+}
+
+void ClientPool::run() {
+    loop_->context.run();
 }
 
 }  // namespace tanji::api

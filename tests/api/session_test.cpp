@@ -1,4 +1,5 @@
 // Limits, deadlines and order of replies on a real loopback socket, with trivial handlers.
+#include "api/client/client_pool.h"
 #include "tests/api/sessions.h"
 #include "tests/support/soon.h"
 
@@ -353,6 +354,28 @@ TEST_F(Sessions, AClientReconnectsWhenItsConnectionWasLost) {
     const auto again = one.get("/hello/b");
     ASSERT_TRUE(again) << again.error().detail;
     EXPECT_EQ(again->body, "hello b");
+}
+
+TEST_F(Sessions, APoolReusesConnectionsAndTimesOutEachRequestAlone) {
+    serve();
+    const ClientSettings patient = client().settings();
+    const ClientSettings hasty{.url = patient.url + "/", .timeout_ms = 100, .ca_file = {}};
+    const auto get = [](const char* target) {
+        return ClientRequest{.method = "GET", .target = target, .fields = {}, .body = {}};
+    };
+    std::vector<std::string> seen;
+    const auto note = [&](const Result<ClientReply>& reply) {
+        seen.push_back(reply ? reply->body : "no reply");
+    };
+    ClientPool pool;
+    pool.send(hasty, get("/slow"), note);
+    pool.send(patient, get("/hello/a"), [&](const Result<ClientReply>& reply) {
+        note(reply);
+        pool.send(patient, get("/hello/b"), note);
+    });
+    pool.run();
+    std::ranges::sort(seen);
+    EXPECT_EQ(seen, (std::vector<std::string>{"hello a", "hello b", "no reply"}));
 }
 
 TEST_F(Sessions, AClientDoesNotWaitLongerThanItsDeadline) {

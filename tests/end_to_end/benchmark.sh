@@ -31,7 +31,7 @@ cat > known.json <<END
 {"machine": {"cores": "2"}, "notes": ["Left out: etcd, because it is a test."], "lines": [
     $(line "Tanji" records "four clients" '{"1": 200, "2": 100, "3": 300}'),
     $(line "PostgreSQL 15" records "" '{"1": 200, "2": 50, "3": 100, "4": 1}'),
-    $(line "Tanji" commands "" '{"1": 4000}'),
+    $(line "Tanji, at a follower" commands "" '{"1": 4000}'),
     $(line "Tanji, in groups" commands "" '{"1": 24000}'),
     $(line "application on PostgreSQL 15" commands "" '{"1": 6000}'),
     $(line "PostgreSQL 15" commands "" '{"1": 8000}')]}
@@ -43,9 +43,8 @@ for row in '| 3     | PostgreSQL 15 | 75.0 (1.00–200) | 2.00 (1.00–3.00) |  
     '| 3     | Tanji         | 200 (100–300)   |                  | four clients |' \
     '| 3     | PostgreSQL 15                | 8,000 (8,000–8,000)    | 3.00 (3.00–3.00) |  |' \
     'Left out: etcd, because it is a test.' \
-    "On one machine with 2 cores, 200 records a second are submitted to three nodes in signed batches, before \
-attestation and issuance; PostgreSQL 15 with two standbys stores 75.0 unsigned rows. The nodes process 4,000 \
-individually signed commands a second; an application on PostgreSQL 15 that checks signatures processes 6,000."; do
+    '| Signed commands, sent to a follower           | 3     | 4,000/s  | 6,000/s |' \
+    '| commands in groups per second ÷ application | 3     | 4.00 (4.00–4.00) |'; do
     grep -qxF -- "$row" said || fail "no row $row"
     grep -qxF -- "$row" page.md || fail "no row in the page: $row"
 done
@@ -53,21 +52,24 @@ done
 ! grep -q old page.md || fail "the page has its old figures"
 echo "benchmark: known values"
 
-begin=(--programs "$programs" --folder data --only tanji --nodes 1)
+begin=(--programs "$programs" --folder data --only tanji --nodes 1 --accounts 100 --rows rides,commands,lone)
 "$benchmark" "${begin[@]}" --rounds 1 --seconds 0.1 --json real.json > said 2> real.log || fail "it failed"
 jq -e '.notes == [] and (.machine.cores | tonumber) > 0
     and ([.lines[] | select(.system == "Tanji") | .work] | sort)
-        == ["99th percentile at half of that, ms", "99th percentile, ms", "commands/s", "median, ms", "records/s"]
+        == ["99th percentile, ms", "CPU per command and node, µs", "commands/s", "import, % of the time",
+            "issued rides/s", "median, ms", "node CPU per ride, µs", "on the leader, µs", "peak MiB, commands",
+            "peak MiB, rides"]
     and all(.lines[].rounds; keys == ["1"] and .["1"] > 0)' real.json >/dev/null ||
     fail "another shape: $(cat real.json)"
 [ -z "$(ls data)" ] || fail "it left $(ls data)"
 echo "benchmark: a real run"
 
-# The run itself tests the refusals and the chain of the application server. Its packages are optional.
+# The run itself tests the rides' totals, and the refusals and the chain of the application server.
+# Their packages are optional.
 "$benchmark" --programs "$programs" --folder data --only postgresql --nodes 1 --rounds 1 --seconds 0.5 \
-    --json peer.json > said 2> peer.log || fail "PostgreSQL or the application server failed"
+    --accounts 100 --rows rides,commands --json peer.json > said 2> peer.log || fail "PostgreSQL or the application server failed"
 jq -e '[.lines[] | select((.system | startswith("application")) and .rounds["1"] > 0) | .work] as $works
-    | ($works | sort) == ["99th percentile, ms", "commands/s", "median, ms"]
+    | ($works | sort) == ["commands/s"]
         or ($works == [] and any(.notes[]; endswith("is not installed.")))' peer.json >/dev/null ||
     fail "another shape: $(cat peer.json)"
 [ -z "$(ls data)" ] || fail "it left $(ls data)"

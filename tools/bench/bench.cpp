@@ -19,10 +19,8 @@
 #include <chrono>
 #include <filesystem>
 #include <fstream>
-#include <mutex>
 #include <optional>
 #include <set>
-#include <thread>
 
 #include <unistd.h>
 
@@ -57,11 +55,10 @@ class LoadReader {
 public:
     explicit LoadReader(const std::string& file);
     bool ok() const { return ok_; }
-    // The next batch, or nothing at the end of the file. Thread-safe.
+    // The next batch, or nothing at the end of the file.
     std::optional<LoadedBatch> next();
 
 private:
-    std::mutex mutex_;
     std::ifstream in_;
     std::uint64_t number_ = 0;
     bool ok_ = false;
@@ -102,7 +99,6 @@ void LoadWriter::add(std::uint32_t records, std::string_view signature, std::str
 LoadReader::LoadReader(const std::string& file) : in_(file, std::ios::binary), ok_(in_.good()) {}
 
 std::optional<LoadedBatch> LoadReader::next() {
-    const std::lock_guard lock(mutex_);
     const auto records = read_number(in_);
     auto signature = records ? read_part(in_) : std::nullopt;
     auto body = signature ? read_part(in_) : std::nullopt;
@@ -112,19 +108,11 @@ std::optional<LoadedBatch> LoadReader::next() {
     return LoadedBatch{number_++, *records, std::move(*signature), std::move(*body)};
 }
 
-// The measurements of one connection.
 struct Samples {
     std::vector<double> milliseconds;  // one for each accepted and certified batch
     std::uint64_t records = 0;
     std::uint64_t records_in_window = 0;
     ErrorCounts errors;
-
-    void add(const Samples& more) {
-        milliseconds.insert(milliseconds.end(), more.milliseconds.begin(), more.milliseconds.end());
-        records += more.records;
-        records_in_window += more.records_in_window;
-        tools::add(errors, more.errors);
-    }
 };
 
 struct Plan {
@@ -155,41 +143,33 @@ bool is_certified(const Reply& reply) {
 
 // Sends batches one after the other over one connection. With a fixed rate, a batch is timed from
 // when it should have been sent. So a slow reply also counts for the batches that it delays.
-Samples send_load(const CliContext& tool, LoadReader& load, const Plan& plan) {
-    Samples samples;
-    Remote remote(tool);
-    const std::string target = "/v1/activities?until=certified&wait=30";
-    while (Clock::now() < plan.window.end) {
-        const auto batch = load.next();
-        if (!batch) {
-            break;
-        }
-        auto intended = Clock::now();
-        if (plan.between) {
-            intended = plan.begin + *plan.between * static_cast<std::int64_t>(batch->number);
-            std::this_thread::sleep_until(intended);
-        }
-        const auto reply = try_call([&] {
-            return remote.post(
-                target,
-                ledger::batch_media_type,
-                batch->body,
-                {{"Tanji-Signature", batch->signature}}
-            );
-        });
-        const auto now = Clock::now();
-        if (!reply || !is_certified(*reply)) {
-            ++samples.errors[error_label(reply)];
-            continue;
-        }
-        if (intended >= plan.window.begin) {
-            const std::chrono::duration<double, std::milli> took = now - intended;
-            samples.milliseconds.push_back(took.count());
-            samples.records += batch->records;
-        }
-        samples.records_in_window += plan.window.has(now) ? batch->records : 0;
+void send_load(LoadLoop& loop, LoadReader& load, const Plan& plan, Samples& samples) {
+    auto batch = Clock::now() < plan.window.end ? load.next() : std::nullopt;
+    if (!batch) {
+        return;
     }
-    return samples;
+    const auto intended =
+        plan.between ? plan.begin + *plan.between * static_cast<std::int64_t>(batch->number)
+                     : Clock::now();
+    const auto answered = [&, intended, records = batch->records](const Caught<Reply>& reply) {
+        const auto now = Clock::now();
+        if (reply && is_certified(*reply)) {
+            if (intended >= plan.window.begin) {
+                const std::chrono::duration<double, std::milli> took = now - intended;
+                samples.milliseconds.push_back(took.count());
+                samples.records += records;
+            }
+            samples.records_in_window += plan.window.has(now) ? records : 0;
+        } else {
+            ++samples.errors[error_label(reply)];
+        }
+        send_load(loop, load, plan, samples);
+    };
+    LoadRequest request{.body = std::move(batch->body), .signature = batch->signature};
+    loop.call_at(intended, [&loop, answered, request = std::move(request)]() mutable {
+        const std::string target = "/v1/activities?until=certified&wait=30";
+        loop.post(target, ledger::batch_media_type, std::move(request), answered);
+    });
 }
 
 struct Totals {
@@ -254,23 +234,19 @@ void send_file(CliContext& tool, const BenchOptions& options, const std::string&
     }
     double cpu_before = 0;
     std::uint64_t disk_before = 0;
-    std::vector<Samples> per_connection(std::max(1U, options.connections));
+    Totals totals;
+    LoadLoop loop(tool);
     Plan plan = plan_of(options);
-    {
-        std::vector<std::jthread> threads;
-        for (Samples& samples : per_connection) {
-            threads.emplace_back([&] { samples = send_load(tool, load, plan); });
-        }
-        std::this_thread::sleep_until(plan.window.begin);
+    loop.call_at(plan.window.begin, [&] {
         cpu_before = cpu_seconds(options.node_pid);
         disk_before = bytes_on_disk(options.data_dir);
+    });
+    for (unsigned i = 0; i < std::max(1U, options.connections); ++i) {
+        send_load(loop, load, plan, totals.samples);
     }
+    loop.run();
     plan.window.close();
-    Totals totals;
     totals.seconds = plan.window.seconds();
-    for (const Samples& samples : per_connection) {
-        totals.samples.add(samples);
-    }
     if (options.warm_up > 0 && totals.samples.records == 0 && totals.samples.errors.empty()) {
         fail(
             "all batches were sent within the warm-up of {} s: use more --records", options.warm_up
@@ -344,6 +320,10 @@ void add_till_options(Subcommand& command, MixOptions& options) {
 }
 
 void add_mix_options(Subcommand& command, MixOptions& options) {
+    command.option(
+        "--prepare", &options.prepare, "only set up accounts and write the pairs to this file"
+    );
+    command.option("--load", &options.load, "only send the pairs in this file, within a day");
     command.option(
         "--pairs",
         &options.pairs,
@@ -425,6 +405,33 @@ BatchDraft make_batch(
 }
 
 }  // namespace
+
+void save_pairs(const std::string& file, const std::vector<RequestPair>& pairs) {
+    LoadWriter writer(file);
+    for (const auto& [reserve, confirm] : pairs) {
+        writer.add(reserve.commands, reserve.signature, reserve.body);
+        writer.add(confirm.commands, confirm.signature, confirm.body);
+    }
+    if (!writer.ok()) {
+        fail("cannot write {}", file);
+    }
+}
+
+std::vector<RequestPair> load_pairs(const std::string& file) {
+    LoadReader reader(file);
+    std::vector<RequestPair> pairs;
+    for (auto reserve = reader.next(); reserve || pairs.empty(); reserve = reader.next()) {
+        auto confirm = reader.next();
+        if (!reserve || !confirm || !reserve->body.starts_with('{')) {
+            fail("cannot read {} as a file of `tanji bench mix --prepare`", file);
+        }
+        pairs.push_back({
+            .reserve = {std::move(reserve->body), reserve->signature, reserve->records},
+            .confirm = {std::move(confirm->body), confirm->signature, confirm->records},
+        });
+    }
+    return pairs;
+}
 
 void bench_submit(CliContext& tool, const BenchOptions& options) {
     allow_connections(options.connections);

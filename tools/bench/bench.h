@@ -2,7 +2,7 @@
 // uploads batches, `mix` reserves and confirms points, and `till` times sales at a point of sale.
 // Requests are signed before the clock starts. A run is a closed loop, or an open loop at a fixed
 // rate; then latency counts from the scheduled time, which avoids coordinated omission. All data is
-// labelled SYNTHETIC.
+// labelled SYNTHETIC. `submit` and `mix` drive all their connections from one event loop.
 
 #pragma once
 
@@ -42,7 +42,9 @@ struct BenchOptions {
 void bench_submit(CliContext& tool, const BenchOptions& options);
 
 struct MixOptions {
-    std::string demo;  // folder of a demo, for the keys that are not given below
+    std::string demo;     // folder of a demo, for the keys that are not given below
+    std::string prepare;  // only sign the pairs and write them to this file
+    std::string load;     // only send the pairs in this file
     std::uint64_t pairs = 20'000;
     unsigned seconds = 0;       // stop after; 0: when all pairs are done
     unsigned warm_up = 0;       // seconds before that do not count

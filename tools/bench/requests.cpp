@@ -18,6 +18,7 @@
 #include <charconv>
 #include <filesystem>
 #include <fstream>
+#include <sstream>
 #include <thread>
 
 #include <sys/resource.h>
@@ -28,6 +29,8 @@ namespace tanji::tools {
 namespace fs = std::filesystem;
 
 namespace {
+
+constexpr TimeMs pair_life_ms = ms_per_day;  // pairs may wait in a file
 
 std::string confirm_body(const CommandId& redemption) {
     JsonWriter body;
@@ -54,11 +57,11 @@ RequestPair sign_requests(
     RequestPair requests;
     for (const Spender* spender : spenders) {
         std::string payload =
-            compose("redemption.reserve", world.facts, reserve_body(world, *spender));
+            compose("redemption.reserve", world.facts, reserve_body(world, *spender), pair_life_ms);
         const auto head = ledger::read_command(payload);
         const auto reserve = sign(std::move(payload), std::span(&spender->key, 1));
         auto confirm = sign(
-            compose("redemption.confirm", world.facts, confirm_body(head->id)),
+            compose("redemption.confirm", world.facts, confirm_body(head->id), pair_life_ms),
             std::span(&world.merchant, 1)
         );
         add_command(requests.reserve, reserve, alone);
@@ -84,11 +87,11 @@ RequestPair sign_groups(const MixFixture& world, const std::vector<const Spender
         const CommandId id = new_id(now_ms());
         const std::string body = reserve_body(world, *spender);
         reservations.push_back(ledger::sign_command(
-            compose("redemption.reserve", world.facts, body, command_life_ms, 1, id), {}
+            compose("redemption.reserve", world.facts, body, pair_life_ms, 1, id), {}
         ));
-        confirmations.push_back(
-            ledger::sign_command(compose("redemption.confirm", world.facts, confirm_body(id)), {})
-        );
+        confirmations.push_back(ledger::sign_command(
+            compose("redemption.confirm", world.facts, confirm_body(id), pair_life_ms), {}
+        ));
     }
     return {
         .reserve = group_request(std::move(reservations), &*world.custodian),
@@ -349,6 +352,50 @@ void count_points(Remote& remote, MixFixture& world, const std::string& programm
 }
 
 }  // namespace
+
+LoadLoop::LoadLoop(const CliContext& tool) {
+    std::istringstream list(tool.node);
+    for (std::string url; std::getline(list >> std::ws, url, ',');) {
+        url.erase(url.find_last_not_of("/ ") + 1);
+        nodes_.push_back({.url = url, .timeout_ms = 1'000 * (tool.timeout_s + 5), .ca_file = {}});
+        unwrap(Exit::usage, api::Client::open(nodes_.back()));
+    }
+    if (nodes_.empty()) {
+        fail("--node names no node");
+    }
+    if (!tool.token_file.empty()) {
+        const std::string token = read_secret(tool.token_file);
+        fields_.push_back({"Authorization", "Bearer " + token.substr(0, token.find('\n'))});
+    }
+}
+
+void LoadLoop::post(std::string target, std::string_view type, LoadRequest load, Done done) {
+    const auto request = std::make_shared<api::ClientRequest>(
+        "POST", std::move(target), fields_, std::move(load.body)
+    );
+    request->fields.push_back({"Content-Type", std::string(type)});
+    if (!load.signature.empty()) {
+        request->fields.push_back({"Tanji-Signature", std::move(load.signature)});
+    }
+    attempt(request, nodes_.size() - 1, std::move(done));
+}
+
+void LoadLoop::attempt(
+    const std::shared_ptr<api::ClientRequest>& request, std::size_t nodes_left, Done done
+) {
+    auto answered =
+        [=, this, node = current_, done = std::move(done)](Result<api::ClientReply> reply) {
+            if (nodes_left > 0 && (!reply || (reply->status >= 502 && reply->status <= 504))) {
+                current_ = (node + 1) % nodes_.size();
+                attempt(request, nodes_left - 1, done);
+            } else if (reply) {
+                done(Reply{.status = reply->status, .fields = {}, .body = std::move(reply->body)});
+            } else {
+                done(std::unexpected(CliError{Exit::unavailable, reply.error().detail, {}}));
+            }
+        };
+    send(nodes_[current_], *request, std::move(answered));
+}
 
 std::string reserve_body(const MixFixture& world, const Spender& spender) {
     JsonWriter body;

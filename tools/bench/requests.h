@@ -4,6 +4,7 @@
 
 #pragma once
 
+#include "api/client/client_pool.h"
 #include "ledger/base/crypto.h"
 #include "tools/bench/bench.h"
 #include "tools/tanji/remote/remote.h"
@@ -109,6 +110,29 @@ struct LoadRequest {
 struct RequestPair {
     LoadRequest reserve;
     LoadRequest confirm;
+};
+
+// The file of `mix --prepare` and `mix --load`.
+void save_pairs(const std::string& file, const std::vector<RequestPair>& pairs);
+std::vector<RequestPair> load_pairs(const std::string& file);
+
+// The event loop of a load. Like Remote, it sends the token and fails over between the nodes that
+// --node names.
+class LoadLoop : public api::ClientPool {
+public:
+    using Done = std::function<void(const Caught<Reply>&)>;
+
+    explicit LoadLoop(const CliContext& tool);
+    void post(std::string target, std::string_view type, LoadRequest load, Done done);
+
+private:
+    void attempt(
+        const std::shared_ptr<api::ClientRequest>& request, std::size_t nodes_left, Done done
+    );
+
+    std::vector<api::ClientSettings> nodes_;
+    std::size_t current_ = 0;
+    std::vector<api::HeaderField> fields_;
 };
 
 // The body of a reservation of one unit for one point.

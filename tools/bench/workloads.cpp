@@ -41,21 +41,12 @@ struct Seen {
         const std::chrono::duration<double, std::milli> each = took;
         milliseconds.insert(milliseconds.end(), answers.good, each.count());
     }
-    void add(const Seen& more) {
-        milliseconds.insert(milliseconds.end(), more.milliseconds.begin(), more.milliseconds.end());
-        in_window += more.in_window;
-        tools::add(errors, more.errors);
-    }
 };
 
 struct MixSamples {
     Seen reserve;
     Seen confirm;
 
-    void add(const MixSamples& more) {
-        reserve.add(more.reserve);
-        confirm.add(more.confirm);
-    }
     std::uint64_t commands() const {
         return reserve.milliseconds.size() + confirm.milliseconds.size();
     }
@@ -66,7 +57,7 @@ public:
     MixRun(
         const CliContext& tool, const MixOptions& options, const std::vector<RequestPair>& requests
     )
-        : tool_(tool),
+        : loop_(tool),
           requests_(requests),
           connections_(std::max(1U, options.connections)),
           certified_(options.until == "certified"),
@@ -85,23 +76,15 @@ public:
     // Sends all pairs, or as many as the time allows. Calls `warmed_up` when the measurement
     // begins. REQUIRES: called once.
     MixSamples run(const std::function<void()>& warmed_up) {
-        std::vector<MixSamples> seen(connections_);
         begin_ = Clock::now();
         window_ = {.begin = begin_ + warm_up_, .end = begin_ + warm_up_ + length_};
-        {
-            std::vector<std::jthread> threads;
-            for (MixSamples& each : seen) {
-                threads.emplace_back([this, &each] { send_pairs(each); });
-            }
-            std::this_thread::sleep_until(window_.begin);
-            warmed_up();
+        loop_.call_at(window_.begin, warmed_up);
+        for (unsigned i = 0; i < connections_; ++i) {
+            next_pair();
         }
+        loop_.run();
         window_.close();
-        MixSamples all;
-        for (const MixSamples& each : seen) {
-            all.add(each);
-        }
-        return all;
+        return std::move(seen_);
     }
     double seconds() const { return window_.seconds(); }
 
@@ -109,35 +92,41 @@ private:
     // Sends pairs one after the other over one connection. With a fixed rate, a reservation is
     // timed from when it should have been sent, so that a slow reply also counts for the pairs that
     // it delays. A confirmation is timed from the reply to its reservation.
-    void send_pairs(MixSamples& seen) {
-        Remote remote(tool_);
-        for (std::size_t at = next_++; at < requests_.size(); at = next_++) {
-            auto intended = Clock::now();
-            if (between_) {
-                intended = begin_ + *between_ * static_cast<std::int64_t>(at);
-                std::this_thread::sleep_until(intended);
-            }
-            if (Clock::now() > window_.end) {
-                return;
-            }
-            if (send(remote, requests_[at].reserve, intended, seen.reserve)) {
-                send(remote, requests_[at].confirm, Clock::now(), seen.confirm);
-            }
+    void next_pair() {
+        if (next_ == requests_.size()) {
+            return;
+        }
+        const auto intended =
+            between_ ? begin_ + *between_ * static_cast<std::int64_t>(next_) : Clock::now();
+        const auto reserve = [this, intended, &pair = requests_[next_++]] {
+            send(pair.reserve, intended, &pair.confirm);
+        };
+        if (std::max(intended, Clock::now()) <= window_.end) {
+            between_ ? loop_.call_at(intended, reserve) : reserve();
         }
     }
 
-    // Returns false if all its commands failed.
-    bool send(Remote& remote, const LoadRequest& request, Clock::time_point intended, Seen& seen) {
-        Fields fields;
-        if (!request.signature.empty()) {
-            fields.emplace_back("Tanji-Signature", request.signature);
-        }
+    // `confirm` follows a reservation, and is null for a confirmation.
+    void send(const LoadRequest& request, Clock::time_point intended, const LoadRequest* confirm) {
+        const auto answered = [=, this, &request](const Caught<Reply>& reply) {
+            Seen& seen = confirm != nullptr ? seen_.reserve : seen_.confirm;
+            if (record(request, reply, intended, seen) && confirm != nullptr) {
+                send(*confirm, Clock::now(), nullptr);
+            } else {
+                next_pair();
+            }
+        };
         const std::string_view type = request.signature.empty() ? many_commands : one_command;
-        const auto reply = try_call([&] {
-            return remote.post(
-                target_, in_groups_ ? "application/json" : type, request.body, fields
-            );
-        });
+        loop_.post(target_, in_groups_ ? "application/json" : type, request, answered);
+    }
+
+    // Returns false if all its commands failed.
+    bool record(
+        const LoadRequest& request,
+        const Caught<Reply>& reply,
+        Clock::time_point intended,
+        Seen& seen
+    ) const {
         const Answers answers = in_groups_ ? read_group_answers(reply, request.commands, certified_)
                                            : read_answers(reply, request.commands, certified_);
         const auto now = Clock::now();
@@ -149,7 +138,8 @@ private:
         return answers.good > 0;
     }
 
-    const CliContext& tool_;
+    LoadLoop loop_;
+    MixSamples seen_;
     const std::vector<RequestPair>& requests_;
     unsigned connections_;
     bool certified_;
@@ -158,7 +148,7 @@ private:
     std::optional<Clock::duration> between_;
     std::chrono::seconds warm_up_;
     std::chrono::seconds length_;
-    std::atomic<std::size_t> next_ = 0;
+    std::size_t next_ = 0;
     Clock::time_point begin_;
     Window window_;
 };
@@ -179,7 +169,7 @@ struct MixTotals {
     // The most commands per second that signature checks allow. Each command has one signature,
     // which is verified once, by the node that receives it.
     double verify_limit() const { return (verify_before + verify_after) / 2; }
-    double ratio() const { return commands_per_s() / std::max(verify_limit(), 1.0); }
+    double ratio() const { return verify_limit() > 0 ? commands_per_s() / verify_limit() : 0; }
 };
 
 void print_json(const CliContext& tool, const MixOptions& options, MixTotals& totals) {
@@ -247,7 +237,8 @@ void print_table(const CliContext& tool, const MixOptions& options, MixTotals& t
         {"ratio", fmt::format("{:.1f} % of the verify limit", 100 * totals.ratio())},
         {"generator CPU", fmt::format("{:.2f} s, on the same cores", totals.own_cpu_s)},
     };
-    if (options.group > 0) {  // the limit is that of commands which are signed alone
+    // The limit applies to commands that are signed alone, and --load does not measure it.
+    if (options.group > 0 || !options.load.empty()) {
         std::erase_if(rows, [](const auto& row) {
             return row[0] == "verify limit" || row[0] == "ratio";
         });
@@ -466,15 +457,9 @@ void print_waits(const CliContext& tool, const MixOptions& options, TillSamples&
     tool.out << to_table(rows);
 }
 
-}  // namespace
-
-void bench_mix(CliContext& tool, const MixOptions& options) {
-    allow_connections(options.connections);
-    if (options.group > 0 && options.lines > 1) {
-        fail("give either --lines or --group");
-    }
+MixFixture funded_fixture(const CliContext& tool, const MixOptions& options) {
     Remote remote(tool);
-    const auto world = build_fixture(tool, remote, options);
+    auto world = build_fixture(tool, remote, options);
     const auto payable = static_cast<std::uint64_t>(world.points);
     if (payable < options.pairs) {
         fail(
@@ -483,11 +468,35 @@ void bench_mix(CliContext& tool, const MixOptions& options) {
             payable
         );
     }
-    tool.log_info(fmt::format("signing {} pairs", options.pairs));
-    const auto requests = sign_pairs(world, options.pairs, commands_in_request(options));
+    return world;
+}
+
+}  // namespace
+
+void bench_mix(CliContext& tool, const MixOptions& given) {
+    MixOptions options = given;
+    allow_connections(options.connections);
+    if (options.group > 0 && options.lines > 1) {
+        fail("give either --lines or --group");
+    }
+    std::vector<RequestPair> requests;
+    std::optional<VerifySample> sample;
+    if (options.load.empty()) {
+        const auto world = funded_fixture(tool, options);
+        tool.log_info(fmt::format("signing {} pairs", options.pairs));
+        requests = sign_pairs(world, options.pairs, commands_in_request(options));
+        sample = verify_sample(world);
+    } else {
+        requests = load_pairs(options.load);
+        const LoadRequest& first = requests.front().reserve;
+        options.lines = first.commands;
+        options.group = first.signature.empty() && !first.body.ends_with('\n') ? first.commands : 0;
+    }
+    if (!options.prepare.empty()) {
+        return save_pairs(options.prepare, requests);
+    }
     MixTotals totals;
-    const VerifySample sample = verify_sample(world);
-    totals.verify_before = sample.rate();
+    totals.verify_before = sample ? sample->rate() : 0;
     double own_before = 0;
     double node_before = 0;
     MixRun run(tool, options, requests);
@@ -504,7 +513,7 @@ void bench_mix(CliContext& tool, const MixOptions& options) {
     totals.own_cpu_s = cpu_seconds(getpid()) - own_before;
     totals.node_cpu_s = cpu_seconds(options.node_pid) - node_before;
     totals.node_peak = peak_memory(options.node_pid);
-    totals.verify_after = sample.rate();
+    totals.verify_after = sample ? sample->rate() : 0;
     tool.json ? print_json(tool, options, totals) : print_table(tool, options, totals);
     if (has_errors) {
         fail(Exit::refused, "not every command was applied as asked");

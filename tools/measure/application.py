@@ -8,18 +8,18 @@ from programs import HERE, LIBRARIES, built
 
 PROGRAM = "application_server"
 DRIVER = LIBRARIES / "src/github.com/jackc/pgx/v4"
-ACCOUNTS, LONE_ACCOUNTS = 1_000, 100  # as in Tanji's loads
-POINTS = 10**9                        # of each account at the start
+LONE_ACCOUNTS = 100  # as in Tanji's load
+POINTS = 10**9       # of each account at the start
 WARM_UP_S = 1
 
 
 class Application:
-    def __init__(self, place: Place, database: PostgreSQL, seconds: float) -> None:
-        self.place, self.database, self.seconds = place, database, seconds
+    def __init__(self, place: Place, database: PostgreSQL, seconds: float, accounts: int) -> None:
+        self.place, self.database, self.seconds, self.accounts = place, database, seconds, accounts
         self.name = f"application on {database.name}"
 
-    def loads(self, nodes: int, delay_ms: int) -> Measured:
-        """The database has to be running. The tables of the application are removed at the end."""
+    def loads(self, lone: bool, nodes: int, delay_ms: int) -> Measured:
+        """The database has to be running."""
         def line(work: Work, setup: str) -> Line:
             return Line(self.name, nodes, work, delay_ms, setup + confirmation(nodes))
 
@@ -37,19 +37,20 @@ class Application:
                 self.check(executed)
                 return [float(value) for value in values]
 
-            _, median, slowest = load(LONE_ACCOUNTS, 1)
-            yield line(Work.MEDIAN, "one client"), median
-            yield line(Work.SLOWEST, "one client"), slowest
-            setup = f"{APPLICATION_CLIENTS} clients, each command signed, group commit"
-            yield line(Work.COMMANDS, setup), load(ACCOUNTS, APPLICATION_CLIENTS)[0]
-        self.database.script("drop schema application cascade;")
+            if lone:
+                _, median, slowest = load(LONE_ACCOUNTS, 1)
+                yield line(Work.MEDIAN, "one client"), median
+                yield line(Work.SLOWEST, "one client"), slowest
+            else:
+                setup = f"{APPLICATION_CLIENTS} clients, each command signed, group commit"
+                yield line(Work.COMMANDS, setup), load(self.accounts, APPLICATION_CLIENTS)[0]
 
     def run(self, *words: Word) -> str:
         return self.place.run([built(self.place, PROGRAM), *words])
 
     def create_tables(self) -> None:
         rows = ",".join(f"('{account}', '{key_id}', '\\x{key}', {POINTS})"
-                        for account, key_id, key in map(str.split, self.run("accounts", ACCOUNTS).splitlines()))
+                        for account, key_id, key in map(str.split, self.run("accounts", self.accounts).splitlines()))
         schema = (HERE / PROGRAM / "schema.sql").read_text()
         self.database.script(f"{schema}insert into account values {rows};\nvacuum analyze account;\n")
 

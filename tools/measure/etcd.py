@@ -2,13 +2,11 @@
 
 import shutil
 
-from figures import (
-    BATCH, BATCH_CLIENTS, COMMAND_BYTES, COMMAND_CLIENTS, RECORD_BYTES, Line, Measured, Work)
+from figures import COMMAND_BYTES, COMMAND_CLIENTS, Line, Measured, Work
 from place import Missing, Place, Word, free_ports, get, until
 from programs import built, delayed
 
-LIMITS: list[Word] = [
-    "--quota-backend-bytes", 8 << 30, "--max-txn-ops", 4 * BATCH, "--max-request-bytes", 8 << 20]
+LIMITS: list[Word] = ["--quota-backend-bytes", 8 << 30]
 
 
 class Etcd:
@@ -19,13 +17,13 @@ class Etcd:
         if not shutil.which("etcd"):
             raise Missing("the package etcd-server is not installed")
 
-    def measure(self, nodes: int, delay_ms: int) -> Measured:
+    def measure(self, lone: bool, nodes: int, delay_ms: int) -> Measured:
         folder = self.place.folder / "etcd"
         try:
             with self.place.servers():
                 clients = self.start(nodes, delay_ms)
                 leader = next(port for port in clients if leads(port))
-                yield from self.loads(nodes, delay_ms, leader)
+                yield from self.loads(lone, nodes, delay_ms, leader)
         finally:
             shutil.rmtree(folder, ignore_errors=True)
 
@@ -50,22 +48,21 @@ class Etcd:
         until(lambda: all('"true"' in get(port, "/health") for port in clients), "etcd does not start")
         return list(clients)
 
-    def loads(self, nodes: int, delay_ms: int, leader: int) -> Measured:
-        def load(rows: int, size: int, clients: int) -> list[float]:
-            said = self.place.run([built(self.place, "etcd_load"), rows, size, clients, self.seconds,
+    def loads(self, lone: bool, nodes: int, delay_ms: int, leader: int) -> Measured:
+        def load(clients: int) -> list[float]:
+            said = self.place.run([built(self.place, "etcd_load"), 1, COMMAND_BYTES, clients, self.seconds,
                                    f"127.0.0.1:{leader}"])
             return [float(word) for word in said.split()]
 
         def line(work: Work, setup: str) -> Line:
             return Line(self.name, nodes, work, delay_ms, setup)
 
-        _, median, slowest = load(1, COMMAND_BYTES, 1)
-        yield line(Work.MEDIAN, "one client"), median
-        yield line(Work.SLOWEST, "one client"), slowest
-        setup = f"{COMMAND_CLIENTS} clients, a transaction each"
-        yield line(Work.COMMANDS, setup), load(1, COMMAND_BYTES, COMMAND_CLIENTS)[0]
-        setup = f"{BATCH_CLIENTS} clients, {BATCH:,} rows a transaction"
-        yield line(Work.RECORDS, setup), BATCH * load(BATCH, RECORD_BYTES, BATCH_CLIENTS)[0]
+        if lone:
+            _, median, slowest = load(1)
+            yield line(Work.MEDIAN, "one client"), median
+            yield line(Work.SLOWEST, "one client"), slowest
+        else:
+            yield line(Work.COMMANDS, f"{COMMAND_CLIENTS} clients, a transaction each"), load(COMMAND_CLIENTS)[0]
 
 
 def leads(port: int) -> bool:

@@ -7,9 +7,11 @@ from collections.abc import Generator, Sequence
 from typing import Any
 
 BATCH = 1_000         # records
-RECORD_BYTES = 172    # of one in a batch that `tanji bench submit` makes
 COMMAND_BYTES = 460   # of one that `tanji bench mix` makes, with its signature
 
+# Names of the systems in the tables. The last three are suffixes.
+OURS, BASELINE = "Tanji", "baseline"
+AT_FOLLOWER, IN_GROUPS, SAME_RULES = ", at a follower", ", in groups", ", baseline's rules"
 
 # How many clients send batches or commands, each the next one after the answer. Each system has as many as
 # make it fastest on two cores. PostgreSQL becomes slower with more, unless answers wait for a long line.
@@ -18,19 +20,27 @@ COMMAND_CLIENTS = 256
 APPLICATION_CLIENTS = 512  # its commits cannot overlap, so it needs large groups
 
 
-def postgresql_clients(delay_ms: int) -> tuple[int, int]:
-    """For batches and for commands."""
-    return (16, 128) if delay_ms else (4, 64)
+def postgresql_clients(delay_ms: int) -> int:
+    return 128 if delay_ms else 64
 
 
 class Work(enum.Enum):
     RECORDS = "records/s"
     CPU = "µs of CPU time a record"
+    RIDES = "issued rides/s"
+    IMPORT_SHARE = "import, % of the time"
+    RIDE_CPU = "node CPU per ride, µs"
+    RIDE_MEMORY = "peak MiB, rides"
     COMMANDS = "commands/s"
+    COMMAND_CPU = "CPU per command and node, µs"
+    LEADER_CPU = "on the leader, µs"
+    COMMAND_MEMORY = "peak MiB, commands"
     MEDIAN = "median, ms"
     SLOWEST = "99th percentile, ms"
-    LOADED = "99th percentile at half of that, ms"
+    LOADED = "99th percentile at half of that, ms"  # only in the files of earlier versions
     READS = "reads/s"
+    READ_CPU = "node CPU per read, µs"
+    READ_MEMORY = "peak MiB, reads"
     WAIT = "median wait, ms"
     LONG_WAIT = "99th percentile of the waits, ms"
     LONGEST_WAIT = "longest wait after the leader was killed, ms"

@@ -4,8 +4,7 @@ import os
 import statistics
 import time
 
-from figures import (
-    BATCH, BATCH_CLIENTS, COMMAND_BYTES, COMMAND_CLIENTS, RECORD_BYTES, Line, Measured, Work, percentile)
+from figures import COMMAND_BYTES, COMMAND_CLIENTS, Line, Measured, Work, percentile
 from place import Place
 from programs import built
 
@@ -19,17 +18,15 @@ class Machine:
     def __init__(self, place: Place, seconds: float) -> None:
         self.place, self.seconds = place, seconds
 
-    def measure(self, nodes: int, delay_ms: int) -> Measured:
-        if nodes == 1:
+    def measure(self, lone: bool, nodes: int) -> Measured:
+        if lone:
             took = self.syncs()
             yield Line(DISK, 1, Work.MEDIAN, 0, "4 KiB and a sync"), statistics.median(took)
             yield Line(DISK, 1, Work.SLOWEST, 0, "4 KiB and a sync"), percentile(took, 99)
+            return
         setup = f"{COMMAND_CLIENTS} clients, {COMMAND_BYTES} bytes each"
         yield (Line(STORING, nodes, Work.COMMANDS, 0, setup),
                self.skeleton(nodes, COMMAND_BYTES, COMMAND_CLIENTS))
-        size = BATCH * RECORD_BYTES
-        yield (Line(STORING, nodes, Work.RECORDS, 0, f"{BATCH_CLIENTS} clients, {size:,} bytes each"),
-               BATCH * self.skeleton(nodes, size, BATCH_CLIENTS))
 
     def syncs(self) -> list[float]:
         """How long each took, in milliseconds."""

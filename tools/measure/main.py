@@ -5,60 +5,71 @@ import contextlib
 import functools
 import json
 import pathlib
+import re
 import signal
 import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterator
 from types import FrameType
-from typing import Protocol
+from typing import NamedTuple
 
 from application import Application
 from etcd import Etcd
-from facts import facts
-from figures import Figures, Measured
-from groups import Groups
+from facts import facts, said
+from figures import AT_FOLLOWER, BASELINE, IN_GROUPS, OURS, SAME_RULES, Figures, Measured
 from machine import Machine
 from place import Failed, Missing, Place
 from postgresql import PostgreSQL
+from rides import Rides
 from rules import Rules
-from tables import OURS, report
-from tanji import Tanji
+from tables import DELAY_MS, report
+from tanji import Commands, Version
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 QUICK_S = 250  # and the end of what was begun
-DELAY_MS = 5
 BEGIN, END = "<!-- figures -->\n", "<!-- end of figures -->\n"
 
-# In one round, what is compared is measured one after the other: (system, nodes, delay between them).
-ROUND = [
-    ("machine", 1, 0), ("postgresql", 1, 0), ("tanji", 1, 0),
-    ("machine", 3, 0), ("postgresql", 3, 0), ("tanji", 3, 0), ("groups", 3, 0), ("etcd", 3, 0),
-    ("machine", 4, 0), ("tanji", 4, 0),
-    ("postgresql", 3, DELAY_MS), ("tanji", 3, DELAY_MS), ("etcd", 3, DELAY_MS), ("tanji", 4, DELAY_MS),
-]
 SYSTEMS = ("machine", "postgresql", "etcd", "tanji", "groups")
+ROWS = ("rides", "reads", "commands", "follower", "groups", "lone", "tills")
 
 
-class System(Protocol):
-    def measure(self, nodes: int, delay_ms: int) -> Measured: ...
+class Visit(NamedTuple):
+    """One measurement, on fresh data."""
+
+    row: str
+    system: str
+    nodes: int
+    delay_ms: int = 0  # between the nodes
+
+    def selector(self) -> str:
+        """Its word for --only."""
+        if self.system == "application":
+            return "postgresql"
+        return self.system if self.system in SYSTEMS else "groups" if self.row == "groups" else "tanji"
 
 
-class OnPostgreSQL:
-    """The application server, then PostgreSQL alone. They share one start of the database, because it takes
-    longer than their loads. The application is first, because the rows of the batches keep autovacuum busy."""
+def visits(row: str, nodes: int, delay_ms: int, *systems: str) -> list[Visit]:
+    return [Visit(row, system, nodes, delay_ms) for system in systems]
 
-    def __init__(self, place: Place, seconds: float,
-                 noting: Callable[[str], contextlib.AbstractContextManager[None]]) -> None:
-        self.database = PostgreSQL(place, seconds)
-        self.application = Application(place, self.database, seconds)
-        self.noting = noting
 
-    def measure(self, nodes: int, delay_ms: int) -> Measured:
-        with self.database.running(nodes, delay_ms):
-            with self.noting(self.application.name):
-                yield from self.application.loads(nodes, delay_ms)
-            yield from self.database.loads(nodes, delay_ms)
+# In one round, what is compared is measured one after the other.
+SUMMARY = [
+    *visits("rides", 1, 0, OURS + SAME_RULES, BASELINE, OURS, "postgresql"), *visits("reads", 1, 0, BASELINE, OURS),
+    *visits("commands", 3, 0, BASELINE, OURS), Visit("follower", OURS, 3),
+    Visit("commands", "application", 3), *visits("groups", 3, 0, OURS, BASELINE),
+    *visits("lone", 3, DELAY_MS, OURS, "etcd"),
+]
+DETAILS = [
+    *visits("commands", 3, 0, "machine", "postgresql", "etcd"),
+    *visits("commands", 1, 0, "machine", "postgresql", "application", OURS),
+    *visits("commands", 4, 0, "machine", OURS),
+    *visits("commands", 3, DELAY_MS, "postgresql", "application", OURS, "etcd"), Visit("commands", OURS, 4, DELAY_MS),
+    *visits("lone", 1, 0, "machine", "postgresql", "application", OURS),
+    *visits("lone", 3, 0, "postgresql", "application", OURS, "etcd"), Visit("lone", OURS, 4),
+    *visits("lone", 3, DELAY_MS, "postgresql", "application"), Visit("lone", OURS, 4, DELAY_MS),
+    *(Visit("tills", OURS, nodes, delay_ms) for delay_ms in (0, DELAY_MS) for nodes in (3, 4)),
+]
 
 
 def positive(text: str) -> float:
@@ -90,12 +101,17 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--rounds", type=positive, metavar="N",
                         help="how often everything is measured (default: 5)")
     parser.add_argument("--seconds", type=positive, metavar="S",
-                        help="length of each measurement (default: 4)")
+                        help="length of each measurement; scales the fixed loads of rides and commands (default: 4)")
+    parser.add_argument("--summary", action="store_true", help="measure only what the first two tables need")
+    parser.add_argument("--rows", type=words_of(*ROWS), default=ROWS, metavar="LIST", help=f"some of {','.join(ROWS)}")
+    parser.add_argument("--against", type=pathlib.Path, metavar="DIR",
+                        help="alternate with the programs of an older version, under the latest rules that it knows")
+    parser.add_argument("--accounts", type=int, metavar="N", help="default: 30000, or 3000 with --quick")
     parser.add_argument("--only", type=words_of(*SYSTEMS), default=SYSTEMS, metavar="LIST",
                         help=f"some of {','.join(SYSTEMS)}")
     parser.add_argument("--nodes", type=words_of("1", "3", "4"), default=["1", "3", "4"], metavar="LIST",
                         help="only with these numbers of nodes, such as 1,3")
-    parser.add_argument("--rules", type=words_of("1", "2", "3"), default=[], metavar="LIST",
+    parser.add_argument("--rules", type=words_of("1", "2", "3", "4"), default=[], metavar="LIST",
                         help="instead, compare records on new ledgers under these versions of the rules, such "
                              "as 2,3")
     parser.add_argument("--json", type=pathlib.Path, metavar="FILE", help="write the value of every round")
@@ -112,6 +128,12 @@ def read_options() -> argparse.Namespace:
     options = parser.parse_args()
     options.rounds = round(options.rounds or (3 if options.quick else 5))
     options.seconds = options.seconds or (1 if options.quick else 4)
+    if options.accounts is None:
+        options.accounts = 3_000 if options.quick else 30_000
+    if options.accounts < 100:
+        parser.error("--accounts must be at least 100")
+    if options.against and not (options.against / "tanjid").exists():
+        parser.error(f"there is no tanjid in {options.against}")
     return options
 
 
@@ -131,41 +153,92 @@ def make_programs(options: argparse.Namespace) -> pathlib.Path:
     return programs
 
 
-def name_of_rules(version: str) -> str:
-    return f"rules {version}"
+def latest_rules(place: Place, programs: pathlib.Path) -> int:
+    found = re.search(r"--rules .*\[1 - (\d+)\]", place.run([programs / "tanjid", "cluster", "new", "--help"]))
+    if not found:
+        raise Failed(f"the tanjid in {programs} is too old: it does not name its rules versions")
+    return int(found[1])
 
 
 class Run:
     def __init__(self, options: argparse.Namespace, programs: pathlib.Path, place: Place) -> None:
-        self.options = options
+        self.options, self.place = options, place
         self.figures = Figures()
         self.figures.machine = facts(place.folder, programs)
         if self.figures.machine.get("disk", "").startswith("tmpfs"):
             self.figures.notes.append(f"{options.folder} is in memory, where a sync costs nothing.")
         self.failed = False
-        self.systems: dict[str, System] = {}
-        makers: dict[str, Callable[[], System]] = {
-            "machine": lambda: Machine(place, options.seconds),
-            "postgresql": lambda: OnPostgreSQL(place, options.seconds, self.noting),
-            "etcd": lambda: Etcd(place, options.seconds),
-            "tanji": lambda: Tanji(place, programs, options.seconds),
-            "groups": lambda: Groups(place, programs, options.seconds),
-        }
-        self.round = [(name, 1, 0) for name in map(name_of_rules, options.rules)] or ROUND
-        if options.rules:  # the last one is compared with the others
-            makers = {name_of_rules(each): functools.partial(
-                Rules, place, programs, options.seconds, int(each),
-                OURS if each == options.rules[-1] else name_of_rules(each)) for each in options.rules}
-        for name in makers if options.rules else options.only:
-            with self.noting(name):
-                self.systems[name] = makers[name]()
+        self.rides = Rides(place, options.seconds, options.accounts)
+        self.commands = Commands(place, programs, options.seconds, options.accounts)
+        self.submissions: dict[str, Rules] = {}
+        founder = options.against.resolve() if options.against else programs
+        self.baseline = Version(BASELINE, founder, latest_rules(place, founder), founder)
+        rules = latest_rules(place, programs)
+        self.latest = Version(OURS, programs, rules, founder if rules == self.baseline.rules else programs)
+        if options.against:
+            self.figures.machine[BASELINE] = said(founder / "tanjid", "--version")
+        if not options.rules:
+            self.figures.machine["accounts"] = f"{options.accounts:,}"
+        self.round = [Visit("rules", version, 1) for version in options.rules] or list(
+            filter(self.is_wanted, SUMMARY if options.summary else SUMMARY + DETAILS))
+
+    def is_wanted(self, visit: Visit) -> bool:
+        options = self.options
+        if visit.system == BASELINE and not options.against:
+            return False
+        if SAME_RULES in visit.system and self.latest.rules == self.baseline.rules:
+            return False
+        # A row brings along what it is compared with.
+        serves = {Visit("commands", OURS, 3): "follower", Visit("commands", "application", 3): "groups"}.get(visit)
+        return ((visit.row in options.rows or serves in options.rows) and visit.selector() in options.only
+                and str(visit.nodes) in options.nodes)
+
+    @functools.cached_property
+    def database(self) -> PostgreSQL:
+        return PostgreSQL(self.place, self.options.seconds)
+
+    def on_peer(self, visit: Visit) -> Measured:
+        row, system, nodes, delay_ms = visit
+        lone, seconds = row == "lone", self.options.seconds
+        if system == "machine":
+            yield from Machine(self.place, seconds).measure(lone, nodes)
+        elif system == "etcd":
+            yield from Etcd(self.place, seconds).measure(lone, nodes, delay_ms)
+        elif row == "rides":
+            yield from self.rides.on_postgresql(self.database)
+        else:
+            application = Application(self.place, self.database, seconds, self.options.accounts)
+            loads = application.loads if system == "application" else self.database.loads
+            with self.database.running(nodes, delay_ms):
+                yield from loads(lone, nodes, delay_ms)
+
+    def on_tanji(self, visit: Visit) -> Measured:
+        row, system, nodes, delay_ms = visit
+        programs = self.baseline.programs if system == BASELINE else self.latest.programs
+        version = Version(system, programs, self.baseline.rules, self.baseline.founder)
+        match row:
+            case "rules":
+                if system not in self.submissions:  # the last one is compared with the others
+                    name = OURS if system == self.options.rules[-1] else f"rules {system}"
+                    self.submissions[system] = Rules(self.place, programs, self.options.seconds, int(system), name)
+                return self.submissions[system].measure(nodes, delay_ms)
+            case "rides":
+                return self.rides.on_tanji(self.latest if system == OURS else version)
+            case "reads":
+                return self.rides.reads(version)
+            case "lone":
+                return self.commands.lone(version, nodes, delay_ms)
+            case "tills":
+                return self.commands.tills(version, nodes, delay_ms)
+        variant = {"follower": AT_FOLLOWER, "groups": IN_GROUPS}.get(row, "")
+        return self.commands.throughput(version, nodes, delay_ms, variant)
 
     @contextlib.contextmanager
     def noting(self, what: str) -> Iterator[None]:
         """What fails is left out, and the rest goes on."""
         try:
             yield
-        except (Failed, OSError) as failure:
+        except (Failed, OSError, ValueError, LookupError, TypeError) as failure:  # or unexpected output
             self.failed |= not isinstance(failure, Missing)
             note = f"Left out: {what}, because {failure}."
             if note not in self.figures.notes:
@@ -176,26 +249,32 @@ class Run:
         begin = time.monotonic()
         for number in range(1, self.options.rounds + 1):
             # Every second round runs backwards, because each system leaves the disk busy for the next one.
-            for name, nodes, delay_ms in self.round if number % 2 else reversed(self.round):
+            for visit in self.round if number % 2 else reversed(self.round):
                 # Everything is measured once, and again as long as there is time.
                 late = self.options.quick and time.monotonic() - begin > QUICK_S
-                wanted = name in self.systems and str(nodes) in self.options.nodes
-                if wanted and not (late and number > 1):
-                    self.visit(number, name, nodes, delay_ms)
+                if not (late and number > 1):
+                    self.visit(number, visit)
         minutes = (time.monotonic() - begin) / 60
         rounds = max(map(len, self.figures.rounds.values()), default=0)
         self.figures.machine["run"] = (f"rounds: {rounds}, for each value {self.options.seconds:g} s, "
                                        f"in all {minutes:.0f} minutes")
 
-    def visit(self, number: int, name: str, nodes: int, delay_ms: int) -> None:
-        what = f"{name}, {nodes} node{'s' if nodes > 1 else ''}"
-        what += f" with {delay_ms} ms between them" if delay_ms else ""
-        with self.noting(what), contextlib.closing(
-                self.systems[name].measure(nodes, delay_ms)) as measured:
+    def visit(self, number: int, visit: Visit) -> None:
+        what = f"{visit.row}, {visit.system}, {visit.nodes} node{'s' if visit.nodes > 1 else ''}"
+        what += f" with {visit.delay_ms} ms between them" if visit.delay_ms else ""
+        measurement = self.on_tanji if visit.selector() in ("tanji", "groups") else self.on_peer
+        begin = time.monotonic()
+        with self.noting(what), contextlib.closing(measurement(visit)) as measured:
             for line, value in measured:
                 self.figures.add(number, line, value)
-                print(f"round {number}, {what}: {line.system}: {value:.2f} {line.work.value}",
-                      file=sys.stderr, flush=True)
+                print(f"round {number}, {what}, after {time.monotonic() - begin:.0f} s: {line.system}: {value:.2f} "
+                      f"{line.work.value}", file=sys.stderr, flush=True)
+        write_figures(self.figures, self.options.json)  # an interrupted run keeps what it has measured
+
+
+def write_figures(figures: Figures, file: pathlib.Path | None) -> None:
+    if file:
+        file.write_text(json.dumps(figures.to_json(), ensure_ascii=False, indent=1) + "\n")
 
 
 def end_at_signals() -> None:
@@ -247,8 +326,7 @@ def main() -> int:
         if options.json:
             options.json.open("a").close()
         figures, failed = (read_figures(options.read), False) if options.read else measure(options)
-        if options.json:
-            options.json.write_text(json.dumps(figures.to_json(), ensure_ascii=False, indent=1) + "\n")
+        write_figures(figures, options.json)
         text = report(figures)
         print(text, end="")
         if options.markdown:

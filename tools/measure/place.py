@@ -126,6 +126,8 @@ class Kept:
     @contextlib.contextmanager
     def restored(self) -> Iterator[None]:
         self.place.run(["cp", "-a", self.copy, self.folder])
+        # Otherwise the kernel writes the copy back during the measurement.
+        self.place.run(["find", self.folder, "-type", "f", "-size", "+1M", "-exec", "sync", "{}", "+"])
         try:
             yield
         finally:

@@ -9,8 +9,7 @@ import signal
 import statistics
 from collections.abc import Iterator
 
-from figures import (
-    BATCH, COMMAND_BYTES, RECORD_BYTES, Line, Measured, Work, percentile, postgresql_clients)
+from figures import COMMAND_BYTES, Line, Measured, Work, percentile, postgresql_clients
 from place import Failed, Kept, Missing, Place, Word, free_ports, until
 from programs import delayed
 
@@ -37,20 +36,6 @@ create table account(id int primary key, micrograms bigint not null) with (fillf
 insert into account select i, 0 from generate_series(0, {CLIENTS * ACCOUNTS - 1}) i;
 vacuum analyze;
 checkpoint;
-"""
-
-# A record whose tag was there before is left out, and does not count for the balance.
-RECORDS = f"""
-\\set draw random(1, 9000000000000000)
-with added as (
-    insert into record(account, micrograms, tag, payload)
-    select :client_id * {ACCOUNTS} + i, 400219, sha256(int8send(:draw) || int4send(i)),
-           decode(repeat('5a', {RECORD_BYTES - TAG_AND_NUMBERS}), 'hex')
-    from generate_series(0, {BATCH - 1}) i
-    on conflict (tag) do nothing returning account, micrograms)
-update account set micrograms = account.micrograms + each.micrograms
-from (select account as id, sum(micrograms) as micrograms from added group by account) each
-where account.id = each.id;
 """
 
 # One statement is faster than a transaction of two. A tag that was there before fails it.
@@ -102,33 +87,30 @@ class PostgreSQL:
             until(lambda: self.standbys() == nodes - 1, "the standbys do not follow")
             yield
 
-    def loads(self, nodes: int, delay_ms: int) -> Measured:
+    def loads(self, lone: bool, nodes: int, delay_ms: int) -> Measured:
         def line(work: Work, setup: str) -> Line:
             return Line(self.name, nodes, work, delay_ms, setup)
 
         confirmed = confirmation(nodes)
-        _, took = self.bench("commands", 1)
-        lone = f"one client{confirmed}"
-        yield line(Work.MEDIAN, lone), statistics.median(took)
-        yield line(Work.SLOWEST, lone), percentile(took, 99)
-        batch_clients, clients = postgresql_clients(delay_ms)
-        rate, _ = self.bench("commands", clients)
-        yield line(Work.COMMANDS, f"{clients} clients, a statement each{confirmed}"), rate
-        rate, _ = self.bench("records", batch_clients)
-        yield line(Work.RECORDS, f"{batch_clients} clients, {BATCH:,} rows a statement{confirmed}"), BATCH * rate
+        clients = 1 if lone else postgresql_clients(delay_ms)
+        self.script(SCHEMA)
+        rate, took = self.bench("commands", clients)
+        if lone:
+            yield line(Work.MEDIAN, f"one client{confirmed}"), statistics.median(took)
+            yield line(Work.SLOWEST, f"one client{confirmed}"), percentile(took, 99)
+        else:
+            yield line(Work.COMMANDS, f"{clients} clients, a statement each{confirmed}"), rate
 
     def prepare(self) -> Kept:
-        """A primary and two standbys, with empty tables."""
+        """A primary and two standbys, without tables."""
         shutil.rmtree(self.folder, ignore_errors=True)  # of an earlier attempt
         self.folder.mkdir()
         if self.user:
             os.chown(self.folder, pwd.getpwnam(self.user).pw_uid, -1)
         self.run("initdb", "-D", self.folder / "node-1", "-A", "trust", "-U", "postgres", "--no-sync")
-        for name, text in (("records", RECORDS), ("commands", COMMANDS)):
-            (self.folder / f"{name}.sql").write_text(text)
+        (self.folder / "commands.sql").write_text(COMMANDS)
         with self.place.servers():
             self.start(1, ending=signal.SIGINT)
-            self.script(SCHEMA)
             for node in range(2, NODES + 1):
                 self.run("pg_basebackup", *self.address(), "-c", "fast", "-R", "--no-sync", "-D",
                          self.folder / f"node-{node}")
@@ -141,6 +123,9 @@ class PostgreSQL:
         """Runs it on the primary. Returns the rows that it selects, with | between the values."""
         file = self.folder / "script.sql"
         file.write_text(text)
+        return self.psql(file)
+
+    def psql(self, file: pathlib.Path) -> str:
         return self.run("psql", *self.address(), "-qAt", "-v", "ON_ERROR_STOP=1", "-f", file)
 
     def url(self) -> str:

@@ -5,8 +5,8 @@ import pathlib
 
 from figures import BATCH, BATCH_CLIENTS, Line, Measured, Work
 from place import Kept, Place, Process, Word, free_ports, get, until
-from tanji import FASTEST_RECORDS
 
+FASTEST_RECORDS = 600_000  # a second. The load is made before, and has to last
 PACKS = pathlib.Path(__file__).resolve().parents[2] / "packs"
 SETUP = f"{BATCH_CLIENTS} clients, {BATCH:,} records a batch, until certified"
 SETTINGS = ("--set", "drain.delay_s=0", "--set", "limits.connections_per_address=1024")

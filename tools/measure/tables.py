@@ -3,10 +3,10 @@
 import dataclasses
 from collections.abc import Iterator
 
-from figures import Figures, Line, Spread, Work
+from figures import AT_FOLLOWER, BASELINE, IN_GROUPS, OURS, SAME_RULES, Figures, Line, Spread, Work
 
-OURS = "Tanji"
-IN_GROUPS = "Tanji, in groups"
+DELAY_MS = 5
+COMMAND_WORKS = (Work.COMMANDS, Work.COMMAND_CPU, Work.LEADER_CPU, Work.COMMAND_MEMORY, Work.LOADED)
 
 
 @dataclasses.dataclass(frozen=True)
@@ -17,12 +17,13 @@ class Table:
 
 
 TABLES = (
-    Table("Records in batches of 1,000", (Work.RECORDS,)),
+    Table("Rides from a file to credits and points", (Work.RIDES, Work.IMPORT_SHARE, Work.RIDE_CPU, Work.RIDE_MEMORY)),
+    Table("Records in batches of 1,000, submitted but not issued", (Work.RECORDS,)),
     Table("What a record costs the node", (Work.CPU,)),
-    Table("Single commands", (Work.COMMANDS, Work.LOADED)),
-    Table("Commands signed in groups", (Work.COMMANDS,), IN_GROUPS),
+    Table("Single commands", COMMAND_WORKS),
+    Table("Commands signed in groups", COMMAND_WORKS, OURS + IN_GROUPS),
     Table("One command at a time", (Work.MEDIAN, Work.SLOWEST)),
-    Table("Reading an account", (Work.READS,)),
+    Table("Reading an account", (Work.READS, Work.READ_CPU, Work.READ_MEMORY)),
     Table("POS wait from scan to certified sale", (Work.WAIT, Work.LONG_WAIT, Work.LONGEST_WAIT)),
 )
 
@@ -53,12 +54,12 @@ def aligned(rows: list[list[str]]) -> Iterator[str]:
 def lines_of(figures: Figures, table: Table, delay_ms: int) -> list[Line]:
     """By the number of nodes, with Tanji last."""
     lines = [line for line in figures.rounds if line.work is table.works[0] and line.delay_ms == delay_ms]
-    if table.ours == IN_GROUPS:
-        measured = {line.nodes for line in lines if line.system == IN_GROUPS}
+    if IN_GROUPS in table.ours:
+        measured = {line.nodes for line in lines if IN_GROUPS in line.system}
         lines = [line for line in lines
-                 if line.nodes in measured and ("PostgreSQL" in line.system or line.system == IN_GROUPS)]
+                 if line.nodes in measured and ("PostgreSQL" in line.system or IN_GROUPS in line.system)]
     else:
-        lines = [line for line in lines if line.system != IN_GROUPS]
+        lines = [line for line in lines if IN_GROUPS not in line.system]
     return sorted(lines, key=lambda line: (line.nodes, line.system == table.ours))
 
 
@@ -69,37 +70,72 @@ def value(figures: Figures, line: Line) -> str:
 def table_rows(figures: Figures, table: Table, delay_ms: int) -> list[list[str]]:
     """Without names and ratios if there is nothing to compare with."""
     lines = lines_of(figures, table, delay_ms)
+    works = [work for work in table.works if any(line.work is work for line in figures.rounds)]
     is_compared = any(line.system != table.ours for line in lines)
-    rows = [["nodes", *([""] if is_compared else []), *(work.value for work in table.works),
+    rows = [["nodes", *([""] if is_compared else []), *(work.value for work in works),
              *([f"{OURS} ÷ this"] if is_compared else []), "set-up"]]
     for line in lines:
         ours = dataclasses.replace(line, system=table.ours)
         ratio = "" if line == ours else cell(figures.ratio(ours, line))
         rows.append([
             str(line.nodes), *([line.system] if is_compared else []),
-            *(value(figures, dataclasses.replace(line, work=work)) for work in table.works),
+            *(value(figures, dataclasses.replace(line, work=work)) for work in works),
             *([ratio] if is_compared else []), line.setup])
     return rows
 
 
-def headline(figures: Figures) -> str:
-    """The README's figures. Signed commands are compared only with a peer that checks signatures. Empty if a
-    figure is missing."""
-    peer = next((line.system for line in figures.rounds
-                 if line.system.startswith("PostgreSQL") and line.nodes == 3), "")
-    lines = [Line(OURS, 3, Work.RECORDS), Line(peer, 3, Work.RECORDS),
-             Line(OURS, 3, Work.COMMANDS), Line(f"application on {peer}", 3, Work.COMMANDS)]
-    if not all(line in figures.rounds for line in lines):
-        return ""
-    records, rows, commands, theirs = (number(figures.of(line).median) for line in lines)
-    return (f"On one machine with {figures.machine['cores']} cores, {records} records a second are submitted to "
-            f"three nodes in signed batches, before attestation and issuance; {peer} with two standbys stores "
-            f"{rows} unsigned rows. The nodes process {commands} individually signed commands a second; an "
-            f"application on {peer} that checks signatures processes {theirs}.")
+def peer_of(figures: Figures) -> str:
+    """PostgreSQL with its version."""
+    return next((line.system.removeprefix("application on ") for line in figures.rounds
+                 if "PostgreSQL" in line.system), "PostgreSQL")
+
+
+def headline(figures: Figures) -> list[list[str]]:
+    """The README's table. Signed commands are compared only with a peer that checks signatures."""
+    def rate(line: Line | None) -> str:
+        return f"{number(figures.of(line).median)}/s" if line and line in figures.rounds else ""
+
+    peer = peer_of(figures)
+    application = Line(f"application on {peer}", 3, Work.COMMANDS)
+    rows = [
+        ("Rides from a file to credits and points", Line(OURS, 1, Work.RIDES), Line(peer, 1, Work.RIDES)),
+        ("Signed commands, sent to a follower", Line(OURS + AT_FOLLOWER, 3, Work.COMMANDS), application),
+        ("Commands signed in groups, sent to the leader", Line(OURS + IN_GROUPS, 3, Work.COMMANDS), application),
+        ("Linearizable reads of random accounts", Line(OURS, 1, Work.READS), None)]
+    return [["Workload", "Nodes", OURS, peer],
+            *([name, str(ours.nodes), rate(ours), rate(theirs)] for name, ours, theirs in rows if rate(ours))]
+
+
+def ratios(figures: Figures) -> list[list[str]]:
+    """The ratios by which a change is judged, as far as both of their sides were measured."""
+    peer = peer_of(figures)
+    grouped = (OURS + IN_GROUPS, BASELINE + IN_GROUPS)
+    compared = [
+        ("CPU per ride, baseline's rules ÷ baseline", OURS + SAME_RULES, BASELINE, 1, Work.RIDE_CPU),
+        ("CPU per ride, latest rules ÷ baseline", OURS, BASELINE, 1, Work.RIDE_CPU),
+        ("issued rides per second ÷ PostgreSQL", OURS, peer, 1, Work.RIDES),
+        ("CPU per single command ÷ baseline", OURS, BASELINE, 3, Work.COMMAND_CPU),
+        ("CPU per command in a group ÷ baseline", *grouped, 3, Work.COMMAND_CPU),
+        ("commands in groups per second ÷ application", OURS + IN_GROUPS, f"application on {peer}", 3, Work.COMMANDS),
+        ("CPU per command at a follower ÷ at the leader", OURS + AT_FOLLOWER, OURS, 3, Work.COMMAND_CPU),
+        ("CPU per account read ÷ baseline", OURS, BASELINE, 1, Work.READ_CPU),
+        (f"lone command, {DELAY_MS} ms between the nodes ÷ etcd", OURS, "etcd", 3, Work.MEDIAN),
+        ("the same at a follower ÷ etcd at its leader", OURS + AT_FOLLOWER, "etcd", 3, Work.MEDIAN),
+        ("peak memory, rides, baseline's rules ÷ baseline", OURS + SAME_RULES, BASELINE, 1, Work.RIDE_MEMORY),
+        ("peak memory, rides, latest rules ÷ baseline", OURS, BASELINE, 1, Work.RIDE_MEMORY),
+        ("peak memory, single commands ÷ baseline", OURS, BASELINE, 3, Work.COMMAND_MEMORY),
+        ("peak memory, groups ÷ baseline", *grouped, 3, Work.COMMAND_MEMORY),
+        ("peak memory, reads ÷ baseline", OURS, BASELINE, 1, Work.READ_MEMORY)]
+    rows = [["measure", "nodes", "ratio"]]
+    for name, ours, theirs, nodes, work in compared:
+        delay_ms = DELAY_MS if work is Work.MEDIAN else 0
+        if ratio := figures.ratio(Line(ours, nodes, work, delay_ms), Line(theirs, nodes, work, delay_ms)):
+            rows.append([name, str(nodes), cell(ratio)])
+    return rows
 
 
 def report(figures: Figures) -> str:
-    parts = [headline(figures)]
+    parts = ["\n".join(aligned(rows)) for rows in (headline(figures), ratios(figures)) if len(rows) > 1]
     parts.append("\n".join(aligned([["machine", ""], *([name, fact] for name, fact in figures.machine.items())])))
     for delay_ms in sorted({line.delay_ms for line in figures.rounds}):
         between = f", {delay_ms} ms between the nodes" if delay_ms else ""

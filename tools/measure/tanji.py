@@ -1,4 +1,5 @@
-"""Tanji under its own loads: `tanji bench submit`, `mix` and `till`."""
+"""Reservations and confirmations on Tanji, sent by `tanji bench`. Each ledger and its signed load are prepared
+once, and every measurement runs on a copy."""
 
 import contextlib
 import dataclasses
@@ -9,149 +10,98 @@ import subprocess
 from collections.abc import Iterator
 from typing import Any
 
-from figures import BATCH, BATCH_CLIENTS, COMMAND_CLIENTS, Line, Measured, Work
-from place import Failed, Kept, Place, Process, Word, free_ports, get, until
-from programs import delayed
-from reads import account_reads
+from figures import AT_FOLLOWER, COMMAND_CLIENTS, IN_GROUPS, Line, Measured, Work
+from node_cost import Cluster
+from place import Failed, Kept, Place, Process, Word, free_ports
 from tills import SETUP, waits
 
-FASTEST_RECORDS = 600_000  # a second. The load is made before, and has to last
-FASTEST_PAIRS = 8_000      # of a reservation and a confirmation, a second
-ACCOUNTS = 1_000
-WARM_UP_S = 1              # does not count: clients connect, and nodes read the accounts
-SETTINGS: dict[str, Word] = {"drain.delay_s": 0, "limits.connections_per_address": 1_024}
-SIGNATURES = "signature checks alone"
+GROUP, GROUP_CLIENTS = 250, 8
+PAIRS = {"single": 3_750, "groups": 7_500, "lone": 1_000}  # for each of --seconds
+LONE_ACCOUNTS = 100
 
 
 @dataclasses.dataclass(frozen=True)
-class Alliance:
-    """A new ledger, and batches that are signed for it."""
-
-    folder: pathlib.Path
-    port: int  # of the first node; the ports of the next one are higher by 10
-    load: pathlib.Path
-    kept: Kept
+class Version:
+    name: str  # in the tables
+    programs: pathlib.Path
+    rules: int
+    founder: pathlib.Path  # the programs that prepare its ledgers: the older ones, if two versions share them
 
 
-class Tanji:
-    name = "Tanji"
+class Commands:
+    def __init__(self, place: Place, programs: pathlib.Path, seconds: float, accounts: int) -> None:
+        """`programs` has the load generator, which is the same for all versions."""
+        self.place, self.programs, self.seconds, self.accounts = place, programs, seconds, accounts
+        self.ledgers: dict[str, tuple[Kept, int]] = {}  # with the first port
 
-    def __init__(self, place: Place, programs: pathlib.Path, seconds: float) -> None:
-        self.place, self.programs, self.seconds = place, programs, seconds
-        self.alliances: dict[int, Alliance] = {}
-        self.nodes: dict[int, Process] = {}  # that run, by their port
+    def throughput(self, version: Version, nodes: int, delay_ms: int, variant: str = "") -> Measured:
+        """`variant` is empty, AT_FOLLOWER or IN_GROUPS."""
+        kind, clients = ("groups", GROUP_CLIENTS) if variant == IN_GROUPS else ("single", COMMAND_CLIENTS)
+        with self.running(version, kind, nodes, delay_ms) as (cluster, folder):
+            port = cluster.follower if variant == AT_FOLLOWER else cluster.leader
+            sent = json.loads(self.mix(port, "--load", folder / "load-0", "--connections", clients))
+            if cluster.find_leader() != cluster.leader:
+                raise Failed("the leader changed during the load")
+            cost = cluster.stop(sent["commands"])
+        signed = f"one signature for {GROUP}, no receipts" if kind == "groups" else "each signed"
+        setup = f"rules {version.rules}, {clients} clients, {sent['commands']:,} commands, {signed}"
+        for work, value in ((Work.COMMANDS, sent["commands_per_s"]), (Work.COMMAND_CPU, cost.cpu_us),
+                            (Work.LEADER_CPU, cost.leader_cpu_us), (Work.COMMAND_MEMORY, cost.peak_mib)):
+            yield Line(version.name + variant, nodes, work, delay_ms, setup), value
 
-    def measure(self, nodes: int, delay_ms: int) -> Measured:
-        if nodes not in self.alliances:
-            self.alliances[nodes] = self.found(nodes)
-        alliance = self.alliances[nodes]
-        with alliance.kept.restored(), self.place.servers():
-            leader = self.start(alliance.folder, alliance.port, nodes, delay_ms)
-            yield from self.loads(alliance, leader, nodes, delay_ms)
-            if nodes > 1:
-                yield from self.tills(alliance, leader, delay_ms)
-            elif self.seconds >= 1:  # less is too short for wrk
-                yield from account_reads(self.place, alliance.folder, leader, self.seconds)
+    def lone(self, version: Version, nodes: int, delay_ms: int) -> Measured:
+        setup = f"rules {version.rules}, one client, until certified"
+        with self.running(version, "lone", nodes, delay_ms) as (cluster, folder):
+            for load, (variant, port) in enumerate([("", cluster.leader), (AT_FOLLOWER, cluster.follower)][:nodes]):
+                sent = json.loads(self.mix(port, "--load", folder / f"load-{load}", "--connections", 1,
+                                           "--seconds", max(1, round(self.seconds)), "--until", "certified"))
+                for work, field in ((Work.MEDIAN, "p50_ms"), (Work.SLOWEST, "p99_ms")):
+                    yield Line(version.name + variant, nodes, work, delay_ms, setup), sent["reserve"][field]
 
-    def loads(self, alliance: Alliance, leader: int, nodes: int, delay_ms: int) -> Measured:
-        def line(work: Work, setup: str, system: str = self.name) -> Line:
-            return Line(system, nodes, work, delay_ms, setup)
+    def tills(self, version: Version, nodes: int, delay_ms: int) -> Measured:
+        with self.running(version, "lone", nodes, delay_ms) as (cluster, folder):
+            def wait(victim: Process | None = None) -> Any:
+                return waits(self.place, self.programs / "tanji", folder, cluster.follower, self.seconds, victim)
 
-        length = max(1, round(self.seconds))
-        pairs = round(FASTEST_PAIRS * (self.seconds + WARM_UP_S))
-        lone = self.bench("mix", leader, "--demo", alliance.folder, "--connections", 1, "--pairs",
-                          pairs // 8, "--accounts", 100, "--seconds", length, "--until", "certified")
-        setup = "one client, until certified"
-        yield line(Work.MEDIAN, setup), lone["reserve"]["p50_ms"]
-        yield line(Work.SLOWEST, setup), lone["reserve"]["p99_ms"]
+            def line(work: Work) -> Line:
+                return Line(version.name, nodes, work, delay_ms, SETUP)
 
-        def mixed(*words: Word) -> Any:
-            return self.bench("mix", leader, "--demo", alliance.folder, "--connections", COMMAND_CLIENTS,
-                              "--accounts", min(ACCOUNTS, pairs // 8), "--seconds", length, "--warm-up",
-                              WARM_UP_S, *words)
-
-        mix = mixed("--pairs", pairs)
-        setup = f"{COMMAND_CLIENTS} clients, each command signed"
-        yield line(Work.COMMANDS, setup), mix["commands_per_s"]
-        rate = mix["commands_per_s"] / 4  # pairs of two commands each, for half of the load
-        half = mixed("--pairs", round(rate * (length + WARM_UP_S)), "--rate", rate, "--until", "certified")
-        yield line(Work.LOADED, setup), max(half[command]["p99_ms"] for command in ("reserve", "confirm"))
-        if not delay_ms:
-            setup = f"all cores; each of {nodes} nodes checks each" if nodes > 1 else "all cores"
-            yield line(Work.COMMANDS, setup, SIGNATURES), mix["verify_limit_per_s"] / nodes
-
-        batches = self.bench("submit", leader, "--load", alliance.load, "--connections", BATCH_CLIENTS,
-                             "--seconds", length, "--warm-up", WARM_UP_S)
-        setup = f"{BATCH_CLIENTS} clients, {BATCH:,} records a batch, until certified"
-        yield line(Work.RECORDS, setup), batches["records_per_s"]
-
-    def tills(self, alliance: Alliance, leader: int, delay_ms: int) -> Measured:
-        """The last one, because it kills the leader."""
-        follower = next(port for port in self.nodes if port != leader)
-
-        def wait(victim: Process | None = None) -> Any:
-            return waits(self.place, self.programs / "tanji", alliance.folder, follower, self.seconds, victim)
-
-        def line(work: Work) -> Line:
-            return Line(self.name, len(self.nodes), work, delay_ms, SETUP)
-
-        calm = wait()
-        yield line(Work.WAIT), calm["p50_ms"]
-        yield line(Work.LONG_WAIT), calm["p99_ms"]
-        yield line(Work.LONGEST_WAIT), wait(self.nodes[leader])["max_ms"]
-
-    def found(self, nodes: int) -> Alliance:
-        load = self.place.folder / f"load-{nodes}"
-        with self.demo(f"tanji-{nodes}", nodes) as (folder, port):
-            self.tanji("bench", "submit", port, "--key", folder / "keys/metro.key", "--methodology",
-                       "metro-shenzhen@1", "--records", round(FASTEST_RECORDS * (self.seconds + WARM_UP_S)),
-                       "--prepare", load)
-        return Alliance(folder, port, load, Kept(self.place, folder))
+            calm = wait()
+            yield line(Work.WAIT), calm["p50_ms"]
+            yield line(Work.LONG_WAIT), calm["p99_ms"]
+            yield line(Work.LONGEST_WAIT), wait(cluster.nodes[cluster.leader])["max_ms"]
 
     @contextlib.contextmanager
-    def demo(self, name: str, nodes: int, *words: Word) -> Iterator[tuple[pathlib.Path, int]]:
-        """The folder and the first port of a new demo, which runs meanwhile."""
-        folder, port = self.place.folder / name, free_ports(10 * nodes)
+    def running(self, version: Version, kind: str, nodes: int, delay_ms: int) -> Iterator[tuple[Cluster, pathlib.Path]]:
+        folder = self.place.folder / f"{kind}-{nodes}-{version.rules}"
+        if folder.name not in self.ledgers:
+            self.ledgers[folder.name] = self.prepare(version, kind, nodes, folder)
+        kept, port = self.ledgers[folder.name]
+        with kept.restored(), self.place.servers():
+            configs = sorted(folder.glob("node-*/node.toml"))
+            yield Cluster(self.place, version.programs, configs, port, delay_ms), folder
+
+    def prepare(self, version: Version, kind: str, nodes: int, folder: pathlib.Path) -> tuple[Kept, int]:
+        """A demo ledger whose accounts have points. Its folder also holds the loads."""
+        port = free_ports(10 * nodes)
         shutil.rmtree(folder, ignore_errors=True)  # of an earlier attempt
         with self.place.servers():
-            demo = self.place.start("tanji.log", [
-                self.programs / "tanjid", "demo", "--keep", folder, "--nodes", nodes, "--port", port,
-                "--json", *words], stdout=subprocess.PIPE)
+            demo = self.place.start("demo.log", [
+                version.founder / "tanjid", "demo", "--keep", folder, "--nodes", nodes, "--port", port,
+                "--rules", version.rules, "--json"], stdout=subprocess.PIPE)
             if demo.stdout is None or not demo.stdout.readline():
-                raise Failed(f"tanjid demo does not start: {self.last_words()}")
-            yield folder, port
+                said = (self.place.folder / "demo.log").read_text(errors="replace")[-500:]
+                raise Failed(f"tanjid demo does not start: {said}")
             demo.terminate()
             demo.wait()
+            cluster = Cluster(self.place, version.founder, sorted(folder.glob("node-*/node.toml")), port)
+            for load, accounts in enumerate([LONE_ACCOUNTS] * min(nodes, 2) if kind == "lone" else [self.accounts]):
+                self.mix(cluster.leader, "--demo", folder, "--prepare", folder / f"load-{load}", "--accounts",
+                         accounts, "--pairs", max(1, round(PAIRS[kind] * self.seconds)),
+                         *[f"--group={GROUP}"] * (kind == "groups"))
+            cluster.stop()
+        return Kept(self.place, folder), port
 
-    def start(self, folder: pathlib.Path, first_port: int, nodes: int, delay_ms: int) -> int:
-        """Starts a process for each node. The port of the leader."""
-        ports = [first_port + 10 * node for node in range(nodes)]
-        behind = 5 if delay_ms else 0  # members know the port for peers, which then carries the delay
-        if delay_ms:
-            delayed(self.place, delay_ms, {port + 1: port + 1 + behind for port in ports})
-        self.nodes.clear()
-        for number, port in enumerate(ports, 1):
-            settings: dict[str, Word] = {**SETTINGS, "peers.listen": f"127.0.0.1:{port + 1 + behind}"}
-            if nodes == 1:
-                settings["api.threads"] = 1  # like the server that its reads are compared with
-            words = [word for name, value in settings.items() for word in ("--set", f"{name}={value}")]
-            self.nodes[port] = self.place.start("tanji.log", [
-                self.programs / "tanjid", "start", "-c", folder / f"node-{number}/node.toml",
-                *words])
-        until(lambda: all(get(port, "/readyz") for port in ports), "the nodes are not ready")
-        until(lambda: any(leads(port) for port in ports), "no node leads")
-        return next(port for port in ports if leads(port))
-
-    def bench(self, load: str, port: int, *words: Word) -> Any:
-        return json.loads(self.tanji("bench", load, port, "--json", *words))
-
-    def tanji(self, group: str, command: str, port: int, *words: Word) -> str:
-        return self.place.run([self.programs / "tanji", group, command, "--node",
+    def mix(self, port: int, *words: Word) -> str:
+        return self.place.run([self.programs / "tanji", "bench", "mix", "--json", "--node",
                                f"http://127.0.0.1:{port}", *words])
-
-    def last_words(self) -> str:
-        return (self.place.folder / "tanji.log").read_text(errors="replace")[-500:]
-
-
-def leads(port: int) -> bool:
-    return "\ntanji_raft_is_leader 1\n" in get(port + 2, "/metrics")
