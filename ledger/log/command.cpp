@@ -36,7 +36,8 @@ Result<Command> read_command(ByteView payload, std::uint64_t rules) {
     if (errors.any()) {
         return errors.refusal();
     }
-    command.body = *body;
+    auto& members = std::get<JsonValue::Object>(value.value);
+    command.body = std::move(std::ranges::find(members, "body", &JsonMember::name)->value);
     return command;
 }
 

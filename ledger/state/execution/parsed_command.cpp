@@ -348,8 +348,9 @@ Result<std::shared_ptr<ParsedCommand>> parse_command(
     TRY(read_fields(*type, payload.body, rules, *parsed));
     TRY(check_groups(*parsed, payload.type, rules));
     const std::size_t group_paths = has_group(envelope.signatures) ? envelope.signatures.size() : 0;
-    if (escaped_bytes(envelope.payload) + group_paths * group_path_bytes_max >
-        escaped_payload_bytes_max) {
+    const std::size_t room = escaped_payload_bytes_max - group_paths * group_path_bytes_max;
+    // Escaping at most doubles the size, so only a large payload has to be scanned.
+    if (2 * envelope.payload.size() > room && escaped_bytes(envelope.payload) > room) {
         return refuse(ErrorCode::command_too_large, "the payload does not fit into a leaf");
     }
     TRY(attach_records(*parsed));
