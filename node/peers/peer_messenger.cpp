@@ -210,6 +210,11 @@ Status PeerMessenger::start() {
 }
 
 void PeerMessenger::send(consensus::NodeId to, PeerMessage message) {
+    if (auto* forward = std::get_if<Forward>(&message)) {
+        for (const auto& command : std::exchange(forward->parsed, {})) {
+            forwarded_.add(command);
+        }
+    }
     if (Peers* peers = running_) {
         peers->send(to, std::move(message));
     }
@@ -357,7 +362,8 @@ void PeerMessenger::admit_raft_message(
         applied = cosigner_set_;
         proven = &newest_memberships() == proven_.get() ? proven_cosigner_set_ : nullptr;
     }
-    auto admitted = admit(raft_message, dependencies_.ledger, *applied, proven.get());
+    const auto find = [this](ByteView payload) { return forwarded_.take(payload); };
+    auto admitted = admit(raft_message, dependencies_.ledger, *applied, proven.get(), find);
     dependencies_.in_loop(
         [from, incarnation, raft_message = std::move(raft_message), admitted = std::move(admitted)](
             Replica& replica
@@ -367,20 +373,8 @@ void PeerMessenger::admit_raft_message(
 
 void PeerMessenger::prepare_commands(consensus::NodeId from, const Forward& forward) {
     std::vector<Replica::Forwarded> commands;
-    const std::uint64_t rules = ledger::rules_in_force(dependencies_.state);
-    for (const Bytes& bytes : forward.commands) {
-        std::shared_ptr<ledger::ParsedCommand> command;
-        if (auto stored = ledger::read_stored(bytes)) {
-            if (auto prepared =
-                    ledger::parse_command(std::move(*stored), dependencies_.ledger, rules)) {
-                command = std::move(*prepared);
-            }
-        }
-        if (!command || !ledger::verify_signatures(dependencies_.state, *command)) {
-            commands.emplace_back();
-            continue;
-        }
-        const Status may = dependencies_.may_enter(*command);
+    for (auto& command : verify_forwarded(forward, dependencies_.ledger, dependencies_.state)) {
+        const Status may = command ? dependencies_.may_enter(*command) : Status();
         commands.push_back({
             .command = std::move(command),
             .refusal = may ? std::nullopt : std::optional(may.error()),
@@ -390,6 +384,21 @@ void PeerMessenger::prepare_commands(consensus::NodeId from, const Forward& forw
     dependencies_.in_loop([from, answered, commands = std::move(commands)](Replica& replica) {
         replica.received(from, answered, commands);
     });
+}
+
+void ForwardedCommands::add(const std::shared_ptr<const ledger::ParsedCommand>& command) {
+    const std::lock_guard lock(mutex_);
+    if (by_hash_.size() >= sweep_at_) {
+        std::erase_if(by_hash_, [](const auto& entry) { return entry.second.expired(); });
+        sweep_at_ = 2 * by_hash_.size();
+    }
+    by_hash_[std::hash<ByteView>()(command->envelope.payload)] = command;
+}
+
+std::shared_ptr<const ledger::ParsedCommand> ForwardedCommands::take(ByteView payload) {
+    const std::lock_guard lock(mutex_);
+    const auto entry = by_hash_.extract(std::hash<ByteView>()(payload));
+    return entry ? entry.mapped().lock() : nullptr;
 }
 
 void FailureDetector::asked(consensus::NodeId peer, bool is_sent) {

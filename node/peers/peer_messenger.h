@@ -49,6 +49,20 @@ private:
     std::map<consensus::NodeId, Asked> peers_;
 };
 
+// The commands that this node has forwarded, so that it need not parse and verify them again when
+// their block comes. It keeps no command alive. Any thread may call.
+class ForwardedCommands {
+public:
+    void add(const std::shared_ptr<const ledger::ParsedCommand>& command);
+    // As ledger::FindParsed.
+    std::shared_ptr<const ledger::ParsedCommand> take(ByteView payload);
+
+private:
+    std::mutex mutex_;
+    std::map<std::size_t, std::weak_ptr<const ledger::ParsedCommand>> by_hash_;
+    std::size_t sweep_at_ = 0;  // the size at which expired entries are erased
+};
+
 class PeerMessenger : public Transport {
 public:
     struct Dependencies {
@@ -145,6 +159,7 @@ private:
     std::map<consensus::NodeId, std::uint16_t> protocols_;    // the newest that each peer knows
     std::map<consensus::NodeId, std::uint64_t> memberships_;  // the newest that each peer was told
     FailureDetector answers_;
+    ForwardedCommands forwarded_;
     WorkThread admission_;
     std::unique_ptr<Peers> peers_;
     std::atomic<Peers*> running_ = nullptr;  // same as peers_ once it listens; read by any thread

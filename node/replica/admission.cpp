@@ -2,6 +2,7 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/log/block.h"
+#include "ledger/state/execution/parsed_command.h"
 
 #include <algorithm>
 #include <utility>
@@ -46,9 +47,10 @@ Admitted<SealedBlockPtr> admit_block(
     const BlockBytes& bytes,
     const Hash& ledger,
     const CosignerSet& applied,
-    const CosignerSet* proven
+    const CosignerSet* proven,
+    const ledger::FindParsed& find
 ) {
-    auto decoded = ledger::decode_block(*bytes, ledger);
+    auto decoded = ledger::decode_block(*bytes, ledger, find);
     if (!decoded) {
         return inadmissible("block_invalid", "{}", decoded.error().detail);
     }
@@ -171,7 +173,8 @@ Admitted<std::vector<SealedBlockPtr>> admit(
     const RaftMessage& raft_message,
     const Hash& ledger,
     const CosignerSet& applied,
-    const CosignerSet* proven
+    const CosignerSet* proven,
+    const ledger::FindParsed& find
 ) {
     const bool asks_for_vote = std::holds_alternative<consensus::PreVote>(raft_message.message) ||
                                std::holds_alternative<consensus::Vote>(raft_message.message);
@@ -179,7 +182,7 @@ Admitted<std::vector<SealedBlockPtr>> admit(
     TRY(check_claims(raft_message, ledger, cosigner_set));
     std::vector<SealedBlockPtr> blocks;
     for (const BlockBytes& bytes : raft_message.blocks) {
-        auto block = admit_block(bytes, ledger, applied, proven);
+        auto block = admit_block(bytes, ledger, applied, proven, find);
         if (!block && block.error().code == membership_unknown) {
             break;  // the blocks before it are needed to learn that membership
         }
@@ -187,6 +190,31 @@ Admitted<std::vector<SealedBlockPtr>> admit(
         blocks.push_back(std::move(*block));
     }
     return blocks;
+}
+
+std::vector<std::shared_ptr<ledger::ParsedCommand>> verify_forwarded(
+    const Forward& forward, const Hash& ledger, const ledger::Reader& state
+) {
+    std::vector<std::shared_ptr<ledger::ParsedCommand>> commands;
+    std::vector<const ledger::ParsedCommand*> batch;
+    const std::uint64_t rules = ledger::rules_in_force(state);
+    for (const Bytes& bytes : forward.commands) {
+        auto& command = commands.emplace_back();
+        if (auto stored = ledger::read_stored(bytes)) {  // it has at least one signature
+            command = ledger::parse_command(std::move(*stored), ledger, rules).value_or(nullptr);
+        }
+        batch.push_back(command.get());
+    }
+    auto keys = ledger::verify_signature_batch(state, batch);
+    for (std::size_t i = 0; i < commands.size(); ++i) {
+        if (commands[i] &&
+            std::ranges::all_of(keys[i], [](const auto& key) { return key.has_value(); })) {
+            commands[i]->verified_with = std::move(keys[i]);
+        } else {
+            commands[i] = nullptr;
+        }
+    }
+    return commands;
 }
 
 void sign_transfer(consensus::TimeoutNow& order, const Hash& ledger, const SigningKey& log) {

@@ -43,7 +43,14 @@ Admitted<std::vector<SealedBlockPtr>> admit(
     const RaftMessage& raft_message,
     const Hash& ledger,
     const CosignerSet& applied,
-    const CosignerSet* proven = nullptr
+    const CosignerSet* proven = nullptr,
+    const ledger::FindParsed& find = {}
+);
+
+// Parses forwarded commands and verifies their signatures, that of a group only once. A command is
+// null if either fails. Any thread may call.
+std::vector<std::shared_ptr<ledger::ParsedCommand>> verify_forwarded(
+    const Forward& forward, const Hash& ledger, const ledger::Reader& state
 );
 
 // The consensus layer's view of a block. `bytes` is the size of header and body.

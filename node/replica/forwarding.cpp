@@ -15,6 +15,9 @@ constexpr std::size_t message_commands_max = 4'096;
 constexpr TimeMs first_wait_ms = 1'000;
 constexpr TimeMs soon_ms = 50;
 constexpr TimeMs last_wait_ms = 4'000;
+constexpr std::size_t many_in_flight = 16;
+constexpr std::size_t collected_max = 128;
+constexpr TimeMs collect_ms = 50;
 
 std::uint64_t bytes_of(const ledger::ParsedCommand& command) {
     return ledger::stored_size(command.envelope) + command.attachment.size();
@@ -29,10 +32,20 @@ Result<Reply> unknown() {
 
 }  // namespace
 
+void DeadlineRange::add(TimeMs deadline) {
+    first_ = std::min(first_, deadline);
+    last_ = std::max(last_, deadline);
+}
+
+bool DeadlineRange::may_be_over(TimeMs now) const {
+    return first_ <= last_ && (is_over(first_, now) || is_over(last_, now));
+}
+
 bool Forwarding::add(std::shared_ptr<const ledger::ParsedCommand> command, TimeMs until) {
     const Waiters::Key key = {.id = command->head.id, .digest = command->digest};
     const auto [entry, is_new] = taken_.try_emplace(key);
     entry->second.until = std::max(entry->second.until, until);
+    deadlines_.add(until);
     if (is_new) {
         bytes_ += bytes_of(*command);
         entry->second.command = std::move(command);
@@ -42,8 +55,15 @@ bool Forwarding::add(std::shared_ptr<const ledger::ParsedCommand> command, TimeM
 }
 
 void Forwarding::expire(TimeMs now) {
+    if (!deadlines_.may_be_over(now)) {
+        return;
+    }
     for (auto entry = taken_.begin(); entry != taken_.end();) {
         entry = is_over(entry->second.until, now) ? forget(entry) : std::next(entry);
+    }
+    deadlines_ = {};
+    for (const auto& [key, entry] : taken_) {
+        deadlines_.add(entry.until);
     }
 }
 
@@ -64,7 +84,15 @@ std::size_t Forwarding::due_by(TimeMs until) const {
     }));
 }
 
+bool Forwarding::should_collect(TimeMs now) const {
+    return taken_.size() >= new_.size() + many_in_flight && new_.size() < collected_max &&
+           !has_passed(sent_at_, collect_ms, now);
+}
+
 std::vector<Forward> Forwarding::due(consensus::Term term, TimeMs now) {
+    if (term == looked_in_ && should_collect(now)) {
+        return {};
+    }
     std::vector<Waiters::Key> keys = std::exchange(new_, {});
     if (term != looked_in_ || is_over(next_retry_at_, now, last_wait_ms)) {
         looked_in_ = term;
@@ -91,9 +119,11 @@ std::vector<Forward> Forwarding::due(consensus::Term term, TimeMs now) {
             messages.back().commands.size() >= message_commands_max) {
             messages.push_back({.request = ++request_, .commands = {}});
             bytes = 0;
+            sent_at_ = now;
         }
         bytes += stored.size();
         messages.back().commands.push_back(std::move(stored));
+        messages.back().parsed.push_back(entry.command);
         const bool again = entry.sent_in == term && entry.wait > 0;
         entry.wait = again ? std::min(2 * entry.wait, last_wait_ms) : first_wait_ms;
         entry.retry_at = now + entry.wait;
@@ -171,6 +201,7 @@ void Forwarding::retry_soon(const Waiters::Key& command, TimeMs now) {
 }
 
 void Waiters::add(const Key& command, Waiter waiter) {
+    deadlines_.add(waiter.deadline);
     waiting_.emplace(command, std::move(waiter));
 }
 
@@ -209,12 +240,16 @@ void Waiters::certified(TreeSize size) {
 }
 
 void Waiters::expire(TimeMs now) {
-    for (auto at = waiting_.begin(); at != waiting_.end();) {
-        if (is_over(at->second.deadline, now)) {
-            at->second.done(unknown());
-            at = waiting_.erase(at);
-        } else {
-            ++at;
+    if (deadlines_.may_be_over(now)) {
+        deadlines_ = {};
+        for (auto at = waiting_.begin(); at != waiting_.end();) {
+            if (is_over(at->second.deadline, now)) {
+                at->second.done(unknown());
+                at = waiting_.erase(at);
+            } else {
+                deadlines_.add(at->second.deadline);
+                ++at;
+            }
         }
     }
     for (auto at = committed_.begin(); at != committed_.end();) {

@@ -18,10 +18,6 @@
 #include <string>
 #include <vector>
 
-namespace tanji::ledger {
-struct ParsedCommand;
-}
-
 namespace tanji::node {
 
 // The outcome of a command: committed, and perhaps certified.
@@ -30,6 +26,18 @@ struct Reply {
     bool certified = false;
 };
 using Done = std::function<void(Result<Reply>)>;
+
+// The range of many deadlines, so that a tick need not visit each of them.
+class DeadlineRange {
+public:
+    void add(TimeMs deadline);
+    // False only if is_over() is false for all of them.
+    bool may_be_over(TimeMs now) const;
+
+private:
+    TimeMs first_ = INT64_MAX;
+    TimeMs last_ = 0;
+};
 
 // The clients that wait for a command or its certificate. Every `Done` is called exactly once.
 class Waiters {
@@ -74,6 +82,7 @@ private:
     };
 
     std::multimap<Key, Waiter> waiting_;
+    DeadlineRange deadlines_;                        // of `waiting_`
     std::multimap<LeafIndex, Committed> committed_;  // waiting for their certificate
 };
 
@@ -95,7 +104,9 @@ public:
     std::size_t due_by(TimeMs until) const;
 
     // The commands to send now to the leader of this term: new ones, and those that may have got
-    // lost. A message has at most 1 MiB, or a single larger command.
+    // lost. A message has at most 1 MiB, or a single larger command. While many commands are in
+    // flight, new ones wait briefly for their outcome, and then share a message and a block
+    // (Nagle's algorithm).
     std::vector<Forward> due(consensus::Term term, TimeMs now);
     // The same when this node leads. Each command is returned once per term.
     std::vector<std::shared_ptr<const ledger::ParsedCommand>> due_here(consensus::Term term);
@@ -129,13 +140,16 @@ private:
 
     using Taken = std::map<Waiters::Key, Entry>;
     Taken::iterator forget(Taken::iterator entry);
+    bool should_collect(TimeMs now) const;
 
     Taken taken_;
+    DeadlineRange deadlines_;
     std::uint64_t bytes_ = 0;  // size of all commands
     std::uint64_t request_ = 0;
     consensus::Term looked_in_ = 0;  // last term in which all older commands were sent
     TimeMs next_retry_at_ = 0;
     std::vector<Waiters::Key> new_;
+    TimeMs sent_at_ = 0;  // of the last message
 };
 
 // No request waits longer than this for an answer.

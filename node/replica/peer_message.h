@@ -16,6 +16,10 @@
 #include <variant>
 #include <vector>
 
+namespace tanji::ledger {
+struct ParsedCommand;
+}
+
 namespace tanji::node {
 
 using BlockBytes = std::shared_ptr<const Bytes>;  // header and body
@@ -33,6 +37,8 @@ struct RaftMessage {
 struct Forward {
     std::uint64_t request = 0;
     std::vector<Bytes> commands;
+    // The same commands, for the sender to reuse when their block comes. Not sent.
+    std::vector<std::shared_ptr<const ledger::ParsedCommand>> parsed = {};
 };
 // Why the leader keeps a command out of its blocks. The fields are those of ledger::Error.
 struct RefusedCommand {

@@ -60,22 +60,10 @@ void Member::hear(NodeId from, const Network::Lives& lives, const MessagePtr& me
                 replica.received(from, incarnation, *agreed, admitted);
             } else if (const auto* forwarded = std::get_if<node::Forward>(message.get())) {
                 std::vector<Replica::Forwarded> commands;
-                for (const Bytes& bytes : forwarded->commands) {
-                    std::shared_ptr<ledger::ParsedCommand> command;
-                    if (auto stored = ledger::read_stored(bytes)) {
-                        if (auto prepared = ledger::parse_command(
-                                std::move(*stored),
-                                world_.alliance.ledger(),
-                                ledger::rules_in_force(store_)
-                            )) {
-                            command = std::move(*prepared);
-                        }
-                    }
-                    if (!command || !ledger::verify_signatures(store_, *command)) {
-                        commands.emplace_back();
-                        continue;
-                    }
-                    const Status may = ledger_->check_guards(*command, now_ms());
+                for (auto& command :
+                     node::verify_forwarded(*forwarded, world_.alliance.ledger(), store_)) {
+                    const Status may =
+                        command ? ledger_->check_guards(*command, now_ms()) : Status();
                     commands.push_back({
                         .command = std::move(command),
                         .refusal = may ? std::nullopt : std::optional(may.error()),

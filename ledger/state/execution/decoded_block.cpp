@@ -78,9 +78,22 @@ struct Assumed {
     std::size_t verdict = 0;
 };
 
+// Parsing depends on the bytes and the ledger alone: newer rules read a valid command as older ones
+// do. Execution compares the keys in `verified_with` with those of its own state.
+std::shared_ptr<const ParsedCommand> parse_or_reuse(
+    StoredCommand stored, const Hash& ledger, const FindParsed& find
+) {
+    auto known = find ? find(stored.envelope.payload) : nullptr;
+    if (known && known->envelope == stored.envelope && known->attachment == stored.attachment &&
+        known->head.ledger == ledger) {
+        return known;
+    }
+    return parse_command(std::move(stored), ledger).value_or(nullptr);
+}
+
 }  // namespace
 
-Result<DecodedBlock> decode_block(ByteView block, const Hash& ledger) {
+Result<DecodedBlock> decode_block(ByteView block, const Hash& ledger, const FindParsed& find) {
     TRY_ASSIGN(auto parts, split_block(block));
     if (body_root(parts.commands) != parts.header.body_root) {
         return refuse(
@@ -111,9 +124,9 @@ Result<DecodedBlock> decode_block(ByteView block, const Hash& ledger) {
     }
     for (const ByteView command : parts.commands) {
         auto stored = read_stored(command);
-        auto parsed = stored ? parse_command(std::move(*stored), ledger)
-                             : Result<std::shared_ptr<ParsedCommand>>(nullptr);
-        decoded.commands.push_back(parsed ? std::move(*parsed) : nullptr);
+        decoded.commands.push_back(
+            stored ? parse_or_reuse(std::move(*stored), ledger, find) : nullptr
+        );
     }
     return decoded;
 }

@@ -11,6 +11,7 @@
 #include "ledger/log/block.h"
 #include "ledger/state/store/store.h"
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <span>
@@ -29,10 +30,14 @@ struct DecodedBlock {
     std::vector<std::shared_ptr<const ParsedCommand>> commands;
 };
 
+// Returns a command that was parsed before and probably has this payload, or null. It is reused,
+// with its verified keys, only if payload, signatures, records and ledger are equal.
+using FindParsed = std::function<std::shared_ptr<const ParsedCommand>(ByteView payload)>;
+
 // Decodes a block: the 272 bytes of its header, then its body. Refuses a body that does not match
 // the header (count, length, body_root), and an invalid membership. The caller checks whether the
 // block follows the previous one, and who signed it.
-Result<DecodedBlock> decode_block(ByteView block, const Hash& ledger);
+Result<DecodedBlock> decode_block(ByteView block, const Hash& ledger, const FindParsed& find = {});
 
 // The bytes of a block: its header, then its body.
 Bytes encode_block(const BlockHeader& header, std::span<const Bytes> commands);

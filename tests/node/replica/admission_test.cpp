@@ -1,8 +1,15 @@
 #include "node/replica/admission.h"
 
+#include "ledger/log/group.h"
+#include "ledger/state/execution/parsed_command.h"
+#include "ledger/state/store/schema.h"
+#include "node/peers/peer_messenger.h"
 #include "node/replica/block_builder.h"
 #include "tests/node/replica/small_alliance.h"
 
+#include <array>
+
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 namespace tanji::node {
@@ -175,6 +182,107 @@ TEST_F(AdmissionTest, ForAnOlderTermAnyKeyIsAccepted) {
         .term = 7, .prev = {5, 9}, .count = 1, .commit = 9, .blocks = {}
     };
     EXPECT_TRUE(admission_.check(append, {block(10, noon)}, noon, 7, noon));
+}
+
+class ForwardedCommand : public AdmissionTest {
+protected:
+    using Parsed = std::shared_ptr<const ledger::ParsedCommand>;
+
+    ForwardedCommand() {
+        ledger::KeyRow row;
+        row.key = shop_.public_key();
+        ledger::Head head;
+        head.rules = 3;
+        store_->write(
+            {{ledger::schema::key(shop_.id()), encode(row)}, {ledger::schema::head(), encode(head)}}
+        );
+    }
+
+    static ledger::Envelope envelope(
+        int id, const Hash& ledger, const std::vector<const SigningKey*>& keys
+    ) {
+        const Bytes payload = fmt::format(
+            R"({{"type":"offer.close","v":1,"ledger":"{0}","id":"{1:032}","not_after":1,)"
+            R"("salt":"{1:032}","body":{{"offer":"shop.latte"}}}})",
+            ledger.hex(),
+            id
+        );
+        return ledger::sign_command(payload, keys);
+    }
+    Parsed forward(const Hash& ledger) {
+        const ledger::StoredCommand stored = {
+            .envelope = envelope(1, ledger, {&shop_}), .attachment = {}
+        };
+        Parsed command = ledger::parse_command(stored, ledger).value();
+        forwarded_.add(command);
+        return command;
+    }
+    // What this node makes of the command in the leader's block.
+    Parsed from_block(const ledger::ParsedCommand& command) {
+        BlockBuilder builder(ledger_, leader_);
+        builder.add(std::make_shared<ledger::ParsedCommand>(command));
+        const consensus::BlockRequest request = {
+            .slot = {.at = {.term = 5, .index = 10}, .prev = {}, .membership = 1},
+            .kind = consensus::Kind::commands,
+            .membership = {},
+        };
+        const RaftMessage message = carrying(builder.seal(request, noon, {}));
+        const auto find = [this](ByteView payload) { return forwarded_.take(payload); };
+        const auto blocks = admit(message, ledger_, alliance_.cosigner_set(), nullptr, find);
+        return blocks.value().at(0)->decoded.commands.at(0);
+    }
+
+    const SigningKey leader_ = alliance_.log(1);
+    const SigningKey shop_ = key_of(70);
+    const std::unique_ptr<ledger::Store> store_ = ledger::make_memory_store();
+    ForwardedCommands forwarded_;
+};
+
+TEST_F(ForwardedCommand, IsReusedWhenItsBlockComes) {
+    const Parsed own = forward(ledger_);
+    EXPECT_EQ(own.use_count(), 1) << "a refused command must not stay in memory";
+    EXPECT_EQ(from_block(*own), own);
+}
+
+TEST_F(ForwardedCommand, IsNotReusedForAnotherSignature) {
+    const Parsed own = forward(ledger_);
+    ledger::ParsedCommand changed = *own;
+    changed.envelope.signatures[0].sig.bytes[3] ^= 1;
+    const Parsed read = from_block(changed);
+    ASSERT_NE(read, nullptr);
+    EXPECT_FALSE(ledger::check_signatures(*store_, *read));
+    EXPECT_TRUE(ledger::check_signatures(*store_, *own));
+}
+
+TEST_F(ForwardedCommand, IsNotReusedForOtherRecordsOrAnotherLedger) {
+    const Parsed own = forward(ledger_);
+    ledger::ParsedCommand changed = *own;
+    changed.attachment = "records";
+    EXPECT_EQ(from_block(changed), nullptr);
+    EXPECT_EQ(from_block(*forward(sha256("the ledger before"))), nullptr);
+}
+
+TEST_F(ForwardedCommand, GetsItsOwnVerdictFromTheLeaderAlsoInAGroup) {
+    const SigningKey stranger = key_of(71);
+    auto group = envelopes_of(ledger::sign_group(
+        {envelope(1, ledger_, {}),
+         envelope(2, ledger_, {}),
+         envelope(3, ledger_, {&stranger}),
+         envelope(4, ledger_, {})},
+        std::array{&shop_}
+    ));
+    group[1].payload = envelope(5, ledger_, {}).payload;
+    Forward message = {.request = 1, .commands = {"unreadable"}};
+    for (const ledger::Envelope& each : group) {
+        message.commands.push_back(ledger::to_stored({.envelope = each, .attachment = {}}));
+    }
+    const auto commands = verify_forwarded(message, ledger_, *store_);
+    std::string verdicts;
+    for (const auto& command : commands) {
+        verdicts += command ? '+' : '-';
+    }
+    ASSERT_EQ(verdicts, "-+--+");
+    EXPECT_EQ(commands[4]->verified_with, ledger::VerifiedKeys{shop_.public_key()});
 }
 
 }  // namespace

@@ -62,6 +62,51 @@ TEST(Forwarding, ANewLeaderGetsAllCommandsAndTheSameOneUnansweredOnesAgain) {
     EXPECT_TRUE(forwarding.due_here(7).empty());
 }
 
+TEST(Forwarding, CollectsCommandsOnlyWhileManyAreInFlight) {
+    Forwarding forwarding;
+    std::uint8_t id = 0;
+    const auto sent = [&](int added, TimeMs now, consensus::Term term = 5) {
+        for (int i = 0; i < added; ++i) {
+            forwarding.add(signed_command(++id), 60'000);
+        }
+        const auto messages = forwarding.due(term, now);
+        return messages.empty() ? 0 : messages.front().parsed.size();
+    };
+    for (int i = 0; i < 16; ++i) {
+        ASSERT_EQ(sent(1, 100), 1U);
+    }
+    EXPECT_EQ(sent(3, 100), 0U);
+    forwarding.finished({.id = command(1, 0)->head.id, .digest = {}});
+    EXPECT_EQ(sent(0, 100), 3U) << "few are in flight";
+    EXPECT_EQ(sent(2, 149), 0U);
+    EXPECT_EQ(sent(0, 150), 2U) << "the others may be lost";
+    EXPECT_EQ(sent(127, 150), 0U);
+    EXPECT_EQ(sent(1, 150), 128U);
+    EXPECT_EQ(sent(1, 140), 1U) << "the clock was set back";
+    EXPECT_EQ(sent(1, 140, 6), 150U) << "a new leader";
+}
+
+TEST(Forwarding, CommandsAndClientsExpireAtTheirOwnDeadlineOrWhenTheClockIsSetBack) {
+    Forwarding forwarding;
+    Waiters waiters;
+    std::uint8_t id = 0;
+    for (const TimeMs deadline : {102'000, 101'000, 160'000, 103'000}) {
+        forwarding.add(command(++id, 0), deadline);
+        waiters.add({}, {.done = [](const auto&) {}, .deadline = deadline});
+    }
+    const auto left = [&](TimeMs now) {
+        forwarding.expire(now);
+        waiters.expire(now);
+        EXPECT_EQ(forwarding.size(), waiters.size());
+        return waiters.size();
+    };
+    EXPECT_EQ(left(100'999), 4U);
+    EXPECT_EQ(left(101'000), 3U);
+    EXPECT_EQ(left(102'000), 2U);
+    EXPECT_EQ(left(99'999), 1U);
+    EXPECT_EQ(left(103'000), 0U);
+}
+
 TEST(Forwarding, KnowsWhichMessagesCameBack) {
     Forwarding forwarding;
     forwarding.add(signed_command(1), 60'000);
