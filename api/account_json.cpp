@@ -18,8 +18,9 @@ namespace {
 
 using ledger::AccountGuard;
 
-std::vector<ledger::KeyRow> keys_of_account(const ledger::View& view, std::string_view account) {
-    const auto row = find_account(view, account);
+std::vector<ledger::KeyRow> keys_of_account(
+    const ledger::View& view, std::string_view account, const std::optional<ledger::AccountRow>& row
+) {
     if (!row) {
         return view.keys_of(account);
     }
@@ -34,7 +35,7 @@ std::vector<ledger::KeyRow> keys_of_account(const ledger::View& view, std::strin
 void write_keys(JsonWriter& out, const ledger::View& view, std::string_view account) {
     const auto row = find_account(view, account);
     out.name("keys").open_array();
-    for (const ledger::KeyRow& key : keys_of_account(view, account)) {
+    for (const ledger::KeyRow& key : keys_of_account(view, account, row)) {
         if (key.until <= view.head().time) {
             continue;
         }

@@ -4,6 +4,7 @@
 #include "ledger/base/text.h"
 #include "ledger/erasure/erased_history.h"
 #include "ledger/state/execution/parsed_command.h"
+#include "ledger/state/rocks/rocks_store.h"
 #include "ledger/state/store/schema.h"
 #include "node/recovery/backup.h"
 #include "node/service/stopped_block.h"
@@ -288,6 +289,10 @@ void Node::Parts::poll(std::chrono::steady_clock::time_point now) {
     save_peers();
     successor->consider();
     ledger_thread->tick();
+    // A view from before the last flush pins its memtable, and each of its scans opens an iterator.
+    if (ledger::has_stale_snapshots(*store)) {
+        current_view->changed();
+    }
     blocks->try_again();
     members->ping_peers();
     if (!is_quarantined()) {

@@ -89,7 +89,7 @@ asio::awaitable<bool> BufferedStream::read_more(std::size_t bytes_max) {
 }
 
 asio::awaitable<bool> BufferedStream::write(std::string_view first, std::string_view second) {
-    co_return co_await stream_->write(first, second);
+    return stream_->write(first, second);
 }
 
 asio::awaitable<void> BufferedStream::finish(std::uint32_t ms) {

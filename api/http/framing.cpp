@@ -119,7 +119,7 @@ Status read_field(std::string_view line, Head& head) {
         return refuse(ErrorCode::bad_request, "a header field does not have a valid name");
     }
     const std::string_view value = trim(line.substr(colon + 1));
-    if (!std::ranges::all_of(value, is_value_character)) {
+    if (!std::ranges::all_of(value, [](char c) { return is_value_character(c); })) {
         return refuse(ErrorCode::bad_request, "a header field contains a control character");
     }
     head.fields.push_back({lower(line.substr(0, colon)), std::string(value)});
@@ -221,9 +221,10 @@ Status read_connection(Head& head, const RequestLine& line) {
 }  // namespace
 
 HeadScan find_head_end(std::string_view raw, std::size_t from) {
-    for (std::size_t i = raw.find_first_of(std::string_view("\n\0", 2), from);
-         i != std::string_view::npos;
-         i = raw.find_first_of(std::string_view("\n\0", 2), i + 1)) {
+    for (std::size_t i = from; i < raw.size(); ++i) {
+        if (raw[i] != '\n' && raw[i] != '\0') {
+            continue;
+        }
         if (raw[i] == '\0' || i == 0 || raw[i - 1] != '\r') {
             return {.bytes = 0, .broken = true};
         }
@@ -245,6 +246,7 @@ Result<Head> read_head(std::string_view raw, const Limits& limits) {
         );
     }
     Head head;
+    head.fields.reserve(8);
     std::string_view rest = raw;
     TRY_ASSIGN(auto line, read_request_line(take_line(rest), limits, head));
     for (std::string_view text = take_line(rest); !text.empty(); text = take_line(rest)) {

@@ -148,10 +148,15 @@ std::string http_date(TimeMs time) {
     constexpr std::array<std::string_view, 12> months = {
         "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"
     };
+    thread_local std::pair<TimeS, std::string> last = {-1, ""};
+    if (last.first == time / ms_per_s) {
+        return last.second;
+    }
     const Day day = time / ms_per_day;
     const Date date = civil_from_day(day);
     const TimeMs second = time % ms_per_day / 1000;
-    return fmt::format(
+    last.first = time / ms_per_s;
+    last.second = fmt::format(
         "{}, {:02} {} {:04} {:02}:{:02}:{:02} GMT",
         weekdays[static_cast<std::size_t>(day % 7)],
         date.day,
@@ -161,6 +166,7 @@ std::string http_date(TimeMs time) {
         second / 60 % 60,
         second % 60
     );
+    return last.second;
 }
 
 void ask_to_reconnect(Response& response, const Request& request) {

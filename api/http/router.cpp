@@ -1,6 +1,7 @@
 #include "api/http/router.h"
 
 #include "ledger/base/json.h"
+#include "ledger/base/text.h"
 
 #include <algorithm>
 #include <cassert>
@@ -13,6 +14,7 @@ namespace {
 
 std::vector<std::string_view> split(std::string_view path) {
     std::vector<std::string_view> parts;
+    parts.reserve(4);
     while (path.size() > 1) {
         path.remove_prefix(1);  // the slash
         const auto end = std::min(path.find('/'), path.size());
@@ -137,9 +139,22 @@ std::string with_plain_slashes(std::string_view target) {
     return plain;
 }
 
+// Most targets have nothing to decode or to refuse: no query, escape, dot or empty segment.
+bool is_literal_path(std::string_view target) {
+    const auto is_literal = [](char c) { return is_alphanumeric(c) || c == '/' || c == '-'; };
+    return target.starts_with('/') && !target.ends_with('/') && !target.contains("//") &&
+           std::ranges::all_of(target, is_literal);
+}
+
 }  // namespace
 
 Result<Target> read_target(std::string_view target, const Limits& limits) {
+    if (is_literal_path(target)) {
+        const auto parts = split(target);
+        return Target{
+            .path = std::string(target), .segments = {parts.begin(), parts.end()}, .query = {}
+        };
+    }
     const std::string plain = with_plain_slashes(target);
     const auto view = boost::urls::parse_origin_form(plain);
     if (!view) {

@@ -1,5 +1,6 @@
 #include "api/http/stream.h"
 
+#include <algorithm>
 #include <array>
 
 #include <boost/asio/buffer.hpp>
@@ -16,7 +17,11 @@ class Plain : public Stream {
 public:
     explicit Plain(tcp::socket socket) : socket_(std::move(socket)) {}
 
-    asio::awaitable<bool> handshake() override { co_return true; }
+    asio::awaitable<bool> handshake() override {
+        boost::system::error_code failed;
+        socket_.non_blocking(true, failed);
+        co_return !failed;
+    }
 
     asio::awaitable<std::size_t> read(char* into, std::size_t room) override {
         const auto [failed, count] =
@@ -24,10 +29,18 @@ public:
         co_return failed ? 0 : count;
     }
 
+    // Most replies fit into the socket's buffer, and then need no turn of the event loop.
     asio::awaitable<bool> write(std::string_view first, std::string_view second) override {
-        const std::array<asio::const_buffer, 2> both = {
+        std::array<asio::const_buffer, 2> both = {
             asio::buffer(first.data(), first.size()), asio::buffer(second.data(), second.size())
         };
+        boost::system::error_code ignored;  // writing the rest fails too
+        const std::size_t sent = socket_.write_some(both, ignored);
+        if (sent == first.size() + second.size()) {
+            co_return true;
+        }
+        both[0] += sent;
+        both[1] += sent - std::min(sent, first.size());
         const auto [failed, count] = co_await asio::async_write(socket_, both, returned);
         co_return !failed;
     }

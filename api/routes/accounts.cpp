@@ -29,6 +29,7 @@
 #include <map>
 #include <ranges>
 
+#include <fmt/compile.h>
 #include <fmt/format.h>
 
 namespace tanji::api {
@@ -104,8 +105,17 @@ void write_credits(JsonWriter& out, const ledger::View& view, const std::string&
     });
 }
 
-void write_holds(JsonWriter& out, const ledger::View& view, const std::string& account) {
-    const auto holds = find_holds(view, account, holds_shown + 1);
+// Every hold has at least one point, so most accounts need no scan.
+void write_holds(
+    JsonWriter& out,
+    const ledger::View& view,
+    const std::string& account,
+    const UsablePoints& usable
+) {
+    const bool has_holds =
+        std::ranges::any_of(usable.purses, [](const auto& each) { return each.second.held != 0; });
+    const auto holds =
+        has_holds ? find_holds(view, account, holds_shown + 1) : ledger::Redemptions();
     out.name("holds").open_array();
     for (std::size_t i = 0; i < holds.size() && i < holds_shown; ++i) {
         out.raw(hold_json(holds[i].first, holds[i].second));
@@ -142,7 +152,7 @@ Response show_account(const Request& request, const ledger::View& view) {
     const UsablePoints usable = usable_points(view, account);
     write_points(out, view, usable);
     write_credits(out, view, account);
-    write_holds(out, view, account);
+    write_holds(out, view, account, usable);
     out.close_object();
 
     // The newest line identifies the balances, because every change of them has a line. Changes of
@@ -152,7 +162,8 @@ Response show_account(const Request& request, const ledger::View& view) {
     const LeafIndex last_pruned = std::max<LeafIndex>(horizon_of(view).cursor, 1) - 1;
     const std::uint64_t changed =
         std::max(view.newest_leaf_of(account).value_or(first), last_pruned);
-    const std::string etag = fmt::format("W/\"{}-{}-{}\"", changed, keys, usable.expired);
+    const std::string etag =
+        fmt::format(FMT_COMPILE("W/\"{}-{}-{}\""), changed, keys, usable.expired);
     Response response = json_reply(view, out.take());
     response.fields.pop_back();  // its Cache-Control
     response.with("ETag", etag).with("Cache-Control", "private, no-cache");

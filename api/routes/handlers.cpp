@@ -8,6 +8,8 @@
 #include "ledger/base/crypto.h"
 #include "ledger/state/execution/parsed_command.h"
 
+#include <thread>
+
 namespace tanji::api {
 namespace {
 
@@ -75,14 +77,17 @@ void open_view(
     }
     context.service.latest(
         {.min = min, .barrier = !wanted.local},
-        [request, respond, then = std::move(then)](Result<ViewPtr> view) {
+        [request, respond, then = std::move(then), worker = std::this_thread::get_id()](
+            Result<ViewPtr> view
+        ) mutable {
             if (!view) {
                 respond(problem(view.error(), *request));
                 return;
             }
-            respond.resume([request, respond, then, view = std::move(*view)] {
+            auto work = [request, respond, then = std::move(then), view = std::move(*view)] {
                 catch_refusals(*request, respond, [&] { then(view); });
-            });
+            };
+            std::this_thread::get_id() == worker ? work() : respond.resume(std::move(work));
         }
     );
 }
@@ -137,6 +142,7 @@ void add_position(Response& response, const ledger::View& view) {
 Response json_reply(const ledger::View& view, std::string body) {
     Response response;
     response.body = std::move(body);
+    response.fields.reserve(12);  // admission control adds more
     add_position(response, view);
     response.with("Cache-Control", "no-store");
     return response;

@@ -210,8 +210,9 @@ Result<TimeMs> may_read_account(
         }
     }
     const auto row = find_account(view, account);
+    const auto user = UserId::from_hex(account);  // no shop has such a name
     // An erased purchase has an empty account, and a caller without a token an empty name.
-    if (member.empty() || !is_responsible_for(view, member, account)) {
+    if (member.empty() || (user ? member != account : !is_responsible_for(view, member, account))) {
         if (!row) {
             return refuse(
                 ErrorCode::forbidden, "the token's member is not the account's custodian"
@@ -221,7 +222,7 @@ Result<TimeMs> may_read_account(
         note_shown(
             request,
             {
-                .account = UserId::from_hex(account),
+                .account = user,
                 .member = member,
                 .task = Task::custodian,
                 .what = data_of_scope(scope),

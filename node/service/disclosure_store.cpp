@@ -15,6 +15,9 @@
 #include <rocksdb/compaction_filter.h>
 #include <rocksdb/db.h>
 #include <rocksdb/env.h>
+#include <rocksdb/filter_policy.h>
+#include <rocksdb/memtablerep.h>
+#include <rocksdb/slice_transform.h>
 #include <rocksdb/table.h>
 
 namespace tanji::node {
@@ -135,6 +138,25 @@ public:
     void Logv(const char*, va_list) override {}
 };
 
+// The part of a key that a scan stays within: its kind, and for reads the account or batch.
+class ScannedPrefix : public rocksdb::SliceTransform {
+public:
+    const char* Name() const override { return "tanji.scanned-prefix"; }
+    bool InDomain(const rocksdb::Slice&) const override { return true; }
+    rocksdb::Slice Transform(const rocksdb::Slice& key) const override {
+        const bool is_list = key.ToStringView().starts_with(without_allocations);
+        return {key.data(), std::min(key.size(), is_list ? 1 : prefix_bytes)};
+    }
+};
+
+rocksdb::ReadOptions within_prefix() {
+    rocksdb::ReadOptions options;
+    options.prefix_same_as_start = true;
+    return options;
+}
+
+// Every read of a person's data looks up a random row and writes it. So the memtable is a hash
+// table of prefixes, and Bloom filters keep the first read of a day out of the tables.
 rocksdb::Options options_with(const DropOldDays& filter) {
     constexpr std::size_t mib = std::size_t{1} << 20U;
     rocksdb::Options made;
@@ -143,12 +165,16 @@ rocksdb::Options options_with(const DropOldDays& filter) {
     made.compaction_filter = &filter;
     made.compression = rocksdb::kLZ4Compression;
     made.write_buffer_size = 4 * mib;
+    made.prefix_extractor = std::make_shared<ScannedPrefix>();
+    made.memtable_factory.reset(rocksdb::NewHashLinkListRepFactory());
+    made.allow_concurrent_memtable_write = false;
     made.target_file_size_base = 8 * mib;  // little to write again when an account is forgotten
     made.max_open_files = 64;
     made.max_manifest_file_size = ledger::manifest_bytes_max;
     made.info_log = std::make_shared<NullLogger>();
     rocksdb::BlockBasedTableOptions table;
     table.block_cache = rocksdb::NewLRUCache(4 * mib);
+    table.filter_policy.reset(rocksdb::NewBloomFilterPolicy(10));
     made.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));
     return made;
 }
@@ -209,7 +235,7 @@ struct DisclosureStore::Inside {
     std::vector<DailyDisclosures> rows(char kind, ByteView id) const {
         const Bytes prefix = prefix_of(kind, id);
         std::vector<DailyDisclosures> found;
-        const std::unique_ptr<rocksdb::Iterator> row(db->NewIterator({}));
+        const std::unique_ptr<rocksdb::Iterator> row(db->NewIterator(within_prefix()));
         for (row->Seek(prefix); row->Valid() && row->key().starts_with(prefix); row->Next()) {
             const ByteView key = row->key().ToStringView();
             const auto day = day_of_row(key, {});
@@ -286,7 +312,7 @@ void DisclosureStore::add(const PersonRead& read, TimeMs now) {
     }
     times.last = std::max(times.last, now);
     ++times.times;
-    rocksdb::WriteBatch changes;
+    rocksdb::WriteBatch changes(2 * key.size());
     changes.Put(key, encode(times));
     if (read.is_unallocated) {
         changes.Put(prefix_of(without_allocations, read.batch.view()), day_bytes(day));
@@ -305,7 +331,7 @@ std::vector<DailyDisclosures> DisclosureStore::of_batch(const CommandId& batch) 
 std::vector<CommandId> DisclosureStore::unallocated(std::size_t limit) const {
     std::vector<CommandId> batches;
     const Bytes first(1, without_allocations);
-    const std::unique_ptr<rocksdb::Iterator> row(inside_->db->NewIterator({}));
+    const std::unique_ptr<rocksdb::Iterator> row(inside_->db->NewIterator(within_prefix()));
     for (row->Seek(first); row->Valid() && row->key().starts_with(first) && batches.size() < limit;
          row->Next()) {
         const ByteView key = row->key().ToStringView();

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <thread>
 
 namespace tanji::node {
 namespace {
@@ -126,22 +127,35 @@ void NodeService::stop() {
     }
 }
 
+// If the barrier passes while the caller runs the event loop, as it does with a single voter, the
+// caller also calls `done`, after it has left the loop. No other thread is then woken.
 void NodeService::latest(Recent wanted, Opened done) {
-    WorkThread& replier = next_replier();
-    auto granted = [this, &replier, done = std::move(done)](Result<BlockIndex> index) {
-        replier.post([this, done, index = std::move(index)] {
-            if (index) {
-                done(local());
-            } else {
-                done(std::unexpected(index.error()));
-            }
-        });
+    struct Barrier {
+        Opened done;
+        std::atomic<std::thread::id> caller = std::this_thread::get_id();  // until it returns
+        std::optional<Result<BlockIndex>> passed = {};                     // only for the caller
     };
-    dependencies_.loop.post([granted = std::move(granted),
-                             wanted,
-                             deadline = now_ms() + read_wait_ms](Replica& replica) mutable {
+    const auto barrier = std::make_shared<Barrier>(std::move(done));
+    const auto open = [this, barrier](const Result<BlockIndex>& index) {
+        index ? barrier->done(local()) : barrier->done(std::unexpected(index.error()));
+    };
+    auto granted = [this, barrier, open](Result<BlockIndex> index) {
+        if (barrier->caller == std::this_thread::get_id()) {
+            barrier->passed = std::move(index);
+        } else {
+            next_replier().post([open, index = std::move(index)] { open(index); });
+        }
+    };
+    ReplicaLoop::Task task = [granted = std::move(granted),
+                              wanted,
+                              deadline = now_ms() + read_wait_ms](Replica& replica) mutable {
         replica.read(std::move(granted), deadline, {.min = wanted.min, .barrier = wanted.barrier});
-    });
+    };
+    dependencies_.loop.run_or_post(std::move(task));
+    barrier->caller = std::thread::id();
+    if (barrier->passed) {
+        open(*barrier->passed);
+    }
 }
 
 // The replies to a block need the same checkpoint at about the same time. A thread that finds

@@ -7,6 +7,7 @@
 #include <atomic>
 #include <cerrno>
 #include <charconv>
+#include <cmath>
 #include <filesystem>
 #include <fstream>
 #include <mutex>
@@ -15,6 +16,7 @@
 #include <vector>
 
 #include <fcntl.h>
+#include <fmt/compile.h>
 #include <fmt/format.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -31,6 +33,7 @@ Day day_of(TimeMs time) {
 }
 
 std::string line_of(const AccessEntry& entry) {
+    const auto us = std::llround(entry.ms * 1'000);  // formatting a double is slow
     JsonWriter out;
     const auto text = [&](std::string_view key, std::string_view value) {
         if (!value.empty() && is_plain_text(value)) {
@@ -45,7 +48,7 @@ std::string line_of(const AccessEntry& entry) {
         .member("in", entry.bytes_in)
         .member("out", entry.bytes_out)
         .name("ms")
-        .raw(fmt::format("{:.3f}", entry.ms));
+        .raw(fmt::format(FMT_COMPILE("{}.{:03}"), us / 1'000, us % 1'000));
     text("address", entry.address);
     text("caller", entry.caller);
     // Older scripts find what was read and the purpose under these two names.

@@ -90,6 +90,24 @@ TEST(Router, ATilesPathMayComeWithEscapedSlashes) {
     }
 }
 
+// With a query, the target always goes through the URL parser.
+TEST(Router, AQueryDoesNotChangeHowAPathIsRead) {
+    constexpr std::string_view alphabet = "/A4-.%";
+    for (std::size_t number = 1; number < 2'000; ++number) {
+        std::string path;
+        for (std::size_t left = number; left > 0; left = (left - 1) / alphabet.size()) {
+            path += alphabet[(left - 1) % alphabet.size()];
+        }
+        const auto alone = read_target(path, Limits{});
+        const auto parsed = read_target(path + "?a=b", Limits{});
+        ASSERT_EQ(alone.has_value(), parsed.has_value()) << path;
+        if (alone) {
+            EXPECT_EQ(alone->path, parsed->path);
+            EXPECT_EQ(alone->segments, parsed->segments) << path;
+        }
+    }
+}
+
 TEST(Router, ATrailingSlashIsRefused) {
     EXPECT_EQ(
         read_target("/v1/ledger/", Limits{}).error().detail, "the path must not end with a slash"

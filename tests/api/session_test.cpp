@@ -328,6 +328,26 @@ TEST_F(Sessions, ALargeReplyArrivesWhole) {
     EXPECT_EQ(reply->body.size(), 3'000'000U);
 }
 
+TEST_F(Sessions, RepliesThatOverflowTheSocketArriveWholeAndDelayNobody) {
+    serve();
+    const RawConnection late = connect();
+    const std::string request = "GET /large HTTP/1.1\r\nHost: a\r\n";
+    late.send(request + "\r\n" + request + "\r\n" + request + "Connection: close\r\n\r\n");
+    for (int i = 0; i < 4; ++i) {
+        ASSERT_TRUE(client().get("/large"));
+    }
+    const std::string all = late.read_all();
+    const std::string body(3'000'000, 'x');
+    std::string_view left = all;
+    for (int i = 0; i < 3; ++i) {
+        ASSERT_TRUE(left.starts_with("HTTP/1.1 200 OK\r\n")) << i;
+        left.remove_prefix(left.find("\r\n\r\n") + 4);
+        ASSERT_TRUE(left.starts_with(body)) << i;
+        left.remove_prefix(body.size());
+    }
+    EXPECT_TRUE(left.empty());
+}
+
 TEST_F(Sessions, AClientMayPipeline) {
     serve();
     Client one = client();

@@ -1,4 +1,5 @@
 // Who has read the data of people, as a node stores it.
+#include "ledger/base/crypto.h"
 #include "node/service/disclosure_store.h"
 #include "tests/node/storage/temporary_directory.h"
 #include "tests/support/soon.h"
@@ -99,6 +100,36 @@ TEST_F(DisclosureStoreTest, CountsTheReadsOfADayAndKeepsThemOverARestart) {
     EXPECT_EQ(book->unallocated(10), std::vector{rides});
     book->set_allocated(rides);
     EXPECT_TRUE(book->unallocated(10).empty());
+}
+
+// There are enough accounts for some to share a bucket of the memtable.
+TEST_F(DisclosureStoreTest, FindsTheRowsOfEachAccountInMemoryAndInTables) {
+    constexpr std::size_t accounts = 1'000;
+    const auto id = [](std::size_t n) { return sha256(std::to_string(n)).hex().substr(0, 32); };
+    for (std::size_t round = 1; round <= 3; ++round) {
+        const auto book = open();
+        for (std::size_t n = 0; n < accounts; ++n) {
+            const PersonRead read = balance_of(*UserId::from_hex(id(n)));
+            book->add(read, midday + static_cast<TimeMs>(round) * ms_per_day);
+            book->add(read, midday);
+            PersonRead batch = all_of_batch();
+            batch.batch = *CommandId::from_hex(id(round * accounts + n));
+            book->add(batch, midday);
+        }
+        for (std::size_t n = 0; n < accounts; ++n) {
+            const UserId account = *UserId::from_hex(id(n));
+            if (n % 300 == 299) {
+                book->forget(account);
+                ASSERT_TRUE(book->of(account).empty());
+                continue;
+            }
+            const auto days = book->of(account);
+            ASSERT_EQ(days.size(), round + 1) << n;
+            ASSERT_EQ(days.front().times, round) << n;
+        }
+        EXPECT_EQ(book->unallocated(SIZE_MAX).size(), round * accounts);
+    }
+    EXPECT_TRUE(warnings_.empty());
 }
 
 TEST_F(DisclosureStoreTest, ForgetsAnAccountAlsoOnDisk) {

@@ -230,6 +230,22 @@ TEST_F(ServiceTest, ReadsWaitingForALeaderDoNotBlockOthers) {
     }
 }
 
+TEST_F(ServiceTest, ASlowReadOnTheCallersThreadDoesNotHoldTheEventLoop) {
+    node_.lead();
+    // Runs `work` in the callback of a read, and returns whether that was on this thread.
+    const auto read_with = [&](const std::function<void()>& work) {
+        const auto promised = std::make_shared<std::promise<std::thread::id>>();
+        auto thread = promised->get_future();
+        node_.service().latest({}, [promised, work](const auto& view) {
+            EXPECT_TRUE(view);
+            work();
+            promised->set_value(std::this_thread::get_id());
+        });
+        return HeldNode::is_there(thread) && thread.get() == std::this_thread::get_id();
+    };
+    EXPECT_TRUE(tests::holds_soon([&] { return read_with([&] { read_with([] {}); }); }));
+}
+
 TEST_F(ServiceTest, ALocalReadOfAMissingBlockAnswersBehind) {
     node_.hold_blocks();
     std::promise<ErrorCode> promised;
