@@ -8,10 +8,13 @@
 #include <algorithm>
 #include <array>
 #include <csignal>
+#include <cstring>
 
 #include <fcntl.h>
+#include <linux/magic.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
+#include <sys/vfs.h>
 #include <unistd.h>
 
 namespace tanji::node {
@@ -34,13 +37,20 @@ struct NoteFile {
 };
 
 // The file is only a help. A failed write, as on a full disk, must not keep the node from working.
-void write_at(int file, off_t offset, ByteView bytes) {
-    [[maybe_unused]] const ssize_t written = ::pwrite(file, bytes.data(), bytes.size(), offset);
+bool write_at(int file, off_t offset, ByteView bytes) {
+    return ::pwrite(file, bytes.data(), bytes.size(), offset) == std::ssize(bytes);
 }
 
-// The length never changes, so a later write replaces all of an earlier one.
-void write_note(int file, const CrashRecord& noted) {
-    write_at(file, 0, encode(NoteFile{.noted = noted}));
+// Null unless the file system overwrites in place. With copy-on-write, a store to the mapping
+// raises SIGBUS when the disk is full.
+char* map_marker(int file) {
+    struct statfs system{};
+    if (::fstatfs(file, &system) != 0 ||
+        (system.f_type != EXT4_SUPER_MAGIC && system.f_type != XFS_SUPER_MAGIC)) {
+        return nullptr;
+    }
+    void* const bytes = ::mmap(nullptr, crash_point, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+    return bytes != MAP_FAILED ? static_cast<char*>(bytes) : nullptr;
 }
 
 std::optional<ledger::BlockHeader> header_of(ByteView block) {
@@ -160,11 +170,15 @@ CrashMarker::CrashMarker(const std::string& path, const std::function<Hash()>& p
         }
         noted_.program = own;
     }
-    file_ = ::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    file_ = ::open(path.c_str(), O_RDWR | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    mapped_ = map_marker(file_);
     write();
 }
 
 CrashMarker::~CrashMarker() {
+    if (mapped_ != nullptr) {
+        ::munmap(mapped_, crash_point);
+    }
     if (file_ >= 0) {
         ::close(file_);
     }
@@ -178,7 +192,11 @@ void CrashMarker::begin(BlockIndex block, const Hash& hash) {
 
 void CrashMarker::step(std::uint32_t step) {
     const auto bytes = to_big_endian(step);
-    write_at(file_, place_of_step, {bytes.data(), bytes.size()});
+    if (mapped_ != nullptr && is_written_) {
+        std::memcpy(mapped_ + place_of_step, bytes.data(), bytes.size());
+    } else {
+        write_at(file_, place_of_step, {bytes.data(), bytes.size()});
+    }
 }
 
 // After a kill, the node executes blocks again whose results clients have.
@@ -208,8 +226,9 @@ void CrashMarker::forgive() {
     write();
 }
 
+// The length never changes, so a later write replaces all of an earlier one.
 void CrashMarker::write() {
-    write_note(file_, noted_);
+    is_written_ = write_at(file_, 0, encode(NoteFile{.noted = noted_}));
 }
 
 }  // namespace tanji::node

@@ -86,6 +86,8 @@ private:
     void write();
 
     int file_ = -1;
+    char* mapped_ = nullptr;   // the start of the file, so that a step needs no system call
+    bool is_written_ = false;  // whether the last write succeeded
     CrashRecord noted_;
 };
 

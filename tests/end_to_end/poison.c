@@ -1,7 +1,7 @@
 /* Loaded before the C library, stands for two faults in the program. With TANJI_TEST_POISON_DUE, every process
    aborts that books something of that kind when it falls due, such as `proposal.expire`. It aborts while it
    hashes the new leaf. And one block ends every process that executes its first command. The node writes down each block and each of its steps (node/storage/crash_marker.cpp),
-   and this library aborts at such a write. The block is the first one with a command after the file
+   and this library aborts at the first hash of step 1. The block is the first one with a command after the file
    TANJI_TEST_POISON was made. Its hash is then in the file of that name with `.hash`. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -52,9 +52,12 @@ static void look(int file, const char *bytes, size_t count, off_t at) {
     if (at == 0 && count > place_of_step && is_note(file)) {
         note = file;
         memcpy(executing, bytes + place_of_hash, hash_bytes);
-    } else if (file == note && at == place_of_step && count == 4 && bytes[3] == 1 && is_poisonous()) {
-        abort();
     }
+}
+
+static int is_at_first_step(void) {
+    char step[4];
+    return note >= 0 && pread(note, step, 4, place_of_step) == 4 && memcmp(step, "\0\0\0\1", 4) == 0;
 }
 
 ssize_t pwrite(int file, const void *bytes, size_t count, off_t at) {
@@ -78,6 +81,9 @@ int SHA256_Update(struct hash_state *state, const void *bytes, size_t count) {
     }
     const char *due = getenv("TANJI_TEST_POISON_DUE");
     if (due && memmem(bytes, count, due, strlen(due)) && note >= 0) {
+        abort();
+    }
+    if (is_at_first_step() && is_poisonous()) {
         abort();
     }
     return real(state, bytes, count);

@@ -151,6 +151,17 @@ TEST(CrashMarkerDeathTest, ASignalFromOutsideEndsTheProcessAtOnce) {
     EXPECT_EXIT(get_told_to_abort(), testing::KilledBySignal(SIGABRT), "");
 }
 
+TEST_F(PoisonBlock, ShowsEachStepAtOnceAlsoAfterTheFileWasEmptied) {
+    CrashMarker note(path_);
+    ASSERT_EQ(::truncate(path_.c_str(), 0), 0);
+    note.begin(165, poison);
+    for (const std::uint32_t step : {1U, 2U, 1'000U}) {
+        note.step(step);
+        EXPECT_EQ(read_crash_marker(path_)->now.step, step);
+    }
+    note.done();
+}
+
 TEST(CrashMarker, WorksWithoutItsFile) {
     CrashMarker note("/nowhere/executing");
     note.begin(2, poison);
