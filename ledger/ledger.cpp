@@ -13,19 +13,13 @@
 namespace tanji::ledger {
 namespace {
 
-bool changes_memberships(const Changes& changes) {
-    const auto first = changes.lower_bound(schema::all_memberships);
-    const auto moved = changes.lower_bound(schema::all_addresses);
-    const auto proposed = changes.lower_bound(schema::all_proposals);
-    return changes.contains(schema::open_decision()) ||
-           (first != changes.end() && first->first.starts_with(schema::all_memberships)) ||
-           (moved != changes.end() && moved->first.starts_with(schema::all_addresses)) ||
-           (proposed != changes.end() && proposed->first.starts_with(schema::all_proposals));
+bool touches(const State& state, ByteView prefix) {
+    return !state.changes(prefix).empty();
 }
 
-bool touches_schemes(const Changes& changes) {
-    const auto first = changes.lower_bound(schema::all_schemes);
-    return first != changes.end() && first->first.starts_with(schema::all_schemes);
+bool changes_memberships(const State& state) {
+    return touches(state, schema::open_decision()) || touches(state, schema::all_memberships) ||
+           touches(state, schema::all_addresses) || touches(state, schema::all_proposals);
 }
 
 std::vector<VerifiedKeys> verify_commands(const Reader& reader, const DecodedBlock& block) {
@@ -70,7 +64,7 @@ std::expected<Applied, MissingRecords> Ledger::apply(
     assert(header.index == 1 || header.prev_hash == head_.block_hash);
     assert(header.time_ms >= head_.time);
     assert(check_known(head_.rules));
-    State state(store_);
+    State state(store_, State::block_cache_bytes);
     std::optional<CommandPosition> gone;
     const ActivityTools tools = {
         .methods = methods_,
@@ -115,16 +109,16 @@ std::expected<Applied, MissingRecords> Ledger::apply(
     applied.unauthorised = block.membership && !run.change_membership(*block.membership);
     const Head after = run.close(hash_of(header));
     check_invariants(store_, state, head_, after);
-    if (header.kind != BlockKind::genesis && touches_schemes(state.changes())) {
+    if (header.kind != BlockKind::genesis && touches(state, schema::all_schemes)) {
         applied.missing = missing_after(store_, state, blocks_, header.time_ms);
     }
     state.write_to(store_);
-    due_.wrote(state.changes());
+    due_.wrote(state);
     head_ = after;
     if (header.kind == BlockKind::genesis) {
         read_stored_genesis();
     }
-    if (changes_memberships(state.changes())) {
+    if (changes_memberships(state)) {
         applied.membership_history =
             std::make_shared<const MembershipHistory>(read_membership_history(store_, *genesis_));
     }
@@ -157,7 +151,7 @@ Result<CommandOutcome> Ledger::try_dry_run(
     const ParsedCommand& command, TimeMs now, std::optional<CommandPosition>& gone
 ) const {
     const auto snapshot = store_.snapshot();
-    State state(*snapshot);
+    State state(*snapshot, State::block_cache_bytes);
     MethodCache methods;
     AccountCache accounts;
     const auto head = load<Head>(*snapshot, schema::head());

@@ -17,7 +17,7 @@ budgets = {
     "ledger/base": (6_600, 46_000),
     "ledger/log": (6_100, 47_000),
     "ledger/carbon": (13_950, 101_000),
-    "ledger/state": (6_750, 52_500),
+    "ledger/state": (7_100, 55_700),
     "ledger/anchor": (3_100, 23_000),
     "ledger/verify": (6_850, 55_600),
     "ledger": (9_350, 71_500),

@@ -304,9 +304,9 @@ TimeMs AccountRows::drop_caps() {
             }
             return true;
         });
-        for (Bytes& key : over) {
+        for (const Bytes& key : over) {
             has_erased_ = true;
-            state_.erase(std::move(key));
+            state_.erase(key);
         }
     }
     return rest;

@@ -23,8 +23,8 @@ void erase_all(State& state, ByteView prefix) {
         keys.emplace_back(key);
         return true;
     });
-    for (Bytes& key : keys) {
-        state.erase(std::move(key));
+    for (const Bytes& key : keys) {
+        state.erase(key);
     }
 }
 

@@ -357,8 +357,8 @@ bool HistoryPruner::prune_old_years() {
         }
         return true;
     });
-    for (Bytes& key : old) {
-        state_.erase(std::move(key));
+    for (const Bytes& key : old) {
+        state_.erase(key);
     }
     return true;
 }

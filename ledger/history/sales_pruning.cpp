@@ -92,8 +92,8 @@ public:
     }
 
 private:
-    void erase(Bytes key) {
-        state_.erase(std::move(key));
+    void erase(ByteView key) {
+        state_.erase(key);
         ++rows_;
     }
 

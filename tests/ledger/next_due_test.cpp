@@ -26,16 +26,16 @@ TEST(NextDue, EqualsTheFirstRowsOfTheStore) {
         const auto store = make_memory_store();
         NextDue due(*store);
         for (int write = 0; write < 60; ++write) {
-            Changes changes;
+            State state(*store);
             for (std::uint64_t i = random() % 4; i > 0; --i) {
                 const auto kind = schema::due_kinds.at(random() % schema::due_kinds.size());
                 const auto time = static_cast<TimeMs>(random() % 8);
                 const bool erases = random() % 2 == 0;
-                changes[schema::due(kind, time, random() % 2 == 0 ? "a" : "b")] =
-                    erases ? std::nullopt : std::optional<Bytes>("");
+                const Bytes key = schema::due(kind, time, random() % 2 == 0 ? "a" : "b");
+                erases ? state.erase(key) : state.put(key, {});
             }
-            store->write(changes);
-            due.wrote(changes);
+            state.write_to(*store);
+            due.wrote(state);
             for (const schema::Due kind : schema::due_kinds) {
                 if (random() % 2 == 0) {  // it may be asked after several writes only
                     EXPECT_EQ(due.of(kind), first_due(*store, kind));

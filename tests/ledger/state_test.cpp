@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <random>
+#include <set>
 
 #include <gtest/gtest.h>
 
@@ -97,6 +98,136 @@ TEST(State, ThreeLayersReadLikeOneMap) {
         block.write_to(*store);
         EXPECT_EQ(scanned(*store, {}, {}, false, 1'000), expected(model, {}, {}, false, 1'000));
     }
+}
+
+std::optional<Bytes> value_in(const PlainMap& model, const Bytes& key) {
+    const auto found = model.find(key);
+    return found != model.end() ? std::optional(found->second) : std::nullopt;
+}
+
+// Without a cache, with one that soon is full, and with one that holds everything.
+TEST(State, SavepointsObjectsAndTheCacheReadLikeOneMap) {
+    for (std::uint64_t seed = 0; seed < 12; ++seed) {
+        SCOPED_TRACE(seed);
+        std::mt19937_64 random(seed);
+        const auto any_key = [&] {
+            if (random() % 8 == 0) {
+                return schema::event(*Tag::from(Bytes(Tag::length, "abc"[random() % 3])));
+            }
+            const Bytes key = key_of(random);
+            return key + Bytes(seed % 2 * (random() % 6) * 60, 'x');
+        };
+        const auto any_value = [&] { return std::to_string(100'000'000'000 + random() % 1'000); };
+        const auto store = make_memory_store();
+        PlainMap model;
+        for (int i = 0; i < 30; ++i) {
+            const Bytes key = any_key();
+            store->write({{key, model[key] = any_value()}});
+        }
+        const PlainMap stored = model;
+        State state(*store, std::array<std::size_t, 3>{0, 2'000, 1 << 20}[seed % 3]);
+        std::set<Bytes> changed;
+        const auto step = [&] {
+            const Bytes key = any_key();
+            const std::uint64_t action = random() % 8;
+            if (action < 3 && !TagRows::tag_of(key)) {
+                changed.insert(key);
+            }
+            if (action == 0) {
+                state.erase(key);
+                model.erase(key);
+            } else if (action == 1) {
+                state.put(key, model[key] = any_value());
+            } else if (action == 2) {
+                save_object(state, key, *TagValue::from(model[key] = any_value()));
+            } else if (action == 3) {
+                const auto object = load_object<TagValue>(state, key);
+                EXPECT_EQ(
+                    object ? std::optional(encode(*object)) : std::nullopt, value_in(model, key)
+                );
+            } else if (action == 4) {
+                const Bytes until = random() % 4 == 0 ? Bytes{} : any_key();
+                const bool back = random() % 2 == 0;
+                EXPECT_EQ(
+                    scanned(state, key, until, back, 9), expected(model, key, until, back, 9)
+                );
+            } else {
+                EXPECT_EQ(state.get(key), value_in(model, key));
+                EXPECT_EQ(state.old_value(key), value_in(stored, key));
+            }
+        };
+        for (int command = 0; command < 60; ++command) {
+            step();
+            const auto before = std::pair(model, changed);
+            state.savepoint();
+            for (std::uint64_t i = random() % 30; i > 0; --i) {
+                step();
+            }
+            if (random() % 2 == 0) {
+                state.release();
+            } else {
+                state.roll_back();
+                std::tie(model, changed) = before;
+            }
+        }
+        for (const auto& [key, value] : state.changes({})) {
+            EXPECT_EQ(changed.erase(Bytes(key)), 1U);
+        }
+        EXPECT_TRUE(changed.empty());
+        state.write_to(*store);
+        EXPECT_EQ(scanned(*store, {}, {}, false, 1'000), expected(model, {}, {}, false, 1'000));
+    }
+}
+
+struct Counter {
+    static inline int conversions = 0;
+    std::uint64_t count = 0;
+
+    template <typename Archive>
+    void serialize(Archive& archive) {
+        ++conversions;
+        archive(count);
+    }
+};
+
+TEST(State, DecodesAndEncodesAnObjectOnceInABlock) {
+    const auto store = make_memory_store();
+    store->write({{"a", encode(Counter{})}});
+    Counter::conversions = 0;
+    State state(*store, State::block_cache_bytes);
+    for (int command = 0; command < 10; ++command) {
+        state.savepoint();
+        save_object(state, "a", Counter{load_object<Counter>(state, "a")->count + 1});
+        command % 2 == 0 ? state.release() : state.roll_back();
+    }
+    state.write_to(*store);
+    EXPECT_EQ(Counter::conversions, 2);
+    EXPECT_EQ(load<std::uint64_t>(*store, "a"), 5U);
+}
+
+// An earlier command of the block may have freed the event, which leaves a row with a value.
+TEST(State, ATagIsNewOnceInEachSavepoint) {
+    const auto store = make_memory_store();
+    State state(*store);
+    const std::array<Tag, 1> tags{};
+    state.put(schema::event(tags[0]), "freed before");
+    state.savepoint();
+    EXPECT_EQ(state.tags(tags)[0], TagValue::from("freed before"));
+    EXPECT_FALSE(state.put_new_tag(tags[0], {}));
+    EXPECT_TRUE(state.put_new_tag(tags[0], {}));
+    EXPECT_EQ(state.tags(tags)[0], TagValue{});
+}
+
+TEST(HashOfKey, DependsOnEveryByteAndOnTheLength) {
+    std::multiset<std::uint32_t> hashes;
+    for (const std::size_t size : {0U, 1U, 15U, 16U, 17U, 31U, 32U, 33U, 256U, 257U}) {
+        hashes.insert(hash_of_key(Bytes(size, '\0')));
+        for (std::size_t at = 0; at < size; ++at) {
+            hashes.insert(hash_of_key(Bytes(size, '\0').replace(at, 1, "\x80")));
+        }
+    }
+    // The secret is random, so one pair may collide by chance.
+    EXPECT_GE(std::set(hashes.begin(), hashes.end()).size() + 1, hashes.size());
 }
 
 TEST(MemoryStore, ASnapshotDoesNotSeeLaterWrites) {

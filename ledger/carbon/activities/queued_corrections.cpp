@@ -209,13 +209,13 @@ void QueuedCorrections::save(
     const CommandId& batch, const Account& account, const QueuedCorrection& correction
 ) {
     const BatchRow& row = batch_.row();
-    Bytes key = schema::queued_correction(
+    const Bytes key = schema::queued_correction(
         row.provider, row.credit_class, programme_, batch, account.text()
     );
     if (correction.is_empty()) {
-        execution_.state.erase(std::move(key));
+        execution_.state.erase(key);
     } else {
-        ledger::save(execution_.state, std::move(key), correction);
+        ledger::save(execution_.state, key, correction);
     }
 }
 

@@ -119,7 +119,7 @@ Holding find_holding(const Reader& reader, const Account& account, std::string_v
 }
 
 std::optional<ClassSupply> find_class(const Reader& reader, std::string_view credit_class) {
-    return load<ClassSupply>(reader, schema::credit_class(credit_class));
+    return copy_object<ClassSupply>(reader, schema::credit_class(credit_class));
 }
 
 Status post_credits(
@@ -135,7 +135,7 @@ Status post_credits(
     const Amount out = from.bucket == CreditBucket::issued ? amount : -amount;
     TRY(change(supply[from.bucket], out));
     TRY(change(supply[to.bucket], amount));
-    save(execution.state, schema::credit_class(credit_class), supply);
+    save_object(execution.state, schema::credit_class(credit_class), supply);
     if (from.account) {
         TRY(change_holding(execution.state, credit_class, from, -amount));
     }

@@ -22,7 +22,7 @@ std::string_view name_of(AccountKind kind) {
 }
 
 std::optional<AccountRow> find_account(const Reader& reader, std::string_view account) {
-    return load<AccountRow>(reader, schema::account(account));
+    return copy_object<AccountRow>(reader, schema::account(account));
 }
 
 std::string custodian_of(const Reader& reader, const AccountRow& row) {

@@ -26,7 +26,7 @@ struct Signer {
 };
 
 // The code must do all its checks before it changes `state`. If it refuses after that
-// (amount_overflow), the caller drops `state`.
+// (amount_overflow), the caller rolls `state` back.
 struct Execution {
     State& state;
     TimeMs now = 0;  // ledger time: that of the block

@@ -128,7 +128,7 @@ const RoleGrant* Member::grant(Role role, std::string_view slug, TimeMs now) con
 }
 
 std::optional<Member> find_member(const Reader& reader, std::string_view member) {
-    return load<Member>(reader, schema::member(member));
+    return copy_object<Member>(reader, schema::member(member));
 }
 
 std::optional<KeyRow> find_key(const Reader& reader, const KeyId& key) {
@@ -244,7 +244,7 @@ bool are_affiliated(const Reader& reader, std::string_view one, std::string_view
 
 bool is_suspended(const Reader& reader, std::string_view member) {
     return std::ranges::any_of(with_acquirers(reader, member), [&](const std::string& each) {
-        const auto found = find_member(reader, each);
+        const auto found = load_object<Member>(reader, schema::member(each));
         return !found || found->suspended;
     });
 }

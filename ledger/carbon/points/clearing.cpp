@@ -176,7 +176,7 @@ Status add_debt(
     }
     const Month month = month_of(programme, execution.now);
     const Bytes key = schema::position(programme.slug, month, debtor, creditor);
-    Position position = load<Position>(execution.state, key)
+    Position position = copy_object<Position>(execution.state, key)
                             .value_or(Position{
                                 .programme = programme.slug,
                                 .month = month,
@@ -189,7 +189,7 @@ Status add_debt(
     }
     position.points += points;
     position.value += static_cast<Amount>(value);
-    save(execution.state, key, position);
+    save_object(execution.state, key, position);
     add_effect(
         execution.effects,
         {
@@ -236,7 +236,7 @@ Amount ClearingMonth::unpaid() const {
 }
 
 std::optional<ClearingMonth> find_clearing_month(const Reader& reader, const ClearingPair& pair) {
-    return load<ClearingMonth>(reader, key_of(pair));
+    return copy_object<ClearingMonth>(reader, key_of(pair));
 }
 
 std::optional<ClearingPair> find_closing(const Reader& reader, const CommandId& closing) {
@@ -306,7 +306,7 @@ Status add_clearing_row(
     month.digest = sha256(month.digest.view(), row);
     const Bytes key = key_of(pair);
     execution.state.put(schema::clearing_row(key, month.rows), row);
-    save(execution.state, key, month);
+    save_object(execution.state, key, month);
     return {};
 }
 

@@ -132,7 +132,7 @@ bool is_offer_id(std::string_view text) {
 }
 
 std::optional<Offer> find_offer(const Reader& reader, std::string_view offer) {
-    return load<Offer>(reader, schema::offer(offer));
+    return copy_object<Offer>(reader, schema::offer(offer));
 }
 
 std::vector<std::pair<std::string, Offer>> find_offers(

@@ -89,7 +89,7 @@ Purse find_purse(const Reader& reader, const Account& account, std::string_view 
 }
 
 std::optional<PointsSupply> find_points(const Reader& reader, std::string_view programme) {
-    return load<PointsSupply>(reader, schema::points(programme));
+    return copy_object<PointsSupply>(reader, schema::points(programme));
 }
 
 Status post_points(
@@ -112,7 +112,7 @@ Status post_points(
     }
     supply[to] += amount;  // at most what was ever awarded
     assert(supply[from] >= 0);
-    save(execution.state, schema::points(programme), supply);
+    save_object(execution.state, schema::points(programme), supply);
     Purse purse = find_purse(execution.state, account, programme);
     change_purse(purse, from, -amount);
     change_purse(purse, to, amount);

@@ -165,7 +165,7 @@ std::optional<Programme> find_programme(const Reader& reader, std::string_view s
 std::optional<Programme> find_programme(
     const Reader& reader, std::string_view slug, std::uint32_t version
 ) {
-    return load<Programme>(reader, schema::programme(slug, version));
+    return copy_object<Programme>(reader, schema::programme(slug, version));
 }
 
 std::vector<Programme> find_programmes(const Reader& reader) {
@@ -282,10 +282,10 @@ void count_programme_activity(Execution& execution, const std::vector<Move>& mov
 }
 
 void count_earner(State& state, std::string_view slug, Month month) {
-    Bytes key = schema::programme_activity(slug, month);
+    const Bytes key = schema::programme_activity(slug, month);
     auto row = load<ProgrammeActivity>(state, key).value_or(ProgrammeActivity{});
     ++row.earners;
-    save(state, std::move(key), row);
+    save(state, key, row);
 }
 
 }  // namespace tanji::ledger

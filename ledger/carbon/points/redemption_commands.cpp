@@ -177,7 +177,7 @@ void return_stock(State& state, const Redemption& redemption, std::uint32_t unit
     assert(offer.has_value());
     offer->returned += units;
     offer->remaining += offer->limited ? units : 0;
-    save(state, schema::offer(redemption.offer), *offer);
+    save_object(state, schema::offer(redemption.offer), *offer);
 }
 
 void undo_reservation(Execution& execution, const CommandId& id, const Redemption& redemption) {
@@ -500,7 +500,7 @@ Status RedemptionReserve::apply(Execution& execution) const {
     limit.use(quantity);
     found->reserved += static_cast<Amount>(quantity);
     found->remaining -= found->limited ? static_cast<Amount>(quantity) : 0;
-    save(execution.state, schema::offer(offer), *found);
+    save_object(execution.state, schema::offer(offer), *found);
     Redemption made;
     made.account = account;
     made.offer = offer;

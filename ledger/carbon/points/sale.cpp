@@ -24,7 +24,7 @@ Status add_to_programme(
     Execution& execution, const Programme& programme, SaleKind kind, Amount points
 ) {
     const Bytes key = schema::programme_month(programme.slug, month_of(programme, execution.now));
-    auto total = load<ProgrammeMonth>(execution.state, key).value_or(ProgrammeMonth{});
+    auto total = copy_object<ProgrammeMonth>(execution.state, key).value_or(ProgrammeMonth{});
     const bool sold = kind == SaleKind::sale;
     Amount& sum = sold ? total.sold : total.refunded;
     if (points > amount_max - sum) {
@@ -32,7 +32,7 @@ Status add_to_programme(
     }
     sum += points;
     (sold ? total.sales : total.refunds) += 1;
-    save(execution.state, key, total);
+    save_object(execution.state, key, total);
     return {};
 }
 

@@ -107,7 +107,7 @@ Salt account_salt(const Reader& reader, const std::optional<Account>& account) {
     if (!account || account->is_member()) {
         return {};
     }
-    const auto row = find_account(reader, account->text());
+    const auto row = load_object<AccountRow>(reader, schema::account(account->text()));
     return row && row->kind == AccountKind::user ? row->salt : Salt{};
 }
 
@@ -266,11 +266,9 @@ BlockRun::BlockRun(
       size_before_(before.size),
       rules_(before.rules) {}
 
-Execution BlockRun::begin(
-    State& state, const CommandId& id, const Salt& salt, std::uint32_t position
-) {
+Execution BlockRun::begin(const CommandId& id, const Salt& salt, std::uint32_t position) {
     return {
-        .state = state,
+        .state = state_,
         .now = header_.time_ms,
         .block = header_.index,
         .position = position,
@@ -352,9 +350,11 @@ bool BlockRun::change_membership(const Membership& membership) {
 
 // The sweep of one kind may have changed what is due of the next ones.
 bool BlockRun::is_due(schema::Due kind, NextDue& stored) const {
-    const auto changed = state_.changes().lower_bound(schema::all_due(kind));
-    const bool has_changed = changed != state_.changes().end() &&
-                             changed->first < schema::due_until(kind, header_.time_ms);
+    const Bytes until = schema::due_until(kind, header_.time_ms);
+    const bool has_changed =
+        std::ranges::any_of(state_.changes(schema::all_due(kind)), [&](const ChangedRow& row) {
+            return row.key < until;
+        });
     return has_changed || stored.of(kind).value_or(time_never) <= header_.time_ms;
 }
 
@@ -363,7 +363,7 @@ void BlockRun::sweep(NextDue& stored) {
     for (const SweepKind& kind : sweep_kinds) {
         bool is_more = is_due(kind.due, stored);
         while (is_more) {
-            Execution execution = begin(state_, {}, {}, 0);
+            Execution execution = begin({}, {}, 0);
             const Swept swept = ledger::sweep(execution, tools_, kind, left);
             if (swept.items > 0) {
                 close_sweep(execution, kind, swept);
@@ -372,11 +372,11 @@ void BlockRun::sweep(NextDue& stored) {
         }
     }
     if (erase_on_request(rules_) && is_due(schema::Due::erase, stored)) {
-        Execution execution = begin(state_, {}, {}, 0);
+        Execution execution = begin({}, {}, 0);
         erased_ = erase_due(execution, tools_);
     }
     if (const auto due = stored.of(schema::Due::history); due && *due <= header_.time_ms) {
-        prune_history(begin(state_, {}, {}, 0), *due);
+        prune_history(begin({}, {}, 0), *due);
     }
     if (is_due(schema::Due::sales, stored)) {
         prune_due_sales(state_, header_.time_ms);
@@ -498,9 +498,8 @@ Result<CommandOutcome> BlockRun::execute(
     }
     TRY_ASSIGN(auto signers, signers_of(command, verified));
     const bool sealed = is_sealed(state_, command, rules_);
-    const Reader& block_so_far = state_;
-    State changes(block_so_far);
-    Execution execution = begin(changes, id, command.head.salt, position);
+    state_.savepoint();
+    Execution execution = begin(id, command.head.salt, position);
     execution.digest = command.digest;
     execution.signers = std::move(signers);
     execution.assume_signed = !signatures_checked_;
@@ -509,11 +508,12 @@ Result<CommandOutcome> BlockRun::execute(
         if (const auto* attest = std::get_if<ActivityAttest>(&command.body)) {
             record_decided(execution, attest->batch);
         } else if (const auto* use = std::get_if<VoucherUse>(&command.body)) {
-            schedule_used_voucher(changes, use->voucher, header_.time_ms);
+            schedule_used_voucher(state_, use->voucher, header_.time_ms);
         }
-        state_.absorb(std::move(changes));
+        state_.release();
     } else {
         // A refusal leaves nothing but conflict receipts.
+        state_.roll_back();
         execution.effects = {};
         execution.postings.clear();
         execution.allocations.clear();
@@ -521,23 +521,15 @@ Result<CommandOutcome> BlockRun::execute(
             execution.conflicts.clear();
         }
     }
-    // The leaf is made from the block's state, because the command's own changes are applied or
-    // dropped by now.
-    Execution closing = begin(state_, id, command.head.salt, position);
-    closing.signers = std::move(execution.signers);
-    closing.effects = std::move(execution.effects);
-    closing.postings = std::move(execution.postings);
-    closing.allocations = std::move(execution.allocations);
-    closing.conflicts = std::move(execution.conflicts);
-    const LeafEntries entries = close_entries(closing);
+    const LeafEntries entries = close_entries(execution);
     Leaf leaf = make_leaf(
-        closing, tree_.size() - size_before_, command, sealed, done ? nullptr : &done.error()
+        execution, tree_.size() - size_before_, command, sealed, done ? nullptr : &done.error()
     );
     std::string text = to_text(leaf);
     CommandRow row = {
         .digest = command.digest,
         .type = command.head.type,
-        .leaf = closing.leaf,
+        .leaf = execution.leaf,
         .block = header_.index,
         .position = position,
         .time = header_.time_ms,
@@ -551,7 +543,7 @@ Result<CommandOutcome> BlockRun::execute(
     // The step to rules 2 is itself a command of rules 1.
     const bool is_listed = let_members_change(rules_) || command.head.type == "rules.activate";
     if (done && is_listed && is_decision(command)) {
-        state_.put(schema::decided_leaf(closing.leaf), {});
+        state_.put(schema::decided_leaf(execution.leaf), {});
     }
     add_leaf(text, entries);
     CommandOutcome outcome = make_outcome(id, row, std::move(text));

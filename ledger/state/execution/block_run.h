@@ -1,5 +1,5 @@
 // Executes one block deterministically: first the sweeps, then the commands in order. Each command
-// is a nested transaction. A rejection rolls back its changes, but still gets a leaf and uses up
+// runs inside a savepoint. A rejection rolls back its changes, but still gets a leaf and uses up
 // the command ID. A repeated command returns its recorded outcome (idempotency key). The second
 // part builds the leaves: it sums postings, salts the private entries and commits to their Merkle
 // roots.
@@ -55,7 +55,7 @@ public:
     void assume_signatures() { signatures_checked_ = false; }
 
 private:
-    Execution begin(State& state, const CommandId& id, const Salt& salt, std::uint32_t position);
+    Execution begin(const CommandId& id, const Salt& salt, std::uint32_t position);
     Result<std::vector<Signer>> signers_of(
         const ParsedCommand& command, const VerifiedKeys& verified
     ) const;

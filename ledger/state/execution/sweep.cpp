@@ -399,16 +399,13 @@ std::optional<TimeMs> NextDue::of_all() {
     return next;
 }
 
-void NextDue::wrote(const Changes& changes) {
+void NextDue::wrote(const State& state) {
     for (const schema::Due kind : schema::due_kinds) {
         First& first = first_of(kind);
-        const Bytes all = schema::all_due(kind);
-        for (auto at = changes.lower_bound(all); at != changes.end() && at->first.starts_with(all);
-             ++at) {
-            const auto& [key, value] = *at;
+        for (const auto& [key, value] : state.changes(schema::all_due(kind))) {
             const bool there_was_none = first.is_known && !first.time;
             if (value && (there_was_none || key < first.from)) {
-                first = {.from = key, .is_known = true, .time = schema::due_time(key)};
+                first = {.from = Bytes(key), .is_known = true, .time = schema::due_time(key)};
             } else if (!value && key == first.from) {
                 first.is_known = false;
             }

@@ -73,7 +73,7 @@ public:
     // The earliest time of all kinds.
     std::optional<TimeMs> of_all();
     // To be called for every write to the store.
-    void wrote(const Changes& changes);
+    void wrote(const State& state);
 
 private:
     struct First {

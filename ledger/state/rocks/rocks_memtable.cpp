@@ -1,7 +1,5 @@
 #include "ledger/state/rocks/rocks_memtable.h"
 
-#include "ledger/base/crypto.h"
-
 #include <algorithm>
 #include <functional>
 
@@ -11,12 +9,6 @@ namespace {
 constexpr std::size_t min_row_slots = 1'024;
 constexpr std::size_t piece_bytes = 64 << 10;
 constexpr std::size_t last_kind = 255;
-
-// Users choose parts of keys. The secret prevents hash flooding.
-std::uint32_t hash_of_key(ByteView key) {
-    static const Hash secret = *Hash::from(random_bytes(Hash::length));
-    return read_u32(short_hash(secret, key).view());
-}
 
 std::size_t kind_of(ByteView key) {
     return key.empty() ? 0 : static_cast<std::uint8_t>(key.front());

@@ -8,6 +8,7 @@
 #include "ledger/state/store/tag_expiry.h"
 #include "ledger/state/store/tag_rows.h"
 
+#include <algorithm>
 #include <future>
 #include <mutex>
 #include <utility>
@@ -126,25 +127,26 @@ public:
                                           : layers->after(write).scan_reverse(from, until, visit);
     }
 
-    void write(const Changes& changes) override { write_with_tags(changes, {}); }
+    void write(const Changes& changes) override { write_with_tags(changed_rows(changes), {}); }
 
     // A write becomes visible only when its sequence number is published.
-    void write_with_tags(const Changes& changes, const TagRows& tags) override {
+    void write_with_tags(std::span<const ChangedRow> changes, const TagRows& tags) override {
         const auto [layers, before] = now();
         TagRows more_tags;
         for (const auto& [key, value] : changes) {
             waiting_bytes_ += key.size() + (value ? value->size() : 0) + row_overhead_bytes;
             if (const auto tag = TagRows::tag_of(key)) {
-                more_tags.put(*tag, value);
+                more_tags.put(*tag, std::optional<Bytes>(value));
             } else {
                 layers->recent()->put(key, value, before + 1);
             }
         }
         put_recent(more_tags, before + 1);
         put_recent(tags, before + 1);
-        const LeafIndex horizon = changes.contains(schema::horizon())
-                                      ? horizon_cursor(layers->after(before + 1))
-                                      : tags_.horizon;
+        const LeafIndex horizon =
+            std::ranges::count(changes, ByteView(schema::horizon()), &ChangedRow::key) > 0
+                ? horizon_cursor(layers->after(before + 1))
+                : tags_.horizon;
         {
             const std::lock_guard lock(mutex_);
             ++tags_.write;

@@ -1,7 +1,9 @@
-// Transactions over the store. State buffers a write set in memory on top of a reader, and reads
-// its own writes. States nest: a block's lies over the store, and a command's over that of its
-// block. absorb() and write_to() commit a State, and dropping it rolls back. Also here: scans that
-// merge changes with the rows below, and typed access to rows.
+// Transactions over the store. State buffers a write set in a hash table on top of a reader, and
+// reads its own writes. A block has one State, which also caches what it reads, as bytes and as
+// decoded objects. Each command runs inside a savepoint, which an undo log rolls back. A trial run
+// puts a second State on top: absorb() and write_to() commit a State, and dropping it rolls back.
+// No result depends on hash order or on what is cached. Also here: scans that merge changes with
+// the rows below, and typed access to rows.
 
 #pragma once
 
@@ -15,6 +17,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <memory>
 #include <optional>
 #include <string>
 #include <utility>
@@ -24,15 +27,12 @@ namespace tanji::ledger {
 
 enum class Direction : std::uint8_t { ascending, descending };
 
-struct ChangedRow {
-    ByteView key;
-    std::optional<ByteView> value;  // nothing if the key was deleted
-};
 // Returns the next change of a range. What it points to stays until the next call.
 using NextChange = std::function<std::optional<ChangedRow>()>;
 
-// Those of the changes that are in [from, until). REQUIRES: the changes stay as they are.
-NextChange changes_in(const Changes& changes, ByteView from, ByteView until, Direction direction);
+// A hash for tables in memory. Users choose parts of keys, so it has a random secret in each
+// process, against hash flooding.
+std::uint32_t hash_of_key(ByteView key);
 
 // Visits the keys in [from, until) as if the changes had been written to `below`. REQUIRES: `next`
 // returns changes in that range and direction, one for each key.
@@ -47,39 +47,59 @@ void scan_merged(
 
 class State : public Reader {
 public:
-    // Keeps the reference. The reader must stay as it is.
-    explicit State(const Reader& below) : below_(below) {}
+    // Holds what a full block of sales or a batch of 10,000 accounts reads.
+    static constexpr std::size_t block_cache_bytes = 16 << 20;
+
+    // Keeps the reference. The reader must stay as it is. With a cache, reads change the table, so
+    // only one thread may use the state.
+    explicit State(const Reader& below, std::size_t cache_bytes = 0);
+    ~State() override;
     // To put a state on top of another one, pass the lower one as a Reader. Copying is deleted
     // because it would apply the same changes twice.
     State(const State&) = delete;
     State& operator=(const State&) = delete;
 
     std::optional<Bytes> get(ByteView key) const override;
+    RowObject object(ByteView key, const RowCodec& codec) const override;
     TagValues tags(std::span<const Tag> wanted) const override;
+    // REQUIRES: `visit` does not change this state.
     void scan(ByteView from, ByteView until, const Visit& visit) const override;
     void scan_reverse(ByteView from, ByteView until, const Visit& visit) const override;
 
-    void put(Bytes key, Bytes value);
-    void erase(Bytes key);
-    // Puts the row of a deduplication tag unless these changes have one with a value. Returns that
-    // value.
+    void put(ByteView key, Bytes value);
+    void put_object(ByteView key, RowObject object, const RowCodec& codec);
+    void erase(ByteView key);
+    // Puts the row of a deduplication tag unless the changes since the savepoint have one with a
+    // value. Returns that value.
     std::optional<TagValue> put_new_tag(const Tag& tag, const TagValue& value) {
         return tags_.put_new(tag, value);
     }
 
-    // All changes except those of deduplication tags.
-    const Changes& changes() const { return changes_; }
-    void write_to(Store& store) const { store.write_with_tags(changes_, tags_); }
+    // Each savepoint ends with release(), which keeps the changes since, or with roll_back().
+    // Savepoints do not nest, and none may be open in a state that is written or absorbed.
+    void savepoint();
+    void release();
+    void roll_back();
+
+    // The changed rows whose keys begin with `prefix`, except those of deduplication tags. Their
+    // order is deterministic, but not that of the keys. Valid until the next change.
+    std::vector<ChangedRow> changes(ByteView prefix) const;
+    // The row as the reader below has it.
+    std::optional<Bytes> old_value(ByteView key) const;
+    void write_to(Store& store) const { store.write_with_tags(changes({}), tags_); }
     // Adds the changes of a state that was on top of this one.
     void absorb(State&& above);
 
 private:
-    void set(Bytes key, std::optional<Bytes> value);
+    class Table;
+
+    void set(ByteView key, std::optional<Bytes> value);
     void scan(ByteView from, ByteView until, Direction direction, const Visit& visit) const;
 
     const Reader& below_;
-    Changes changes_;
+    std::unique_ptr<Table> table_;
     TagRows tags_;
+    TagRows earlier_tags_;  // those from before the open savepoint
 };
 
 // Decodes a value that this program stored. It asserts, because the store checks its checksums and
@@ -100,8 +120,36 @@ std::optional<Value> load(const Reader& reader, ByteView key) {
 }
 
 template <typename Value>
-void save(State& state, Bytes key, const Value& value) {
-    state.put(std::move(key), encode(value));
+void save(State& state, ByteView key, const Value& value) {
+    state.put(key, encode(value));
+}
+
+// --- Rows that a block uses many times. Its State decodes and encodes them once. ---
+
+template <typename Value>
+inline constexpr RowCodec codec_of = {
+    .decode = [](ByteView bytes) -> RowObject {
+        return std::make_shared<Value>(decoded<Value>(bytes));
+    },
+    .encode = [](const void* object) { return encode(*static_cast<const Value*>(object)); },
+};
+
+// Null if there is no such row. Later writes do not change the object.
+template <typename Value>
+std::shared_ptr<const Value> load_object(const Reader& reader, ByteView key) {
+    return std::static_pointer_cast<const Value>(reader.object(key, codec_of<Value>));
+}
+
+template <typename Value>
+std::optional<Value> copy_object(const Reader& reader, ByteView key) {
+    const auto object = load_object<Value>(reader, key);
+    return object ? std::optional(*object) : std::nullopt;
+}
+
+// REQUIRES: the encoding keeps every field, because later commands get this very object.
+template <typename Value>
+void save_object(State& state, ByteView key, Value value) {
+    state.put_object(key, std::make_shared<Value>(std::move(value)), codec_of<Value>);
 }
 
 // --- Rows whose keys begin with a prefix, in key order ---

@@ -116,7 +116,7 @@ std::size_t change_entry(
     const std::string text = change(ByteView(*row).substr(found.begin, found.length));
     const std::size_t bytes = row->size();
     row->replace(found.begin, found.length, text);
-    state.put(std::move(key), std::move(*row));
+    state.put(key, std::move(*row));
     return bytes;
 }
 
@@ -140,7 +140,7 @@ std::size_t change_first_entry(
         return !changed;
     });
     if (changed) {
-        state.put(std::move(changed->first), std::move(changed->second));
+        state.put(changed->first, std::move(changed->second));
     }
     return bytes;
 }

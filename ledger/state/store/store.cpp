@@ -99,6 +99,20 @@ private:
 
 }  // namespace
 
+std::vector<ChangedRow> changed_rows(const Changes& changes) {
+    std::vector<ChangedRow> rows;
+    rows.reserve(changes.size());
+    for (const auto& [key, value] : changes) {
+        rows.push_back({.key = key, .value = value});
+    }
+    return rows;
+}
+
+RowObject Reader::object(ByteView key, const RowCodec& codec) const {
+    const auto bytes = get(key);
+    return bytes ? codec.decode(*bytes) : nullptr;
+}
+
 TagValues Reader::tags(std::span<const Tag> wanted) const {
     TagValues values;
     values.reserve(wanted.size());
@@ -109,8 +123,11 @@ TagValues Reader::tags(std::span<const Tag> wanted) const {
     return values;
 }
 
-void Store::write_with_tags(const Changes& changes, const TagRows& tags) {
-    Changes all = changes;
+void Store::write_with_tags(std::span<const ChangedRow> changes, const TagRows& tags) {
+    Changes all;
+    for (const auto& [key, value] : changes) {
+        all.emplace(key, value);
+    }
     tags.add_to(all, {}, {});
     write(all);
 }

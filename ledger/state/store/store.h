@@ -32,6 +32,20 @@ struct KeyComparator {
 // The changes of one write: each key with its new value, or with nothing if it is deleted.
 using Changes = std::map<Bytes, std::optional<Bytes>, KeyComparator>;
 
+struct ChangedRow {
+    ByteView key;
+    std::optional<ByteView> value;  // nothing if the key was deleted
+};
+// The result points into `changes`.
+std::vector<ChangedRow> changed_rows(const Changes& changes);
+
+// A decoded row, and the conversions of its type. The codec's address identifies the type.
+using RowObject = std::shared_ptr<const void>;
+struct RowCodec {
+    RowObject (*decode)(ByteView bytes);
+    Bytes (*encode)(const void* object);
+};
+
 // The value of a deduplication tag's row (schema::event).
 using TagValue = FixedBytes<struct TagValueTag, 12>;
 using TagValues = std::vector<std::optional<TagValue>>;
@@ -43,6 +57,8 @@ public:
     virtual ~Reader() = default;
 
     virtual std::optional<Bytes> get(ByteView key) const = 0;
+    // The decoded row, or null. A reader may keep it for later calls.
+    virtual RowObject object(ByteView key, const RowCodec& codec) const;
     // The rows of many deduplication tags, in the same order. Cheaper than one by one.
     virtual TagValues tags(std::span<const Tag> wanted) const;
 
@@ -63,7 +79,8 @@ public:
     // because the content of the store is then unknown.
     virtual void write(const Changes& changes) = 0;
     // The same in one write with rows of deduplication tags, of which a batch has thousands.
-    virtual void write_with_tags(const Changes& changes, const TagRows& tags);
+    // `changes` has each key once, in any order.
+    virtual void write_with_tags(std::span<const ChangedRow> changes, const TagRows& tags);
 
     virtual std::unique_ptr<const Reader> snapshot() const = 0;
 

@@ -435,17 +435,15 @@ bool is_plausible(const BatchRow& row) {
     return counted == row.count && numbered && row.reserved <= row.grams && row.live <= row.count;
 }
 
-// The changes of one kind of rows. A block has many rows that no invariant is about.
-auto changes_with(const State& state, ByteView prefix) {
-    const Changes& changes = state.changes();
-    return std::ranges::subrange(
-        changes.lower_bound(prefix), changes.lower_bound(schema::end_of(prefix))
-    );
+template <typename Row>
+std::optional<Row> old_row(const State& state, ByteView key) {
+    const auto bytes = state.old_value(key);
+    return bytes ? std::optional(decoded<Row>(*bytes)) : std::nullopt;
 }
 
 template <typename Row>
 void check_each(const State& state, ByteView prefix, const auto& is_right) {
-    for (const auto& [key, value] : changes_with(state, prefix)) {
+    for (const auto& [key, value] : state.changes(prefix)) {
         assert(!value || is_right(decoded<Row>(*value)));
     }
 }
@@ -453,19 +451,19 @@ void check_each(const State& state, ByteView prefix, const auto& is_right) {
 // Checks that the changes of a class's holdings add up to the change of the class.
 void check_holdings(const Reader& store, const State& state) {
     std::map<std::string, HeldSums> moved;
-    for (const auto& [key, value] : changes_with(state, schema::all_queued_corrections)) {
+    for (const auto& [key, value] : state.changes(schema::all_queued_corrections)) {
         Int128& held = moved[class_of_queued(key)].held;  // grams that belong to no account
         held += value ? decoded<QueuedCorrection>(*value).held : 0;
-        held -= load<QueuedCorrection>(store, key).value_or(QueuedCorrection{}).held;
+        held -= old_row<QueuedCorrection>(state, key).value_or(QueuedCorrection{}).held;
     }
-    for (const auto& [key, value] : changes_with(state, schema::all_holdings)) {
+    for (const auto& [key, value] : state.changes(schema::all_holdings)) {
         HeldSums& sums = moved[class_of_holding(key)];
         if (value) {
             const auto holding = decoded<Holding>(*value);
             assert(is_plausible(holding));
             sums.add(holding, 1);
         }
-        if (const auto before = load<Holding>(store, key)) {
+        if (const auto before = old_row<Holding>(state, key)) {
             sums.add(*before, -1);
         }
     }
@@ -479,14 +477,14 @@ void check_holdings(const Reader& store, const State& state) {
 
 // Checks that the changes of purses, lots, redemptions and positions add up to those of the
 // totals.
-void check_points(const Reader& store, const State& state) {
+void check_points(const State& state) {
     PointsSums sums;
     for (const char& letter : PointsSums::letters) {
-        for (const auto& [key, value] : changes_with(state, {&letter, 1})) {
+        for (const auto& [key, value] : state.changes({&letter, 1})) {
             if (value) {
                 sums.add(key, *value, 1);
             }
-            if (const auto before = store.get(key)) {
+            if (const auto before = state.old_value(key)) {
                 sums.add(key, *before, -1);
             }
         }
@@ -500,11 +498,11 @@ bool is_below_a_tonne(Amount grams) {
 
 // By how much a block changes the sum of `value` over one kind of rows.
 template <typename Row>
-Int128 change_of(const Reader& store, const State& state, ByteView prefix, const auto& value) {
+Int128 change_of(const State& state, ByteView prefix, const auto& value) {
     Int128 change = 0;
-    for (const auto& [key, after] : changes_with(state, prefix)) {
-        const std::string name = text_at_end(ByteView(key).substr(prefix.size()));
-        const auto before = load<Row>(store, key);
+    for (const auto& [key, after] : state.changes(prefix)) {
+        const std::string name = text_at_end(key.substr(prefix.size()));
+        const auto before = old_row<Row>(state, key);
         change += after ? value(name, decoded<Row>(*after)) : 0;
         change -= before ? value(name, *before) : 0;
     }
@@ -513,7 +511,7 @@ Int128 change_of(const Reader& store, const State& state, ByteView prefix, const
 
 // Checks that the figures and the unpublished grams change by what was issued and revoked. Classes
 // of points-only schemes have no supply to compare with.
-void check_figures(const Reader& store, const State& state) {
+void check_figures(const State& state) {
     check_each<Amount>(state, schema::all_unpublished(), is_below_a_tonne);
     const auto if_credits = [&](const std::string& name, Amount grams) {
         return find_class(state, name) ? grams : 0;
@@ -524,10 +522,10 @@ void check_figures(const Reader& store, const State& state) {
     const auto issued = [](const std::string&, const ClassSupply& row) { return row.issued; };
     const auto revoked = [](const std::string&, const SchemeTotals& row) { return row.revoked; };
     assert(
-        change_of<ClassFigures>(store, state, schema::all_class_figures(), figures) +
-            change_of<Amount>(store, state, schema::all_unpublished(), if_credits) ==
-        change_of<ClassSupply>(store, state, schema::all_classes, issued) -
-            change_of<SchemeTotals>(store, state, "s", revoked)
+        change_of<ClassFigures>(state, schema::all_class_figures(), figures) +
+            change_of<Amount>(state, schema::all_unpublished(), if_credits) ==
+        change_of<ClassSupply>(state, schema::all_classes, issued) -
+            change_of<SchemeTotals>(state, "s", revoked)
     );
 }
 
@@ -755,19 +753,19 @@ void check_invariants(
     check_each<BatchRow>(state, schema::all_batches, [](const BatchRow& row) {
         return is_plausible(row);
     });
-    const auto leaves = std::ranges::count_if(changes_with(state, "l"), [](const auto& change) {
-        return change.second.has_value();
+    const auto leaves = std::ranges::count_if(state.changes("l"), [](const auto& change) {
+        return change.value.has_value();
     });
     assert(std::cmp_equal(leaves, after.size - before.size));
-    if (state.changes().contains(schema::horizon())) {
+    if (!state.changes(schema::horizon()).empty()) {
         const Horizon was = horizon_of(store);
         const Horizon is = horizon_of(state);
         assert(was.cursor <= is.cursor && is.cursor <= before.size && was.time <= is.time);
     }
     check_holdings(store, state);
-    check_points(store, state);
+    check_points(state);
     if (publish_figures(before.rules)) {
-        check_figures(store, state);
+        check_figures(state);
     }
 }
 
