@@ -45,8 +45,7 @@ bool write_at(int file, off_t offset, ByteView bytes) {
 // raises SIGBUS when the disk is full.
 char* map_marker(int file) {
     struct statfs system{};
-    if (::fstatfs(file, &system) != 0 ||
-        (system.f_type != EXT4_SUPER_MAGIC && system.f_type != XFS_SUPER_MAGIC)) {
+    if (::fstatfs(file, &system) != 0 || system.f_type != EXT4_SUPER_MAGIC) {
         return nullptr;
     }
     void* const bytes = ::mmap(nullptr, crash_point, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
