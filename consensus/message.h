@@ -1,5 +1,5 @@
 // Raft's messages as plain values: PreVote, Vote (RequestVote), Append (AppendEntries), Heartbeat,
-// their replies, and TimeoutNow. The driver adds what this layer does not have: the blocks
+// their replies, TimeoutNow and Durable. The driver adds what this layer does not have: the blocks
 // themselves, the candidate's last header, signatures and clocks.
 
 #pragma once
@@ -93,6 +93,15 @@ struct HeartbeatReply {
     bool operator==(const HeartbeatReply&) const = default;
 };
 
+// A durability notice: the sender is in `term`, and has synced this block of that term.
+struct Durable {
+    Term term = 0;
+    Index index = 0;
+    Hash hash{};
+
+    bool operator==(const Durable&) const = default;
+};
+
 using Message = std::variant<
     PreVote,
     PreVoteReply,
@@ -102,7 +111,8 @@ using Message = std::variant<
     AppendReply,
     Heartbeat,
     HeartbeatReply,
-    TimeoutNow>;
+    TimeoutNow,
+    Durable>;
 
 // The term that a message is about.
 inline Term term_of(const Message& message) {

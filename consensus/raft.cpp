@@ -1,5 +1,6 @@
 #include "consensus/raft.h"
 
+#include "consensus/early_commit.h"
 #include "consensus/election.h"
 #include "consensus/follower.h"
 #include "consensus/replication.h"
@@ -58,6 +59,7 @@ void dispatch(State& state, NodeId from, const Message& message) {
             [&](const Heartbeat& m) { step_heartbeat(state, from, m); },
             [&](const HeartbeatReply& m) { step_heartbeat_reply(state, from, m); },
             [&](const TimeoutNow& m) { step_timeout_now(state, from, m); },
+            [&](const Durable& m) { step_durable(state, from, m); },
         },
         message
     );
@@ -97,9 +99,12 @@ void serve_read_index(State& state) {
         return;
     }
     if (state.reads.waits() && !state.reads.is_open()) {
-        state.reads.open_round(state.committed);
+        state.reads.open_round(std::max(state.committed, announced_index(state)));
         state.heartbeat_ticks = 0;
         send_heartbeats(state);
+    }
+    if (state.reads.index() > state.committed) {
+        return;  // a later leader may still replace the announced block
     }
     const auto confirmed = state.reads.take_confirmed([&](std::uint64_t number) {
         return is_quorum(state.membership(), [&](NodeId node) {
@@ -270,6 +275,14 @@ void Raft::cosigned(Index block) {
     state_.floor = std::max(state_.floor, block);
 }
 
+bool Raft::announce(Index block) {
+    return announce_durable(state_, block);
+}
+
+Index Raft::announced() const {
+    return announced_index(state_);
+}
+
 void Raft::request_read_index(ReadTicket ticket) {
     state_.reads.add(ticket);
 }
@@ -315,6 +328,7 @@ Ready Raft::take_ready() {
             send_heartbeats(state_);
         }
     }
+    commit_early(state_);
     emit_committed(state_);
     finish_write(state_);
     notice_changes(state_);

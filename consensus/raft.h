@@ -5,7 +5,7 @@
 // It implements leader election with pre-vote, CheckQuorum and leadership transfer (election.h),
 // pipelined log replication with flow control (replication.h, follower.h, progress.h), membership
 // changes by joint consensus with learners (membership.h), and linearizable reads by ReadIndex
-// (read_index.h).
+// (read_index.h). Followers can learn of a commit before the leader (early_commit.h).
 //
 // The driver passes in ticks, messages and proposals, then calls take_ready() and carries out the
 // result (ready.h). Writes are asynchronous and are reported with wrote(). Votes and
@@ -55,6 +55,11 @@ public:
     void applied(Index index);
     // This node cosigned the tree after that block, so the block must never be truncated.
     void cosigned(Index block);
+    // As leader, lets the followers commit that block early. Returns false if it has done so
+    // before, the block is not durable here or not of this term, or the membership is changing.
+    bool announce(Index block);
+    // The last block that the current leader has announced; 0: none.
+    Index announced() const;
 
     // Requests a read that sees every write acknowledged before. A later Ready grants or drops it.
     void request_read_index(ReadTicket ticket);

@@ -20,8 +20,10 @@ public:
     bool is_open() const { return !rounds_.empty(); }
     // The highest number used so far; 0: none.
     std::uint64_t number() const { return number_; }
+    // The read index of the open round; 0: none.
+    Index index() const { return rounds_.empty() ? 0 : rounds_.back().index; }
 
-    // Starts a round with all waiting reads, at the current commit index.
+    // Starts a round with all waiting reads, at the last block that any node may have committed.
     void open_round(Index committed);
 
     struct Granted {

@@ -49,6 +49,8 @@ struct State {
     Index applied = 0;
     Index applying = 0;     // last block given out to be applied
     Index first_index = 1;  // oldest block on disk
+    // The last durability notice of each voter, including this node.
+    std::map<NodeId, Durable> durable_on;
 
     // Roles
     Role role = Role::follower;

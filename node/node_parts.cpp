@@ -431,7 +431,7 @@ void Node::Parts::make_signers() {
         .now = now,
         .send =
             [this](consensus::NodeId to, PeerMessage message) {
-                if (members->knows_protocol_3(to)) {
+                if (members->knows_protocol(to, 3)) {
                     members->send(to, std::move(message));
                 }
             },

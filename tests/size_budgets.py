@@ -13,7 +13,7 @@ root = Path(__file__).resolve().parent.parent
 
 # Folder: (lines, tokens). A file counts for the longest folder that contains it.
 budgets = {
-    "consensus": (2_600, 18_000),
+    "consensus": (2_600, 18_400),
     "ledger/base": (6_600, 46_000),
     "ledger/log": (6_100, 47_000),
     "ledger/carbon": (13_950, 101_000),
@@ -21,7 +21,7 @@ budgets = {
     "ledger/anchor": (3_100, 23_000),
     "ledger/verify": (6_850, 55_600),
     "ledger": (9_350, 71_500),
-    "node/replica": (5_710, 41_000),
+    "node/replica": (5_800, 41_600),
     "node/storage": (3_600, 26_000),
     "node/net": (3_300, 25_000),
     "node/anchors": (3_500, 27_000),

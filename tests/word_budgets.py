@@ -63,12 +63,12 @@ budgets = {
     "docs/formats.md": 8_725,
     # Contributors
     "docs/architecture.md": 1_600,
-    "docs/consensus.md": 2_650,
+    "docs/consensus.md": 2_800,
     "docs/rationale.md": 1_510,
     "docs/contributing.md": 1300,
     "tests/ledger/rules/README.md": 805,
     "tests/consensus/scenarios/README.md": 600,
-    "tests/simulation/README.md": 600,
+    "tests/simulation/README.md": 650,
 }
 per_release = 515
 

@@ -57,7 +57,8 @@ using Frames = std::tuple<
     Frame<AllianceReply, FrameType::alliance_reply, 3>,
     Frame<Ping, FrameType::ping, 3>,
     Frame<Pong, FrameType::pong, 3>,
-    Frame<SavingsSigned, FrameType::savings_signed, 3>>;
+    Frame<SavingsSigned, FrameType::savings_signed, 3>,
+    Frame<consensus::Durable, FrameType::durable, protocol_of_durable>>;
 
 template <typename Visit>
 void for_each_frame(Visit visit) {
@@ -132,6 +133,9 @@ void leave_out_newer(PeerMessage& message, std::uint16_t protocol) {
     if (auto* savings = std::get_if<SavingsSigned>(&message); savings != nullptr && protocol < 4) {
         savings->digest_2 = {};
     }
+    if (auto* forward = std::get_if<Forward>(&message); forward != nullptr && protocol < 5) {
+        forward->awaited = false;
+    }
 }
 
 std::size_t max_bytes_on(Lane lane) {
@@ -153,7 +157,7 @@ std::optional<Lane> lane_of_type(std::uint8_t type) {
         return Lane::greeting;
     }
     if (type >= static_cast<std::uint8_t>(FrameType::pre_vote) &&
-        type <= static_cast<std::uint8_t>(FrameType::savings_signed)) {
+        type <= static_cast<std::uint8_t>(FrameType::durable)) {
         return Lane::control;
     }
     if (type >= static_cast<std::uint8_t>(FrameType::append) &&

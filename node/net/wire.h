@@ -11,6 +11,7 @@
 //   3  adds records_query, records_reply, alliance_query, alliance_reply, ping, pong and
 //      savings_signed, ManifestReply::newest and ForwardReply::refused
 //   4  adds SavingsSigned::digest_2 and signature_2
+//   5  adds durable and Forward::awaited
 
 #pragma once
 
@@ -26,9 +27,10 @@
 namespace tanji::node {
 
 inline constexpr std::uint16_t protocol_oldest = 1;
-inline constexpr std::uint16_t protocol_newest = 4;
+inline constexpr std::uint16_t protocol_newest = 5;
 inline constexpr std::uint16_t protocol_of_alliance_query = 3;
 inline constexpr std::uint16_t protocol_of_ping = 3;
+inline constexpr std::uint16_t protocol_of_durable = 5;
 
 // What a connection carries. `greeting` is the handshake at the start of every connection.
 enum class Lane : std::uint8_t { greeting = 0, control = 1, bulk = 2 };
@@ -65,6 +67,7 @@ enum class FrameType : std::uint8_t {
     ping = 41,
     pong = 42,
     savings_signed = 43,
+    durable = 44,
     append = 64,
     forward = 65,
     fetch_chunk = 66,

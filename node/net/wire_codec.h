@@ -213,11 +213,17 @@ void fields(Archive& archive, consensus::TimeoutNow& m, RaftMessage& /*with*/) {
     fields(archive, m);
 }
 
+template <typename Archive>
+void fields(Archive& archive, consensus::Durable& m, RaftMessage& /*with*/) {
+    archive(m.term, m.index, Raw<32>{m.hash});
+}
+
 // --- Other messages
 
 template <typename Archive>
 void fields(Archive& archive, Forward& m) {
     archive(m.request, list<std::uint32_t>(m.commands, commands_per_frame));
+    added_later(archive, m.awaited, Flag{m.awaited});
 }
 
 template <typename Archive>

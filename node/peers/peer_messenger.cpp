@@ -215,6 +215,12 @@ void PeerMessenger::send(consensus::NodeId to, PeerMessage message) {
             forwarded_.add(command);
         }
     }
+    const auto* raft_message = std::get_if<RaftMessage>(&message);
+    if (raft_message != nullptr &&
+        std::holds_alternative<consensus::Durable>(raft_message->message) &&
+        !knows_protocol(to, protocol_of_durable)) {
+        return;  // the connection would count it as a dropped message
+    }
     if (Peers* peers = running_) {
         peers->send(to, std::move(message));
     }
@@ -236,18 +242,18 @@ std::vector<PeerStatus> PeerMessenger::status() const {
     const Peers* peers = running_;
     std::vector<PeerStatus> all = peers != nullptr ? peers->status() : std::vector<PeerStatus>();
     for (PeerStatus& peer : all) {
-        if (peer.inbound_control && knows_protocol_3(peer.node)) {
+        if (peer.inbound_control && knows_protocol(peer.node, protocol_of_ping)) {
             peer.unanswered = answers_.unanswered(peer.node);
         }
     }
     return all;
 }
 
-bool PeerMessenger::knows_protocol_3(consensus::NodeId node) const {
+bool PeerMessenger::knows_protocol(consensus::NodeId node, std::uint16_t wanted) const {
     const std::lock_guard lock(mutex_);
     const auto protocol = protocols_.find(node);
     return protocol != protocols_.end() &&
-           std::min(protocol->second, dependencies_.options.protocol_max) >= protocol_of_ping;
+           std::min(protocol->second, dependencies_.options.protocol_max) >= wanted;
 }
 
 void PeerMessenger::ping_peers() {
@@ -256,7 +262,7 @@ void PeerMessenger::ping_peers() {
         return;
     }
     for (const PeerStatus& peer : peers->status()) {
-        if (!peer.inbound_control || !knows_protocol_3(peer.node)) {
+        if (!peer.inbound_control || !knows_protocol(peer.node, protocol_of_ping)) {
             answers_.forget(peer.node);
             continue;
         }
@@ -380,7 +386,9 @@ void PeerMessenger::prepare_commands(consensus::NodeId from, const Forward& forw
             .refusal = may ? std::nullopt : std::optional(may.error()),
         });
     }
-    const Forward answered = {.request = forward.request, .commands = {}};
+    const Forward answered = {
+        .request = forward.request, .commands = {}, .awaited = forward.awaited
+    };
     dependencies_.in_loop([from, answered, commands = std::move(commands)](Replica& replica) {
         replica.received(from, answered, commands);
     });

@@ -110,7 +110,7 @@ public:
     bool has_others() const;
     bool has_started() const { return running_ != nullptr; }
     // Whether both programs know it. Others get none of its messages.
-    bool knows_protocol_3(consensus::NodeId node) const;
+    bool knows_protocol(consensus::NodeId node, std::uint16_t wanted) const;
     // Called once a second. Sends the list of accepted peers to those that know an older
     // membership, and accepts the nodes that voters of newer ones name. Returns the peers to
     // remember.

@@ -63,9 +63,12 @@ void Certification::restore_certificate(const ledger::CheckpointCertificate& cer
 void Certification::lead(bool leads) {
     rounds_.lead(leads);
     faulty_.clear();
+    offers_.clear();
 }
 
 void Certification::applied(const CosignedHead& head, const ledger::BlockHeader& header) {
+    may_offer_ = head.size > head_.size && header.claim_size == head_.size &&
+                 header.claim_root == head_.root;
     head_ = head;
     rounds_.applied(head);
     const CosignVoter* leader = nullptr;
@@ -98,7 +101,41 @@ void Certification::received(consensus::NodeId from, const CosignRequest& reques
 }
 
 void Certification::received(consensus::NodeId from, const CosignReply& reply) {
-    answered(from, reply);
+    if (reply.round == 0 && identity_.cosigner_set.voter(from) != nullptr) {
+        offers_[from] = reply;
+        count_offers();
+        return;
+    }
+    const auto offer = offers_.find(from);
+    const bool is_repeat = offer != offers_.end() && offer->second.round == reply.round &&
+                           offer->second.line == reply.line;
+    if (!is_repeat) {
+        answered(from, reply);
+    }
+}
+
+// An offer may arrive before this node has applied the block and opened its round.
+void Certification::count_offers() {
+    for (auto& [from, offer] : offers_) {
+        if (offer.round == 0) {
+            offer.round = rounds_.round_of(offer.size, offer.root);
+            if (offer.round != 0) {
+                answered(from, offer);
+            }
+        }
+    }
+}
+
+void Certification::announced(consensus::NodeId leader, BlockIndex block) {
+    if (leader == identity_.node) {
+        rounds_.announced(block, ports_.clock.now_ms());
+    } else if (block == head_.block && std::exchange(may_offer_, false)) {
+        const CosignerSet& cosigners = identity_.cosigner_set;
+        const CosignVoter* voter = cosigners.voter(leader);
+        if (voter != nullptr && cosigners.voter(identity_.node) != nullptr) {
+            take(cosigner_.offer(*voter, ports_.clock.now_ms(), tree(), cosigners, condition()));
+        }
+    }
 }
 
 void Certification::received(consensus::NodeId from, const CertificateBroadcast& found) {
@@ -260,6 +297,11 @@ void Certification::run(bool awaited) {
         }
     }
     received(identity_.node, *request);
+    // A round that refreshes a certificate needs new cosignatures.
+    std::erase_if(offers_, [&](const auto& each) {
+        return each.second.round == 0 && each.second.size <= certified_size();
+    });
+    count_offers();
 }
 
 // The blocks are equal but the roots differ. Finds the first difference, and halts this node if a

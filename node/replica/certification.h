@@ -11,6 +11,7 @@
 #include "node/replica/cosigner.h"
 #include "node/replica/divergence.h"
 
+#include <map>
 #include <optional>
 #include <string>
 #include <variant>
@@ -69,6 +70,10 @@ public:
     void tick(bool fit);
     // Opens a round if one is due. `awaited`: a client waits for a certificate.
     void run(bool awaited);
+    // `leader`, which may be this node, has announced that block (consensus/early_commit.h).
+    // Another voter offers its cosignature if that is its newest applied block, and so a committed
+    // one.
+    void announced(consensus::NodeId leader, BlockIndex block);
 
     TreeSize certified_size() const { return rounds_.certified_size(); }
     // The block of the newest cosigned head. It and the blocks before it are never truncated.
@@ -83,6 +88,7 @@ private:
     void take(const Cosigner::Step& step);
     void answer(const Cosigner::Answer& answer);
     void answered(consensus::NodeId from, const CosignReply& reply);
+    void count_offers();
     void take(const Certificates::CheckResult& found);
     void accuse(const ledger::CheckpointCertificate& against, const Hash& own_root);
     void publish(const ledger::CheckpointCertificate& certificate);
@@ -107,6 +113,10 @@ private:
     std::optional<LeafSearch> leaf_search_;  // for the leaf in that block
     std::uint32_t bisection_ticks_ = 0;      // ticks since the last answer
     CosignedHead head_;
+    // The leader had this node's root just before `head_`, which has not been offered yet.
+    bool may_offer_ = false;
+    // Each voter's last unsolicited cosignature. Its `round` is set when a round takes it.
+    std::map<consensus::NodeId, CosignReply> offers_;
     std::vector<PublicKey> faulty_;
     ledger::CheckpointCertificate newest_;  // last stored certificate; size 0: none
     std::uint32_t uncertified_ticks_ = 0;   // since then, while the tree was larger

@@ -73,6 +73,9 @@ bool CosignRounds::is_due(TimeMs now, bool awaited) const {
     if (!leads_ || newest_.size == 0 || newest_.size < floor_) {
         return false;
     }
+    if (newest_.block < announced_ && !has_passed(announced_at_, pace_.timeout_ms, now)) {
+        return false;
+    }
     if (open_) {
         return has_passed(opened_at_, pace_.timeout_ms, now);
     }
@@ -112,6 +115,11 @@ std::optional<CosignRequest> CosignRounds::open(
         .block = newest_.block,
         .note = to_text(ledger::Note{.text = to_text(open_->checkpoint), .lines = {open_->log}}),
     };
+}
+
+std::uint64_t CosignRounds::round_of(TreeSize size, const Hash& root) const {
+    const auto& round = open_ && open_->head.size == size ? open_ : closed_;
+    return round && round->head.size == size && round->head.root == root ? round->number : 0;
 }
 
 CosignRounds::Round* CosignRounds::find(std::uint64_t number) {

@@ -39,6 +39,14 @@ public:
     void applied(const CosignedHead& head) { newest_ = head; }
     // A certificate of that size is stored. This node or another one made it.
     void certified(TreeSize size) { certified_ = std::max(certified_, size); }
+    // The voters will cosign that block without a request, and then refuse smaller trees. So no
+    // round opens until it is applied here, or `timeout_ms` has passed.
+    void announced(BlockIndex block, TimeMs now) {
+        announced_ = block;
+        announced_at_ = now;
+    }
+    // The number of the round that collects cosignatures of that tree; 0: none.
+    std::uint64_t round_of(TreeSize size, const Hash& root) const;
 
     // Opens a round if one is due, and returns the request for every voter, including this node. A
     // round is due if this node leads, the tree has grown or the refresh time is over, no other
@@ -115,6 +123,8 @@ private:
     bool leads_ = false;
     bool fresh_ = true;  // no round of this leadership has ended yet
     CosignedHead newest_;
+    BlockIndex announced_ = 0;
+    TimeMs announced_at_ = 0;
     TreeSize floor_ = 0;
     TreeSize certified_ = 0;  // largest size with a stored certificate
     TreeSize settled_ = 0;    // largest size certified by a round of this node

@@ -45,6 +45,55 @@ Cosigner::Step Cosigner::ask(
     );
 }
 
+Cosigner::Step Cosigner::offer(
+    const CosignVoter& leader,
+    TimeMs now,
+    const LocalTree& tree,
+    const CosignerSet& cosigner_set,
+    const Condition& condition
+) {
+    if (tree.size <= last_.size) {
+        return {};
+    }
+    Asked asked;
+    asked.from = leader.node;
+    asked.request.block = tree.block;
+    asked.offered = LogSigned{
+        .checkpoint =
+            {.origin = cosigner_set.pinned.origin,
+             .size = tree.size,
+             .root = tree.root_at(tree.size)},
+        .logs = {leader.log.key},
+        .lines = {},
+    };
+    Step step = decide(asked, {now, tree, cosigner_set, condition});
+    step.answer.reset();
+    return step;
+}
+
+// REQUIRES: the request has passed all checks.
+std::optional<Cosigner::Step> Cosigner::reuse_offer(
+    const Asked& asked, const LogSigned& note, TimeMs now
+) {
+    Step step;
+    step.answer = std::exchange(offered_, std::nullopt);
+    if (note.checkpoint.size != last_.size ||
+        has_passed(static_cast<TimeMs>(last_.time_s) * 1000, hold_ms, now)) {
+        return std::nullopt;
+    }
+    if (step.answer && step.answer->to == asked.from && step.answer->reply.size == last_.size) {
+        step.answer->reply.round = asked.request.round;
+        step.answer->good.lines = note.lines;
+        return step;
+    }
+    if (!promised_.empty() && promised_.back().to == asked.from && promised_.back().lines.empty()) {
+        promised_.back().round = asked.request.round;
+        promised_.back().lines = note.lines;
+        return Step{};
+    }
+    return std::nullopt;
+}
+
 std::vector<Cosigner::Step> Cosigner::retry(
     TimeMs now, const LocalTree& tree, const CosignerSet& cosigner_set, const Condition& condition
 ) {
@@ -78,7 +127,8 @@ Cosigner::Step Cosigner::decide(const Asked& asked, const Question& question) {
     };
     const auto refuse = [&](std::string_view code) { return refused(code, 0, {}); };
 
-    const auto note = read_log_signed(asked.request.note, question.cosigner_set);
+    const auto note = asked.offered ? Result<LogSigned>(*asked.offered)
+                                    : read_log_signed(asked.request.note, question.cosigner_set);
     if (!note) {
         return refuse("not_a_voter");
     }
@@ -132,6 +182,9 @@ Cosigner::Step Cosigner::decide(const Asked& asked, const Question& question) {
     if (!condition.fit || condition.quarantined) {
         return refuse(condition.fit ? "quarantined" : "recovering");
     }
+    if (auto reused = reuse_offer(asked, *note, question.now)) {
+        return std::move(*reused);
+    }
     last_ = {
         .block = block,
         .size = size,
@@ -172,6 +225,7 @@ std::vector<Cosigner::Answer> Cosigner::marked(const CosignedHead& head) {
         const ledger::NoteLine line =
             ledger::cosign_checkpoint(promised.checkpoint, name_, cosign_, promised.head.time_s);
         const ledger::NoteLine log = log_line(promised);
+        const bool is_offer = promised.lines.empty();
         ledger::Note good{.text = to_text(promised.checkpoint), .lines = std::move(promised.lines)};
         good.lines.insert(good.lines.end(), {line, log});
         answers.push_back({
@@ -185,6 +239,9 @@ std::vector<Cosigner::Answer> Cosigner::marked(const CosignedHead& head) {
                  .root = promised.head.root},
             .good = std::move(good),
         });
+        if (is_offer) {
+            offered_ = answers.back();
+        }
         promised_.pop_front();
     }
     return answers;

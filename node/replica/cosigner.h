@@ -42,10 +42,10 @@ public:
         ledger::Note good = {};
     };
     // At most one of the three is set. If none is, the request waits until its block is applied
-    // here, for at most two seconds.
+    // here, for at most two seconds, or until its head is in the superblock.
     struct Step {
         std::optional<CosignedHead> head_to_persist;  // persist this, then call marked()
-        std::optional<Answer> answer;                 // a refusal
+        std::optional<Answer> answer;                 // a refusal, or a repeated cosignature
         bool tree_changed = false;  // the tree no longer has what it cosigned: stop the node
     };
 
@@ -54,6 +54,16 @@ public:
     Step ask(
         consensus::NodeId from,
         const CosignRequest& request,
+        TimeMs now,
+        const LocalTree& tree,
+        const CosignerSet& cosigner_set,
+        const Condition& condition
+    );
+    // Cosigns the newest applied tree for `leader` without a request, after the same checks. Does
+    // nothing if one fails or the tree is cosigned already. The leader's request for that tree then
+    // gets the same cosignature, without another sync.
+    Step offer(
+        const CosignVoter& leader,
         TimeMs now,
         const LocalTree& tree,
         const CosignerSet& cosigner_set,
@@ -78,17 +88,19 @@ private:
         consensus::NodeId from = 0;
         CosignRequest request;
         TimeMs since = 0;
+        std::optional<LogSigned> offered = {};  // replaces the request's note
     };
     struct Promised {
         consensus::NodeId to = 0;
         std::uint64_t round = 0;
         ledger::Checkpoint checkpoint;
-        std::vector<ledger::NoteLine> lines;  // of the request, verified
+        std::vector<ledger::NoteLine> lines;  // of the request, verified; empty for an offer
         CosignedHead head;
     };
     struct Question;
 
     Step decide(const Asked& asked, const Question& question);
+    std::optional<Step> reuse_offer(const Asked& asked, const LogSigned& note, TimeMs now);
     ledger::NoteLine log_line(const Promised& promised) const;
 
     std::string name_;
@@ -97,6 +109,7 @@ private:
     CosignedHead last_;
     std::map<consensus::NodeId, Asked> held_;
     std::deque<Promised> promised_;
+    std::optional<Answer> offered_;  // sent, and not requested yet
     FutureBlockWait ahead_;
 };
 

@@ -39,6 +39,7 @@ struct Forward {
     std::vector<Bytes> commands;
     // The same commands, for the sender to reuse when their block comes. Not sent.
     std::vector<std::shared_ptr<const ledger::ParsedCommand>> parsed = {};
+    bool awaited = false;  // a client waits for a certificate; from protocol 5 on
 };
 // Why the leader keeps a command out of its blocks. The fields are those of ledger::Error.
 struct RefusedCommand {
@@ -76,7 +77,7 @@ struct CosignRequest {
     std::string note;
 };
 struct CosignReply {
-    std::uint64_t round = 0;
+    std::uint64_t round = 0;  // 0: unsolicited, after the leader's durability notice
     std::string code;  // empty: cosigned; otherwise why not (`behind`, `divergent`, `time_ahead` …)
     std::string line;  // the cosignature line with its LF
     std::string log_line;  // signed with the voter's own log key; empty from older programs

@@ -17,6 +17,9 @@ constexpr std::uint64_t messages_per_read = 8;
 
 constexpr TimeMs overdue_ms = 5'000;
 
+// Larger blocks indicate load, under which durability notices would cost throughput.
+constexpr std::size_t announced_commands_max = 8;
+
 // These decide when a leader builds the next block.
 
 constexpr TimeMs due_check_ms = 1'000;
@@ -173,6 +176,9 @@ void Replica::applied(
     }
     claim_ = {.block = applied.block, .size = applied.size, .root = applied.root};
     next_due_ = next_due;
+    if (applied.block == awaited_.block) {
+        awaited_.size = applied.size;
+    }
     last_block_time_ = block.header.time_ms;
     ports_.clock.ledger_reached(last_block_time_);
     serial_queue_.executed_block(block.header.term);
@@ -374,9 +380,26 @@ void Replica::run() {
     tail_.forget_offered();
     on_role_change();
     reading_.applied(raft_.status().applied);
-    certification_.run(waiters_.wants_certificate(certification_.certified_size()));
+    certify();
     if (certification_.is_halted() && !is_quarantined()) {
         quarantine_ = Quarantine::divergent;
+    }
+}
+
+// A block is announced only after the one before it could get its round, because an announcement
+// delays rounds.
+void Replica::certify() {
+    const TreeSize size = certification_.certified_size();
+    certification_.run(awaited_.size > size || waiters_.wants_certificate(size));
+    if (is_quarantined()) {
+        return;
+    }
+    if (role_ != consensus::Role::leader) {
+        certification_.announced(leader_, raft_.announced());
+    } else if (awaited_.is_small && awaited_.block == claim_.block + 1 &&
+               raft_.announce(awaited_.block)) {
+        certification_.announced(leader_, awaited_.block);
+        carry_out(raft_.take_ready());
     }
 }
 
@@ -477,6 +500,7 @@ void Replica::submit(std::shared_ptr<const ledger::ParsedCommand> command, Waite
         waiter.done(std::unexpected(may.error()));
         return;
     }
+    awaited_.is_queued = awaited_.is_queued || waiter.until_certified;
     waiters_.add(key, std::move(waiter));
     forwarding_.add(std::move(command), ports_.clock.now_ms() + settings_.forward_ms);
 }
@@ -523,8 +547,10 @@ bool Replica::is_time_for_empty_block(TimeMs now) const {
 // difference means that this node's clock was set back.
 bool Replica::expects_certificate(TimeMs now) const {
     const TimeMs since_block = now - last_block_time_;
+    const TreeSize size = certification_.certified_size();
+    const bool is_awaited = awaited_.block == claim_.block && awaited_.size > size;
     return since_block >= 0 && since_block < certificate_wait_ms &&
-           waiters_.wants_certificate(certification_.certified_size());
+           (is_awaited || waiters_.wants_certificate(size));
 }
 
 // Proposes a command at once if all blocks before it are applied, and certified if a client waits
@@ -571,6 +597,11 @@ void Replica::seal(const consensus::BlockRequest& request) {
     );
     ports_.observer.sealed(block->decoded.commands.size(), block->bytes->size());
     const consensus::BlockRef ref = block->ref;
+    if (awaited_.is_queued && !block->decoded.commands.empty()) {
+        awaited_.is_queued = backlog_commands() > 0;
+        awaited_.block = ref.at.index;
+        awaited_.is_small = block->decoded.commands.size() <= announced_commands_max;
+    }
     // Stored before it is proposed, because the next step already sends it.
     tail_.offer(std::move(block));
     const bool proposed = raft_.propose(ref);

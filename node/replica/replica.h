@@ -9,6 +9,7 @@
 //   3. The leader batches commands into a signed block and proposes it (block_builder.h).
 //   4. Followers validate the block before Raft sees it (admission.h).
 //   5. The committed block is applied, and the voters cosign the new tree head (certification.h).
+//      If a client waits for that, followers commit early and cosign without a request.
 //
 // Every client is answered exactly once. It gets an outcome only after the block is committed and
 // applied here; after a timeout it may safely send the same bytes again. Reads can be linearizable
@@ -178,6 +179,7 @@ public:
 
 private:
     void propose_pending();
+    void certify();
     void seal(const consensus::BlockRequest& request);
     void carry_out(consensus::Ready ready);
     void write(const consensus::Write& write);
@@ -239,6 +241,14 @@ private:
     LinearizableReads reading_;
     Waiters waiters_;
     BlockBuilder::Claim claim_;
+    // What clients of any node want certified at once.
+    struct Awaited {
+        bool is_queued = false;  // a command that is neither forwarded nor in a block yet
+        BlockIndex block = 0;    // the last block that this node sealed with such a command
+        bool is_small = false;   // that block
+        TreeSize size = 0;       // after the last such block that is applied
+    };
+    Awaited awaited_;
     TimeMs last_block_time_ = 0;
     std::optional<TimeMs> next_due_;
     consensus::Role role_ = consensus::Role::follower;

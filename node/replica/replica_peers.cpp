@@ -406,7 +406,10 @@ void Replica::forward_pending() {
         return;
     }
     const TimeMs now = ports_.clock.now_ms();
+    const bool is_awaited = awaited_.is_queued;
     for (Forward& forward : forwarding_.due(status.term, now)) {
+        forward.awaited = is_awaited;
+        awaited_.is_queued = false;
         ports_.wire.send(status.leader, std::move(forward));
     }
     if (const auto question = reading_.next_read_index_request(status.leader, now)) {
@@ -427,6 +430,7 @@ void Replica::received(
         reply.code = name_of(ErrorCode::storage_full);
     } else {
         take(commands, reply);
+        awaited_.is_queued = awaited_.is_queued || forward.awaited;
     }
     if (!reply.code.empty()) {
         ports_.wire.send(from, std::move(reply));

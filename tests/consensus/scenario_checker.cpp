@@ -234,10 +234,12 @@ void Checker::check_commit(const Member& member, const Status& status) {
     if (!top || !liars_.empty()) {
         return;
     }
-    if (is_news && status.role != Role::leader && past.role != Role::leader) {
+    const bool is_early =
+        status.role == Role::follower && member.raft->announced() == status.committed;
+    if (is_news && !is_early && status.role != Role::leader && past.role != Role::leader) {
         broken("C3", member, "committed block " + text_of(top->ref.at) + " before any leader");
     }
-    if (is_news && status.role == Role::leader && past.role == Role::leader) {
+    if (is_news && (is_early || (status.role == Role::leader && past.role == Role::leader))) {
         if (top->ref.at.term != status.term) {
             broken("F6", member, "counted copies of the older block " + text_of(top->ref.at));
         }

@@ -193,6 +193,15 @@ void Cluster::request_read_index(NodeId id, const std::string& name) {
     pump(member);
 }
 
+void Cluster::announce() {
+    for (const NodeId id : ids()) {
+        Member& member = at(id);
+        if (member.runs() && member.raft->announce(member.raft->status().durable)) {
+            pump(member);
+        }
+    }
+}
+
 bool Cluster::transfer(NodeId from, NodeId to) {
     Member& member = at(from);
     const bool begun = member.runs() && member.raft->transfer_to(to);

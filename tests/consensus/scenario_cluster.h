@@ -59,6 +59,8 @@ public:
     // Returns false if the node did not accept the command.
     bool propose(NodeId id, const std::string& text);
     void request_read_index(NodeId id, const std::string& name);
+    // Each leader announces its last durable block.
+    void announce();
     bool transfer(NodeId from, NodeId to);
     bool change(NodeId id, const Membership& target);
     void cosign(NodeId id, Index block);

@@ -49,6 +49,9 @@ struct NameOfMessage {
         return "HeartbeatReply" + number("term", message.term) + number("read", message.read) +
                number("commit", message.commit);
     }
+    std::string operator()(const Durable& message) const {
+        return "Durable" + number("term", message.term) + number("index", message.index);
+    }
     std::string operator()(const TimeoutNow& message) const {
         return "TransferNow" + number("term", message.term);
     }

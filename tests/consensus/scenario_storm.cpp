@@ -21,6 +21,9 @@ public:
         while (weather_.events < events) {
             ++weather_.events;
             event();
+            if (events % 3 == 0) {  // in a third of the runs
+                cluster_.announce();
+            }
         }
         clear_up();
         weather_.committed = cluster_.checker().committed();

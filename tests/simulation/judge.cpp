@@ -1,5 +1,6 @@
 #include "tests/simulation/judge.h"
 
+#include "consensus/membership.h"
 #include "ledger/state/execution/decoded_block.h"
 #include "node/replica/cosigner_set.h"
 
@@ -131,6 +132,37 @@ void Judge::marked(NodeId node, const SimSuperblock& superblock) {
         }
     }
     seen.superblock = superblock;
+    if (superblock.block.at.term == superblock.term) {
+        Index& synced = seen.synced[superblock.term];
+        synced = std::max(synced, superblock.block.at.index);
+    }
+}
+
+// REQUIRES: no node has committed that far before.
+void Judge::check_early_commit(NodeId node, const consensus::Status& status) {
+    const node::BlockBytes& block = bytes_.at(of(node).log.at(status.committed - 1));
+    const Term term = ledger::decode_header(block->substr(0, ledger::header_bytes))->term;
+    const auto leader = leaders_.find(term);
+    if (status.role == consensus::Role::leader ||
+        (leader != leaders_.end() && leader->second == node) || weather_.canary) {
+        return;
+    }
+    ++early_commits_;
+    const auto has_synced = [&](NodeId each) { return of(each).synced[term] >= status.committed; };
+    const auto require = [&](bool holds, std::string_view otherwise) {
+        if (!holds) {
+            blame(
+                "C13", fmt::format("node {} commits block {} {}", node, status.committed, otherwise)
+            );
+        }
+    };
+    require(term == status.term, "of another term");
+    require(has_synced(node), "before its own sync");
+    require(has_synced(status.leader), "before the leader's sync");
+    require(consensus::is_quorum(membership_, has_synced), "without a majority");
+    require(
+        status.membership == membership_ && !membership_.is_joint(), "during a membership change"
+    );
 }
 
 void Judge::ran(NodeId node, const consensus::Status& status) {
@@ -152,6 +184,9 @@ void Judge::ran(NodeId node, const consensus::Status& status) {
     seen.committed = status.committed;
     if (!is_strict()) {
         return;
+    }
+    if (status.committed > committed_.size()) {
+        check_early_commit(node, status);
     }
     for (Index index = first; index <= status.committed; ++index) {
         const consensus::Hash& hash = seen.log.at(index - 1);
@@ -235,6 +270,11 @@ void Judge::sent(NodeId node, NodeId to, const node::PeerMessage& message, const
         if (!marked) {
             blame("C5", fmt::format("node {} cosigns {} before the mark", node, reply->size));
         }
+        const auto committed = sizes_.find(reply->size);
+        if (is_strict() && reply->round == 0 &&
+            (committed == sizes_.end() || committed->second != reply->root)) {
+            blame("C13", fmt::format("node {} cosigns an uncommitted tree", node));
+        }
         const auto [said, is_new] = of(node).said.emplace(reply->size, reply->root);
         if (said->second != reply->root) {
             blame("C10", fmt::format("node {} cosigns two trees of {}", node, reply->size));
@@ -252,6 +292,8 @@ void Judge::sent(NodeId node, NodeId to, const node::PeerMessage& message, const
         if (ack->accepted) {
             check_acknowledged(node, ack->index, disk, "an acknowledgement");
         }
+    } else if (const auto* notice = std::get_if<consensus::Durable>(&raft_message->message)) {
+        check_acknowledged(node, notice->index, disk, "a durability notice");
     } else if (const auto* vote = std::get_if<consensus::VoteReply>(&raft_message->message)) {
         if (vote->granted && (superblock.term != vote->term || superblock.vote != to)) {
             blame("C5", fmt::format("node {} votes in {} before the mark", node, vote->term));

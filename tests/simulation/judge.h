@@ -19,7 +19,7 @@ namespace tanji::simulation {
 
 using consensus::Term;
 
-// Checks everything that happens, with the rules C1 to C12 of tests/simulation/README.md. Keeps the
+// Checks everything that happens, with the rules C1 to C14 of tests/simulation/README.md. Keeps the
 // first error.
 class Judge {
 public:
@@ -65,6 +65,7 @@ public:
     // The newest roster that an honest node has applied.
     const ledger::MembershipHistory& membership_history() const { return membership_history_; }
     TreeSize certified() const { return certified_; }
+    std::uint64_t early_commits() const { return early_commits_; }
     std::uint64_t convictions() const { return convictions_; }
     std::uint64_t forks() const { return forks_.size(); }
     std::uint64_t roots_compared() const { return roots_compared_; }
@@ -86,6 +87,7 @@ private:
         TreeSize kept = 0;     // size of its newest certificate
         std::optional<SimSuperblock> superblock;
         std::map<TreeSize, Hash> said;  // heads that it cosigned for any node
+        std::map<Term, Index> synced;   // the last block of each term that it synced in that term
     };
     struct Root {
         TreeSize size = 0;
@@ -100,6 +102,7 @@ private:
 
     Seen& of(NodeId node) { return seen_[node]; }
     void check_acknowledged(NodeId node, Index index, const SimDisk& disk, std::string_view what);
+    void check_early_commit(NodeId node, const consensus::Status& status);
     void check_order(const History& history);
     void search(const History& history);
     void check_removed(NodeId node, const consensus::Status& status);
@@ -134,6 +137,7 @@ private:
     std::set<consensus::Position> forks_;
     // Positions for which an honest node has an evidence file.
     std::set<consensus::Position> convicted_;
+    std::uint64_t early_commits_ = 0;
     std::uint64_t convictions_ = 0;
     std::uint64_t roots_compared_ = 0;
     std::uint64_t states_compared_ = 0;

@@ -69,9 +69,7 @@ void Member::hear(NodeId from, const Network::Lives& lives, const MessagePtr& me
                         .refusal = may ? std::nullopt : std::optional(may.error()),
                     });
                 }
-                replica.received(
-                    from, node::Forward{.request = forwarded->request, .commands = {}}, commands
-                );
+                replica.received(from, *forwarded, commands);
             } else {
                 replica.received(from, *message);
             }
@@ -149,7 +147,18 @@ void Member::submit(Command make, bool until_certified, TimeMs wait, node::Done 
 
 void Member::read(TimeMs wait, ReadDone done) {
     post(0, [this, wait, done = std::move(done)]() mutable {
-        in_loop([&](Replica& replica) { replica.read(std::move(done), now_ms() + wait); });
+        auto granted = [this,
+                        needed = world_.judge.committed(),
+                        done = std::move(done)](const Result<BlockIndex>& index) {
+            if (index && *index < needed) {
+                world_.judge.blame(
+                    "C14",
+                    fmt::format("node {} reads at block {}, before {}", node_, *index, needed)
+                );
+            }
+            done(index);
+        };
+        in_loop([&](Replica& replica) { replica.read(std::move(granted), now_ms() + wait); });
     });
 }
 

@@ -226,6 +226,7 @@ private:
         counts["roots compared"] += judge_.roots_compared();
         counts["forks held by one node"] += judge_.forks();
         counts["convictions"] += judge_.convictions();
+        counts["early commits"] += judge_.early_commits();
         counts["liveness excused"] += excuse_ == Recovery::Excuse::lost ? 1U : 0U;
         counts["liveness excused: strangers"] += excuse_ == Recovery::Excuse::strangers ? 1U : 0U;
         for (const auto& each : members_) {

@@ -54,6 +54,9 @@ std::string text_of(const consensus::Message& message) {
                     "HeartbeatReply term {} commit {} read {}", m.term, m.commit, m.read
                 );
             },
+            [](const consensus::Durable& m) {
+                return fmt::format("Durable term {} index {}", m.term, m.index);
+            },
             [](const consensus::TimeoutNow& m) {
                 return fmt::format("TransferNow term {} to {}", m.term, m.to);
             },

@@ -179,6 +179,10 @@ inline std::vector<std::pair<std::string, PeerMessage>> sample_messages() {
     SavingsSigned savings{.size = 70, .digest = filled_hash(0xdd), .signature = {}};
     savings.signature.bytes.fill(0xee);
     all.emplace_back("savings_signed", savings);
+    all.emplace_back(
+        "durable",
+        raft_message(consensus::Durable{.term = 7, .index = 42, .hash = filled_link(0x11)})
+    );
     return all;
 }
 

@@ -91,6 +91,7 @@ std::map<std::string, std::string> golden() {
     all["ping"] = "0000000129";
     all["pong"] = "000000012a";
     all["savings_signed"] = "000000692b" + u64(70) + hex_times("dd", 32) + hex_times("ee", 64);
+    all["durable"] = "000000312c" + u64(7) + u64(42) + hex_times("11", 32);
     return all;
 }
 
@@ -376,6 +377,16 @@ TEST(ClusterWire, OnlyProtocol4CarriesVersion2OfTheSums) {
     ASSERT_TRUE(read);
     EXPECT_EQ(std::get<SavingsSigned>(*read).digest_2, both.digest_2);
     EXPECT_EQ(std::get<SavingsSigned>(*read).signature_2, both.signature_2);
+}
+
+TEST(ClusterWire, OnlyProtocol5CarriesDurabilityNoticesAndAwaitedCertificates) {
+    EXPECT_FALSE(encode_frame(test::raft_message(consensus::Durable{}), 4));
+    const Forward awaited = {.request = 0, .commands = {}, .awaited = true};
+    EXPECT_EQ(encode_frame(awaited, 4), encode_frame(Forward{}, 4));
+    const Bytes body = encode_frame(awaited, 5)->substr(frame_header_bytes);
+    const auto read = decode_message(static_cast<std::uint8_t>(FrameType::forward), body);
+    ASSERT_TRUE(read);
+    EXPECT_TRUE(std::get<Forward>(*read).awaited);
 }
 
 TEST(ClusterWire, NobodyAsksForDecisionsInProtocol2) {

@@ -29,6 +29,10 @@ protected:
     Cosigner::Step ask(const CosignRequest& asked, consensus::NodeId from = 1) {
         return cosigner_.ask(from, asked, now_, tree_.own(), alliance_.cosigner_set(), condition_);
     }
+    Cosigner::Step offer() {
+        const CosignerSet& cosigners = alliance_.cosigner_set();
+        return cosigner_.offer(*cosigners.voter(1), now_, tree_.own(), cosigners, condition_);
+    }
     std::vector<Cosigner::Step> retry() {
         return cosigner_.retry(now_, tree_.own(), alliance_.cosigner_set(), condition_);
     }
@@ -82,6 +86,39 @@ TEST_F(CosignerTest, ASuperblockOfAnOlderHeadDoesNotReleaseANewerSignature) {
     ASSERT_EQ(late.size(), 1);
     EXPECT_EQ(late[0].to, 3);
     EXPECT_EQ(late[0].reply.size, 4);
+}
+
+TEST_F(CosignerTest, AnOfferAnswersOneRequestWithoutAnotherSync) {
+    const CosignReply offered = cosigner_.marked(offer().head_to_persist.value()).at(0).reply;
+    EXPECT_EQ(offered.round, 0);
+    EXPECT_FALSE(offer().head_to_persist);
+    const CosignReply repeated = ask(newest()).answer.value().reply;
+    EXPECT_EQ(repeated.round, 7);
+    EXPECT_EQ(repeated.line, offered.line);
+    EXPECT_TRUE(ask(newest()).head_to_persist);
+}
+
+TEST_F(CosignerTest, ARequestWaitsForTheSyncOfAnOffer) {
+    const CosignedHead head = offer().head_to_persist.value();
+    EXPECT_EQ(answer(newest()), "held");
+    const auto answers = cosigner_.marked(head);
+    ASSERT_EQ(answers.size(), 1);
+    EXPECT_EQ(answers[0].reply.round, 7);
+}
+
+TEST_F(CosignerTest, AnOldOfferIsNotRepeated) {
+    cosigner_.marked(offer().head_to_persist.value());
+    now_ += 2'000;
+    EXPECT_TRUE(ask(newest()).head_to_persist);
+}
+
+TEST_F(CosignerTest, OffersNothingThatItWouldRefuse) {
+    condition_.fit = false;
+    EXPECT_EQ(word(offer()), "held");
+    condition_.fit = true;
+    condition_.faulty = {alliance_.log(1).public_key()};
+    EXPECT_EQ(word(offer()), "held");
+    EXPECT_EQ(cosigner_.last().size, 0);
 }
 
 TEST_F(CosignerTest, AnswersOnlyRequestsSignedByAVoter) {
