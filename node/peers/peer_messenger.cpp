@@ -218,8 +218,8 @@ void PeerMessenger::send(consensus::NodeId to, PeerMessage message) {
     const auto* raft_message = std::get_if<RaftMessage>(&message);
     if (raft_message != nullptr &&
         std::holds_alternative<consensus::Durable>(raft_message->message) &&
-        !knows_protocol(to, protocol_of_durable)) {
-        return;  // the connection would count it as a dropped message
+        !may_commit_early(to)) {
+        return;
     }
     if (Peers* peers = running_) {
         peers->send(to, std::move(message));
@@ -254,6 +254,14 @@ bool PeerMessenger::knows_protocol(consensus::NodeId node, std::uint16_t wanted)
     const auto protocol = protocols_.find(node);
     return protocol != protocols_.end() &&
            std::min(protocol->second, dependencies_.options.protocol_max) >= wanted;
+}
+
+bool PeerMessenger::may_commit_early(consensus::NodeId node) const {
+    if (!knows_protocol(node, protocol_of_durable)) {
+        return false;
+    }
+    const std::lock_guard lock(mutex_);
+    return programs_.at(node) == dependencies_.options.program;
 }
 
 void PeerMessenger::ping_peers() {
@@ -293,6 +301,7 @@ void PeerMessenger::stop() {
 void PeerMessenger::greeted(const Hello& answer) {
     const std::lock_guard lock(mutex_);
     protocols_[answer.node] = answer.protocol_max;
+    programs_[answer.node] = answer.program;
     if (answer.rules != 0 && answer.lane == Lane::control) {
         memberships_[answer.node] = answer.membership;
     }

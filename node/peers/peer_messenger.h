@@ -111,6 +111,9 @@ public:
     bool has_started() const { return running_ != nullptr; }
     // Whether both programs know it. Others get none of its messages.
     bool knows_protocol(consensus::NodeId node, std::uint16_t wanted) const;
+    // Whether that peer gets durability notices. Another version of the program gets none: if it
+    // computed other roots, it would cosign them unasked, and could then not be rolled back.
+    bool may_commit_early(consensus::NodeId node) const;
     // Called once a second. Sends the list of accepted peers to those that know an older
     // membership, and accepts the nodes that voters of newer ones name. Returns the peers to
     // remember.
@@ -156,6 +159,7 @@ private:
     std::map<consensus::NodeId, Refused> refusals_;  // the last refusal for each node
     AcceptedPeers remembered_;
     ReportedPeers reported_peers_;
+    std::map<consensus::NodeId, std::string> programs_;       // the version in each peer's greeting
     std::map<consensus::NodeId, std::uint16_t> protocols_;    // the newest that each peer knows
     std::map<consensus::NodeId, std::uint64_t> memberships_;  // the newest that each peer was told
     FailureDetector answers_;

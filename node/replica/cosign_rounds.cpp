@@ -77,7 +77,10 @@ bool CosignRounds::is_due(TimeMs now, bool awaited) const {
         return false;
     }
     if (open_) {
-        return has_passed(opened_at_, pace_.timeout_ms, now);
+        // The voters may refuse a round that opened below an overdue announced block.
+        const bool is_stale = open_->head.block < announced_ && announced_ <= newest_.block &&
+                              opened_at_ >= announced_at_ + pace_.timeout_ms;
+        return is_stale || has_passed(opened_at_, pace_.timeout_ms, now);
     }
     // A new leader certifies the newest size once more, because the certificate may have been lost.
     const bool grown = fresh_ || newest_.size > std::max(certified_, settled_);

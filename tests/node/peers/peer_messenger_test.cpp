@@ -19,7 +19,8 @@ public:
         const ReplacedNodes& alliance,
         std::uint64_t node,
         const ledger::MembershipHistory& membership_history,
-        std::uint16_t protocol = protocol_newest
+        std::uint16_t protocol = protocol_newest,
+        const std::string& program = "test"
     )
         : key_(alliance.key_of(node)),
           store_(ledger::make_memory_store()),
@@ -31,7 +32,7 @@ public:
                       .ledger = alliance.alliance.genesis.ledger,
                       .nodes = {},
                       .protocol_max = protocol,
-                      .program = "test",
+                      .program = program,
                       .present =
                           [number = membership_history.newest().membership.number] {
                               return Present{.marked = {}, .membership = number};
@@ -66,6 +67,7 @@ public:
         const auto found = std::ranges::find(all, node, &PeerStatus::node);
         return found != all.end() ? *found : PeerStatus();
     }
+    const PeerMessenger& messenger() const { return messenger_; }
     bool talks_to(std::uint64_t node) const { return link_with(node).connected(); }
 
 private:
@@ -105,6 +107,17 @@ TEST(PeerMessenger, ANodeOfProtocol1IsToldNothingAndStaysConnected) {
     }));
     EXPECT_EQ(released.a_second_passes().membership, 1U);
     EXPECT_TRUE(released.talks_to(1));
+}
+
+TEST(PeerMessenger, OnlyTheSameProgramGetsDurabilityNotices) {
+    const ReplacedNodes alliance(test::some_port());
+    const Speaker metro(alliance, 1, alliance.now);
+    const Speaker same(alliance, 2, alliance.now);
+    const Speaker upgraded(alliance, 5, alliance.now, protocol_newest, "newer");
+    const PeerMessenger& messenger = metro.messenger();
+    EXPECT_TRUE(holds_soon([&] { return messenger.may_commit_early(2); }));
+    ASSERT_TRUE(holds_soon([&] { return messenger.knows_protocol(5, protocol_newest); }));
+    EXPECT_FALSE(messenger.may_commit_early(5));
 }
 
 // The event loop of these nodes does nothing, so no question is answered.

@@ -27,6 +27,18 @@ TEST(CosignRounds, OnlyOneRoundIsOpenAndTheNextCoversAllNewBlocks) {
     EXPECT_EQ(next->note, metro.alliance.note(1, 5, metro.tree.root(), {}));
 }
 
+TEST(CosignRounds, AnAnnouncedBlockDelaysSmallerRoundsUntilTheTimeoutAndThenReplacesThem) {
+    Leader metro(3);
+    metro.rounds.announced(metro.tree.block() + 1, metro.now);
+    EXPECT_FALSE(metro.open(true));
+    metro.now += 2'000;
+    EXPECT_TRUE(metro.open(true));
+    EXPECT_FALSE(metro.open(true));
+    metro.grow("c");
+    EXPECT_TRUE(metro.open(true));
+    EXPECT_FALSE(metro.open(true));
+}
+
 // Followers store certificates, too, but no round of theirs has a beginning.
 TEST(CosignRounds, OnlyALeaderKnowsWhenItsRoundBegan) {
     Leader metro(1);
