@@ -17,13 +17,15 @@ namespace tanji::ledger {
 std::uint32_t hash_of_key(ByteView key) {
     using Words = std::array<std::uint64_t, 2>;
     constexpr std::size_t bytes_max = 256;
-    static const Bytes secret = random_bytes(bytes_max + sizeof(Words));
+    // It has no destructor, because other threads may still read while the process exits.
+    using Secret = FixedBytes<struct KeySecretTag, bytes_max + sizeof(Words)>;
+    static const Secret secret = *Secret::from(random_bytes(Secret::length));
     if (key.size() > bytes_max) {
-        return read_u32(short_hash(*Hash::from(secret.substr(0, Hash::length)), key).view());
+        return read_u32(short_hash(*Hash::from(secret.view().substr(0, Hash::length)), key).view());
     }
     const auto product = [](const Words& words, std::size_t at) {
         Words added{};
-        std::memcpy(added.data(), secret.data() + at, sizeof(Words));
+        std::memcpy(added.data(), secret.bytes.data() + at, sizeof(Words));
         return __uint128_t{words[0] + added[0]} * (words[1] + added[1]);
     };
     __uint128_t sum = 0;
