@@ -4,6 +4,7 @@
 #include "ledger/state/execution/block_run.h"
 #include "ledger/state/execution/guards.h"
 #include "ledger/state/execution/parsed_command.h"
+#include "ledger/state/store/read_ahead.h"
 #include "ledger/state/store/schema.h"
 #include "ledger/verify/audit/invariants.h"
 
@@ -64,7 +65,8 @@ std::expected<Applied, MissingRecords> Ledger::apply(
     assert(header.index == 1 || header.prev_hash == head_.block_hash);
     assert(header.time_ms >= head_.time);
     assert(check_known(head_.rules));
-    State state(store_, State::block_cache_bytes);
+    const ReadAhead stored(store_);
+    State state(stored, State::block_cache_bytes);
     std::optional<CommandPosition> gone;
     const ActivityTools tools = {
         .methods = methods_,
@@ -151,7 +153,8 @@ Result<CommandOutcome> Ledger::try_dry_run(
     const ParsedCommand& command, TimeMs now, std::optional<CommandPosition>& gone
 ) const {
     const auto snapshot = store_.snapshot();
-    State state(*snapshot, State::block_cache_bytes);
+    const ReadAhead stored(*snapshot);
+    State state(stored, State::block_cache_bytes);
     MethodCache methods;
     AccountCache accounts;
     const auto head = load<Head>(*snapshot, schema::head());
@@ -174,6 +177,7 @@ Result<CommandOutcome> Ledger::try_dry_run(
             },
     };
     BlockRun run(state, *head, header, tools);
+    run.simulate_attestations();
     if (command.envelope.signatures.empty()) {
         run.assume_signatures();
     }

@@ -85,7 +85,8 @@ public:
     // What would happen if the command were executed now, at this ledger time. It runs the same
     // code on a snapshot and stores nothing. The outcome has the block and leaf that would come
     // next. If the command has no signatures, all required signatures are assumed. Refuses with
-    // `records_missing` if it needs records that are pruned.
+    // `records_missing` if it needs records that are pruned. The leaf of an attestation has only
+    // the effects that the API shows (simulate_attestation).
     Result<CommandOutcome> dry_run(const ParsedCommand& command, TimeMs now) const;
 
     // Refuses a harmful command that the rules in force allow (state/execution/guards.h). Nodes ask

@@ -287,6 +287,7 @@ std::optional<std::vector<std::string>> View::result_texts(
         return std::nullopt;
     }
     const StoredResults stored = find_results(*this, batch);
+    const std::vector<Hash> hashes = record_hashes(decoded->records);
     std::vector<std::string> texts;
     texts.reserve(stored.records.size());
     const bool has_salts = find_batch_sample(*this, batch).has_value();  // both since rules 3
@@ -296,8 +297,7 @@ std::optional<std::vector<std::string>> View::result_texts(
             texts.push_back(erased_text(record.erased_result));
             continue;
         }
-        texts.push_back(
-            to_text(result_entry(i, record, decoded->hashes.at(i), stored.records[i], has_salts))
+        texts.push_back(to_text(result_entry(i, record, hashes.at(i), stored.records[i], has_salts))
         );
     }
     return texts;

@@ -13,7 +13,6 @@
 
 #include <fmt/format.h>
 #include <openssl/crypto.h>
-#include <openssl/hmac.h>
 #include <openssl/sha.h>
 #include <sodium.h>
 #include <sodium/crypto_onetimeauth.h>
@@ -103,19 +102,19 @@ Hash sha256(ByteView first, ByteView second) {
     return hash;
 }
 
+// RFC 2104. OpenSSL's HMAC() looks up its algorithms on each call, which takes longer than hashing.
 Hash hmac_sha256(ByteView key, ByteView message) {
-    Hash mac;
-    unsigned int length = 0;
-    HMAC(
-        EVP_sha256(),
-        key.data(),
-        static_cast<int>(key.size()),
-        data_of(message),
-        message.size(),
-        mac.bytes.data(),
-        &length
-    );
-    assert(length == Hash::length);
+    std::array<char, SHA256_CBLOCK> pad{};
+    (key.size() > pad.size() ? sha256(key).view() : key).copy(pad.data(), pad.size());
+    const auto hash_with = [&](char mask, ByteView text) {
+        for (char& byte : pad) {
+            byte = static_cast<char>(byte ^ mask);
+        }
+        return sha256({pad.data(), pad.size()}, text);
+    };
+    const Hash inner = hash_with(0x36, message);
+    const Hash mac = hash_with(0x36 ^ 0x5c, inner.view());
+    OPENSSL_cleanse(pad.data(), pad.size());
     return mac;
 }
 

@@ -31,9 +31,8 @@ std::string read_bucket(JsonReader& in, std::string_view name) {
     return bucket;
 }
 
-void write_account(JsonWriter& out, std::string_view name, const std::optional<Account>& account) {
-    out.name(name);
-    account ? out.string(account->text()) : out.null();
+void write_account(InlineString& out, const std::optional<Account>& account) {
+    account ? out << R"(")" << account->text() << R"(")" : out << "null";
 }
 
 std::optional<Account> read_account(JsonReader& in, std::string_view name) {
@@ -98,25 +97,24 @@ bool is_word(std::string_view text) {
            });
 }
 
+// No class, programme, bucket or account has a character that JSON escapes.
 std::string to_text(const Line& line) {
-    JsonWriter out;
-    out.open_object().member("line", std::uint64_t{1}).member("unit", line.unit);
-    out.member("from", line.from);
-    write_account(out, "from_account", line.from_account);
-    out.member("to", line.to);
-    write_account(out, "to_account", line.to_account);
-    out.amount_member("amount", line.amount).member("salt", line.salt.hex()).close_object();
-    return out.take();
+    InlineString out;
+    out << R"({"line":1,"unit":")" << line.unit << R"(","from":")" << line.from;
+    write_account(out << R"(","from_account":)", line.from_account);
+    write_account(out << R"(,"to":")" << line.to << R"(","to_account":)", line.to_account);
+    out << R"(,"amount":")" << line.amount << R"(","salt":")" << line.salt << R"("})";
+    return std::string(out.view());
 }
 
 std::string to_text(const Allocation& allocation) {
-    JsonWriter out;
-    out.open_object().member("allocation", std::uint64_t{1}).member("index", allocation.index);
-    out.member("account", allocation.account.text()).amount_member("ug", allocation.ug);
-    out.amount_member("grams", allocation.grams).amount_member("reserved", allocation.reserved);
-    out.amount_member("held", allocation.held).amount_member("points", allocation.points);
-    out.member("salt", allocation.salt.hex()).close_object();
-    return out.take();
+    InlineString out;
+    out << R"({"allocation":1,"index":)" << allocation.index;
+    out << R"(,"account":")" << allocation.account.text();
+    out << R"(","ug":")" << to_decimal(allocation.ug) << R"(","grams":")" << allocation.grams;
+    out << R"(","reserved":")" << allocation.reserved << R"(","held":")" << allocation.held;
+    out << R"(","points":")" << allocation.points << R"(","salt":")" << allocation.salt << R"("})";
+    return std::string(out.view());
 }
 
 void write_text(InlineString& out, const RecordResult& result) {

@@ -32,14 +32,6 @@ std::unexpected<Error> malformed(std::string_view why) {
     return refuse(ErrorCode::command_malformed, "not a record: {}", why);
 }
 
-// The value of a hexadecimal digit, or 16 for any other character.
-unsigned digit_value(char digit) {
-    if (digit >= '0' && digit <= '9') {
-        return static_cast<unsigned>(digit - '0');
-    }
-    return digit >= 'a' && digit <= 'f' ? static_cast<unsigned>(digit - 'a') + 10 : 16;
-}
-
 // Reads a text that can be written in one way only. After the first error, everything is zero or
 // empty.
 class Scanner {
@@ -79,22 +71,9 @@ public:
     }
     template <typename Fixed>
     Fixed hex() {
-        Fixed read;
-        if (left_.size() < 2 * Fixed::length) {
-            fail();
-            return read;
-        }
-        for (std::size_t i = 0; i < Fixed::length; ++i) {
-            const unsigned high = digit_value(left_[2 * i]);
-            const unsigned low = digit_value(left_[2 * i + 1]);
-            if (high > 15 || low > 15) {
-                fail();
-                return {};
-            }
-            read.bytes[i] = static_cast<std::uint8_t>(high << 4 | low);
-        }
-        left_.remove_prefix(2 * Fixed::length);
-        return read;
+        const auto read = Fixed::from_hex(left_.substr(0, 2 * Fixed::length));
+        read ? left_.remove_prefix(2 * Fixed::length) : fail();
+        return read.value_or(Fixed{});
     }
     // Reads `null`, or hexadecimal digits in quotation marks.
     Hash hash_or_null() {

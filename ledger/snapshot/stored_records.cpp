@@ -226,7 +226,14 @@ std::shared_ptr<const DecodedBatch> find_records(
     const Reader& reader, const BlockReader& blocks, const CommandPosition& place
 ) {
     const auto command = find_stored_command(reader, blocks, place);
-    return command ? batch_in_command(*command) : nullptr;
+    const auto stored = read_stored(command ? ByteView(*command) : ByteView());
+    auto records = read_attachment(stored ? ByteView(stored->attachment) : ByteView());
+    if (!records) {
+        return nullptr;
+    }
+    auto batch = std::make_shared<DecodedBatch>();
+    batch->records = std::move(*records);
+    return batch;
 }
 
 std::set<CommandPosition> retain_records(

@@ -55,6 +55,7 @@ std::optional<Bytes> find_stored_command(
 Bytes for_archive(const Reader& reader, const ErasedPeople& people, Bytes command);
 
 // The records of the batch at this position. Null if they were pruned, or if there is no batch.
+// Their hashes and root are not computed.
 std::shared_ptr<const DecodedBatch> find_records(
     const Reader& reader, const BlockReader& blocks, const CommandPosition& place
 );

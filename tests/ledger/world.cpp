@@ -218,7 +218,15 @@ std::vector<Done> World::seal(const std::vector<StoredCommand>& commands) {
         const auto& real = applied.outcomes.front();
         EXPECT_EQ(dry->has_value(), real.has_value());
         if (*dry && real) {
-            EXPECT_EQ((*dry)->leaf_text, real->leaf_text) << "the dry run said something else";
+            std::string text = (*dry)->leaf_text;
+            if (real->type == "activity.attest" && real->applied() && !real->replayed) {
+                Leaf leaf = *(*dry)->content;  // it has only the effects that the API shows
+                EXPECT_EQ(leaf.effects.batch, real->content->effects.batch);
+                EXPECT_EQ(leaf.effects.replaced, real->content->effects.replaced);
+                leaf.effects = real->content->effects;
+                text = to_text(leaf);
+            }
+            EXPECT_EQ(text, real->leaf_text) << "the dry run said something else";
             EXPECT_EQ((*dry)->replayed, real->replayed);
             EXPECT_EQ((*dry)->leaf, real->leaf);
         } else if (!*dry && !real) {

@@ -20,6 +20,22 @@ PublicKey key_of(std::string_view hex) {
     return *PublicKey::from_hex(hex);
 }
 
+TEST(Hmac, EqualsThatOfLibsodiumForShortAndLongKeys) {
+    std::vector<unsigned char> bytes(200);
+    std::ranges::generate(bytes, [random = std::mt19937(1)]() mutable {
+        return static_cast<unsigned char>(random());
+    });
+    const Bytes text(bytes.begin(), bytes.end());
+    for (std::size_t key = 0; key <= bytes.size(); ++key) {
+        crypto_auth_hmacsha256_state state;
+        Hash expected;
+        crypto_auth_hmacsha256_init(&state, bytes.data(), key);
+        crypto_auth_hmacsha256_update(&state, bytes.data() + key, bytes.size() - key);
+        crypto_auth_hmacsha256_final(&state, expected.bytes.data());
+        EXPECT_EQ(hmac_sha256(text.substr(0, key), text.substr(key)), expected) << key;
+    }
+}
+
 // The points whose order divides 8: the neutral one, one of order 2, two of order 4 and four of
 // order 8.
 std::vector<PublicKey> small_order_points() {

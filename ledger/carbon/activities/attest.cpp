@@ -205,7 +205,12 @@ ActivityAttest ActivityAttest::read_3(JsonReader& body) {
     return attest;
 }
 
-Status ActivityAttest::apply(Execution& execution, const ActivityTools& tools) const {
+namespace {
+
+Status execute_attestation(
+    const ActivityAttest& attest, Execution& execution, const ActivityTools& tools, bool is_dry_run
+) {
+    const CommandId& batch = attest.batch;
     if (!signer_with_role(execution, Role::verifier, {})) {
         const bool member_signed = std::ranges::any_of(execution.signers, [](const Signer& signer) {
             return signer.row.command;
@@ -224,27 +229,43 @@ Status ActivityAttest::apply(Execution& execution, const ActivityTools& tools) c
         return refuse(ErrorCode::batch_state, "the batch is {}", name_of(found->state));
     }
     TRY(check_independent(execution, verifier, *found));
-    TRY(check_people(execution, *this, found->scheme, verifier));
-    TRY(check_verdict_form(execution, *this));
-    TRY_ASSIGN(auto found_batch, BatchEditor::find(execution, tools, batch));
-    BatchEditor& editor = found_batch;
-    TRY(check_verdict(execution, *this, editor, editor.row()));
-    if (!is_version_1()) {
-        if (verdict != Verdict::reject) {
-            TRY(check_sample(execution, *this, editor, verifier));
+    TRY(check_people(execution, attest, found->scheme, verifier));
+    TRY(check_verdict_form(execution, attest));
+    TRY_ASSIGN(auto editor, BatchEditor::find(execution, tools, batch));
+    TRY(check_verdict(execution, attest, editor, editor.row()));
+    if (!attest.is_version_1()) {
+        if (attest.verdict != ActivityAttest::Verdict::reject) {
+            TRY(check_sample(execution, attest, editor, verifier));
         }
-        TRY(store_sample(execution, *this, editor, verifier));
+        TRY(store_sample(execution, attest, editor, verifier));
     }
     remove_deadline(execution, editor.methodology(), batch, editor.row());
     editor.row().verifier = verifier;
-    if (verdict == Verdict::reject) {
+    if (attest.verdict == ActivityAttest::Verdict::reject) {
         editor.free_all_records();
         editor.row().state = BatchState::rejected;
         execution.effects.batch = BatchEffect{.id = batch, .state = "rejected", .issue = {}};
+    } else if (is_dry_run && !may_refuse_issue(execution, editor)) {
+        execution.effects.batch = BatchEffect{.id = batch, .state = "issued", .issue = {}};
     } else {
-        TRY(issue(execution, tools, editor, batch, except));
+        TRY(issue(execution, tools, editor, batch, attest.except));
     }
     editor.save_changes();
+    return {};
+}
+
+}  // namespace
+
+Status ActivityAttest::apply(Execution& execution, const ActivityTools& tools) const {
+    return execute_attestation(*this, execution, tools, false);
+}
+
+Status simulate_attestation(
+    const ActivityAttest& attest, Execution& execution, const ActivityTools& tools
+) {
+    TRY(execute_attestation(attest, execution, tools, true));
+    execution.postings.clear();
+    execution.allocations.clear();
     return {};
 }
 

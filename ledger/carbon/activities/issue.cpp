@@ -148,6 +148,26 @@ Amount reserve_of(Amount grams, std::int64_t reserve_ppm) {
     return static_cast<Amount>(ceil_div(Int128{grams} * reserve_ppm, 1'000'000));
 }
 
+// From rules 4 on, only an overflow stops an ordinary batch. The margin covers the whole tonne that
+// a figure can add to the batch's grams.
+bool may_refuse_issue(const Execution& execution, const BatchEditor& batch) {
+    if (!publish_figures(execution.rules) || batch.correction()) {
+        return true;
+    }
+    constexpr Amount safe = amount_max / 4;
+    const State& state = execution.state;
+    const BatchRow& row = batch.row();
+    Amount grams = 0;  // an upper bound
+    for (const StoredResult& result : batch.results()) {
+        grams += std::max<Amount>(result.micrograms, 0) / micrograms_per_gram + 1;
+    }
+    const auto programme = find_programme(state, row.programme);
+    return grams > safe || (programme && points_for(*programme, grams) > safe) ||
+           find_points(state, row.programme).value_or(PointsSupply{}).awarded > safe ||
+           find_class(state, row.credit_class).value_or(ClassSupply{}).issued > safe ||
+           find_class_figures(state, row.credit_class).value_or(ClassFigures{}).issued > safe;
+}
+
 Status issue(
     Execution& execution,
     const ActivityTools& tools,
@@ -167,6 +187,8 @@ Status issue(
         sums[account].returned =
             Int128{share.before.grams - share.after.grams} * micrograms_per_gram;
     }
+    execution.allocations.reserve(sums.size());
+    execution.postings.reserve(3 * sums.size());  // credits, their reserve, and points
     UnbackedOffset offset(execution, row);
     AnonymitySet crowd;
     std::vector<FreshShare> shares;

@@ -23,4 +23,14 @@ Status issue(
     const IndexRanges& except
 );
 
+// False only if issue() is certain to succeed, whichever records are excluded.
+bool may_refuse_issue(const Execution& execution, const BatchEditor& batch);
+
+// Executes an attestation for a dry run, whose reply shows only the refusal, `effects.batch` and
+// `effects.replaced`. These are exact. The leaf gets no entries, and issue() runs only if it could
+// change the reply.
+Status simulate_attestation(
+    const ActivityAttest& attest, Execution& execution, const ActivityTools& tools
+);
+
 }  // namespace tanji::ledger

@@ -57,8 +57,8 @@ public:
     void store();
 
 private:
-    // Whether there is such an account. Closed ones are remembered in `closed_`.
-    bool is_known(const UserId& account);
+    // Fills `unknown_` and `closed_`.
+    void look_up_accounts();
     Status check_each(const Record& record);
     // The result of a record that is not in conflict.
     StoredResult count_record(std::uint32_t index, CapWindowStore& windows) const;
@@ -77,6 +77,7 @@ private:
     const DecodedBatch& batch_;
     Evaluator* evaluator_ = nullptr;
     std::optional<CorrectedBatch> corrected_;
+    std::set<UserId> unknown_;
     std::set<UserId> closed_;
     std::vector<Evaluated> evaluated_;
     std::vector<SourceMemory> memories_;  // of each record's source, from rules 3 on
@@ -460,25 +461,35 @@ Status BatchSubmission::check_horizon() const {
     return {};
 }
 
-bool BatchSubmission::is_known(const UserId& account) {
-    if (tools_.accounts.has(account)) {
-        return true;
+// Reads the accounts that the cache lacks in key order, so that readahead serves them.
+void BatchSubmission::look_up_accounts() {
+    std::vector<UserId> missed;
+    for (std::size_t i = 0; i < batch_.records.size(); ++i) {
+        if (i + accounts_ahead < batch_.records.size()) {
+            tools_.accounts.prefetch(batch_.records[i + accounts_ahead].account);
+        }
+        if (!tools_.accounts.has(batch_.records[i].account)) {
+            missed.push_back(batch_.records[i].account);
+        }
     }
-    if (!execution_.state.get(schema::account(account.hex()))) {
-        return false;
+    std::ranges::sort(missed);
+    missed.erase(std::ranges::unique(missed).begin(), missed.end());
+    for (const UserId& account : missed) {
+        const std::string name = account.hex();
+        const auto guard = find_guard(execution_.state, name);
+        if (!execution_.state.get(schema::account(name))) {
+            unknown_.insert(account);
+        } else if (!guard || guard->closed_at == 0) {
+            tools_.accounts.add(account);
+        } else if (guard->is_closed(execution_.now)) {
+            closed_.insert(account);
+        }
     }
-    const auto guard = find_guard(execution_.state, account.hex());
-    if (!guard || guard->closed_at == 0) {
-        tools_.accounts.add(account);
-    } else if (guard->is_closed(execution_.now)) {
-        closed_.insert(account);
-    }
-    return true;
 }
 
 // The reasons are checked in the order of docs/errors.md.
 Status BatchSubmission::check_each(const Record& record) {
-    if (!is_known(record.account)) {
+    if (unknown_.contains(record.account)) {
         return refuse_because(
             ErrorCode::record_invalid, "account_unknown", "no account {}", record.account.hex()
         );
@@ -498,10 +509,8 @@ Status BatchSubmission::check_records() {
     if (batch_.root != header_.records_root) {
         return refuse(ErrorCode::records_root_mismatch, "the records do not match the signed root");
     }
+    look_up_accounts();
     for (std::uint32_t i = 0; i < batch_.records.size(); ++i) {
-        if (i + accounts_ahead < batch_.records.size()) {
-            tools_.accounts.prefetch(batch_.records[i + accounts_ahead].account);
-        }
         if (auto checked = check_each(batch_.records[i]); !checked) {
             checked.error().index = i;
             return checked;

@@ -3,6 +3,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/base/multi_hash.h"
 #include "ledger/base/rules.h"
+#include "ledger/carbon/activities/issue.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/custody.h"
@@ -22,6 +23,7 @@
 #include "ledger/state/store/schema.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <tuple>
 #include <utility>
@@ -53,10 +55,28 @@ JsonValue text_value(std::string text) {
     return {.value = std::move(text)};
 }
 
+// Unit, source bucket and target bucket.
+using MoveKey = std::tuple<std::string_view, std::string_view, std::string_view>;
+
+// Issuance posts in the order of accounts, so its postings are sorted once they are grouped.
 std::vector<Line> sum_postings(std::vector<Line> postings) {
-    std::ranges::sort(postings, sorts_before);
-    std::vector<Line> lines;
+    if (postings.size() <= 1) {
+        return postings;
+    }
+    std::map<MoveKey, std::vector<std::reference_wrapper<Line>>> groups;
     for (Line& posting : postings) {
+        groups[{posting.unit, posting.from, posting.to}].emplace_back(posting);
+    }
+    std::vector<std::reference_wrapper<Line>> order;
+    for (const auto& [key, group] : groups) {
+        order.insert(order.end(), group.begin(), group.end());
+    }
+    if (!std::ranges::is_sorted(order, sorts_before)) {
+        std::ranges::sort(order, sorts_before);
+    }
+    std::vector<Line> lines;
+    lines.reserve(order.size());
+    for (Line& posting : order) {
         if (!lines.empty() && !sorts_before(lines.back(), posting)) {
             lines.back().amount += posting.amount;  // no overflow: below the total of its unit
         } else {
@@ -68,7 +88,7 @@ std::vector<Line> sum_postings(std::vector<Line> postings) {
 
 // The moves of either credits or points.
 std::vector<Move> total_moves(const std::vector<Line>& lines, bool credits) {
-    std::map<std::tuple<std::string, std::string, std::string>, Amount> totals;
+    std::map<MoveKey, Amount> totals;
     for (const Line& line : lines) {
         if (is_class_unit(line.unit) == credits) {
             totals[{line.unit, line.from, line.to}] += line.amount;
@@ -77,7 +97,7 @@ std::vector<Move> total_moves(const std::vector<Line>& lines, bool credits) {
     std::vector<Move> moves;
     for (const auto& [key, amount] : totals) {
         const auto& [unit, from, to] = key;
-        moves.push_back({.unit = unit, .from = from, .to = to, .amount = amount});
+        moves.push_back({std::string(unit), std::string(from), std::string(to), amount});
     }
     return moves;
 }
@@ -462,6 +482,9 @@ void BlockRun::record_refused(const ParsedCommand& command, const Error& refused
 Status BlockRun::run(Execution& execution, const ParsedCommand& command) const {
     TRY(check_not_after(command, execution.now));
     TRY(check_signers(execution));
+    if (simulates_attestations_ && std::holds_alternative<ActivityAttest>(command.body)) {
+        return simulate_attestation(std::get<ActivityAttest>(command.body), execution, tools_);
+    }
     return std::visit(
         [&](const auto& body) {
             Status done;
@@ -629,8 +652,8 @@ void store_leaf(
     put_entries(state, schema::debts(index), entries.debts, false);
     std::uint32_t position = 0;
     for (const Line& line : entries.lines) {
-        for (const auto& account : {line.from_account, line.to_account}) {
-            if (account) {
+        for (const auto* side : {&line.from_account, &line.to_account}) {
+            if (const std::optional<Account>& account = *side) {
                 Bytes balance;
                 append_u64(
                     balance, static_cast<std::uint64_t>(balance_of(state, *account, line.unit))

@@ -53,6 +53,8 @@ public:
     // For dry runs without signatures. All required signatures are assumed. Signatures that are
     // present are still verified.
     void assume_signatures() { signatures_checked_ = false; }
+    // For dry runs: see simulate_attestation(). The state must be dropped afterwards.
+    void simulate_attestations() { simulates_attestations_ = true; }
 
 private:
     Execution begin(const CommandId& id, const Salt& salt, std::uint32_t position);
@@ -78,6 +80,7 @@ private:
     TreeSize size_before_ = 0;
     std::uint64_t rules_ = 1;
     bool signatures_checked_ = true;
+    bool simulates_attestations_ = false;
     ErasureStep erased_;
 };
 
