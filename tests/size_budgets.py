@@ -16,8 +16,8 @@ budgets = {
     "consensus": (2_600, 18_400),
     "ledger/base": (6_600, 46_000),
     "ledger/log": (6_100, 47_000),
-    "ledger/carbon": (13_950, 101_000),
-    "ledger/state": (7_100, 55_700),
+    "ledger/carbon": (14_000, 101_500),
+    "ledger/state": (7_200, 56_300),
     "ledger/anchor": (3_100, 23_000),
     "ledger/verify": (6_850, 55_600),
     "ledger": (9_350, 71_500),
@@ -33,9 +33,9 @@ budgets = {
     "api/routes": (11_250, 91_900),
     "api": (4_190, 32_200),
     "tools/tanjid": (5_250, 38_000),
-    "tools/tanji": (29_700, 231_400),
+    "tools/tanji": (29_700, 231_700),
     "tools/tanji_gateway": (10_800, 86_400),
-    "tools/import": (21_150, 170_600),
+    "tools/import": (21_200, 171_100),
     "tools": (6_900, 53_100),
 }
 

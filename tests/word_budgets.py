@@ -28,7 +28,7 @@ budgets = {
     "docs/api.md": 2_500,
     "api/js/README.md": 1_640,
     # Data providers
-    "docs/importing.md": 1_415,
+    "docs/importing.md": 1_424,
     "docs/maps.md": 950,
     "docs/methodologies.md": 700,
     "packs/README.md": 650,

@@ -262,6 +262,44 @@ TEST_F(RecordPoolTest, Rules4SendTheQueueAndSingleRides) {
     EXPECT_THAT(waiting(), IsEmpty());
 }
 
+TEST_F(RecordPoolTest, UnderRules4ThePartsOfABusyDayHaveDifferentPeople) {
+    activate_rules_4();
+    ledger.today = start_of_june + 2;
+    setup.genesis->k_anonymity = 1;
+    options.batch = 3;
+    std::vector<ImportedRecord> rides;
+    std::vector<Tags> expected(8);  // four people on each of two days
+    for (int i = 0; i < 24; ++i) {
+        rides.push_back(ride(i, i % 4, start_of_june + i % 8 / 4, "US-NJ", 1'000));
+        expected.at(static_cast<std::size_t>(i % 8)).insert(rides.back().record.tag);
+    }
+    import("june.csv", rides);
+    EXPECT_THAT(ledger.batches, testing::UnorderedElementsAreArray(expected));
+}
+
+TEST_F(RecordPoolTest, UnderRules4NoPartOfADayIsAboutOnePerson) {
+    activate_rules_4();
+    ledger.today = start_of_june + 1;
+    ledger.min = 2;  // so that it refuses such a batch
+    options.batch = 20;
+    std::vector<ImportedRecord> rides;
+    for (int i = 0; i < 120; ++i) {
+        rides.push_back(ride(i, i % 6, start_of_june, "US-NJ", 1'000));
+    }
+    import("june.csv", rides);
+    EXPECT_THAT(ledger.batches, SizeIs(6));
+}
+
+TEST(ExternalSort, IsEmptyAfterARunOnDisk) {
+    ExternalSort sort(std::filesystem::temp_directory_path(), 1);
+    std::string sorted;
+    for (const std::string_view letters : {"cab", "z", "ed"}) {
+        std::ranges::for_each(letters, [&](char letter) { sort.add({&letter, 1}); });
+        sort.finish([&](ByteView text) { sorted += text; });
+    }
+    EXPECT_EQ(sorted, "abczde");
+}
+
 TEST_F(RecordPoolTest, UnderRules4ABatchEndsInTheMonthOfItsRidesUnlessTheyAreLate) {
     activate_rules_4();
     const Day july = start_of_june + 30;

@@ -1,5 +1,8 @@
+#include "tools/tanji/activities/recheck.h"
+
 #include "ledger/carbon/methodology/evaluate.h"
 #include "ledger/log/batch.h"
+#include "ledger/log/entry.h"
 #include "ledger/log/sample.h"
 #include "tests/tools/points_fixture.h"
 #include "tests/tools/terminal.h"
@@ -142,6 +145,36 @@ TEST_F(RecheckTest, AVerdictNeedsAMatchingRecomputation) {
     EXPECT_THAT(only_command(), HasSubstr("\"sampled\":5"));
     EXPECT_THAT(err.str(), HasSubstr("5 records recomputed, 0 differ; 5 are the sample"));
     EXPECT_THAT(err.str(), HasSubstr("g recomputed"));
+}
+
+TEST_F(RecheckTest, ALineOfANodeIsReadAsTheJsonParserReadsIt) {
+    const std::string line = fmt::format(
+        R"({{"index":0,"record":{},"result":{},"later":null}})",
+        to_text(records[0]),
+        to_text(ledger::RecordResult{
+            .index = 0, .record = root, .outcome = Outcome::cut, .ug = -17, .salt = Salt{}
+        })
+    );
+    const ServedRecord served = parse_records(line, batch).at(0);
+    EXPECT_EQ(served.record, records[0]);
+    EXPECT_EQ(served.outcome, "cut");
+    EXPECT_TRUE(served.micrograms == -17);
+    const auto parsed = [](const std::string& text) {
+        const auto one = try_call([&] { return parse_records(text, batch).at(0); });
+        return one ? to_text(one->record) + one->outcome + to_decimal(one->micrograms) : "error";
+    };
+    for (std::size_t at = 1; at < line.size(); ++at) {
+        for (const std::string& changed : {
+                 line.substr(0, at),
+                 std::string(line).erase(at, 1),
+                 std::string(line).replace(at, 1, "0"),
+                 std::string(line).insert(at, "\\"),
+                 std::string(line).insert(at, R"(,"x":{"a":0,"outcome":"capped","ug":"0"})"),
+             }) {
+            // A leading blank leaves the line to the JSON parser.
+            ASSERT_EQ(parsed(changed), parsed(" " + changed)) << changed;
+        }
+    }
 }
 
 TEST_F(RecheckTest, OneMicrogramTooManyIsShownAndNotSigned) {

@@ -171,7 +171,9 @@ Delivered BatchSender::try_out(const BatchDraft& draft) {
 // False if the ledger would refuse the batch.
 bool BatchSender::skip_closed(BatchDraft& draft) {
     if (!ledger_has_closings_) {
-        ledger_has_closings_ = facts_.rules > 1 && may_have_closed_accounts(remote_);
+        constexpr TreeSize searched_max = 10'000;  // the leaves in ten pages of events
+        ledger_has_closings_ =
+            facts_.rules > 1 && (facts_.size > searched_max || may_have_closed_accounts(remote_));
     }
     if (!*ledger_has_closings_) {
         return true;

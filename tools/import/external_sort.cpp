@@ -53,6 +53,8 @@ void ExternalSort::finish(const std::function<void(ByteView)>& take) {
     if (runs_.empty()) {
         sort();
         std::ranges::for_each(extents_, [&](const Extent& extent) { take(text_at(extent)); });
+        extents_.clear();
+        texts_.clear();
         return;
     }
     write_run();
@@ -88,6 +90,8 @@ void ExternalSort::finish(const std::function<void(ByteView)>& take) {
             heap.pop_back();
         }
     }
+    runs_.clear();
+    file_.reset();
 }
 
 TempFile::TempFile(const std::filesystem::path& folder) : file_(nullptr, &std::fclose) {

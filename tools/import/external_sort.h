@@ -69,7 +69,7 @@ public:
           memory_(memory) {}
 
     void add(ByteView text);
-    // Calls `take` for each text, the smallest first. REQUIRES: called once, after the last add().
+    // Calls `take` for each text, the smallest first, and leaves this object empty.
     void finish(const std::function<void(ByteView)>& take);
 
 private:

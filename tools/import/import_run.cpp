@@ -425,7 +425,9 @@ private:
         read_rows({
             .take =
                 [&](const ImportedRecord& read, const SourceRow& source) {
-                    progress.at(++rows);
+                    if (++rows % 256 == 0) {  // at() makes a system call
+                        progress.at(rows);
+                    }
                     note_.add(setup_.rules, read, source);
                     if (renamed_) {
                         renamed_->take(read, source);

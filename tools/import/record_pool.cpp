@@ -439,7 +439,18 @@ void RecordPool::send() {
     std::ranges::move(taken_, std::back_inserter(all));
     queue_folder_->write(std::move(all));
     for (const PartitionGroup& group : plan_.batches) {
-        for (const auto& part : split_group(group, partitions_.partitions(), records_in_batch_)) {
+        const auto parts = split_group(group, partitions_.partitions(), records_in_batch_);
+        // With a range of accounts per batch, a person gets one allocation instead of one per ride,
+        // and nodes read adjacent rows. A batch's counts are public, so each range needs k people.
+        // Under a threshold, one person's share of it could also be too large.
+        if (parts.size() > 1 && !has_threshold()) {
+            const std::uint64_t k = setup_.genesis.value_or(ledger::Genesis{}).k_anonymity;
+            for (const std::size_t i : group.partitions) {
+                const std::uint64_t slice = partitions_.partitions()[i].records / parts.size();
+                partitions_.sort_by_account(i, slice / std::max<std::uint64_t>(k, 1));
+            }
+        }
+        for (const auto& part : parts) {
             send_part(group, part);
         }
     }
@@ -454,11 +465,14 @@ void RecordPool::send_part(const PartitionGroup& group, const std::vector<Slice>
     for (const Slice& slice : part) {
         partitions_.read(slice, [&](PooledRecord pooled) {
             const UserId& account = pooled.imported.record.account;
-            if (!plan_.held_back.contains({slice.partition, account})) {
+            if (plan_.held_back.contains({slice.partition, account})) {
+                return;
+            }
+            if (has_threshold()) {
                 people[account] += pooled.weight();
                 with_old[account] += pooled.imported.required ? pooled.imported.micrograms : 0;
-                records.push_back(std::move(pooled));
             }
+            records.push_back(std::move(pooled));
         });
     }
     // Only possible if few people have very many records.
@@ -569,14 +583,18 @@ void PartitionedRecords::put(Day day, const PooledRecord& pooled, ByteView text)
     }
     Partition& partition = partitions_.back();
     if (const Amount weight = pooled.weight();
-        weight != 0 && partition.records < records_reviewed) {
+        min_ > 1 && weight != 0 && partition.records < records_reviewed) {
         partition.people[record.account] += weight;
     }
+    ++partition.records;
+    append(text);
+}
+
+void PartitionedRecords::append(ByteView text) {
     if (count_ % index_interval == 0) {
         offsets_.push_back(file_.size());
     }
     append_text(file_, text);
-    ++partition.records;
     ++count_;
 }
 
@@ -588,6 +606,31 @@ void PartitionedRecords::finish_partition() {
 }
 
 void PartitionedRecords::read(const Slice& slice, const std::function<void(PooledRecord)>& take) {
+    read_texts(slice, [&](ByteView text) { take(read_stored(text)); });
+}
+
+void PartitionedRecords::sort_by_account(std::size_t partition, std::uint64_t records_max) {
+    StoredRecord stored;
+    read_texts({partition, 0, partitions_[partition].records}, [&](ByteView text) {
+        [[maybe_unused]] const bool is_whole = decode(text, stored);  // read() reports damage
+        sort_.add(Bytes(stored.account.view()).append(text));
+    });
+    const std::uint64_t first = count_;
+    Bytes account;
+    std::uint64_t run = 0;
+    std::uint64_t longest = 0;
+    sort_.finish([&](ByteView text) {
+        run = text.starts_with(account) ? run + 1 : 1;
+        longest = std::max(longest, run);
+        account = text.substr(0, UserId::length);
+        append(text.substr(UserId::length));
+    });
+    if (longest <= records_max) {
+        first_[partition] = first;
+    }
+}
+
+void PartitionedRecords::read_texts(const Slice& slice, const std::function<void(ByteView)>& take) {
     if (slice.begin == slice.end) {
         return;
     }
@@ -598,7 +641,7 @@ void PartitionedRecords::read(const Slice& slice, const std::function<void(Poole
         reader.next(text);
     }
     for (std::uint64_t i = slice.begin; i < slice.end && reader.next(text); ++i) {
-        take(read_stored(text));
+        take(text);
     }
 }
 

@@ -56,9 +56,14 @@ public:
 
     // REQUIRES: the slice lies within a partition.
     void read(const Slice& slice, const std::function<void(PooledRecord)>& take);
+    // Changes the order of a partition from that of tags to that of accounts, unless an account has
+    // more than `records_max` records in it.
+    void sort_by_account(std::size_t partition, std::uint64_t records_max);
 
 private:
     void put(Day day, const PooledRecord& record, ByteView text);
+    void append(ByteView text);
+    void read_texts(const Slice& slice, const std::function<void(ByteView)>& take);
     void finish_partition();
 
     int utc_offset_minutes_;

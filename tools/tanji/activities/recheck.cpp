@@ -4,6 +4,7 @@
 #include "ledger/carbon/methodology/cap.h"
 #include "ledger/carbon/methodology/evaluate.h"
 #include "ledger/log/batch.h"
+#include "ledger/log/entry.h"
 #include "ledger/log/sample.h"
 #include "tools/tanji/remote/documents.h"
 
@@ -105,6 +106,32 @@ std::uint64_t mixed(std::uint64_t hash, std::int64_t number) {
     return hash ^ (hash >> 32U);
 }
 
+// Reads a line without a JSON tree. Nothing unless each byte is what nodes usually write.
+std::optional<ServedRecord> scan_served(std::string_view line, std::size_t index) {
+    bool is_exact = true;
+    const auto field = [&](std::string_view before, std::string_view until = R"(")") {
+        is_exact = is_exact && line.starts_with(before);
+        line.remove_prefix(is_exact ? before.size() : line.size());
+        const std::string_view text = line.substr(0, line.find(until));
+        line.remove_prefix(text.size());
+        return text;
+    };
+    const std::string number = std::to_string(index);
+    const bool has_index = field(R"({"index":)", ",") == number;
+    auto record = ledger::read_record(field(R"(,"record":)", R"(,"result":)"));
+    const bool has_result = field(R"(,"result":{"result":2,"index":)", ",") == number &&
+                            Hash::from_hex(field(R"(,"record":")"));
+    const std::string_view outcome = field(R"(","outcome":")");
+    const auto micrograms = parse_signed(field(R"(","ug":")"));
+    const bool has_end = Salt::from_hex(field(R"(","salt":")")) &&
+                         (line == R"("}})" || line == R"("},"later":null})");
+    if (!has_index || !record || !has_result || !ledger::is_word(outcome) || !micrograms ||
+        !has_end) {
+        return std::nullopt;
+    }
+    return ServedRecord{std::move(*record), std::string(outcome), *micrograms};
+}
+
 }  // namespace
 
 std::vector<ServedRecord> parse_records(std::string_view lines, const std::string& batch) {
@@ -112,6 +139,10 @@ std::vector<ServedRecord> parse_records(std::string_view lines, const std::strin
     for (std::string_view left = lines; !left.empty();) {
         const std::string_view line = left.substr(0, left.find('\n'));
         left.remove_prefix(std::min(left.size(), line.size() + 1));
+        if (auto served = scan_served(line, all.size())) {
+            all.push_back(std::move(*served));
+            continue;
+        }
         const auto value = parse_tolerant_json(line);
         const JsonValue* body = value ? value->find("record") : nullptr;
         const JsonValue* result = value ? value->find("result") : nullptr;
@@ -208,6 +239,7 @@ Recheck recheck(
     checked.reduction_reported = parse_signed(text_of(header, "reduction_ug"));
     ledger::Evaluator evaluator(methodology, factors);
     std::vector<ledger::Record> records;
+    records.reserve(stored.size());
     std::map<UserId, Int128> said;
     std::map<UserId, Int128> made;
     for (ServedRecord& each : stored) {
