@@ -4,6 +4,12 @@
 #include <utility>
 
 namespace tanji::consensus {
+namespace {
+
+constexpr std::uint64_t probe_timeout_ticks_max = 20;  // one second
+constexpr std::uint64_t window_timeout_ticks = 60;
+
+}  // namespace
 
 bool Progress::may_send(const Limits& limits) const {
     switch (mode_) {
@@ -19,8 +25,12 @@ bool Progress::may_send(const Limits& limits) const {
 }
 
 void Progress::sent(Index first, std::uint64_t count, std::uint64_t bytes) {
+    if (inflights_.empty()) {
+        waited_ticks_ = 0;
+    }
     if (mode_ == Mode::probe) {
         probe_sent_ = true;
+        probe_answered_ = false;
         return;
     }
     if (count > 0) {
@@ -32,6 +42,9 @@ void Progress::sent(Index first, std::uint64_t count, std::uint64_t bytes) {
 
 bool Progress::accepted(Index index) {
     const bool news = index > match_index_;
+    if (news) {
+        waited_ticks_ = 0;
+    }
     match_index_ = std::max(match_index_, index);
     next_ = std::max(next_, match_index_ + 1);
     if (mode_ == Mode::probe && index + 1 >= next_) {
@@ -53,10 +66,26 @@ bool Progress::refused(Index prev, Index meet) {
     }
     const Index next = std::max(match_index_, meet) + 1;
     if (mode_ == Mode::probe && next == next_) {
-        return false;  // a second attempt now would be refused again, so the next heartbeat retries
+        deferred(prev);  // a second attempt now would be refused again
+        return false;
     }
     become_probe(next);
     return true;
+}
+
+void Progress::retry_window() {
+    if (waited_ticks_ >= window_timeout_ticks) {
+        become_probe(match_index_ + 1);
+    }
+}
+
+void Progress::retry_probe() {
+    if (probe_answered_) {
+        probe_sent_ = false;
+    } else if (waited_ticks_ >= probe_timeout_ticks_) {
+        probe_sent_ = false;
+        probe_timeout_ticks_ = std::min(2 * probe_timeout_ticks_, probe_timeout_ticks_max);
+    }
 }
 
 void Progress::has_snapshot(Index index) {
@@ -87,15 +116,14 @@ void Progress::ack_read(std::uint64_t number) {
     read_ = std::max(read_, number);
 }
 
-std::uint32_t Progress::count_stalls() {
-    stalls_ = match_index_ == last_match_index_ ? stalls_ + 1 : 0;
-    last_match_index_ = match_index_;
-    return stalls_;
+bool Progress::take_stalled() {
+    return std::exchange(last_match_index_, match_index_) == match_index_;
 }
 
 void Progress::become_probe(Index next) {
     mode_ = Mode::probe;
     probe_sent_ = false;
+    probe_timeout_ticks_ = 1;
     next_ = next;
     inflights_.clear();
     inflight_bytes_ = 0;

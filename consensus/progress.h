@@ -2,6 +2,9 @@
 // sends one message at a time until it knows where the logs match. In mode `replicate` it pipelines
 // messages within an in-flight window, limited in count and bytes. In mode `snapshot` it sends no
 // blocks, because those that the follower needs are pruned.
+//
+// Retransmission timeouts count ticks, not heartbeats. A busy leader sends a heartbeat after every
+// commit, and a copy of the blocks for each would congest a follower that is already behind.
 
 #pragma once
 
@@ -38,10 +41,13 @@ public:
     // The follower refused the blocks after `prev`, and the logs may be equal at `meet`. Returns
     // true if the leader should try there, and false for an outdated answer.
     bool refused(Index prev, Index meet);
-    // Messages that were sent ahead may be lost. Starts again after the last acknowledged block.
-    void lost() { become_probe(match_index_ + 1); }
-    // The last probe may be lost, so the same one may be sent again.
-    void retry() { probe_sent_ = false; }
+    // The follower cannot take the blocks after `prev` yet.
+    void deferred(Index prev) { probe_answered_ = probe_answered_ || prev + 1 == next_; }
+    void tick() { ++waited_ticks_; }
+    // After a timeout, starts again after the last acknowledged block.
+    void retry_window();
+    // Allows another probe if the last one was answered or timed out, with exponential backoff.
+    void retry_probe();
     void needs_snapshot() { mode_ = Mode::snapshot; }
     // The follower has the state at `index`. Continues there.
     void has_snapshot(Index index);
@@ -56,9 +62,9 @@ public:
     // Counts the heartbeat rounds in a row in which the follower was close behind the leader.
     void count_round(bool close) { close_rounds_ = close ? close_rounds_ + 1 : 0; }
     bool is_caught_up() const { return close_rounds_ >= 3; }
-    // Called for every heartbeat that was answered. Returns how many of them in a row brought no
-    // news about what the follower has.
-    std::uint32_t count_stalls();
+    // Called for every heartbeat that was answered. Returns true if the follower acknowledged
+    // nothing new since the last call.
+    bool take_stalled();
 
 private:
     void become_probe(Index next);
@@ -73,14 +79,16 @@ private:
     Index next_;
     Index sent_commit_ = 0;
     Incarnation incarnation_;
-    bool probe_sent_ = false;  // waiting for the answer to a probe
+    bool probe_sent_ = false;
+    bool probe_answered_ = false;
+    std::uint64_t probe_timeout_ticks_ = 1;
+    std::uint64_t waited_ticks_ = 0;  // for the next answer
     std::deque<Inflight> inflights_;
     std::uint64_t inflight_bytes_ = 0;
     bool heard_ = false;
     std::uint32_t close_rounds_ = 0;
     std::uint64_t read_ = 0;
-    std::uint32_t stalls_ = 0;
-    Index last_match_index_ = 0;  // value of match_index_ at the last call of count_stalls()
+    Index last_match_index_ = 0;  // value of match_index_ at the last call of take_stalled()
 };
 
 }  // namespace tanji::consensus

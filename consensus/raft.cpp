@@ -83,6 +83,9 @@ void tick_leader(State& state) {
     if (!state.electable) {
         begin_transfer_to_best(state);
     }
+    for (auto& [node, progress] : state.progress) {
+        progress.tick();
+    }
     if (++state.heartbeat_ticks >= settings.heartbeat_ticks) {
         state.heartbeat_ticks = 0;
         send_heartbeats(state);

@@ -8,8 +8,6 @@
 namespace tanji::consensus {
 namespace {
 
-constexpr std::uint32_t stalls_until_lost = 30;  // heartbeats, about three seconds
-
 void need_snapshot(State& state, NodeId node, Progress& progress) {
     progress.needs_snapshot();
     state.ready.snapshots.push_back(node);
@@ -84,15 +82,13 @@ void fill_window(State& state, NodeId node, Progress& progress) {
 // lost. Sending all blocks again instead would overload a follower with a slow disk. For blocks
 // that are no longer in memory there is no such probe, so they are sent again, but only after a
 // while.
-void probe_lost_block(State& state, NodeId node, Progress& progress, std::uint32_t stalls) {
+void probe_lost_block(State& state, NodeId node, Progress& progress) {
     if (progress.match() + 1 == progress.next()) {
         return;
     }
     const BlockRef* prev = state.log.held(progress.next() - 1);
     if (prev == nullptr) {
-        if (stalls % stalls_until_lost == 0) {
-            progress.lost();
-        }
+        progress.retry_window();
         return;
     }
     state.send(
@@ -248,9 +244,12 @@ void step_append_reply(State& state, NodeId from, const AppendReply& message) {
     }
     Progress& progress = *of;
     if (!message.accepted) {
-        const bool knows_where = message.hint != Position{};
+        if (message.hint == Position{}) {
+            progress.deferred(message.index);
+            return;
+        }
         const Position meet = state.log.find_conflict_by_term(message.hint);
-        if (!knows_where || !progress.refused(message.index, meet.index)) {
+        if (!progress.refused(message.index, meet.index)) {
             return;
         }
     } else if (message.index > state.log.last().at.index) {
@@ -290,11 +289,9 @@ void step_heartbeat_reply(State& state, NodeId from, const HeartbeatReply& messa
     const Index behind = state.log.last().at.index - progress.match();
     progress.count_round(takes_blocks && behind <= caught_up_blocks);
     if (progress.mode() == Progress::Mode::probe) {
-        progress.retry();  // the last message may be lost
-    } else if (progress.mode() == Progress::Mode::replicate) {
-        if (const std::uint32_t stalls = progress.count_stalls(); stalls > 0) {
-            probe_lost_block(state, from, progress, stalls);
-        }
+        progress.retry_probe();
+    } else if (takes_blocks && progress.take_stalled()) {
+        probe_lost_block(state, from, progress);
     }
     fill_window(state, from, progress);
 }

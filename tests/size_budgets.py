@@ -13,7 +13,7 @@ root = Path(__file__).resolve().parent.parent
 
 # Folder: (lines, tokens). A file counts for the longest folder that contains it.
 budgets = {
-    "consensus": (2_600, 18_400),
+    "consensus": (2_650, 18_600),
     "ledger/base": (6_600, 46_000),
     "ledger/log": (6_100, 47_000),
     "ledger/carbon": (14_000, 101_500),

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 67_915
+total = 68_194
 budgets = {
     # Everyone
     "README.md": 610,

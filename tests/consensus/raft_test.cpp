@@ -91,6 +91,32 @@ TEST_F(Raft1, OpensNoSlotBeforeItsFirstBlockIsCommitted) {
     EXPECT_EQ(raft_.open_slot()->at, (Position{.term = 1, .index = 3}));
 }
 
+TEST_F(Raft1, RetransmitsAProbeAfterATimeoutOrARefusalButNotForEveryHeartbeat) {
+    RestoredState restored = behind_genesis();
+    restored.membership.learners = {2};
+    raft_ = Raft(alone(), restored);
+    raft_.peer_joined(2, 1);
+    lead();
+    const auto probes_after_heartbeats = [&] {
+        for (int i = 0; i < 50; ++i) {
+            raft_.step(2, 1, HeartbeatReply{.term = 1, .read = 0, .commit = 1});
+        }
+        return std::ranges::count_if(raft_.take_ready().sends, [](const Send& send) {
+            return std::holds_alternative<Append>(send.message);
+        });
+    };
+    std::vector<int> sent_at;
+    for (int tick = 0; tick <= 75; ++tick, raft_.tick()) {
+        sent_at.insert(sent_at.end(), static_cast<std::size_t>(probes_after_heartbeats()), tick);
+    }
+    EXPECT_EQ(sent_at, (std::vector{1, 3, 7, 15, 31, 51, 71}));
+
+    raft_.step(
+        2, 1, AppendReply{.term = 1, .accepted = false, .index = 1, .hint = {}, .conflict = false}
+    );
+    EXPECT_EQ(probes_after_heartbeats(), 1);
+}
+
 TEST_F(Raft1, AppliesOnlyDurableBlocks) {
     lead();
     ASSERT_TRUE(raft_.propose(block(*raft_.open_slot(), Kind::commands)));
