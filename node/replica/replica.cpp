@@ -23,6 +23,7 @@ constexpr std::size_t announced_commands_max = 8;
 // These decide when a leader builds the next block.
 
 constexpr TimeMs due_check_ms = 1'000;
+constexpr TimeMs busy_ms = 100;
 constexpr TimeMs certificate_wait_ms = 50;
 constexpr consensus::Index unapplied_blocks_max = 16;
 
@@ -180,6 +181,9 @@ void Replica::applied(
         awaited_.size = applied.size;
     }
     last_block_time_ = block.header.time_ms;
+    if (!block.commands.empty()) {
+        last_command_time_ = last_block_time_;
+    }
     ports_.clock.ledger_reached(last_block_time_);
     serial_queue_.executed_block(block.header.term);
     for (std::size_t i = 0; i < block.commands.size(); ++i) {
@@ -530,15 +534,14 @@ void Replica::abandon() {
 
 // Without new commands, empty blocks still let holds end and batches lapse. They also keep ledger
 // time within max_step_ms of the clock. What was too much for the last block goes on at once,
-// or after the pause of pruning.
+// or after the pause of pruning. While commands arrive, their blocks do the pruning.
 bool Replica::is_time_for_empty_block(TimeMs now) const {
     if (time_frozen_) {
         return false;
     }
+    const TimeMs pause = now < last_command_time_ + busy_ms ? 0 : ledger::pruning_pause_ms;
     const bool is_late =
-        next_due_ &&
-        *next_due_ <=
-            std::clamp(now, last_block_time_, last_block_time_ + ledger::pruning_pause_ms);
+        next_due_ && *next_due_ <= std::clamp(now, last_block_time_, last_block_time_ + pause);
     const bool due = next_due_ && *next_due_ <= now && now >= last_block_time_ + due_check_ms;
     return is_late || due || now >= last_block_time_ + settings_.max_step_ms;
 }

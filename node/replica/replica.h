@@ -250,6 +250,7 @@ private:
     };
     Awaited awaited_;
     TimeMs last_block_time_ = 0;
+    TimeMs last_command_time_ = 0;
     std::optional<TimeMs> next_due_;
     consensus::Role role_ = consensus::Role::follower;
     consensus::Term term_ = 0;
