@@ -234,9 +234,11 @@ bool Life::may_lose_state(const Member& node) const {
     }
     const auto block_of = [](const Member* each) { return each->head().block; };
     const Member& newest = *std::ranges::max(all, {}, block_of);
-    // Any of them may lead. One that took a snapshot has fewer blocks, and erased ones go soon.
-    const auto first_of = [](const Member* each) {
-        return std::max(each->disk().first(), ledger::erased_until(each->store()) + 1);
+    // Any of them may lead. One that took a snapshot has fewer blocks. An erasure prunes up to a
+    // later snapshot, which may be of the newest block.
+    const auto first_of = [&](const Member* each) {
+        const bool will_prune = ledger::erased_until(each->store()) >= each->disk().first();
+        return will_prune ? block_of(each) + 1 : each->disk().first();
     };
     const Index first = first_of(std::ranges::max(all, {}, first_of));
     const auto can_follow = [&](const Member* each) {
