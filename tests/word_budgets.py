@@ -49,7 +49,7 @@ budgets = {
     "docs/operating/governance.md": 1_160,
     # Node operators
     "docs/operating.md": 200,
-    "docs/operating/deployment.md": 1_250,
+    "docs/operating/deployment.md": 1_305,
     "docs/operating/monitoring.md": 1_050,
     "docs/operating/log-events.md": 900,
     "docs/operating/backup.md": 800,
@@ -57,7 +57,7 @@ budgets = {
     "docs/operating/storage.md": 880,
     "docs/operating/recovery.md": 2_000,
     "docs/operating/anchors.md": 1_500,
-    "docs/upgrading.md": 1_620,
+    "docs/upgrading.md": 1_645,
     # Specification
     "docs/rules.md": 9_775,
     "docs/formats.md": 8_725,
@@ -65,7 +65,7 @@ budgets = {
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_820,
     "docs/rationale.md": 1_520,
-    "docs/contributing.md": 1300,
+    "docs/contributing.md": 1315,
     "tests/ledger/rules/README.md": 805,
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 650,

@@ -19,7 +19,7 @@ struct HelpSection {
 
 const std::vector<HelpSection>& help_sections() {
     static const std::vector<HelpSection> sections{
-        {"Everyone", {"status", "list", "show", "estimate", "receipt"}},
+        {"Everyone", {"status", "doctor", "list", "show", "estimate", "receipt"}},
         {"Account holders and wallet operators",
          {"open",
           "account",
@@ -187,6 +187,7 @@ CommandLine::CommandLine(CliContext& tool)
           register_anchors,    register_bench,    register_inventories, register_declarations}) {
         describe(all);
     }
+    register_doctor(all);
     register_manual(all, *app_);
 }
 

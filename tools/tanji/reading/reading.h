@@ -11,6 +11,9 @@
 
 namespace tanji::tools {
 
+class Group;
+void register_doctor(Group& top);  // doctor.cpp
+
 void version(CliContext& tool);
 
 struct ReadsOptions {

@@ -1,0 +1,101 @@
+#!/usr/bin/env bash
+# Follows the advice of `tanji doctor` on a bare ledger until a ride pays for a coffee: under every rules version,
+# in summer and on both sides of New Year. Then the ledger loses what it needs, and the doctor has to name it.
+#
+#     tests/end_to_end/doctor.sh FOLDER_OF_THE_PROGRAMS
+set -euo pipefail
+# shellcheck source=tests/end_to_end/helpers
+. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+prepare_one_node "$@"
+unset LD_PRELOAD
+export TANJI_DRAIN_DELAY_S=0
+command -v cc >/dev/null || exit 77
+cc -shared -fPIC -O1 -o clock.so "$here/chaos_clock.c" -ldl
+year=$(($(date +%Y) + 1))
+
+# set_clock TIME: in the ledger's zone.
+set_clock() {
+    LD_PRELOAD='' python3 -c 'import struct, sys, time
+sys.stdout.buffer.write(struct.pack("<q", int(int(sys.argv[1]) - time.time()) * 10**9))' \
+        "$(date -d "$1 +0800" +%s)" 1<>"$work/clock"
+}
+
+# finds STATUS CODES OPTION…: exactly these findings. Warnings end with a question mark.
+finds() {
+    said "$1" doctor --json "${@:3}"
+    [ "$(jq -r '[.findings[] | .code + (if .blocks then "" else "?" end)] | join(" ")' said)" = "$2" ] ||
+        fail "expected $2: $(cat said)"
+}
+
+# follow CONDITION: runs the commands of those findings. A new member is named after its role.
+follow() {
+    jq -r ".findings[] | select($1)"' | .code as $code | .commands[] | gsub("NEW"; $code)' said |
+        sed -E 's/MEMBER|GOVERNOR/metro/g; s/MERCHANT/merchant/g; s/REGION/440300/; s/ITEM/coffee/; s/POINTS/200/' >advice
+    bash -ex advice >"$work/advice.log" 2>&1 </dev/null || fail "the advice failed"
+}
+
+# begin RULES TIME
+begin() {
+    [ -z "$node" ] || { kill "$node" && wait "$node"; }
+    mkdir "$work/$1" && cd "$work/$1" && ln -s "$packs" packs
+    set_clock "$2"
+    export HOME=$PWD LD_PRELOAD=$work/clock.so TANJI_TEST_CLOCK=$work/clock
+    tanjid init --member metro --data-dir data --out . --origin log.example/doctor --rules "$1" \
+        --listen "127.0.0.1:$port" --admin "127.0.0.1:$((port + 2))" >/dev/null
+    start_one_node -c node.toml
+}
+
+# ride_and_sell DAY OPTION_OF_ATTEST…
+ride_and_sell() {
+    echo 'operator,rider,ride,start,end,km' >rides.csv
+    for card in $(seq 8800112233 8800112252); do echo "Metro,$card,$card,$1 01:00,$1 01:30,12"; done >>rides.csv
+    kill "$node" && wait "$node"  # `token add` knows a new member only after a minute or a restart
+    start_one_node -c node.toml
+    (umask 077 && openssl rand -hex 32 >salt.hex && tanjid token add --member verifier --data-dir data >bearer 2>said)
+    said 0 import rides.csv --methodology metro-shenzhen@1 --region 440300 --programme green-points --yes \
+        --account-salt salt.hex --event-key "event-${1%%-*}.hex" --key metro.key --open-accounts --operator-key metro.key
+    said 0 attest "$(tanji list batch --json | jq -r .id)" --accept --key verifier.key --token-file bearer --yes "${@:2}"
+    said 0 key new --out phone.key
+    said 0 account add-key phone.key --account "$(tanji account of 8800112233 --account-salt salt.hex)" \
+        --instruction rides.csv --key metro.key
+    said 0 confirm "$(tanji redeem merchant.coffee --key phone.key --json | jq -r .pickup_code)" --key merchant.key
+    has 'sold: 1 .* 200 points'
+}
+
+bare='scheme factors methodology provider programme_owner programme verifier merchant offer'
+said 5 doctor
+
+begin 1 "$year-06-15 12:00"
+finds 3 "rules? event_key $bare"
+follow true
+finds 0 'rules?'
+ride_and_sell "$year-06-15"
+
+begin 3 "$year-12-31 20:00"
+finds 3 "rules? event_key event_key? $bare"
+follow .blocks
+finds 3 'rules? event_key? sampling_key'
+follow .blocks
+finds 0 'rules? event_key?'
+ride_and_sell "$year-12-31"
+
+begin 4 "$year-01-01 03:00"  # still December in UTC
+said 3 doctor --lang zh
+has '还没有商户'
+finds 3 "event_key? event_key $bare wallet_gateway?"
+follow '.code != "wallet_gateway"'
+finds 0 'sampling_key? wallet_gateway?'
+follow '.code == "sampling_key"'
+ride_and_sell "$year-01-01" --method sample
+finds 3 'wallet_gateway? gateway' --gateway "http://127.0.0.1:$((port + 3))"
+
+said 0 publish methodology packs/bus-shenzhen.json --scheme sz-ph --key metro.key
+finds 0 'factors? provider? verifier? wallet_gateway?'
+said 0 role grant metro provider:bus-shenzhen:operator --key metro.key
+said 0 role grant metro verifier:bus-shenzhen --key metro.key
+said 0 member suspend merchant --reason closed --key metro.key
+said 0 methodology withdraw metro-shenzhen@1 --from "$year-01-02" --reason wrong --key metro.key --propose
+set_clock "$year-01-02 03:00"
+finds 3 'factors verifier merchant offer wallet_gateway?'
+has factors-2.json
+echo "doctor: ok"

@@ -1,0 +1,491 @@
+// `tanji doctor` lists what a ledger lacks before a ride earns points and a merchant sells for
+// them, who must act, and the commands, in an order that works. It needs no credential, and
+// verifies nothing. One complete methodology suffices: the gaps of others are then warnings.
+// Members' private files are left to `tanji-gateway check`.
+
+#include "ledger/base/rules.h"
+#include "ledger/base/text.h"
+#include "ledger/carbon/methodology/catalogue.h"
+#include "tools/tanji/reading/reading.h"
+#include "tools/tanji/remote/documents.h"
+#include "tools/tanji/remote/present_members.h"
+#include "tools/tanji/terminal/files.h"
+#include "tools/tanji/terminal/json_builder.h"
+#include "tools/tanji/terminal/subcommand.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <ranges>
+#include <set>
+
+#include <fmt/ranges.h>
+
+namespace tanji::tools {
+namespace {
+
+const std::string member_folder = "/etc/tanji/member/";  // of `tanji found`
+
+class Doctor {
+public:
+    explicit Doctor(const CliContext& tool) : tool_(tool), remote_(tool) {}
+
+    void run(const std::vector<std::string>& gateways) {
+        remote_.retry_rate_limited();
+        ledger_ = remote_.get_json("/v1/ledger");
+        const auto file = parse_json(try_read_file(member_folder + "founding.json").value_or(""));
+        const JsonValue founding = part(file.value_or(JsonValue()), "body");
+        if (text_of(founding, "ledger") == text_of(ledger_, "ledger")) {
+            founders_ = part(part(founding, "plan"), "members");
+        }
+        if (check_nodes()) {
+            check_governance();
+            check_event_keys();
+            check_methodologies();
+            check_offers();
+            check_gateways(gateways);
+        }
+        report();
+    }
+
+private:
+    using Names = std::vector<std::string>;
+    using Role = ledger::Role;
+    struct Finding {
+        std::string code;
+        Message problem;
+        std::set<std::string> who;
+        Names commands;  // words in capitals are the reader's choice
+        bool blocks = true;
+    };
+
+    // Starts a finding, to which the ask functions add commands.
+    void note(const char* code, const Message& problem, bool blocks = true) {
+        findings_.push_back({code, problem, {}, {}, blocks});
+    }
+    void ask(std::string command, const Names& who = {}) {
+        if (const auto at = command.find("--key ");
+            at != std::string::npos && !command.contains("NEW.key")) {
+            command.insert(command.find(' ', at) + 1, founders_.is_null() ? "" : member_folder);
+        }
+        if (command.contains("--key ") || command.starts_with("tanji proposal")) {
+            command += remote_.url() == "http://127.0.0.1:8460" ? "" : " --node " + remote_.url();
+        }
+        findings_.back().commands.push_back(std::move(command));
+        findings_.back().who.insert(who.begin(), who.end());
+    }
+    void ask_governors(const std::string& command) {
+        const auto key = governors_.size() == 1 ? governors_[0] + ".key" : "GOVERNOR.key --propose";
+        ask("tanji " + command + " --key " + key, governors_);
+    }
+    static JsonValue part(const JsonValue& object, std::string_view name) {
+        return object.find(name) != nullptr ? *object.find(name) : JsonValue();
+    }
+    static std::string pack(const std::string& name) {
+        std::error_code error;
+        const auto bin = std::filesystem::read_symlink("/proc/self/exe", error).parent_path();
+        const auto installed = bin.parent_path() / "share/doc/tanji/packs";
+        return (exists(installed, error) ? installed.string() : "packs") + "/" + name + ".json";
+    }
+    // A programme's `earners` and `merchants` are lists, or "any".
+    static bool allows(const JsonValue& programme, const char* field, const std::string& name) {
+        return text_of(programme, field) == "any" || contains(words_of(programme, field), name);
+    }
+    Names holders(Role role, std::string_view scope = {}) const {
+        Names names;
+        for (const auto& [name, each] : members_) {
+            if (!each.member.suspended && each.member.grant(role, scope, now_) != nullptr) {
+                names.push_back(name);
+            }
+        }
+        return names;
+    }
+    // Founders often grant roles for documents that they publish later.
+    std::string planned_scope(Role role, const std::string& fallback) const {
+        const Names names = holders(role);
+        const Names scope =
+            names.empty() ? names : members_.at(names[0]).member.grant(role, {}, now_)->scope;
+        return scope.empty() ? fallback : scope[0];
+    }
+    void ask_to_admit(const std::string& role) {
+        findings_.back().problem += tr("; admit one, or use tanji role grant");
+        ask("tanji key new --out NEW.key");
+        ask("tanji member request NEW --name-en NAME --name-zh NAME --region REGION --no-vote "
+            "--key NEW.key");
+        ask_governors("member admit NEW.request.json --role " + role);
+    }
+    // The bodies of all applied commands of a type, including executed proposals.
+    JsonValue::Array decided(std::string_view type) {
+        JsonValue::Array bodies;
+        for (const JsonValue& each : remote_.get_list("/v1/decisions")) {
+            if (text_of(each, "type") == type) {
+                const auto leaf =
+                    remote_.get_json(fmt::format("/v1/leaves/{}", number_of(each, "leaf_index")));
+                const auto payload = parse_json(text_of(part(leaf, "value"), "payload"));
+                bodies.push_back(part(unwrap(Exit::unavailable, payload), "body"));
+            }
+        }
+        for (const JsonValue& each : remote_.get_list("/v1/proposals?state=executed")) {
+            if (text_of(part(each, "action"), "type") == type) {
+                bodies.push_back(part(part(each, "action"), "body"));
+            }
+        }
+        return bodies;
+    }
+
+    // False without a quorum, when further reads could time out.
+    bool check_nodes() {
+        Names down;
+        std::uint64_t voters = 0;
+        const JsonValue cluster = remote_.get_json("/v1/cluster");
+        for (const JsonValue& node : list_of(cluster, "data")) {
+            if (!flag_of(node, "answers")) {
+                down.push_back(text_of(node, "member"));
+            } else if (flag_of(node, "voter")) {
+                ++voters;
+            }
+        }
+        const std::uint64_t quorum = number_of(ledger_, "q");
+        if (!down.empty()) {
+            const Message problem =
+                tr("nodes are down: {} voters answer, {} are needed", voters, quorum);
+            note("nodes", problem, voters < quorum);
+            ask("systemctl enable --now tanjid", down);
+            ask("tanjid status");
+        }
+        return down.empty() || voters >= quorum;
+    }
+
+    void check_governance() {
+        genesis_ = load_genesis(remote_);
+        rules_ = number_of(ledger_, "rules");
+        now_ = ledger_now_ms();
+        today_ = civil_from_day(local_day(now_ / ms_per_s, genesis_.utc_offset_minutes));
+        for (const JsonValue& each : remote_.get_list("/v1/members")) {
+            members_.emplace(text_of(each, "member"), read_member(each));
+            if (flag_of(each, "governs")) {
+                governors_.push_back(text_of(each, "member"));
+            }
+        }
+        programmes_ = remote_.get_list("/v1/programmes");
+        // Only a plan makes founders that are not operators.
+        if (programmes_.empty() && holders(Role::operator_).size() < genesis_.members.size()) {
+            note("launch", tr("if this ledger has a plan, launch it before anything else"), false);
+            ask("tanji found launch *.approval.json", {"INITIATOR"});
+        }
+        if (!have_service_keys(rules_)) {
+            const Message problem =
+                !let_members_change(rules_)
+                    ? tr("proposals and changes of members or keys need rules 2")
+                : wait_for_crowds(rules_)
+                    ? tr("until rules 4, a batch needs {} people, and no gateway runs",
+                         genesis_.k_anonymity)
+                    : tr("the gateway needs rules 4, but the ledger has rules {}", rules_);
+            note("rules", problem, false);
+            ask("tanji rules activate latest --key GOVERNOR.key", governors_);
+        }
+        for (const JsonValue& each : remote_.get_list("/v1/proposals?state=open")) {
+            const std::string id = text_of(each, "id");
+            const std::string type = text_of(part(each, "action"), "type");
+            note("proposal", tr("the proposal {} ({}) awaits votes", id, type), false);
+            ask("tanji proposal show " + id, words_of(each, "missing"));
+            ask("tanji proposal vote " + id + " --yes --key MEMBER.key",
+                words_of(each, "must_approve"));
+        }
+        if (holders(Role::operator_).empty()) {
+            note("operator", tr("no member may open accounts"));
+            ask_governors("role grant MEMBER operator");
+        }
+    }
+
+    // Next year's key is due in October. In January, providers still report December.
+    void check_event_keys() {
+        std::set<std::uint64_t> years;
+        for (const JsonValue& key : remote_.get_list("/v1/event-keys")) {
+            years.insert(number_of(key, "year"));
+        }
+        const int last = today_.year + (today_.month >= 10 ? 1 : 0);
+        for (int year = today_.year - (today_.month == 1 ? 1 : 0); year <= last; ++year) {
+            if (!years.contains(static_cast<std::uint64_t>(year))) {
+                const Message problem =
+                    tr("rides of {} need an event key; give its file to every provider", year);
+                note("event_key", problem, year == today_.year);
+                ask_governors(fmt::format("event-key add --year {}", year));
+            }
+        }
+    }
+
+    void check_methodologies() {
+        for (const JsonValue& each : remote_.get_list("/v1/schemes")) {
+            reviewers_.emplace(text_of(each, "scheme"), number_of(each, "reviewers"));
+        }
+        if (reviewers_.empty()) {
+            note("scheme", tr("there is no scheme; adapt this example"));
+            ask_governors("scheme publish " + pack("schemes/sz-ph"));
+            reviewers_.emplace("sz-ph", 1);
+        }
+
+        for (const JsonValue& body : decided("draw_key.add")) {
+            genesis_.draw_keys.try_emplace(text_of(body, "member"));
+        }
+        std::set<std::string> withdrawn;
+        for (const JsonValue& body : decided("methodology.withdraw")) {
+            if (std::cmp_less_equal(number_of(body, "from"), now_ / ms_per_s)) {
+                withdrawn.insert(text_of(body, "methodology"));
+            }
+        }
+        std::vector<ledger::FactorSet> factors;
+        std::string next_factors = pack("factors");
+        for (const JsonValue& each : remote_.get_list("/v1/factors")) {
+            if (const std::string ref = text_of(each, "ref"); number_of(each, "superseded") == 0) {
+                factors.push_back(load_factors(&remote_, ref));
+                if (slug_of(ref) == "public-factors-core") {
+                    next_factors = pack(fmt::format("factors-{}", version_of(ref) + 1));
+                    next_factors = std::filesystem::exists(next_factors) ? next_factors : "FILE";
+                }
+            }
+        }
+        if (factors.empty()) {
+            note("factors", tr("there are no emission factors"));
+            ask_governors("publish factors " + next_factors);
+        }
+        const auto published = remote_.get_list("/v1/methodologies");
+        const auto first = std::ssize(findings_);
+        bool is_complete = false;
+        for (const JsonValue& each : published) {
+            const auto method = load_methodology(&remote_, text_of(each, "ref"));
+            if (withdrawn.contains(method.ref) || !method.is_valid_on(today_)) {
+                continue;
+            }
+            const auto own = std::views::drop(std::ssize(findings_));
+            const auto fits = [&](const auto& set) { return has_factors_for(set, method); };
+            if (!factors.empty() && std::ranges::none_of(factors, fits)) {
+                note("factors", tr("no factor set has the factors of {}", method.ref));
+                ask_governors("publish factors " + next_factors);
+            }
+            check_roles(
+                std::string(slug_of(method.ref)), text_of(each, "scheme"), method.reporters.at(0)
+            );
+            is_complete = is_complete || std::ranges::none_of(findings_ | own, &Finding::blocks);
+        }
+        if (!is_complete && first == std::ssize(findings_)) {
+            const std::string slug = planned_scope(Role::provider, "metro-shenzhen");
+            const std::string scheme = reviewers_.begin()->first;
+            note("methodology", tr("no methodology is in force"));
+            ask_governors(
+                "publish methodology " + (published.empty() ? pack(slug) : "FILE") + " --scheme " +
+                scheme
+            );
+            check_roles(slug, scheme, "operator");
+        }
+        for (Finding& gap : findings_ | std::views::drop(first)) {
+            gap.blocks = gap.blocks && !is_complete;
+        }
+    }
+
+    void check_roles(const std::string& slug, const std::string& scheme, const std::string& rank) {
+        const Names providers = holders(Role::provider, slug);
+        if (providers.empty()) {
+            note("provider", tr("{} has no provider", slug));
+            ask_governors("role grant MEMBER provider:" + slug + ":" + rank);
+        }
+        const std::set<std::string> sponsors = check_programmes(scheme, providers);
+        Names verifiers = holders(Role::verifier, slug);
+        std::erase_if(verifiers, [&](const std::string& name) {
+            return providers == Names{name} || sponsors == std::set{name};
+        });
+        if (verifiers.empty()) {
+            note("verifier", tr("{} has no independent verifier", slug));
+            ask_to_admit("verifier:" + slug);
+        }
+        // Rules 4 can attest without a sample. A successor ledger inherits keys without listing
+        // them.
+        const auto has_key = [&](const auto& name) { return genesis_.draw_keys.contains(name); };
+        const bool blocks = !name_attestation_method(rules_) && !genesis_.succession &&
+                            std::ranges::none_of(verifiers, has_key);
+        for (const std::string& name : verifiers) {
+            if (prove_samples(rules_) && !has_key(name)) {
+                note("sampling_key", tr("{} has no sampling key", name), blocks);
+                ask("tanji key draw --key " + name + ".key", {name});
+            }
+            const auto attests = [&](const ledger::KeyRow& key) {
+                return key.valid_at(now_) && contains(key.types, "activity.attest");
+            };
+            if (reviewers_[scheme] > 0 && std::ranges::any_of(members_.at(name).keys, attests)) {
+                note("review", tr("{} lets no gateway attest", scheme), false);
+                ask_governors("scheme review " + scheme + " --people 0");
+            }
+        }
+    }
+
+    // Returns the sponsors of the programmes in which these providers' riders earn.
+    std::set<std::string> check_programmes(const std::string& scheme, const Names& providers) {
+        std::set<std::string> sponsors;
+        for (const JsonValue& each : programmes_) {
+            const auto earns = [&](const auto& name) { return allows(each, "earners", name); };
+            if (allows(each, "schemes", scheme) &&
+                (providers.empty() || std::ranges::any_of(providers, earns))) {
+                sponsors.insert(text_of(each, "sponsor"));
+                earning_.emplace(text_of(each, "slug"), each);
+            }
+        }
+        if (programmes_.empty() && !governors_.empty()) {
+            const std::string slug = planned_scope(Role::programme, "green-points");
+            const Names owners = holders(Role::programme, slug);
+            const std::string owner = owners.empty() ? governors_[0] : owners[0];
+            const bool cosigns = governors_.size() == 1 && owner != governors_[0];
+            const std::string also = cosigns ? " --also-key " + owner + ".key" : "";
+            if (owners.empty()) {
+                note("programme_owner", tr("no member may run a points programme"));
+                ask_governors("role grant " + owner + " programme:" + slug);
+            }
+            note("programme", tr("there is no points programme; adapt this example"));
+            const auto edit =
+                fmt::format(R"(.slug="{}" | .owner="{}" | .schemes=["{}"])", slug, owner, scheme);
+            ask("jq -c '" + edit + "' " + pack("green-points") + " >programme.json");
+            ask_governors("publish programme programme.json" + also);
+        } else if (sponsors.empty()) {
+            note("programme", tr("no programme rewards the providers of {}", scheme));
+            ask_governors("publish programme FILE");
+        }
+        return sponsors;
+    }
+
+    void check_offers() {
+        Names merchants = holders(Role::merchant);
+        for (const JsonValue& offer : remote_.get_list("/v1/offers?open=true")) {
+            const auto programme = earning_.find(text_of(offer, "programme"));
+            const std::string name = text_of(offer, "merchant");
+            if (programme != earning_.end() && allows(programme->second, "merchants", name) &&
+                text_of(part(offer, "stock"), "remaining") != "0" &&
+                (members_.contains(name)
+                     ? contains(merchants, name)
+                     : text_of(fetch_member(remote_, name), "status") == "active")) {
+                return;
+            }
+        }
+        if (merchants.empty()) {
+            note("merchant", tr("there is no merchant"));
+            ask_to_admit("merchant");
+        }
+        const std::string name = merchants.size() == 1 ? merchants[0] : "MERCHANT";
+        const std::string command = fmt::format(
+            "tanji offer publish {0}.ITEM --title TITLE --price POINTS{1} --key {0}.key",
+            name,
+            programmes_.size() > 1 ? " --programme PROGRAMME" : ""
+        );
+        note("offer", tr("no offer is open and in stock for the points that riders earn"));
+        ask(command, merchants.empty() ? Names{name} : merchants);
+    }
+
+    void check_gateways(const Names& given) {
+        const std::string wallet = text_of(part(ledger_, "gateways"), "wallet");
+        if (!wallet.empty()) {
+            check_gateway(wallet, holders(Role::operator_));
+        } else if (have_service_keys(rules_)) {
+            const Message problem =
+                tr("citizens cannot sign up at this node: set up a gateway, and name it in "
+                   "api.gateways.wallet");
+            note("wallet_gateway", problem, false);
+            ask("tanji-gateway init --member MEMBER --part wallet", holders(Role::operator_));
+        }
+        if (const auto url = text_of(part(ledger_, "gateways"), "verifier"); !url.empty()) {
+            check_gateway(url, holders(Role::verifier));
+        }
+        for (const std::string& name : holders(Role::provider)) {
+            if (const auto url = text_of(part(founders_, name), "url"); !url.empty()) {
+                check_gateway(url + (url.ends_with('/') ? "gateway" : "/gateway"), {name});
+            }
+        }
+        for (const std::string& url : given) {
+            check_gateway(url, {url});
+        }
+    }
+
+    void check_gateway(const std::string& url, const Names& who) {
+        // A bare path belongs to the node's proxy, which --node may bypass.
+        const bool is_path = url.starts_with('/');
+        auto [server, path] =
+            api::split_url(is_path ? api::split_url(remote_.url()).server + url : url);
+        Remote gateway({.out = tool_.out, .err = tool_.err, .node = server, .timeout_s = 10});
+        path += path.ends_with('/') ? "" : "/";
+        const auto about = gateway.try_json(path + "v1/gateway");
+        const auto ready = is_path || !about ? "" : gateway.try_text(path + "readyz");
+        if (!about || !ready) {
+            const Message cause = (about ? ready.error() : about.error()).translatable();
+            note("gateway", tr("gateway {} is not ready: {}", url, cause), !is_path);
+        } else if (text_of(*about, "ledger") != text_of(ledger_, "ledger")) {
+            note("gateway", tr("gateway {} serves another ledger", url));
+        } else if (words_of(*about, "logins") == Names{"key"}) {
+            note("login", tr("{} needs wechat or oidc in [wallet.login]", url), false);
+        } else {
+            return;
+        }
+        ask("cd /var/lib/tanji-gateway && runuser -u tanji-gateway -- tanji-gateway check", who);
+        ask("systemctl restart tanji-gateway");
+    }
+
+    void report() {
+        std::set<std::string> seen;
+        std::erase_if(findings_, [&](auto& f) { return !seen.insert(f.problem.english).second; });
+        const bool is_ready = std::ranges::none_of(findings_, &Finding::blocks);
+        if (tool_.json) {
+            const Json list = json_array(findings_, [](const Finding& each) {
+                return json_object(
+                    {{"code", each.code},
+                     {"blocks", each.blocks},
+                     {"problem", each.problem.english},
+                     {"who", each.who},
+                     {"commands", each.commands}}
+                );
+            });
+            tool_.print(json_object({{"ready", is_ready}, {"findings", list}}).text());
+        } else {
+            for (const Finding& each : findings_) {
+                tool_.print(
+                    each.blocks ? tr("to do: {}", each.problem) : tr("warning: {}", each.problem)
+                );
+                tool_.print(tr("  who acts: {}", fmt::format("{}", fmt::join(each.who, ", "))));
+                tool_.print(fmt::format("    {}\n", fmt::join(each.commands, "\n    ")));
+            }
+            tool_.print(
+                is_ready ? tr("the ledger is ready for rides and sales")
+                         : tr("not ready: replace the words in capitals, run the commands in this "
+                              "order, and check again")
+            );
+        }
+        if (!is_ready) {
+            fail(Exit::not_found, Message());
+        }
+    }
+
+    const CliContext& tool_;
+    Remote remote_;
+    JsonValue ledger_;
+    JsonValue founders_;       // null unless this machine has the ledger's founding plan
+    ledger::Genesis genesis_;  // its draw_keys also name those who added one later
+    std::uint64_t rules_ = 0;
+    TimeMs now_ = 0;
+    Date today_{};
+    std::map<std::string, ListedMember> members_;
+    Names governors_;
+    std::map<std::string, std::uint64_t> reviewers_;  // by scheme
+    JsonValue::Array programmes_;
+    std::map<std::string, JsonValue> earning_;  // the programmes in which riders earn, by slug
+    std::vector<Finding> findings_;
+};
+
+}  // namespace
+
+void register_doctor(Group& top) {
+    Subcommand command = top.add("doctor", "list what is missing before the first ride and sale");
+    command.examples(
+        "tanji doctor     exit status 0: ready; 3: something is missing; 5: no node answers",
+        "tanji doctor --gateway https://gateway.metro.example"
+    );
+    const auto& gateways = command.list(
+        "--gateway", "also check this gateway, besides those that the node names; can be repeated"
+    );
+    command.run([&](CliContext& tool) { Doctor(tool).run(gateways); });
+}
+
+}  // namespace tanji::tools
