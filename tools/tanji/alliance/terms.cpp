@@ -121,7 +121,7 @@ void print_rules_3_limits(const CliContext& tool, Remote& remote) {
 
 // What can stop a member's scripts after the activation.
 void print_rules_4_changes(const CliContext& tool) {
-    tool.log_info("under rules 4, verifiers and auditors need tanji or the SDK 0.3.0 or later");
+    tool.log_info("under rules 4, verifiers and auditors need tanji 0.3.0 or the SDK 0.4.0");
     tool.log_info("`tanji attest` needs --method sample or all, unless the scheme allows program");
     tool.log_info("exact amounts of batches, reserves and awarded points need a token");
 }
