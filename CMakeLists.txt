@@ -318,7 +318,7 @@ tanji_library(cli
     tools/tanji/declarations
     tools/tanji/dossier tools/import tools/tanji/inventory tools/tanji/keys tools/tanji/methodology
     tools/tanji/mirror tools/tanji/month tools/import/page tools/tanji/reading tools/tanji/replica
-    tools/tanji/shop)
+    tools/tanji/shop tools/tanji/founding)
 target_link_libraries(cli
     PUBLIC ledger client anchor table
     PRIVATE qr_code version manual Boost::json CLI11::CLI11 PkgConfig::xlsxwriter PkgConfig::icu)
@@ -357,6 +357,13 @@ tanji_embed(cli ${embedded_maps}
     api/pages/dist/tanji.html saved_page
     packs/sql/tables.sql replica_tables
     packs/sql/views.sql replica_views
+    tools/tanji/founding/templates/plan.toml founding_plan
+    tools/tanji/founding/templates/node.toml founding_node
+    tools/tanji/founding/templates/gateway.toml founding_gateway
+    tools/tanji/founding/templates/nginx.conf founding_nginx
+    tools/tanji/founding/templates/sheet.txt founding_sheet
+    tools/tanji/founding/templates/terms.en.txt founding_terms_en
+    tools/tanji/founding/templates/terms.zh.txt founding_terms_zh
     tools/tanji/dossier/page.zh.html dossier_page_zh
     tools/tanji/dossier/page.en.html dossier_page_en
     tools/tanji/dossier/page.css dossier_page_style)

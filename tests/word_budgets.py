@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 68_194
+total = 69_204
 budgets = {
     # Everyone
     "README.md": 610,
@@ -34,18 +34,19 @@ budgets = {
     "packs/README.md": 650,
     # Merchants, verifiers and auditors
     "docs/operating/merchants.md": 1_150,
-    "docs/operating/verifier.md": 905,
+    "docs/operating/verifier.md": 910,
     "docs/auditing.md": 1_780,
     "docs/declarations.md": 740,
     "docs/neutral.md": 690,
     # Gateways
-    "docs/gateway.md": 1_200,
+    "docs/gateway.md": 1_205,
     "docs/gateway/provider.md": 1_050,
     "docs/gateway/shop.md": 730,
     "docs/gateway/verifier.md": 625,
     "docs/gateway/wallet.md": 880,
     # Governing members
-    "docs/founding.md": 1_050,
+    "docs/founding.md": 905,
+    "docs/founding-by-hand.md": 1_005,
     "docs/operating/governance.md": 1_160,
     # Node operators
     "docs/operating.md": 200,
@@ -60,7 +61,7 @@ budgets = {
     "docs/upgrading.md": 1_645,
     # Specification
     "docs/rules.md": 9_775,
-    "docs/formats.md": 8_725,
+    "docs/formats.md": 8_770,
     # Contributors
     "docs/architecture.md": 1_600,
     "docs/consensus.md": 2_820,

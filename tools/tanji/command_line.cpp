@@ -1,6 +1,7 @@
 #include "tools/tanji/command_line.h"
 
 #include "tools/manual/manual.h"
+#include "tools/tanji/founding/commands.h"
 #include "tools/tanji/reading/reading.h"
 #include "tools/tanji/replica/replica.h"
 #include "tools/version/version.h"
@@ -42,7 +43,8 @@ const std::vector<HelpSection>& help_sections() {
         {"Auditors", {"trust", "verify", "audit", "watch", "mirror", "replica", "dossier", "anchor"}
         },
         {"Governing members",
-         {"proposal",
+         {"found",
+          "proposal",
           "member",
           "role",
           "membership",
@@ -188,6 +190,7 @@ CommandLine::CommandLine(CliContext& tool)
         describe(all);
     }
     register_doctor(all);
+    founding::register_founding(all);
     register_manual(all, *app_);
 }
 

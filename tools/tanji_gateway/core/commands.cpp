@@ -35,6 +35,7 @@ struct InitOptions {
     std::string member;
     std::string node = "http://127.0.0.1:8460";
     std::string listen = "127.0.0.1:8470";
+    std::string genesis;
     std::string out = ".";
     std::string key = "gateway.key";
     std::vector<std::string> parts;
@@ -79,10 +80,31 @@ std::vector<std::string> types_of_key(tools::Remote& remote, const std::filesyst
     return words_of(tools::unwrap(row), "types");
 }
 
+// A member of a genesis file, with the fields of /v1/members that has_role() reads.
+JsonValue founding_member(const ledger::Genesis& genesis, const std::string& slug) {
+    const auto member = std::ranges::find(genesis.members, slug, &ledger::Member::member);
+    if (member == genesis.members.end()) {
+        return {};
+    }
+    const Json roles = json_array(member->roles, [](const ledger::RoleGrant& grant) {
+        return json_object({{"role", name_of(grant.role)}});
+    });
+    return json_of(json_object({{"status", "active"}, {"roles", roles}}));
+}
+
 void init_gateway(tools::CliContext& tool, const InitOptions& options) {
     tool.node = options.node;
     tools::Remote remote(tool);
-    const tools::LedgerInfo facts = tools::fetch_ledger_info(remote);
+    std::optional<ledger::Genesis> genesis;
+    if (!options.genesis.empty()) {
+        genesis = tools::unwrap(
+            tools::Exit::usage, ledger::read_genesis(tools::read_file(options.genesis))
+        );
+    }
+    const auto facts =
+        genesis
+            ? tools::LedgerInfo{.ledger = genesis->ledger, .origin = {}, .rules = genesis->rules}
+            : tools::fetch_ledger_info(remote);
     if (!have_service_keys(facts.rules)) {
         tools::fail(
             tools::Exit::usage,
@@ -93,8 +115,12 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
     const std::filesystem::path file = folder / "gateway.toml";
     const JsonValue present =
         exists(file) ? settings_from_toml(tools::read_file(file, 1024 * 1024), file) : JsonValue();
-    const std::vector<Part> parts =
-        parts_for(options, tools::fetch_member(remote, options.member), present);
+    const std::vector<Part> parts = parts_for(
+        options,
+        genesis ? founding_member(*genesis, options.member)
+                : tools::fetch_member(remote, options.member),
+        present
+    );
     const auto write_new = [&](const std::string& name, std::string_view content) {
         if (!exists(folder / name)) {
             tools::save_file(folder / name, content, true);
@@ -112,7 +138,9 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
         fmt::arg("key", Json(options.key).text()),
         fmt::arg("webhook", to_base64(random_bytes(32)))
     );
-    const std::vector<std::string> kept = types_of_key(remote, folder / present.text_in("key"));
+    const std::vector<std::string> kept =
+        genesis ? std::vector<std::string>()
+                : types_of_key(remote, folder / present.text_in("key"));
     std::set<std::string> types(kept.begin(), kept.end());
     if (options.reserves) {
         types.insert("redemption.reserve");
@@ -147,6 +175,9 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
         tools::to_indented(json_of(json_object({{"member", options.member}, {"key", key}}))) + "\n"
     );
     tool.print(request.string());
+    if (genesis) {
+        return;
+    }
     tool.log_info(
         tr("next: add the key with `tanji key add {} --key MEMBER_KEY`, edit gateway.toml, and run "
            "`tanji-gateway check`",
@@ -162,6 +193,27 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
                    days)
             );
         }
+    }
+}
+
+// `tanji found` leaves this marker, because members start their gateways before the ledger has
+// their keys. Without it, an unknown key is an error.
+void await_launch(Gateway& gateway) {
+    const auto marker =
+        std::filesystem::path(gateway.node().tool().key_file).replace_filename("awaiting-launch");
+    for (std::string logged; exists(marker);) {
+        const auto connected = tools::try_call([&] { gateway.node().connect(); });
+        if (connected) {
+            remove(marker);
+            return;
+        }
+        const std::string cause = connected.error().exit == tools::Exit::unavailable
+                                      ? connected.error().message
+                                      : "the gateway's key is not yet valid";
+        if (std::exchange(logged, cause) != cause) {
+            log("waiting for `tanji found launch`: " + cause);
+        }
+        std::this_thread::sleep_for(std::chrono::seconds(1));
     }
 }
 
@@ -246,6 +298,7 @@ void register_gateway(tools::Group& top, const std::vector<Part>& parts) {
     init.option("--member", &options.member, "the member that runs the gateway").required();
     init.option("--node", &options.node, "URL of a node, then fallbacks, separated by commas")
         .or_env("TANJI_NODE");
+    init.option("--genesis", &options.genesis, "read this genesis file instead of asking a node");
     init.option("--listen", &options.listen, "the address and port of the gateway");
     init.option("--out", &options.out, "the folder; its files are never overwritten");
     init.option("--key", &options.key, "name of the key file in that folder");
@@ -284,6 +337,7 @@ void register_gateway(tools::Group& top, const std::vector<Part>& parts) {
         parts,
         run.examples("tanji-gateway run -c gateway.toml"),
         [](tools::CliContext&, Gateway& gateway) {
+            await_launch(gateway);
             // After a boot, the node may still be starting.
             const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
             for (;;) {

@@ -1,0 +1,250 @@
+#!/usr/bin/env python3
+"""The refusals and reruns of `tanji found`, with one node: tests/end_to_end/invitations.py PROGRAMS"""
+import json
+import os
+import re
+import shutil
+import struct
+import subprocess
+import sys
+import tempfile
+import urllib.request
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+PORT = int(subprocess.check_output([sys.executable, HERE / "ports.py", "3"]))
+PLAN = re.search(r"```toml plan.toml\n(.*?)```", (HERE / "../../docs/founding.md").read_text(), re.S)[1]
+PLAN = re.sub(r"\b840([01])\b", lambda found: str(PORT + int(found[1])), PLAN)
+MEMBERS = ("city", "metro", "certco", "cafe")
+LAUNCH = "launch " + " ".join(f"{member}.approval.json" for member in MEMBERS)
+
+
+def found(words, says="", status=0):
+    done = subprocess.run(["tanji", "found", *words.split()], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT, text=True)
+    assert done.returncode == status and says in done.stdout, (words, says, done.returncode, done.stdout)
+    return done.stdout
+
+
+def refused(words, says):
+    return found(words, says, 2)
+
+
+def join(member, folder=None):
+    return f"join {member}.invitation.json --member {member} --dir {folder or member}"
+
+
+def approve(folder):
+    return f"approve founding.json --yes --dir {folder}"
+
+
+def plan(old="", new=""):
+    assert old in PLAN, old
+    Path("plan.toml").write_text(PLAN.replace(old, new, 1))
+
+
+def changed(file, old, new):
+    Path("changed.json").write_text(Path(file).read_text().replace(old, new))
+    return "changed.json"
+
+
+def files():
+    return {file: file.read_bytes() for file in Path().rglob("*") if file.is_file()}
+
+
+def repeats(*commands):
+    before = files()
+    for words in commands:
+        found(words)
+    assert files() == before, commands
+
+
+def set_clock(days):
+    Path("clock").write_bytes(struct.pack("<q", days * 86_400 * 10**9))
+
+
+def get(path):
+    with urllib.request.urlopen(f"http://127.0.0.1:{PORT}/v1/{path}") as reply:
+        return json.load(reply)
+
+
+def plans():
+    found("plan")
+    assert refused("invite", "example-name").count("\n") == 2, "the template has no other fault"
+    for old, new, says in [
+        ('["few-voters"]', "[]", "few-voters: with fewer than three"),
+        ('"metro-shenzhen"', '"bike-demo"', "demo-methodology"),
+        ("", "k_anonymity = 3\n", "small-k"),
+        ("", "history_days = 100\n", "short-history"),
+        ('"operator"]', '"operator", "provider"], carrier = "X"', "own-registrar"),
+        ('["provider"]', '["provider", "verifier"]', "own-verifier"),
+        ('["verifier"]', '["provider", "verifier"], carrier = "X"', "cannot attest its own"),
+        ('["verifier"]', '["merchant"]', "no member has the role verifier"),
+        ('["merchant"]', '["registrar"]', "only one member"),
+        ('["merchant"]', '["shop"]', "shop is not a role"),
+        ('["merchant"]', '["operator"]', "cafe needs a node"),
+        ("cafe =", '"../cafe" =', "cannot name a member"),
+        ("127.0.0.1", "city.example", "city needs an address"),
+        ("port = 8440", 'url = "https://a.example; x"', "certco needs an address"),
+        ("port = 8440", "port = 8420", "used twice"),
+        ('carrier = "SZMC"', 'map = "nothing"', "needs a carrier"),
+        ('carrier = "SZMC"', 'rank = "chief"', "the rank chief"),
+        ('carrier = "SZMC"', 'methodology = "bus@1"', "one of the plan's methodologies"),
+        ("node =", 'oidc_client = "x", node =', "needs both"),
+        ("", "recovery_day = 2\n", "/recovery_day"),
+        ("", "recovery_days = -1\n", "/recovery_days"),
+        ("Shenzhen Trial", "\\u001b[2J", "/name_en"),
+        ('"metro-shenzhen"', '"household-electricity"', "no meter readings"),
+        ("深圳试点", " ", "name_zh is missing"),
+        ('["merchant"]', "[]", "/members/cafe/roles"),
+        ("深圳市", "北京市", "does not apply"),
+        ("log.example", "https://log.example", "origin must be"),
+        ('"sz-ph"', "“sz-ph”", "plan.toml, line 5"),
+        ('["factors"]', '["factors-2"]', "earlier versions"),
+        ('["factors"]', '["factors-gb"]', "has the factors of"),
+        ("green-points", "ride-points", "no member ev"),
+        ("green-points", "factors", "version 1 of a points programme"),
+        ("green-points", "blue-points", "neither a built-in pack"),
+    ]:
+        plan(old, new)
+        refused("invite", says)
+    assert not list(Path().glob("*.json"))
+    plan()
+    found("invite")
+    for encoding in ("utf-8-sig", "utf-16", "gbk", "utf-8"):
+        Path("plan.toml").write_bytes(PLAN.replace("\n", "\r\n").encode(encoding))
+        repeats("plan", "invite")
+
+
+def invitations():
+    refused("join cafe.invitation.json --member metro --dir metro", "meant for cafe, not for metro")
+    for name in ("XX", "\\u0000"):
+        refused(f"join {changed('metro.invitation.json', 'SZMC', name)} --member metro --dir metro", "was changed")
+    refused("join plan.toml --member metro --dir metro", "not a complete invitation")
+    assert not Path("metro").exists()
+    Path("used/data/keys").mkdir(parents=True)
+    refused(join("city", "used"), "another installation")
+
+    found(join("metro", "astray"), "see a draft")
+    refused("assemble metro.reply.json", "missing from: cafe, certco, city")
+    for member in MEMBERS:
+        found(join(member))
+    repeats(*map(join, MEMBERS))
+    refused(join("cafe", "metro"), "already joined as metro")
+    refused("assemble metro.reply.json", "already used")
+    refused(f"assemble {changed('cafe.reply.json', 'cafe', 'city')}", "was changed")
+    found("assemble cafe.reply.json certco.reply.json city.reply.json")
+    refused(approve("metro"), "used elsewhere")
+    found("invite --reissue metro")
+    refused("assemble metro.reply.json", "current invitation")
+    found(join("metro"))
+    found("assemble metro.reply.json")
+    repeats("invite", "assemble", "assemble metro.reply.json")
+
+    shutil.copytree("initiator", "other/initiator", ignore=shutil.ignore_patterns("*.key"))
+    shutil.copy("plan.toml", "other")
+    found("invite --plan other/plan.toml")
+    found("assemble --plan other/plan.toml")
+    refused("join other/cafe.invitation.json --member cafe --dir cafe", "another member or initiator")
+    refused("approve other/founding.json --yes --dir cafe", "not from the initiator")
+
+    for secret in ("metro/member/metro.key", "metro/gateway/gateway.secret"):
+        os.rename(secret, "away")
+        refused(join("metro"), "put it back")
+        os.rename("away", secret)
+    refused(join("metro") + " --file city/gateway/gateway.secret", "would not be used")
+
+
+def approvals():
+    before = files()
+    assert "每积分价值 0.01 CNY" in refused("approve founding.json --dir city --lang zh", "未签署")
+    refused(approve("nowhere"), "join first")
+    assert files() == before
+    refused(f"approve {changed('founding.json', 'SZMC', 'XX')} --yes --dir city", "was changed")
+    for left_by_a_crash in ("city/member/init", "city/data/log"):
+        Path(left_by_a_crash).mkdir()
+    for member in MEMBERS:
+        found(approve(member), "one failure stops the ledger")
+    repeats(*map(approve, MEMBERS), *map(join, MEMBERS))
+    os.rename("city/data/identity", "away")
+    refused(approve("city"), "replace the node")
+    os.rename("away", "city/data/identity")
+
+    exchanged = "".join(file.read_text() for file in [*Path().glob("*.json"), *Path().glob("*.txt")])
+    events = list(Path().rglob("event-*.hex"))
+    assert [file.parts[0] for file in events] == ["metro"] * 3
+    for file in [*events, *Path().rglob("*key"), *Path().rglob("*.secret")]:
+        assert max(file.read_text().split(), key=len) not in exchanged and file.stat().st_mode & 0o77 == 0, file
+
+
+def changed_plans():
+    plan("port = 8440", 'port = 8440, node = "127.0.0.1:8441"')
+    refused("assemble", "let certco join again")
+    found("invite")
+    refused(join("certco"), "approved another ledger")
+    plan("Trial", "Pilot")
+    found("assemble")
+    refused(approve("city"), "approved another ledger")
+
+    plan('carrier = "SZMC"', 'map = "metro-gates"')
+    found("assemble")
+    refused(approve("metro"), "metro-distances.csv")
+    Path("metro-distances.csv").write_text("from,to,km\n罗湖,国贸,1\n")
+    found(approve("metro") + " --file metro-distances.csv", "changed since your invitation: members")
+    found(join("metro"))
+    assert "metro-gates" in Path("metro/gateway/gateway.toml").read_text()
+
+    plan("node =", 'oidc_issuer = "https://id.example", oidc_client = "app", node =')
+    found("assemble")
+    refused(approve("city"), "--file oidc.secret")
+    Path("oidc.secret").write_text('s"@1\r\n')
+    settings = Path("city/gateway/gateway.toml")
+    settings.write_text(edited := settings.read_text() + "# edited\n")
+    found(approve("city") + " --file oidc.secret", "was edited")
+    assert settings.read_text() == edited
+    os.rename(f"{settings}.new", settings)
+    assert r'secret = "s\"@1",' in settings.read_text()
+    refused(LAUNCH, "metro.approval.json approves another document")
+
+
+def late_launches():
+    set_clock(-1)
+    refused(approve("cafe"), "dated in the future")
+    set_clock(31)
+    refused(approve("cafe"), "expired")
+    found("assemble")
+    for member in MEMBERS:
+        found(approve(member))
+    refused("launch city.approval.json metro.approval.json", "missing from: cafe, certco")
+    found(LAUNCH + " --timeout 1", "too few nodes", 5)
+    sizes = set()
+    for day in (41, 60):
+        set_clock(day)
+        with subprocess.Popen("tanjid start -c city/node.toml --set log.level=error".split()) as node:
+            try:
+                found(LAUNCH + " --timeout 600", "is running")
+                sizes.add(get("ledger")["size"])
+                assert get("schemes")["data"][0]["recovery_days"] == 1
+                for member in MEMBERS[:3]:
+                    subprocess.run(["tanji-gateway", "check"], cwd=f"{member}/gateway", check=True)
+            finally:
+                node.terminate()
+    assert len(sizes) == 1, "the second launch adds nothing"
+    cafe = json.loads(Path("city/genesis.json").read_text())["members"][0]
+    assert [role["role"] for role in cafe["roles"]] == ["merchant"] and cafe["keys"][0]["purposes"] == ["command"]
+    set_clock(62)
+    refused(LAUNCH, "expired")
+
+
+with tempfile.TemporaryDirectory() as work:
+    os.environ["PATH"] = f"{Path(sys.argv[1]).resolve()}:{os.environ['PATH']}"
+    os.environ.update(TANJI_DRAIN_DELAY_S="0", XDG_CONFIG_HOME=work, XDG_STATE_HOME=work)
+    os.chdir(work)
+    plans()
+    invitations()
+    approvals()
+    changed_plans()
+    subprocess.run(["cc", "-shared", "-fPIC", "-o", "clock.so", HERE / "chaos_clock.c", "-ldl"], check=True)
+    os.environ.update(LD_PRELOAD=f"{work}/clock.so", TANJI_TEST_CLOCK=f"{work}/clock")
+    late_launches()
+print("invitations: ok")
