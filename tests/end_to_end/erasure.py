@@ -117,7 +117,8 @@ class Erasure:
         key = SigningKey.read_pem(self.key("wallet-1")[1]).id
         names = [form for each in (account, key) for form in (each.encode(), bytes.fromhex(each))]
         found = set()
-        for file in self.data_of(node).rglob("*"):
+        walked = os.walk(self.data_of(node))  # unlike rglob, it tolerates folders that the node deletes
+        for file in (pathlib.Path(folder, name) for folder, _, files in walked for name in files):
             path = file.relative_to(self.data_of(node))
             try:
                 content = file.read_bytes()

@@ -22,7 +22,7 @@ import time
 from alliance import Alliance, Api
 from ed25519 import SigningKey
 from ports import free_ports
-from rules_4 import DIGEST, NODES, PATIENCE_S, ROOT, UG_PER_KWH, YEAR, City, ask, until
+from rules_4 import DIGEST, NODES, PATIENCE_S, ROOT, UG_PER_KWH, YEAR, City, ask, ask_with_retries, until
 
 GOVERNORS = " ".join((*NODES, "grid"))
 ARCHIVING = ("metro", "wallet")
@@ -204,7 +204,7 @@ class Story(City):
         until(lambda: self.is_ready() and is_done(), "the sweep")
 
     def alarm(self, member):
-        warnings = json.loads(ask(self.url_of(member, admin=True) + "/admin/status")[1])["warnings"]
+        warnings = json.loads(ask_with_retries(self.url_of(member, admin=True) + "/admin/status")[1])["warnings"]
         return "".join(each for each in warnings if "archiv" in each)
 
     def await_alarm(self, member, words):
@@ -220,7 +220,7 @@ class Story(City):
         until(is_done, "the spools are empty, and the alarms end")
 
     def refused(self, path, member, status, words):
-        answer = ask(self.url + path, self.tokens.get(member, ""))
+        answer = (ask if status == 503 else ask_with_retries)(self.url + path, self.tokens.get(member, ""))
         assert answer[0] == status and words in answer[1], f"{path}: {answer}"
 
     def verify(self, path, member="", status=0):
@@ -336,11 +336,11 @@ def old_proofs(story):
 
     account = story.records[story.erased]["record"]["account"]
     lists = [f"/v1/activities/{story.old_batch}/{what}" for what in ("records", "allocations")]
-    assert all(account in ask(story.url + path, story.tokens["metro"])[1] for path in lists)
+    assert all(account in ask_with_retries(story.url + path, story.tokens["metro"])[1] for path in lists)
     story.tanji("account", "erase", account, "--instruction", DIGEST, by="wallet")
     story.refused(f"{record}/{story.erased}", "metro", 410, "erased")
     for path in lists:
-        status, text = ask(story.url + path, story.tokens["metro"])
+        status, text = ask_with_retries(story.url + path, story.tokens["metro"])
         assert status == 200 and account not in text, text
     recomputed = story.tanji("--json", "recompute", "--batch", story.old_batch, "--token-file", "metro.token")
     assert len(json.loads(recomputed)["records"]) == sum(each["record"]["account"] != account for each in story.records)

@@ -262,13 +262,14 @@ class History(City):
 
     def report(self, period, member):
         path = f"/v1/report?period={period}"
+        report = {}
 
         def is_current():
-            report = self.observed(path, member)
+            report.update(self.observed(path, member) or {})
             return report and not report["refreshing"] and report["as_of"]["size"] >= len(self.leaves)
 
         until(is_current, "the report is current")
-        return self.observed(path, member)
+        return report
 
     def check_report(self):
         counts, active, days = collections.Counter(), collections.defaultdict(set), set()

@@ -10,6 +10,7 @@ import collections
 import csv
 import dataclasses
 import datetime
+import glob
 import itertools
 import json
 import os
@@ -23,7 +24,7 @@ import urllib.request
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 sys.path.insert(0, str(ROOT / "tests/released"))
-from programs import PATIENCE_S, Json, Release, ask, signed_by, until  # noqa: E402
+from programs import PATIENCE_S, Json, Release, ask, ask_with_retries, signed_by, until  # noqa: E402
 
 from ed25519 import SigningKey  # noqa: E402
 from ports import free_ports  # noqa: E402
@@ -79,7 +80,7 @@ class City(Release):
         self.clock.shift(self.clock.ahead + noon - self.clock.now())
 
     def key_file(self, name: str) -> str:
-        return str(next(self.folder.rglob(f"{name}.key")))
+        return next(glob.iglob(f"{self.folder}/**/{name}.key", recursive=True))  # nodes delete folders meanwhile
 
     def tanji(self, *words: object, by: str = "", status: int = 0) -> str:
         keys = signed_by([self.key_file(each) for each in by.split()]) if by else []
@@ -90,7 +91,7 @@ class City(Release):
         return done.stdout
 
     def get(self, path: str, member: str = "") -> Json:
-        status, text = ask(self.url + path, self.tokens.get(member, ""))
+        status, text = ask_with_retries(self.url + path, self.tokens.get(member, ""))
         assert status == 200, f"{path}: {status} {text}"
         answer: Json = json.loads(text)
         return answer

@@ -41,6 +41,13 @@ def ask(url: str, token: str = "") -> tuple[int, str]:
         return 0, ""
 
 
+def ask_with_retries(url: str, token: str = "") -> tuple[int, str]:
+    deadline = time.monotonic() + PATIENCE_S
+    while (answer := ask(url, token))[0] in (0, 503) and time.monotonic() < deadline:
+        time.sleep(0.1)
+    return answer
+
+
 class Clock:
     """What the programs take for the time of day, as seconds before or after the real one."""
 
@@ -97,7 +104,7 @@ class Release:
         found: list[Json] = []
         cursor = ""
         while True:
-            status, text = ask(f"{self.url}{path}?limit=50{cursor}", token)
+            status, text = ask_with_retries(f"{self.url}{path}?limit=50{cursor}", token)
             if status != 200:
                 sys.exit(f"{path}: {status} {text}")
             page = json.loads(text)
