@@ -64,6 +64,9 @@ bool Progress::refused(Index prev, Index meet) {
         (mode_ == Mode::probe && prev + 1 != next_)) {
         return false;
     }
+    if (mode_ == Mode::replicate && prev < meet && meet < next_) {
+        return false;  // a duplicate, refused before the original was synced and acknowledged
+    }
     const Index next = std::max(match_index_, meet) + 1;
     if (mode_ == Mode::probe && next == next_) {
         deferred(prev);  // a second attempt now would be refused again
@@ -80,7 +83,7 @@ void Progress::retry_window() {
 }
 
 void Progress::retry_probe() {
-    if (probe_answered_) {
+    if (probe_answered_ && waited_ticks_ > 0) {
         probe_sent_ = false;
     } else if (waited_ticks_ >= probe_timeout_ticks_) {
         probe_sent_ = false;

@@ -117,6 +117,17 @@ TEST_F(Raft1, RetransmitsAProbeAfterATimeoutOrARefusalButNotForEveryHeartbeat) {
     EXPECT_EQ(probes_after_heartbeats(), 1);
 }
 
+TEST(Progress, KeepsItsWindowWhenADuplicateIsRefused) {
+    Progress progress(11, 1);
+    progress.accepted(10);
+    progress.sent(11, 64, 100);
+    progress.sent(75, 64, 100);
+    EXPECT_FALSE(progress.refused(10, 74));
+    EXPECT_EQ(progress.next(), 139U);
+    EXPECT_TRUE(progress.refused(74, 10));
+    EXPECT_EQ(progress.next(), 11U);
+}
+
 TEST_F(Raft1, AppliesOnlyDurableBlocks) {
     lead();
     ASSERT_TRUE(raft_.propose(block(*raft_.open_slot(), Kind::commands)));
