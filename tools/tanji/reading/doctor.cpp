@@ -37,7 +37,7 @@ public:
         if (text_of(founding, "ledger") == text_of(ledger_, "ledger")) {
             founders_ = part(part(founding, "plan"), "members");
         }
-        if (check_nodes()) {
+        if (check_nodes() && check_launch()) {
             check_governance();
             check_event_keys();
             check_methodologies();
@@ -99,6 +99,11 @@ private:
         }
         return names;
     }
+    bool has_service_key(const std::string& name, const char* type) const {
+        return std::ranges::any_of(members_.at(name).keys, [&](const ledger::KeyRow& key) {
+            return key.valid_at(now_) && contains(key.types, type);
+        });
+    }
     // Founders often grant roles for documents that they publish later.
     std::string planned_scope(Role role, const std::string& fallback) const {
         const Names names = holders(role);
@@ -155,6 +160,17 @@ private:
         return down.empty() || voters >= quorum;
     }
 
+    // Documents that governors publish by hand would make the plan's launch fail.
+    bool check_launch() {
+        programmes_ = remote_.get_list("/v1/programmes");
+        if (founders_.is_null() || !programmes_.empty()) {
+            return true;
+        }
+        note("launch", tr("the ledger has not been launched"));
+        ask("tanji found launch *.approval.json", {"INITIATOR"});
+        return false;
+    }
+
     void check_governance() {
         genesis_ = load_genesis(remote_);
         rules_ = number_of(ledger_, "rules");
@@ -165,12 +181,6 @@ private:
             if (flag_of(each, "governs")) {
                 governors_.push_back(text_of(each, "member"));
             }
-        }
-        programmes_ = remote_.get_list("/v1/programmes");
-        // Only a plan makes founders that are not operators.
-        if (programmes_.empty() && holders(Role::operator_).size() < genesis_.members.size()) {
-            note("launch", tr("if this ledger has a plan, launch it before anything else"), false);
-            ask("tanji found launch *.approval.json", {"INITIATOR"});
         }
         if (!have_service_keys(rules_)) {
             const Message problem =
@@ -307,10 +317,7 @@ private:
                 note("sampling_key", tr("{} has no sampling key", name), blocks);
                 ask("tanji key draw --key " + name + ".key", {name});
             }
-            const auto attests = [&](const ledger::KeyRow& key) {
-                return key.valid_at(now_) && contains(key.types, "activity.attest");
-            };
-            if (reviewers_[scheme] > 0 && std::ranges::any_of(members_.at(name).keys, attests)) {
+            if (reviewers_[scheme] > 0 && has_service_key(name, "activity.attest")) {
                 note("review", tr("{} lets no gateway attest", scheme), false);
                 ask_governors("scheme review " + scheme + " --people 0");
             }
@@ -378,26 +385,31 @@ private:
     }
 
     void check_gateways(const Names& given) {
-        const std::string wallet = text_of(part(ledger_, "gateways"), "wallet");
-        if (!wallet.empty()) {
-            check_gateway(wallet, holders(Role::operator_));
-        } else if (have_service_keys(rules_)) {
-            const Message problem =
-                tr("citizens cannot sign up at this node: set up a gateway, and name it in "
-                   "api.gateways.wallet");
-            note("wallet_gateway", problem, false);
-            ask("tanji-gateway init --member MEMBER --part wallet", holders(Role::operator_));
+        const Names operators = holders(Role::operator_);
+        const auto signs_up = [&](const auto& name) {
+            return has_service_key(name, "account.open");
+        };
+        if (have_service_keys(rules_) && std::ranges::none_of(operators, signs_up)) {
+            note("wallet_gateway", tr("no gateway signs citizens up"), false);
+            ask("tanji-gateway init --member MEMBER --part wallet", operators);
         }
-        if (const auto url = text_of(part(ledger_, "gateways"), "verifier"); !url.empty()) {
-            check_gateway(url, holders(Role::verifier));
-        }
-        for (const std::string& name : holders(Role::provider)) {
-            if (const auto url = text_of(part(founders_, name), "url"); !url.empty()) {
-                check_gateway(url + (url.ends_with('/') ? "gateway" : "/gateway"), {name});
+        std::map<std::string, Names> owners{
+            {text_of(part(ledger_, "gateways"), "wallet"), operators},
+            {text_of(part(ledger_, "gateways"), "verifier"), holders(Role::verifier)}
+        };
+        owners.erase("");
+        for (const Role role : {Role::operator_, Role::provider, Role::verifier}) {
+            for (const std::string& name : holders(role)) {
+                if (const auto url = text_of(part(founders_, name), "url"); !url.empty()) {
+                    owners[url + (url.ends_with('/') ? "gateway" : "/gateway")] = {name};
+                }
             }
         }
         for (const std::string& url : given) {
-            check_gateway(url, {url});
+            owners.emplace(url, Names{url});
+        }
+        for (const auto& [url, who] : owners) {
+            check_gateway(url, who);
         }
     }
 
