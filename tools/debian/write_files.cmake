@@ -45,7 +45,7 @@ compress(${manual}/changelog)
 
 # Pages for developers stay in the repository, and with them the links to them.
 file(GLOB_RECURSE pages ${manual}/*.md)
-set(missing "[^) ]*(architecture\\.md|contributing\\.md|rationale\\.md|api/js/|tests/)[^) ]*")
+set(missing "[^) ]*(architecture\\.md|contributing\\.md|rationale\\.md|api/js/|tests/|tools/measure/)[^) ]*")
 foreach(page ${pages})
     file(READ ${page} text)
     string(REGEX REPLACE " \\(\\[[^]]*\\]\\(${missing}\\)\\)" "" text "${text}")
