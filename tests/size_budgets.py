@@ -33,8 +33,8 @@ budgets = {
     "api/routes": (11_250, 91_900),
     "api": (4_190, 32_200),
     "tools/tanjid": (5_250, 38_000),
-    "tools/tanji": (31_960, 252_000),
-    "tools/tanji_gateway": (10_850, 86_900),
+    "tools/tanji": (32_090, 253_400),
+    "tools/tanji_gateway": (10_860, 87_050),
     "tools/import": (21_200, 171_100),
     "tools": (6_900, 53_100),
 }

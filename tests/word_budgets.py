@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 69_204
+total = 69_334
 budgets = {
     # Everyone
     "README.md": 610,
@@ -28,7 +28,7 @@ budgets = {
     "docs/api.md": 2_500,
     "api/js/README.md": 1_640,
     # Data providers
-    "docs/importing.md": 1_424,
+    "docs/importing.md": 1_432,
     "docs/maps.md": 950,
     "docs/methodologies.md": 700,
     "packs/README.md": 650,
@@ -39,18 +39,18 @@ budgets = {
     "docs/declarations.md": 740,
     "docs/neutral.md": 690,
     # Gateways
-    "docs/gateway.md": 1_205,
-    "docs/gateway/provider.md": 1_050,
+    "docs/gateway.md": 1_208,
+    "docs/gateway/provider.md": 1_116,
     "docs/gateway/shop.md": 730,
     "docs/gateway/verifier.md": 625,
-    "docs/gateway/wallet.md": 880,
+    "docs/gateway/wallet.md": 884,
     # Governing members
-    "docs/founding.md": 905,
+    "docs/founding.md": 947,
     "docs/founding-by-hand.md": 1_005,
     "docs/operating/governance.md": 1_160,
     # Node operators
     "docs/operating.md": 200,
-    "docs/operating/deployment.md": 1_305,
+    "docs/operating/deployment.md": 1_312,
     "docs/operating/monitoring.md": 1_050,
     "docs/operating/log-events.md": 900,
     "docs/operating/backup.md": 800,

@@ -58,7 +58,8 @@ ride_and_sell() {
     said 0 key new --out phone.key
     said 0 account add-key phone.key --account "$(tanji account of 8800112233 --account-salt salt.hex)" \
         --instruction rides.csv --key metro.key
-    said 0 confirm "$(tanji redeem merchant.coffee --key phone.key --json | jq -r .pickup_code)" --key merchant.key
+    code=$(tanji redeem merchant.coffee --key phone.key --json | jq -r .pickup_code | sed 's/..../& /g')
+    said 0 confirm "$code" --key merchant.key
     has 'sold: 1 .* 200 points'
 }
 

@@ -1,9 +1,11 @@
 #!/usr/bin/env python3
 """The refusals and reruns of `tanji found`, with one node: tests/end_to_end/invitations.py PROGRAMS"""
+import http.client
 import json
 import os
 import re
 import shutil
+import ssl
 import struct
 import subprocess
 import sys
@@ -12,9 +14,10 @@ import urllib.request
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-PORT = int(subprocess.check_output([sys.executable, HERE / "ports.py", "3"]))
+PORT = int(subprocess.check_output([sys.executable, HERE / "ports.py", "15"]))
 PLAN = re.search(r"```toml plan.toml\n(.*?)```", (HERE / "../../docs/founding.md").read_text(), re.S)[1]
-PLAN = re.sub(r"\b840([01])\b", lambda found: str(PORT + int(found[1])), PLAN)
+PORTS = {"8400": PORT, "8401": PORT + 1, "8420": PORT + 3, "8440": PORT + 4}
+RATE = ["--set", "rate.ip=[1000,1000]"]
 MEMBERS = ("city", "metro", "certco", "cafe")
 LAUNCH = "launch " + " ".join(f"{member}.approval.json" for member in MEMBERS)
 
@@ -40,7 +43,9 @@ def approve(folder):
 
 def plan(old="", new=""):
     assert old in PLAN, old
-    Path("plan.toml").write_text(PLAN.replace(old, new, 1))
+    text = re.sub(rf"\b({'|'.join(PORTS)})\b", lambda port: str(PORTS[port[0]]), PLAN.replace(old, new, 1))
+    Path("plan.toml").write_text(text)
+    return text
 
 
 def changed(file, old, new):
@@ -70,7 +75,7 @@ def get(path):
 
 def plans():
     found("plan")
-    assert refused("invite", "example-name").count("\n") == 2, "the template has no other fault"
+    assert refused("invite", "the example's origin").count("\n") == 4, "the template has no other fault"
     for old, new, says in [
         ('["few-voters"]', "[]", "few-voters: with fewer than three"),
         ('"metro-shenzhen"', '"bike-demo"', "demo-methodology"),
@@ -86,6 +91,10 @@ def plans():
         ("cafe =", '"../cafe" =', "cannot name a member"),
         ("127.0.0.1", "city.example", "city needs an address"),
         ("port = 8440", 'url = "https://a.example; x"', "certco needs an address"),
+        ("127.0.0.1", "0.0.0.0", "city needs a node address"),
+        ("port = 8420", 'node = "127.0.0.1：1"', "metro needs a node address"),
+        ("port = 8420", 'node = "metro.example:1"', "city: nodes on other machines"),
+        ('"SZMC"', '" "', "needs a carrier"),
         ("port = 8440", "port = 8420", "used twice"),
         ('carrier = "SZMC"', 'map = "nothing"', "needs a carrier"),
         ('carrier = "SZMC"', 'rank = "chief"', "the rank chief"),
@@ -112,7 +121,7 @@ def plans():
     plan()
     found("invite")
     for encoding in ("utf-8-sig", "utf-16", "gbk", "utf-8"):
-        Path("plan.toml").write_bytes(PLAN.replace("\n", "\r\n").encode(encoding))
+        Path("plan.toml").write_bytes(plan().replace("\n", "\r\n").encode(encoding))
         repeats("plan", "invite")
 
 
@@ -153,11 +162,15 @@ def invitations():
         refused(join("metro"), "put it back")
         os.rename("away", secret)
     refused(join("metro") + " --file city/gateway/gateway.secret", "would not be used")
+    for name, text, says in ("consent.txt", "\n", "is empty"), ("rides.toml", "junk", "rides.toml"):
+        Path(name).write_text(text)
+        refused(join("metro") + f" --file {name}", says)
+        assert not Path("metro/gateway", name).exists()
 
 
 def approvals():
     before = files()
-    assert "每积分价值 0.01 CNY" in refused("approve founding.json --dir city --lang zh", "未签署")
+    assert "每积分价值 0.01 元" in refused("approve founding.json --dir city --lang zh", "未签署")
     refused(approve("nowhere"), "join first")
     assert files() == before
     refused(f"approve {changed('founding.json', 'SZMC', 'XX')} --yes --dir city", "was changed")
@@ -194,7 +207,7 @@ def changed_plans():
     found(join("metro"))
     assert "metro-gates" in Path("metro/gateway/gateway.toml").read_text()
 
-    plan("node =", 'oidc_issuer = "https://id.example", oidc_client = "app", node =')
+    plan("node =", 'oidc_issuer = "http://127.0.0.1:8420", oidc_client = "app", node =')
     found("assemble")
     refused(approve("city"), "--file oidc.secret")
     Path("oidc.secret").write_text('s"@1\r\n')
@@ -204,7 +217,65 @@ def changed_plans():
     assert settings.read_text() == edited
     os.rename(f"{settings}.new", settings)
     assert r'secret = "s\"@1",' in settings.read_text()
+    assert "gateway.toml, oidc.secret" in Path("city.secrets.txt").read_text()
     refused(LAUNCH, "metro.approval.json approves another document")
+
+
+def doctor(*options, cwd="."):
+    done = subprocess.run(["tanji", "doctor", "--json", "--node", f"http://127.0.0.1:{PORT}", *options],
+                          stdout=subprocess.PIPE, cwd=cwd)
+    return {" ".join([each["code"], *each["who"]]) for each in json.loads(done.stdout)["findings"]}
+
+
+def behind_nginx():
+    if not shutil.which("nginx"):
+        return print("no nginx here: its settings are not checked")
+    url = f'url = "https://127.0.0.1:{PORT + 7}", node ='
+    Path("other/plan.toml").write_text(Path("plan.toml").read_text().replace("node =", url))
+    found("invite --plan other/plan.toml")
+    found("join other/city.invitation.json --member city --dir proxy --file oidc.secret")
+    subprocess.run("openssl req -x509 -newkey ed25519 -nodes -subj /CN=city -keyout api.key -out api.pem".split(),
+                   cwd="proxy", check=True, capture_output=True)
+    folders = "".join(f"{name}_temp_path temp;" for name in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+    site = Path("proxy/nginx.conf").read_text().replace("listen ", "listen 127.0.0.1:")
+    Path("proxy/main.conf").write_text("pid pid; error_log log; events { worker_connections 768; }"
+                                       f"http {{ access_log log; {folders}\n{site} }}")
+    nginx = ["nginx", "-p", Path("proxy").resolve(), "-e", "log", "-c", "main.conf"]
+
+    def ask(caller, path="events?after=now", body=None, accept="text/event-stream"):
+        link = http.client.HTTPSConnection("127.0.0.1", PORT + 7, source_address=(f"127.0.0.{caller}", 0),
+                                           context=ssl._create_unverified_context())
+        link.request("POST" if body else "GET", f"/v1/{path}", body, {"Accept": accept})
+        return link.getresponse()
+
+    subprocess.run(nginx, check=True)
+    try:
+        streams = [ask(2) for _ in range(129)] + [ask(3) for _ in range(128)] + [ask(4)]
+        assert [each.status for each in streams] == ([200] * 128 + [503]) * 2
+        assert json.load(streams[-1])["code"] == "overloaded"
+        assert ask(2, "ledger", accept="*/*").status == 200
+        assert json.load(ask(2, "activities", bytes(4_500_000)))["code"] == "too_large"
+        assert "/v1/" not in Path("proxy/log").read_text()
+    finally:
+        subprocess.run([*nginx, "-s", "stop"], check=True)
+
+
+def after_the_launch():
+    with subprocess.Popen(["tanji-gateway", "run"], cwd="city/gateway", stderr=subprocess.DEVNULL) as gateway:
+        try:
+            while "gateway city" in (findings := doctor()):
+                assert gateway.poll() is None
+            assert findings >= {"draft city", "issuer city", "gateway metro"}, findings
+            assert doctor("--dir", ".", cwd="cafe") == findings
+            assert "unchecked metro" in doctor(cwd="cafe")
+        finally:
+            gateway.terminate()
+    Path("plan.toml").write_text("history_days = 0\n" + Path("plan.toml").read_text())
+    refused(LAUNCH, "changed after assemble")
+    found("assemble")
+    for member in MEMBERS:
+        found(approve(member))
+    refused(LAUNCH, "launched with another document")
 
 
 def late_launches():
@@ -220,19 +291,22 @@ def late_launches():
     sizes = set()
     for day in (41, 60):
         set_clock(day)
-        with subprocess.Popen("tanjid start -c city/node.toml --set log.level=error".split()) as node:
+        with subprocess.Popen("tanjid start -c city/node.toml --set log.level=error".split() + RATE) as node:
             try:
-                found(LAUNCH + " --timeout 600", "is running")
+                found(LAUNCH + " --timeout 600", "methodology.publish metro-shenzhen@1")
                 sizes.add(get("ledger")["size"])
                 assert get("schemes")["data"][0]["recovery_days"] == 1
                 for member in MEMBERS[:3]:
                     subprocess.run(["tanji-gateway", "check"], cwd=f"{member}/gateway", check=True)
+                if day == 60:
+                    behind_nginx()
+                    after_the_launch()
             finally:
                 node.terminate()
     assert len(sizes) == 1, "the second launch adds nothing"
     cafe = json.loads(Path("city/genesis.json").read_text())["members"][0]
     assert [role["role"] for role in cafe["roles"]] == ["merchant"] and cafe["keys"][0]["purposes"] == ["command"]
-    set_clock(62)
+    set_clock(91)
     refused(LAUNCH, "expired")
 
 

@@ -291,12 +291,15 @@ void register_erase_account(Group& group) {
     command.run([&](CliContext& tool) {
         const Json digest = or_null(digest_of(instruction));
         if (send.is_final() && tool.is_interactive() &&
-            !tool.confirm("Erase for good what this account did up to now? Its balances stay")) {
+            !tool.confirm("Erase for good what this account did up to now? Its balances stay, but "
+                          "unreported rides earn nothing")) {
             fail("nothing was erased");
         }
         send_personal(tool, "account.erase", account, {{"instruction", digest}}, send);
         if (send.is_final()) {
             tool.log_info("All members delete it within 7 days");
+            tool.log_info(tr("warning: earlier rides that are not yet reported will earn no points")
+            );
         }
     });
 }

@@ -183,32 +183,36 @@ Document::Document(const JsonValue& body)
     : plan(read_plan(field(body, "plan"))),
       until(static_cast<TimeMs>(number_of(body, "until"))),
       genesis(genesis_of(plan, body)) {
-    const auto decide = [&](const char* type, const Json& fields) {
-        decisions.push_back({type, fields});
+    const auto decide = [&](const char* type, const Json& fields, const std::string& subject) {
+        decisions.push_back({type, fields, subject});
         unwrap(
             Exit::usage, ledger::parse_command({command(decisions.back(), 0), {}}, genesis.ledger)
         );
     };
-    const Json scheme = field(plan.json, "scheme");
+    const std::string scheme = plan.json.text_in("scheme");
     decide(
-        "scheme.publish", scheme_of(plan).add("recovery_days", field(plan.json, "recovery_days"))
+        "scheme.publish",
+        scheme_of(plan).add("recovery_days", field(plan.json, "recovery_days")),
+        scheme
     );
-    decide("scheme.review", json_object({{"scheme", scheme}, {"people", 0}}));
-    for (const std::string& text : words_of(plan.json, "factors")) {
-        decide("factors.publish", json_object({{"document", text}}));
+    decide("scheme.review", json_object({{"scheme", scheme}, {"people", 0}}), scheme);
+    for (std::size_t i = 0; const std::string& text : words_of(plan.json, "factors")) {
+        decide("factors.publish", json_object({{"document", text}}), plan.factors[i++].ref());
     }
-    for (const std::string& text : words_of(plan.json, "methodologies")) {
-        decide("methodology.publish", json_object({{"scheme", scheme}, {"document", text}}));
+    for (std::size_t i = 0; const std::string& text : words_of(plan.json, "methodologies")) {
+        const Json fields = json_object({{"scheme", scheme}, {"document", text}});
+        decide("methodology.publish", fields, plan.methodologies[i++].ref);
     }
-    decide("programme.publish", plan.programme);
+    decide("programme.publish", plan.programme, plan.programme.text_in("slug"));
     if (const std::uint64_t days = number_of(plan.json, "history_days"); days > 0) {
-        decide("history.set", json_object({{"days", days}}));
+        decide("history.set", json_object({{"days", days}}), std::to_string(days));
     }
 }
 
 ledger::Envelope Document::command(const Action& action, std::size_t period) const {
     const std::string digest =
-        sha256(genesis.ledger.view(), action.type + action.body.text()).hex();
+        sha256(genesis.ledger.view(), Json(plan.json).text() + action.type + action.body.text())
+            .hex();
     const Json payload = json_object({
         {"type", action.type},
         {"v", action.type == "key.add" ? 2 : 1},  // version 2 adds a service key
@@ -262,6 +266,12 @@ std::string Document::in_words(std::string_view language) const {
     }
     values.erase(values.contains("history_days=0") ? "history_days" : "");
     values.erase(values.contains("sponsor=provider") ? "sponsor" : "");
+    values.erase(values.contains("delay_days=0") ? "delay_days" : "");
+    values["zone"] = (values.contains("utc_offset_minutes=480")
+                          ? tr("China Standard Time")
+                          : tr("UTC + {} min", values["utc_offset_minutes"]))
+                         .in(language);
+    values["currency_zh"] = values.contains("currency=CNY") ? "元" : values["currency"];
     const auto list = [&](const char* name, const Message& line) {
         values[name] += "\n  " + line.in(language);
     };
@@ -286,7 +296,7 @@ std::string Document::in_words(std::string_view language) const {
             detail(tr("runs a node at {}, which stores all private records", member.node));
         }
         for (const auto& [name, value] : member.settings) {
-            detail(tr("{} = {}", name, quoted(value)));
+            detail(with_subject(look_up(name, "founding").in(language), Message(quoted(value))));
         }
     }
     const auto publish = [&](const std::string& ref, const ledger::Title& title, const Hash& digest
@@ -311,8 +321,9 @@ std::string Document::in_words(std::string_view language) const {
     values["nodes"] = std::to_string(genesis.nodes.size());
     values["quorum"] = std::to_string(ledger::cosign_quorum(genesis.nodes.size()));
     values["value"] = exact_money(amount_of(field(plan.programme, "clearing"), "micro_per_point"));
-    for (const ledger::EventKey& key : genesis.event_keys) {
-        values["years"] += fmt::format(" {}", key.year);
+    for (const char* comma = " "; const ledger::EventKey& key : genesis.event_keys) {
+        values["years"] += comma + std::to_string(key.year);
+        comma = language == "zh" ? "、" : ", ";
     }
     values["until"] = local_time_text(until);
     return render(language == "zh" ? assets::founding_terms_zh : assets::founding_terms_en, values);

@@ -30,6 +30,7 @@ PublicKey key_in(const JsonValue& keys, std::string_view name);
 struct Action {
     std::string type;
     Json body;
+    std::string subject;  // for people
 };
 
 // A command expires within seven days, so members sign a copy for each period. The copies share
@@ -42,7 +43,7 @@ struct Document {
     // Fails unless genesis file and commands are well-formed.
     explicit Document(const JsonValue& body);
 
-    // Without signatures. Period 0 is the last.
+    // Without signatures. Period 0 is the last. The ID depends on the whole plan.
     ledger::Envelope command(const Action& action, std::size_t period) const;
     // Fails if the document has expired.
     std::size_t period_at(TimeMs now) const;

@@ -230,21 +230,41 @@ void await_quorum(const CliContext& tool) {
     }
 }
 
+bool is_applied(Remote& remote, const Document& document, const Action& action) {
+    const auto status =
+        remote.try_json("/v1/commands/" + pack(document.command(action, 0)).id.hex());
+    return status && status->text_in("type") == action.type &&
+           status->text_in("status") == "applied";
+}
+
 void launch(CliContext& tool, const Initiator& self) {
     const SignedFile founding = read_signed(self.beside("founding.json"), "document");
     const Document document(founding.body);
+    if (Json(load_plan(self.plan).json).text() != Json(document.plan.json).text()) {
+        fail(
+            "{} or its packs changed after assemble: undo that, or assemble and approve again",
+            self.plan
+        );
+    }
     const auto approvals = read_approvals(self, founding, document.plan);
     const std::size_t period = document.period_at(now_ms());
     // The service keys come last, because a waiting gateway starts as soon as its key is known.
     std::vector<Action> actions = document.decisions;
     for (const auto& [slug, approval] : approvals) {
         if (const JsonValue* request = approval.find("service_key")) {
-            actions.push_back({"key.add", *request});
+            actions.push_back({"key.add", *request, slug});
         }
     }
     tool.node = fmt::to_string(fmt::join(document.plan.node_urls(), ","));
     await_quorum(tool);
     Remote remote(tool);
+    // Every launch begins with the same type of command, under an ID that identifies its plan.
+    const auto begins = [&](const auto& each) { return each.text_in("type") == actions[0].type; };
+    if (std::ranges::any_of(remote.get_list("/v1/decisions"), begins) &&
+        !is_applied(remote, document, actions[0])) {
+        fail("the ledger was launched with another document: its terms now change only by proposal"
+        );
+    }
     for (const Action& action : actions) {
         ledger::Envelope envelope = document.command(action, period);
         const std::string name = ledger::digest(envelope).hex();
@@ -256,14 +276,12 @@ void launch(CliContext& tool, const Initiator& self) {
             }
         }
         const OutboxEntry entry = pack(envelope);
-        const JsonValue earlier =
-            remote.try_json("/v1/commands/" + entry.id.hex()).value_or(JsonValue());
-        if (earlier.text_in("type") != action.type || earlier.text_in("status") != "applied") {
+        if (!is_applied(remote, document, action)) {
             // A refusal would use up the command's ID.
             conclude({deliver(tool, remote, entry, {.dry_run = true})});
             conclude({deliver(tool, remote, entry, {.until_certified = true})});
         }
-        tool.tick(true, action.type);
+        tool.tick(true, action.type + " " + action.subject);
     }
     tool.print(tr("{} is running at {}", document.plan.name, remote.url()));
     tool.log_info(

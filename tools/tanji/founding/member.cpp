@@ -28,6 +28,10 @@ extern const std::string_view founding_node, founding_gateway, founding_nginx, f
 namespace tanji::tools::founding {
 namespace {
 
+// The gateway's limits.
+constexpr std::size_t consent_bytes_max = 32'000;
+constexpr std::size_t text_bytes_max = 256UZ * 1024;
+
 struct MemberOptions {
     std::string file;
     std::string member;
@@ -196,22 +200,23 @@ struct Machine {
     }
 
     // The gateway would read the map only after the launch, when nobody watches it.
-    void check_map(const Plan& plan, const PlannedMember& self) const {
+    void check_map(const Plan& plan, const PlannedMember& self, const fs::path& folder) const {
         Values settings = self.settings;
         const std::string& name = settings["map"];
         const BuiltinMap* builtin = find_builtin_map(name);
-        if (builtin == nullptr && !is_present(gateway / name)) {
+        if (builtin == nullptr && !is_present(folder / name)) {
             return;
         }
-        const std::string text =
-            builtin != nullptr ? std::string(builtin->text) : read_file(gateway / name);
+        const std::string text = builtin != nullptr ? std::string(builtin->text)
+                                                    : read_text(folder / name, text_bytes_max);
         const auto used = std::ranges::find(
             plan.methodologies, settings["methodology"], &ledger::Methodology::ref
         );
         const MapAnswers answers{.operator_name = settings["carrier"]};
         std::vector<Message> slips;
         const auto map = unwrap(
-            name, read_map(text, *used, MapRules::current, gateway.string(), slips, answers)
+            (folder / name).string(),
+            read_map(text, *used, MapRules::current, gateway.string(), slips, answers)
         );
         for (const InputSource& input : map->inputs) {
             const auto* way = std::get_if<BetweenStations>(&input);
@@ -224,11 +229,13 @@ struct Machine {
         }
     }
 
-    void copy_files(const PlannedMember& self) const {
+    void copy_files(const Plan& plan, const PlannedMember& self) const {
         constexpr std::array known{
             "consent.txt", "privacy-policy.txt", "rides.toml", "oidc.secret", "wechat.secret"
         };
-        for (const std::string& file : options.copies) {
+        std::vector<std::string> files = options.copies;  // tables first, because a map needs them
+        std::ranges::partition(files, [](const auto& file) { return file.ends_with(".csv"); });
+        for (const std::string& file : files) {
             const fs::path name = fs::path(file).filename();
             const bool is_table = name.extension() == ".csv";
             if (!self.has_gateway() || (!is_table && !contains(known, name.string()))) {
@@ -238,10 +245,16 @@ struct Machine {
                     fmt::to_string(fmt::join(known, ", "))
                 );
             }
+            const std::size_t limit = name == "consent.txt" ? consent_bytes_max : text_bytes_max;
+            const std::string text = is_table ? read_file(file) : read_text(file, limit);
+            if (text.find_first_not_of(" \t\r\n") == std::string::npos) {
+                fail("{} is empty", file);
+            }
+            if (self.is("provider") && name == "rides.toml") {
+                check_map(plan, self, fs::path(file).parent_path());
+            }
             provide_folder(gateway, 0700);
-            write_file(
-                gateway / name, is_table ? read_file(file) : read_text(file, 1024 * 1024), true
-            );
+            write_file(gateway / name, text, true);
         }
         for (const auto& [role, name] : Values{{"provider", known[0]}, {"operator", known[1]}}) {
             if (self.is(role) && !is_present(gateway / name)) {
@@ -260,6 +273,8 @@ struct Machine {
                     fail("save the secret of {0} in a file {1}, and add --file {1}", setting, name);
                 }
                 const std::string text = read_text(gateway / name, 4'096);
+                values["if_login"] = "";
+                values["login_secrets"] += ", " + name;
                 values[name] = Json(text.substr(0, text.find_last_not_of(" \r\n") + 1)).text();
             }
         }
@@ -269,7 +284,7 @@ struct Machine {
         values["api_key"] =
             sha256(secret(own / "api-key", "tk1." + to_base64url(random_bytes(32)))).hex();
         if (self.is("provider")) {
-            check_map(plan, self);
+            check_map(plan, self, gateway);
             secret(own / "salt.hex");
             provide_folder(inbox, 02770);
         }
@@ -285,7 +300,7 @@ struct Machine {
         values.insert(
             {{"etc", own.parent_path()}, {"data", data}, {"gateway", gateway}, {"inbox", inbox}}
         );
-        copy_files(self);
+        copy_files(plan, self);
         if (self.has_gateway()) {
             provision_gateway(plan, self, values);
         }
@@ -301,6 +316,7 @@ struct Machine {
             }
         }
         if (!self.url.empty()) {
+            values["if_url"] = "";
             write_settings(etc / "nginx.conf", render(assets::founding_nginx, values), 0644);
         }
         write_file(self.slug + ".secrets.txt", render(assets::founding_sheet, values));
@@ -554,11 +570,13 @@ void approve(const CliContext& tool, const Machine& machine) {
              "--out",
              machine.gateway}
         );
-        actions.push_back({"key.add", parsed(read_file(machine.gateway / "gateway.request.json"))});
+        actions.push_back(
+            {"key.add", parsed(read_file(machine.gateway / "gateway.request.json")), slug}
+        );
         approval.add("service_key", actions.back().body);
     }
     if (self.is("provider")) {
-        machine.check_map(document.plan, self);  // now also the default one
+        machine.check_map(document.plan, self, machine.gateway);  // now also the default one
     }
     machine.hand_over_to_services();
 

@@ -50,7 +50,8 @@ Message read_names(JsonReader& in) {
 
 PlannedMember read_member(JsonReader& in, const JsonMember& json) {
     const auto optional = [&](const char* name) {
-        return json.value.find(name) != nullptr ? in.text(name, 255) : "";
+        return json.value.find(name) != nullptr ? std::string(table::trimmed(in.text(name, 255)))
+                                                : "";
     };
     PlannedMember member;
     member.slug = json.name;
@@ -82,9 +83,6 @@ void check_member(const PlannedMember& member, bool is_on_one_machine) {
         if (!contains(plan_roles, role)) {
             fail("{}: {} is not a role; the plan's comments list them", slug, role);
         }
-    }
-    if (member.node.empty() ? member.is("operator") : !is_host_and_port(member.node)) {
-        fail("{} needs a node address such as node = \"host.example:8461\"", slug);
     }
     const std::string host = member.url.starts_with("https://") ? member.url.substr(8) : "";
     const bool is_called = !is_on_one_machine && (!member.node.empty() || member.is("provider"));
@@ -143,7 +141,28 @@ void complete_provider(Plan& plan, PlannedMember& member) {
     }
 }
 
+void check_node_addresses(const Plan& plan) {
+    const auto is_remote = [](const PlannedMember& member) {
+        return !member.node.empty() && !member.node.starts_with("127.") &&
+               !member.node.starts_with("localhost:");
+    };
+    const bool has_remote = std::ranges::any_of(plan.members, is_remote);
+    for (const PlannedMember& member : plan.members) {
+        if (member.node.empty()
+                ? member.is("operator")
+                : !is_host_and_port(member.node) || member.node.starts_with("0.0.0.0:")) {
+            fail("{} needs a node address such as node = \"host.example:8461\"", member.slug);
+        }
+    }
+    for (const PlannedMember& member : plan.members) {
+        if (has_remote && !member.node.empty() && !is_remote(member)) {
+            fail("{}: nodes on other machines cannot reach {}", member.slug, member.node);
+        }
+    }
+}
+
 void check_members(Plan& plan) {
+    check_node_addresses(plan);
     const bool is_on_one_machine = std::ranges::all_of(plan.members, [](const auto& member) {
         return member.node.empty() || member.node.starts_with("127.0.0.1:");
     });
@@ -251,14 +270,19 @@ void adopt_programme(Plan& plan) {
 void check_risks(Plan& plan) {
     if (number_of(plan.json, "k_anonymity") < 20) {
         plan.risks.emplace(
-            "small-k", tr("public totals of fewer than 20 people can reveal a person's rides")
+            "small-k", tr("public totals of fewer than 20 accounts can reveal a person's rides")
         );
     }
-    if (plan.name.english == "Example Carbon Ledger" || plan.name.chinese == "示例碳账本" ||
-        plan.json.text_in("origin") == "carbon.example/ledger") {
-        plan.risks.emplace(
-            "example-name", tr("the ledger would keep the example's name or origin permanently")
-        );
+    for (const auto& [name, example] : Values{
+             {"name_en", "Example Carbon Ledger"},
+             {"name_zh", "示例碳账本"},
+             {"origin", "carbon.example/ledger"}
+         }) {
+        if (plan.json.text_in(name) == example) {
+            plan.risks.emplace(
+                "example-name", tr("the ledger would keep the example's {} permanently", name)
+            );
+        }
     }
     Message refused;
     for (const auto& [name, risk] : plan.risks) {

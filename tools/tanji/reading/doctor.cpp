@@ -23,19 +23,21 @@
 namespace tanji::tools {
 namespace {
 
-const std::string member_folder = "/etc/tanji/member/";  // of `tanji found`
-
 class Doctor {
 public:
     explicit Doctor(const CliContext& tool) : tool_(tool), remote_(tool) {}
 
-    void run(const std::vector<std::string>& gateways) {
+    void run(const std::vector<std::string>& gateways, const std::string& dir) {
+        is_system_ = dir == "/etc/tanji";
         remote_.retry_rate_limited();
         ledger_ = remote_.get_json("/v1/ledger");
-        const auto file = parse_json(try_read_file(member_folder + "founding.json").value_or(""));
-        const JsonValue founding = part(file.value_or(JsonValue()), "body");
-        if (text_of(founding, "ledger") == text_of(ledger_, "ledger")) {
-            founders_ = part(part(founding, "plan"), "members");
+        for (const std::string& folder : Names{"", dir + "/member/"}) {
+            const auto file = parse_json(try_read_file(folder + "founding.json").value_or(""));
+            const JsonValue founding = part(file.value_or(JsonValue()), "body");
+            if (text_of(founding, "ledger") == text_of(ledger_, "ledger")) {
+                founders_ = part(part(founding, "plan"), "members");
+                key_folder_ = folder;
+            }
         }
         if (check_nodes() && check_launch()) {
             check_governance();
@@ -65,7 +67,7 @@ private:
     void ask(std::string command, const Names& who = {}) {
         if (const auto at = command.find("--key ");
             at != std::string::npos && !command.contains("NEW.key")) {
-            command.insert(command.find(' ', at) + 1, founders_.is_null() ? "" : member_folder);
+            command.insert(command.find(' ', at) + 1, key_folder_);
         }
         if (command.contains("--key ") || command.starts_with("tanji proposal")) {
             command += remote_.url() == "http://127.0.0.1:8460" ? "" : " --node " + remote_.url();
@@ -398,10 +400,18 @@ private:
             {text_of(part(ledger_, "gateways"), "verifier"), holders(Role::verifier)}
         };
         owners.erase("");
+        const bool is_on_one_machine = std::ranges::any_of(operators, [&](const auto& name) {
+            return text_of(part(founders_, name), "node").starts_with("127.0.0.1:");
+        });
         for (const Role role : {Role::operator_, Role::provider, Role::verifier}) {
             for (const std::string& name : holders(role)) {
-                if (const auto url = text_of(part(founders_, name), "url"); !url.empty()) {
+                const JsonValue founder = part(founders_, name);
+                if (const auto url = text_of(founder, "url"); !url.empty()) {
                     owners[url + (url.ends_with('/') ? "gateway" : "/gateway")] = {name};
+                } else if (is_on_one_machine && !founder.is_null()) {
+                    const std::uint64_t port = number_of(founder, "port");
+                    owners[fmt::format("http://127.0.0.1:{}", port == 0 ? 8470 : port + 10)] = {name
+                    };
                 }
             }
         }
@@ -409,11 +419,41 @@ private:
             owners.emplace(url, Names{url});
         }
         for (const auto& [url, who] : owners) {
+            checked_.insert(who.begin(), who.end());
             check_gateway(url, who);
+        }
+        for (const std::string& name : std::views::keys(members_)) {
+            check_issuer(name, is_on_one_machine);
+            if (!checked_.contains(name) &&
+                (signs_up(name) || has_service_key(name, "activity.submit"))) {
+                note("unchecked", tr("the gateway of {} was not checked", name), false);
+                ask("tanji doctor --gateway URL --node " + remote_.url(), {name});
+            }
+        }
+    }
+
+    // Only a warning, because this machine may have no route to the issuer.
+    void check_issuer(const std::string& name, bool is_on_one_machine) {
+        std::string url = text_of(part(founders_, name), "oidc_issuer");
+        if (url.empty() || (url.contains("//127.") && !is_on_one_machine)) {
+            return;
+        }
+        url = url.substr(0, url.find_last_not_of('/') + 1) + "/.well-known/openid-configuration";
+        const auto answer = try_call([&] {
+            const auto at = api::split_url(url);
+            Remote issuer({.out = tool_.out, .err = tool_.err, .node = at.server, .timeout_s = 10});
+            return issuer.try_text(url.substr(at.server.size())).has_value();
+        });
+        if (!answer.value_or(false)) {
+            note("issuer", tr("the OpenID provider of {} does not answer", name), false);
+            ask("curl OIDC_ISSUER/.well-known/openid-configuration", {name});
         }
     }
 
     void check_gateway(const std::string& url, const Names& who) {
+        const std::string folder = is_system_ ? "/var/lib/tanji-gateway" : "DIR/gateway";
+        const std::string restart = is_system_ ? "systemctl restart tanji-gateway"
+                                               : "tanji-gateway run -c DIR/gateway/gateway.toml";
         // A bare path belongs to the node's proxy, which --node may bypass.
         const bool is_path = url.starts_with('/');
         auto [server, path] =
@@ -422,6 +462,12 @@ private:
         path += path.ends_with('/') ? "" : "/";
         const auto about = gateway.try_json(path + "v1/gateway");
         const auto ready = is_path || !about ? "" : gateway.try_text(path + "readyz");
+        checked_.insert(about ? text_of(*about, "member") : "");
+        if (about && text_of(part(*about, "policy"), "text").contains("Replace this text")) {
+            note("draft", tr("{} shows citizens the draft of privacy-policy.txt", url), false);
+            ask("cp FILE " + folder + "/privacy-policy.txt", who);
+            ask(restart);
+        }
         if (!about || !ready) {
             const Message cause = (about ? ready.error() : about.error()).translatable();
             note("gateway", tr("gateway {} is not ready: {}", url, cause), !is_path);
@@ -432,8 +478,10 @@ private:
         } else {
             return;
         }
-        ask("cd /var/lib/tanji-gateway && runuser -u tanji-gateway -- tanji-gateway check", who);
-        ask("systemctl restart tanji-gateway");
+        ask(is_system_ ? "cd " + folder + " && runuser -u tanji-gateway -- tanji-gateway check"
+                       : "tanji-gateway check -c DIR/gateway/gateway.toml",
+            who);
+        ask(restart);
     }
 
     void report() {
@@ -480,6 +528,9 @@ private:
     Date today_{};
     std::map<std::string, ListedMember> members_;
     Names governors_;
+    bool is_system_ = true;
+    std::string key_folder_;
+    std::set<std::string> checked_;                   // members whose gateway was asked
     std::map<std::string, std::uint64_t> reviewers_;  // by scheme
     JsonValue::Array programmes_;
     std::map<std::string, JsonValue> earning_;  // the programmes in which riders earn, by slug
@@ -497,7 +548,8 @@ void register_doctor(Group& top) {
     const auto& gateways = command.list(
         "--gateway", "also check this gateway, besides those that the node names; can be repeated"
     );
-    command.run([&](CliContext& tool) { Doctor(tool).run(gateways); });
+    const auto& dir = command.text("--dir", "the folder given to tanji found join", "/etc/tanji");
+    command.run([&](CliContext& tool) { Doctor(tool).run(gateways, dir); });
 }
 
 }  // namespace tanji::tools

@@ -250,10 +250,11 @@ void list_sales(CliContext& tool, const SalesOptions& options) {
 }  // namespace
 
 PresentedCode parse_presented_code(const std::string& code_or_id) {
-    if (const auto code = ledger::read_pickup_code(code_or_id)) {
+    std::string id = code_or_id;
+    std::erase(id, ' ');  // the wallet shows groups of four
+    if (const auto code = ledger::read_pickup_code(id)) {
         return PresentedCode{.redemption = code->redemption, .secret = code->secret};
     }
-    std::string id = code_or_id;
     std::ranges::transform(id, id.begin(), to_lower);
     const auto redemption = CommandId::from_hex(id);
     if (!redemption) {

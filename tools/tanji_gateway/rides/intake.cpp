@@ -73,8 +73,9 @@ bool is_respelled_card(Gateway& gateway, std::string card, const std::string& di
     return false;
 }
 
-std::string ride_times_key(const std::string& link, const auto& ride) {
-    return fmt::format("{} {} {}", link, ride.start, ride.end);
+// An entry through a gate has one exit, whose corrected time gives the ride another number.
+std::string ride_times_key(const RideRules& rules, const std::string& link, const auto& ride) {
+    return fmt::format("{} {} {}", link, ride.start, rules.map->gates ? 0 : ride.end);
 }
 
 }  // namespace
@@ -246,11 +247,21 @@ void RideIntake::store_page() {
     alarms_.clear();
 }
 
-// One probe of the index by link for each linked ride.
+// One probe of the index by link for each linked ride. With gates, the end of a twin is unknown, so
+// the quarter day of the entry and the next are read.
 void RideIntake::load_times(const std::map<std::string, Row>& links) {
+    constexpr TimeS quarter_s = 21'600;
     std::vector<SqlValues> ends;
+    std::set<std::pair<std::string, TimeS>> quarters;
     for (const Reported& ride : page_) {
-        if (const auto link = links.find(ride.card); link != links.end()) {
+        const auto link = links.find(ride.card);
+        if (link != links.end() && rules_->map->gates) {
+            for (const TimeS end : {ride.row.start, ride.row.start + quarter_s}) {
+                if (quarters.emplace(link->second.text("id"), end / quarter_s).second) {
+                    ends.push_back({link->second.text("id"), std::to_string(end)});
+                }
+            }
+        } else if (link != links.end()) {
             ends.push_back({link->second.text("id"), std::to_string(ride.row.end)});
         }
     }
@@ -259,18 +270,21 @@ void RideIntake::load_times(const std::map<std::string, Row>& links) {
              gateway_.db(),
              "SELECT tag, link, wanted FROM (VALUES {}) AS v CROSS JOIN rides"
              " WHERE ended / 21600 = CAST(v.column2 AS BIGINT) / 21600 AND link = v.column1"
-             " AND ended + 0 = CAST(v.column2 AS BIGINT) AND wanted IS NOT NULL",
+             " AND wanted IS NOT NULL" +
+                 std::string(
+                     rules_->map->gates ? "" : " AND ended + 0 = CAST(v.column2 AS BIGINT)"
+                 ),
              {},
              ends
          )) {
         const ledger::Record record = ride_record(ride.text("tag"), ride.text("wanted"));
-        times_[ride_times_key(ride.text("link"), record)] = ride.text("tag");
+        times_[ride_times_key(*rules_, ride.text("link"), record)] = ride.text("tag");
     }
 }
 
-// A twin is another ride with the same link, start and end.
+// A twin is another ride with the same ride_times_key.
 bool RideIntake::has_twin(const Reported& ride, const Row& link) const {
-    const auto found = times_.find(ride_times_key(link.text("id"), ride.row));
+    const auto found = times_.find(ride_times_key(*rules_, link.text("id"), ride.row));
     return found != times_.end() && found->second != ride.tag;
 }
 
@@ -400,8 +414,11 @@ std::string_view RideIntake::want(const Reported& ride, const Row& link, const S
         return refuse(
             ride,
             "same_times",
-            tr("a ride has the card, start and end of a ride with another number, and does not "
-               "count. Export numbers as text, or cancel the other ride first")
+            rules_->map->gates ? tr("a known entry came again with another exit time, and the "
+                                    "first ride stays. To replace it, cancel it first")
+                               : tr("a ride has the card, start and end of a ride with another "
+                                    "number, and does not "
+                                    "count. Export numbers as text, or cancel the other ride first")
         );
     }
     const std::string_view result = stored == nullptr ? "accepted" : "corrected";
@@ -425,10 +442,10 @@ void RideIntake::write(const Reported& ride, Stored stored, Amount micrograms) {
     };
     Stored& kept = stored_[ride.tag];
     if (!kept.wanted.empty()) {
-        times_.erase(ride_times_key(kept.link, ride_record(ride.tag, kept.wanted)));
+        times_.erase(ride_times_key(*rules_, kept.link, ride_record(ride.tag, kept.wanted)));
     }
     if (is_wanted) {
-        times_[ride_times_key(stored.link, ride.row)] = ride.tag;
+        times_[ride_times_key(*rules_, stored.link, ride.row)] = ride.tag;
     }
     kept = std::move(stored);
 }

@@ -61,7 +61,7 @@ function Points(report: Report): View {
   const [awarded, redeemed] = [worth(points, ({ period }) => period.awarded), worth(points, ({ period }) => period.redeemed)];
   const ofPeriod = (isHidden ? '' : say(`发放 ${awarded}、`, `${awarded} awarded, `)) + say(`兑换 ${redeemed}`, `${redeemed} redeemed`);
   return html`<section class="r-points">
-    ${heading((isHidden ? say('已兑换积分', 'Points redeemed:') : say('未兑付积分', 'Points outstanding:')) + figure, source, say(`开办以来累计，其中本期入账：${ofPeriod}`, `Since the start. Booked in this period: ${ofPeriod}`))}
+    ${heading((isHidden ? say('累计已兑换积分', 'Points redeemed to date:') : say('未兑付积分', 'Points outstanding:')) + figure, source, say(`开办以来累计，其中本期入账：${ofPeriod}`, `Since the start. Booked in this period: ${ofPeriod}`))}
     ${table({
       head: [say('积分计划', 'Programme'), ...kinds.map(([, name]) => name)],
       rows: points.map(row),

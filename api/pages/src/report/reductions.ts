@@ -122,7 +122,7 @@ function Houses(model: Model): View {
 function activeAccounts({ accounts: { active, opened, pruned }, access, k }: Report): [value: string, note: string] {
   if (pruned) return ['—', say('已超出保留期', 'Past the retention period')];
   if (active === null) return ['—', access === 'public' ? say('仅登记机构可见', 'Registrar only') : say('正在统计', 'Being counted')];
-  return active ? [`${count(active)}+`, say(`占开户数 ${shareOf(active, opened)}`, `${shareOf(active, opened)} of accounts`)] : [`<${k}`, ''];
+  return active ? [`${count(active)}+`, say(`至少占开户数 ${shareOf(active, opened)}`, `≥ ${shareOf(active, opened)} of accounts`)] : [`<${k}`, ''];
 }
 
 function Participation(model: Model, previous: Report | null): View {
@@ -138,7 +138,7 @@ function Participation(model: Model, previous: Report | null): View {
     ${perAccount === null
       ? heading(say(`累计开户 ${count(accounts.opened)} 户`, `Accounts opened: ${count(accounts.opened)}`), 'log', note)
       : heading(
-          say(`${active} 户参与，户均减排约 ${massText(perAccount)}`, `${active} accounts took part, saving about ${massText(perAccount)} each`),
+          say(`${active} 户参与，户均减排至多 ${massText(perAccount)}`, `${active} accounts took part, saving at most ${massText(perAccount)} each`),
           'node',
           sentences(note, say(`活跃户数按 ${k} 户向下取整，户均量为上限。`, `Active accounts are rounded down to a multiple of ${k}, so the average is an upper bound.`)),
         )}

@@ -84,6 +84,7 @@ function Form(shown: Erasing): View {
   if (version) return html`${progress}<div class="w-actions"><button onClick=${close}>${say('完成', 'Done')}</button></div>`;
   return html`<form onSubmit=${erase}>
     <${Effects} ...${shown} />${progress}
+    ${links.length > 0 && html`<p>${say('尚未到账的出行可能不再获得积分。', 'Rides that are not yet credited may earn no points.')}</p>`}
     ${links.length > 0 &&
     html`<label class="check"><input type="checkbox" name="unlink" />${say('同时解除全部绑定，不再同步新记录', 'Also unlink everything, so that nothing new is sent')}</label>`}
     ${fault}
