@@ -423,7 +423,7 @@ describe('rides', () => {
     await havePoints(all, 30, 0);
   });
 
-  test('a corrected exit time at the gates does not pay twice', async () => {
+  test('a corrected exit time at the gates does not pay twice, and a ride may span two files', async () => {
     fs.writeFileSync(`${metro.folder}/metro-distances.csv`, 'from,to,km\nA,B,10\nB,C,10\n');
     await metro.restart({ rides: { map: 'metro-gates' } });
     const [card, day] = [newCard(), localTime(daysAgo(1)).slice(0, 10)];
@@ -438,6 +438,17 @@ describe('rides', () => {
     await hears(/another exit time/);
     await results(cancelled({ card, number: `${card}/${day} 08:00:01`, start: `${day}T07:40:00+08:00`, end: `${day}T08:00:01+08:00` }));
     await leave('07:59:58', 'C', 20);
+
+    const eve = localTime(daysAgo(2)).slice(0, 10);
+    const exit = `${day} 00:20:00,地铁出站,C`;
+    for (const [row, km] of [[`${eve} 23:50:00,地铁入站,A`, 20], [exit, 40], [exit, 40], [`${day} 20:00:00,地铁出站,B`, 40]]) {
+      deliver(`card_no,deal_date,deal_type,station\n${card},${row}\n${newCard()},${row}\n`);
+      await issue();
+      await havePoints(all, km);
+    }
+    assert.equal((await metro.sql('SELECT link FROM gate_entries')).length, 1);
+    await metro.ok('/v1/links/end', { card });
+    assert.equal((await metro.sql('SELECT link FROM gate_entries')).length, 0);
   });
 
   test('a correction that lowers a ride revokes it once the link has ended', async () => {

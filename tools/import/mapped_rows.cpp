@@ -39,6 +39,7 @@ struct GateEvent {
 struct GatePair {
     std::uint64_t line = 0;
     bool found = false;
+    bool is_outermost = false;  // an exit before, or an entry after, all other rows of its card
     TimeS start = 0;            // of an exit: when the ride began
     std::uint32_t station = 0;  // and where
 };
@@ -78,14 +79,24 @@ std::vector<GatePair> pair_up(std::vector<GateEvent> events, TimeS longest) {
         }
         entry = none;
     }
+    for (std::size_t i = 0; i < events.size(); ++i) {
+        const std::size_t beside = events[i].is_exit ? i - 1 : i + 1;
+        pairs[i].is_outermost = beside >= events.size() || events[beside].card != events[i].card;
+    }
     std::ranges::sort(pairs, {}, &GatePair::line);
     return pairs;
 }
 
 class GateReader final : public MappedRows {
 public:
-    GateReader(const table::Table& table, const TableMapPtr& map, const ReadOptions& options)
+    GateReader(
+        const table::Table& table,
+        const TableMapPtr& map,
+        const ReadOptions& options,
+        OpenEntries* entries
+    )
         : MappedRows(table, map, options),
+          open_entries_(entries),
           kind_(table.column_index(map->gates->column)),
           entry_(map->gates->entry),
           exit_(map->gates->exit) {
@@ -113,6 +124,17 @@ protected:
         made.subject = columns_.names.account(row);
         made.end = columns_.times.read_one(row, is_exit(row));
         const GatePair& pair = *std::ranges::lower_bound(pairs_, row.line, {}, &GatePair::line);
+        if (open_entries_ != nullptr && pair.is_outermost) {
+            if (!is_exit(row)) {
+                open_entries_->keep(made.subject, {made.end, columns_.amounts.station(row, false)});
+            } else if (const auto entry = open_entries_->last_before(made.subject, made.end);
+                       entry && made.end - entry->time <= map_->gates->longest_s) {
+                made.start = entry->time;
+                columns_.names.describe(row, made);
+                read_inputs(row, made, entry->station);
+                return made;
+            }
+        }
         if (!pair.found && is_exit(row)) {
             reject(row, "entry_missing", "no entry of this card stands before it in the file");
         }
@@ -159,6 +181,7 @@ private:
         }
     }
 
+    OpenEntries* open_entries_;
     std::size_t kind_;
     std::vector<std::string> entry_;  // as name_key() writes them
     std::vector<std::string> exit_;
@@ -272,6 +295,15 @@ std::optional<SourceRow> MappedRows::read(const table::Row& row) {
 table::Result<RowReaderPtr> read_mapped(
     const std::string& file, const TableMapPtr& map, const ReadOptions& options
 ) {
+    return read_mapped(file, map, options, nullptr);
+}
+
+table::Result<RowReaderPtr> read_mapped(
+    const std::string& file,
+    const TableMapPtr& map,
+    const ReadOptions& options,
+    OpenEntries* entries
+) {
     table::Wanted wanted{
         .columns = map->columns, .separator = map->separator, .encoding = map->encoding
     };
@@ -283,18 +315,12 @@ table::Result<RowReaderPtr> read_mapped(
     TRY(table);
     const TableMapPtr& fitting = table->variant() < map->columns.size() ? map : map->otherwise;
     try {
-        return fitting->gates   ? read_gates(*table, fitting, options)
+        return fitting->gates   ? std::make_unique<GateReader>(*table, fitting, options, entries)
                : fitting->meter ? read_meters(*table, fitting, options)
                                 : std::make_unique<MappedRows>(*table, fitting, options);
     } catch (const table::ReadError& read_error) {
         return std::unexpected(read_error.message);
     }
-}
-
-RowReaderPtr read_gates(
-    const table::Table& table, const TableMapPtr& map, const ReadOptions& options
-) {
-    return std::make_unique<GateReader>(table, map, options);
 }
 
 }  // namespace tanji::tools

@@ -64,9 +64,24 @@ private:
     table::Row row_;
 };
 
-// One ride from the two rows of its gates (`gates` in a map).
-RowReaderPtr read_gates(
-    const table::Table& table, const TableMapPtr& map, const ReadOptions& options
+// Keeps entries through a gate until a later file has their exits.
+class OpenEntries {
+public:
+    struct Entry {
+        TimeS time = 0;
+        std::string station;
+    };
+    virtual ~OpenEntries() = default;
+    virtual void keep(const std::string& card, const Entry& entry) = 0;
+    virtual std::optional<Entry> last_before(const std::string& card, TimeS time) = 0;
+};
+
+// REQUIRES: `entries` is null, or outlives the reader.
+table::Result<RowReaderPtr> read_mapped(
+    const std::string& file,
+    const TableMapPtr& map,
+    const ReadOptions& options,
+    OpenEntries* entries
 );
 
 }  // namespace tanji::tools

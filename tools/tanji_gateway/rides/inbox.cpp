@@ -2,7 +2,9 @@
 
 #include "ledger/base/crypto.h"
 #include "tools/import/import_rows.h"
+#include "tools/import/mapped_rows.h"
 #include "tools/tanji/terminal/files.h"
+#include "tools/tanji_gateway/links/links.h"
 #include "tools/tanji_gateway/rides/intake.h"
 
 #include <algorithm>
@@ -120,6 +122,43 @@ private:
     std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> reasons_;  // line and count
 };
 
+// Only of linked cards. A used entry stays, because the file with its exit may be read again.
+class StoredEntries final : public tools::OpenEntries {
+public:
+    explicit StoredEntries(Gateway& gateway) : gateway_(gateway) {}
+
+    void keep(const std::string& card, const Entry& entry) override {
+        const auto link = gateway_.db().one(
+            "SELECT id FROM links WHERE card = $1 AND ended IS NULL AND since <= $2",
+            {card_digest(gateway_, card), entry.time}
+        );
+        if (link) {
+            gateway_.db().run(
+                "INSERT INTO gate_entries VALUES ($1, $2, $3, $4) ON CONFLICT (link, entered)"
+                " DO UPDATE SET station = excluded.station, read_at = excluded.read_at",
+                {link->text("id"), entry.time, to_hex(entry.station), now()}
+            );
+        }
+    }
+
+    std::optional<Entry> last_before(const std::string& card, TimeS time) override {
+        const auto row = gateway_.db().one(
+            "SELECT entered, station FROM links JOIN gate_entries ON link = id WHERE card = $1"
+            " AND ended IS NULL AND entered < $2 ORDER BY entered DESC LIMIT 1",
+            {card_digest(gateway_, card), time}
+        );
+        if (!row) {
+            return std::nullopt;
+        }
+        return Entry{
+            .time = row->integer("entered"), .station = from_hex(row->text("station")).value_or("")
+        };
+    }
+
+private:
+    Gateway& gateway_;
+};
+
 }  // namespace
 
 RideInbox::Version RideInbox::version_of(const std::filesystem::path& file) {
@@ -202,9 +241,10 @@ bool RideInbox::read_file(
         const RedactedValues redaction(rules->map_text);
         return work();
     };
+    StoredEntries entries(gateway_);
     try {
         const auto reader = redacted([&] {
-            return tools::read_mapped(file.string(), rules->map, {.cancellations = true});
+            return tools::read_mapped(file.string(), rules->map, {.cancellations = true}, &entries);
         });
         if (!reader) {
             throw table::ReadError(reader.error());
@@ -303,6 +343,7 @@ bool RideInbox::read_file(
 }
 
 void RideInbox::delete_old_files() const {
+    gateway_.db().run("DELETE FROM gate_entries WHERE read_at <= $1", {now() - aside_s});
     const std::filesystem::path folder = setup_.settings.inbox / aside_folder;
     for (const std::string& name : tools::file_names(folder)) {
         if (parse_amount(name.substr(0, name.find('-'))).value_or(now()) + aside_s <= now()) {

@@ -38,6 +38,8 @@ CREATE INDEX rides_by_end ON rides (ended);
 CREATE INDEX rides_by_link ON rides ((ended / 21600), link);
 CREATE INDEX rides_by_batch ON rides (batch, n) WHERE batch IS NOT NULL;
 CREATE INDEX rides_by_old_batch ON rides (old_batch) WHERE old_batch IS NOT NULL;
+CREATE TABLE gate_entries (link TEXT, entered BIGINT, station TEXT NOT NULL,
+    read_at BIGINT NOT NULL, PRIMARY KEY (link, entered));
 CREATE TABLE ride_files (digest TEXT PRIMARY KEY, read_at BIGINT NOT NULL);
 CREATE TABLE ride_batches (id TEXT PRIMARY KEY, state TEXT NOT NULL, is_own BIGINT NOT NULL,
     sent_at BIGINT NOT NULL, correctable_until BIGINT NOT NULL DEFAULT 0);
@@ -45,6 +47,7 @@ CREATE INDEX ride_batches_by_state ON ride_batches (state, sent_at))"};
 }
 
 void delete_unsent_rides(Database& db, const std::string& link) {
+    db.run("DELETE FROM gate_entries WHERE link = $1", {link});
     db.run(
         for_rides_of_link(
             "DELETE FROM rides", "AND counted IS NULL AND sent IS NULL AND state <> 'conflict'"
@@ -65,10 +68,12 @@ void delete_unsent_rides(Database& db, const std::string& link) {
 }
 
 void forget_rides(Database& db, const std::string& link, TimeS until) {
+    db.run("DELETE FROM gate_entries WHERE link = $1 AND entered <= $2", {link, until});
     db.run(for_rides_of_link(erase_ride_sql, "AND ended + 0 <= $3"), {link, now(), until});
 }
 
 void move_rides(Database& db, const std::string& link, const std::string& successor) {
+    db.run("UPDATE gate_entries SET link = $2 WHERE link = $1", {link, successor});
     db.run(for_rides_of_link("UPDATE rides SET link = $2"), {link, successor});
 }
 
