@@ -16,7 +16,7 @@ namespace tanji::ledger {
 namespace {
 
 // The budget of a block, in rows: about a millisecond of work.
-constexpr std::size_t pruned_rows_per_block = 240;
+constexpr std::size_t pruned_rows_per_block = 80;
 constexpr std::size_t rows_per_allocation = 3;
 constexpr std::size_t leaf_bytes_per_row = 256;
 constexpr TimeMs pruning_idle_min_ms = 60 * ms_per_s;

@@ -107,7 +107,7 @@ TEST(Horizon, ALargeLeafOfAnyRulesTakesSeveralBlocks) {
             ASSERT_LT(blocks, 100);
             const std::size_t before = city.rows("y") + 3 * city.rows("A");
             city.step();
-            EXPECT_LE(before - city.rows("y") - 3 * city.rows("A"), 243U);
+            EXPECT_LE(before - city.rows("y") - 3 * city.rows("A"), 83U);
             const auto view = city.script.world().view();
             const std::size_t lines = horizon_of(*view).cursor > issued ? 0 : 1;
             EXPECT_EQ(view->lines(issued).size(), 600 * lines);
