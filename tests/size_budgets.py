@@ -34,7 +34,7 @@ budgets = {
     "api": (4_190, 32_200),
     "tools/tanjid": (5_250, 38_000),
     "tools/tanji": (32_090, 253_400),
-    "tools/tanji_gateway": (10_900, 87_300),
+    "tools/tanji_gateway": (10_950, 87_600),
     "tools/import": (21_240, 171_400),
     "tools": (6_900, 53_100),
 }

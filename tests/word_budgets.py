@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 69_419
+total = 69_424
 budgets = {
     # Everyone
     "README.md": 630,
@@ -40,12 +40,12 @@ budgets = {
     "docs/neutral.md": 690,
     # Gateways
     "docs/gateway.md": 1_208,
-    "docs/gateway/provider.md": 1_116,
+    "docs/gateway/provider.md": 1_120,
     "docs/gateway/shop.md": 730,
     "docs/gateway/verifier.md": 625,
     "docs/gateway/wallet.md": 884,
     # Governing members
-    "docs/founding.md": 947,
+    "docs/founding.md": 948,
     "docs/founding-by-hand.md": 1_005,
     "docs/operating/governance.md": 1_160,
     # Node operators

@@ -423,19 +423,20 @@ describe('rides', () => {
     await havePoints(all, 30, 0);
   });
 
-  test('a corrected exit time at the gates does not pay twice, and a ride may span two files', async () => {
+  test('corrected times at the gates do not pay twice, and a ride may span two files', async () => {
     fs.writeFileSync(`${metro.folder}/metro-distances.csv`, 'from,to,km\nA,B,10\nB,C,10\n');
     await metro.restart({ rides: { map: 'metro-gates' } });
     const [card, day] = [newCard(), localTime(daysAgo(1)).slice(0, 10)];
     const all = await riders(1, { cards: [card] });
-    const leave = async (time, station, km) => {
-      deliver(`card_no,deal_date,deal_type,station\n${card},${day} 07:40:00,地铁入站,A\n${card},${day} ${time},地铁出站,${station}\n`);
+    const leave = async (time, station, km, entry = '07:40:00') => {
+      deliver(`card_no,deal_date,deal_type,station\n${card},${day} ${entry},地铁入站,A\n${card},${day} ${time},地铁出站,${station}\n`);
       await issue();
       await havePoints(all, km);
     };
     await leave('08:00:01', 'B', 10);
     await leave('07:59:58', 'C', 10);
-    await hears(/another exit time/);
+    await hears(/overlaps another/);
+    await leave('08:00:03', 'B', 10, '07:40:02');
     await results(cancelled({ card, number: `${card}/${day} 08:00:01`, start: `${day}T07:40:00+08:00`, end: `${day}T08:00:01+08:00` }));
     await leave('07:59:58', 'C', 20);
 

@@ -73,9 +73,8 @@ bool is_respelled_card(Gateway& gateway, std::string card, const std::string& di
     return false;
 }
 
-// An entry through a gate has one exit, whose corrected time gives the ride another number.
-std::string ride_times_key(const RideRules& rules, const std::string& link, const auto& ride) {
-    return fmt::format("{} {} {}", link, ride.start, rules.map->gates ? 0 : ride.end);
+std::tuple<std::string, TimeS, TimeS> ride_times_key(const std::string& link, const auto& ride) {
+    return {link, ride.end, ride.start};
 }
 
 }  // namespace
@@ -248,7 +247,7 @@ void RideIntake::store_page() {
 }
 
 // One probe of the index by link for each linked ride. With gates, the end of a twin is unknown, so
-// the quarter day of the entry and the next are read.
+// the quarter days of the ride and the next are read.
 void RideIntake::load_times(const std::map<std::string, Row>& links) {
     constexpr TimeS quarter_s = 21'600;
     std::vector<SqlValues> ends;
@@ -256,7 +255,7 @@ void RideIntake::load_times(const std::map<std::string, Row>& links) {
     for (const Reported& ride : page_) {
         const auto link = links.find(ride.card);
         if (link != links.end() && rules_->map->gates) {
-            for (const TimeS end : {ride.row.start, ride.row.start + quarter_s}) {
+            for (const TimeS end : {ride.row.start, ride.row.end, ride.row.end + quarter_s}) {
                 if (quarters.emplace(link->second.text("id"), end / quarter_s).second) {
                     ends.push_back({link->second.text("id"), std::to_string(end)});
                 }
@@ -278,13 +277,24 @@ void RideIntake::load_times(const std::map<std::string, Row>& links) {
              ends
          )) {
         const ledger::Record record = ride_record(ride.text("tag"), ride.text("wanted"));
-        times_[ride_times_key(*rules_, ride.text("link"), record)] = ride.text("tag");
+        times_[ride_times_key(ride.text("link"), record)] = ride.text("tag");
     }
 }
 
-// A twin is another ride with the same ride_times_key.
+// A twin is another ride with the same link, start and end. With gates, any overlap counts, because
+// a corrected exit time gives the ride another number.
 bool RideIntake::has_twin(const Reported& ride, const Row& link) const {
-    const auto found = times_.find(ride_times_key(*rules_, link.text("id"), ride.row));
+    if (rules_->map->gates) {
+        const auto from = times_.lower_bound({link.text("id"), ride.row.start + 1, 0});
+        const TimeS last_end = ride.row.end + rules_->map->gates->longest_s;
+        const auto overlaps = [&](const auto& other) {
+            return std::get<2>(other.first) < ride.row.end && other.second != ride.tag;
+        };
+        const auto to =
+            times_.lower_bound({link.text("id"), std::max(last_end, ride.row.start + 1), 0});
+        return std::any_of(from, to, overlaps);
+    }
+    const auto found = times_.find(ride_times_key(link.text("id"), ride.row));
     return found != times_.end() && found->second != ride.tag;
 }
 
@@ -414,11 +424,11 @@ std::string_view RideIntake::want(const Reported& ride, const Row& link, const S
         return refuse(
             ride,
             "same_times",
-            rules_->map->gates ? tr("a known entry came again with another exit time, and the "
+            rules_->map->gates ? tr("a ride overlaps another one of its card, and the "
                                     "first ride stays. To replace it, cancel it first")
                                : tr("a ride has the card, start and end of a ride with another "
-                                    "number, and does not "
-                                    "count. Export numbers as text, or cancel the other ride first")
+                                    "number, and does not count. Export numbers as text, or cancel "
+                                    "the other ride first")
         );
     }
     const std::string_view result = stored == nullptr ? "accepted" : "corrected";
@@ -442,10 +452,10 @@ void RideIntake::write(const Reported& ride, Stored stored, Amount micrograms) {
     };
     Stored& kept = stored_[ride.tag];
     if (!kept.wanted.empty()) {
-        times_.erase(ride_times_key(*rules_, kept.link, ride_record(ride.tag, kept.wanted)));
+        times_.erase(ride_times_key(kept.link, ride_record(ride.tag, kept.wanted)));
     }
     if (is_wanted) {
-        times_[ride_times_key(*rules_, stored.link, ride.row)] = ride.tag;
+        times_[ride_times_key(stored.link, ride.row)] = ride.tag;
     }
     kept = std::move(stored);
 }

@@ -78,9 +78,10 @@ private:
     std::vector<Reported> page_;
     std::vector<Reported> removals_;  // of a file; they wait for its end, as do twins
     bool is_removing_ = false;
-    std::map<std::string, Stored> stored_;        // of this page, by tag
-    std::map<std::string, SqlValues> writes_;     // sorted by tag, which avoids deadlocks
-    std::map<std::string, std::string> times_;    // the tags of rides, by link, start and end
+    std::map<std::string, Stored> stored_;     // of this page, by tag
+    std::map<std::string, SqlValues> writes_;  // sorted by tag, which avoids deadlocks
+    // Tags by link, end and start.
+    std::map<std::tuple<std::string, TimeS, TimeS>, std::string> times_;
     std::map<std::string_view, Message> alarms_;  // of this page, by kind
     std::optional<tools::RejectedRow> rejected_;
     std::map<std::string_view, std::int64_t> counts_;
