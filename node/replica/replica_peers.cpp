@@ -186,7 +186,7 @@ bool Replica::admit_blocks(
     return true;
 }
 
-// Refuses the append without a hint, so the leader tries again with each heartbeat.
+// Refuses the append without a hint, so the leader probes again, at most once per tick.
 void Replica::refuse(consensus::NodeId from, const consensus::Append& append) {
     const consensus::Status status = raft_.status();
     if (append.term != status.term) {
