@@ -159,7 +159,7 @@ TEST_F(Sessions, IdleConnectionsAreClosedWithoutAReply) {
         return !all.empty();
     }));
     EXPECT_TRUE(all.ends_with("hello a")) << all;
-    EXPECT_EQ(all.find("408"), std::string::npos);
+    EXPECT_EQ(all.find("HTTP/1.1 408"), std::string::npos);
 }
 
 TEST_F(Sessions, AConnectionEndsAfterItsLastAllowedRequest) {
