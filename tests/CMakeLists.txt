@@ -46,8 +46,13 @@ function(tanji_tests name)
     # The other programs test the checks of keys themselves, or see few keys.
     if(name MATCHES "^(anchor|ledger|model|node|simulation|tools)$")
         target_sources(${name}_tests PRIVATE support/remembered_keys.cpp)
-        target_link_options(${name}_tests PRIVATE
+        target_link_options(${name}_tests PRIVATE LINKER:--wrap=crypto_sign_seed_keypair
             LINKER:--wrap=_ZN5tanji15has_prime_orderERKNS_10FixedBytesINS_12PublicKeyTagELm32EEE)
+    endif()
+    if(name MATCHES "^(ledger|model|simulation)$")
+        target_sources(${name}_tests PRIVATE support/remembered_signatures.cpp)
+        target_link_options(${name}_tests PRIVATE
+            LINKER:--wrap=crypto_sign_detached,--wrap=crypto_sign_verify_detached)
     endif()
     if(name STREQUAL simulation)
         return()  # in parts, below
@@ -62,7 +67,8 @@ endfunction()
 # Whole clusters in one thread, one seed each. What was signed is remembered: real signatures at the
 # price of a hash. Optimised, it lives 200 lives in a minute and a half; with sanitizers in four.
 if(TANJI_SIMULATION)
-    tanji_tests(simulation LINK node PkgConfig::sodium HOT proof ledger consensus replica)
+    tanji_tests(simulation LINK node PkgConfig::sodium $<$<CONFIG:Release>:PkgConfig::jemalloc>
+        HOT proof ledger consensus replica)
     # The people of lives that take years are those of the model.
     file(GLOB people CONFIGURE_DEPENDS
         model/act*.cpp model/bodies*.cpp model/calendar.cpp model/child.cpp model/city.cpp
@@ -71,7 +77,6 @@ if(TANJI_SIMULATION)
     target_sources(simulation_tests PRIVATE
         ${people} ledger/documents.cpp ledger/world.cpp ledger/world_genesis.cpp)
     target_link_options(simulation_tests PRIVATE
-        LINKER:--wrap=crypto_sign_detached,--wrap=crypto_sign_verify_detached
         LINKER:--wrap=_ZN5tanji9has_lanesEv,--wrap=_ZN5tanji12has_lib25519Ev)
 endif()
 
@@ -86,7 +91,7 @@ set(with_elections alarms away backup chain chain_contradiction chain_move clust
     kill_rounds membership mixed newer_rules_in_use operate poison proxies race records rewritten rules_4 snapshot
     stopped timestamps trust two_away two_tills wrong_time)
 # These run in `tools/test`. All others have the label `full`, and run in `tools/test --full`.
-set(essential audit backup cluster contract corrections crowds forget gateway_shop importing kill_rounds membership mixed
+set(essential audit backup cluster corrections crowds forget gateway_shop importing kill_rounds membership mixed
     newer_rules no_lost_points pages pinned quickstart race readme receipts reference released rules_4 snapshot
     timestamps tutorial wallet)
 # Each has its own ports, below those that Linux gives to clients.

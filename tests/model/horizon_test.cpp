@@ -1,7 +1,7 @@
 // A differential test of the history horizon (docs/rules.md, "history.set"). Two ledgers get the
 // same random commands over years, and only one has a horizon. It may refuse what is too old, but
 // all other outcomes, all balances and all lifetime totals must be equal. The model only guides the
-// generator. TANJI_SEEDS plays more seeds, from TANJI_FROM on.
+// generator. TANJI_LEDGERS plays more seeds, from TANJI_FROM on.
 
 #include "ledger/history/horizon.h"
 
@@ -466,7 +466,7 @@ std::uint64_t setting(const char* name, std::uint64_t otherwise) {
 TEST(Horizon, ChangesNoBalanceAndNoTotal) {
     Counts counts;
     const std::uint64_t from = setting("TANJI_FROM", 1);
-    const std::uint64_t end = from + setting("TANJI_SEEDS", 2);
+    const std::uint64_t end = from + setting("TANJI_LEDGERS", 2);
     for (std::uint64_t seed = from; seed < end && !HasFailure(); ++seed) {
         fmt::print("TANJI_FROM={}\n", seed);
         std::fflush(stdout);

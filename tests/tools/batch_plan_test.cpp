@@ -309,7 +309,7 @@ TEST_P(RandomRides, TheOrderOfTheRowsMakesNoDifference) {
     EXPECT_EQ(told(), before);
 }
 
-INSTANTIATE_TEST_SUITE_P(Seeds, RandomRides, testing::Range(1U, 301U));
+INSTANTIATE_TEST_SUITE_P(Seeded, RandomRides, testing::Range(1U, 301U));
 
 }  // namespace
 }  // namespace tanji::tools

@@ -5,9 +5,10 @@
 
 #include <sodium.h>
 
-// Makes signatures as cheap as hashes. Signatures made in this process are known to be valid, and
+// Makes signatures as cheap as hashes. Signatures made on this thread are known to be valid, and
 // verified ones are not verified again. The linker replaces the real functions with these
 // (tests/CMakeLists.txt, --wrap). A forged signature still goes through the real verifier.
+namespace tanji::tests::signatures {
 namespace {
 
 // The names are digests, so any eight bytes are a good hash.
@@ -22,7 +23,7 @@ struct FirstBytes {
 using Known = std::unordered_set<std::string, FirstBytes>;
 
 Known& known() {
-    static Known all;
+    thread_local Known all;
     return all;
 }
 
@@ -110,8 +111,8 @@ int __wrap_crypto_sign_verify_detached(
     return result;
 }
 
-// Turns the fast paths off, because they would run before the functions above. These are
-// tanji::ledger::has_lanes and has_lib25519.
+// The simulator turns the fast paths off, because they would run before the functions above.
+// These are tanji::has_lanes and has_lib25519.
 bool __wrap__ZN5tanji9has_lanesEv();
 bool __wrap__ZN5tanji9has_lanesEv() {
     return false;
@@ -123,3 +124,5 @@ bool __wrap__ZN5tanji12has_lib25519Ev() {
 }
 
 }  // extern "C"
+
+}  // namespace tanji::tests::signatures
