@@ -52,8 +52,10 @@ public:
     }
 
 private:
-    void add_step(std::string_view name, std::string detail) {
-        verdict_.steps.push_back({.name = std::string(name), .detail = std::move(detail)});
+    void add_step(std::string_view name, std::string detail, std::optional<std::size_t> part = {}) {
+        verdict_.steps.push_back(
+            {.name = std::string(name), .detail = std::move(detail), .part = part}
+        );
     }
 
     // Checks the signatures of the checkpoint, and the path from the leaf to its root.
@@ -126,7 +128,7 @@ private:
                 checked.error().pointer = fmt::format("/parts/{}", i);
                 return refusal(checked);
             }
-            add_step(name_of(receipt_.parts[i].kind), fmt::format("part {}", i));
+            add_step(name_of(receipt_.parts[i].kind), fmt::format("part {}", i), i);
         }
         return {};
     }

@@ -12,6 +12,7 @@
 #include "ledger/verify/receipt/receipt.h"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,7 @@ namespace tanji::ledger {
 struct Step {
     std::string name;
     std::string detail;
+    std::optional<std::size_t> part;  // the index of the receipt's part that this step verified
 };
 
 struct Verdict {

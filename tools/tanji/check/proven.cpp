@@ -362,7 +362,6 @@ void write(JsonWriter& out, const std::string& file, const ledger::Verdict& verd
 std::string tick_text(const ledger::Step& step, const Shown& shown, std::string_view language) {
     const ledger::Leaf& leaf = shown.verdict.leaf;
     const Message outcome = leaf.applied ? tr("applied") : tr("refused");
-    const std::size_t digits = step.detail.find_last_not_of("0123456789") + 1;
     const Facts facts{
         {.name = "leaf", .value = fmt::to_string(shown.receipt.leaf_index)},
         {.name = "size", .value = fmt::to_string(shown.verdict.checkpoint.size)},
@@ -373,10 +372,9 @@ std::string tick_text(const ledger::Step& step, const Shown& shown, std::string_
         {.name = "type", .value = leaf.type},
         {.name = "outcome", .value = outcome.in(language)},
         {.name = "part", .value = step.name},
-        {.name = "number", .value = step.detail.substr(digits)},
+        {.name = "number", .value = fmt::to_string(step.part.value_or(0))},
     };
-    const bool is_part = step.detail.starts_with("part ");
-    return phrase(is_part ? "part" : step.name, facts, language);
+    return phrase(step.part ? "part" : step.name, facts, language);
 }
 
 void print_line(const CliContext& tool, const std::string& line) {
