@@ -159,6 +159,19 @@ def transcript(programs: str, part: str) -> str:
                 terminal.release.stop()
 
 
+def has_recorded_layout(programs: str) -> bool:
+    """Debian 12's CLI11 prints a default as TEXT=value, and Debian 13's as TEXT [value]."""
+    used = subprocess.check_output([f"{programs}/tanjid", "start", "--help"])
+    return (b"--config TEXT=" in used) == (b"--config TEXT=" in (PINNED / "help.out").read_bytes())
+
+
+def without_layout(text: str, part: str) -> str:
+    """Removes what differs between versions of CLI11."""
+    if part == "help":
+        return "\n".join(re.findall(r"[^\s=\[\]]+", text))
+    return re.sub(r"not in range \[(\S+) - (\S+)\]", r"not in range \1 to \2", text)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("programs", help="the folder with tanji and tanjid")
@@ -170,7 +183,10 @@ def main() -> int:
         file, now = PINNED / f"{part}.out", transcript(options.programs, part)
         if options.record:
             file.write_bytes(now.encode())
-        differences += difflib.unified_diff(file.read_bytes().decode().split("\n"), now.split("\n"),
+        recorded = file.read_bytes().decode()
+        if not has_recorded_layout(options.programs):
+            recorded, now = without_layout(recorded, part), without_layout(now, part)
+        differences += difflib.unified_diff(recorded.split("\n"), now.split("\n"),
                                             f"tests/pinned/{file.name}", "now", lineterm="")
     print("\n".join(differences) + "\nIf this change is intended, add --record." if differences else "pinned: ok")
     return 1 if differences else 0
