@@ -91,7 +91,7 @@ set(with_elections alarms away backup chain chain_contradiction chain_move clust
     kill_rounds membership mixed newer_rules_in_use operate poison proxies race records rewritten rules_4 snapshot
     stopped timestamps trust two_away two_tills wrong_time)
 # These run in `tools/test`. All others have the label `full`, and run in `tools/test --full`.
-set(essential audit backup cluster corrections crowds forget gateway_shop importing kill_rounds membership mixed
+set(essential audit backup cluster corrections crowds forget gates gateway_shop importing kill_rounds membership mixed
     newer_rules no_lost_points pages pinned quickstart race readme receipts reference released rules_4 snapshot
     timestamps tutorial wallet)
 # Each has its own ports, below those that Linux gives to clients.

@@ -58,6 +58,7 @@ checked=(
     api/{archive,report_counts}.cpp
     api/routes/{archived,declarations,earnings,report}.cpp
     tools/demo_program/{city,declarations}.cpp
+    tools/import/gate_history.cpp
     tools/tanji/{credits/pool,reading/doctor}.cpp
 )
 is_checked() {

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 69_424
+total = 69_708
 budgets = {
     # Everyone
     "README.md": 630,
@@ -28,7 +28,7 @@ budgets = {
     "docs/api.md": 2_500,
     "api/js/README.md": 1_640,
     # Data providers
-    "docs/importing.md": 1_432,
+    "docs/importing.md": 1_650,
     "docs/maps.md": 950,
     "docs/methodologies.md": 700,
     "packs/README.md": 650,
@@ -58,7 +58,7 @@ budgets = {
     "docs/operating/storage.md": 880,
     "docs/operating/recovery.md": 2_000,
     "docs/operating/anchors.md": 1_500,
-    "docs/upgrading.md": 1_645,
+    "docs/upgrading.md": 1_711,
     # Specification
     "docs/rules.md": 9_775,
     "docs/formats.md": 8_770,

@@ -92,7 +92,7 @@ lacks 'before this file'
 has '^warning: 1 revoked records earn nothing until'
 grep -q '^june-2.csv,4,waiting_again' june-2.csv.tanji/warnings.csv
 import 0 july.csv june-2.csv
-lacks '^[0-9]+ +sent before'
+has '^58 +sent before +june-2.csv'
 has "^warning: batch $batch was rejected .* 2 rows do not count.*june-2.csv"
 has '^counted +27$'
 accept_all

@@ -448,6 +448,19 @@ describe('rides', () => {
       await havePoints(all, km);
     }
     assert.equal((await metro.sql('SELECT link FROM gate_entries')).length, 1);
+
+    // An unknown station matters only for a linked card.
+    const faults = async () => {
+      const metrics = await metro.metrics();
+      return ['rides_invalid', 'ride_files_unreadable'].map((name) => metrics[`tanji_gateway_today{counter="${name}"}`] ?? 0);
+    };
+    const before = await faults();
+    for (const [who, more] of [[newCard(), 0], [card, 1]]) {
+      deliver(`card_no,deal_date,deal_type,station\n${who},${day} 12:00:00,地铁入站,A\n${who},${day} 12:30:00,地铁出站,Z\n`);
+      await issue();
+      assert.deepEqual(await faults(), before.map((count) => count + more));
+    }
+    fs.rmSync(`${inbox}/unreadable`, { recursive: true });
     await metro.ok('/v1/links/end', { card });
     assert.equal((await metro.sql('SELECT link FROM gate_entries')).length, 0);
   });

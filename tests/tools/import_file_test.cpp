@@ -288,7 +288,7 @@ TEST_F(ImportFileTest, ACorrectedFileShowsWhatChanged) {
     EXPECT_EQ(correction.compare(ride(9, 1'000)), Earlier::unknown);
     correction.print(tool);
     EXPECT_THAT(err.str(), HasSubstr("2 records are the same, 1 changed, 1 are new, 2 are gone"));
-    EXPECT_THAT(err.str(), HasSubstr("3 records will be revoked: 1,3-4"));
+    EXPECT_THAT(err.str(), HasSubstr("3 records will be revoked (record numbers: 1,3-4)"));
 
     Correction late(ledger, false, true);
     ASSERT_NO_THROW(late.open(list_folder_of(path("june.csv"))));

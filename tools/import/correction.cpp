@@ -458,8 +458,13 @@ BatchRecords Correction::records_that(const std::function<bool(const OldRecord&)
     return records;
 }
 
+bool Correction::is_retained(const OldRecord& old) const {
+    const auto found = displaced_.find(old.batch);
+    return retains_missing_ && (found == displaced_.end() || !found->second.contains(old.record));
+}
+
 bool Correction::is_outdated(const OldRecord& old) const {
-    return !old.is_erased && (old.seen ? old.changed && !old.is_too_old : !retains_missing_);
+    return !old.is_erased && (old.seen ? old.changed && !old.is_too_old : !is_retained(old));
 }
 
 BatchRecords Correction::outdated(Standing standing) const {
@@ -488,7 +493,7 @@ bool Correction::is_revoked_at_once(const OldRecord& old) const {
 
 BatchRecords Correction::retained_missing() const {
     return records_that([&](const OldRecord& old) {
-        return retains_missing_ && !old.seen && !old.is_erased;
+        return is_retained(old) && !old.seen && !old.is_erased;
     });
 }
 
@@ -595,7 +600,10 @@ void Correction::print(const CliContext& tool) const {
         const std::vector<std::uint32_t> numbers(records.begin(), records.end());
         const std::string ranges = ranges_text(numbers).substr(0, 200);
         tool.log_info(
-            tr("batch {}: {} records will be revoked: {}", batch.hex(), records.size(), ranges)
+            tr("batch {}: {} records will be revoked (record numbers: {})",
+               batch.hex(),
+               records.size(),
+               ranges)
         );
     }
     for (const auto& [batch, records] : outdated(Standing::waiting)) {
@@ -617,7 +625,7 @@ void Correction::print(const CliContext& tool) const {
         const std::vector<std::uint32_t> numbers(records.begin(), records.end());
         tool.log_info(
             tr("batch {}: {} changed records stay as they are, because they are too old to be sent "
-               "again: {}. To take them back for good, use tanji revoke",
+               "again (record numbers: {}). To take them back for good, use tanji revoke",
                batch.hex(),
                records.size(),
                ranges_text(numbers).substr(0, 200))
@@ -717,6 +725,14 @@ void save_import_note(const fs::path& folder, ImportMetadata note) {
         note.add(note_of_list({folder, {}, shift_of(folder)}));
     }
     write_note(folder, note);
+}
+
+void remember_import(const fs::path& folder) {
+    make_folder(state_folder());
+    std::ofstream lines(state_folder() / "imports", std::ios::app);
+    if (!(lines << "- " << whole_path(folder).string() << '\n').flush()) {
+        fail("cannot write {}", (state_folder() / "imports").string());
+    }
 }
 
 std::vector<EarlierImport> earlier_imports(const fs::path& home) {

@@ -81,6 +81,13 @@ public:
     void skip(const ImportedRecord& record);
     // The same for a row of a closed account. If another account has its record, that is revoked.
     void skip_closed(const ImportedRecord& record);
+    // A new gate ride overlaps these records, so they are revoked even if rows were rejected.
+    void displace(const CommandId& batch, const std::set<std::uint32_t>& records) {
+        displaced_[batch].insert(records.begin(), records.end());
+    }
+    bool can_displace(const CommandId& batch, std::uint32_t record) const {
+        return standing_of(batch) == Standing::open && !ledger_.is_erased(batch, record);
+    }
     // Decides about records without a row, after the last compare(). Postpones the revocation of
     // what has a replacement: a changed row, or a new row of the same account, as after a wrong
     // date or number.
@@ -146,6 +153,7 @@ private:
     Standing standing_of(const CommandId& batch) const;
     std::map<Tag, OldRecord>::iterator find(const ImportedRecord& imported);
     void choose_lines();
+    bool is_retained(const OldRecord& old) const;
     bool is_outdated(const OldRecord& old) const;
     BatchRecords outdated_with(bool is_atomic) const;
     bool is_revoked_at_once(const OldRecord& old) const;
@@ -167,6 +175,7 @@ private:
     std::map<Tag, OldRecord> old_;
     std::multimap<Tag, OldRecord> before_;  // earlier lines of the same events, the oldest first
     BatchRecords superseded_;
+    BatchRecords displaced_;
     std::set<Hash> erased_contents_;
     TimeS oldest_start_ = 0;
     TimeS year_start_ = 0;
@@ -196,6 +205,8 @@ struct ImportMetadata {
 std::optional<ImportMetadata> read_note(const std::filesystem::path& folder);
 // Adds the note to the one in the folder of an import.
 void save_import_note(const std::filesystem::path& folder, ImportMetadata note);
+// Lets earlier_imports() find a folder from which no batch may be sent.
+void remember_import(const std::filesystem::path& folder);
 
 struct EarlierImport {
     std::filesystem::path folder;

@@ -3,6 +3,7 @@
 // an erasure in the files that imports leave on this machine.
 
 #include "tools/import/correction.h"
+#include "tools/import/gate_history.h"
 #include "tools/import/import_options.h"
 #include "tools/import/import_run.h"
 #include "tools/import/map_dialog.h"
@@ -317,7 +318,7 @@ void forget_account(CliContext& tool, const ForgetOptions& options) try {
     for (const fs::path& folder : folders) {
         const std::size_t before = rows + files;
         files += forget_batch_files(folder, *account);
-        rows += forget_listed_rows(folder, account->hex());
+        rows += forget_listed_rows(folder, account->hex()) + forget_gate_rows(folder, *account);
         forget_listed_rows(folder / "joined", account->hex());
         // Rejected rows quote cells of the source file, and have no account by which to find them.
         files += rows + files > before && fs::remove(folder / "rejects.csv") ? 1U : 0U;

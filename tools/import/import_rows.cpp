@@ -1,6 +1,8 @@
 #include "tools/import/import_rows.h"
 
 #include "ledger/base/json.h"
+#include "tools/import/gate_history.h"
+#include "tools/import/mapped_rows.h"
 #include "tools/import/meters.h"
 #include "tools/import/names.h"
 #include "tools/import/row_filter.h"
@@ -114,7 +116,9 @@ void RegionGrids::settle(ReadRow& read) {
     }
 }
 
-ImportRows::ImportRows(const CliContext& tool, const ImportOptions& options, ImportSetup& setup)
+ImportRows::ImportRows(
+    const CliContext& tool, const ImportOptions& options, ImportSetup& setup, GateHistory* gates
+)
     : tool_(tool),
       options_(options),
       setup_(setup),
@@ -124,10 +128,13 @@ ImportRows::ImportRows(const CliContext& tool, const ImportOptions& options, Imp
         .taken_back = std::make_shared<ReversedIds>(),
     };
     for (const std::string& file : options_.before) {
-        unwrap(file, read_mapped(file, setup_.map, reading));
+        unwrap(file, read_mapped(file, setup_.map, reading, nullptr, gates));
+    }
+    if (gates != nullptr) {
+        gates->begin_own_files();
     }
     for (const std::string& file : options_.files) {
-        files_.push_back(unwrap(file, read_mapped(file, setup_.map, reading)));
+        files_.push_back(unwrap(file, read_mapped(file, setup_.map, reading, nullptr, gates)));
     }
 }
 
@@ -217,10 +224,14 @@ void ImportRows::shift_days(const fs::path& folder) {
         shift = days_to_yesterday();
     }
     tool_.log_info(tr("DEMO: all times move by {} days", shift));
-    if (shift >= 0) {  // a negative shift comes only from --shift-days
+}
+
+void ImportRows::save_shift(const fs::path& folder) const {
+    const std::int64_t shift = setup_.rules.shift_days;
+    if (options_.demo && shift >= 0) {  // a negative shift comes only from --shift-days
         JsonWriter out;
         out.open_object().member("shift_days", static_cast<std::uint64_t>(shift));
-        write_file(kept, out.close_object().text() + "\n");
+        write_file(folder / "import.json", out.close_object().text() + "\n");
     }
 }
 

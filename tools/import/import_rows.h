@@ -48,19 +48,24 @@ private:
     std::map<std::string, std::pair<std::string, std::string>> grids_;  // code and grid, by name
 };
 
+class GateHistory;
+
 // The rows of all files of an import.
 class ImportRows {
 public:
     // Opens all files before anything is counted: a question about the last one comes in time.
-    // REQUIRES: the references outlive this object.
-    ImportRows(const CliContext& tool, const ImportOptions& options, ImportSetup& setup);
+    // REQUIRES: the arguments outlive this object. `gates` may be null.
+    ImportRows(
+        const CliContext& tool, const ImportOptions& options, ImportSetup& setup, GateHistory* gates
+    );
 
     void print_file_formats() const;
     const Zone& zone() const { return zone_; }
 
-    // For a demo, moves old rides by whole days, so that the newest ended yesterday. The number is
-    // saved in `folder`, so that another run uses the same one.
+    // For a demo, moves old rides by whole days, so that the newest ended yesterday. Another run
+    // uses the number that save_shift() has left in `folder`.
     void shift_days(const std::filesystem::path& folder);
+    void save_shift(const std::filesystem::path& folder) const;
 
     // Reads all files from their first row to the last.
     void read(const RowHandler& handler);

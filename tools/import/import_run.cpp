@@ -3,6 +3,7 @@
 #include "ledger/base/rules.h"
 #include "tools/import/batch_sender.h"
 #include "tools/import/correction.h"
+#include "tools/import/gate_history.h"
 #include "tools/import/import_rows.h"
 #include "tools/import/map_dialog.h"
 #include "tools/import/preview.h"
@@ -69,7 +70,8 @@ public:
     ImportRun(CliContext& tool, const ImportOptions& options)
         : tool_(tool),
           options_(options),
-          remote_(tool) {
+          remote_(tool),
+          gates_(options_, setup_, remote_) {
         remote_.retry_rate_limited();
     }
 
@@ -92,7 +94,7 @@ public:
             setup_.rules.horizon = std::max(setup_.facts->horizon, due + import_ms_max);
         }
         setup_.rules.corrects = is_correction();
-        rows_.emplace(tool_, options_, setup_);
+        rows_.emplace(tool_, options_, setup_, is_released() ? nullptr : &gates_);
         choose_programme(tool_, options_, remote_, setup_);
         if (!is_released()) {
             print_setup();
@@ -113,10 +115,13 @@ public:
             record_pool_.emplace(tool_, remote_, options_, setup_, *sender_, folder_);
         }
         if (is_released()) {
+            rows_->save_shift(folder_);
             send_at_once();
             return std::nullopt;
         }
         open_earlier_list();
+        const std::map<EventKey, QueuedRecord> none;
+        gates_.load(list_, record_pool_ ? record_pool_->queued() : none);
         compare_names();
         preview();
         // The record pool rejects them one by one, and has the records of earlier files.
@@ -140,6 +145,9 @@ public:
         }
         const bool has_records = record_pool_ ? record_pool_->has_work() : records_ > 0;
         const bool has_work = has_records || (is_correction() && earlier_->has_outdated());
+        if (!has_work && !options_.dry_run) {
+            save_state();
+        }
         if (!has_work && !options_.dry_run && earlier_) {
             earlier_->become_newest(options_, folder_);
             earlier_->revoke_missing();  // only updates the list
@@ -161,6 +169,7 @@ public:
             )) {
             fail("nothing was sent");
         }
+        save_state();
         save_import_note(list_, note_);
         send();
         return std::nullopt;
@@ -175,6 +184,20 @@ private:
     }
     bool has_threshold() const { return record_pool_ && record_pool_->has_threshold(); }
     bool is_released() const { return is_released_format(options_.format); }
+
+    // Later imports depend on this, so a dry run or a declined one must not get here.
+    void save_state() {
+        rows_->save_shift(folder_);
+        if (is_correction()) {
+            continue_list(list_, folder_);
+        }
+        if (record_pool_ && earlier_) {
+            record_pool_->forget_sent(earlier_->superseded());
+        }
+        if (gates_.has_rows() || has_gate_rows(list_)) {
+            gates_.save(list_, note_);
+        }
+    }
 
     // Without its lists, a correction would move rides to other accounts and send those of cards
     // that have not signed up.
@@ -271,23 +294,21 @@ private:
         earlier_.emplace(sender_->revocations(), setup_.methodology->by_interval, is_correction());
         const bool waited = is_correction() && record_pool_ && record_pool_->drop_queued(list_);
         earlier_->find_later_files(list_, options_);
-        if (!waited || !error) {  // there is no list if all of it waited
+        // There is no list if all of it waited, or was unpaired.
+        if (!error || (!waited && !has_gate_rows(list_))) {
             earlier_->open(list_);
         }
         if (setup_.facts) {
             earlier_->ask(tool_, setup_.key.has_value());
         }
         if (record_pool_) {
-            record_pool_->forget_sent(earlier_->superseded());
+            record_pool_->hide_sent(earlier_->superseded());
         }
-        if (is_correction()) {
-            if (record_pool_) {
-                earlier_->retain_older_than(
-                    record_pool_->oldest_start(),
-                    std::max(has_threshold() ? record_pool_->year_start() : 0, horizon_start())
-                );
-            }
-            continue_list(list_, folder_);
+        if (is_correction() && record_pool_) {
+            earlier_->retain_older_than(
+                record_pool_->oldest_start(),
+                std::max(has_threshold() ? record_pool_->year_start() : 0, horizon_start())
+            );
         }
     }
 
@@ -304,12 +325,31 @@ private:
     void read_rows(const RowHandler& handler) {
         valid_rows_ = unlisted_ = closed_ = 0;
         std::uint64_t rejected = 0;
+        std::uint64_t elsewhere = 0;
+        gates_.restart();
+        const auto reject = [&](std::uint32_t file, const RejectedRow& row) {
+            ++rejected;
+            handler.reject(file, row);
+        };
         const auto take = [&](const ImportedRecord& record, const SourceRow& source) {
             const bool is_listed =
                 options_.only_cards.empty() || setup_.rules.cards.contains(source.subject);
             if (is_listed && !sender_->is_closed(record.record.account)) {
+                Correction* const correction = earlier_ ? &*earlier_ : nullptr;
+                const auto verdict =
+                    gates_.has_rows()
+                        ? gates_.check(record, source, sender_->revocations(), correction)
+                        : GateHistory::Verdict{};
+                if (verdict.overlap) {
+                    reject(record.row.file, *verdict.overlap);
+                    return;
+                }
                 ++valid_rows_;
-                handler.take(record, source);
+                if (verdict.is_elsewhere && is_correction()) {
+                    ++elsewhere;
+                } else {
+                    handler.take(record, source);
+                }
                 return;
             }
             ++(is_listed ? closed_ : unlisted_);
@@ -317,15 +357,11 @@ private:
                 is_listed ? earlier_->skip_closed(record) : earlier_->skip(record);
             }
         };
-        const auto reject = [&](std::uint32_t file, const RejectedRow& row) {
-            ++rejected;
-            handler.reject(file, row);
-        };
         OtherRows& others = sender_->report().others();
         others.skipped = 0;  // the sender may find more closed accounts meanwhile
         rows_->read({.take = take, .reject = reject});
         others.left_out = rows_->left_out().count;
-        others.skipped += unlisted_ + closed_;
+        others.skipped += unlisted_ + closed_ + elsewhere;
         others.read = valid_rows_ + rejected + unlisted_ + closed_ + others.left_out;
     }
 
@@ -339,6 +375,12 @@ private:
         }
         if (closed_ > 0) {
             warnings_->add("{} rows are skipped, because their accounts are closed", closed_);
+        }
+        if (gates_.dropped() > 0) {
+            warnings_->add(
+                "{} unpaired gate rows exceed the limit, and are not paired with other files",
+                gates_.dropped()
+            );
         }
         if (reused_ > 0) {
             warnings_->add(
@@ -480,7 +522,11 @@ private:
             earlier_->settle(shown.rejected() > 0 && !options_.revoke_missing, *warnings_);
         }
         if (record_pool_) {
-            record_pool_->plan(rejects, std::bind_front(&Preview::drop_record, &shown));
+            record_pool_->plan(
+                rejects,
+                std::bind_front(&Preview::drop_record, &shown),
+                std::bind_front(&Preview::drop_known, &shown)
+            );
         }
         if (has_threshold()) {
             shown.add_queued(queued_groups(record_pool_->record_queue(), ledger_now_ms() / 1'000));
@@ -667,6 +713,7 @@ private:
     ImportOptions options_;
     Remote remote_;
     ImportSetup setup_;
+    GateHistory gates_;
     fs::path folder_;  // for batches and rejected rows
     fs::path list_;    // the folder with the list that leads back to rows
     std::optional<ImportRows> rows_;

@@ -1,10 +1,13 @@
 #include "tools/import/mapped_rows.h"
 
 #include "tools/import/distance.h"
+#include "tools/import/gate_history.h"
 #include "tools/import/meters.h"
 #include "tools/import/table/encoding.h"
+#include "tools/import/table/table_finder.h"
 
 #include <algorithm>
+#include <ranges>
 #include <tuple>
 #include <unordered_map>
 
@@ -40,7 +43,7 @@ struct GatePair {
     std::uint64_t line = 0;
     bool found = false;
     bool is_outermost = false;  // an exit before, or an entry after, all other rows of its card
-    TimeS start = 0;            // of an exit: when the ride began
+    TimeS start = 0;            // of an exit: when the ride began. If not found: UnpairedRow::limit
     std::uint32_t station = 0;  // and where
 };
 
@@ -83,8 +86,36 @@ std::vector<GatePair> pair_up(std::vector<GateEvent> events, TimeS longest) {
         const std::size_t beside = events[i].is_exit ? i - 1 : i + 1;
         pairs[i].is_outermost = beside >= events.size() || events[beside].card != events[i].card;
     }
+    // A partner in another file lies before the card's next row, or after its previous one.
+    for (std::size_t first = 0, next = 0; first < events.size(); first = next) {
+        const GateEvent& event = events[first];
+        while (next < events.size() && events[next].is_copy_of(event)) {
+            ++next;
+        }
+        const std::size_t beside = event.is_exit ? first - 1 : next;
+        const bool is_bounded = beside < events.size() && events[beside].card == event.card;
+        const TimeS reach =
+            is_bounded ? std::min(longest, std::abs(events[beside].time - event.time)) : longest;
+        for (std::size_t i = first; i < next && !pairs[i].found; ++i) {
+            pairs[i].start = event.is_exit ? event.time - reach : event.time + reach;
+        }
+    }
     std::ranges::sort(pairs, {}, &GatePair::line);
     return pairs;
+}
+
+// In a kept cell, stands for the card, which a transaction number may contain.
+constexpr std::string_view card_mark = "\x01";
+
+std::string with_each_replaced(std::string text, std::string_view from, std::string_view to) {
+    for (std::size_t at = 0; (at = text.find(from, at)) != std::string::npos; at += to.size()) {
+        text.replace(at, from.size(), to);
+    }
+    return text;
+}
+
+std::string_view unpadded_card(std::string_view card) {
+    return card.substr(std::min(card.find_first_not_of('0'), card.size() - 1));
 }
 
 class GateReader final : public MappedRows {
@@ -93,10 +124,12 @@ public:
         const table::Table& table,
         const TableMapPtr& map,
         const ReadOptions& options,
-        OpenEntries* entries
+        OpenEntries* entries,
+        GateHistory* history
     )
         : MappedRows(table, map, options),
           open_entries_(entries),
+          history_(history),
           kind_(table.column_index(map->gates->column)),
           entry_(map->gates->entry),
           exit_(map->gates->exit) {
@@ -110,10 +143,12 @@ public:
             }
         }
         pairs_ = pair_up(std::move(events), map->gates->longest_s);
+        if (history_ != nullptr) {
+            share_unpaired();
+        }
     }
 
 protected:
-    // An entry that has its exit is not a row of its own.
     std::optional<SourceRow> read(const table::Row& row) override {
         if (!is_gate(row)) {
             columns_.wanted.leave_out(row, map_->gates->column, table::trimmed(row.cells[kind_]));
@@ -122,6 +157,20 @@ protected:
         SourceRow made;
         made.line = row.line;
         made.subject = columns_.names.account(row);
+        try {
+            return read_ride(row, made);
+        } catch (RejectedRow& rejected) {
+            const bool is_unpaired =
+                rejected.reason == "entry_missing" || rejected.reason == "exit_missing";
+            rejected.is_unlinked =
+                open_entries_ != nullptr && !is_unpaired && !open_entries_->is_linked(made.subject);
+            throw;
+        }
+    }
+
+private:
+    // An entry that has its exit in this import is not a row of its own.
+    std::optional<SourceRow> read_ride(const table::Row& row, SourceRow made) {
         made.end = columns_.times.read_one(row, is_exit(row));
         const GatePair& pair = *std::ranges::lower_bound(pairs_, row.line, {}, &GatePair::line);
         if (open_entries_ != nullptr && pair.is_outermost) {
@@ -129,11 +178,18 @@ protected:
                 open_entries_->keep(made.subject, {made.end, columns_.amounts.station(row, false)});
             } else if (const auto entry = open_entries_->last_before(made.subject, made.end);
                        entry && made.end - entry->time <= map_->gates->longest_s) {
-                made.start = entry->time;
-                columns_.names.describe(row, made);
-                read_inputs(row, made, entry->station);
-                return made;
+                return complete(row, std::move(made), entry->time, entry->station);
             }
+        }
+        const UnpairedRow* const partner =
+            pair.found || history_ == nullptr
+                ? nullptr
+                : history_->partner_of(made.subject, {made.end, pair.start, is_exit(row)});
+        if (partner != nullptr && is_exit(row)) {
+            return complete(row, std::move(made), partner->time, partner->cells.at(0));
+        }
+        if (partner != nullptr) {
+            return partner->is_own ? std::nullopt : std::optional(with_exit(row, made, *partner));
         }
         if (!pair.found && is_exit(row)) {
             reject(row, "entry_missing", "no entry of this card stands before it in the file");
@@ -144,13 +200,61 @@ protected:
         if (!is_exit(row)) {
             return std::nullopt;
         }
-        made.start = pair.start;
-        columns_.names.describe(row, made);
-        read_inputs(row, made, stations_[pair.station]);
+        return complete(row, std::move(made), pair.start, stations_[pair.station]);
+    }
+
+    SourceRow complete(const table::Row& exit, SourceRow made, TimeS start, const std::string& from)
+        const {
+        made.start = start;
+        columns_.names.describe(exit, made);
+        read_inputs(exit, made, from);
         return made;
     }
 
-private:
+    // Rebuilds the exit's row in the layout of this file, so that the ride gets its usual tag.
+    SourceRow with_exit(const table::Row& entry, SourceRow made, UnpairedRow kept) const {
+        table::Row exit{.line = entry.line, .cells = entry.cells};
+        for (std::size_t i = 1; i < kept.cells.size(); i += 2) {
+            std::string& cell = kept.cells[i];
+            cell = with_each_replaced(cell, card_mark, unpadded_card(made.subject));
+            if (const auto column = table::find_column(table_.columns(), kept.cells[i - 1])) {
+                exit.cells[*column] = cell;
+            }
+        }
+        const TimeS start = std::exchange(made.end, kept.time);
+        return complete(exit, std::move(made), start, columns_.amounts.station(entry, false));
+    }
+
+    void share_unpaired() {
+        std::map<std::size_t, std::string> mapped;
+        for (const std::string& name : std::views::join(map_->columns)) {
+            if (const auto column = table::find_column(table_.columns(), name);
+                column && name != map_->account) {
+                mapped[*column] = name;
+            }
+        }
+        const table::RowsPtr rows = table_.rows();
+        auto pair = pairs_.begin();
+        for (table::Row row; pair != pairs_.end() && rows->next(row);) {
+            if (row.line != pair->line || (pair++)->found) {
+                continue;
+            }
+            const std::string card = columns_.names.account(row);
+            const bool exit = is_exit(row);
+            UnpairedRow kept{columns_.times.read_one(row, exit), std::prev(pair)->start, exit};
+            if (exit) {
+                for (const auto& [column, name] : mapped) {
+                    const std::string cell(row.cells[column]);
+                    kept.cells.push_back(name);
+                    kept.cells.push_back(with_each_replaced(cell, unpadded_card(card), card_mark));
+                }
+            } else {
+                kept.cells = {columns_.amounts.station(row, false)};
+            }
+            history_->add(card, std::move(kept));
+        }
+    }
+
     bool says(const table::Row& row, const std::vector<std::string>& words) const {
         return std::ranges::count(words, table::name_key(row.cells[kind_])) > 0;
     }
@@ -171,6 +275,9 @@ private:
             const std::string card = columns_.names.account(row);
             const TimeS time = columns_.times.read_one(row, exit);
             events.push_back({std::hash<std::string>{}(card), time, known->second, exit, row.line});
+            if (history_ != nullptr) {
+                history_->see(card, time, map_->gates->longest_s);
+            }
         } catch (const RejectedRow&) {
             return;  // read() says why
         }
@@ -182,6 +289,7 @@ private:
     }
 
     OpenEntries* open_entries_;
+    GateHistory* history_;
     std::size_t kind_;
     std::vector<std::string> entry_;  // as name_key() writes them
     std::vector<std::string> exit_;
@@ -302,7 +410,8 @@ table::Result<RowReaderPtr> read_mapped(
     const std::string& file,
     const TableMapPtr& map,
     const ReadOptions& options,
-    OpenEntries* entries
+    OpenEntries* entries,
+    GateHistory* history
 ) {
     table::Wanted wanted{
         .columns = map->columns, .separator = map->separator, .encoding = map->encoding
@@ -315,7 +424,8 @@ table::Result<RowReaderPtr> read_mapped(
     TRY(table);
     const TableMapPtr& fitting = table->variant() < map->columns.size() ? map : map->otherwise;
     try {
-        return fitting->gates   ? std::make_unique<GateReader>(*table, fitting, options, entries)
+        return fitting->gates
+                   ? std::make_unique<GateReader>(*table, fitting, options, entries, history)
                : fitting->meter ? read_meters(*table, fitting, options)
                                 : std::make_unique<MappedRows>(*table, fitting, options);
     } catch (const table::ReadError& read_error) {

@@ -72,16 +72,20 @@ public:
         std::string station;
     };
     virtual ~OpenEntries() = default;
+    virtual bool is_linked(const std::string& card) = 0;
     virtual void keep(const std::string& card, const Entry& entry) = 0;
     virtual std::optional<Entry> last_before(const std::string& card, TimeS time) = 0;
 };
 
-// REQUIRES: `entries` is null, or outlives the reader.
+class GateHistory;
+
+// REQUIRES: `entries` and `history` are null, or outlive the reader.
 table::Result<RowReaderPtr> read_mapped(
     const std::string& file,
     const TableMapPtr& map,
     const ReadOptions& options,
-    OpenEntries* entries
+    OpenEntries* entries,
+    GateHistory* history = nullptr
 );
 
 }  // namespace tanji::tools

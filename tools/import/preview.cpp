@@ -93,6 +93,9 @@ void Preview::note(FlaggedRows& noted, const RowLocation& row, const Message& de
 void Preview::take_known(ImportedRecord imported, const SourceRow& source) {
     note(remarks_[known], imported.row, tr("an earlier run sent this event"));
     imported.repeated = true;
+    std::vector<bool>& lines = known_lines_[imported.row.file];
+    lines.resize(std::max<std::size_t>(lines.size(), imported.row.line + 1));
+    lines[imported.row.line] = true;
     show(imported, source);
 }
 
@@ -201,6 +204,27 @@ void Preview::drop_record(const ImportedRecord& record, const RejectedRow& why) 
     if (record.row.file >= files_.size() || !correct_atomically(rules_.ledger_rules)) {
         return;
     }
+    subtract(record);
+}
+
+void Preview::drop_known(const ImportedRecord& record) {
+    const auto [file, line] = record.row;
+    const std::vector<bool>& lines = known_lines_[file];
+    if (file < files_.size() && (line >= lines.size() || !lines[line])) {
+        note(remarks_[known], record.row, tr("an earlier run sent this event"));
+        for (std::size_t i = 0; i < sums_.size(); ++i) {
+            sums_[i] -= record.record.inputs[i];
+        }
+        subtract(record);
+    }
+}
+
+void Preview::subtract(const ImportedRecord& record) {
+    if (dropped_.accounts() >= batch_) {  // bounds the memory
+        grams_ = expected_grams();
+        points_ = setup_ == nullptr ? 0 : expected_points();
+        dropped_ = {};
+    }
     dropped_.add(record);
     micrograms_ -= record.corrects ? 0 : counted_in(record);
     for (FirstRecord& first : first_) {
@@ -209,13 +233,15 @@ void Preview::drop_record(const ImportedRecord& record, const RejectedRow& why) 
 }
 
 Amount Preview::expected_grams() const {
-    return std::max<Amount>(0, grams_ - dropped_.sum());
+    return micrograms_ == 0 ? 0 : std::max<Amount>(0, grams_ - dropped_.sum());
 }
 
 // REQUIRES: show_points() was called.
 Int128 Preview::expected_points() const {
     const auto* const programme = setup_->programme();
-    return programme == nullptr ? 0 : std::max<Int128>(0, points_ - dropped_.points(*programme));
+    return programme == nullptr || micrograms_ == 0
+               ? 0
+               : std::max<Int128>(0, points_ - dropped_.points(*programme));
 }
 
 void Preview::reject(std::uint32_t file, const RejectedRow& row) {

@@ -65,6 +65,8 @@ public:
     void reject_record(const RowLocation& row, const RejectedRow& why);
     // The same, and from rules 4 on its grams are no longer expected.
     void drop_record(const ImportedRecord& record, const RejectedRow& why);
+    // A record turns out to have been sent before. Does nothing after take_known().
+    void drop_known(const ImportedRecord& record);
     void add_warnings(std::vector<Message> messages) { warnings_ = std::move(messages); }
 
     // The people in the smallest batch that gives something, under rules 1 and 2.
@@ -108,6 +110,7 @@ private:
         ExpectedGrams expected;
     };
 
+    void subtract(const ImportedRecord& record);
     void close(const OpenBatch& batch);
     Amount expected_grams() const;
     Int128 expected_points() const;
@@ -133,6 +136,7 @@ private:
     std::vector<FirstRecord> first_;
     std::map<std::string, FlaggedRows> rejected_;  // by reason
     std::array<FlaggedRows, 8> remarks_;
+    std::map<std::uint32_t, std::vector<bool>> known_lines_;  // by file
     OtherRows others_;
     std::uint64_t rows_ = 0;
     std::uint64_t records_ = 0;

@@ -297,7 +297,7 @@ void RecordPool::load_queued(RejectsFile& rejects) {
     earlier_.clear();
 }
 
-void RecordPool::plan(RejectsFile& rejects, OnReject on_reject) {
+void RecordPool::plan(RejectsFile& rejects, OnReject on_reject, const OnKnown& on_known) {
     on_reject_ = std::move(on_reject);
     load_queued(rejects);
     partitions_.finish([&](Day day, PooledRecord& pooled) {
@@ -312,7 +312,11 @@ void RecordPool::plan(RejectsFile& rejects, OnReject on_reject) {
         // Only a correction brings back what a correction has removed.
         const bool is_old_row = !is_correction_ && !pooled.again && sent_->is_outdated(day, event);
         pooled.again = pooled.again || sent_->was_revoked(day, event);
-        return is_old_row || sent_->has(day, event);
+        const bool is_known = is_old_row || sent_->has(day, event);
+        if (is_known && on_known) {
+            on_known(pooled.imported);
+        }
+        return is_known;
     });
     plan_ = has_threshold() ? plan_batches(partitions_.partitions(), rules_)
                             : plan_by_month(partitions_.partitions(), rules_, records_in_batch_);

@@ -102,6 +102,14 @@ public:
             sent_->forget(records);
         }
     }
+    // The same for this run only.
+    void hide_sent(const BatchRecords& records) {
+        if (sent_) {
+            sent_->hide(records);
+        }
+    }
+    // REQUIRES: called before take().
+    const std::map<EventKey, QueuedRecord>& queued() const { return earlier_; }
     // Whether records wait for more people.
     bool has_threshold() const { return rules_.min > 1; }
     // Earlier records can only go with newer ones, and so perhaps never.
@@ -113,9 +121,10 @@ public:
     void take(const ImportedRecord& imported, bool again);
 
     // Decides what is sent and what is queued, after the last row. Records past their deadline are
-    // rejected, and `on_reject` is told of them.
+    // rejected, and `on_reject` is told of them. `on_known` is told of those that were sent before.
     using OnReject = std::function<void(const ImportedRecord&, const RejectedRow&)>;
-    void plan(RejectsFile& rejects, OnReject on_reject = {});
+    using OnKnown = std::function<void(const ImportedRecord&)>;
+    void plan(RejectsFile& rejects, OnReject on_reject = {}, const OnKnown& on_known = {});
     bool has_batches() const { return !plan_.batches.empty(); }
     bool has_work() const { return has_batches() || waiting() > 0 || had_queued_; }
     std::uint64_t waiting() const { return waiting_.records.size(); }

@@ -325,7 +325,8 @@ std::optional<std::string> settle_names(
             fs::path(found.file).filename() == fs::path(options.files.front()).filename();
         if (found.known > 0 && !is_same_file) {  // the preview counts those of the same file
             warn_of_duplicates(tool, found, setup.methodology->kind);
-            if (options.corrects.empty() && options.home.empty()) {
+            // Gate files of different days share rides, and must not correct each other.
+            if (options.corrects.empty() && options.home.empty() && !setup.map->gates) {
                 tool.log_info(
                     tr("If rows have changed since, add --corrects {}", shell_quote(found.file))
                 );

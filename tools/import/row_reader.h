@@ -47,6 +47,7 @@ struct RejectedRow {
     std::uint64_t line = 0;
     std::string reason;
     Message detail;
+    bool is_unlinked = false;  // a gate row of a card that the gateway has no link for
 };
 
 // Ends the reading of a row.

@@ -105,8 +105,9 @@ void SentEvents::load(Day day) {
         EventKeys keys;
         // A damaged file is skipped: the ledger still knows its events.
         if (const auto bytes = try_read_file(batches_[i].file); bytes && decode(*bytes, keys)) {
-            for (const EventKey& key : keys.list) {
-                known_.push_back({key, i});
+            const std::set<std::uint32_t>& hidden = hidden_[batches_[i].id];
+            for (std::uint32_t record = 0; const EventKey& key : keys.list) {
+                known_.push_back({hidden.contains(record++) ? marked_outdated(key) : key, i});
             }
         }
     }

@@ -63,6 +63,8 @@ public:
     void add(const CommandId& batch, const std::vector<ImportedRecord>& imported);
     // A correction changes or removes these records.
     void forget(const BatchRecords& records);
+    // The same in memory only. REQUIRES: called before the first query.
+    void hide(const BatchRecords& records) { hidden_ = records; }
 
 private:
     struct Batch {
@@ -84,6 +86,7 @@ private:
     BatchStates states_;
     int utc_offset_minutes_;
     std::vector<Batch> batches_;
+    BatchRecords hidden_;
     Day day_ = -1;              // that is loaded
     std::vector<Known> known_;  // of that day, sorted
 };

@@ -95,12 +95,17 @@ bool seems_cut_off(Gateway& gateway, const std::filesystem::path& file, bool end
 // The rows of a file that should have been rides.
 class RowFaults {
 public:
-    // False for what every file has: single tickets, lone gate rows, and trips that went nowhere.
+    // False for what every file has: single tickets, lone gate rows, trips that went nowhere,
+    // and faulty gate rows of unlinked cards.
     bool add(const tools::RejectedRow& row) {
         constexpr std::array<std::string_view, 5> usual{
             "placeholder", "entry_missing", "exit_missing", "same_station", "too_short"
         };
         if (std::ranges::count(usual, row.reason) > 0) {
+            return false;
+        }
+        if (row.is_unlinked) {
+            ++unlinked_;
             return false;
         }
         ++count_;
@@ -109,6 +114,10 @@ public:
     }
 
     std::uint64_t count() const { return count_; }
+    // Once a ride is lost, the unlinked cards help to tell whether the whole file is at fault.
+    bool are_most_of(std::uint64_t rows) const {
+        return count_ > 0 && 2 * (count_ + unlinked_) > rows;
+    }
     Message text() const {
         Message all = tr("{} rows gave no ride", count_);
         for (const auto& [reason, rows] : reasons_) {
@@ -119,6 +128,7 @@ public:
 
 private:
     std::uint64_t count_ = 0;
+    std::uint64_t unlinked_ = 0;
     std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> reasons_;  // line and count
 };
 
@@ -126,6 +136,11 @@ private:
 class StoredEntries final : public tools::OpenEntries {
 public:
     explicit StoredEntries(Gateway& gateway) : gateway_(gateway) {}
+
+    bool is_linked(const std::string& card) override {
+        constexpr std::string_view sql = "SELECT id FROM links WHERE card = $1 AND ended IS NULL";
+        return gateway_.db().one(sql, {card_digest(gateway_, card)}).has_value();
+    }
 
     void keep(const std::string& card, const Entry& entry) override {
         const auto link = gateway_.db().one(
@@ -277,7 +292,7 @@ bool RideInbox::read_file(
     }
     const std::string name = shown_file_name(file);
     const std::string subject = fmt::format("{} {}", file.string(), watched.since);
-    const bool is_unreadable = !cause.empty() || 2 * faults.count() > rows;
+    const bool is_unreadable = !cause.empty() || faults.are_most_of(rows);
     gateway_.db().transaction([&] {
         gateway_.count(is_unreadable ? "ride_files_unreadable" : "ride_files");
         gateway_.count("rides_invalid", rejected_rows);

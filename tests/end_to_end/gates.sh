@@ -1,0 +1,133 @@
+#!/usr/bin/env bash
+# A metro imports daily gate files. Rides span files in any order, corrected times are paid once, and a dry run
+# or a declined import changes no later one.
+#
+#     tests/end_to_end/gates.sh FOLDER_OF_THE_PROGRAMS
+set -euo pipefail
+. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+prepare_one_node "$@"
+
+tanjid cluster new --members metro --guests certco --origin log.example/gates --out city --loopback --port "$port" \
+    --rules 4 --scheme city-ph --role metro:registrar --role metro:provider:metro-shenzhen:operator \
+    --role certco:verifier:metro-shenzhen >/dev/null 2>&1
+start_one_node -c city/metro/node.toml --set drain.delay_s=0 --set 'rate.ip=[0,0]'
+export TANJI_KEY=$work/city/metro/metro.key TANJI_ACCOUNT_SALT=$work/salt.hex
+verifier=city/certco/certco.key
+said 0 publish factors "$packs/factors.json" --also-key $verifier --yes
+said 0 publish methodology "$packs/metro-shenzhen.json" --scheme city-ph --also-key $verifier --yes
+said 0 key draw --key $verifier --yes
+(umask 077 && openssl rand -hex 32 >salt.hex && tanjid token add --member certco --data-dir city/metro/data >token 2>/dev/null)
+printf 'from,to,km\nA,B,10\n' >metro-distances.csv
+cp "$packs/maps/metro-gates.toml" .
+options=(--map metro-gates.toml --open-accounts)
+for key in city/event-*.hex; do options+=(--event-key "$key"); done
+today=$(date +%F)
+
+lacks() { ! grep -E -- "$1" said || { echo "a line has: $1"; exit 1; }; }
+import() { said "$1" import "${@:2}" "${options[@]}" --yes; }
+accept() {
+    for batch in $(tanji waiting --key $verifier --json | jq -r '.id // .batch'); do
+        said 0 attest "$batch" --accept --method all --key $verifier --token-file token --yes
+    done
+}
+# gates FILE DAYS_AGO ROW…: `ann+08:00` is an entry, and `ann-08:30` an exit.
+gates() {
+    local day row
+    day=$(date -d "$today $2 days ago" +%F)
+    mkdir -p "$(dirname "$1")"
+    echo card_no,deal_date,deal_type,station >"$1"
+    for row in "${@:3}"; do
+        sed -E "s/^([a-z]+)\+(.*)/CARD\1,$day \2:00,地铁入站,A/; s/^([a-z]+)-(.*)/CARD\1,$day \2:00,地铁出站,B/" <<<"$row"
+    done >>"$1"
+}
+
+# Neither a dry run nor an unconfirmed run redirects a correction.
+gates x.csv 12 ann+08:00 ann-08:30
+gates y.csv 11 bob+08:00 bob-08:30
+gates y2.csv 11 bob+08:01 bob-08:30
+import 0 x.csv
+import 0 y.csv
+accept
+import 0 y.csv --corrects x.csv --dry-run
+has '1 records will be revoked \(record numbers: 0\)'
+said 2 import y.csv --corrects x.csv "${options[@]}"
+import 0 y2.csv --corrects y.csv
+has '1 changed, 0 are new, 0 are gone'
+
+# Across two midnights, with the first day last and in another folder.
+gates late/1.csv 10 ann+23:50
+gates 2.csv 9 ann-00:20 bob+08:00 bob-09:00 bob+23:50
+gates 3.csv 8 bob-00:20
+import 0 late/1.csv 2.csv 3.csv --dry-run
+has '^records +3$'
+import 0 3.csv --before 2.csv --dry-run
+import 8 2.csv
+has '^counted +1$'
+import 0 3.csv
+has '^counted +1$'
+import 0 late/1.csv
+has '^counted +1$'
+# The same rides in one file have the same tags, and the preview expects nothing of them.
+{ cat late/1.csv; tail -qn +2 2.csv 3.csv; } >all.csv
+for file in all.csv 2.csv; do
+    import 8 $file
+    has '^3 +sent before' && has '^expected +0 g'
+    lacks 'rejected: |--corrects|467'
+done
+gates early/4.csv 7 cat+23:50
+gates 5.csv 6 cat-00:20
+import 8 early/4.csv
+import 0 5.csv
+
+# Another exit, another entry, both, and a ride split in two.
+for rows in 'bob+08:00 bob-09:01' 'bob+08:01 bob-09:00' 'bob+07:00 bob-10:00' 'bob+08:00 bob-08:20 bob+08:30 bob-09:00'; do
+    # shellcheck disable=SC2086
+    gates again.csv 9 $rows
+    import 8 again.csv
+    has 'ride_overlaps .*/2.csv, line 4' && has '^records +0$' && has '^expected +0 g'
+    lacks '--corrects|sent before'
+done
+gates a.csv 5 ann+08:00 ann-08:30
+gates b.csv 5 ann+08:00 ann-08:31
+import 8 a.csv b.csv
+has 'ride_overlaps .*a.csv, line 3' && has '^counted +1$'
+
+# A correction replaces the ride once it is issued, although an unpaired row is rejected.
+gates 2b.csv 9 ann-00:20 bob+08:00 bob-09:01 bob+23:50 dan-12:00
+import 8 2b.csv --corrects 2.csv
+has 'ride_overlaps .*not issued yet' && has '^records +0$'
+accept
+import 8 2b.csv --corrects 2.csv
+has '1 are new, 1 are gone' && has '^taken back: 467 g' && has '^counted +1$'
+lacks 'overlaps|still count'
+accept
+gates 2c.csv 9 ann-00:21 bob+08:00 bob-08:20 bob+08:30 bob-09:01 bob+23:50
+import 8 2c.csv --corrects 2b.csv
+has '1 changed, 1 are new, 0 are gone' && has '^1 +rejected: ride_overlaps .*late/1.csv'
+import 0 late/1.csv --corrects late/1.csv
+has '^taken back: 467 g' && has '^counted +1$'
+
+# Cards of one account do not overlap each other, within a file or across files.
+ann=$(tanji account of CARDann)
+printf 'card,account\nCARDeve,%s\nCARDfay,%s\n' "$ann" "$ann" >cards.csv
+gates c.csv 4 ann+08:00 ann-08:30 eve+08:01 eve-08:31
+gates d.csv 4 fay+08:02 fay-08:32 eve+08:01 eve-08:33 eve-20:00
+import 0 c.csv --cards cards.csv
+has '^counted +2$'
+import 8 d.csv --cards cards.csv
+has '^counted +1$' && has '^1 +rejected: ride_overlaps .*line 5:'
+accept
+
+# An erased ride is recognised until the account is forgotten. No card is ever stored.
+said 0 account erase "$ann" --instruction cards.csv --yes
+import 8 b.csv
+has ride_overlaps
+kept() { find . -name gate-rows -exec cat {} +; }
+kept >said
+lacks CARD
+kept | od -An -v -tx1 | tr -d ' \n' >said
+has "$ann"
+said 0 account forget "$ann" --yes
+kept | od -An -v -tx1 | tr -d ' \n' >said
+lacks "${ann:0:16}"
+echo "gates: ok"
