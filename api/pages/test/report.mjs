@@ -111,6 +111,7 @@ export async function readLargeCity(browser, { url, facts }, folder) {
   assert.equal(await page.locator('section:not(.r-legend) [data-source=signed]').count(), 0);
   await inspect(window, `${folder}/large-en.pdf`);
   assert.match(await page.innerText('.r-deliveries h2'), /30 of 40/);
+  assert.match(await page.innerText('.r-deliveries tbody'), /1,234,567 in batches ending 1 Jan/);
   assert.match(await page.innerText('.r-points h2'), /outstanding: about ¥280,000,000\.00/);
   const owed = added(report.debts.filter(({ state }) => state !== 'paid').map(({ value }) => value)) / 10_000;
   assert.equal(digits(await page.innerText('.r-debts h2')), owed);

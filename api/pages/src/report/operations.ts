@@ -144,9 +144,10 @@ function deliveryRow(each: Delivery): Row {
   const { days, last } = each;
   const covered = days.replaceAll('0', '').length;
   const squares = (wanted: string): string => [...days].map((day, n) => (day === wanted ? `M${n * 10} 0h8v8h-8z` : '')).join('');
+  // A batch can span several days, and the node counts whole batches.
+  const lastDay = last ? dayName(startOfDay(last.day)) : '';
   const notes = [
-    last && dayName(startOfDay(last.day)),
-    last && say(`${count(last.records)} 条`, `${count(last.records)} sent`),
+    last && say(`止于${lastDay}的批次共 ${count(last.records)} 条`, `${count(last.records)} in batches ending ${lastDay}`),
     last?.waiting && say(`${count(last.waiting)} 条待核证`, `${count(last.waiting)} pending`),
     last?.duplicates && say(`重复 ${count(last.duplicates)} 条`, `${count(last.duplicates)} duplicate`),
   ];

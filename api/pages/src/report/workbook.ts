@@ -100,7 +100,7 @@ function operations(report: Report): Sheet[] {
   const debtHead = [say('付款方', 'Debtor'), say('收款方', 'Creditor'), say('月份', 'Month'), programme, amount, currency, step, say('状态', 'State')];
   const deliveryHead = [
     say('报送单位', 'Provider'), say('场景', 'Activity'), say('昨日数据', 'Yesterday'), say('最新数据日期', 'Latest day'),
-    say('条数', 'Records'), say('待核证', 'Pending'), say('重复', 'Duplicates'), say('本期无数据的日期', 'Gaps in the period'),
+    say('止于该日的批次条数', 'Records in batches ending that day'), say('待核证', 'Pending'), say('重复', 'Duplicates'), say('本期无数据的日期', 'Gaps in the period'),
   ];
   return [
     sheet(say('积分', 'Points'), pointsSource(points), [programme, say('指标', 'Figure'), say('积分', 'Points'), amount, currency, step], pointRows),
