@@ -34,7 +34,7 @@ budgets = {
     "api": (4_190, 32_200),
     "tools/tanjid": (5_250, 38_000),
     "tools/tanji": (32_090, 253_400),
-    "tools/tanji_gateway": (10_950, 87_600),
+    "tools/tanji_gateway": (10_950, 87_800),
     "tools/import": (21_910, 177_300),
     "tools": (6_900, 53_100),
 }

@@ -357,6 +357,8 @@ describe('links', () => {
     const { next } = await city.get('/v1/events?after=now');
     assert.equal((await stored(li.links.metro)).ended, null);
     assert.deepEqual(await metro.runJobs('rides_send'), ['rides_send']);
+    assert.ok(!(await metro.metrics())['tanji_gateway_alarms_today{alarm="endings_unknown"}'], 'the peer may be restarting');
+    await city.advance(121);
     await until(() => chat.of('metro').some((line) => line.includes('wallet does not report ended links')));
     wallet.front.down = false;
     assert.deepEqual(await Promise.all([closer, li, wang].map(({ links }) => reasonAt(metro, links.metro))), ['closed', 'user', 'provider']);

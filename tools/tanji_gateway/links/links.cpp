@@ -37,6 +37,7 @@ CREATE INDEX user_links_by_end ON user_links (ended) WHERE ended IS NOT NULL
 
 constexpr std::array link_sides = {LinkSide::provider, LinkSide::wallet};
 constexpr std::size_t endings_per_page = 1'000;
+constexpr TimeS endings_grace_s = 120;  // for a restart of the peer
 constexpr TimeS ended_links_kept_s = TimeS{3 * 365 + 1} * 86'400;
 
 // `pattern` has {0} in place of the side's table.
@@ -48,6 +49,7 @@ std::string in_table(LinkSide side, std::string_view pattern) {
 struct AskedPeers {
     std::mutex mutex;
     std::set<std::string> members;
+    std::map<std::string, TimeS> silent_since;  // peers in their grace period
 };
 
 bool was_asked(Gateway& gateway, const std::string& peer) {
@@ -186,7 +188,32 @@ bool fetch_endings(Gateway& gateway, const std::string& peer) {
     auto& asked = gateway.state<AskedPeers>();
     const std::scoped_lock lock(asked.mutex);
     asked.members.insert(peer);
+    asked.silent_since.erase(peer);
     return true;
+}
+
+// True once for each grace period that has run out.
+bool take_expired_grace(Gateway& gateway, const std::string& peer) {
+    auto& asked = gateway.state<AskedPeers>();
+    const std::scoped_lock lock(asked.mutex);
+    return asked.silent_since.contains(peer) &&
+           now() - asked.silent_since.at(peer) >= endings_grace_s &&
+           asked.silent_since.erase(peer) > 0;
+}
+
+// Asks the peers that have not answered since the start, or during their grace period.
+void fetch_missing_endings(Gateway& gateway) {
+    for (const std::string& peer : gateway.outbox().peers()) {
+        const bool is_overdue = take_expired_grace(gateway, peer);
+        if (!is_overdue && was_asked(gateway, peer)) {
+            continue;
+        }
+        if (!fetch_endings(gateway, peer) && is_overdue && !gateway.is_stopping()) {
+            gateway.alarm(
+                "endings_unknown", peer, tr("the gateway of {} does not report ended links", peer)
+            );
+        }
+    }
 }
 
 // Returns the first peer with links here that has never answered, or nothing.
@@ -196,12 +223,10 @@ std::string fetch_all_endings(Gateway& gateway) {
         if (fetch_endings(gateway, peer) || !has_links_with(gateway, peer)) {
             continue;
         }
-        if (!gateway.is_stopping()) {
-            gateway.alarm(
-                "endings_unknown", peer, tr("the gateway of {} does not report ended links", peer)
-            );
-        }
         silent = silent.empty() && !was_asked(gateway, peer) ? peer : silent;
+        auto& asked = gateway.state<AskedPeers>();
+        const std::scoped_lock lock(asked.mutex);
+        asked.silent_since.emplace(peer, now());
     }
     return silent;
 }
@@ -252,13 +277,7 @@ void add_links(Gateway& gateway, FieldReader&) {
     gateway.on_peer("endings", "", [&gateway](const PeerCall& call) {
         return list_endings(gateway, call);
     });
-    gateway.every_round("first_endings", [&gateway] {
-        for (const std::string& peer : gateway.outbox().peers()) {
-            if (!was_asked(gateway, peer)) {
-                fetch_endings(gateway, peer);
-            }
-        }
-    });
+    gateway.every_round("first_endings", [&gateway] { fetch_missing_endings(gateway); });
     gateway.daily("endings", [&gateway] { fetch_all_endings(gateway); });
     gateway.daily("old_links", [&gateway] { delete_old_links(gateway); });
 }
