@@ -193,6 +193,10 @@ class Counter:
         said = self.tanji("till", "send", key=self.tills[1], home="till-2")
         check("confirmed: 25 points" in said and "not paid: 25 points" in said, said)
         check("nothing waits" in self.tanji("till", "send", key=self.tills[1], home="till-2"), said)
+        forged = good[:8] + ("2" if good[8] != "2" else "3") + good[9:]
+        self.sell(forged, 2, *trust, node=leader)
+        self.tanji("till", "send", key=self.tills[1], home="till-2")
+        self.sell(forged, 2, *trust, node=leader, refused="never sold the code")
         leader.launch()
         self.cluster.await_ready()
         print("counter: the leader was killed, one till went on selling, the other one on trust")

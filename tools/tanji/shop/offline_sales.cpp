@@ -276,6 +276,11 @@ std::string confirmation_body(
 void accept_offline(
     const CliContext& tool, const OfflineSaleStore& list, const OfflineSale& accepted, Amount limit
 ) {
+    for (const OfflineSale& forged : list.forged_sales()) {
+        if (forged.redemption == accepted.redemption) {
+            fail(Exit::refused, "this shop has never sold the code");
+        }
+    }
     const auto waiting = list.all();
     Int128 sum = accepted.points;
     for (const OfflineSale& other : waiting) {
