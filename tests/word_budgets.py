@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 69_708
+total = 69_712
 budgets = {
     # Everyone
     "README.md": 630,
@@ -23,7 +23,7 @@ budgets = {
     "docs/capacity.md": 470,
     "docs/words.md": 750,
     # App developers
-    "docs/replica.md": 580,
+    "docs/replica.md": 584,
     "docs/quickstart.md": 550,
     "docs/api.md": 2_500,
     "api/js/README.md": 1_640,

@@ -6,9 +6,11 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <future>
 #include <list>
 #include <map>
 #include <optional>
+#include <thread>
 #include <utility>
 
 #include <boost/asio/buffer.hpp>
@@ -111,6 +113,25 @@ Result<Endpoint> read_url(std::string_view text) {
     return endpoint;
 }
 
+bool is_host_name(const std::string& host) {
+    error_code no_address;
+    asio::ip::make_address(host, no_address);
+    return no_address.failed();
+}
+
+using Lookup = std::pair<tcp::resolver::results_type, error_code>;
+
+Lookup look_up_host(const Endpoint& endpoint) {
+    asio::io_context context(1);
+    tcp::resolver resolver(context);
+    error_code failed;
+    auto found = resolver.resolve(endpoint.host, endpoint.port, failed);
+    if (failed && endpoint.host == "localhost") {  // even without an entry in /etc/hosts (RFC 6761)
+        found = resolver.resolve("127.0.0.1", endpoint.port, failed);
+    }
+    return {found, failed};
+}
+
 ClientConnection::ClientConnection(
     ClientSettings settings, Endpoint endpoint, asio::io_context* shared
 )
@@ -159,13 +180,18 @@ Result<tcp::resolver::results_type> ClientConnection::prepare() {
     close();
     tls_.reset();
     plain_.reset();
-    error_code failed;
-    tcp::resolver resolver(context_);
-    auto endpoints = resolver.resolve(endpoint_.host, endpoint_.port, failed);
-    if (failed &&
-        endpoint_.host == "localhost") {  // even without an entry in /etc/hosts (RFC 6761)
-        endpoints = resolver.resolve("127.0.0.1", endpoint_.port, failed);
+    std::packaged_task<Lookup(const Endpoint&)> task(look_up_host);
+    auto lookup = task.get_future();
+    if (is_host_name(endpoint_.host)) {
+        // getaddrinfo cannot be cancelled, and Asio's resolver thread would be joined at the end.
+        std::thread(std::move(task), endpoint_).detach();
+    } else {
+        task(endpoint_);
     }
+    if (lookup.wait_until(deadline_) != std::future_status::ready) {
+        TRY(error("cannot find", {}, false));
+    }
+    const auto [endpoints, failed] = lookup.get();
     if (failed) {
         TRY(error("cannot find", failed, true));
     }
@@ -218,9 +244,7 @@ Status ClientConnection::prepare_tls() {
     }
     tls_.emplace(context_, *tls_context_);
     tls_->set_verify_callback(asio::ssl::host_name_verification(endpoint_.host), failed);
-    error_code no_address;
-    asio::ip::make_address(endpoint_.host, no_address);
-    if (no_address) {  // a name, not an address
+    if (is_host_name(endpoint_.host)) {
         // OpenSSL's macro for this uses a C cast, which would be a warning here.
         ::SSL_ctrl(
             tls_->native_handle(),

@@ -4,6 +4,7 @@ DO $$ BEGIN IF to_regnamespace('tanji') IS NULL THEN CREATE SCHEMA tanji; END IF
 
 -- One row: the loader's position, committed together with the leaves.
 CREATE TABLE tanji.log (
+    schema_version integer NOT NULL,  -- of these tables; a loader refuses any but its own
     ledger text,
     origin text,
     size bigint NOT NULL,
@@ -12,7 +13,7 @@ CREATE TABLE tanji.log (
     checked_at timestamptz,  -- when the replica last had all leaves of its source
     views text               -- SHA-256 of the installed views.sql, and the number of views
 );
-INSERT INTO tanji.log (size) VALUES (0);
+INSERT INTO tanji.log (schema_version, size) VALUES (1, 0);
 
 -- `text` is exactly what the Merkle tree hashes. jsonb would reorder it, and load more slowly.
 CREATE TABLE tanji.leaves (

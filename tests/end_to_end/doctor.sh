@@ -54,6 +54,14 @@ ride_and_sell() {
     (umask 077 && openssl rand -hex 32 >salt.hex && tanjid token add --member verifier --data-dir data >bearer 2>said)
     said 0 import rides.csv --methodology metro-shenzhen@1 --region 440300 --programme green-points --yes \
         --account-salt salt.hex --event-key "event-${1%%-*}.hex" --key metro.key --open-accounts --operator-key metro.key
+    if [ "$(tanji status --json | jq .rules)" -ge 3 ]; then
+        said 0 show batch "$(tanji list batch --json | jq -r .id)"
+        has '^counted_ug +–$'
+        said 0 waiting --verifier verifier
+        has ' 20 +– '
+    fi
+    said 1 show account "$(tanji account of 8800112233 --account-salt salt.hex)"
+    has "holder's key with --key"
     said 0 attest "$(tanji list batch --json | jq -r .id)" --accept --key verifier.key --token-file bearer --yes "${@:2}"
     said 0 key new --out phone.key
     said 0 account add-key phone.key --account "$(tanji account of 8800112233 --account-salt salt.hex)" \
@@ -65,6 +73,11 @@ ride_and_sell() {
 
 bare='scheme factors methodology provider programme_owner programme verifier merchant offer'
 said 5 doctor
+
+# A name lookup that never returns, and asks no server.
+echo 'int pause(void); int getaddrinfo(void) { for (;;) pause(); }' | cc -shared -fPIC -o dns.so -xc -
+timeout 600 env LD_PRELOAD="$PWD/dns.so" tanji doctor --node "http://localhost:$port" --timeout 1 >said 2>&1 || true
+has 'cannot find .* no answer in time'
 
 begin 1 "$year-06-15 12:00"
 finds 3 "rules? event_key $bare"

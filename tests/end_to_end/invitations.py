@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """The refusals and reruns of `tanji found`, with one node: tests/end_to_end/invitations.py PROGRAMS"""
 import http.client
+import http.server
 import json
 import os
 import re
@@ -10,6 +11,7 @@ import struct
 import subprocess
 import sys
 import tempfile
+import threading
 import urllib.request
 from pathlib import Path
 
@@ -130,6 +132,9 @@ def invitations():
     for name in ("XX", "\\u0000"):
         refused(f"join {changed('metro.invitation.json', 'SZMC', name)} --member metro --dir metro", "was changed")
     refused("join plan.toml --member metro --dir metro", "not a complete invitation")
+    for version, says in ("2", "has format version 2"), ('"1"', "not a complete invitation"):
+        newer = changed("metro.invitation.json", '"v": 1', f'"v": {version}')
+        refused(f"join {newer} --member metro --dir metro", says)
     assert not Path("metro").exists()
     Path("used/data/keys").mkdir(parents=True)
     refused(join("city", "used"), "another installation")
@@ -205,6 +210,8 @@ def changed_plans():
     Path("metro-distances.csv").write_text("from,to,km\n罗湖,国贸,1\n")
     found(approve("metro") + " --file metro-distances.csv", "changed since your invitation: members")
     found(join("metro"))
+    for member in ("metro", "city"):
+        refused(join(member) + " --file rides.toml", "without `map` in the plan")
     assert "metro-gates" in Path("metro/gateway/gateway.toml").read_text()
 
     plan("node =", 'oidc_issuer = "http://127.0.0.1:8420", oidc_client = "app", node =')
@@ -224,7 +231,18 @@ def changed_plans():
 def doctor(*options, cwd="."):
     done = subprocess.run(["tanji", "doctor", "--json", "--node", f"http://127.0.0.1:{PORT}", *options],
                           stdout=subprocess.PIPE, cwd=cwd)
-    return {" ".join([each["code"], *each["who"]]) for each in json.loads(done.stdout)["findings"]}
+    return {" ".join([each["code"], *each["who"]]): each["commands"] for each in json.loads(done.stdout)["findings"]}
+
+
+class StartingGateway(http.server.BaseHTTPRequestHandler):
+    """Is unavailable for the first request to each path."""
+    asked = set()
+
+    def do_GET(self):
+        self.send_response_only(200 if self.path in self.asked else 503)
+        self.asked.add(self.path)
+        self.end_headers()
+        self.wfile.write(json.dumps({"ledger": get("ledger")["ledger"]}).encode())
 
 
 def behind_nginx():
@@ -261,12 +279,18 @@ def behind_nginx():
 
 
 def after_the_launch():
+    starting = http.server.HTTPServer(("127.0.0.1", PORTS["8420"] + 10), StartingGateway)
+    threading.Thread(target=starting.serve_forever, daemon=True).start()
     with subprocess.Popen(["tanji-gateway", "run"], cwd="city/gateway", stderr=subprocess.DEVNULL) as gateway:
         try:
             while "gateway city" in (findings := doctor()):
                 assert gateway.poll() is None
-            assert findings >= {"draft city", "issuer city", "gateway metro"}, findings
-            assert doctor("--dir", ".", cwd="cafe") == findings
+            assert findings.keys() >= {"draft city", "issuer city", "gateway certco"}, findings
+            StartingGateway.asked.clear()
+            own = doctor("--dir", ".", cwd="city")
+            assert own.keys() == findings.keys() - {"gateway metro"}, own
+            assert f"tanji-gateway run -c {Path.cwd()}/city/gateway/gateway.toml" in own["draft city"], own
+            assert "--key DIR/member/cafe.key" in own["offer cafe"][0], own
             assert "unchecked metro" in doctor(cwd="cafe")
         finally:
             gateway.terminate()

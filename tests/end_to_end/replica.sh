@@ -153,6 +153,12 @@ sql 'DROP VIEW inventory_totals'
 said 0 replica "$TANJI_NODE" "$db"
 sql 'SELECT FROM inventory_totals' >/dev/null
 
+# --- A newer schema is refused.
+sql 'UPDATE log SET schema_version = 2'
+said 2 replica "$TANJI_NODE" "$db"
+has 'schema_version 2.*upgrade tanji'
+sql 'UPDATE log SET schema_version = 1'
+
 # --- Following survives restarts, and excludes a second loader.
 kill -INT $postgres
 wait $postgres || true

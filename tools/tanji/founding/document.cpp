@@ -15,8 +15,10 @@ extern const std::string_view founding_terms_en, founding_terms_zh;
 namespace tanji::tools::founding {
 namespace {
 
+constexpr std::uint64_t founding_version = 1;
+
 Bytes signed_part(std::string_view kind, std::string_view body) {
-    return dsse_message(fmt::format("tanji/founding-{}@v1", kind), body);
+    return dsse_message(fmt::format("tanji/founding-{}@v{}", kind, founding_version), body);
 }
 
 std::string fingerprint_of(std::string_view bytes) {
@@ -144,14 +146,25 @@ std::string SignedFile::signer_fingerprint() const {
 }
 
 std::string signed_text(std::string_view kind, const Json& body, const SigningKey& key) {
-    Json file = json_object({{"tanji", kind}, {"body", body}, {"key", key.public_key()}});
+    Json file = json_object(
+        {{"tanji", kind}, {"v", founding_version}, {"body", body}, {"key", key.public_key()}}
+    );
     file.add("signature", to_base64(key.sign(signed_part(kind, body)).view()));
     return to_indented(parsed(file)) + "\n";
 }
 
 SignedFile read_signed(const fs::path& file, std::string_view kind) {
     const JsonValue json = parse_json(read_text(file, 8 * 1024 * 1024)).value_or(JsonValue());
-    if (json.text_in("tanji") != kind) {
+    const std::uint64_t version = number_of(json, "v");
+    if (json.text_in("tanji") == kind && version > founding_version) {
+        fail(
+            "{} has format version {}, but this program reads version {}: upgrade tanji",
+            file.string(),
+            version,
+            founding_version
+        );
+    }
+    if (json.text_in("tanji") != kind || version != founding_version) {
         fail(
             "{} is not a complete {} file of tanji found", file.string(), look_up(kind, "founding")
         );

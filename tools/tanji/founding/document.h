@@ -20,7 +20,8 @@ struct SignedFile {
     std::string signer_fingerprint() const;
 };
 std::string signed_text(std::string_view kind, const Json& body, const SigningKey& key);
-// Fails if the file is of another kind, or was changed other than in white space or encoding.
+// Fails if the file is of another kind or version, or was changed other than in white space or
+// encoding.
 SignedFile read_signed(const fs::path& file, std::string_view kind);
 
 // The names of the public keys that this member's reply must have.

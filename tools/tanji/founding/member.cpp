@@ -250,7 +250,12 @@ struct Machine {
             if (text.find_first_not_of(" \t\r\n") == std::string::npos) {
                 fail("{} is empty", file);
             }
-            if (self.is("provider") && name == "rides.toml") {
+            if (name == "rides.toml") {
+                if (!self.is("provider") || self.settings.at("map") != "rides.toml") {
+                    fail(
+                        "{} would not be used: it is for a provider without `map` in the plan", file
+                    );
+                }
                 check_map(plan, self, fs::path(file).parent_path());
             }
             provide_folder(gateway, 0700);

@@ -14,14 +14,27 @@
 #include "tools/tanji/terminal/subcommand.h"
 
 #include <algorithm>
+#include <chrono>
 #include <filesystem>
 #include <ranges>
 #include <set>
+#include <thread>
 
 #include <fmt/ranges.h>
 
 namespace tanji::tools {
 namespace {
+
+// Repeats a request while its server is unavailable.
+auto retry_until(std::chrono::steady_clock::time_point deadline, const auto& request) {
+    for (;; std::this_thread::sleep_for(std::chrono::milliseconds(250))) {
+        auto reply = request();
+        if (reply || reply.error().exit != Exit::unavailable ||
+            std::chrono::steady_clock::now() >= deadline) {
+            return reply;
+        }
+    }
+}
 
 class Doctor {
 public:
@@ -36,8 +49,15 @@ public:
             const JsonValue founding = part(file.value_or(JsonValue()), "body");
             if (text_of(founding, "ledger") == text_of(ledger_, "ledger")) {
                 founders_ = part(part(founding, "plan"), "members");
-                key_folder_ = folder;
+                key_folder_ = is_system_ || folder.empty() ? folder : "DIR/member/";
             }
+        }
+        if (const auto file =
+                parse_json(try_read_file(dir + "/member/invitation.json").value_or(""))) {
+            self_ = text_of(part(*file, "body"), "member");
+            dir_ = std::filesystem::canonical(dir);
+            dir_ = dir_.find_first_of(" \t'&;|<>()*?[{") == std::string::npos ? dir_
+                                                                              : '"' + dir_ + '"';
         }
         if (check_nodes() && check_launch()) {
             check_governance();
@@ -51,6 +71,7 @@ public:
 
 private:
     using Names = std::vector<std::string>;
+    using Clock = std::chrono::steady_clock;
     using Role = ledger::Role;
     struct Finding {
         std::string code;
@@ -72,8 +93,13 @@ private:
         if (command.contains("--key ") || command.starts_with("tanji proposal")) {
             command += remote_.url() == "http://127.0.0.1:8460" ? "" : " --node " + remote_.url();
         }
-        findings_.back().commands.push_back(std::move(command));
-        findings_.back().who.insert(who.begin(), who.end());
+        Finding& finding = findings_.back();
+        finding.who.insert(who.begin(), who.end());
+        if (const auto at = command.find(" DIR/");
+            at != std::string::npos && finding.who.contains(self_)) {
+            command.replace(at + 1, 3, dir_);
+        }
+        finding.commands.push_back(std::move(command));
     }
     void ask_governors(const std::string& command) {
         const auto key = governors_.size() == 1 ? governors_[0] + ".key" : "GOVERNOR.key --propose";
@@ -156,7 +182,8 @@ private:
             const Message problem =
                 tr("nodes are down: {} voters answer, {} are needed", voters, quorum);
             note("nodes", problem, voters < quorum);
-            ask("systemctl enable --now tanjid", down);
+            ask(is_system_ ? "systemctl enable --now tanjid" : "tanjid start -c DIR/node.toml",
+                down);
             ask("tanjid status");
         }
         return down.empty() || voters >= quorum;
@@ -418,9 +445,11 @@ private:
         for (const std::string& url : given) {
             owners.emplace(url, Names{url});
         }
+        // Gateways start only after they have seen the launch. They share one grace period.
+        const auto deadline = Clock::now() + std::chrono::seconds(std::min(tool_.timeout_s, 5U));
         for (const auto& [url, who] : owners) {
             checked_.insert(who.begin(), who.end());
-            check_gateway(url, who);
+            check_gateway(url, who, deadline);
         }
         for (const std::string& name : std::views::keys(members_)) {
             check_issuer(name, is_on_one_machine);
@@ -441,7 +470,9 @@ private:
         url = url.substr(0, url.find_last_not_of('/') + 1) + "/.well-known/openid-configuration";
         const auto answer = try_call([&] {
             const auto at = api::split_url(url);
-            Remote issuer({.out = tool_.out, .err = tool_.err, .node = at.server, .timeout_s = 10});
+            Remote issuer(
+                {.out = tool_.out, .err = tool_.err, .node = at.server, .timeout_s = probe_s_}
+            );
             return issuer.try_text(url.substr(at.server.size())).has_value();
         });
         if (!answer.value_or(false)) {
@@ -450,18 +481,21 @@ private:
         }
     }
 
-    void check_gateway(const std::string& url, const Names& who) {
+    void check_gateway(const std::string& url, const Names& who, Clock::time_point deadline) {
         const std::string folder = is_system_ ? "/var/lib/tanji-gateway" : "DIR/gateway";
         const std::string restart = is_system_ ? "systemctl restart tanji-gateway"
                                                : "tanji-gateway run -c DIR/gateway/gateway.toml";
         // A bare path belongs to the node's proxy, which --node may bypass.
         const bool is_path = url.starts_with('/');
-        auto [server, path] =
+        const auto [server, path] =
             api::split_url(is_path ? api::split_url(remote_.url()).server + url : url);
-        Remote gateway({.out = tool_.out, .err = tool_.err, .node = server, .timeout_s = 10});
-        path += path.ends_with('/') ? "" : "/";
-        const auto about = gateway.try_json(path + "v1/gateway");
-        const auto ready = is_path || !about ? "" : gateway.try_text(path + "readyz");
+        Remote gateway({.out = tool_.out, .err = tool_.err, .node = server, .timeout_s = probe_s_});
+        const std::string base = path.ends_with('/') ? path : path + "/";
+        const auto about =
+            retry_until(deadline, [&] { return gateway.try_json(base + "v1/gateway"); });
+        const auto ready = is_path || !about ? "" : retry_until(deadline, [&] {
+            return gateway.try_text(base + "readyz");
+        });
         checked_.insert(about ? text_of(*about, "member") : "");
         if (about && text_of(part(*about, "policy"), "text").contains("Replace this text")) {
             note("draft", tr("{} shows citizens the draft of privacy-policy.txt", url), false);
@@ -519,6 +553,7 @@ private:
     }
 
     const CliContext& tool_;
+    unsigned probe_s_ = std::min(tool_.timeout_s, 10U);
     Remote remote_;
     JsonValue ledger_;
     JsonValue founders_;       // null unless this machine has the ledger's founding plan
@@ -529,6 +564,8 @@ private:
     std::map<std::string, ListedMember> members_;
     Names governors_;
     bool is_system_ = true;
+    std::string self_;  // the member that joined in --dir
+    std::string dir_;   // replaces DIR in its commands
     std::string key_folder_;
     std::set<std::string> checked_;                   // members whose gateway was asked
     std::map<std::string, std::uint64_t> reviewers_;  // by scheme

@@ -263,7 +263,18 @@ void show(CliContext& tool, const ShowOptions& options) {
     const auto query = query_of(options.filters, '?');
     Remote remote(tool);
     const auto fields = fields_for(tool, remote, kind, options);
-    const auto text = remote.get_text(std::string(kind.one) + options.id + query, fields);
+    const auto reply = try_call([&] {
+        return remote.get_text(std::string(kind.one) + options.id + query, fields);
+    });
+    if (!reply && kind.name == "account" &&
+        (reply.error().code == "authentication_required" || reply.error().code == "grant_invalid"
+        )) {
+        tool.log_info(
+            tr("an account needs its holder's key with --key, or its custodian's token with "
+               "--token-file")
+        );
+    }
+    const std::string text = unwrap(reply);
     const auto value = parse_tolerant_json(text);
     if (tool.json || !value) {
         tool.print(text);

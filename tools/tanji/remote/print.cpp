@@ -34,6 +34,9 @@ std::optional<TimeMs> time_in(std::string_view name, const JsonValue& value) {
 }
 
 std::string member_text(std::string_view name, const JsonValue& value) {
+    if (name == "counted_ug" && scalar(value) == "0") {  // how the API withholds it
+        return "–";
+    }
     const auto time = time_in(name, value);
     const bool is_obligation = name == "owed" && value.string() != nullptr;
     return time ? local_time_text(*time) : scalar(value) + (is_obligation ? " g" : "");

@@ -65,6 +65,15 @@ public:
         if (db_.run("SELECT to_regclass('tanji.log')").at(0).at(0).empty()) {
             db_.run(std::string(assets::replica_tables));
         }
+        const auto other =
+            db_.run("SELECT schema_version FROM tanji.log WHERE schema_version <> 1");
+        if (!other.empty()) {
+            fail(
+                "the replica has schema_version {}, but this program writes version 1: upgrade "
+                "tanji, or use an empty database",
+                other[0][0]
+            );
+        }
     }
 
     // Replacing a view waits for its readers, so an unchanged pack is skipped unless a view is
