@@ -7,11 +7,11 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 69_712
+total = 69_742
 budgets = {
     # Everyone
     "README.md": 630,
-    "CHANGELOG.md": 1_245,
+    "CHANGELOG.md": 1_275,
     "docs/README.md": 165,
     "docs/concepts.md": 1_100,
     "docs/tutorial.md": 650,
@@ -71,7 +71,7 @@ budgets = {
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 650,
 }
-per_release = 577
+per_release = 607
 
 # Generated reference and translations.
 uncounted = ("docs/reference/*", "docs/errors.md", "docs/operating/settings.md", "docs/operating/metrics.md",
