@@ -53,11 +53,19 @@ exempt=(
     tools/tanji/terminal
     tools/tanjid
 )
+# Checked although their folder is exempt. Add each new source of those folders.
+checked=(
+    api/{archive,report_counts}.cpp
+    api/routes/{archived,declarations,earnings,report}.cpp
+    tools/demo_program/{city,declarations}.cpp
+    tools/import/gate_history.cpp
+    tools/tanji/{credits/pool,reading/doctor}.cpp
+)
 is_checked() {
     local source=${1#"$root"/}
     [[ $source != build/* ]] || return 1
     [ "$scope" != --all ] || return 0
-    [[ " ${exempt[*]} " != *" ${source%/*} "* ]]
+    [[ " ${exempt[*]} " != *" ${source%/*} "* || " ${checked[*]} " == *" $source "* ]]
 }
 
 # CMake writes its units again on every run, so exempt sources can be removed from them in place.

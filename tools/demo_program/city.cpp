@@ -180,23 +180,24 @@ api::Route relay_route(
     route.body = method == "POST" ? api::BodyRule::json : api::BodyRule::none;
     route.relays = true;
     route.query = {"offers"};
-    route.handler = [pool, url, rewrite](api::RequestPtr request, api::Respond respond) {
-        boost::asio::post(*pool, [url, rewrite, request, respond] {
-            api::ClientRequest sent = rewrite(*request);
-            sent.method = request->method;
-            sent.fields.push_back({"X-Forwarded-For", request->peer});
-            sent.fields.push_back({"Content-Type", "application/json"});
-            auto reply = ask_gateway(url, sent);
-            if (!reply) {
-                respond(api::problem(reply.error(), *request));
-                return;
-            }
-            api::Response response;
-            response.status = reply->status;
-            response.body = std::move(reply->body);
-            respond(std::move(response).with("Cache-Control", "no-store"));
-        });
-    };
+    route.handler =
+        [pool, url, rewrite](const api::RequestPtr& request, const api::Respond& respond) {
+            boost::asio::post(*pool, [url, rewrite, request, respond] {
+                api::ClientRequest sent = rewrite(*request);
+                sent.method = request->method;
+                sent.fields.push_back({"X-Forwarded-For", request->peer});
+                sent.fields.push_back({"Content-Type", "application/json"});
+                auto reply = ask_gateway(url, sent);
+                if (!reply) {
+                    respond(api::problem(reply.error(), *request));
+                    return;
+                }
+                api::Response response;
+                response.status = reply->status;
+                response.body = std::move(reply->body);
+                respond(std::move(response).with("Cache-Control", "no-store"));
+            });
+        };
     return route;
 }
 

@@ -219,7 +219,7 @@ private:
     JsonValue keyless_account(const std::string& account) {
         auto view = try_call([&] { return reader_.get("/v1/accounts/" + account); });
         if (!view && view.error().code != "forbidden" && view.error().exit != Exit::not_found) {
-            throw view.error();
+            throw std::move(view.error());
         }
         if (!view || text_of(*view, "custodian") != member() || text_of(*view, "kind") != "user") {
             skip(account, "account_unknown");
