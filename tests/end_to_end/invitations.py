@@ -99,6 +99,8 @@ def plans():
         ('"SZMC"', '" "', "needs a carrier"),
         ("port = 8440", "port = 8420", "used twice"),
         ('carrier = "SZMC"', 'map = "nothing"', "needs a carrier"),
+        ('carrier = "SZMC"', 'map = "alipay-bill"', "alipay-bill names none"),
+        ('"SZMC"', '"SZMC", map = "metro-gates"', "the carrier SZT: remove `carrier`"),
         ('carrier = "SZMC"', 'rank = "chief"', "the rank chief"),
         ('carrier = "SZMC"', 'methodology = "bus@1"', "one of the plan's methodologies"),
         ("node =", 'oidc_client = "x", node =', "needs both"),
@@ -120,8 +122,9 @@ def plans():
         plan(old, new)
         refused("invite", says)
     assert not list(Path().glob("*.json"))
-    plan()
-    found("invite")
+    for agreeing in ('"SZT", map = "metro-gates"', '"SZMC", map = "alipay-bill"', '"SZMC"'):
+        plan('"SZMC"', agreeing)
+        found("invite")
     for encoding in ("utf-8-sig", "utf-16", "gbk", "utf-8"):
         Path("plan.toml").write_bytes(plan().replace("\n", "\r\n").encode(encoding))
         repeats("plan", "invite")
@@ -204,6 +207,15 @@ def changed_plans():
     found("assemble")
     refused(approve("city"), "approved another ledger")
 
+    default_map = Path("metro/gateway/rides.toml")
+    default_map.rename("rides.toml")
+    plan("SZMC", "GZMC")
+    found("assemble")
+    found(approve("metro"))
+    refused(join("metro") + " --file rides.toml", "operator SZMC, but the plan's carrier is GZMC")
+    assert 'operator = "GZMC"' in default_map.read_text()
+    default_map.unlink()
+
     plan('carrier = "SZMC"', 'map = "metro-gates"')
     found("assemble")
     refused(approve("metro"), "metro-distances.csv")
@@ -212,7 +224,7 @@ def changed_plans():
     found(join("metro"))
     for member in ("metro", "city"):
         refused(join(member) + " --file rides.toml", "without `map` in the plan")
-    assert "metro-gates" in Path("metro/gateway/gateway.toml").read_text()
+    assert "metro-gates" in Path("metro/gateway/gateway.toml").read_text() and not default_map.exists()
 
     plan("node =", 'oidc_issuer = "http://127.0.0.1:8420", oidc_client = "app", node =')
     found("assemble")
@@ -278,6 +290,15 @@ def behind_nginx():
         subprocess.run([*nginx, "-s", "stop"], check=True)
 
 
+def overridden_operator():
+    settings = Path("metro/gateway/gateway.toml").read_text()
+    for name in ("SZMC", "SZT"):
+        Path("metro/gateway/edited.toml").write_text(settings.replace("SZMC", name))
+        said = subprocess.check_output("tanji-gateway check -c metro/gateway/edited.toml".split(),
+                                       stderr=subprocess.STDOUT, text=True)
+        assert (f"with --operator {name}" in said) == (name == "SZT"), said
+
+
 def after_the_launch():
     starting = http.server.HTTPServer(("127.0.0.1", PORTS["8420"] + 10), StartingGateway)
     threading.Thread(target=starting.serve_forever, daemon=True).start()
@@ -323,6 +344,7 @@ def late_launches():
                 for member in MEMBERS[:3]:
                     subprocess.run(["tanji-gateway", "check"], cwd=f"{member}/gateway", check=True)
                 if day == 60:
+                    overridden_operator()
                     behind_nginx()
                     after_the_launch()
             finally:

@@ -218,6 +218,15 @@ struct Machine {
             (folder / name).string(),
             read_map(text, *used, MapRules::current, gateway.string(), slips, answers)
         );
+        if (const auto fixed = conflicting_operator(text, answers.operator_name)) {
+            fail(
+                "{} names the operator {}, but the plan's carrier is {}: make them equal, or rides "
+                "could be paid twice",
+                (folder / name).string(),
+                *fixed,
+                answers.operator_name
+            );
+        }
         for (const InputSource& input : map->inputs) {
             const auto* way = std::get_if<BetweenStations>(&input);
             if (way != nullptr && !is_present(way->file)) {

@@ -4,6 +4,8 @@
 #include "tools/import/map_dialog.h"
 #include "tools/import/names.h"
 #include "tools/import/table/encoding.h"
+#include "tools/import/table/number_column.h"
+#include "tools/import/table_map.h"
 
 #include <set>
 #include <sstream>
@@ -95,6 +97,30 @@ void check_member(const PlannedMember& member, bool is_on_one_machine) {
     }
 }
 
+void check_carrier(const PlannedMember& member) {
+    const std::string& name = member.settings.at("map");
+    const bool has_carrier = member.settings.contains("carrier");
+    if (name == "rides.toml" && has_carrier) {
+        return;  // only the member has this map
+    }
+    const BuiltinMap* map = find_builtin_map(name);
+    if (map == nullptr) {
+        fail("{} needs a carrier, or the name of a built-in map", member.slug);
+    }
+    if (!has_carrier) {
+        if (contains(unwrap(name, read_map_title(map->text)).open, "operator")) {
+            fail("{} needs a carrier, because the map {} names none", member.slug, name);
+        }
+    } else if (const auto fixed = conflicting_operator(map->text, member.settings.at("carrier"))) {
+        fail(
+            "{}: the map {} names the carrier {}: remove `carrier`, or rides could be paid twice",
+            member.slug,
+            name,
+            *fixed
+        );
+    }
+}
+
 void complete_provider(Plan& plan, PlannedMember& member) {
     Values& settings = member.settings;
     settings.emplace(
@@ -120,10 +146,7 @@ void complete_provider(Plan& plan, PlannedMember& member) {
     if (!contains(used->reporters, settings["rank"])) {
         fail("{}: {} does not accept the rank {}", member.slug, used->ref, settings["rank"]);
     }
-    if (settings["map"] == "rides.toml" ? !settings.contains("carrier")
-                                        : find_builtin_map(settings["map"]) == nullptr) {
-        fail("{} needs a carrier, or the name of a built-in map", member.slug);
-    }
+    check_carrier(member);
     if (member.is("registrar")) {
         plan.risks.emplace(
             "own-registrar",
@@ -409,6 +432,14 @@ Plan load_plan(const fs::path& file) try {
     return read_plan(json);
 } catch (const toml::parse_error& error) {
     fail("{}, line {}: {}", file.string(), error.source().begin.line, error.description());
+}
+
+std::optional<std::string> conflicting_operator(std::string_view map, const std::string& carrier) {
+    const std::string fixed = read_map_title(map).value_or(MapTitle{}).operator_name;
+    const bool agrees = carrier.empty() || fixed.empty() || fixed == "?" ||
+                        table::NameColumn().read(fixed).value_or(fixed) ==
+                            table::NameColumn().read(carrier).value_or(carrier);
+    return agrees ? std::nullopt : std::optional(fixed);
 }
 
 std::string read_text(const fs::path& file, std::size_t bytes_max) try {

@@ -58,6 +58,10 @@ struct Plan {
 Plan read_plan(const JsonValue& json);
 Plan load_plan(const fs::path& file);
 
+// The operator that the map fixes, if `carrier` is another. It is part of each ride's identifier,
+// so the gateway and `tanji import` would both be paid for one ride.
+std::optional<std::string> conflicting_operator(std::string_view map, const std::string& carrier);
+
 // A text file in UTF-8 without a byte-order mark, also if it was saved as UTF-16 or GBK.
 std::string read_text(const fs::path& file, std::size_t bytes_max);
 inline bool is_present(const fs::path& file) {

@@ -40,8 +40,10 @@ struct Part {
     // Numbered steps for Database::upgrade(). Append, and never edit. All parts' tables exist in
     // every gateway.
     std::vector<std::string_view> schema = {};
-    std::string_view example = {};                                     // its section, for `init`
-    std::vector<std::pair<std::string, std::string_view>> files = {};  // that `init` writes
+    std::string_view example = {};  // its section, for `init`
+    // What `init` writes, by name. The section is null unless the folder's settings have it.
+    using Files = std::vector<std::pair<std::string, std::string>>;
+    std::function<Files(const JsonValue* section)> files = {};
     // Reads the section and registers. It must not use the node or the database: see on_start().
     std::function<void(Gateway&, FieldReader& section)> add = {};
 };

@@ -3,6 +3,7 @@
 // event key and a day without rides are alarms, because nothing else would fail in time.
 
 #include "tools/import/import_rows.h"
+#include "tools/import/map_dialog.h"
 #include "tools/import/table/number_column.h"
 #include "tools/tanji/terminal/files.h"
 #include "tools/tanji_gateway/links/links.h"
@@ -36,7 +37,7 @@ constexpr std::string_view event_keys_note =
 constexpr std::string_view ride_map_example =
     R"(# Replace this with the output of `tanji import --make-map FILE`.
 methodology = "metro-shenzhen@1"
-operator = "SZMC"
+operator = {}
 zone = "Asia/Shanghai"
 
 [columns]
@@ -49,6 +50,19 @@ end = "end"
 column = "distance_m"
 unit = "m"
 )";
+
+// The example map takes the section's operator, so that `tanji import` names rides alike.
+Part::Files first_ride_files(const JsonValue* section) {
+    Part::Files files{{"consent.txt", std::string(example_consent())}};
+    if (section == nullptr || tools::find_builtin_map(section->text_in("map")) == nullptr) {
+        const std::string name = section != nullptr ? section->text_in("operator") : "";
+        files.emplace_back(
+            "rides.toml", fmt::format(ride_map_example, Json(name.empty() ? "SZMC" : name).text())
+        );
+    }
+    files.emplace_back("event-keys/README", event_keys_note);
+    return files;
+}
 
 // As the importer normalises a cell, so that a request and a file name the same card and event.
 std::string read_ride_name(FieldReader& in, std::string_view field) {
@@ -204,8 +218,20 @@ void add_rides(Gateway& gateway, FieldReader& in) {
         .daily_grams = in.integer("grams_a_person_and_day", 1, 1'000'000'000, 8'000),
     };
     gateway.on_start([&gateway, &setup] {
+        const RideRulesPtr rules = setup.rules(gateway);
+        const std::string fixed = tools::read_map_title(rules->map_text).value().operator_name;
+        const std::string& carrier = rules->map->operator_name;
+        if (!fixed.empty() && fixed != "?" && fixed != carrier &&
+            table::NameColumn().read(fixed) != carrier) {
+            gateway.warn(
+                tr("rides.operator overrides the map's operator {}: run tanji import with "
+                   "--operator {}, or rides are paid twice",
+                   fixed,
+                   carrier)
+            );
+        }
         // Only a warning, because links and the other parts work without the key.
-        if (setup.rules(gateway)->event_key(now(), now()) == nullptr) {
+        if (rules->event_key(now(), now()) == nullptr) {
             log(tr("warning: {}", event_key_lack(civil_from_day(today()).year))
                     .in(gateway.language()));
         }
@@ -262,10 +288,7 @@ Part rides_part() {
         .command_types = {"activity.revoke", "activity.submit"},
         .schema = ride_schema(),
         .example = rides_example,
-        .files =
-            {{"consent.txt", example_consent()},
-             {"rides.toml", ride_map_example},
-             {"event-keys/README", event_keys_note}},
+        .files = first_ride_files,
         .add = add_rides,
     };
 }

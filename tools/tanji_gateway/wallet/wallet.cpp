@@ -101,7 +101,10 @@ Part wallet_part() {
         .command_types = {"account.freeze", "account.open", "account.recover"},
         .schema = {wallet_tables, pooling_tables},
         .example = wallet_example,
-        .files = {{"privacy-policy.txt", policy_example}},
+        .files =
+            [](const JsonValue*) {
+                return Part::Files{{"privacy-policy.txt", std::string(policy_example)}};
+            },
         .add = add_wallet,
     };
 }
