@@ -53,6 +53,28 @@ TEST_F(WaitingTest, UrgentBatchesComeFirstAndOwnOnesAreLeftOut) {
     }
 }
 
+TEST_F(WaitingTest, OnlyAWithheldZeroIsADash) {
+    const std::string id(32, 'b');
+    for (const auto& [fields, shown] : {
+             std::pair{R"("exact":false,"counts":{"counted":500})", "–"},
+             std::pair{R"("exact":true,"counts":{"counted":500})", "0"},
+             std::pair{R"("counts":{"capped":500})", "0"},
+         }) {
+        std::string zero = batch('b', "metro", fmt::format("1797000000000,{}", fields));
+        zero.replace(zero.find("52503000000"), 11, "0");
+        objects.resize(2);  // without the batches
+        objects.emplace_back("/v1/activities/" + id, zero);
+        objects.emplace_back(
+            "/v1/activities?state=submitted&limit=500", R"({"next":null,"data":[)" + zero + "]}"
+        );
+        out.str("");
+        EXPECT_EQ(run({"waiting", "--verifier", "verifier-a"}), 0) << err.str();
+        EXPECT_THAT(out.str(), testing::ContainsRegex(fmt::format("500 +{} ", shown)));
+        EXPECT_EQ(run({"show", "batch", id}), 0) << err.str();
+        EXPECT_THAT(out.str(), testing::ContainsRegex(fmt::format("counted_ug +{}\n", shown)));
+    }
+}
+
 TEST_F(WaitingTest, ReportsNothingToAttest) {
     EXPECT_EQ(run({"waiting", "--verifier", "mall"}), 0);
     EXPECT_THAT(err.str(), HasSubstr("there are no batches to attest for mall"));

@@ -246,7 +246,7 @@ std::vector<std::string> row_of(const Waiting& waiting) {
         text_of(batch, "id"),
         text_of(batch, "provider"),
         with_separators(static_cast<std::int64_t>(number_of(batch, "count"))),
-        micrograms == 0 ? "–" : with_separators(micrograms / tanji::micrograms_per_gram),
+        withholds_counted(batch) ? "–" : with_separators(micrograms / tanji::micrograms_per_gram),
         std::move(until)
     };
 }

@@ -33,8 +33,8 @@ std::optional<TimeMs> time_in(std::string_view name, const JsonValue& value) {
                                             : std::nullopt;
 }
 
-std::string member_text(std::string_view name, const JsonValue& value) {
-    if (name == "counted_ug" && scalar(value) == "0") {  // how the API withholds it
+std::string member_text(const JsonValue& object, std::string_view name, const JsonValue& value) {
+    if (name == "counted_ug" && withholds_counted(object)) {
         return "–";
     }
     const auto time = time_in(name, value);
@@ -45,7 +45,7 @@ std::string member_text(std::string_view name, const JsonValue& value) {
 // The text of a table cell. Times are shown as dates, bilingual texts in the chosen language, and
 // stock as the remaining number. Nothing if the value does not fit into a cell.
 std::optional<std::string> cell_of(
-    const CliContext& tool, std::string_view name, const JsonValue& value
+    const CliContext& tool, const JsonValue& object, std::string_view name, const JsonValue& value
 ) {
     if (value.object() != nullptr) {
         const JsonValue* part = value.find("remaining");
@@ -58,7 +58,7 @@ std::optional<std::string> cell_of(
     if (value.is_null()) {
         return "–";
     }
-    return member_text(name, value);
+    return member_text(object, name, value);
 }
 
 std::string shown_amount(const JsonValue& value, std::string_view member) {
@@ -182,7 +182,7 @@ Rows rows_of(const CliContext& tool, const JsonValue::Array& data) {
     for (const JsonValue& element : data) {
         if (rows[0].empty() && element.object() != nullptr) {
             for (const JsonMember& member : *element.object()) {
-                if (cell_of(tool, member.name, member.value)) {
+                if (cell_of(tool, element, member.name, member.value)) {
                     rows[0].push_back(member.name);
                 }
             }
@@ -190,7 +190,7 @@ Rows rows_of(const CliContext& tool, const JsonValue::Array& data) {
         std::vector<std::string> row;
         for (const std::string& name : rows[0]) {
             const JsonValue* cell = element.find(name);
-            row.push_back(cell != nullptr ? cell_of(tool, name, *cell).value_or("…") : "");
+            row.push_back(cell != nullptr ? cell_of(tool, element, name, *cell).value_or("…") : "");
         }
         rows.push_back(row.empty() ? std::vector<std::string>{scalar(element)} : std::move(row));
     }
@@ -232,6 +232,12 @@ bool is_table(const JsonValue::Array& array) {
 
 }  // namespace
 
+bool withholds_counted(const JsonValue& batch) {
+    const JsonValue* counts = batch.find("counts");
+    return text_of(batch, "counted_ug") == "0" && !flag_of(batch, "exact") && counts != nullptr &&
+           number_of(*counts, "counted") + number_of(*counts, "cut") > 0;
+}
+
 std::string grams_text(Int128 micrograms) {
     const auto milligrams = static_cast<std::int64_t>(micrograms / 1'000);
     const std::int64_t part = milligrams < 0 ? -(milligrams % 1'000) : milligrams % 1'000;
@@ -252,8 +258,8 @@ void print_value(const CliContext& tool, const JsonValue& value, const std::stri
         for (const JsonMember& member : *object) {
             const std::string blank(widest - member.name.size() + 2, ' ');
             if (member.value.is_scalar()) {
-                tool.out << indent << member.name << blank << member_text(member.name, member.value)
-                         << '\n';
+                tool.out << indent << member.name << blank
+                         << member_text(value, member.name, member.value) << '\n';
             } else {
                 tool.out << indent << member.name << '\n';
                 print_value(tool, member.value, indent + "  ");

@@ -16,6 +16,9 @@ namespace tanji::tools {
 // One line for each field, nested values indented. Lists of similar objects become tables.
 void print_value(const CliContext& tool, const JsonValue& value, const std::string& indent);
 
+// Whether the `counted_ug` of a batch is 0 only because the caller may not read it.
+bool withholds_counted(const JsonValue& batch);
+
 // Grams with three decimals: `112.080`. Smaller parts are dropped.
 std::string grams_text(Int128 micrograms);
 
