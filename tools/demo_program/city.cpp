@@ -363,18 +363,22 @@ void DemoCity::wait_until_ready(std::size_t gateway) {
     constexpr TimeMs start_wait_ms = 120'000;
     constexpr std::size_t log_bytes_max = 1 << 20;
     const std::string_view member = demo_gateways.at(gateway).member;
-    // Its own log, because another program on that port could answer /readyz.
+    api::ClientRequest request;
+    request.target = "/v1/gateway";  // another program on that port could answer /readyz
     for (const TimeMs deadline = now_ms() + start_wait_ms;;) {
         const bool has_exited = ::waitpid(children_.at(gateway), nullptr, WNOHANG) != 0;
         children_.at(gateway) = has_exited ? 0 : children_.at(gateway);
-        const Bytes log =
-            must(read_file(folder(member) + "/gateway.log", log_bytes_max)).value_or("");
         if (has_exited || now_ms() > deadline) {
+            const Bytes log =
+                must(read_file(folder(member) + "/gateway.log", log_bytes_max)).value_or("");
             throw StartError{
                 .message = fmt::format("the gateway of {} does not start:\n{}", member, log)
             };
         }
-        if (log.contains("listening on " + url(member))) {
+        const auto reply = ask_gateway(url(member), request);
+        const auto about = parse_tolerant_json(reply ? reply->body : "");
+        if (about && about->text_in("member") == member &&
+            about->text_in("ledger") == nodes_.alliance().genesis.ledger.hex()) {
             return;
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(20));

@@ -52,6 +52,7 @@ async function sellByApi({ page }) {
 
 const browser = await openBrowser();
 try {
+  for (const [member, gateway] of Object.entries(gateways)) assert.ok((await fetch(`${gateway.url}/readyz`)).ok, `the demo did not wait for ${member}`);
   const window = await openPages(browser, url, { ...phone, locale: 'zh-CN' });
   const { page, context } = window;
   if (time) await context.clock.setSystemTime(Date.now() + aheadMs);
