@@ -186,6 +186,12 @@ async function printSheet(browser, id) {
     return { ...size, data: [...context.getImageData(0, 0, size.width, size.height).data] };
   }, `data:image/png;base64,${picture.toString('base64')}`);
   assert.deepEqual(window.faults, []);
+  await page.emulateMedia({ media: 'screen' });
+  await window.context.route('**/v1/inventories/*/code', (route) => route.fulfill({ status: 404, json: { status: 404, code: 'not_found', detail: 'any words' } }));
+  await page.reload();
+  await page.getByText('暂无可打印的证明').waitFor();
+  await show(window, `#/inventory/${'0'.repeat(32)}/sheet`);
+  assert.doesNotMatch(await page.innerText('main'), /暂无可打印的证明/);
   await window.context.close();
   return decodeQR({ width, height, data: Uint8Array.from(data) });
 }

@@ -122,6 +122,12 @@ export async function readLargeCity(browser, { url, facts }, folder) {
   await page.click('header [lang=zh]');
   await inspect(window, `${folder}/large-zh.pdf`);
 
+  report.points[0].total = { ...report.points[0].total, awarded: '0' };
+  await page.reload();
+  assert.match(await page.innerText('.r-points > small:last-child'), /以 200,000 积分为单位.*至少 20 户/);
+  await page.click('header [lang=en]');
+  await page.getByText(/Dashes: .*steps of 200,000 points.*at least 20 accounts/).waitFor();
+
   sums.parts[20] = sums.parts[20].replace('"grams":"', '"grams":"1');
   await page.reload();
   await page.waitForSelector('[data-failed]');
@@ -151,7 +157,7 @@ export async function readReport(browser, alliance, programs, folder, size) {
 
   const add = ['token', 'add', '--data-dir', `${alliance.folder}/node-1`, '--member', 'registry', '--scope', 'report'];
   const [token] = /tm1\.\S+/.exec(execFileSync(`${programs}/tanjid`, add, { encoding: 'utf8', stdio: 'pipe' }));
-  const attempts = [['hello', /No token found/], ['tm1.a.b', /unknown or has expired/], [alliance.token('metro'), /does not belong/], [token, /accounts took part/]];
+  const attempts = [['hello', /No token found/], ['tm1.a.b', /unknown or has expired/], [alliance.token('metro'), /does not belong/], [token, /accounts took part, saving an average of/]];
   for (const [typed, answer] of attempts) {
     await page.fill('[name=token]', typed);
     await page.click('.r-access button');

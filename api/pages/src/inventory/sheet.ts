@@ -2,7 +2,7 @@
 import { type CompactVerdict, verifyCompact } from '../../../js/src/compact.js';
 import type { Inventory, InventoryFile, RetirementCertificate } from '../../../js/src/contract.js';
 import { publicPages, textForCode } from '../code_address.js';
-import { ask, askJson, nodeAddress } from '../node.js';
+import { Refused, ask, askJson, nodeAddress } from '../node.js';
 import { Code } from '../parts/code.js';
 import { FailedCheck, Problems, Waiting } from '../parts/marks.js';
 import { useFounders } from '../parts/names.js';
@@ -32,15 +32,20 @@ async function pagesOf({ leaf }: CompactVerdict): Promise<string | null> {
   return publicPages(verify, nodeAddress());
 }
 
-async function read(id: string): Promise<Printable> {
+async function read(id: string): Promise<Printable | 'no_code'> {
   const { policy } = await trust();
-  const answer = await ask(`v1/inventories/${encodeURIComponent(id)}/code`, 'text/plain');
+  const path = `v1/inventories/${encodeURIComponent(id)}`;
+  const { leaf_index: index } = await askJson<Inventory>(path);
+  const answer = await ask(`${path}/code`, 'text/plain').catch((error: unknown) => {
+    if (error instanceof Refused && error.problem.code === 'not_found') return null; // although the inventory exists
+    throw error;
+  });
+  if (!answer) return 'no_code';
   const text = (await answer.text()).trim();
   const verdict = await withSignatures((isSigned) => verifyCompact(text, policy, isSigned));
   mustHold(verdict);
   const shown = inventoryIn(verdict);
   if (shown?.id !== id) return fail('leaf', 'the code is for another inventory');
-  const { leaf_index: index } = await askJson<Inventory>(`v1/inventories/${id}`);
   const { leaf: first, body } = await proveLeaf(index);
   if (first.id !== id) fail('leaf', 'another entry has filed this inventory');
   const place = `${verdict.receipts[0]?.checkpoint?.origin} ${verdict.index}`;
@@ -76,9 +81,10 @@ export function PrintedSheet({ id }: { id: string }): View {
   const isSynthetic = useSynthetic();
   const { value, check, problem } = useAnswer(`door ${id}`, () => read(id));
   if (!value && !check && !problem) return Waiting();
+  if (value === 'no_code') return html`<article><${NoCode} id=${id} /></article>`;
   return html`<article>
     ${check && html`<${FailedCheck} check=${check} />`}
-    ${problem && (problem.detail.includes('no code') ? html`<${NoCode} id=${id} />` : html`<${Problems} problem=${problem} />`)}
+    ${problem && html`<${Problems} problem=${problem} />`}
     ${value && html`<${Correction} id=${id} /><${DoorSheet} of=${value.shown} names=${names} isSynthetic=${isSynthetic} onPaper><${Check} ...${value} /><//>`}
     ${value && html`<p class="below"><button onClick=${() => print()}>${say('打印', 'Print')}</button></p>`}
   </article>`;

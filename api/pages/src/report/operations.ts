@@ -37,8 +37,13 @@ export const knownPoints = ({ points }: Report): Programme[] =>
     return { ...each, total: { ...each.total, awarded: null, expired: null, revoked: null, outstanding: null }, period: { ...each.period, awarded: null } };
   });
 
-export const whyWithheld = ({ access }: Report): string =>
-  access === 'public' ? say('仅登记机构可见', 'Registrar only') : say('数量过小，为保护个人信息不予显示', 'Too small to show without exposing individuals');
+export const whyWithheld = ({ access, k }: Report, step: string): string =>
+  access === 'public'
+    ? say('仅登记机构可见', 'Registrar only')
+    : say(
+        `为保护个人信息，发放量以 ${step} 积分为单位向下取整，且只计入至少 ${k} 户获得积分的月份，目前不足一个单位`,
+        `For privacy, awards are shown in steps of ${step} points, from months in which at least ${k} accounts earned, and have not reached the first step`,
+      );
 
 function worth(all: Programme[], pointsOf: (programme: Programme) => string | null): string {
   if (all.some((each) => pointsOf(each) === null)) return '—';
@@ -54,7 +59,9 @@ function Points(report: Report): View {
     html`${titleOf(each.title, each.programme)}<small>${moneyText(each.micro_per_point, each.currency)}${say('/积分', ' a point')}</small>`,
     ...kinds.map(([kind]) => html`${worth([each], ({ total }) => total[kind])}<small class="noprint">${each.total[kind] !== null && count(each.total[kind]) + say(' 积分', ' pts')}</small>`),
   ];
-  const isHidden = points.some(({ total }) => total.outstanding === null);
+  const hidden = points.filter(({ total }) => total.outstanding === null);
+  const isHidden = hidden.length > 0;
+  const why = whyWithheld(report, [...new Set(hidden.map((each) => count(each.step)))].join(say(' 或 ', ' or ')));
   const step = count(Math.max(...points.map((each) => Number(each.step))));
   const source = pointsSource(points);
   const figure = (source === 'node' && !isHidden ? say('约合 ', ' about ') : say('折合 ', ' ')) + worth(points, ({ total }) => (isHidden ? total.redeemed : total.outstanding));
@@ -70,7 +77,7 @@ function Points(report: Report): View {
       rest: (from) => totals(points.slice(from)),
     })}
     <small>${sentences(
-      isHidden && say(`“—”：${whyWithheld(report)}。`, `Dashes: ${whyWithheld(report).toLowerCase()}.`),
+      isHidden && say(`“—”：${why}。`, `Dashes: ${why.toLowerCase()}.`),
       source === 'node' && say(`为保护个人信息，除已兑换外均经取整，取整单位最大为 ${step} 积分。`, `For privacy, all but redeemed points are rounded, in steps of up to ${step} points.`),
     )}</small>
   </section>`;

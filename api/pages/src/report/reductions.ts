@@ -138,7 +138,7 @@ function Participation(model: Model, previous: Report | null): View {
     ${perAccount === null
       ? heading(say(`累计开户 ${count(accounts.opened)} 户`, `Accounts opened: ${count(accounts.opened)}`), 'log', note)
       : heading(
-          say(`${active} 户参与，户均减排至多 ${massText(perAccount)}`, `${active} accounts took part, saving at most ${massText(perAccount)} each`),
+          say(`${active} 户参与，户均减排至多 ${massText(perAccount)}`, `${active} accounts took part, saving an average of at most ${massText(perAccount)}`),
           'node',
           sentences(note, say(`活跃户数按 ${k} 户向下取整，户均量为上限。`, `Active accounts are rounded down to a multiple of ${k}, so the average is an upper bound.`)),
         )}

@@ -80,7 +80,7 @@ function operations(report: Report): Sheet[] {
   const [programme, amount, currency, step] = [say('积分计划', 'Programme'), say('金额', 'Amount'), say('币种', 'Currency'), say('取整单位', 'Rounding step')];
   const pointRows = points.flatMap((each) => {
     const row = (name: string, value: string | null, isExact: boolean): Cell[] => [
-      titleOf(each.title, each.programme), name, whole(value) ?? whyWithheld(report),
+      titleOf(each.title, each.programme), name, whole(value) ?? whyWithheld(report, each.step),
       micro(value && BigInt(value) * BigInt(each.micro_per_point)), each.currency, whole(isExact ? 1 : each.step),
     ];
     return [

@@ -1,1 +1,0 @@
-import{g as o}from"./part-TT3XEREF.js";import{X as t,d as r}from"./part-HLKCRDCO.js";r();var n="";async function c({query:l}){let e=l.get("key")??"";if(!e||e===n)return null;let{demo:m}=await t("v1/ledger");return n=e,m?o(e):null}export{c as a};

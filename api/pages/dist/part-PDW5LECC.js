@@ -1,1 +1,0 @@
-import{f as a}from"./part-YDYZ3FAP.js";import"./part-HLKCRDCO.js";export{a as verifySignature};
