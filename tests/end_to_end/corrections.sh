@@ -21,9 +21,6 @@ tanji publish methodology "$packs/metro-shenzhen.json" --scheme city-ph "${gover
     --data-dir city/metro/data >token 2>/dev/null)
 export TANJI_ACCOUNT_SALT=$work/salt.hex
 
-lacks() {
-    if grep -E -- "$1" said; then echo "a line has: $1"; exit 1; fi
-}
 # rides DAYS_AGO FIRST LAST: a ride for each of these riders.
 rides() {
     local day

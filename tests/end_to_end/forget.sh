@@ -7,8 +7,6 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/helpers"
 prepare_one_node "$@"
 
-lacks() { ! grep -E -- "$1" said || { echo "a line has: $1"; exit 1; }; }
-
 tanjid cluster new --members metro --guests certco --origin log.example/forget --out city --loopback --port "$port" \
     --rules 3 --scheme city-ph --role metro:registrar --role metro:provider:metro-shenzhen:operator \
     --role certco:verifier:metro-shenzhen >/dev/null 2>&1

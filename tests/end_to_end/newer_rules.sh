@@ -4,23 +4,14 @@
 #
 #     tests/end_to_end/newer_rules.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-packs=$(cd "$here/../../packs" && pwd)
-programs=$(cd "${1:?usage: newer_rules.sh FOLDER_OF_THE_PROGRAMS}" && pwd)
-port=$(python3 "$here/ports.py" 10)
-work=$(mktemp -d)
-node=
+# shellcheck source=tests/end_to_end/helpers
+. "$(dirname "${BASH_SOURCE[0]}")/helpers"
+prepare_one_node "$@"
+
 stop() {
     if [ -n "$node" ]; then { kill "$node"; wait "$node"; } 2>/dev/null || true; fi
     node=
 }
-trap 'stop; rm -rf "$work"' EXIT
-# shellcheck source=tests/end_to_end/one_year
-. "$here/one_year"
-export PATH="$programs:$PATH" HOME="$work" LC_ALL=C.UTF-8 NO_COLOR=1 TANJI_NODE=http://127.0.0.1:$port
-unset TANJI_KEY XDG_CONFIG_HOME XDG_DATA_HOME XDG_STATE_HOME
-cd "$work"
-
 fail() {
     cat said
     echo "newer_rules: $*"
@@ -28,8 +19,6 @@ fail() {
 }
 # Runs a command that has to succeed. Its words are in `said`.
 run() { "$@" >said 2>&1 </dev/null || fail "$* ended with $?"; }
-has() { grep -qE -- "$1" said || fail "no line has: $1"; }
-lacks() { ! grep -qE -- "$1" said || fail "a line has: $1"; }
 start() {
     tanjid start -c city/metro/node.toml --set drain.delay_s=0 >>node.log 2>&1 &
     node=$!
