@@ -9,7 +9,7 @@ prepare_one_node "$@"
 
 tanjid cluster new --members metro --guests certco --origin log.example/gates --out city --loopback --port "$port" \
     --rules 4 --scheme city-ph --role metro:registrar --role metro:provider:metro-shenzhen:operator \
-    --role certco:verifier:metro-shenzhen >/dev/null 2>&1
+    --role metro:programme:green-points --role certco:verifier:metro-shenzhen >/dev/null 2>&1
 start_one_node -c city/metro/node.toml --set drain.delay_s=0 --set 'rate.ip=[0,0]'
 export TANJI_KEY=$work/city/metro/metro.key TANJI_ACCOUNT_SALT=$work/salt.hex
 verifier=city/certco/certco.key
@@ -17,13 +17,12 @@ said 0 publish factors "$packs/factors.json" --also-key $verifier --yes
 said 0 publish methodology "$packs/metro-shenzhen.json" --scheme city-ph --also-key $verifier --yes
 said 0 key draw --key $verifier --yes
 (umask 077 && openssl rand -hex 32 >salt.hex && tanjid token add --member certco --data-dir city/metro/data >token 2>/dev/null)
-printf 'from,to,km\nA,B,10\n' >metro-distances.csv
+printf 'from,to,km\nA,B,10\nA,C,20\n' >metro-distances.csv
 cp "$packs/maps/metro-gates.toml" .
 options=(--map metro-gates.toml --open-accounts)
 for key in city/event-*.hex; do options+=(--event-key "$key"); done
 today=$(date +%F)
 
-lacks() { ! grep -E -- "$1" said || { echo "a line has: $1"; exit 1; }; }
 import() { said "$1" import "${@:2}" "${options[@]}" --yes; }
 accept() {
     for batch in $(tanji waiting --key $verifier --json | jq -r '.id // .batch'); do
@@ -84,13 +83,13 @@ for rows in 'bob+08:00 bob-09:01' 'bob+08:01 bob-09:00' 'bob+07:00 bob-10:00' 'b
     # shellcheck disable=SC2086
     gates again.csv 9 $rows
     import 8 again.csv
-    has 'ride_overlaps .*/2.csv, line 4' && has '^records +0$' && has '^expected +0 g'
+    has 'ride_overlaps .*/2.csv, and then' && has '^records +0$' && has '^expected +0 g'
     lacks '--corrects|sent before'
 done
 gates a.csv 5 ann+08:00 ann-08:30
 gates b.csv 5 ann+08:00 ann-08:31
 import 8 a.csv b.csv
-has 'ride_overlaps .*a.csv, line 3' && has '^counted +1$'
+has 'ride_overlaps .*a.csv, and then' && has '^counted +1$'
 
 # A correction replaces the ride once it is issued, although an unpaired row is rejected.
 gates 2b.csv 9 ann-00:20 bob+08:00 bob-09:01 bob+23:50 dan-12:00
@@ -103,9 +102,40 @@ lacks 'overlaps|still count'
 accept
 gates 2c.csv 9 ann-00:21 bob+08:00 bob-08:20 bob+08:30 bob-09:01 bob+23:50
 import 8 2c.csv --corrects 2b.csv
-has '1 changed, 1 are new, 0 are gone' && has '^1 +rejected: ride_overlaps .*late/1.csv'
-import 0 late/1.csv --corrects late/1.csv
-has '^taken back: 467 g' && has '^counted +1$'
+has '1 changed, 1 are new, 0 are gone' && has '^1 +rejected: ride_overlaps .*all.csv'
+# That file has the last copy of the old exit, although another has sent the ride.
+gates none.csv 9
+import 0 none.csv --corrects all.csv --revoke-missing
+has '^taken back: 467 g'
+import 0 2c.csv --corrects 2b.csv
+has '^counted +1$'
+accept
+
+# An exit moves to the file of its entry, and later the ride is removed there.
+gates 4b.csv 7 cat+23:50
+tail -n 1 5.csv >>4b.csv
+gates 5b.csv 6 cat-00:20 cat+08:00 cat-08:30
+gates 5c.csv 6 cat+08:00 cat-08:30
+import 0 4b.csv --corrects early/4.csv
+import 0 5b.csv --corrects 5.csv
+lacks 'entry_missing|revoke'
+said 2 import 5c.csv --corrects 5b.csv "${options[@]}"
+has '1 gate rows .* are removed'
+import 0 5c.csv --corrects 5b.csv
+has '1 rides are no longer in this file, .*4b.csv' && lacks 'taken back'
+gates 4c.csv 7 cat+23:50
+gates 4d.csv 7 dan+23:50
+import 8 4c.csv --corrects 4b.csv
+has '1 records have no valid row' && lacks 'taken back'
+import 8 4d.csv --corrects 4c.csv
+has '^taken back: 467 g'
+
+# Another day's file is no correction, and unpaired rows of unlisted cards are no error.
+import 2 5c.csv --corrects 2c.csv
+has 'has none of the records of 2c.csv'
+printf 'card\nCARDgil\n' >volunteers.csv
+gates opt.csv 6 gil+08:00 gil-08:30 hal+09:00
+import 0 opt.csv --only-cards volunteers.csv
 
 # Cards of one account do not overlap each other, within a file or across files.
 ann=$(tanji account of CARDann)
@@ -130,4 +160,9 @@ has "$ann"
 said 0 account forget "$ann" --yes
 kept | od -An -v -tx1 | tr -d ' \n' >said
 lacks "${ann:0:16}"
+
+jq -c '.owner = "metro" | .schemes = ["city-ph"]' "$packs/green-points.json" >points.json
+said 0 publish programme points.json --also-key $verifier --yes
+tanjid token add --member metro --data-dir city/metro/data >metro.token 2>/dev/null
+python3 "$here/gates_model.py" "${options[@]}"
 echo "gates: ok"

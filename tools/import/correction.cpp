@@ -26,6 +26,11 @@ Hash content_digest(const std::string& account, const std::string& content) {
     return sha256(account + '\n' + content);
 }
 
+bool has_record(const BatchRecords& records, const CommandId& batch, std::uint32_t record) {
+    const auto found = records.find(batch);
+    return found != records.end() && found->second.contains(record);
+}
+
 constexpr std::string_view note_name = "import-note.json";
 constexpr std::string_view list_of_import = "rows.csv";
 // Two lines for each file that corrected the list, oldest first: its folder, and the file.
@@ -182,40 +187,48 @@ void Correction::become_newest(const ImportOptions& options, const fs::path& fol
 }
 
 void Correction::open(const fs::path& folder) {
-    folder_ = folder;
-    bool too_many = false;
+    folder_ = fs::absolute(folder);
+    lists_.push_back(folder_);
     std::string file;
     bool is_later = false;
-    read_row_list(folder_, [&](const ListedRow& row) {
-        too_many = old_.size() >= records_max;
-        if (too_many) {
-            return;
-        }
-        const auto [start, end] = span_of(row).value_or(std::pair<TimeS, TimeS>());
-        const Tag key = key_of(row.tag, row.content);
+    read_row_list(folder, [&](const ListedRow& row) {
         if (row.file != file) {
             file = row.file;
             is_later = later_files_.contains(whole_path(file).string());
         }
-        // A later line is about a later correction of the same event.
-        const auto [line, is_new] = old_.try_emplace(key);
-        if (!is_new && correct_atomically(ledger_.rules()) && line->second.batch != row.batch) {
-            before_.emplace(key, line->second);
-        }
-        line->second = {
-            row.batch,
-            row.record,
-            content_digest(row.account, row.content),
-            UserId::from_hex(row.account).value_or(UserId{}),
-            row.tag,
-            start,
-            end,
-            is_later
-        };
+        add_line(row, is_later);
     });
-    if (too_many) {
+}
+
+void Correction::adopt(const fs::path& list, const ListedRow& row) {
+    if (lists_.empty() || lists_.back() != list) {
+        lists_.push_back(list);
+    }
+    add_line(row, false);
+}
+
+void Correction::add_line(const ListedRow& row, bool is_later) {
+    if (old_.size() >= records_max) {
         fail("more than {} records can only be corrected in parts", records_max);
     }
+    const auto [start, end] = span_of(row).value_or(std::pair<TimeS, TimeS>());
+    const Tag key = key_of(row.tag, row.content);
+    // A later line is about a later correction of the same event.
+    const auto [line, is_new] = old_.try_emplace(key);
+    if (!is_new && correct_atomically(ledger_.rules()) && line->second.batch != row.batch) {
+        before_.emplace(key, line->second);
+    }
+    line->second = {
+        row.batch,
+        row.record,
+        content_digest(row.account, row.content),
+        UserId::from_hex(row.account).value_or(UserId{}),
+        row.tag,
+        start,
+        end,
+        is_later,
+        static_cast<std::uint32_t>(lists_.size() - 1)
+    };
 }
 
 void Correction::ask(const CliContext& tool, bool has_key) {
@@ -264,6 +277,9 @@ void Correction::choose_lines() {
     };
     for (auto& [key, line] : std::views::reverse(before_)) {
         OldRecord& chosen = old_.at(key);
+        if (line.list != chosen.list && ledger_.corrects(line.batch, chosen.batch)) {
+            std::swap(line, chosen);  // lines of two lists come in any order
+        }
         // The verdict excludes every record that corrects a revoked batch.
         const bool is_void = standing_of(line.batch) == Standing::revoked &&
                              (standing_of(chosen.batch) == Standing::waiting || !holds(chosen)) &&
@@ -370,9 +386,39 @@ ImportedRecord Correction::as_replacement(ImportedRecord imported) {
     return imported;
 }
 
+void Correction::drop_exempt(ImportWarnings& warnings) {
+    std::map<std::string, std::uint64_t> counts;
+    std::erase_if(old_, [&](const auto& each) {
+        const OldRecord& old = each.second;
+        if (old.seen || old.moves_to || has_record(displaced_, old.batch, old.record)) {
+            return false;
+        }
+        const auto found = std::ranges::find_if(exempt_, [&](const auto& group) {
+            return has_record(group.second, old.batch, old.record);
+        });
+        if (found != exempt_.end() && !found->first.empty()) {
+            ++counts[found->first];
+        }
+        return found != exempt_.end();
+    });
+    for (const auto& [files, count] : counts) {
+        warnings.add(
+            "{} rides are no longer in this file, but still count because they are in {}. To "
+            "revoke them, correct that too",
+            count,
+            files
+        );
+    }
+}
+
 void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
     retains_missing_ = retains_missing;
-    const std::string list = old_.empty() ? "" : fs::absolute(folder_).string();
+    drop_exempt(warnings);
+    const auto name_rows = [&](const BatchRecords& records, const std::string& reason) {
+        for (const fs::path& list : lists_) {
+            warnings.name_rows(list, records, reason);
+        }
+    };
     for (auto& [key, old] : old_) {
         if (corrects_ && !old.seen) {
             old.is_erased = ledger_.is_erased(old.batch, old.record);
@@ -383,7 +429,7 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
         }
         if (corrects_ && old.successor && !old.is_atomic && is_outdated(old) &&
             standing_of(old.batch) == Standing::open) {
-            ledger_.postpone(*old.successor, {old.batch, old.record, list});
+            ledger_.postpone(*old.successor, {old.batch, old.record, lists_[old.list].string()});
         }
     }
     if (const BatchRecords erased = records_that(&OldRecord::is_erased); !erased.empty()) {
@@ -392,7 +438,7 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
             "not sent again",
             count_of(erased)
         );
-        warnings.name_rows(folder_, erased, "erased");
+        name_rows(erased, "erased");
     }
     if (!corrects_) {
         return;
@@ -409,7 +455,7 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
             "offset for one old batch per new one, and otherwise paid twice",
             count_of(twice)
         );
-        warnings.name_rows(folder_, twice, "paid_again");
+        name_rows(twice, "paid_again");
     }
     if (added_count_ > 0 && !later_files_.empty()) {
         warnings.add(
@@ -425,7 +471,7 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
             "Repair the rejected rows, or add --revoke-missing",
             count_of(kept)
         );
-        warnings.name_rows(folder_, kept, "still_counts");
+        name_rows(kept, "still_counts");
     }
     if (const BatchRecords lost = irreversible(); !lost.empty()) {
         if (correct_atomically(ledger_.rules())) {
@@ -441,11 +487,11 @@ void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
                 count_of(lost)
             );
         }
-        warnings.name_rows(folder_, lost, "revoked_for_good");
+        name_rows(lost, "revoked_for_good");
     }
-    warnings.name_rows(folder_, too_old(), "too_old_to_correct");
-    warnings.name_rows(folder_, outdated(Standing::closed), "too_old_to_correct");
-    warnings.name_rows(folder_, outdated(Standing::waiting), "not_issued_yet");
+    name_rows(too_old(), "too_old_to_correct");
+    name_rows(outdated(Standing::closed), "too_old_to_correct");
+    name_rows(outdated(Standing::waiting), "not_issued_yet");
 }
 
 BatchRecords Correction::records_that(const std::function<bool(const OldRecord&)>& holds) const {
@@ -459,8 +505,20 @@ BatchRecords Correction::records_that(const std::function<bool(const OldRecord&)
 }
 
 bool Correction::is_retained(const OldRecord& old) const {
-    const auto found = displaced_.find(old.batch);
-    return retains_missing_ && (found == displaced_.end() || !found->second.contains(old.record));
+    return (retains_missing_ || has_record(retained_, old.batch, old.record)) &&
+           !has_record(displaced_, old.batch, old.record);
+}
+
+bool Correction::is_unrelated() const {
+    const auto own = [&](const std::function<bool(const OldRecord&)>& holds) {
+        return std::ranges::count_if(old_ | std::views::values, [&](const OldRecord& old) {
+            return !folder_.empty() && old.list == 0 && holds(old);
+        });
+    };
+    return displaced_.empty() && own(&OldRecord::seen) == 0 &&
+           own([](const OldRecord& old) {
+               return !old.successor && !old.moves_to && !old.is_erased;
+           }) > 1;
 }
 
 bool Correction::is_outdated(const OldRecord& old) const {
@@ -649,7 +707,9 @@ void Correction::revoke_missing() const {
         }
     }
     if (!dropped.empty()) {
-        drop_rows(folder_, dropped);
+        for (const fs::path& list : lists_) {
+            drop_rows(list, dropped);
+        }
     }
 }
 

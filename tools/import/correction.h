@@ -58,6 +58,16 @@ public:
     void become_newest(const ImportOptions& options, const std::filesystem::path& folder) const;
     // Reads the list in this folder, which goes on with the corrected rows.
     void open(const std::filesystem::path& folder);
+    // Also compares a line of another list, as of a gate ride across two files. REQUIRES: called
+    // between open() and ask().
+    void adopt(const std::filesystem::path& list, const ListedRow& row);
+    bool has_event(const Tag& tag) const { return old_.contains(tag); }
+    // If the record has no row, it is not missing. A warning names `files`, which have its rows.
+    void exempt(const CommandId& batch, std::uint32_t record, const std::string& files) {
+        exempt_[files][batch].insert(record);
+    }
+    // If the record has no valid row, a rejected one is known to be its own.
+    void retain(const CommandId& batch, std::uint32_t record) { retained_[batch].insert(record); }
     // Asks which batches of the list can be corrected. Otherwise all count as such. If the ledger
     // has nothing of a batch any more, its rows are unknown. REQUIRES: called before compare().
     void ask(const CliContext& tool, bool has_key);
@@ -98,6 +108,8 @@ public:
     bool has_outdated() const { return !outdated().empty(); }
     // Whether several records have a row, and each of these rows names another account.
     bool moves_all() const { return moved_ > 1 && stayed_ == 0; }
+    // Whether the file has none of the records, and several lack even a new row of their account.
+    bool is_unrelated() const;
     // Says what a correction will do.
     void print(const CliContext& tool) const;
     // Without a correction: says that the ledger keeps what was sent.
@@ -139,7 +151,8 @@ private:
         Tag tag;
         TimeS start = 0;
         TimeS end = 0;
-        bool is_later = false;  // than the corrected file
+        bool is_later = false;   // than the corrected file
+        std::uint32_t list = 0;  // in `lists_`
         bool seen = false;
         bool changed = false;
         bool is_too_old = false;  // to be sent again
@@ -152,7 +165,9 @@ private:
     Tag key_of(const Tag& tag, std::string_view content) const;
     Standing standing_of(const CommandId& batch) const;
     std::map<Tag, OldRecord>::iterator find(const ImportedRecord& imported);
+    void add_line(const ListedRow& row, bool is_later);
     void choose_lines();
+    void drop_exempt(ImportWarnings& warnings);
     bool is_retained(const OldRecord& old) const;
     bool is_outdated(const OldRecord& old) const;
     BatchRecords outdated_with(bool is_atomic) const;
@@ -167,6 +182,7 @@ private:
     bool retains_missing_ = false;
     std::map<UserId, EventKey> added_for_;  // a new record of each account
     std::filesystem::path folder_;
+    std::vector<std::filesystem::path> lists_;  // that folder, then those of adopted lines
     std::set<std::string> later_files_;
     std::string newest_file_;
     std::map<CommandId, Standing> standings_;
@@ -176,6 +192,8 @@ private:
     std::multimap<Tag, OldRecord> before_;  // earlier lines of the same events, the oldest first
     BatchRecords superseded_;
     BatchRecords displaced_;
+    BatchRecords retained_;
+    std::map<std::string, BatchRecords> exempt_;
     std::set<Hash> erased_contents_;
     TimeS oldest_start_ = 0;
     TimeS year_start_ = 0;

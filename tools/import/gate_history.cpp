@@ -1,10 +1,10 @@
 #include "tools/import/gate_history.h"
 
+#include "ledger/base/crypto.h"
 #include "ledger/base/rules.h"
 #include "tools/tanji/terminal/files.h"
 
 #include <algorithm>
-#include <tuple>
 #include <utility>
 
 namespace tanji::tools {
@@ -21,13 +21,14 @@ constexpr TimeS gate_period_s = 3 * 3'600;
 
 struct GateFile {
     std::uint16_t version = 1;
+    std::string name;  // of the newest version of the imported file
     std::vector<UnpairedRow> rows;
-    std::vector<RideCard> cards;  // sorted by tag
+    std::vector<GateRide> rides;
 
     template <typename Archive>
     void serialize(Archive& archive) {
-        archive(version, tanji::counted<std::uint32_t>(rows, UINT32_MAX));
-        archive(tanji::counted<std::uint32_t>(cards, UINT32_MAX));
+        archive(version, text(name), tanji::counted<std::uint32_t>(rows, UINT32_MAX));
+        archive(tanji::counted<std::uint32_t>(rides, UINT32_MAX));
     }
 };
 
@@ -44,8 +45,8 @@ std::size_t gate_filter_bit(std::uint64_t card, TimeS period) {
     return (card + static_cast<std::uint64_t>(period)) % gate_filter_bits;
 }
 
-std::size_t hash_of_inputs(std::string_view content) {
-    return std::hash<std::string_view>{}(content.substr(content.rfind(',')));
+std::uint64_t digest_of_inputs(std::string_view content) {
+    return read_u64(sha256(content.substr(content.rfind(','))).view());
 }
 
 // Adds the old items whose keys are missing, and sorts all.
@@ -64,13 +65,15 @@ std::uint64_t GateHistory::digest_of(const std::string& card) const {
     return read_u64(account_of(setup_.rules.account_salt, card).view());
 }
 
-void GateHistory::see(const std::string& card, TimeS time, TimeS longest) {
+// A ride may reach back by `longest`, and one that overlaps it may begin as much earlier.
+void GateHistory::announce(const std::string& card, TimeS time, TimeS longest) {
+    mark_near(digest_of(card), time - 2 * longest, time + longest);
+}
+
+void GateHistory::mark_near(std::uint64_t card, TimeS from, TimeS to) {
     filter_.resize(gate_filter_bits);
-    const std::uint64_t digest = digest_of(card);
-    // A ride may reach back by `longest`, and one that overlaps it may begin as much earlier.
-    for (TimeS at = (time - 2 * longest) / gate_period_s; at * gate_period_s <= time + longest;
-         ++at) {
-        filter_[gate_filter_bit(digest, at)] = true;
+    for (TimeS at = from / gate_period_s; at * gate_period_s <= to; ++at) {
+        filter_[gate_filter_bit(card, at)] = true;
         periods_.insert(at);
     }
 }
@@ -80,10 +83,14 @@ bool GateHistory::is_near(std::uint64_t card, TimeS time) const {
     return periods_.contains(period) && filter_[gate_filter_bit(card, period)];
 }
 
+bool GateHistory::is_wanted(const std::string& card) const {
+    return options_.only_cards.empty() || setup_.rules.cards.contains(card);
+}
+
 void GateHistory::add(const std::string& card, UnpairedRow row) {
     const auto listed = setup_.rules.cards.find(card);
     const bool is_listed = listed != setup_.rules.cards.end();
-    if (is_listed || options_.only_cards.empty()) {
+    if (is_wanted(card)) {
         row.card = digest_of(card);
         row.account = is_listed ? listed->second : account_of(setup_.rules.account_salt, card);
         row.is_own = is_own_;
@@ -99,72 +106,223 @@ void GateHistory::keep(UnpairedRow row) {
     }
 }
 
-void GateHistory::load(const fs::path& list, const std::map<EventKey, QueuedRecord>& queued) {
+// Rows of --before belong to no import, and are never found.
+const UnpairedRow* GateHistory::find_row(const RowKey& key, bool is_own) const {
+    for (auto [at, end] = unpaired_.equal_range(std::get<0>(key)); at != end; ++at) {
+        const UnpairedRow& row = at->second;
+        if (RowKey(row.card, row.time, row.is_exit) == key &&
+            (is_own ? row.is_own : row.file < files_.size())) {
+            return &row;
+        }
+    }
+    return nullptr;
+}
+
+void GateHistory::load(
+    const fs::path& list,
+    const fs::path& folder,
+    const std::map<EventKey, QueuedRecord>& queued,
+    Revocations& ledger,
+    Correction* correction
+) {
+    ledger_ = &ledger;
+    correction_ = correction;
     for (const std::string& file : options_.files) {
-        origins_.push_back({.file = file});
+        files_.push_back({.name = file});
+    }
+    if (correction != nullptr) {
+        mark_corrected(list);
     }
     if (!has_rows() || needs_secrets(options_)) {
         return;
     }
+    std::error_code error;
     for (const EarlierImport& import : earlier_imports(home_of(options_))) {
         const auto period = periods_.lower_bound(import.note.first / gate_period_s);
-        if (std::error_code error; import.note.kind == setup_.methodology->kind &&
-                                   period != periods_.end() &&
-                                   *period <= import.note.last / gate_period_s) {
-            load_import(
-                import,
-                !options_.corrects.empty() && fs::equivalent(import.folder, list, error),
-                queued
-            );
+        if (import.note.kind != setup_.methodology->kind || period == periods_.end() ||
+            *period > import.note.last / gate_period_s) {
+            continue;
+        }
+        const auto is = [&](const fs::path& other) {
+            return correction != nullptr && fs::equivalent(import.folder, other, error);
+        };
+        const bool is_continued =
+            !fs::equivalent(list_folder_of(import.folder.string()), import.folder, error);
+        files_.push_back({{}, import, is(list), is(list) || is(folder) || is_continued});
+        load_gate_file(static_cast<std::uint32_t>(files_.size() - 1));
+    }
+    std::ranges::sort(saved_, {}, &GateRide::key);
+    for (auto file = static_cast<std::uint32_t>(options_.files.size()); file < files_.size();
+         ++file) {
+        const fs::path& other = files_[file].import.folder;
+        read_intact_rows(other, [&](const ListedRow& row) { load_record(file, row); });
+        for (const auto& [event, row] : queued) {
+            if (fs::equivalent(row.list, other, error)) {
+                const ledger::Record ride = *ledger::read_wire_record(row.record);
+                load_record(
+                    file,
+                    {row.file, row.line, {}, 0, 0, ride.tag, ride.account.hex(), content_of(ride)}
+                );
+            }
         }
     }
-    std::ranges::sort(rides_, {}, &Ride::card);
+    saved_ = std::vector<GateRide>();
+    std::ranges::sort(known_, {}, &GateRide::card);
 }
 
-void GateHistory::load_import(
-    const EarlierImport& import, bool is_corrected, const std::map<EventKey, QueuedRecord>& queued
-) {
-    GateFile kept = read_gate_file(import.folder);
-    const bool is_replaced =
-        is_corrected || list_folder_of(import.folder.string()) != import.folder;
+// The new version may lack cards and hours of the corrected one.
+void GateHistory::mark_corrected(const fs::path& list) {
+    const GateFile old = read_gate_file(list);
+    for (const UnpairedRow& row : old.rows) {
+        corrected_rows_.emplace(row.card, row.time, row.is_exit);
+        mark_near(row.card, std::min(row.time, row.limit), std::max(row.time, row.limit));
+    }
+    for (const GateRide& ride : old.rides) {
+        mark_near(ride.card, ride.start, ride.end);
+    }
+    if (has_rows() && !has_gate_rows(list)) {  // release 0.2.0 wrote only the list
+        read_intact_rows(list, [&](const ListedRow& row) {
+            const auto account = UserId::from_hex(row.account);
+            if (const auto span = span_of(row); span && account) {
+                mark_near(read_u64(account->view()), span->first, span->second);
+            }
+        });
+    }
+}
+
+void GateHistory::load_gate_file(std::uint32_t file) {
+    File& from = files_[file];
+    GateFile kept = read_gate_file(from.import.folder);
+    from.name = kept.name;
+    from.has_gate_file = has_gate_rows(from.import.folder);
     for (UnpairedRow& row : kept.rows) {
-        if (!is_replaced && is_near(row.card, row.time)) {
+        if (!from.is_replaced && is_near(row.card, row.time)) {
+            row.file = file;
             keep(std::move(row));
         }
     }
-    const auto take = [&](const ListedRow& row) {
-        const std::uint64_t tag = read_u64(row.tag.view());
-        const auto listed = std::ranges::equal_range(kept.cards, tag, {}, &RideCard::tag);
-        const UserId account = UserId::from_hex(row.account).value_or(UserId{});
-        const std::uint64_t card = listed.empty() ? read_u64(account.view()) : listed.front().card;
-        const auto span = span_of(row);
-        const TimeS shift = import.shift_days * day_s;
-        if (!span || !is_near(card, span->first - shift)) {
-            return;
-        }
-        if (rides_.size() == compared_rides_max) {
-            fail(
-                "these cards have more than {} earlier rides in these hours: import the files in "
-                "parts",
-                compared_rides_max
-            );
-        }
-        if (rides_.empty() || origins_.back().batch != row.batch ||
-            origins_.back().file != row.file) {
-            origins_.push_back({row.file, row.batch, is_corrected, import.note.operators});
-        }
-        const auto origin = static_cast<std::uint32_t>(origins_.size() - 1);
-        const auto [start, end] = std::pair(span->first - shift, span->second - shift);
-        const std::size_t inputs = hash_of_inputs(row.content);
-        rides_.push_back({card, start, end, tag, inputs, row.line, origin, row.record});
-    };
-    read_intact_rows(import.folder, take);
-    for (const auto& [event, row] : queued) {
-        if (std::error_code error; fs::equivalent(row.list, import.folder, error)) {
-            const ledger::Record ride = *ledger::read_wire_record(row.record);
-            take({row.file, row.line, {}, 0, 0, ride.tag, ride.account.hex(), content_of(ride)});
+    for (GateRide& ride : kept.rides) {
+        if (is_near(ride.card, ride.start) || is_near(read_u64(ride.account.view()), ride.start)) {
+            ride.file = file;
+            saved_.push_back(ride);
         }
     }
+}
+
+void GateHistory::load_record(std::uint32_t file, const ListedRow& row) {
+    File& from = files_[file];
+    const auto span = span_of(row);
+    if (!span) {
+        return;
+    }
+    KnownRide ride;
+    ride.tag = read_u64(row.tag.view());
+    ride.start = span->first - from.import.shift_days * day_s;
+    ride.end = span->second - from.import.shift_days * day_s;
+    ride.account = UserId::from_hex(row.account).value_or(UserId{});
+    // An account begins with its card's digest, unless it comes from --cards.
+    const auto saved = std::ranges::equal_range(saved_, ride.tag, {}, &GateRide::tag);
+    ride.card = saved.empty() ? read_u64(ride.account.view()) : saved.front().card;
+    if (!is_near(ride.card, ride.start)) {
+        return;
+    }
+    if (known_.size() == compared_rides_max) {
+        fail(
+            "these cards have more than {} earlier rides in these hours: import the files in parts",
+            compared_rides_max
+        );
+    }
+    if (!from.has_gate_file) {
+        from.name = row.file;
+    }
+    ride.inputs = digest_of_inputs(row.content);
+    ride.file = ride.entry_file = ride.exit_file = file;
+    ride.batch = row.batch;
+    ride.record = row.record;
+    locate_rows(ride);
+    const std::string& provider = setup_.header.provider;
+    if (correction_ != nullptr && !row.batch.is_zero() &&
+        (from.is_corrected || provider.empty() || provider == from.import.note.provider)) {
+        offer_to_correction(ride, row);
+    }
+    if (counts(ride)) {
+        known_.push_back(ride);
+    }
+}
+
+// Finds other files than the corrected one that have the ride's entry and exit.
+void GateHistory::locate_rows(KnownRide& ride) const {
+    ride.is_whole = !files_[ride.file].has_gate_file && !files_[ride.file].is_replaced;
+    for (const GateRide& saved : std::ranges::equal_range(saved_, ride.key(), {}, &GateRide::key)) {
+        if (saved.is_whole && !files_[saved.file].is_replaced &&
+            (!ride.is_whole || saved.file == ride.file)) {
+            ride.is_whole = true;
+            ride.entry_file = ride.exit_file = saved.file;
+        }
+    }
+    const UnpairedRow* const entry = find_row({ride.card, ride.start, false}, false);
+    const UnpairedRow* const exit = find_row({ride.card, ride.end, true}, false);
+    if (!ride.is_whole && entry != nullptr && exit != nullptr) {
+        ride.is_whole = true;
+        ride.entry_file = entry->file;
+        ride.exit_file = exit->file;
+    }
+}
+
+// The correction revokes a missing ride only if the corrected file had a row of it, and other files
+// do not have both. It changes its own records, and those that other files do not have whole.
+void GateHistory::offer_to_correction(KnownRide& ride, const ListedRow& row) {
+    const File& from = files_[ride.file];
+    const RowKey entry(ride.card, ride.start, false);
+    const RowKey exit(ride.card, ride.end, true);
+    const bool had_row = from.is_corrected || corrected_rows_.contains(entry) ||
+                         corrected_rows_.contains(exit) ||
+                         std::ranges::any_of(
+                             std::ranges::equal_range(saved_, ride.key(), {}, &GateRide::key),
+                             [&](const GateRide& saved) { return files_[saved.file].is_corrected; }
+                         );
+    ride.is_compared = from.is_corrected || correction_->has_event(row.tag) ||
+                       ((had_row || !ride.is_whole) && counts(ride));
+    if (!ride.is_compared) {
+        return;
+    }
+    ride.can_change = from.is_corrected || !ride.is_whole;
+    if (!from.is_corrected) {
+        correction_->adopt(from.import.folder, row);
+    }
+    if (had_row && !from.is_corrected) {
+        adopted_.push_back({ride.tag, ride.start, ride.end, ride.inputs, ride.card, ride.account});
+    }
+    const bool has_one_row = find_row(entry, true) != nullptr || find_row(exit, true) != nullptr;
+    if (ride.is_whole || !had_row) {
+        correction_->exempt(ride.batch, ride.record, had_row && !has_one_row ? files_of(ride) : "");
+    } else if (has_one_row && !options_.revoke_missing) {
+        correction_->retain(ride.batch, ride.record);
+    }
+}
+
+std::string GateHistory::files_of(const KnownRide& ride) const {
+    const std::string& last = files_[ride.exit_file].name;
+    return ride.entry_file == ride.exit_file ? last : files_[ride.entry_file].name + ", " + last;
+}
+
+bool GateHistory::is_duplicate(const std::string& card, const UnpairedRow& row) const {
+    return std::ranges::any_of(
+        std::ranges::equal_range(known_, digest_of(card), {}, &GateRide::card),
+        [&](const KnownRide& ride) {
+            return ride.is_whole && row.time == (row.is_exit ? ride.end : ride.start);
+        }
+    );
+}
+
+std::uint64_t GateHistory::removed_rows() const {
+    std::set<RowKey> removed = corrected_rows_;
+    std::erase_if(removed, [&](const RowKey& key) { return find_row(key, true) != nullptr; });
+    for (const GateRide& ride : own_) {
+        removed.erase({ride.card, ride.start, false});
+        removed.erase({ride.card, ride.end, true});
+    }
+    return removed.size();
 }
 
 const UnpairedRow* GateHistory::partner_of(const std::string& card, const UnpairedRow& row) const {
@@ -184,109 +342,120 @@ const UnpairedRow* GateHistory::partner_of(const std::string& card, const Unpair
 }
 
 void GateHistory::restart() {
-    std::erase_if(rides_, [&](const Ride& ride) { return ride.origin < options_.files.size(); });
+    std::erase_if(known_, [&](const KnownRide& ride) { return ride.file < options_.files.size(); });
     pending_.clear();
-    cards_.clear();
+    own_.clear();
 }
 
 // Without a node or a key, the list is believed.
-bool GateHistory::counts(const Ride& ride, Revocations& ledger) {
-    const CommandId& batch = origins_[ride.origin].batch;
-    if (batch.is_zero() || !setup_.facts || (setup_.key && ledger.is_erased(batch, ride.record))) {
+bool GateHistory::counts(const KnownRide& ride) {
+    if (ride.batch.is_zero() || !setup_.facts ||
+        (setup_.key && ledger_->is_erased(ride.batch, ride.record))) {
         return true;
     }
-    return states_.still_counts(batch) && (!setup_.key || !correct_atomically(ledger.rules()) ||
-                                           ledger.is_replaceable(batch, ride.record));
+    return states_.still_counts(ride.batch) &&
+           (!setup_.key || !correct_atomically(ledger_->rules()) ||
+            ledger_->is_replaceable(ride.batch, ride.record));
 }
 
-GateHistory::Verdict GateHistory::check(
-    const ImportedRecord& imported,
-    const SourceRow& source,
-    Revocations& ledger,
-    Correction* correction
-) {
+GateHistory::Verdict GateHistory::check(const ImportedRecord& imported, const SourceRow& source) {
     const auto [file, line] = imported.row;
-    if (!pending_.empty() && pending_.back().origin != file) {
-        rides_.insert(rides_.end(), pending_.begin(), pending_.end());
-        std::ranges::sort(rides_, {}, &Ride::card);
+    if (!pending_.empty() && pending_.back().file != file) {
+        known_.insert(known_.end(), pending_.begin(), pending_.end());
+        std::ranges::sort(known_, {}, &GateRide::card);
         pending_.clear();
     }
-    const std::uint64_t card = digest_of(source.subject);
-    const std::uint64_t tag = read_u64(imported.record.tag.view());
-    const std::size_t inputs = hash_of_inputs(content_of(imported.record));
+    GateRide ride{
+        .tag = read_u64(imported.record.tag.view()),
+        .start = source.start,
+        .end = source.end,
+        .inputs = digest_of_inputs(content_of(imported.record)),
+        .card = digest_of(source.subject),
+        .account = imported.record.account,
+        .is_whole = !source.spans_imports,
+        .file = file,
+    };
     Message overlap;
     BatchRecords displaced;
     Verdict verdict;
-    for (const Ride& old : std::ranges::equal_range(rides_, card, {}, &Ride::card)) {
-        if (old.end <= source.start || source.end <= old.start || !counts(old, ledger)) {
+    for (const KnownRide& old : std::ranges::equal_range(known_, ride.card, {}, &GateRide::card)) {
+        if (old.end <= ride.start || ride.end <= old.start) {
             continue;
         }
-        const Origin& from = origins_[old.origin];
-        const bool is_earlier = old.origin >= options_.files.size();
-        const bool has_times = old.start == source.start && old.end == source.end;
-        const bool has_tag =
-            old.tag == tag || std::ranges::any_of(imported.earlier_tags, [&](const Tag& each) {
+        const bool is_earlier = old.file >= options_.files.size();
+        const bool has_times = old.start == ride.start && old.end == ride.end;
+        if (std::ranges::any_of(imported.earlier_tags, [&](const Tag& each) {
                 return read_u64(each.view()) == old.tag;
-            });
-        if (has_tag && has_times && old.inputs == inputs) {
-            verdict.is_elsewhere = is_earlier && !from.is_corrected;
+            })) {
+            ride.tag = old.tag;
+        }
+        if (old.key() == ride.key()) {
+            verdict.is_duplicate = is_earlier && !old.is_compared;
             overlap = {};
             displaced.clear();
             break;
         }
         // RenamedEvents asks about another operator.
-        const bool is_renamed = has_times && is_earlier && !has_tag &&
-                                (options_.count_anyway ||
-                                 std::ranges::count(from.operators, source.operator_name) == 0);
-        if (from.is_corrected ? has_tag : is_renamed) {
+        const auto& operators = files_[old.file].import.note.operators;
+        const bool is_renamed =
+            has_times && is_earlier && old.tag != ride.tag &&
+            (options_.count_anyway || std::ranges::count(operators, source.operator_name) == 0);
+        if (old.can_change ? old.tag == ride.tag : is_renamed) {
             continue;
         }
-        if (!from.is_corrected) {
+        if (!old.can_change) {
             overlap =
-                tr("it overlaps a different ride of this card, which stays unless you correct its "
-                   "file: {}, line {}",
-                   from.file,
-                   old.line);
-        } else if (correction->can_displace(from.batch, old.record)) {
-            displaced[from.batch].insert(old.record);
+                tr("it overlaps a different ride of this card. To replace that ride, correct {}, "
+                   "and then repeat this command",
+                   files_of(old));
+        } else if (correction_->can_displace(old.batch, old.record)) {
+            displaced[old.batch].insert(old.record);
         } else {
             overlap =
                 tr("it overlaps a ride of this card that is not issued yet, erased or too old to "
-                   "correct: {}, line {}",
-                   from.file,
-                   old.line);
+                   "correct");
         }
     }
     if (!overlap.empty()) {
         return {.overlap = RejectedRow{line, "ride_overlaps", overlap}};
     }
     for (const auto& [batch, records] : displaced) {
-        correction->displace(batch, records);
+        correction_->displace(batch, records);
     }
     if (file + 1 < options_.files.size()) {
-        pending_.push_back({card, source.start, source.end, tag, inputs, line, file, 0});
+        pending_.push_back({ride, {}, 0, file, file});
     }
-    if (card != read_u64(imported.record.account.view())) {
-        cards_.push_back({tag, card, imported.record.account});
+    if (!options_.dry_run || correction_ != nullptr) {
+        own_.push_back(ride);
     }
     return verdict;
 }
 
 void GateHistory::save(const fs::path& list, ImportMetadata note) {
     GateFile old = read_gate_file(list);
-    GateFile kept{.rows = {}, .cards = std::exchange(cards_, {})};
+    const fs::path name = home_of(options_) / fs::path(options_.files.front()).filename();
+    GateFile kept{
+        .name = fs::absolute(name).string(), .rows = {}, .rides = std::exchange(own_, {})
+    };
     for (const auto& [card, row] : unpaired_) {
         if (row.is_own) {
             kept.rows.push_back(row);
             note.add({{}, {}, {}, row.time, row.time});
         }
     }
-    if (options_.corrects.empty()) {
+    if (correction_ == nullptr) {
         merge_missing(kept.rows, std::move(old.rows), [](const UnpairedRow& row) {
-            return std::tuple(row.card, row.time, row.is_exit);
+            return RowKey(row.card, row.time, row.is_exit);
         });
     }
-    merge_missing(kept.cards, std::move(old.cards), &RideCard::tag);
+    for (GateRide& ride : old.rides) {
+        ride.is_whole = ride.is_whole && correction_ == nullptr;
+    }
+    merge_missing(kept.rides, std::move(old.rides), &GateRide::key);
+    merge_missing(kept.rides, std::move(adopted_), &GateRide::key);
+    for (const GateRide& ride : kept.rides) {
+        note.add({{}, {}, {}, ride.start, ride.start});
+    }
     save_import_note(list, std::move(note));
     write_file(list / gate_file_name, encode(kept), true);
     remember_import(list);
@@ -303,7 +472,7 @@ std::size_t forget_gate_rows(const fs::path& folder, const UserId& account) {
         return each.account == account || each.card == read_u64(account.view());
     };
     const std::size_t rows = std::erase_if(kept.rows, is_theirs);
-    if (rows + std::erase_if(kept.cards, is_theirs) > 0) {
+    if (rows + std::erase_if(kept.rides, is_theirs) > 0) {
         write_file(folder / gate_file_name, encode(kept), true);
     }
     return rows;

@@ -121,7 +121,14 @@ public:
         }
         open_earlier_list();
         const std::map<EventKey, QueuedRecord> none;
-        gates_.load(list_, record_pool_ ? record_pool_->queued() : none);
+        gates_.load(
+            list_,
+            folder_,
+            record_pool_ ? record_pool_->queued() : none,
+            sender_->revocations(),
+            is_correction() ? &*earlier_ : nullptr
+        );
+        ask_about_earlier_list();
         compare_names();
         preview();
         // The record pool rejects them one by one, and has the records of earlier files.
@@ -146,11 +153,7 @@ public:
         const bool has_records = record_pool_ ? record_pool_->has_work() : records_ > 0;
         const bool has_work = has_records || (is_correction() && earlier_->has_outdated());
         if (!has_work && !options_.dry_run) {
-            save_state();
-        }
-        if (!has_work && !options_.dry_run && earlier_) {
-            earlier_->become_newest(options_, folder_);
-            earlier_->revoke_missing();  // only updates the list
+            save_without_sending();
         }
         if (!has_work || options_.dry_run) {
             record_pool_ ? conclude(options_.dry_run ? records_ : 0, sender_->report().rejected())
@@ -199,6 +202,17 @@ private:
         }
     }
 
+    void save_without_sending() {
+        if (gates_.removed_rows() > 0 && !tool_.confirm(tr("Remove these gate rows?"))) {
+            fail("nothing was changed: confirm the correction, or add --yes");
+        }
+        save_state();
+        if (earlier_) {
+            earlier_->become_newest(options_, folder_);
+            earlier_->revoke_missing();  // only updates the list
+        }
+    }
+
     // Without its lists, a correction would move rides to other accounts and send those of cards
     // that have not signed up.
     void inherit_card_lists() {
@@ -217,12 +231,21 @@ private:
         inherit(options_.only_cards, &ImportMetadata::only_cards);
     }
 
-    // A failed export and a wrong salt both look like a correction of every record.
+    // Another day's file, a failed export and a wrong salt all look like a correction of every
+    // record.
     void stop_if_all_is_lost() const {
+        if (!options_.revoke_missing && valid_rows_ + unpaired_ > 0 && earlier_->is_unrelated() &&
+            (gates_.has_rows() || correct_atomically(setup_.rules.ledger_rules))) {
+            fail(
+                "this file has none of the records of {}, so all of them would be revoked. If it "
+                "really replaces that file, add --revoke-missing",
+                options_.corrects
+            );
+        }
         if (options_.revoke_missing || !earlier_->has_outdated()) {
             return;
         }
-        if (valid_rows_ + unlisted_ + closed_ == 0) {
+        if (valid_rows_ + unpaired_ + unlisted_ + closed_ == 0) {
             fail(
                 "the file has no rows, so every record would be revoked. If that is right, add "
                 "--revoke-missing"
@@ -298,6 +321,12 @@ private:
         if (!error || (!waited && !has_gate_rows(list_))) {
             earlier_->open(list_);
         }
+    }
+
+    void ask_about_earlier_list() {
+        if (!earlier_) {
+            return;
+        }
         if (setup_.facts) {
             earlier_->ask(tool_, setup_.key.has_value());
         }
@@ -323,30 +352,32 @@ private:
 
     // Reads the rows, without those of other cards and of closed accounts.
     void read_rows(const RowHandler& handler) {
-        valid_rows_ = unlisted_ = closed_ = 0;
+        valid_rows_ = unlisted_ = closed_ = unpaired_ = 0;
         std::uint64_t rejected = 0;
-        std::uint64_t elsewhere = 0;
+        std::uint64_t duplicates = 0;
         gates_.restart();
         const auto reject = [&](std::uint32_t file, const RejectedRow& row) {
+            if (row.is_unlinked) {
+                ++unlisted_;
+                return;
+            }
             ++rejected;
+            unpaired_ += row.is_unpaired() ? 1U : 0U;
             handler.reject(file, row);
         };
         const auto take = [&](const ImportedRecord& record, const SourceRow& source) {
             const bool is_listed =
                 options_.only_cards.empty() || setup_.rules.cards.contains(source.subject);
             if (is_listed && !sender_->is_closed(record.record.account)) {
-                Correction* const correction = earlier_ ? &*earlier_ : nullptr;
                 const auto verdict =
-                    gates_.has_rows()
-                        ? gates_.check(record, source, sender_->revocations(), correction)
-                        : GateHistory::Verdict{};
+                    gates_.has_rows() ? gates_.check(record, source) : GateHistory::Verdict{};
                 if (verdict.overlap) {
                     reject(record.row.file, *verdict.overlap);
                     return;
                 }
                 ++valid_rows_;
-                if (verdict.is_elsewhere && is_correction()) {
-                    ++elsewhere;
+                if (verdict.is_duplicate && is_correction()) {
+                    ++duplicates;
                 } else {
                     handler.take(record, source);
                 }
@@ -361,7 +392,7 @@ private:
         others.skipped = 0;  // the sender may find more closed accounts meanwhile
         rows_->read({.take = take, .reject = reject});
         others.left_out = rows_->left_out().count;
-        others.skipped += unlisted_ + closed_ + elsewhere;
+        others.skipped += unlisted_ + closed_ + duplicates;
         others.read = valid_rows_ + rejected + unlisted_ + closed_ + others.left_out;
     }
 
@@ -375,6 +406,11 @@ private:
         }
         if (closed_ > 0) {
             warnings_->add("{} rows are skipped, because their accounts are closed", closed_);
+        }
+        if (const std::uint64_t removed = gates_.removed_rows(); removed > 0) {
+            warnings_->add(
+                "{} gate rows that can pair with other files are removed or changed", removed
+            );
         }
         if (gates_.dropped() > 0) {
             warnings_->add(
@@ -519,7 +555,8 @@ private:
         found_ = renamed_ ? find_renamed(remote_, setup_, *renamed_) : RenamedRecords{};
         shown.add_duplicates(found_.remarks(), fs::path(found_.file).filename().string());
         if (earlier_) {
-            earlier_->settle(shown.rejected() > 0 && !options_.revoke_missing, *warnings_);
+            // An unpaired gate row retains only its own ride.
+            earlier_->settle(shown.rejected() > unpaired_ && !options_.revoke_missing, *warnings_);
         }
         if (record_pool_) {
             record_pool_->plan(
@@ -729,9 +766,10 @@ private:
     std::uint64_t valid_rows_ = 0;
     std::uint64_t unlisted_ = 0;  // rows that are skipped
     std::uint64_t closed_ = 0;
-    std::uint64_t stuck_ = 0;   // records that could not move to a closed account
-    std::uint64_t reused_ = 0;  // rows that differ from an earlier one with their number
-    std::uint64_t late_ = 0;    // records that the ledger takes no more
+    std::uint64_t unpaired_ = 0;  // rejected gate rows
+    std::uint64_t stuck_ = 0;     // records that could not move to a closed account
+    std::uint64_t reused_ = 0;    // rows that differ from an earlier one with their number
+    std::uint64_t late_ = 0;      // records that the ledger takes no more
 };
 
 }  // namespace

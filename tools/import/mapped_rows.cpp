@@ -11,6 +11,8 @@
 #include <tuple>
 #include <unordered_map>
 
+#include <boost/algorithm/string/replace.hpp>
+
 namespace tanji::tools {
 namespace {
 
@@ -107,13 +109,6 @@ std::vector<GatePair> pair_up(std::vector<GateEvent> events, TimeS longest) {
 // In a kept cell, stands for the card, which a transaction number may contain.
 constexpr std::string_view card_mark = "\x01";
 
-std::string with_each_replaced(std::string text, std::string_view from, std::string_view to) {
-    for (std::size_t at = 0; (at = text.find(from, at)) != std::string::npos; at += to.size()) {
-        text.replace(at, from.size(), to);
-    }
-    return text;
-}
-
 std::string_view unpadded_card(std::string_view card) {
     return card.substr(std::min(card.find_first_not_of('0'), card.size() - 1));
 }
@@ -160,10 +155,10 @@ protected:
         try {
             return read_ride(row, made);
         } catch (RejectedRow& rejected) {
-            const bool is_unpaired =
-                rejected.reason == "entry_missing" || rejected.reason == "exit_missing";
             rejected.is_unlinked =
-                open_entries_ != nullptr && !is_unpaired && !open_entries_->is_linked(made.subject);
+                rejected.is_unpaired()
+                    ? history_ != nullptr && !history_->is_wanted(made.subject)
+                    : open_entries_ != nullptr && !open_entries_->is_linked(made.subject);
             throw;
         }
     }
@@ -181,15 +176,19 @@ private:
                 return complete(row, std::move(made), entry->time, entry->station);
             }
         }
+        const bool asks_history = !pair.found && history_ != nullptr;
+        const UnpairedRow unpaired{made.end, pair.start, is_exit(row)};
         const UnpairedRow* const partner =
-            pair.found || history_ == nullptr
-                ? nullptr
-                : history_->partner_of(made.subject, {made.end, pair.start, is_exit(row)});
+            asks_history ? history_->partner_of(made.subject, unpaired) : nullptr;
+        made.spans_imports = partner != nullptr && !partner->is_own;
         if (partner != nullptr && is_exit(row)) {
             return complete(row, std::move(made), partner->time, partner->cells.at(0));
         }
         if (partner != nullptr) {
             return partner->is_own ? std::nullopt : std::optional(with_exit(row, made, *partner));
+        }
+        if (asks_history && history_->is_duplicate(made.subject, unpaired)) {
+            return std::nullopt;
         }
         if (!pair.found && is_exit(row)) {
             reject(row, "entry_missing", "no entry of this card stands before it in the file");
@@ -216,7 +215,7 @@ private:
         table::Row exit{.line = entry.line, .cells = entry.cells};
         for (std::size_t i = 1; i < kept.cells.size(); i += 2) {
             std::string& cell = kept.cells[i];
-            cell = with_each_replaced(cell, card_mark, unpadded_card(made.subject));
+            boost::replace_all(cell, card_mark, unpadded_card(made.subject));
             if (const auto column = table::find_column(table_.columns(), kept.cells[i - 1])) {
                 exit.cells[*column] = cell;
             }
@@ -246,7 +245,9 @@ private:
                 for (const auto& [column, name] : mapped) {
                     const std::string cell(row.cells[column]);
                     kept.cells.push_back(name);
-                    kept.cells.push_back(with_each_replaced(cell, unpadded_card(card), card_mark));
+                    kept.cells.push_back(
+                        boost::replace_all_copy(cell, unpadded_card(card), card_mark)
+                    );
                 }
             } else {
                 kept.cells = {columns_.amounts.station(row, false)};
@@ -276,7 +277,7 @@ private:
             const TimeS time = columns_.times.read_one(row, exit);
             events.push_back({std::hash<std::string>{}(card), time, known->second, exit, row.line});
             if (history_ != nullptr) {
-                history_->see(card, time, map_->gates->longest_s);
+                history_->announce(card, time, map_->gates->longest_s);
             }
         } catch (const RejectedRow&) {
             return;  // read() says why

@@ -312,6 +312,7 @@ void RecordPool::plan(RejectsFile& rejects, OnReject on_reject, const OnKnown& o
         // Only a correction brings back what a correction has removed.
         const bool is_old_row = !is_correction_ && !pooled.again && sent_->is_outdated(day, event);
         pooled.again = pooled.again || sent_->was_revoked(day, event);
+        outdated_ += is_old_row ? 1U : 0U;
         const bool is_known = is_old_row || sent_->has(day, event);
         if (is_known && on_known) {
             on_known(pooled.imported);
@@ -395,6 +396,13 @@ void RecordPool::enqueue(const PooledRecord& pooled) {
 }
 
 void RecordPool::warn(ImportWarnings& warnings) const {
+    if (outdated_ > 0) {
+        warnings.add(
+            "{} rows do not count, because a correction has removed or changed them. To restore "
+            "them, import them with --corrects",
+            outdated_
+        );
+    }
     for (const QueuedRecord& each : waiting_.records) {
         constexpr std::array reasons{"waiting", "waiting_again", "replacement_waiting"};
         warnings.name_row(each.file, each.line, reasons.at(each.again % reasons.size()));

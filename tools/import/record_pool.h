@@ -167,6 +167,7 @@ private:
     std::vector<QueuedRecord> dropped_;         // replacements that have lost their old record
     std::set<UserId> unchecked_;                // accounts of queued records and of no row
     std::uint64_t without_account_ = 0;
+    std::uint64_t outdated_ = 0;  // rows that a correction has removed or changed
     OnReject on_reject_;
     BatchPlan plan_;
     std::uint64_t late_ = 0;

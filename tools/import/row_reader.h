@@ -40,6 +40,7 @@ struct SourceRow {
     Message doubt;                    // why the row needs review, or empty
     bool is_reused = false;           // an earlier row has its number, but says something else
     bool is_cancelled = false;        // only with ReadOptions::cancellations
+    bool spans_imports = false;       // another import has the entry or the exit of this gate ride
 };
 
 // A row without a record, and the reason: a code for programs and a message for people.
@@ -47,7 +48,9 @@ struct RejectedRow {
     std::uint64_t line = 0;
     std::string reason;
     Message detail;
-    bool is_unlinked = false;  // a gate row of a card that the gateway has no link for
+    bool is_unlinked = false;  // a gate row of a card without a link, or not in --only-cards
+
+    bool is_unpaired() const { return reason == "entry_missing" || reason == "exit_missing"; }
 };
 
 // Ends the reading of a row.
