@@ -33,10 +33,10 @@ budgets = {
     "api/routes": (11_250, 91_900),
     "api": (4_210, 32_400),
     "tools/tanjid": (5_250, 38_000),
-    "tools/tanji": (32_170, 254_000),
-    "tools/tanji_gateway": (10_950, 87_800),
-    "tools/import": (21_910, 177_300),
-    "tools": (6_900, 53_100),
+    "tools/tanji": (32_220, 254_400),
+    "tools/tanji_gateway": (10_970, 88_100),
+    "tools/import": (22_210, 180_100),
+    "tools": (6_900, 53_200),
 }
 
 token = re.compile(

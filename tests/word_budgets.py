@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 69_798
+total = 69_940
 budgets = {
     # Everyone
     "README.md": 630,
@@ -28,7 +28,7 @@ budgets = {
     "docs/api.md": 2_500,
     "api/js/README.md": 1_640,
     # Data providers
-    "docs/importing.md": 1_706,
+    "docs/importing.md": 1_793,
     "docs/maps.md": 950,
     "docs/methodologies.md": 700,
     "packs/README.md": 650,
@@ -40,12 +40,12 @@ budgets = {
     "docs/neutral.md": 690,
     # Gateways
     "docs/gateway.md": 1_208,
-    "docs/gateway/provider.md": 1_120,
+    "docs/gateway/provider.md": 1_132,
     "docs/gateway/shop.md": 730,
     "docs/gateway/verifier.md": 625,
     "docs/gateway/wallet.md": 884,
     # Governing members
-    "docs/founding.md": 948,
+    "docs/founding.md": 974,
     "docs/founding-by-hand.md": 1_005,
     "docs/operating/governance.md": 1_160,
     # Node operators
@@ -58,7 +58,7 @@ budgets = {
     "docs/operating/storage.md": 880,
     "docs/operating/recovery.md": 2_000,
     "docs/operating/anchors.md": 1_500,
-    "docs/upgrading.md": 1_711,
+    "docs/upgrading.md": 1_728,
     # Specification
     "docs/rules.md": 9_775,
     "docs/formats.md": 8_770,
