@@ -33,9 +33,9 @@ budgets = {
     "api/routes": (11_250, 91_900),
     "api": (4_210, 32_400),
     "tools/tanjid": (5_250, 38_000),
-    "tools/tanji": (32_220, 254_400),
+    "tools/tanji": (32_220, 254_500),
     "tools/tanji_gateway": (10_970, 88_100),
-    "tools/import": (22_210, 180_100),
+    "tools/import": (22_250, 180_500),
     "tools": (6_900, 53_200),
 }
 

@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 69_940
+total = 69_985
 budgets = {
     # Everyone
     "README.md": 630,
@@ -28,7 +28,7 @@ budgets = {
     "docs/api.md": 2_500,
     "api/js/README.md": 1_640,
     # Data providers
-    "docs/importing.md": 1_793,
+    "docs/importing.md": 1_827,
     "docs/maps.md": 950,
     "docs/methodologies.md": 700,
     "packs/README.md": 650,
@@ -40,7 +40,7 @@ budgets = {
     "docs/neutral.md": 690,
     # Gateways
     "docs/gateway.md": 1_208,
-    "docs/gateway/provider.md": 1_132,
+    "docs/gateway/provider.md": 1_143,
     "docs/gateway/shop.md": 730,
     "docs/gateway/verifier.md": 625,
     "docs/gateway/wallet.md": 884,

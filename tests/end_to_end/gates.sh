@@ -130,11 +130,12 @@ has '1 records have no valid row' && lacks 'taken back'
 import 8 4d.csv --corrects 4c.csv
 has '^taken back: 467 g'
 
-# Another day's file is no correction, and unpaired rows of unlisted cards are no error.
+# Another day's file is no correction, and faulty rows of unlisted cards are no error.
 import 2 5c.csv --corrects 2c.csv
 has 'has none of the records of 2c.csv'
 printf 'card\nCARDgil\n' >volunteers.csv
-gates opt.csv 6 gil+08:00 gil-08:30 hal+09:00
+gates opt.csv 6 gil+08:00 gil-08:30 hal+09:00 hal+10:00 hal-10:30
+sed -i '$s/B$/nowhere/' opt.csv
 import 0 opt.csv --only-cards volunteers.csv
 
 # Cards of one account do not overlap each other, within a file or across files.
@@ -163,6 +164,15 @@ lacks "${ann:0:16}"
 
 jq -c '.owner = "metro" | .schemes = ["city-ph"]' "$packs/green-points.json" >points.json
 said 0 publish programme points.json --also-key $verifier --yes
+# A file that has sent nothing still passes its programme on.
+gates e.csv 2 ivy+08:00
+gates f.csv 2 ivy-08:30
+gates e2.csv 2 ivy+08:01
+import 8 e.csv --programme green-points
+import 0 f.csv --programme green-points
+accept
+import 0 e2.csv --corrects e.csv
+has '1 changed' && has '^counted +1$'
 tanjid token add --member metro --data-dir city/metro/data >metro.token 2>/dev/null
 python3 "$here/gates_model.py" "${options[@]}"
 echo "gates: ok"

@@ -299,6 +299,18 @@ def overridden_operator():
         assert (f"with --operator {name}" in said) == (name == "SZT"), said
 
 
+def import_beside_the_gateway():
+    day = subprocess.check_output(["date", "-d", "2 days ago", "+%F"], text=True).strip()
+    Path("day.csv").write_text(f"card,number,start,end,distance_m\n880011,A1,{day} 08:00,{day} 08:30,12000\n")
+    keys = [f"--event-key={key}" for key in Path("metro/gateway/event-keys").glob("*.hex")]
+    size = get("ledger")["size"]
+    words = ("tanji import day.csv --map metro/gateway/rides.toml --account-salt metro/member/salt.hex --yes "
+             f"--key metro/member/metro.key --open-accounts --node http://127.0.0.1:{PORTS['8400']}")
+    said = subprocess.run(words.split() + keys, capture_output=True, text=True).stderr
+    assert "gateway's inbox instead" in said and "with --operator-key" in said, said
+    assert get("ledger")["size"] == size, "no rejection is logged"
+
+
 def after_the_launch():
     starting = http.server.HTTPServer(("127.0.0.1", PORTS["8420"] + 10), StartingGateway)
     threading.Thread(target=starting.serve_forever, daemon=True).start()
@@ -345,6 +357,7 @@ def late_launches():
                     subprocess.run(["tanji-gateway", "check"], cwd=f"{member}/gateway", check=True)
                 if day == 60:
                     overridden_operator()
+                    import_beside_the_gateway()
                     behind_nginx()
                     after_the_launch()
             finally:

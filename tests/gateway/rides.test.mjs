@@ -449,14 +449,14 @@ describe('rides', () => {
     }
     assert.equal((await metro.sql('SELECT link FROM gate_entries')).length, 1);
 
-    // An unknown station matters only for a linked card.
+    // An unknown station matters only for a linked card, and leaving where one entered is no fault.
     const faults = async () => {
       const metrics = await metro.metrics();
       return ['rides_invalid', 'ride_files_unreadable'].map((name) => metrics[`tanji_gateway_today{counter="${name}"}`] ?? 0);
     };
     const before = await faults();
-    for (const [who, more] of [[newCard(), 0], [card, 1]]) {
-      deliver(`card_no,deal_date,deal_type,station\n${who},${day} 12:00:00,地铁入站,A\n${who},${day} 12:30:00,地铁出站,Z\n`);
+    for (const [who, station, more] of [[newCard(), 'Z', 0], [card, 'A', 0], [card, 'Z', 1]]) {
+      deliver(`card_no,deal_date,deal_type,station\n${who},${day} 12:00:00,地铁入站,A\n${who},${day} 12:30:00,地铁出站,${station}\n`);
       await issue();
       assert.deepEqual(await faults(), before.map((count) => count + more));
     }

@@ -50,6 +50,7 @@ void write_note(const fs::path& folder, const ImportMetadata& note) {
     out.member("first", static_cast<std::uint64_t>(std::max<TimeS>(note.first, 0)));
     out.member("last", static_cast<std::uint64_t>(std::max<TimeS>(note.last, 0)));
     out.member("cards", note.cards).member("only_cards", note.only_cards);
+    out.member("programme", note.programme);
     // Without the note, the next import reads the whole list.
     ignore_errors([&] { write_file(folder / note_name, out.close_object().text() + '\n'); });
 }
@@ -732,6 +733,7 @@ std::optional<ImportMetadata> read_note(const fs::path& folder) {
         .last = static_cast<TimeS>(number_of(*value, "last")),
         .cards = text_of(*value, "cards"),
         .only_cards = text_of(*value, "only_cards"),
+        .programme = text_of(*value, "programme"),
     };
     const JsonValue* const operators = value->find("operators");
     if (operators != nullptr && operators->array() != nullptr) {

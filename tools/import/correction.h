@@ -215,6 +215,7 @@ struct ImportMetadata {
     TimeS last = 0;
     std::string cards = {};  // the files of --cards and --only-cards, which a correction inherits
     std::string only_cards = {};
+    std::string programme = {};
 
     void add(const ImportRules& rules, const ImportedRecord& imported, const SourceRow& source);
     void add(const ImportMetadata& other);

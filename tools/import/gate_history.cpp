@@ -136,6 +136,11 @@ void GateHistory::load(
     if (!has_rows() || needs_secrets(options_)) {
         return;
     }
+    if (correction != nullptr && !options_.only_cards.empty()) {
+        for (const auto& [card, account] : setup_.rules.cards) {
+            wanted_accounts_.insert(account);
+        }
+    }
     std::error_code error;
     for (const EarlierImport& import : earlier_imports(home_of(options_))) {
         const auto period = periods_.lower_bound(import.note.first / gate_period_s);
@@ -294,7 +299,9 @@ void GateHistory::offer_to_correction(KnownRide& ride, const ListedRow& row) {
         adopted_.push_back({ride.tag, ride.start, ride.end, ride.inputs, ride.card, ride.account});
     }
     const bool has_one_row = find_row(entry, true) != nullptr || find_row(exit, true) != nullptr;
-    if (ride.is_whole || !had_row) {
+    if (!options_.only_cards.empty() && !wanted_accounts_.contains(ride.account)) {
+        correction_->exempt(ride.batch, ride.record, "");
+    } else if (ride.is_whole || !had_row) {
         correction_->exempt(ride.batch, ride.record, had_row && !has_one_row ? files_of(ride) : "");
     } else if (has_one_row && !options_.revoke_missing) {
         correction_->retain(ride.batch, ride.record);

@@ -145,7 +145,8 @@ private:
     std::vector<bool> filter_;
     std::set<TimeS> periods_;  // in the filter
     std::multimap<std::uint64_t, UnpairedRow> unpaired_;
-    std::set<RowKey> corrected_rows_;  // unpaired in the version that is corrected
+    std::set<RowKey> corrected_rows_;   // unpaired in the version that is corrected
+    std::set<UserId> wanted_accounts_;  // by --only-cards
     std::uint64_t dropped_ = 0;
     std::vector<File> files_;         // first those of this import
     std::vector<GateRide> saved_;     // by earlier imports, sorted by key; only during load()

@@ -464,6 +464,7 @@ private:
 
     void compare_names() {
         note_.provider = setup_.header.provider;
+        note_.programme = options_.programme;
         note_.kind = setup_.methodology->kind;
         renamed_ = compare_with_earlier_files(
             options_, setup_, folder_, is_correction() ? list_ : fs::path()

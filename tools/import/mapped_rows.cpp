@@ -156,9 +156,9 @@ protected:
             return read_ride(row, made);
         } catch (RejectedRow& rejected) {
             rejected.is_unlinked =
-                rejected.is_unpaired()
-                    ? history_ != nullptr && !history_->is_wanted(made.subject)
-                    : open_entries_ != nullptr && !open_entries_->is_linked(made.subject);
+                open_entries_ != nullptr
+                    ? !rejected.is_unpaired() && !open_entries_->is_linked(made.subject)
+                    : history_ != nullptr && !history_->is_wanted(made.subject);
             throw;
         }
     }
@@ -206,7 +206,16 @@ private:
         const {
         made.start = start;
         columns_.names.describe(exit, made);
-        read_inputs(exit, made, from);
+        try {
+            read_inputs(exit, made, from);
+        } catch (RejectedRow& rejected) {
+            // The gateway raises no alarm for this reason. The importer keeps its released code.
+            if (open_entries_ != nullptr && !from.empty() &&
+                from == columns_.amounts.station(exit, true)) {
+                rejected.reason = "same_station";
+            }
+            throw;
+        }
         return made;
     }
 

@@ -383,6 +383,9 @@ std::string inherited_programme(Remote& remote, const ImportOptions& options) {
             names.insert(waiting.programme);
         }
     }
+    if (const auto note = read_note(list); note && names.empty()) {
+        return note->programme;  // other files have sent all its rides, or all were revoked
+    }
     names.erase("");
     if (names.size() > 1) {
         fail(

@@ -22,6 +22,14 @@ bool needs_draw_key(Remote& remote) {
            });
 }
 
+bool reports_through_gateway(Remote& remote, const std::string& provider) {
+    const auto member = try_call([&] { return read_member(fetch_member(remote, provider)); });
+    return member && std::ranges::any_of(member->keys, [](const ledger::KeyRow& key) {
+               return key.valid_at(ledger_now_ms()) &&
+                      std::ranges::count(key.types, "activity.submit") > 0;
+           });
+}
+
 }  // namespace
 
 void ImportWarnings::name_rows(
@@ -69,6 +77,13 @@ void ImportWarnings::look_around(
             : setup.header.provider;
     if (provider.empty()) {
         return;
+    }
+    if (have_service_keys(setup.facts->rules) && !options.demo && !setup.methodology->by_interval &&
+        reports_through_gateway(remote, provider)) {
+        add("{} has a service key for reporting. If its gateway serves these cards, put the file "
+            "into the gateway's inbox instead: an import ignores its card links, consents and "
+            "rides, and can pay the wrong account or pay twice",
+            provider);
     }
     find_rejected(remote, provider, ledger, list);
     for (const RecordQueue& other : load_queues(

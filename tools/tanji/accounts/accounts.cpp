@@ -524,6 +524,15 @@ void OpenedAccounts::open_some(
         const std::string body = user_body(account, {}, commit("owner", salt, ""));
         commands.push_back(sign(compose("account.open", facts_, body), {}));
     }
+    // Each rejection would stay in the public log.
+    const auto first = pack(sign(commands.front().payload, {&operator_key, 1}));
+    if (deliver(tool_, remote, first, {.dry_run = true}).code == "role_missing") {
+        fail(
+            Exit::refused,
+            tr("only a wallet operator opens accounts: name its key with --operator-key"),
+            "role_missing"
+        );
+    }
     const auto answers = sign_and_send_many(tool_, remote, facts_, commands, operator_key);
     std::optional<CliError> error;
     for (std::size_t i = 0; i < accounts.size(); ++i) {
