@@ -35,7 +35,7 @@ budgets = {
     "tools/tanjid": (5_250, 38_000),
     "tools/tanji": (32_220, 254_500),
     "tools/tanji_gateway": (10_970, 88_100),
-    "tools/import": (22_250, 180_500),
+    "tools/import": (22_330, 181_100),
     "tools": (6_900, 53_200),
 }
 

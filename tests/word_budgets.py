@@ -7,11 +7,11 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 69_985
+total = 70_066
 budgets = {
     # Everyone
     "README.md": 630,
-    "CHANGELOG.md": 1_275,
+    "CHANGELOG.md": 1_276,
     "docs/README.md": 165,
     "docs/concepts.md": 1_100,
     "docs/tutorial.md": 650,
@@ -28,7 +28,7 @@ budgets = {
     "docs/api.md": 2_500,
     "api/js/README.md": 1_640,
     # Data providers
-    "docs/importing.md": 1_827,
+    "docs/importing.md": 1_900,
     "docs/maps.md": 950,
     "docs/methodologies.md": 700,
     "packs/README.md": 650,
@@ -58,7 +58,7 @@ budgets = {
     "docs/operating/storage.md": 880,
     "docs/operating/recovery.md": 2_000,
     "docs/operating/anchors.md": 1_500,
-    "docs/upgrading.md": 1_728,
+    "docs/upgrading.md": 1_735,
     # Specification
     "docs/rules.md": 9_775,
     "docs/formats.md": 8_770,
@@ -71,7 +71,7 @@ budgets = {
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 650,
 }
-per_release = 607
+per_release = 608
 
 # Generated reference and translations.
 uncounted = ("docs/reference/*", "docs/errors.md", "docs/operating/settings.md", "docs/operating/metrics.md",

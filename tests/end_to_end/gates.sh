@@ -138,6 +138,18 @@ gates opt.csv 6 gil+08:00 gil-08:30 hal+09:00 hal+10:00 hal-10:30
 sed -i '$s/B$/nowhere/' opt.csv
 import 0 opt.csv --only-cards volunteers.csv
 
+# Files of one run are corrected together, and a rejected ride retains only those of its card.
+gates m.csv 14 jo+08:00 jo-08:30 kim+08:00 kim-08:30
+gates n.csv 13 jo+08:00 jo-08:30 kim+08:00 kim-08:30
+gates n2.csv 13 kim+08:00 kim-08:30
+sed -i '$s/B$/A/' n2.csv
+import 0 m.csv n.csv
+accept
+import 2 m.csv --corrects m.csv
+has '2 files were imported together, .*n.csv'
+import 8 m.csv n2.csv --corrects m.csv
+has '^taken back: 467 g' && has '1 records have no valid row' && has 'it ended where it began'
+
 # Cards of one account do not overlap each other, within a file or across files.
 ann=$(tanji account of CARDann)
 printf 'card,account\nCARDeve,%s\nCARDfay,%s\n' "$ann" "$ann" >cards.csv

@@ -50,7 +50,7 @@ void write_note(const fs::path& folder, const ImportMetadata& note) {
     out.member("first", static_cast<std::uint64_t>(std::max<TimeS>(note.first, 0)));
     out.member("last", static_cast<std::uint64_t>(std::max<TimeS>(note.last, 0)));
     out.member("cards", note.cards).member("only_cards", note.only_cards);
-    out.member("programme", note.programme);
+    out.member("programme", note.programme).member("files", note.files);
     // Without the note, the next import reads the whole list.
     ignore_errors([&] { write_file(folder / note_name, out.close_object().text() + '\n'); });
 }
@@ -191,13 +191,19 @@ void Correction::open(const fs::path& folder) {
     folder_ = fs::absolute(folder);
     lists_.push_back(folder_);
     std::string file;
+    std::map<std::string, std::uint32_t> numbers;
     bool is_later = false;
     read_row_list(folder, [&](const ListedRow& row) {
         if (row.file != file) {
             file = row.file;
             is_later = later_files_.contains(whole_path(file).string());
         }
-        add_line(row, is_later);
+        const auto [number, is_new] =
+            numbers.try_emplace(file, static_cast<std::uint32_t>(files_.size()));
+        if (is_new) {
+            files_.push_back(file);
+        }
+        add_line(row, is_later, number->second);
     });
 }
 
@@ -205,10 +211,10 @@ void Correction::adopt(const fs::path& list, const ListedRow& row) {
     if (lists_.empty() || lists_.back() != list) {
         lists_.push_back(list);
     }
-    add_line(row, false);
+    add_line(row, false, UINT32_MAX);
 }
 
-void Correction::add_line(const ListedRow& row, bool is_later) {
+void Correction::add_line(const ListedRow& row, bool is_later, std::uint32_t file) {
     if (old_.size() >= records_max) {
         fail("more than {} records can only be corrected in parts", records_max);
     }
@@ -228,7 +234,8 @@ void Correction::add_line(const ListedRow& row, bool is_later) {
         start,
         end,
         is_later,
-        static_cast<std::uint32_t>(lists_.size() - 1)
+        static_cast<std::uint32_t>(lists_.size() - 1),
+        file
     };
 }
 
@@ -506,20 +513,41 @@ BatchRecords Correction::records_that(const std::function<bool(const OldRecord&)
 }
 
 bool Correction::is_retained(const OldRecord& old) const {
-    return (retains_missing_ || has_record(retained_, old.batch, old.record)) &&
+    return (retains_missing_ || retained_accounts_.contains(old.account) ||
+            has_record(retained_, old.batch, old.record)) &&
            !has_record(displaced_, old.batch, old.record);
 }
 
-bool Correction::is_unrelated() const {
-    const auto own = [&](const std::function<bool(const OldRecord&)>& holds) {
-        return std::ranges::count_if(old_ | std::views::values, [&](const OldRecord& old) {
-            return !folder_.empty() && old.list == 0 && holds(old);
-        });
-    };
-    return displaced_.empty() && own(&OldRecord::seen) == 0 &&
-           own([](const OldRecord& old) {
-               return !old.successor && !old.moves_to && !old.is_erased;
-           }) > 1;
+bool Correction::is_unrelated(bool accepts_successors) const {
+    std::uint64_t missing = 0;
+    for (const auto& [key, old] : old_) {
+        if (old.file >= files_.size()) {
+            continue;
+        }
+        if (old.seen) {
+            return false;
+        }
+        missing += old.moves_to || old.is_erased || is_retained(old) ||
+                           (accepts_successors && old.successor)
+                       ? 0U
+                       : 1U;
+    }
+    return missing > 1 && displaced_.empty();
+}
+
+std::string Correction::omitted_file() const {
+    std::set<std::uint32_t> present;
+    for (const auto& [key, old] : old_) {
+        if (old.seen || has_record(displaced_, old.batch, old.record)) {
+            present.insert(old.file);
+        }
+    }
+    for (const auto& [key, old] : old_) {
+        if (old.file < files_.size() && !old.is_erased && !present.contains(old.file)) {
+            return files_[old.file];
+        }
+    }
+    return "";
 }
 
 bool Correction::is_outdated(const OldRecord& old) const {
@@ -734,6 +762,7 @@ std::optional<ImportMetadata> read_note(const fs::path& folder) {
         .cards = text_of(*value, "cards"),
         .only_cards = text_of(*value, "only_cards"),
         .programme = text_of(*value, "programme"),
+        .files = number_of(*value, "files"),
     };
     const JsonValue* const operators = value->find("operators");
     if (operators != nullptr && operators->array() != nullptr) {
@@ -761,6 +790,7 @@ void ImportMetadata::add(const ImportMetadata& other) {
         last = std::max(last, other.last);
     }
     provider = provider.empty() ? other.provider : provider;
+    files = std::max(files, other.files);
     kind = kind.empty() ? other.kind : kind;
     for (const std::string& name : other.operators) {
         add_operator(operators, name);

@@ -66,8 +66,9 @@ public:
     void exempt(const CommandId& batch, std::uint32_t record, const std::string& files) {
         exempt_[files][batch].insert(record);
     }
-    // If the record has no valid row, a rejected one is known to be its own.
+    // If the record has no valid row, it stays, because a rejected one is probably its own.
     void retain(const CommandId& batch, std::uint32_t record) { retained_[batch].insert(record); }
+    void retain(const UserId& account) { retained_accounts_.insert(account); }
     // Asks which batches of the list can be corrected. Otherwise all count as such. If the ledger
     // has nothing of a batch any more, its rows are unknown. REQUIRES: called before compare().
     void ask(const CliContext& tool, bool has_key);
@@ -108,8 +109,11 @@ public:
     bool has_outdated() const { return !outdated().empty(); }
     // Whether several records have a row, and each of these rows names another account.
     bool moves_all() const { return moved_ > 1 && stayed_ == 0; }
-    // Whether the file has none of the records, and several lack even a new row of their account.
-    bool is_unrelated() const;
+    // Whether the file has none of several records. With `accepts_successors`, a new row of a
+    // record's account counts as its row, as after a wrong date.
+    bool is_unrelated(bool accepts_successors) const;
+    // A listed file of which no record has a row, or an empty text.
+    std::string omitted_file() const;
     // Says what a correction will do.
     void print(const CliContext& tool) const;
     // Without a correction: says that the ledger keeps what was sent.
@@ -153,6 +157,7 @@ private:
         TimeS end = 0;
         bool is_later = false;   // than the corrected file
         std::uint32_t list = 0;  // in `lists_`
+        std::uint32_t file = 0;  // in `files_`, unless the line is adopted
         bool seen = false;
         bool changed = false;
         bool is_too_old = false;  // to be sent again
@@ -165,7 +170,7 @@ private:
     Tag key_of(const Tag& tag, std::string_view content) const;
     Standing standing_of(const CommandId& batch) const;
     std::map<Tag, OldRecord>::iterator find(const ImportedRecord& imported);
-    void add_line(const ListedRow& row, bool is_later);
+    void add_line(const ListedRow& row, bool is_later, std::uint32_t file);
     void choose_lines();
     void drop_exempt(ImportWarnings& warnings);
     bool is_retained(const OldRecord& old) const;
@@ -193,6 +198,8 @@ private:
     BatchRecords superseded_;
     BatchRecords displaced_;
     BatchRecords retained_;
+    std::set<UserId> retained_accounts_;
+    std::vector<std::string> files_;  // that the lines of its own list name
     std::map<std::string, BatchRecords> exempt_;
     std::set<Hash> erased_contents_;
     TimeS oldest_start_ = 0;
@@ -216,6 +223,7 @@ struct ImportMetadata {
     std::string cards = {};  // the files of --cards and --only-cards, which a correction inherits
     std::string only_cards = {};
     std::string programme = {};
+    std::uint64_t files = 0;  // the most that one run has read
 
     void add(const ImportRules& rules, const ImportedRecord& imported, const SourceRow& source);
     void add(const ImportMetadata& other);

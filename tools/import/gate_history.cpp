@@ -87,12 +87,16 @@ bool GateHistory::is_wanted(const std::string& card) const {
     return options_.only_cards.empty() || setup_.rules.cards.contains(card);
 }
 
-void GateHistory::add(const std::string& card, UnpairedRow row) {
+UserId GateHistory::account_for(const std::string& card) const {
     const auto listed = setup_.rules.cards.find(card);
-    const bool is_listed = listed != setup_.rules.cards.end();
+    return listed != setup_.rules.cards.end() ? listed->second
+                                              : account_of(setup_.rules.account_salt, card);
+}
+
+void GateHistory::add(const std::string& card, UnpairedRow row) {
     if (is_wanted(card)) {
         row.card = digest_of(card);
-        row.account = is_listed ? listed->second : account_of(setup_.rules.account_salt, card);
+        row.account = account_for(card);
         row.is_own = is_own_;
         keep(std::move(row));
     }
@@ -324,7 +328,9 @@ bool GateHistory::is_duplicate(const std::string& card, const UnpairedRow& row) 
 
 std::uint64_t GateHistory::removed_rows() const {
     std::set<RowKey> removed = corrected_rows_;
-    std::erase_if(removed, [&](const RowKey& key) { return find_row(key, true) != nullptr; });
+    std::erase_if(removed, [&](const RowKey& key) {
+        return find_row(key, true) != nullptr || rejected_cards_.contains(std::get<0>(key));
+    });
     for (const GateRide& ride : own_) {
         removed.erase({ride.card, ride.start, false});
         removed.erase({ride.card, ride.end, true});
@@ -346,6 +352,13 @@ const UnpairedRow* GateHistory::partner_of(const std::string& card, const Unpair
         }
     }
     return nearest;
+}
+
+void GateHistory::retain_rides(const std::string& card) {
+    if (correction_ != nullptr && rejected_cards_.insert(digest_of(card)).second &&
+        !options_.revoke_missing) {
+        correction_->retain(account_for(card));
+    }
 }
 
 void GateHistory::restart() {
@@ -424,7 +437,7 @@ GateHistory::Verdict GateHistory::check(const ImportedRecord& imported, const So
         }
     }
     if (!overlap.empty()) {
-        return {.overlap = RejectedRow{line, "ride_overlaps", overlap}};
+        return {.overlap = RejectedRow{line, "ride_overlaps", overlap, false, source.subject}};
     }
     for (const auto& [batch, records] : displaced) {
         correction_->displace(batch, records);

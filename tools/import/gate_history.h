@@ -99,6 +99,8 @@ public:
     // Tells the correction which records the ride displaces. REQUIRES: each pass over the files
     // begins with restart().
     Verdict check(const ImportedRecord& imported, const SourceRow& source);
+    // A row of this card was rejected, so the correction keeps its missing rides.
+    void retain_rides(const std::string& card);
     void restart();
 
     // Saves rows, rides and the note. A correction replaces them, and other imports add to them.
@@ -124,6 +126,7 @@ private:
     using RowKey = std::tuple<std::uint64_t, TimeS, bool>;  // card, time, is_exit
 
     std::uint64_t digest_of(const std::string& card) const;
+    UserId account_for(const std::string& card) const;
     void mark_near(std::uint64_t card, TimeS from, TimeS to);
     bool is_near(std::uint64_t card, TimeS time) const;
     void keep(UnpairedRow row);
@@ -147,6 +150,7 @@ private:
     std::multimap<std::uint64_t, UnpairedRow> unpaired_;
     std::set<RowKey> corrected_rows_;   // unpaired in the version that is corrected
     std::set<UserId> wanted_accounts_;  // by --only-cards
+    std::set<std::uint64_t> rejected_cards_;
     std::uint64_t dropped_ = 0;
     std::vector<File> files_;         // first those of this import
     std::vector<GateRide> saved_;     // by earlier imports, sorted by key; only during load()

@@ -162,8 +162,9 @@ void ImportRows::read(const RowHandler& handler) {
                 if (!source.evidence.empty()) {
                     source.evidence = (fs::path(name).parent_path() / source.evidence).string();
                 }
-                const auto made = maker.make(source, i);
-                if (const auto* rejected = std::get_if<RejectedRow>(&made)) {
+                auto made = maker.make(source, i);
+                if (auto* rejected = std::get_if<RejectedRow>(&made)) {
+                    rejected->card = setup_.map->gates ? source.subject : "";
                     handler.reject(i, *rejected);
                     continue;
                 }

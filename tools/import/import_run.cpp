@@ -234,18 +234,33 @@ private:
     // Another day's file, a failed export and a wrong salt all look like a correction of every
     // record.
     void stop_if_all_is_lost() const {
-        if (!options_.revoke_missing && valid_rows_ + unpaired_ > 0 && earlier_->is_unrelated() &&
-            (gates_.has_rows() || correct_atomically(setup_.rules.ledger_rules))) {
+        if (options_.revoke_missing) {
+            return;
+        }
+        const std::uint64_t files = read_note(list_).value_or(ImportMetadata{}).files;
+        if (const std::string omitted = earlier_->omitted_file();
+            options_.files.size() < files && !omitted.empty()) {
+            fail(
+                "{} files were imported together, and the records of {} would be revoked. Name all "
+                "of these files, or add --revoke-missing",
+                files,
+                omitted
+            );
+        }
+        // Existing scripts may correct the date of a whole file without that option.
+        const bool is_atomic = correct_atomically(setup_.rules.ledger_rules);
+        if ((gates_.has_rows() || is_atomic) && valid_rows_ + rejected_gate_rows_ > 0 &&
+            earlier_->is_unrelated(!gates_.has_rows() || !is_atomic)) {
             fail(
                 "this file has none of the records of {}, so all of them would be revoked. If it "
                 "really replaces that file, add --revoke-missing",
                 options_.corrects
             );
         }
-        if (options_.revoke_missing || !earlier_->has_outdated()) {
+        if (!earlier_->has_outdated()) {
             return;
         }
-        if (valid_rows_ + unpaired_ + unlisted_ + closed_ == 0) {
+        if (valid_rows_ + rejected_gate_rows_ + unlisted_ + closed_ == 0) {
             fail(
                 "the file has no rows, so every record would be revoked. If that is right, add "
                 "--revoke-missing"
@@ -352,17 +367,21 @@ private:
 
     // Reads the rows, without those of other cards and of closed accounts.
     void read_rows(const RowHandler& handler) {
-        valid_rows_ = unlisted_ = closed_ = unpaired_ = 0;
+        valid_rows_ = unlisted_ = closed_ = rejected_gate_rows_ = 0;
         std::uint64_t rejected = 0;
         std::uint64_t duplicates = 0;
         gates_.restart();
         const auto reject = [&](std::uint32_t file, const RejectedRow& row) {
-            if (row.is_unlinked) {
+            const bool has_card = gates_.has_rows() && !row.card.empty();
+            if (has_card && !gates_.is_wanted(row.card)) {
                 ++unlisted_;
                 return;
             }
             ++rejected;
-            unpaired_ += row.is_unpaired() ? 1U : 0U;
+            rejected_gate_rows_ += has_card ? 1U : 0U;
+            if (has_card && !row.is_unpaired()) {
+                gates_.retain_rides(row.card);
+            }
             handler.reject(file, row);
         };
         const auto take = [&](const ImportedRecord& record, const SourceRow& source) {
@@ -465,6 +484,7 @@ private:
     void compare_names() {
         note_.provider = setup_.header.provider;
         note_.programme = options_.programme;
+        note_.files = options_.files.size();
         note_.kind = setup_.methodology->kind;
         renamed_ = compare_with_earlier_files(
             options_, setup_, folder_, is_correction() ? list_ : fs::path()
@@ -556,8 +576,10 @@ private:
         found_ = renamed_ ? find_renamed(remote_, setup_, *renamed_) : RenamedRecords{};
         shown.add_duplicates(found_.remarks(), fs::path(found_.file).filename().string());
         if (earlier_) {
-            // An unpaired gate row retains only its own ride.
-            earlier_->settle(shown.rejected() > unpaired_ && !options_.revoke_missing, *warnings_);
+            // A gate row retains only rides of its own card.
+            earlier_->settle(
+                shown.rejected() > rejected_gate_rows_ && !options_.revoke_missing, *warnings_
+            );
         }
         if (record_pool_) {
             record_pool_->plan(
@@ -767,10 +789,10 @@ private:
     std::uint64_t valid_rows_ = 0;
     std::uint64_t unlisted_ = 0;  // rows that are skipped
     std::uint64_t closed_ = 0;
-    std::uint64_t unpaired_ = 0;  // rejected gate rows
-    std::uint64_t stuck_ = 0;     // records that could not move to a closed account
-    std::uint64_t reused_ = 0;    // rows that differ from an earlier one with their number
-    std::uint64_t late_ = 0;      // records that the ledger takes no more
+    std::uint64_t rejected_gate_rows_ = 0;  // whose card is known
+    std::uint64_t stuck_ = 0;               // records that could not move to a closed account
+    std::uint64_t reused_ = 0;  // rows that differ from an earlier one with their number
+    std::uint64_t late_ = 0;    // records that the ledger takes no more
 };
 
 }  // namespace

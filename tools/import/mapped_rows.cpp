@@ -155,10 +155,9 @@ protected:
         try {
             return read_ride(row, made);
         } catch (RejectedRow& rejected) {
-            rejected.is_unlinked =
-                open_entries_ != nullptr
-                    ? !rejected.is_unpaired() && !open_entries_->is_linked(made.subject)
-                    : history_ != nullptr && !history_->is_wanted(made.subject);
+            rejected.card = made.subject;
+            rejected.is_unlinked = open_entries_ != nullptr && !rejected.is_unpaired() &&
+                                   !open_entries_->is_linked(made.subject);
             throw;
         }
     }
@@ -209,10 +208,11 @@ private:
         try {
             read_inputs(exit, made, from);
         } catch (RejectedRow& rejected) {
-            // The gateway raises no alarm for this reason. The importer keeps its released code.
-            if (open_entries_ != nullptr && !from.empty() &&
+            if (rejected.reason == "distance_unknown" && !from.empty() &&
                 from == columns_.amounts.station(exit, true)) {
-                rejected.reason = "same_station";
+                rejected.detail = tr("it ended where it began");
+                // The gateway raises no alarm for this code. The importer keeps its released one.
+                rejected.reason = open_entries_ != nullptr ? "same_station" : rejected.reason;
             }
             throw;
         }

@@ -48,7 +48,8 @@ struct RejectedRow {
     std::uint64_t line = 0;
     std::string reason;
     Message detail;
-    bool is_unlinked = false;  // a gate row of a card without a link, or not in --only-cards
+    bool is_unlinked = false;  // a gate row of a card that the gateway has no link for
+    std::string card = {};     // of a gate row, if it is readable
 
     bool is_unpaired() const { return reason == "entry_missing" || reason == "exit_missing"; }
 };
