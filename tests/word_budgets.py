@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 70_066
+total = 70_083
 budgets = {
     # Everyone
     "README.md": 630,
@@ -28,7 +28,7 @@ budgets = {
     "docs/api.md": 2_500,
     "api/js/README.md": 1_640,
     # Data providers
-    "docs/importing.md": 1_900,
+    "docs/importing.md": 1_910,
     "docs/maps.md": 950,
     "docs/methodologies.md": 700,
     "packs/README.md": 650,
@@ -58,7 +58,7 @@ budgets = {
     "docs/operating/storage.md": 880,
     "docs/operating/recovery.md": 2_000,
     "docs/operating/anchors.md": 1_500,
-    "docs/upgrading.md": 1_735,
+    "docs/upgrading.md": 1_742,
     # Specification
     "docs/rules.md": 9_775,
     "docs/formats.md": 8_770,

@@ -132,7 +132,7 @@ has '^taken back: 467 g'
 
 # Another day's file is no correction, and faulty rows of unlisted cards are no error.
 import 2 5c.csv --corrects 2c.csv
-has 'has none of the records of 2c.csv'
+has 'lacks most records of 2c.csv'
 printf 'card\nCARDgil\n' >volunteers.csv
 gates opt.csv 6 gil+08:00 gil-08:30 hal+09:00 hal+10:00 hal-10:30
 sed -i '$s/B$/nowhere/' opt.csv
@@ -147,6 +147,11 @@ import 0 m.csv n.csv
 accept
 import 2 m.csv --corrects m.csv
 has '2 files were imported together, .*n.csv'
+gates o.csv 15 jo+08:00 jo-08:30 kim+08:00 kim-08:30
+import 2 o.csv n2.csv --corrects m.csv
+has 'lacks most records'
+head -n 3 n.csv >n3.csv
+import 2 o.csv n3.csv --corrects m.csv
 import 8 m.csv n2.csv --corrects m.csv
 has '^taken back: 467 g' && has '1 records have no valid row' && has 'it ended where it began'
 

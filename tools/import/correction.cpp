@@ -518,21 +518,22 @@ bool Correction::is_retained(const OldRecord& old) const {
            !has_record(displaced_, old.batch, old.record);
 }
 
-bool Correction::is_unrelated(bool accepts_successors) const {
+bool Correction::is_unrelated(bool is_strict) const {
+    std::uint64_t present = 0;
     std::uint64_t missing = 0;
+    bool revokes = false;
     for (const auto& [key, old] : old_) {
         if (old.file >= files_.size()) {
             continue;
         }
-        if (old.seen) {
-            return false;
+        if (old.seen || old.moves_to || has_record(displaced_, old.batch, old.record)) {
+            ++present;
+        } else if (!old.is_erased && (is_strict || !old.successor)) {
+            ++missing;
+            revokes = revokes || !is_retained(old);
         }
-        missing += old.moves_to || old.is_erased || is_retained(old) ||
-                           (accepts_successors && old.successor)
-                       ? 0U
-                       : 1U;
     }
-    return missing > 1 && displaced_.empty();
+    return revokes && missing > 1 && (is_strict ? missing > present : present == 0);
 }
 
 std::string Correction::omitted_file() const {

@@ -109,9 +109,9 @@ public:
     bool has_outdated() const { return !outdated().empty(); }
     // Whether several records have a row, and each of these rows names another account.
     bool moves_all() const { return moved_ > 1 && stayed_ == 0; }
-    // Whether the file has none of several records. With `accepts_successors`, a new row of a
-    // record's account counts as its row, as after a wrong date.
-    bool is_unrelated(bool accepts_successors) const;
+    // Whether several records have no row, and some would be revoked. If `is_strict`, they are the
+    // majority. Otherwise no record has a row, and their accounts have no new one either.
+    bool is_unrelated(bool is_strict) const;
     // A listed file of which no record has a row, or an empty text.
     std::string omitted_file() const;
     // Says what a correction will do.

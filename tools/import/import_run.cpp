@@ -250,9 +250,9 @@ private:
         // Existing scripts may correct the date of a whole file without that option.
         const bool is_atomic = correct_atomically(setup_.rules.ledger_rules);
         if ((gates_.has_rows() || is_atomic) && valid_rows_ + rejected_gate_rows_ > 0 &&
-            earlier_->is_unrelated(!gates_.has_rows() || !is_atomic)) {
+            earlier_->is_unrelated(gates_.has_rows() && is_atomic)) {
             fail(
-                "this file has none of the records of {}, so all of them would be revoked. If it "
+                "this file lacks most records of {}, which would be revoked. If it "
                 "really replaces that file, add --revoke-missing",
                 options_.corrects
             );
