@@ -1,5 +1,6 @@
 """A local EVM chain, and doors to it that may lie. Standard library only."""
 
+import contextlib
 import http.client
 import http.server
 import json
@@ -36,12 +37,20 @@ class Chain:
         self.log = folder / "anvil.log"
         with open(self.log, "wb") as log:
             self.process = subprocess.Popen(
-                [program, "--port", "0", "--block-time", str(1 / BLOCKS_A_SECOND),
-                 "--chain-id", str(CHAIN)],
+                [program, "--port", "0", "--no-mining", "--chain-id", str(CHAIN)],
                 stdin=subprocess.DEVNULL, stdout=log, stderr=log)
         found = until(lambda: re.search(r"Listening on 127\.0\.0\.1:(\d+)", self.log.read_text()),
                       "the chain does not start")
         self.port = int(found[1])
+        # If anvil's own timer mines during `anvil_reorg`, contracts see wrong block numbers from then on.
+        self.calling = threading.Lock()
+        threading.Thread(target=self.mine, daemon=True).start()
+
+    def mine(self) -> None:
+        while self.process.poll() is None:
+            time.sleep(1 / BLOCKS_A_SECOND)
+            with contextlib.suppress(OSError, http.client.HTTPException):  # it was closed, or is busy
+                self.call("evm_mine")
 
     def ask(self, body: bytes) -> bytes:
         connection = http.client.HTTPConnection("127.0.0.1", self.port, timeout=10)
@@ -52,7 +61,8 @@ class Chain:
 
     def call(self, method: str, *parameters: Any) -> Any:
         asked = {"jsonrpc": "2.0", "id": 1, "method": method, "params": parameters}
-        answer = json.loads(self.ask(json.dumps(asked).encode()))
+        with self.calling:
+            answer = json.loads(self.ask(json.dumps(asked).encode()))
         check("error" not in answer, f"{method}: {answer.get('error')}")
         return answer["result"]
 

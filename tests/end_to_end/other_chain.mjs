@@ -5,7 +5,7 @@
 //     NODE_PATH=/tmp/ganache/node_modules python3 tests/end_to_end/anchor_chaos.py BUILD \
 //         tests/end_to_end/other_chain.mjs --anchors 4 --calm
 //
-// Takes anvil's options --port, --block-time and --chain-id, and the few requests with which
+// Takes anvil's options --port and --chain-id, and the few requests with which
 // anchor_chaos.py disturbs a chain.
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
@@ -22,6 +22,7 @@ const ask = (method, ...params) => chain.request({ method, params });
 // One snapshot for each block: a chain that goes back to one replaces the blocks after it.
 const snapshots = [await ask('evm_snapshot')];
 const instead = {
+  evm_mine: mine,
   anvil_setBalance: (account, amount) => ask('evm_setAccountBalance', account, amount),
   anvil_reorg: async (depth) => {
     const [snapshot] = snapshots.splice(-depth - 1);
@@ -39,7 +40,6 @@ async function mine() {
   await ask('evm_mine');
   snapshots.push(await ask('evm_snapshot'));
 }
-setInterval(() => inTurn(mine), 1000 * Number(option('--block-time')));
 
 async function answer({ id, method, params = [] }) {
   try {
