@@ -274,6 +274,8 @@ PageReply LoopbackServer::reply_to_window(int connection, Incoming& in, std::str
     if (request.method == "PUT" && request.path.starts_with(files)) {
         reply = take_file(connection, in, request.path.substr(files.size()));
     } else if (in.head.content_length().value_or(0) > asked_bytes_max) {
+        // Closing with unread bytes would reset the connection before the reply is read.
+        in.read_body(connection, [](std::string_view) {});
         reply = refusal(413, "the request is too long");
     } else if (in.read_body(connection, [&](std::string_view piece) { request.body += piece; })) {
         reply = answer_(request);
