@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 70_083
+total = 70_100
 budgets = {
     # Everyone
     "README.md": 630,
@@ -28,7 +28,7 @@ budgets = {
     "docs/api.md": 2_500,
     "api/js/README.md": 1_640,
     # Data providers
-    "docs/importing.md": 1_910,
+    "docs/importing.md": 1_927,
     "docs/maps.md": 950,
     "docs/methodologies.md": 700,
     "packs/README.md": 650,
