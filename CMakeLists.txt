@@ -152,9 +152,6 @@ target_link_libraries(proof
 
 # Alone in its unit, so that the simulator can put something faster in its place.
 set_source_files_properties(ledger/base/curve.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-# Alone too, so that the simulator can turn it off. Without optimisation it is far slower than libsodium.
-set_source_files_properties(ledger/base/lanes.cpp PROPERTIES
-    SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON COMPILE_OPTIONS $<$<CONFIG:Debug>:-O1>)
 
 # Faster signature checks where it is installed: Debian has it from release 13 on.
 find_library(lib25519_library 25519)

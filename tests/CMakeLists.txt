@@ -31,7 +31,6 @@ add_custom_target(test_programs)
 function(tanji_tests name)
     cmake_parse_arguments(PARSE_ARGV 1 arg "" "" "LINK;HOT")
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${name}/*.h ${name}/*.cpp)
-    list(FILTER sources EXCLUDE REGEX "/portable/lanes\\.cpp$")  # a library, below
     if(NOT sources)
         return()
     endif()
@@ -76,8 +75,7 @@ if(TANJI_SIMULATION)
     list(FILTER people EXCLUDE REGEX "_test.cpp$")
     target_sources(simulation_tests PRIVATE
         ${people} ledger/documents.cpp ledger/world.cpp ledger/world_genesis.cpp)
-    target_link_options(simulation_tests PRIVATE
-        LINKER:--wrap=_ZN5tanji9has_lanesEv,--wrap=_ZN5tanji12has_lib25519Ev)
+    target_link_options(simulation_tests PRIVATE LINKER:--wrap=_ZN5tanji12has_lib25519Ev)
 endif()
 
 # Real processes: a node under kills, the whole story of the README, a verifier that is not ours.
@@ -158,12 +156,6 @@ tanji_tests(table     LINK table PkgConfig::zip)
 tanji_tests(tools     LINK cli HOT proof ledger anchor)
 target_sources(tools_tests PRIVATE anchor/stamp_authority.cpp)
 
-# The lanes with emulated AVX-512. The linker takes this object instead of the one in `proof`.
-add_library(portable_lanes OBJECT portable/lanes.cpp)
-target_link_libraries(portable_lanes PUBLIC proof)
-target_compile_options(portable_lanes PRIVATE -O2 PUBLIC -Wno-psabi)
-tanji_tests(portable LINK portable_lanes)
-
 add_test(NAME house.layering
     COMMAND ${CMAKE_COMMAND} -P ${CMAKE_CURRENT_SOURCE_DIR}/layering.cmake)
 set_tests_properties(house.layering PROPERTIES LABELS house)
@@ -178,12 +170,6 @@ set_tests_properties(house.alarm_rules PROPERTIES LABELS house SKIP_RETURN_CODE 
 # the corpora of all with one program, with any compiler.
 file(GLOB fuzz_sources CONFIGURE_DEPENDS fuzz/*_fuzz.cpp)
 set(fuzz_libraries ledger api cluster table anchors node gateway)
-# signature_fuzz uses the real instructions where the machine has them.
-file(STRINGS /proc/cpuinfo has_ifma REGEX avx512ifma LIMIT_COUNT 1)
-set(fuzzed_lanes portable_lanes)
-if(has_ifma)
-    set(fuzzed_lanes proof)
-endif()
 if(TANJI_FUZZ)
     add_custom_target(fuzz)
     foreach(source ${fuzz_sources})
@@ -194,7 +180,6 @@ if(TANJI_FUZZ)
         target_link_options(${name} PRIVATE -fsanitize=fuzzer)
         add_dependencies(fuzz ${name})
     endforeach()
-    target_link_libraries(signature_fuzz PRIVATE ${fuzzed_lanes})
     return()
 endif()
 
@@ -229,10 +214,6 @@ endfunction()
 
 # One target counts the memory of its whole program.
 set(alone_fuzz ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/allocation_fuzz.cpp)
-# Emulated lanes would slow the other targets down.
-set(lanes_fuzz ${CMAKE_CURRENT_SOURCE_DIR}/fuzz/signature_fuzz.cpp)
-list(REMOVE_ITEM fuzz_sources ${alone_fuzz} ${lanes_fuzz})
+list(REMOVE_ITEM fuzz_sources ${alone_fuzz})
 add_replay(fuzz_replay ${fuzz_sources})
 add_replay(allocation_replay ${alone_fuzz})
-add_replay(signature_replay ${lanes_fuzz})
-target_link_libraries(signature_replay PRIVATE ${fuzzed_lanes})

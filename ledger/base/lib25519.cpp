@@ -1,7 +1,5 @@
 #include "ledger/base/lib25519.h"
 
-#include "ledger/base/signature_rule.h"
-
 #ifdef TANJI_HAS_LIB25519
 #include <lib25519.h>
 #endif

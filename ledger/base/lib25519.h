@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "ledger/base/batch_verify.h"
+#include "ledger/base/signature_rule.h"
 
 namespace tanji {
 

@@ -1,10 +1,10 @@
 #include "ledger/base/self_test.h"
 
-#include "ledger/base/lanes.h"
 #include "ledger/base/lib25519.h"
 #include "ledger/base/signature_rule.h"
 
 #include <algorithm>
+#include <array>
 
 namespace tanji {
 namespace {
@@ -50,7 +50,7 @@ struct KnownAnswer {
     bool is_valid = false;
 };
 
-using KnownAnswers = std::array<KnownAnswer, lane_count>;
+using KnownAnswers = std::array<KnownAnswer, 8>;
 
 SignatureCheck known_check(
     std::string_view key, std::string_view signature, std::string_view message = "tanji"
@@ -77,36 +77,13 @@ bool gives(const KnownAnswers& answers, bool (*accepts)(const SignatureCheck&)) 
     });
 }
 
-bool is_accepted_when_prepared(const SignatureCheck& check) {
-    const auto prepared = is_canonical_signature(check) ? prepare_key(check.key) : nullptr;
-    return prepared && is_accepted_with(*prepared, check);
-}
-
-bool every_lane_gives(KnownAnswers answers) {
-    for (std::size_t turn = 0; turn < lane_count; ++turn) {
-        std::array<SignatureCheck, lane_count> checks;
-        std::bitset<lane_count> valid;
-        for (std::size_t lane = 0; lane < lane_count; ++lane) {
-            checks[lane] = answers[lane].check;
-            valid[lane] = answers[lane].is_valid;
-        }
-        if (verify_in_lanes(checks) != valid) {
-            return false;
-        }
-        std::ranges::rotate(answers, answers.begin() + 1);
-    }
-    return true;
-}
-
 }  // namespace
 
 // Each path is asked directly. Behind verify(), one path would hide the faults of another.
 bool passes_self_test() {
     const KnownAnswers answers = known_answers();
     return gives(answers, is_accepted_by_libsodium) &&
-           (!has_lib25519() || gives(answers, is_accepted_by_lib25519)) &&
-           (!has_lanes() || (every_lane_gives(answers) && gives(answers, is_accepted_when_prepared))
-           );
+           (!has_lib25519() || gives(answers, is_accepted_by_lib25519));
 }
 
 }  // namespace tanji

@@ -1,5 +1,5 @@
 // A known-answer test of Ed25519 verification at startup: eight signatures, most of them edge
-// cases, for libsodium, each fast path and each lane. libsodium up to 1.0.22 verifies without the
+// cases, for libsodium and lib25519. libsodium up to 1.0.22 verifies without the
 // cofactor and its development branch with it, so nodes with different libraries could disagree
 // about crafted signatures.
 
@@ -9,7 +9,7 @@
 
 namespace tanji {
 
-// Whether the installed libsodium and each fast path give the results that verify() specifies.
+// Whether the installed libsodium and lib25519 give the results that verify() specifies.
 // Every program that relies on verify() calls this once when it starts.
 bool passes_self_test();
 

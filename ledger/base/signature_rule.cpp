@@ -1,12 +1,12 @@
-// OpenSSL's SHA-512 is faster than libsodium's. Its low-level functions are deprecated.
-#define OPENSSL_SUPPRESS_DEPRECATED
-
 #include "ledger/base/signature_rule.h"
 
+#include "ledger/base/crypto.h"
+#include "ledger/base/lib25519.h"
+
 #include <algorithm>
+#include <array>
 #include <cassert>
 
-#include <openssl/sha.h>
 #include <sodium.h>
 
 namespace tanji {
@@ -62,21 +62,9 @@ bool is_canonical_signature(const SignatureCheck& check) {
            is_strict_point(check.key.view());
 }
 
-SignatureEquation equation_of(const SignatureCheck& check) {
-    assert(is_canonical_signature(check));
-    SignatureEquation equation{.a = check.key.bytes};
-    std::copy_n(check.signature.bytes.begin(), 32, equation.r.begin());
-    std::copy_n(check.signature.bytes.begin() + 32, 32, equation.s.begin());
-
-    SHA512_CTX state;
-    std::array<std::uint8_t, SHA512_DIGEST_LENGTH> hash{};
-    SHA512_Init(&state);
-    SHA512_Update(&state, equation.r.data(), equation.r.size());
-    SHA512_Update(&state, equation.a.data(), equation.a.size());
-    SHA512_Update(&state, check.message.data(), check.message.size());
-    SHA512_Final(hash.data(), &state);
-    crypto_core_ed25519_scalar_reduce(equation.k.data(), hash.data());
-    return equation;
+bool verify(const PublicKey& key, ByteView message, const Signature& signature) {
+    const SignatureCheck check{.key = key, .message = message, .signature = signature};
+    return (has_lib25519() && is_accepted_by_lib25519(check)) || is_accepted_by_libsodium(check);
 }
 
 }  // namespace tanji

@@ -1,19 +1,14 @@
-// The node's two kinds of worker thread. WorkThread is a serial executor: its tasks run one at a
-// time and in FIFO order, so the state that they own needs no lock. MicroBatcher trades a bounded
-// delay for larger batches. Both queues are unbounded, so backpressure is up to the caller, and
-// stop() drains them.
+// A serial executor: its tasks run one at a time and in FIFO order, so the state that they own
+// needs no lock. The queue is unbounded, so backpressure is up to the caller, and stop() drains it.
 
 #pragma once
 
-#include <chrono>
 #include <condition_variable>
 #include <cstddef>
 #include <deque>
 #include <functional>
 #include <mutex>
 #include <thread>
-#include <utility>
-#include <vector>
 
 namespace tanji::node {
 
@@ -49,80 +44,6 @@ private:
     bool is_busy_ = false;  // a task runs, on whichever thread
     bool stopping_ = false;
     std::thread thread_;
-};
-
-// A thread for work that is cheaper for many items at once. After the first item it waits until
-// `enough` are there, but no longer than `timeout`.
-template <typename Item>
-class MicroBatcher {
-public:
-    using Work = std::function<void(std::vector<Item>)>;
-
-    MicroBatcher(std::size_t enough, std::chrono::microseconds timeout, Work work)
-        : enough_(enough),
-          timeout_(timeout),
-          work_(std::move(work)),
-          thread_([this] { run(); }) {}
-    ~MicroBatcher() { stop(); }
-    MicroBatcher(const MicroBatcher&) = delete;
-    MicroBatcher& operator=(const MicroBatcher&) = delete;
-
-    // Any thread may call. After stop(), the caller's thread does the work.
-    void add(Item item) {
-        std::unique_lock lock(mutex_);
-        items_.push_back(std::move(item));
-        if (stopping_) {
-            flush_batch(lock);
-            return;
-        }
-        const bool is_news = items_.size() == 1 || items_.size() == enough_;
-        lock.unlock();
-        if (is_news) {
-            wake_.notify_one();
-        }
-    }
-
-    // Does the waiting work, then ends the thread.
-    void stop() {
-        {
-            const std::lock_guard lock(mutex_);
-            stopping_ = true;
-        }
-        wake_.notify_one();
-        if (thread_.joinable()) {
-            thread_.join();
-        }
-    }
-
-private:
-    void run() {
-        for (;;) {
-            std::unique_lock lock(mutex_);
-            wake_.wait(lock, [this] { return stopping_ || !items_.empty(); });
-            wake_.wait_for(lock, timeout_, [this] {
-                return stopping_ || items_.size() >= enough_;
-            });
-            if (items_.empty()) {
-                return;
-            }
-            flush_batch(lock);
-        }
-    }
-
-    void flush_batch(std::unique_lock<std::mutex>& lock) {
-        std::vector<Item> items = std::exchange(items_, {});
-        lock.unlock();
-        work_(std::move(items));
-    }
-
-    const std::size_t enough_;
-    const std::chrono::microseconds timeout_;
-    const Work work_;
-    std::mutex mutex_;
-    std::condition_variable wake_;
-    std::vector<Item> items_;
-    bool stopping_ = false;
-    std::thread thread_;  // last, because it uses all members above
 };
 
 }  // namespace tanji::node

@@ -121,7 +121,6 @@ Waiters::Waiter NodeService::waiter_for(
 }
 
 void NodeService::stop() {
-    verifier_.stop();
     for (WorkThread& each : repliers_) {
         each.stop();
     }

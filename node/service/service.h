@@ -8,7 +8,6 @@
 
 #include "api/service.h"
 #include "ledger/base/crypto.h"
-#include "ledger/base/lanes.h"
 #include "ledger/ledger.h"
 #include "ledger/log/checkpoint.h"
 #include "node/anchors/stored_source.h"
@@ -159,7 +158,6 @@ private:
     // Calls `then` and returns nothing if no signature has to be verified.
     std::optional<Unverified> read(api::CommandRequest request, Checked then);
     std::optional<Result<api::Submitted>> replayed(const ledger::ParsedCommand& command);
-    bool should_batch(const api::CheckedCommand& command);
     void verify_all(std::vector<Unverified> commands);
     // `spent` is the time that its signatures have taken already.
     void verify_and_answer(Unverified unverified, std::chrono::steady_clock::duration spent);
@@ -196,13 +194,6 @@ private:
     std::mutex signing_;
     ledger::Checkpoint last_signed_;
     std::string last_note_;
-    // Under load, signatures are verified in batches. Last, because it uses all members above.
-    std::atomic<std::chrono::steady_clock::time_point> last_check_;
-    MicroBatcher<Unverified> verifier_{
-        lane_count,
-        std::chrono::milliseconds(1),
-        [this](std::vector<Unverified> commands) { verify_all(std::move(commands)); },
-    };
 };
 
 }  // namespace tanji::node

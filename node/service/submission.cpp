@@ -1,9 +1,7 @@
 // The write path of NodeService up to the event loop: parsing, deduplication and signature
-// verification. The command ID is an idempotency key, so a retry gets the recorded outcome. Under
-// load, signatures are verified in micro-batches. The commands of one request are queued together.
-// The readiness checks of /readyz are here, too.
+// verification. The command ID is an idempotency key, so a retry gets the recorded outcome. The
+// commands of one request are queued together. The readiness checks of /readyz are here, too.
 
-#include "ledger/base/lanes.h"
 #include "ledger/history/sales_pruning.h"
 #include "ledger/state/execution/decoded_block.h"
 #include "ledger/state/execution/guards.h"
@@ -24,8 +22,6 @@ using Steady = std::chrono::steady_clock;
 
 // How long a thread may wait for a key that this node does not have yet.
 constexpr std::int64_t key_wait_ms = 500;
-// If commands come more often, it pays to wait for others before a signature is verified.
-constexpr std::chrono::microseconds busy_interval(200);
 
 // The ledger that a command has to name: this one, unless a ledger before it has executed the
 // command. That still gets its outcome. Otherwise its author would sign it again, and pay twice.
@@ -102,13 +98,7 @@ std::optional<Result<api::Submitted>> NodeService::replayed(const ledger::Parsed
 }
 
 void NodeService::check(api::CommandRequest request, Checked then) {
-    auto unverified = read(std::move(request), std::move(then));
-    if (!unverified) {
-        return;
-    }
-    if (should_batch(unverified->command)) {
-        verifier_.add(std::move(*unverified));
-    } else {
+    if (auto unverified = read(std::move(request), std::move(then))) {
         verify_and_answer(std::move(*unverified), {});
     }
 }
@@ -147,15 +137,6 @@ std::optional<NodeService::Unverified> NodeService::read(
         return std::nullopt;
     }
     return Unverified{.command = std::move(checked), .then = std::move(then)};
-}
-
-// One thread handles a whole micro-batch, so slow commands stay out of it.
-bool NodeService::should_batch(const api::CheckedCommand& command) {
-    const ledger::ParsedCommand& parsed = *command.parsed;
-    const bool is_quick = !command.request.dry_run && parsed.attachment.empty() &&
-                          parsed.envelope.signatures.size() == 1 && !ledger::is_exclusive(parsed);
-    const Steady::time_point now = Steady::now();
-    return is_quick && has_lanes() && now - last_check_.exchange(now) < busy_interval;
 }
 
 void NodeService::verify_all(std::vector<Unverified> commands) {

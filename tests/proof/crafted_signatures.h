@@ -1,8 +1,6 @@
 #pragma once
 
-#include "ledger/base/batch_verify.h"
 #include "ledger/base/crypto.h"
-#include "ledger/base/lanes.h"
 #include "ledger/base/lib25519.h"
 #include "ledger/base/signature_rule.h"
 
@@ -174,7 +172,7 @@ struct Comparison {
     std::string_view differing{};  // a path with another verdict, or empty
 };
 
-// Each fast path has to accept what libsodium accepts, too. Otherwise libsodium would hide that the
+// The fast path has to accept what libsodium accepts, too. Otherwise libsodium would hide that the
 // path is broken.
 inline Comparison compare_paths(std::span<const Recipe> recipes) {
     std::vector<SignatureCheck> checks(recipes.size());
@@ -183,26 +181,12 @@ inline Comparison compare_paths(std::span<const Recipe> recipes) {
     const auto expect = [&](bool agrees, std::string_view path) {
         result.differing = agrees ? result.differing : path;
     };
-    std::bitset<lane_count> in_lanes;
-    for (std::size_t i = 0; i < checks.size(); ++i) {
-        const SignatureCheck& check = checks[i];
+    for (const SignatureCheck& check : checks) {
         const bool valid = is_accepted_by_libsodium(check);
         result.valid.push_back(valid);
-        if (i % lane_count == 0) {
-            const std::size_t count = std::min(lane_count, checks.size() - i);
-            in_lanes = verify_in_lanes(std::span(checks).subspan(i, count));
-            expect((in_lanes >> count).none(), "unused lanes");
-        }
-        const auto prepared = is_canonical_signature(check) ? prepare_key(check.key) : nullptr;
-        expect(in_lanes[i % lane_count] == (valid && has_lanes()), "lanes");
-        expect(
-            (prepared && is_accepted_with(*prepared, check)) == (valid && has_lanes()),
-            "prepared key"
-        );
         expect(is_accepted_by_lib25519(check) == (valid && has_lib25519()), "lib25519");
         expect(verify(check.key, check.message, check.signature) == valid, "verify");
     }
-    expect(batch_verify(checks) == result.valid, "verify_many");
     return result;
 }
 

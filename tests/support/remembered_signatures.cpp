@@ -111,13 +111,8 @@ int __wrap_crypto_sign_verify_detached(
     return result;
 }
 
-// The simulator turns the fast paths off, because they would run before the functions above.
-// These are tanji::has_lanes and has_lib25519.
-bool __wrap__ZN5tanji9has_lanesEv();
-bool __wrap__ZN5tanji9has_lanesEv() {
-    return false;
-}
-
+// The simulator turns tanji::has_lib25519 off, because lib25519 would run before the functions
+// above.
 bool __wrap__ZN5tanji12has_lib25519Ev();
 bool __wrap__ZN5tanji12has_lib25519Ev() {
     return false;

@@ -1,7 +1,5 @@
 #include "tools/bench/requests.h"
 
-#include "ledger/base/batch_verify.h"
-#include "ledger/base/lanes.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/parties/scheme.h"
 #include "ledger/log/batch.h"
@@ -647,10 +645,6 @@ void allow_connections(unsigned connections) {
 double verify_rate(
     const PublicKey& key, std::string_view message, const Signature& signature, double seconds
 ) {
-    // Batch verification, as on a busy node.
-    const std::vector<SignatureCheck> checks(
-        lane_count, {.key = key, .message = message, .signature = signature}
-    );
     const auto begin = std::chrono::steady_clock::now();
     const std::chrono::duration<double> wanted(seconds);
     std::atomic<std::uint64_t> verified = 0;
@@ -660,8 +654,7 @@ double verify_rate(
             threads.emplace_back([&] {
                 std::uint64_t good = 0;
                 do {  // at least once, even on a busy machine
-                    good +=
-                        static_cast<std::uint64_t>(std::ranges::count(batch_verify(checks), true));
+                    good += verify(key, message, signature) ? 1U : 0U;
                 } while (std::chrono::steady_clock::now() - begin < wanted);
                 verified += good;
             });

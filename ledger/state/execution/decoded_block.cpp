@@ -1,6 +1,5 @@
 #include "ledger/state/execution/decoded_block.h"
 
-#include "ledger/base/batch_verify.h"
 #include "ledger/base/crypto.h"
 #include "ledger/governance/successor.h"
 #include "ledger/state/execution/parsed_command.h"
@@ -51,31 +50,19 @@ Bytes founding_block(ByteView file, BlockIndex index, TimeMs time, const Hash& b
     return encode_block(header, commands);
 }
 
-// Collects signatures. Identical checks are made only once.
-class Questions {
+// Verifies signatures. Identical checks are made only once.
+class Verdicts {
 public:
-    // Returns the index of the verdict.
-    std::size_t add(const PublicKey& key, Bytes message, const Signature& signature) {
-        const auto [found, is_new] =
-            places_.try_emplace({signature, key, std::move(message)}, checks_.size());
+    bool is_valid(const PublicKey& key, Bytes message, const Signature& signature) {
+        const auto [found, is_new] = known_.try_emplace({signature, key, std::move(message)});
         if (is_new) {
-            checks_.push_back(
-                {.key = key, .message = std::get<Bytes>(found->first), .signature = signature}
-            );
+            found->second = verify(key, std::get<Bytes>(found->first), signature);
         }
         return found->second;
     }
-    std::vector<bool> verdicts() const { return batch_verify(checks_); }
 
 private:
-    std::map<std::tuple<Signature, PublicKey, Bytes>, std::size_t> places_;
-    std::vector<SignatureCheck> checks_;
-};
-
-// A key that stays in the result only if the verdict at that index is good.
-struct Assumed {
-    std::optional<PublicKey>* key = nullptr;
-    std::size_t verdict = 0;
+    std::map<std::tuple<Signature, PublicKey, Bytes>, bool> known_;
 };
 
 // Parsing depends on the bytes and the ledger alone: newer rules read a valid command as older ones
@@ -172,8 +159,7 @@ std::vector<VerifiedKeys> verify_signature_batch(
     const Reader& reader, std::span<const ParsedCommand* const> commands
 ) {
     std::vector<VerifiedKeys> all(commands.size());
-    Questions questions;
-    std::vector<Assumed> assumed;
+    Verdicts verdicts;
     for (std::size_t i = 0; i < commands.size(); ++i) {
         if (commands[i] == nullptr) {
             continue;
@@ -186,17 +172,10 @@ std::vector<VerifiedKeys> verify_signature_batch(
             std::optional<PublicKey>& key = all[i][index];
             const auto row =
                 key ? std::nullopt : signing_key(reader, *commands[i], signature.keyid);
-            if (row) {
+            if (row &&
+                verdicts.is_valid(row->key, signed_bytes(envelope, signature), signature.sig)) {
                 key = row->key;
-                Bytes message = signed_bytes(envelope, signature);
-                assumed.push_back({&key, questions.add(*key, std::move(message), signature.sig)});
             }
-        }
-    }
-    const std::vector<bool> verdicts = questions.verdicts();
-    for (const auto& [key, verdict] : assumed) {
-        if (!verdicts[verdict]) {
-            key->reset();
         }
     }
     return all;

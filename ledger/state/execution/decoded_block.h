@@ -1,7 +1,7 @@
 // Prepares a block for execution. Decoding checks the body against the header's Merkle root and
 // parses the commands; it needs no state, so any thread can do it. The signatures of a block are
-// then verified together (ledger/base/batch_verify.h). Also here: encoding blocks, the genesis
-// block, and reading one command or batch from stored bytes.
+// then verified together. Also here: encoding blocks, the genesis block, and reading one command or
+// batch from stored bytes.
 
 #pragma once
 
@@ -58,7 +58,7 @@ std::shared_ptr<const DecodedBatch> batch_in_block(ByteView block, std::uint32_t
 // ParsedCommand::verified_with.
 using VerifiedKeys = std::vector<std::optional<PublicKey>>;
 
-// Verifies the signatures of many commands side by side, and that of a group only once. Returns the
+// Verifies the signatures of many commands, and that of a group only once. Returns the
 // keys for each command. It refuses nothing: check_signatures() says what is wrong with a signature
 // that has no key here. A command may be null.
 std::vector<VerifiedKeys> verify_signature_batch(

@@ -1,4 +1,3 @@
-#include "ledger/base/batch_verify.h"
 #include "tests/proof/crafted_signatures.h"
 #include "tests/support/seed.h"
 
@@ -23,9 +22,8 @@ protected:
         return static_cast<std::uint16_t>(random_() % below);
     }
 
-    // Half of the signatures are by four signers, whose keys get prepared.
     Recipe recipe(Kind kind) {
-        Recipe made{.kind = kind, .signer = draw(2) == 0 ? draw(4) : draw(), .choice = draw()};
+        Recipe made{.kind = kind, .signer = draw(), .choice = draw()};
         made.message.resize(draw(2) == 0 ? draw(40) : draw(600));
         std::ranges::generate(made.message, [&] { return static_cast<char>(draw()); });
         return made;
@@ -47,27 +45,12 @@ private:
     std::mt19937_64 random_{tests::chosen_seed()};
 };
 
-TEST_F(SignaturePaths, AcceptEveryCountOfHonestSignaturesUpToTwenty) {
-    for (std::uint16_t count = 0; count <= 20; ++count) {
-        EXPECT_EQ(valid_among(Kind::honest, count), count);
-    }
+TEST_F(SignaturePaths, AcceptHonestSignatures) {
+    EXPECT_EQ(valid_among(Kind::honest, 20), 20);
 }
 
-TEST_F(SignaturePaths, GiveEachLaneItsOwnVerdict) {
-    // An overwritten key is off the curve half of the time.
-    for (const Kind bad : {Kind::other_message, Kind::small_key, Kind::overwritten}) {
-        for (std::size_t lane = 0; lane < lane_count; ++lane) {
-            std::vector<Recipe> recipes(lane_count);
-            std::ranges::generate(recipes, [&] { return recipe(Kind::honest); });
-            recipes[lane] = recipe(bad);
-            recipes[lane].message += "long enough to change the key";
-            std::vector<bool> expected(lane_count, true);
-            expected[lane] = false;
-            const Comparison compared = compare_paths(recipes);
-            EXPECT_EQ(compared.differing, "");
-            EXPECT_EQ(compared.valid, expected);
-        }
-    }
+TEST_F(SignaturePaths, RefuseTheSignatureOfAnotherMessage) {
+    EXPECT_EQ(valid_among(Kind::other_message, 20), 0);
 }
 
 TEST_F(SignaturePaths, RefuseATorsionPartInR) {
@@ -100,18 +83,6 @@ TEST_F(SignaturePaths, RefuseEveryFlippedBitOfKeyAndSignature) {
     EXPECT_EQ(valid_among(Kind::flipped_bit, 8 * 96), 0);
 }
 
-// No signature shows this, because its equation would fail anyway.
-TEST_F(SignaturePaths, NoticeKeysThatAreOffTheCurve) {
-    for (int round = 0; round < 100; ++round) {
-        PublicKey key;
-        std::ranges::generate(key.bytes, [&] { return static_cast<std::uint8_t>(draw()); });
-        Encoded sum{};
-        const bool is_on_curve =
-            crypto_core_ed25519_add(sum.data(), key.bytes.data(), key.bytes.data()) == 0;
-        EXPECT_EQ(prepare_key(key) != nullptr, is_on_curve && has_lanes()) << key.hex();
-    }
-}
-
 // TANJI_SIGNATURES=300000 makes a long run.
 TEST_F(SignaturePaths, AgreeOnMixedSignatures) {
     const std::uint64_t wanted = setting("TANJI_SIGNATURES", 300);
@@ -127,8 +98,7 @@ TEST_F(SignaturePaths, AgreeOnMixedSignatures) {
         done += recipes.size();
         valid += std::ranges::count(compared.valid, true);
     }
-    std::cout << done << " signatures, " << valid << " valid; lanes: " << has_lanes()
-              << ", lib25519: " << has_lib25519() << "\n";
+    std::cout << done << " signatures, " << valid << " valid; lib25519: " << has_lib25519() << "\n";
     EXPECT_GT(valid, 0);
 }
 
