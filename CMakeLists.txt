@@ -240,22 +240,22 @@ target_link_libraries(anchors PUBLIC ledger anchor PRIVATE files client Threads:
 add_custom_target(version_source
     COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUTPUT=${PROJECT_BINARY_DIR}
             -DNEXT=${PROJECT_VERSION} -DRELEASE=${tanji_is_release} -DANONYMOUS=$<CONFIG:Debug>
-            -P ${PROJECT_SOURCE_DIR}/tools/version/version.cmake
+            -P ${PROJECT_SOURCE_DIR}/tools/lib/version/version.cmake
     BYPRODUCTS ${PROJECT_BINARY_DIR}/version.cpp ${PROJECT_BINARY_DIR}/package_version.cmake
     COMMENT "Looking up the version" VERBATIM)
 add_library(version STATIC ${PROJECT_BINARY_DIR}/version.cpp)
 add_dependencies(version version_source)
 target_include_directories(version PUBLIC ${PROJECT_SOURCE_DIR})
 
-tanji_library(manual tools/manual)
+tanji_library(manual tools/cmd/manual)
 target_link_libraries(manual PRIVATE fmt::fmt CLI11::CLI11)
 
-tanji_library(qr_code tools/qr_code)
+tanji_library(qr_code tools/lib/qr_code)
 target_link_libraries(qr_code PRIVATE fmt::fmt PkgConfig::qrencode)
 
 tanji_library(node
     node node/telemetry node/storage node/snapshot node/recovery node/peers node/service node/setup
-    node/archive tools/tanjid)
+    node/archive tools/cmd/tanjid)
 target_link_libraries(node
     PUBLIC api client replica cluster files anchors
     PRIVATE text version rocks_store RocksDB::rocksdb cereal::cereal OpenSSL::SSL PkgConfig::toml
@@ -264,7 +264,7 @@ target_link_libraries(node
 tanji_embed(node docs/systemd/tanjid.service systemd_unit)
 
 # What `tanjid demo` runs: nodes, and what fills their ledger.
-tanji_library(demo tools/demo_program)
+tanji_library(demo tools/cmd/demo)
 target_link_libraries(demo PUBLIC node PRIVATE qr_code OpenSSL::SSL)
 tanji_embed(demo
     packs/factors.json pack_factors
@@ -275,15 +275,15 @@ tanji_embed(demo
     packs/household-electricity.json pack_household
     packs/green-points.json pack_green_points
     packs/ride-points.json pack_ride_points
-    tools/demo_program/guide.en.html phone_guide_en
-    tools/demo_program/guide.zh.html phone_guide_zh
-    tools/demo_program/guide.css phone_guide_style)
+    tools/cmd/demo/guide.en.html phone_guide_en
+    tools/cmd/demo/guide.zh.html phone_guide_zh
+    tools/cmd/demo/guide.css phone_guide_style)
 
 add_executable(tanjid
-    tools/tanjid/main.cpp tools/tanjid/allocator.cpp)
+    tools/cmd/tanjid/main.cpp tools/cmd/tanjid/allocator.cpp)
 target_link_libraries(tanjid PRIVATE node version manual CLI11::CLI11)
 
-add_executable(tanjid-demo tools/demo_program/main.cpp tools/tanjid/allocator.cpp)
+add_executable(tanjid-demo tools/cmd/demo/main.cpp tools/cmd/tanjid/allocator.cpp)
 target_link_libraries(tanjid-demo PRIVATE demo CLI11::CLI11)
 
 # A node needs less CPU time with this allocator. Sanitizers need their own.
@@ -291,44 +291,45 @@ foreach(program tanjid tanjid-demo)
     target_link_libraries(${program} PRIVATE $<$<CONFIG:Release>:PkgConfig::jemalloc>)
 endforeach()
 
-# The message catalogue. The strings of a PO file are those of C++, so its entries become initialisers.
-tanji_library(messages tools/tanji/messages)
-target_link_libraries(messages PUBLIC proof)
-target_include_directories(messages PRIVATE ${PROJECT_BINARY_DIR}/embedded)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS tools/tanji/messages/zh.po)
-file(READ tools/tanji/messages/zh.po entries)
+# Messages, and files that people edit. The node reads those too, so it uses only the C library.
+tanji_library(text tools/lib/text)
+target_link_libraries(text PUBLIC proof)
+# The strings of a PO file are those of C++, so its entries become initialisers.
+target_include_directories(text PRIVATE ${PROJECT_BINARY_DIR}/embedded)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS tools/lib/text/zh.po)
+file(READ tools/lib/text/zh.po entries)
 string(REGEX REPLACE "\n#[^\n]*" "" entries "\n${entries}")
 string(REGEX REPLACE "\n(msg[a-z]+) " "\n,.\\1 = " entries "${entries}")
 string(REGEX REPLACE "\n\n+," "},\n{" entries "${entries}")
 string(REGEX REPLACE "^\n," "{" entries "${entries}")
 file(CONFIGURE OUTPUT embedded/zh.inc CONTENT "@entries@}\n" @ONLY)
 
-# Files that people edit. The node reads them too, so it uses only the C library.
-tanji_library(text tools/text)
-target_link_libraries(text PUBLIC messages)
-
 # Tables in the files of other people's programs. Knows neither the ledger nor the command line.
-tanji_library(table tools/import/table)
+tanji_library(table tools/lib/table)
 target_link_libraries(table
-    PUBLIC proof messages text
+    PUBLIC text
     PRIVATE Boost::json PkgConfig::icu PkgConfig::uchardet PkgConfig::pugixml PkgConfig::zip)
 
-tanji_embed(table tools/import/table/words.txt column_words)
+tanji_embed(table tools/lib/table/words.txt column_words)
 
-# The command line of everybody who has no node.
-tanji_library(cli
-    tools/tanji tools/tanji/terminal tools/tanji/remote tools/tanji/command tools/tanji/accounts
-    tools/tanji/activities tools/tanji/alliance tools/bench tools/tanji/check tools/tanji/credits
-    tools/tanji/declarations
-    tools/tanji/dossier tools/import tools/tanji/inventory tools/tanji/keys tools/tanji/methodology
-    tools/tanji/mirror tools/tanji/month tools/import/page tools/tanji/reading tools/tanji/replica
-    tools/tanji/postgres tools/tanji/shop tools/tanji/founding)
-target_link_libraries(cli
-    PUBLIC ledger client anchor table
-    PRIVATE qr_code version manual Boost::json CLI11::CLI11 PkgConfig::xlsxwriter PkgConfig::icu)
+# Failures, files and formats of the libraries below.
+tanji_library(tools_base tools/lib/base)
+target_link_libraries(tools_base PUBLIC text)
 
-# The command line waits more than it computes, and with -O1 g++ needs a quarter less time for it.
-target_compile_options(cli PRIVATE $<$<CONFIG:Release>:-O1>)
+# Reads from nodes, and writes their commands.
+tanji_library(ledger_client tools/lib/client)
+target_link_libraries(ledger_client PUBLIC ledger client tools_base)
+
+# What a verifier does with a batch.
+tanji_library(verify tools/lib/verify)
+target_link_libraries(verify PUBLIC ledger_client)
+
+tanji_library(postgres tools/lib/postgres)
+target_link_libraries(postgres PUBLIC tools_base PRIVATE PkgConfig::pq)
+
+# From the rows of a table to records.
+tanji_library(rides tools/lib/rides)
+target_link_libraries(rides PUBLIC ledger_client table PRIVATE PkgConfig::icu)
 
 file(GLOB ready_maps CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} packs/maps/*.toml)
 list(LENGTH ready_maps ready_map_count)
@@ -354,52 +355,66 @@ foreach(path ${ready_documents})
     string(APPEND ready_map_texts "extern const std::string_view ${variable};\n")
     string(APPEND ready_document_entries "        {\"${document}\", assets::${variable}},\n")
 endforeach()
-configure_file(tools/import/ready_maps.cpp.in ${PROJECT_BINARY_DIR}/embedded/ready_maps.cpp @ONLY)
-target_sources(cli PRIVATE ${PROJECT_BINARY_DIR}/embedded/ready_maps.cpp)
-tanji_embed(cli ${embedded_maps}
+configure_file(tools/lib/rides/ready_maps.cpp.in ${PROJECT_BINARY_DIR}/embedded/ready_maps.cpp @ONLY)
+target_sources(rides PRIVATE ${PROJECT_BINARY_DIR}/embedded/ready_maps.cpp)
+tanji_embed(rides ${embedded_maps})
+
+# Options, output and exit statuses of `tanji` and `tanji-gateway`.
+tanji_library(terminal tools/cmd/terminal)
+target_link_libraries(terminal PUBLIC ledger_client PRIVATE manual version CLI11::CLI11)
+
+# The command line of everybody who has no node.
+set(cli_folders
+    accounts activities alliance bench check command credits declarations dossier founding import import/page
+    inventory keys methodology mirror month reading remote replica shop)
+list(TRANSFORM cli_folders PREPEND tools/cmd/tanji/)
+tanji_library(cli tools/cmd/tanji ${cli_folders})
+target_link_libraries(cli
+    PUBLIC terminal rides verify anchor
+    PRIVATE postgres qr_code version Boost::json CLI11::CLI11 PkgConfig::xlsxwriter)
+tanji_embed(cli
     api/pages/dist/import/index.html import_page
     api/pages/dist/tanji.html saved_page
     packs/sql/tables.sql replica_tables
     packs/sql/views.sql replica_views
-    tools/tanji/founding/templates/plan.toml founding_plan
-    tools/tanji/founding/templates/node.toml founding_node
-    tools/tanji/founding/templates/gateway.toml founding_gateway
-    tools/tanji/founding/templates/nginx.conf founding_nginx
-    tools/tanji/founding/templates/sheet.txt founding_sheet
-    tools/tanji/founding/templates/terms.en.txt founding_terms_en
-    tools/tanji/founding/templates/terms.zh.txt founding_terms_zh
-    tools/tanji/dossier/page.zh.html dossier_page_zh
-    tools/tanji/dossier/page.en.html dossier_page_en
-    tools/tanji/dossier/page.css dossier_page_style)
+    tools/cmd/tanji/founding/templates/plan.toml founding_plan
+    tools/cmd/tanji/founding/templates/node.toml founding_node
+    tools/cmd/tanji/founding/templates/gateway.toml founding_gateway
+    tools/cmd/tanji/founding/templates/nginx.conf founding_nginx
+    tools/cmd/tanji/founding/templates/sheet.txt founding_sheet
+    tools/cmd/tanji/founding/templates/terms.en.txt founding_terms_en
+    tools/cmd/tanji/founding/templates/terms.zh.txt founding_terms_zh
+    tools/cmd/tanji/dossier/page.zh.html dossier_page_zh
+    tools/cmd/tanji/dossier/page.en.html dossier_page_en
+    tools/cmd/tanji/dossier/page.css dossier_page_style)
 
-# Only one source reads the headers of libpq.
-target_link_libraries(cli PRIVATE ${pq_LINK_LIBRARIES})
-set_source_files_properties(tools/tanji/postgres/postgres.cpp PROPERTIES
-    SKIP_UNITY_BUILD_INCLUSION ON INCLUDE_DIRECTORIES "${pq_INCLUDE_DIRS}")
-
-add_executable(tanji tools/tanji/main.cpp)
+add_executable(tanji tools/cmd/tanji/main.cpp)
 target_link_libraries(tanji PRIVATE cli CLI11::CLI11)
 
 # What a member runs beside a node, for its users and back ends.
 tanji_library(gateway
-    tools/tanji_gateway/core tools/tanji_gateway/shop tools/tanji_gateway/wallet
-    tools/tanji_gateway/links tools/tanji_gateway/rides tools/tanji_gateway/verdicts)
+    tools/cmd/gateway tools/cmd/gateway/core tools/cmd/gateway/shop tools/cmd/gateway/wallet
+    tools/cmd/gateway/links tools/cmd/gateway/rides tools/cmd/gateway/verdicts)
 target_link_libraries(gateway
-    PUBLIC cli
-    PRIVATE http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite
+    PUBLIC terminal rides verify
+    PRIVATE postgres http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite
             PkgConfig::systemd Threads::Threads)
-target_compile_options(gateway PRIVATE $<$<CONFIG:Release>:-O1>)
-tanji_embed(gateway tools/tanji_gateway/openapi.json gateway_openapi_json)
+tanji_embed(gateway tools/cmd/gateway/openapi.json gateway_openapi_json)
 
-add_executable(tanji-gateway tools/tanji_gateway/main.cpp)
-target_link_libraries(tanji-gateway PRIVATE gateway version manual CLI11::CLI11)
+add_executable(tanji-gateway tools/cmd/gateway/main.cpp)
+target_link_libraries(tanji-gateway PRIVATE gateway version CLI11::CLI11)
+
+# These wait more than they compute, and with -O1 g++ needs a quarter less time for them.
+foreach(library tools_base ledger_client postgres terminal cli gateway)
+    target_compile_options(${library} PRIVATE $<$<CONFIG:Release>:-O1>)
+endforeach()
 
 foreach(program tanjid tanjid-demo tanji tanji-gateway)
     target_compile_options(${program} PRIVATE ${tanji_warnings})
     target_precompile_headers(${program} REUSE_FROM headers)
 endforeach()
 
-include(tools/debian/install.cmake)
+include(tools/dev/debian/install.cmake)
 
 if(TANJI_TESTS OR TANJI_SIMULATION)
     enable_testing()

@@ -4,7 +4,7 @@
 #include "ledger/base/rules.h"
 #include "node/net/wire.h"
 #include "node/storage/directory.h"
-#include "tools/version/version.h"
+#include "tools/lib/version/version.h"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 #include "node/setup/key_expiry.h"
 #include "node/setup/member_file.h"
 #include "node/storage/directory.h"
-#include "tools/version/version.h"
+#include "tools/lib/version/version.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

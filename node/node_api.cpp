@@ -4,7 +4,7 @@
 #include "node/build_info.h"
 #include "node/identity.h"
 #include "node/setup/setup.h"
-#include "tools/version/version.h"
+#include "tools/lib/version/version.h"
 
 #include <algorithm>
 #include <thread>

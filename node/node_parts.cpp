@@ -9,7 +9,7 @@
 #include "node/recovery/backup.h"
 #include "node/service/stopped_block.h"
 #include "node/setup/witness.h"
-#include "tools/version/version.h"
+#include "tools/lib/version/version.h"
 
 #include <algorithm>
 #include <utility>

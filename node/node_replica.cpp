@@ -6,7 +6,7 @@
 #include "ledger/snapshot/stored_records.h"
 #include "node/node_parts.h"
 #include "node/replica/membership_change.h"
-#include "tools/version/version.h"
+#include "tools/lib/version/version.h"
 
 #include <algorithm>
 

@@ -158,7 +158,8 @@ target_sources(tools_tests PRIVATE anchor/stamp_authority.cpp)
 
 add_test(NAME house.layering
     COMMAND ${CMAKE_COMMAND} -P ${CMAKE_CURRENT_SOURCE_DIR}/layering.cmake)
-set_tests_properties(house.layering PROPERTIES LABELS house)
+add_test(NAME house.layering_faults COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering_faults.sh)
+set_tests_properties(house.layering house.layering_faults PROPERTIES LABELS house)
 add_test(NAME house.pages_build COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/pages_build.sh)
 set_tests_properties(house.pages_build PROPERTIES LABELS house SKIP_RETURN_CODE 77 COST 500)
 add_test(NAME house.catalogue COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/catalogue.py)

@@ -56,7 +56,8 @@ def meanings() -> set[str]:
 
 def is_importer(file: Path) -> bool:
     """The help of all commands is in English."""
-    return file.parent.name in ("import", "table") and file.name != "import_command.cpp"
+    folders = ("tanji/import", "lib/table", "lib/rides")
+    return file.parent.as_posix().endswith(folders) and file.name != "import_command.cpp"
 
 
 def is_sentence_of_importer(file: Path, text: str) -> bool:

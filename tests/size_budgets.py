@@ -32,11 +32,13 @@ budgets = {
     "api/server": (2_250, 16_600),
     "api/routes": (11_580, 94_500),
     "api": (4_630, 35_900),
-    "tools/tanjid": (5_340, 38_200),
-    "tools/tanji": (32_840, 259_700),
-    "tools/tanji_gateway": (12_070, 96_500),
-    "tools/import": (22_690, 184_300),
-    "tools": (7_170, 55_600),
+    "tools/lib/client": (1_320, 10_200),
+    "tools/lib": (13_000, 105_600),
+    "tools/cmd/tanjid": (5_340, 38_200),
+    "tools/cmd/tanji": (31_010, 245_600),
+    "tools/cmd/tanji/import": (12_090, 97_200),
+    "tools/cmd/gateway": (12_070, 96_500),
+    "tools": (5_470, 41_800),
 }
 
 token = re.compile(

@@ -3,7 +3,7 @@
 #include "node/base/file.h"
 #include "node/setup/config_keys.h"
 #include "node/setup/setup.h"
-#include "tools/text/edited_text.h"
+#include "tools/lib/text/edited_text.h"
 
 #include <algorithm>
 #include <cctype>

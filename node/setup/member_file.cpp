@@ -4,7 +4,7 @@
 #include "ledger/base/json.h"
 #include "ledger/log/checkpoint.h"
 #include "node/base/file.h"
-#include "tools/text/edited_text.h"
+#include "tools/lib/text/edited_text.h"
 
 #include <algorithm>
 #include <array>

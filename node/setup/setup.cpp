@@ -6,7 +6,7 @@
 #include "ledger/state/execution/decoded_block.h"
 #include "node/base/file.h"
 #include "node/setup/member_file.h"
-#include "tools/text/edited_text.h"
+#include "tools/lib/text/edited_text.h"
 
 #include <algorithm>
 #include <array>

@@ -18,7 +18,7 @@ mkdir "$folder/story" "$folder/properties"
 cd "$contract"
 node lint.mjs
 node_modules/.bin/spectral lint --quiet -r spectral.yaml --fail-severity=warn ../../api/openapi.json \
-    ../../tools/tanji_gateway/openapi.json
+    ../../tools/cmd/gateway/openapi.json
 echo "spectral: 0 errors, 0 warnings"
 sh types.sh "$folder"
 node story.mjs "$build" "$folder/story"

@@ -52,7 +52,7 @@ tanjid start -c etc/node.toml --set storage.flush_s=never 2>wrong.log || status=
 grep -q "^RestartPreventExitStatus=.*\b$status\b" "$shipped" || fail "status $status restarts the node"
 
 # Podman reads the numbers in an image's settings as integers. From 1.7 on, jq keeps the form of a literal.
-image=$root/tools/debian/image.jq
+image=$root/tools/dev/debian/image.jq
 if sed 's/"[^"]*"//g; s/#.*//' "$image" | grep -E '[0-9][.eE]'; then fail "$image has a number that is no integer"; fi
 jq -n -f "$image" --arg version 1 --arg architecture amd64 --arg created 2026-01-01T00:00:00Z --arg layer 00 |
     grep -qE '"StartPeriod": [0-9]+$' || fail "the image's start period is no integer"

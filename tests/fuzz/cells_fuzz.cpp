@@ -1,6 +1,6 @@
 #include "tests/fuzz/fuzz.h"
-#include "tools/import/table/number_column.h"
-#include "tools/import/table/time_column.h"
+#include "tools/lib/table/number_column.h"
+#include "tools/lib/table/time_column.h"
 
 #include <algorithm>
 

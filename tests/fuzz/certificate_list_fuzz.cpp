@@ -1,5 +1,5 @@
 #include "tests/fuzz/fuzz.h"
-#include "tools/import/table/certificate_list.h"
+#include "tools/lib/table/certificate_list.h"
 
 #include <algorithm>
 

@@ -1,6 +1,6 @@
 #include "tests/fuzz/fuzz.h"
-#include "tools/tanji/terminal/cli_context.h"
-#include "tools/tanji/terminal/edited_files.h"
+#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/base/edited_files.h"
 
 using namespace tanji;
 using tanji::fuzz::require;

@@ -1,6 +1,6 @@
 #include "tests/fuzz/fuzz.h"
-#include "tools/tanji_gateway/core/registry.h"
-#include "tools/tanji_gateway/links/consent.h"
+#include "tools/cmd/gateway/core/registry.h"
+#include "tools/cmd/gateway/links/consent.h"
 
 using namespace tanji;
 using tanji::fuzz::require;

@@ -1,5 +1,5 @@
 #include "tests/fuzz/fuzz.h"
-#include "tools/import/table/green_button.h"
+#include "tools/lib/table/green_button.h"
 
 using namespace tanji::table;
 using tanji::fuzz::require;

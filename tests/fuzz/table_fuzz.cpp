@@ -1,5 +1,5 @@
 #include "tests/fuzz/fuzz.h"
-#include "tools/import/table/table.h"
+#include "tools/lib/table/table.h"
 
 using namespace tanji::table;
 using tanji::fuzz::require;

@@ -1,5 +1,5 @@
 #include "tests/fuzz/fuzz.h"
-#include "tools/import/table/xml.h"
+#include "tools/lib/table/xml.h"
 
 using namespace tanji::table;
 using tanji::fuzz::require;

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { Oracle } from '../contract/oracle.mjs';
 import { root } from './machine.mjs';
 
-export const specification = JSON.parse(fs.readFileSync(`${root}/tools/tanji_gateway/openapi.json`, 'utf8'));
+export const specification = JSON.parse(fs.readFileSync(`${root}/tools/cmd/gateway/openapi.json`, 'utf8'));
 export const oracle = new Oracle({ paths: {}, ...specification });
 /** Each difference once. */
 export const differences = new Set();

@@ -88,7 +88,7 @@ def read(url: str) -> str:
 
 
 def everything(programs: pathlib.Path, url: str, admin: str) -> set[str]:
-    gateway = json.loads((ROOT / "tools/tanji_gateway/openapi.json").read_text())
+    gateway = json.loads((ROOT / "tools/cmd/gateway/openapi.json").read_text())
     return (command_lines(programs / "tanjid") | command_lines(programs / "tanji") | settings(programs)
             | exit_codes() | contract(json.loads(read(url + "/v1/openapi.json"))) | metrics(admin)
             | command_lines(programs / "tanji-gateway") | {f"{name} (gateway)" for name in contract(gateway)})

@@ -1,4 +1,4 @@
-#include "tools/import/table/certificate_list.h"
+#include "tools/lib/table/certificate_list.h"
 
 #include "tests/table/packed.h"
 

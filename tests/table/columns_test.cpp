@@ -1,6 +1,6 @@
 // Numbers and names as people and programs write them.
 #include "tests/table/question.h"
-#include "tools/import/table/number_column.h"
+#include "tools/lib/table/number_column.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

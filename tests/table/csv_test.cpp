@@ -1,4 +1,4 @@
-#include "tools/import/table/csv.h"
+#include "tools/lib/table/csv.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

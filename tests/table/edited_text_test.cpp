@@ -1,4 +1,4 @@
-#include "tools/text/edited_text.h"
+#include "tools/lib/text/edited_text.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

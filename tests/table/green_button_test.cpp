@@ -1,4 +1,4 @@
-#include "tools/import/table/table.h"
+#include "tools/lib/table/table.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

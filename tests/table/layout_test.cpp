@@ -1,6 +1,6 @@
 // Tables that are not simply one header and its rows.
 #include "tests/table/packed.h"
-#include "tools/import/table/table.h"
+#include "tools/lib/table/table.h"
 
 #include <gmock/gmock.h>
 

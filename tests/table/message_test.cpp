@@ -1,5 +1,5 @@
 // The message catalogue: one call gives both languages, and values are never translated.
-#include "tools/tanji/messages/message.h"
+#include "tools/lib/text/message.h"
 
 #include <gtest/gtest.h>
 

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "tools/import/table/input.h"
+#include "tools/lib/table/input.h"
 
 #include <string>
 

@@ -1,7 +1,7 @@
-#include "tools/import/table/table.h"
+#include "tools/lib/table/table.h"
 
 #include "tests/table/packed.h"
-#include "tools/import/table/workbook.h"
+#include "tools/lib/table/workbook.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

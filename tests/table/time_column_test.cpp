@@ -1,5 +1,5 @@
 // Times as people and programs write them.
-#include "tools/import/table/time_column.h"
+#include "tools/lib/table/time_column.h"
 
 #include "tests/table/question.h"
 

@@ -1,8 +1,8 @@
 #include "ledger/log/leaf.h"
 #include "tests/tools/points_fixture.h"
 #include "tests/tools/terminal.h"
-#include "tools/import/import.h"
-#include "tools/tanji/remote/credentials.h"
+#include "tools/cmd/tanji/remote/credentials.h"
+#include "tools/lib/rides/record_maker.h"
 
 #include <gmock/gmock.h>
 

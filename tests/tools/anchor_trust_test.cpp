@@ -1,4 +1,4 @@
-#include "tools/tanji/check/anchor_trust.h"
+#include "tools/cmd/tanji/check/anchor_trust.h"
 
 #include "tests/tools/anchor_fixture.h"
 
@@ -14,7 +14,7 @@ protected:
     std::string error(const std::string& text) const {
         const auto read = try_call([&] { return find_anchor_trust(write("trust.toml", text)); });
         EXPECT_FALSE(read) << text;
-        EXPECT_EQ(read ? Exit::done : read.error().exit, Exit::usage);
+        EXPECT_EQ(read ? Exit::done : read.error().cause, Exit::usage);
         return read ? std::string() : read.error().message;
     }
 };

@@ -1,5 +1,5 @@
 // What an audit says about a custodian. The small log has its limits, and a node its commands.
-#include "tools/tanji/check/audit_custody.h"
+#include "tools/cmd/tanji/check/audit_custody.h"
 
 #include "ledger/log/entry.h"
 #include "ledger/log/merkle.h"
@@ -146,7 +146,7 @@ TEST_F(AuditCustodyTest, ALimitThatDidNotHoldIsAnAlarm) {
     retire(7);
     const auto done = run_audit();
     ASSERT_FALSE(done);
-    EXPECT_EQ(done.error().exit, Exit::unproven);
+    EXPECT_EQ(done.error().cause, Exit::unproven);
     EXPECT_THAT(done.error().message, HasSubstr("only 10 grams a day may leave the account"));
 }
 

@@ -1,7 +1,7 @@
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
 #include "tests/tools/small_log.h"
-#include "tools/tanji/check/check.h"
+#include "tools/cmd/tanji/check/check.h"
 
 #include <gmock/gmock.h>
 
@@ -73,7 +73,7 @@ TEST_F(AuditRecordsTest, RecordsThatCanNoLongerBeCorrectedAreLeftOutOneByOne) {
 TEST_F(AuditRecordsTest, MissingRecordsAreAnAlarm) {
     const auto audited = audit_with(410, "pruned");
     ASSERT_FALSE(audited);
-    EXPECT_EQ(audited.error().exit, Exit::unproven);
+    EXPECT_EQ(audited.error().cause, Exit::unproven);
     EXPECT_THAT(audited.error().message, HasSubstr("leaf 3 (activity.submit "));
     EXPECT_THAT(audited.error().message, HasSubstr("its records are missing: said by the node"));
 }
@@ -81,14 +81,14 @@ TEST_F(AuditRecordsTest, MissingRecordsAreAnAlarm) {
 TEST_F(AuditRecordsTest, ATokenThatTheNodeDoesNotKnowIsNamed) {
     const auto audited = audit_with(401, "token_invalid");
     ASSERT_FALSE(audited);
-    EXPECT_EQ(audited.error().exit, Exit::refused);
+    EXPECT_EQ(audited.error().cause, Exit::refused);
     EXPECT_THAT(audited.error().message, HasSubstr("does not accept the token"));
 }
 
 TEST_F(AuditRecordsTest, AnAnswerThatIsNoBatchIsAnAlarm) {
     const auto audited = audit_with(200, "nonsense");
     ASSERT_FALSE(audited);
-    EXPECT_EQ(audited.error().exit, Exit::unproven);
+    EXPECT_EQ(audited.error().cause, Exit::unproven);
 }
 
 }  // namespace

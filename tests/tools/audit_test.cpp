@@ -1,7 +1,7 @@
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
 #include "tests/tools/small_log.h"
-#include "tools/tanji/check/check.h"
+#include "tools/cmd/tanji/check/check.h"
 
 #include <gmock/gmock.h>
 
@@ -127,7 +127,7 @@ protected:
     void expect_refused(std::string_view what) {
         const auto audited = try_call([&] { return audit(tool, options); });
         ASSERT_FALSE(audited);
-        EXPECT_EQ(audited.error().exit, Exit::unproven);
+        EXPECT_EQ(audited.error().cause, Exit::unproven);
         EXPECT_THAT(audited.error().message, HasSubstr(std::string(what)));
         EXPECT_THAT(audited.error().message, HasSubstr("install a release of Tanji that knows"));
     }
@@ -188,7 +188,7 @@ TEST_F(SavedAuditTest, AnotherHistoryNeverReplacesIt) {
     log.save(path("other"));
     const auto same_size = try_call([&] { return audit(tool, options); });
     ASSERT_FALSE(same_size);
-    EXPECT_EQ(same_size.error().exit, Exit::unproven);
+    EXPECT_EQ(same_size.error().cause, Exit::unproven);
     EXPECT_THAT(same_size.error().message, HasSubstr("this log has another history"));
     log.append_refused("insufficient_credits");
     log.save(path("other"));
@@ -226,7 +226,7 @@ TEST_F(AuditTest, APinOfAnotherLedgerIsAFailure) {
     tool.policy_file = golden_file("genesis.json");
     const auto audited = try_call([&] { return audit(tool, options); });
     ASSERT_FALSE(audited);
-    EXPECT_EQ(audited.error().exit, Exit::unproven);
+    EXPECT_EQ(audited.error().cause, Exit::unproven);
 }
 
 TEST_F(AuditTest, NoByteOfTheLogCanChangeUnnoticed) {
@@ -241,7 +241,7 @@ TEST_F(AuditTest, NoByteOfTheLogCanChangeUnnoticed) {
             write(file, bad);
             const auto audited = try_call([&] { return audit(tool, options); });
             ASSERT_FALSE(audited) << file << " byte " << i;
-            EXPECT_EQ(audited.error().exit, Exit::unproven) << audited.error().message;
+            EXPECT_EQ(audited.error().cause, Exit::unproven) << audited.error().message;
         }
         write(file, good);
     }
@@ -266,7 +266,7 @@ TEST_F(AuditTest, ANodeWithoutACertifiedCheckpointIsNoAlarm) {
     options.source = node.url();
     const auto audited = try_call([&] { return audit(tool, options); });
     ASSERT_FALSE(audited);
-    EXPECT_EQ(audited.error().exit, Exit::unavailable);
+    EXPECT_EQ(audited.error().cause, Exit::unavailable);
 }
 
 TEST_F(AuditTest, AMissingFileIsNotProven) {
@@ -274,7 +274,7 @@ TEST_F(AuditTest, AMissingFileIsNotProven) {
     std::filesystem::remove(path(files[2]));
     const auto audited = try_call([&] { return audit(tool, options); });
     ASSERT_FALSE(audited);
-    EXPECT_EQ(audited.error().exit, Exit::unproven);
+    EXPECT_EQ(audited.error().cause, Exit::unproven);
     EXPECT_THAT(audited.error().message, HasSubstr("is missing"));
 }
 
@@ -284,7 +284,7 @@ TEST_F(AuditTest, AValidlySignedFalseLeafIsFoundByTheReplay) {
     log.save(path("log"));
     const auto audited = try_call([&] { return audit(tool, options); });
     ASSERT_FALSE(audited);
-    EXPECT_EQ(audited.error().exit, Exit::unproven);
+    EXPECT_EQ(audited.error().cause, Exit::unproven);
     EXPECT_THAT(
         audited.error().message,
         HasSubstr("leaf 5 (credit.retire) contradicts the leaves before it")

@@ -1,4 +1,4 @@
-#include "tools/import/batch_plan.h"
+#include "tools/cmd/tanji/import/batch_plan.h"
 
 #include "ledger/carbon/parties/anonymity_set.h"
 

@@ -1,6 +1,6 @@
 #include "ledger/log/command.h"
 #include "ledger/log/group.h"
-#include "tools/bench/requests.h"
+#include "tools/cmd/tanji/bench/requests.h"
 
 #include <map>
 #include <numeric>

@@ -2,8 +2,8 @@
 #include "tests/support/vectors.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
-#include "tools/qr_code/qr_code.h"
-#include "tools/tanji/command_line.h"
+#include "tools/cmd/tanji/command_line.h"
+#include "tools/lib/qr_code/qr_code.h"
 
 #include <gmock/gmock.h>
 

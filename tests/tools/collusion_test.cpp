@@ -1,6 +1,6 @@
 // All members together sign another past. Every signature is valid, and so is every number.
 #include "tests/tools/anchor_fixture.h"
-#include "tools/tanji/check/check.h"
+#include "tools/cmd/tanji/check/check.h"
 
 #include <gmock/gmock.h>
 
@@ -31,7 +31,7 @@ protected:
     std::string refusal() {
         const auto audited = try_call([&] { return audit(tool, options); });
         EXPECT_FALSE(audited);
-        EXPECT_EQ(audited ? Exit::done : audited.error().exit, Exit::unproven);
+        EXPECT_EQ(audited ? Exit::done : audited.error().cause, Exit::unproven);
         return audited ? std::string() : audited.error().message;
     }
     // Somebody who has only the genesis file reads the evidence.

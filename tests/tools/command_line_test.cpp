@@ -1,4 +1,4 @@
-#include "tools/tanji/command_line.h"
+#include "tools/cmd/tanji/command_line.h"
 
 #include "tests/tools/desk_fixture.h"
 

@@ -3,10 +3,10 @@
 #include "tests/tools/anchor_fixture.h"
 #include "tests/tools/fake_chain.h"
 #include "tests/tools/small_chain.h"
-#include "tools/tanji/check/audit_history.h"
-#include "tools/tanji/check/check.h"
-#include "tools/tanji/check/contract_check.h"
-#include "tools/tanji/check/contract_reader.h"
+#include "tools/cmd/tanji/check/audit_history.h"
+#include "tools/cmd/tanji/check/check.h"
+#include "tools/cmd/tanji/check/contract_check.h"
+#include "tools/cmd/tanji/check/contract_reader.h"
 
 #include <gmock/gmock.h>
 
@@ -46,7 +46,7 @@ protected:
         out.str("");
         const auto audited = try_call([&] { return audit(tool, options); });
         said = audited ? out.str() : out.str() + audited.error().message;
-        return audited ? Exit::done : audited.error().exit;
+        return audited ? Exit::done : audited.error().cause;
     }
 
     FakeChain chain{log.genesis().ledger};
@@ -92,7 +92,7 @@ TEST_F(ContractAuditTest, AWatchOnThisMachineKnowsItToo) {
     watched.once = true;
     const auto seen = try_call([&] { return watch(tool, watched); });
     ASSERT_FALSE(seen);
-    EXPECT_EQ(seen.error().exit, Exit::fork);
+    EXPECT_EQ(seen.error().cause, Exit::fork);
     EXPECT_THAT(out.str(), HasSubstr("holds another root for the first 7 leaves"));
     EXPECT_THAT(out.str(), Not(HasSubstr("one history")));
 }
@@ -302,7 +302,7 @@ TEST_F(ProvenGrowthAuditTest, SuccessorIsComparedUpToRetainedSize) {
         EXPECT_NO_THROW(history.gather(tool, successor, tree.checkpoint(), source));
         EXPECT_NO_THROW(history.compare(tool, tree, {}));
         const auto judged = try_call([&] { history.verdict(); });
-        return judged ? Exit::done : judged.error().exit;
+        return judged ? Exit::done : judged.error().cause;
     };
     EXPECT_EQ(verdict(0), Exit::lost);
     EXPECT_EQ(verdict(1), Exit::lost);

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "tests/support/folders.h"
-#include "tools/tanji/terminal/cli_context.h"
+#include "tools/cmd/terminal/cli_context.h"
 
 #include <filesystem>
 #include <fstream>

@@ -4,7 +4,7 @@
 #include "ledger/log/merkle.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
-#include "tools/tanji/dossier/dossier.h"
+#include "tools/cmd/tanji/dossier/dossier.h"
 
 #include <algorithm>
 #include <vector>
@@ -80,7 +80,7 @@ TEST_F(DossierRecordsTest, OtherRecordsOfANodeAreNotTaken) {
     EXPECT_EQ(std::ranges::count(*right, '\n'), 2);
     const auto changed = ask({ride(1), ride(3)});
     ASSERT_FALSE(changed);
-    EXPECT_EQ(changed.error().exit, Exit::unproven);
+    EXPECT_EQ(changed.error().cause, Exit::unproven);
 }
 
 }  // namespace

@@ -5,8 +5,8 @@
 #include "tests/tools/fake_node.h"
 #include "tests/tools/log_node.h"
 #include "tests/tools/small_log.h"
-#include "tools/tanji/check/check.h"
-#include "tools/tanji/dossier/dossier_page.h"
+#include "tools/cmd/tanji/check/check.h"
+#include "tools/cmd/tanji/dossier/dossier_page.h"
 
 #include <gmock/gmock.h>
 
@@ -95,7 +95,7 @@ TEST_F(DossierTest, AFolderWithoutANameIsNotTheCurrentOne) {
     options.id = batch;
     const auto made = try_call([&] { return make_dossier(tool, options); });
     ASSERT_FALSE(made);
-    EXPECT_EQ(made.error().exit, Exit::usage);
+    EXPECT_EQ(made.error().cause, Exit::usage);
     EXPECT_THAT(made.error().message, HasSubstr("--to"));
 }
 
@@ -121,7 +121,7 @@ TEST_F(DossierTest, NoFileCanChangeUnnoticed) {
         std::ofstream(file, std::ios::binary) << bad;
         const auto verified = verify();
         ASSERT_FALSE(verified) << file;
-        EXPECT_EQ(verified.error().exit, Exit::unproven) << file;
+        EXPECT_EQ(verified.error().cause, Exit::unproven) << file;
         std::ofstream(file, std::ios::binary) << good;
     }
     EXPECT_TRUE(verify());
@@ -170,7 +170,7 @@ TEST_F(DossierTest, WithoutTheSignaturesOfTheGovernorsNoNewNodeCounts) {
 TEST_F(DossierTest, AFileBelongsToItOnlyIfTheLedgerNamesIt) {
     const auto refused = make(batch, {write("holiday.jpg", "beach")});
     ASSERT_FALSE(refused);
-    EXPECT_EQ(refused.error().exit, Exit::usage);
+    EXPECT_EQ(refused.error().cause, Exit::usage);
     EXPECT_FALSE(std::filesystem::exists(folder));
 
     const auto made = make(batch, {write("report.pdf", "report")});
@@ -194,16 +194,16 @@ TEST_F(DossierTest, AnotherLedgerOfThatNameIsRefused) {
     ASSERT_NO_THROW(add_trust(tool, {.file = write("genesis.json", other)}));
     const auto made = make(batch);
     ASSERT_FALSE(made);
-    EXPECT_EQ(made.error().exit, Exit::unproven);
+    EXPECT_EQ(made.error().cause, Exit::unproven);
 }
 
 TEST_F(DossierTest, InvalidIdFailsEarly) {
     for (const char* id : {"coffee", "0123", "TJC1:0", ""}) {
         const auto made = make(id);
         ASSERT_FALSE(made) << id;
-        EXPECT_EQ(made.error().exit, Exit::usage) << id;
+        EXPECT_EQ(made.error().cause, Exit::usage) << id;
     }
-    EXPECT_EQ(make(batch + "/x").error().exit, Exit::usage);
+    EXPECT_EQ(make(batch + "/x").error().cause, Exit::usage);
 }
 
 TEST(FormTest, MarksAreFilledAndTextStaysText) {

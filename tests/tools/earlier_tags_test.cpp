@@ -1,5 +1,5 @@
-#include "tools/import/batch_sender.h"
-#include "tools/tanji/terminal/cli_context.h"
+#include "tools/cmd/tanji/import/batch_sender.h"
+#include "tools/cmd/terminal/cli_context.h"
 
 #include <algorithm>
 #include <set>

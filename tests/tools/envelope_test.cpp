@@ -1,7 +1,7 @@
 #include "tests/tools/points_fixture.h"
 #include "tests/tools/terminal.h"
-#include "tools/tanji/command/compose.h"
-#include "tools/tanji/terminal/format.h"
+#include "tools/lib/base/format.h"
+#include "tools/lib/client/compose.h"
 
 #include <gmock/gmock.h>
 

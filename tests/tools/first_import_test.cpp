@@ -3,8 +3,8 @@
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
 #include "tests/tools/terminal.h"
-#include "tools/import/import_options.h"
-#include "tools/import/secrets.h"
+#include "tools/cmd/tanji/import/import_options.h"
+#include "tools/cmd/tanji/import/secrets.h"
 
 #include <gmock/gmock.h>
 
@@ -30,7 +30,7 @@ protected:
         options.format = write(name, table);
         const auto imported = try_call([&] { return import_rides(tool, options); });
         message = imported ? "" : imported.error().message;
-        return imported ? Exit::done : imported.error().exit;
+        return imported ? Exit::done : imported.error().cause;
     }
     static std::string pack(const std::string& name) {
         return std::string(tests::data_folder) + "/../packs/" + name;

@@ -5,7 +5,7 @@
 #include "ledger/log/merkle.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/small_log.h"
-#include "tools/tanji/check/check.h"
+#include "tools/cmd/tanji/check/check.h"
 
 #include <gmock/gmock.h>
 
@@ -50,7 +50,7 @@ protected:
                 write(std::string(file), bad);
                 const auto audited = try_call([&] { return audit(tool, options_); });
                 ASSERT_FALSE(audited) << file << " byte " << at << " bit " << bit;
-                EXPECT_EQ(audited.error().exit, Exit::unproven) << audited.error().message;
+                EXPECT_EQ(audited.error().cause, Exit::unproven) << audited.error().message;
                 EXPECT_THAT(audited.error().message, AnyOf(HasSubstr(name), HasSubstr("leaf ")))
                     << file << " byte " << at;
                 ++flips_;
@@ -114,7 +114,7 @@ TEST_F(BitFlipTest, NoByteOfTheCheckpointMayChange) {
             write(file, bad);
             const auto audited = try_call([&] { return audit(tool, options_); });
             ASSERT_FALSE(audited) << "byte " << at << " bit " << bit;
-            EXPECT_EQ(audited.error().exit, Exit::unproven) << audited.error().message;
+            EXPECT_EQ(audited.error().cause, Exit::unproven) << audited.error().message;
             EXPECT_THAT(audited.error().message, HasSubstr("checkpoint")) << "byte " << at;
         }
     }

@@ -3,9 +3,9 @@
 #include "ledger/log/command.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
-#include "tools/import/queued_records.h"
-#include "tools/import/record_pool.h"
-#include "tools/tanji/remote/documents.h"
+#include "tools/cmd/tanji/import/queued_records.h"
+#include "tools/cmd/tanji/import/record_pool.h"
+#include "tools/lib/client/documents.h"
 
 #include <algorithm>
 #include <ctime>

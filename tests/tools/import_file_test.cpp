@@ -1,11 +1,11 @@
 #include "tests/tools/desk_fixture.h"
-#include "tools/import/correction.h"
-#include "tools/import/import.h"
-#include "tools/import/import_options.h"
-#include "tools/import/map_dialog.h"
-#include "tools/tanji/accounts/accounts.h"
-#include "tools/tanji/activities/recheck.h"
-#include "tools/tanji/activities/row_list.h"
+#include "tools/cmd/tanji/accounts/accounts.h"
+#include "tools/cmd/tanji/activities/row_list.h"
+#include "tools/cmd/tanji/import/correction.h"
+#include "tools/cmd/tanji/import/import_options.h"
+#include "tools/cmd/tanji/import/map_dialog.h"
+#include "tools/lib/rides/record_maker.h"
+#include "tools/lib/verify/recheck.h"
 
 #include <algorithm>
 #include <filesystem>
@@ -50,7 +50,7 @@ protected:
     Exit exit_of(const ImportOptions& options) {
         const auto imported = try_call([&] { return import_rides(tool, options); });
         message = imported ? "" : imported.error().message;
-        return imported ? Exit::done : imported.error().exit;
+        return imported ? Exit::done : imported.error().cause;
     }
     std::string message;
 };

@@ -1,11 +1,11 @@
 // The importer in a browser: who may ask the program, and what a page gets to know of a file.
-#include "tools/import/page/import_page.h"
+#include "tools/cmd/tanji/import/page/import_page.h"
 
 #include "api/client/client.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
-#include "tools/import/import_options.h"
-#include "tools/import/page/loopback_server.h"
+#include "tools/cmd/tanji/import/import_options.h"
+#include "tools/cmd/tanji/import/page/loopback_server.h"
 
 #include <csignal>
 #include <thread>

@@ -1,12 +1,11 @@
-#include "tools/import/import.h"
-
 #include "tests/tools/desk_fixture.h"
-#include "tools/import/distance.h"
-#include "tools/import/import_options.h"
-#include "tools/import/table_map.h"
-#include "tools/import/times.h"
-#include "tools/import/zone.h"
-#include "tools/tanji/remote/documents.h"
+#include "tools/cmd/tanji/import/import_options.h"
+#include "tools/lib/client/documents.h"
+#include "tools/lib/rides/distance.h"
+#include "tools/lib/rides/record_maker.h"
+#include "tools/lib/rides/table_map.h"
+#include "tools/lib/rides/times.h"
+#include "tools/lib/rides/zone.h"
 
 #include <algorithm>
 
@@ -293,7 +292,7 @@ TEST_F(ImportTest, ForeignRidesAreRefusedWithoutDemoAndShiftedWithIt) {
     options.shift_days = 7;
     const auto refused = try_call([&] { return import_rides(tool, options); });
     ASSERT_FALSE(refused);
-    EXPECT_EQ(refused.error().exit, Exit::usage);
+    EXPECT_EQ(refused.error().cause, Exit::usage);
     EXPECT_THAT(refused.error().message, HasSubstr("--demo"));
     options.demo = true;
     ASSERT_NO_THROW(import_rides(tool, options));
@@ -318,7 +317,7 @@ TEST_F(ImportTest, AMissingMethodologyIsWrongUsage) {
     options.methodology.clear();
     const auto refused = try_call([&] { return import_rides(tool, options); });
     ASSERT_FALSE(refused);
-    EXPECT_EQ(refused.error().exit, Exit::usage);
+    EXPECT_EQ(refused.error().cause, Exit::usage);
     EXPECT_THAT(refused.error().message, HasSubstr("--methodology"));
 }
 
@@ -327,7 +326,7 @@ TEST_F(ImportTest, AnUnknownFormatSuggestsTheNearest) {
     options.format = "citybike";
     const auto refused = try_call([&] { return import_rides(tool, options); });
     ASSERT_FALSE(refused);
-    EXPECT_EQ(refused.error().exit, Exit::usage);
+    EXPECT_EQ(refused.error().cause, Exit::usage);
     EXPECT_THAT(refused.error().message, HasSubstr("did you mean citibike?"));
 }
 

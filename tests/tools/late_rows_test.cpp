@@ -1,9 +1,9 @@
 // A file whose activities are too old for the ledger.
 #include "ledger/base/time.h"
 #include "tests/tools/desk_fixture.h"
-#include "tools/import/import_rows.h"
-#include "tools/import/preview.h"
-#include "tools/tanji/remote/documents.h"
+#include "tools/cmd/tanji/import/import_rows.h"
+#include "tools/cmd/tanji/import/preview.h"
+#include "tools/lib/client/documents.h"
 
 #include <gmock/gmock.h>
 

@@ -1,7 +1,7 @@
 #include "ledger/log/group.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
-#include "tools/tanji/command/compose.h"
+#include "tools/lib/client/compose.h"
 
 #include <algorithm>
 #include <array>
@@ -34,7 +34,7 @@ protected:
         const FakeNode node([&](const FakeRequest&) { return replies.at(next++); });
         tool.node = node.url();
         Remote remote(tool);
-        auto answers = try_call([&] { return send_many(tool, remote, commands); });
+        auto answers = try_call([&] { return send_many(remote, commands); });
         for (const FakeRequest& request : node.requests()) {
             bodies_.push_back(request.body);
         }
@@ -49,7 +49,7 @@ protected:
         Remote remote(tool);
         LedgerInfo facts;
         facts.rules = rules;
-        const auto answers = sign_and_send_many(tool, remote, facts, unsigned_, custodian_);
+        const auto answers = sign_and_send_many(remote, facts, unsigned_, custodian_);
         EXPECT_TRUE(answers.at(0).applied() && answers.at(1).applied());
         EXPECT_EQ(answers.at(2).code, "account_exists");
         return node.requests();
@@ -123,7 +123,7 @@ TEST_F(ManyCommands, AnyOtherRefusalOfARequestEndsIt) {
 TEST_F(ManyCommands, EveryCommandNeedsItsAnswer) {
     const auto answers = send({"a", "b"}, {{.status = 200, .body = lines_of({line_applied})}});
     ASSERT_FALSE(answers);
-    EXPECT_EQ(answers.error().exit, Exit::unavailable);
+    EXPECT_EQ(answers.error().cause, Exit::unavailable);
 }
 
 }  // namespace

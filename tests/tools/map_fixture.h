@@ -1,8 +1,8 @@
 #pragma once
 
 #include "tests/tools/desk_fixture.h"
-#include "tools/import/meters.h"
-#include "tools/import/table_map.h"
+#include "tools/lib/rides/meters.h"
+#include "tools/lib/rides/table_map.h"
 
 #include <string>
 #include <utility>

@@ -1,9 +1,9 @@
-#include "tools/tanji/mirror/mirror.h"
+#include "tools/cmd/tanji/mirror/mirror.h"
 
 #include "ledger/anchor/anchor.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/small_log.h"
-#include "tools/tanji/check/check.h"
+#include "tools/cmd/tanji/check/check.h"
 
 #include <gmock/gmock.h>
 
@@ -128,7 +128,7 @@ TEST_F(MirrorTest, AnotherHistoryDoesNotChangeIt) {
         grow(size);
         const auto updated = update();
         ASSERT_FALSE(updated);
-        EXPECT_EQ(updated.error().exit, Exit::unproven);
+        EXPECT_EQ(updated.error().cause, Exit::unproven);
         EXPECT_THAT(updated.error().message, HasSubstr("another history"));
         EXPECT_EQ(mirrored(), before);
         EXPECT_TRUE(audit_mirror());
@@ -141,7 +141,7 @@ TEST_F(MirrorTest, AWrongLeafDoesNotChangeIt) {
     flip("node/tile/entries/000.p/9");
     const auto updated = update();
     ASSERT_FALSE(updated);
-    EXPECT_EQ(updated.error().exit, Exit::unproven);
+    EXPECT_EQ(updated.error().cause, Exit::unproven);
     EXPECT_EQ(mirrored(), before);
     log.save(path("node"));
     EXPECT_TRUE(update());  // what was read wrongly is not used again

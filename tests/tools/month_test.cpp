@@ -1,10 +1,10 @@
 // The month: statements, checks, closings and payments.
 #include "tests/tools/points_fixture.h"
-#include "tools/import/table/table.h"
-#include "tools/import/table/workbook.h"
-#include "tools/tanji/month/clearing.h"
-#include "tools/tanji/month/sheet_writer.h"
-#include "tools/tanji/terminal/format.h"
+#include "tools/cmd/tanji/month/clearing.h"
+#include "tools/cmd/tanji/month/sheet_writer.h"
+#include "tools/lib/base/format.h"
+#include "tools/lib/table/table.h"
+#include "tools/lib/table/workbook.h"
 
 #include <filesystem>
 #include <random>

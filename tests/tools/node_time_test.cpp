@@ -2,7 +2,7 @@
 #include "ledger/log/command.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
-#include "tools/tanji/command/compose.h"
+#include "tools/lib/client/compose.h"
 
 #include <ctime>
 

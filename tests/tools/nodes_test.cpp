@@ -1,8 +1,8 @@
 // --node names several nodes: one of them is asked, and the next one if it fails.
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
-#include "tools/tanji/command_line.h"
-#include "tools/tanji/remote/remote.h"
+#include "tools/cmd/tanji/command_line.h"
+#include "tools/lib/client/remote.h"
 
 #include <algorithm>
 
@@ -94,14 +94,14 @@ TEST_F(NodesTest, IfAllFailTheLastReplyCounts) {
     const auto reply = post(fmt::format("{},{}", first.url(), away_.url()));
     ASSERT_TRUE(reply);
     EXPECT_EQ(reply->status, 503);
-    EXPECT_EQ(post(fmt::format("{0},{0}", away_.url())).error().exit, Exit::unavailable);
+    EXPECT_EQ(post(fmt::format("{0},{0}", away_.url())).error().cause, Exit::unavailable);
 }
 
 TEST_F(NodesTest, AnAddressThatIsNoUrlIsFoundBeforeItIsNeeded) {
     const FakeNode first(serves_well);
     const auto reply = post(first.url() + ",metro.example:8460");
     ASSERT_FALSE(reply);
-    EXPECT_EQ(reply.error().exit, Exit::usage);
+    EXPECT_EQ(reply.error().cause, Exit::usage);
     EXPECT_NE(reply.error().message.find("metro.example:8460 is not the URL"), std::string::npos);
     EXPECT_TRUE(first.requests().empty());
 }

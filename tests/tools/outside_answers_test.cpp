@@ -4,7 +4,7 @@
 #include "tests/tools/anchor_fixture.h"
 #include "tests/tools/fake_chain.h"
 #include "tests/tools/small_chain.h"
-#include "tools/tanji/check/check.h"
+#include "tools/cmd/tanji/check/check.h"
 
 #include <gmock/gmock.h>
 
@@ -39,7 +39,7 @@ protected:
         out.str("");
         const auto audited = try_call([&] { return audit(tool, options); });
         said = audited ? out.str() : out.str() + audited.error().message;
-        return audited ? Exit::done : audited.error().exit;
+        return audited ? Exit::done : audited.error().cause;
     }
     // The witness shows the newest checkpoint that it has cosigned.
     std::unique_ptr<FakeNode> witness(const std::string& note) {
@@ -157,7 +157,7 @@ TEST_F(ExternalRepliesTest, AContradictionIsVerifiedWithTheChain) {
     EXPECT_THAT(out.str(), HasSubstr("signed another history than the contract"));
     evidence.anchors = write("nobody.toml", "");
     EXPECT_EQ(
-        try_call([&] { return verify_files(tool, evidence); }).error().exit, Exit::unavailable
+        try_call([&] { return verify_files(tool, evidence); }).error().cause, Exit::unavailable
     );
 }
 

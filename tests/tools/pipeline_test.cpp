@@ -1,4 +1,4 @@
-#include "tools/import/pipeline.h"
+#include "tools/cmd/tanji/import/pipeline.h"
 
 #include <atomic>
 #include <stdexcept>

@@ -5,7 +5,7 @@
 #include "ledger/log/envelope.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
-#include "tools/tanji/command_line.h"
+#include "tools/cmd/tanji/command_line.h"
 
 #include <string>
 #include <vector>

@@ -1,6 +1,7 @@
 #include "tests/tools/points_fixture.h"
-#include "tools/tanji/command/compose.h"
-#include "tools/tanji/shop/secrets.h"
+#include "tools/cmd/tanji/command/delivery.h"
+#include "tools/cmd/tanji/shop/secrets.h"
+#include "tools/lib/client/compose.h"
 
 #include <filesystem>
 

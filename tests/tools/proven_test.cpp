@@ -4,7 +4,7 @@
 #include "ledger/log/merkle.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/small_log.h"
-#include "tools/tanji/check/check.h"
+#include "tools/cmd/tanji/check/check.h"
 
 #include <gmock/gmock.h>
 
@@ -160,7 +160,7 @@ TEST_F(RideTest, ClaimsOnlyWhatTheFileProves) {
 TEST_F(RideTest, AWrongMethodologyIsRefused) {
     const auto verified = verify(ride_file(true, methodology + " "));
     ASSERT_FALSE(verified);
-    EXPECT_EQ(verified.error().exit, Exit::unproven);
+    EXPECT_EQ(verified.error().cause, Exit::unproven);
 }
 
 TEST_F(RideTest, ProgramsGetTheSameFacts) {

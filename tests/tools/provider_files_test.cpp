@@ -3,10 +3,10 @@
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
 #include "tests/tools/terminal.h"
-#include "tools/import/distance.h"
-#include "tools/import/import_options.h"
-#include "tools/import/names.h"
-#include "tools/import/table/table_finder.h"
+#include "tools/cmd/tanji/import/import_options.h"
+#include "tools/lib/rides/distance.h"
+#include "tools/lib/rides/names.h"
+#include "tools/lib/table/table_finder.h"
 
 #include <gmock/gmock.h>
 

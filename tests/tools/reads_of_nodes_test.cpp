@@ -1,7 +1,7 @@
 // tanji reads asks every node that --node names, and merges what they say.
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
-#include "tools/tanji/reading/reading.h"
+#include "tools/cmd/tanji/reading/reading.h"
 
 #include <gmock/gmock.h>
 
@@ -52,7 +52,7 @@ TEST_F(DisclosuresOfNodesTest, AreNotCompleteIfANodeIsSilent) {
     tool.node = metro.url() + "," + silent.url();
     const auto shown = try_call([&] { return show_reads(tool, alice_); });
     ASSERT_FALSE(shown);
-    EXPECT_EQ(shown.error().exit, Exit::unavailable);
+    EXPECT_EQ(shown.error().cause, Exit::unavailable);
     EXPECT_THAT(out.str(), HasSubstr("verico"));
 }
 

@@ -2,9 +2,9 @@
 // tests/tools/samples/ with the maps beside them. Beside each sample is a file .rows with the
 // records that were computed by hand.
 #include "tests/support/folders.h"
-#include "tools/import/map_dialog.h"
-#include "tools/import/row_reader.h"
-#include "tools/import/table_map.h"
+#include "tools/cmd/tanji/import/map_dialog.h"
+#include "tools/lib/rides/row_reader.h"
+#include "tools/lib/rides/table_map.h"
 
 #include <algorithm>
 #include <filesystem>

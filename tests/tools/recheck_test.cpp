@@ -1,4 +1,4 @@
-#include "tools/tanji/activities/recheck.h"
+#include "tools/lib/verify/recheck.h"
 
 #include "ledger/carbon/methodology/evaluate.h"
 #include "ledger/log/batch.h"
@@ -6,7 +6,7 @@
 #include "ledger/log/sample.h"
 #include "tests/tools/points_fixture.h"
 #include "tests/tools/terminal.h"
-#include "tools/tanji/remote/documents.h"
+#include "tools/lib/client/documents.h"
 
 #include <gmock/gmock.h>
 

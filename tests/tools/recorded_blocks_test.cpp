@@ -1,7 +1,7 @@
 #include "tests/tools/anchor_fixture.h"
 #include "tests/tools/small_chain.h"
-#include "tools/tanji/check/audit_report.h"
-#include "tools/tanji/check/check.h"
+#include "tools/cmd/tanji/check/audit_report.h"
+#include "tools/cmd/tanji/check/check.h"
 
 #include <gmock/gmock.h>
 

@@ -1,6 +1,6 @@
 #include "tests/support/folders.h"
-#include "tools/import/names.h"
-#include "tools/import/table/table_finder.h"
+#include "tools/lib/rides/names.h"
+#include "tools/lib/table/table_finder.h"
 
 #include <fstream>
 #include <iterator>

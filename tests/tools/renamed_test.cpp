@@ -2,11 +2,11 @@
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
 #include "tests/tools/terminal.h"
-#include "tools/import/correction.h"
-#include "tools/import/import_options.h"
-#include "tools/import/renamed_events.h"
-#include "tools/tanji/remote/documents.h"
-#include "tools/tanji/terminal/files.h"
+#include "tools/cmd/tanji/import/correction.h"
+#include "tools/cmd/tanji/import/import_options.h"
+#include "tools/cmd/tanji/import/renamed_events.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/client/documents.h"
 
 #include <filesystem>
 
@@ -87,7 +87,7 @@ protected:
         const auto imported = try_call([&] { return import_rides(tool, options); });
         message = imported ? "" : imported.error().message;
         chinese = imported ? "" : imported.error().chinese;
-        return imported ? Exit::done : imported.error().exit;
+        return imported ? Exit::done : imported.error().cause;
     }
 
     ledger::Methodology methodology;

@@ -1,7 +1,7 @@
 // tanji retire and tanji certificate: what becomes of the name of a person.
 #include "tests/tools/points_fixture.h"
 #include "tests/tools/terminal.h"
-#include "tools/tanji/credits/credits.h"
+#include "tools/cmd/tanji/credits/credits.h"
 
 #include <algorithm>
 

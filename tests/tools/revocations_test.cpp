@@ -1,5 +1,5 @@
 // A correction takes back what the ledger still has, whatever others have taken back before.
-#include "tools/import/revocations.h"
+#include "tools/cmd/tanji/import/revocations.h"
 
 #include "ledger/base/crypto.h"
 #include "ledger/log/command.h"

@@ -1,6 +1,6 @@
 // The same rides in random spellings give the same records.
 #include "tests/tools/desk_fixture.h"
-#include "tools/import/import_options.h"
+#include "tools/cmd/tanji/import/import_options.h"
 
 #include <algorithm>
 #include <random>

@@ -1,5 +1,5 @@
 #include "tests/tools/map_fixture.h"
-#include "tools/import/import.h"
+#include "tools/lib/rides/record_maker.h"
 
 namespace tanji::tools {
 namespace {

@@ -3,7 +3,7 @@
 #include "ledger/log/leaf.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
-#include "tools/tanji/activities/activity.h"
+#include "tools/cmd/tanji/activities/activity.h"
 
 #include <map>
 

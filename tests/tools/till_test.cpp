@@ -1,6 +1,6 @@
 // A customer reserves, and a till sells: with a connection and without.
 #include "tests/tools/points_fixture.h"
-#include "tools/tanji/shop/secrets.h"
+#include "tools/cmd/tanji/shop/secrets.h"
 
 #include <gmock/gmock.h>
 

@@ -1,10 +1,11 @@
 #include "ledger/log/command.h"
 #include "tests/tools/desk_fixture.h"
 #include "tests/tools/fake_node.h"
-#include "tools/tanji/command/compose.h"
-#include "tools/tanji/command_line.h"
-#include "tools/tanji/keys/keys.h"
-#include "tools/tanji/terminal/files.h"
+#include "tools/cmd/tanji/command/delivery.h"
+#include "tools/cmd/tanji/command_line.h"
+#include "tools/cmd/tanji/keys/keys.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/client/compose.h"
 
 #include <atomic>
 
@@ -78,6 +79,7 @@ class ToolTest : public DeskTest {};
 
 TEST_F(ToolTest, EveryFailureHasItsExitStatus) {
     EXPECT_EQ(finish(tool, {}), 0);
+    int status = 0;
     for (const Exit exit :
          {Exit::refused,
           Exit::usage,
@@ -86,8 +88,9 @@ TEST_F(ToolTest, EveryFailureHasItsExitStatus) {
           Exit::unavailable,
           Exit::fork,
           Exit::uncertified,
-          Exit::partly}) {
-        EXPECT_EQ(finish(tool, std::unexpected(make_error(exit, "why"))), static_cast<int>(exit));
+          Exit::partly,
+          Exit::lost}) {
+        EXPECT_EQ(finish(tool, std::unexpected(make_error(exit, "why"))), ++status);
     }
     EXPECT_EQ(out.str(), "");
     EXPECT_THAT(err.str(), HasSubstr("tanji: why"));
@@ -112,15 +115,15 @@ TEST_F(ToolTest, AKeyIsNeverOverwrittenAndNeverReadableByOthers) {
     );
     const auto refused = try_call([&] { return load_key(file); });
     ASSERT_FALSE(refused);
-    EXPECT_EQ(refused.error().exit, Exit::usage);
+    EXPECT_EQ(refused.error().cause, Exit::usage);
 }
 
 TEST_F(ToolTest, AnUnreachableNodeIsUnavailable) {
     tool.node = "http://127.0.0.1:1";
     tool.timeout_s = 1;
-    EXPECT_EQ(CommandLine(tool).run({"status"}), static_cast<int>(Exit::unavailable));
+    EXPECT_EQ(CommandLine(tool).run({"status"}), exit_status(Exit::unavailable));
     tool.node = "nonsense";
-    EXPECT_EQ(CommandLine(tool).run({"status"}), static_cast<int>(Exit::usage));
+    EXPECT_EQ(CommandLine(tool).run({"status"}), exit_status(Exit::usage));
 }
 
 class ComposeTest : public DeskTest {
@@ -205,7 +208,7 @@ TEST_F(ComposeTest, CommandStaysInOutboxWithoutReply) {
     ASSERT_TRUE(outbox_entry);
     const auto delivered = try_call([&] { return deliver(tool, remote, *outbox_entry, {}); });
     ASSERT_FALSE(delivered);
-    EXPECT_EQ(delivered.error().exit, Exit::unavailable);
+    EXPECT_EQ(delivered.error().cause, Exit::unavailable);
     EXPECT_THAT(delivered.error().message, HasSubstr("tanji resume"));
     EXPECT_EQ(load_outbox().size(), 1U);
 }

@@ -2,7 +2,7 @@
 #include "tests/tools/fake_node.h"
 #include "tests/tools/log_node.h"
 #include "tests/tools/small_log.h"
-#include "tools/tanji/check/check.h"
+#include "tools/cmd/tanji/check/check.h"
 
 #include <gmock/gmock.h>
 
@@ -115,7 +115,7 @@ TEST_F(TrustTest, WrongPolicyErrorNamesTheSizes) {
     EXPECT_TRUE(verify(log.receipt(5)));
     const auto verified = verify(before);
     ASSERT_FALSE(verified);
-    EXPECT_EQ(verified.error().exit, Exit::unproven);
+    EXPECT_EQ(verified.error().cause, Exit::unproven);
     EXPECT_THAT(
         verified.error().message,
         HasSubstr("this policy is valid from size 12 on, but the receipt has size 7")
@@ -131,7 +131,7 @@ TEST_F(TrustTest, ANodeCannotInventAMembership) {
     decision.signatures.pop_back();
     const auto updated = update(lying);
     ASSERT_FALSE(updated);
-    EXPECT_EQ(updated.error().exit, Exit::unproven);
+    EXPECT_EQ(updated.error().cause, Exit::unproven);
     EXPECT_THAT(updated.error().message, HasSubstr("1 of 2 governors signed, 2 are needed"));
     EXPECT_EQ(pins(), "");
 }
@@ -150,7 +150,7 @@ TEST_F(TrustTest, AnotherHistoryChangesNoPin) {
     }
     const auto updated = update(other);
     ASSERT_FALSE(updated);
-    EXPECT_EQ(updated.error().exit, Exit::unproven);
+    EXPECT_EQ(updated.error().cause, Exit::unproven);
     EXPECT_EQ(pins(), pinned);
 }
 

@@ -1,6 +1,6 @@
 #include "tests/tools/anchor_fixture.h"
 #include "tests/tools/small_chain.h"
-#include "tools/tanji/check/check.h"
+#include "tools/cmd/tanji/check/check.h"
 
 #include <gmock/gmock.h>
 
@@ -59,7 +59,7 @@ TEST_F(VerifyAnchorsTest, TooFewAnchorsAreAFailureIfTheReaderRequiresMore) {
     EXPECT_TRUE(verify(anchored({AnchorKind::timestamp, AnchorKind::witness}), two));
     const auto twice_the_same = verify(anchored({AnchorKind::witness, AnchorKind::witness}), two);
     ASSERT_FALSE(twice_the_same);
-    EXPECT_EQ(twice_the_same.error().exit, Exit::unproven);
+    EXPECT_EQ(twice_the_same.error().cause, Exit::unproven);
     EXPECT_THAT(
         twice_the_same.error().message,
         HasSubstr("requires anchors by 2 outsiders, but the receipt has them by 1")
@@ -76,7 +76,7 @@ TEST_F(VerifyAnchorsTest, AnAnchorOfAnotherCheckpointIsAFailure) {
         with_anchors(log.receipt(5), {anchor(AnchorKind::witness, later.note())}), trust_file()
     );
     ASSERT_FALSE(verified);
-    EXPECT_EQ(verified.error().exit, Exit::unproven);
+    EXPECT_EQ(verified.error().cause, Exit::unproven);
     EXPECT_THAT(verified.error().message, HasSubstr("another checkpoint than the receipt"));
 }
 

@@ -1,7 +1,7 @@
 #include "ledger/base/json.h"
 #include "tests/support/folders.h"
 #include "tests/tools/desk_fixture.h"
-#include "tools/tanji/check/check.h"
+#include "tools/cmd/tanji/check/check.h"
 
 #include <gmock/gmock.h>
 
@@ -54,7 +54,7 @@ TEST_F(VerifyEvidenceTest, OnlyCosignersOfBothSidesAreGuilty) {
 TEST_F(VerifyEvidenceTest, AWrongRootNeedsTheLog) {
     const auto verified = verify(evidence_file("wrong-root"));
     ASSERT_FALSE(verified);
-    EXPECT_EQ(verified.error().exit, Exit::unproven);
+    EXPECT_EQ(verified.error().cause, Exit::unproven);
     EXPECT_THAT(verified.error().message, HasSubstr("tanji audit"));
 }
 
@@ -65,12 +65,12 @@ TEST_F(VerifyEvidenceTest, InvalidEvidenceExitsWithFour) {
     for (const std::string& text : {bad, std::string("{}"), std::string(), std::string("hello")}) {
         const auto verified = verify(write("bad", text));
         ASSERT_FALSE(verified) << text;
-        EXPECT_EQ(verified.error().exit, Exit::unproven) << text;
+        EXPECT_EQ(verified.error().cause, Exit::unproven) << text;
     }
     tool.policy_file = golden_file("policy.txt");
     const auto strangers = verify(evidence_file("block-fork"));
     ASSERT_FALSE(strangers) << "keys of another log";
-    EXPECT_EQ(strangers.error().exit, Exit::unproven);
+    EXPECT_EQ(strangers.error().cause, Exit::unproven);
 }
 
 TEST_F(VerifyEvidenceTest, TheJsonNamesTheKindAndTheGuilty) {

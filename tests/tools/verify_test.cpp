@@ -3,7 +3,7 @@
 #include "ledger/verify/receipt/verification.h"
 #include "tests/support/folders.h"
 #include "tests/tools/desk_fixture.h"
-#include "tools/tanji/check/check.h"
+#include "tools/cmd/tanji/check/check.h"
 
 #include <gmock/gmock.h>
 
@@ -34,7 +34,7 @@ TEST_F(VerifyTest, TheGoldenReceiptIsProvenByItsPolicyAlone) {
 TEST_F(VerifyTest, NothingIsProvenWithoutAPolicyOrAPin) {
     const auto verified = verify(golden("receipt.json"));
     ASSERT_FALSE(verified);
-    EXPECT_EQ(verified.error().exit, Exit::usage);
+    EXPECT_EQ(verified.error().cause, Exit::usage);
     EXPECT_THAT(verified.error().message, HasSubstr("tanji trust add"));
 }
 
@@ -54,7 +54,7 @@ TEST_F(VerifyTest, NoByteOfAReceiptCanChangeUnnoticed) {
         bad[i] = static_cast<char>(bad[i] ^ (1 << (i % 8)));
         const auto verified = verify(bad);
         ASSERT_FALSE(verified) << "byte " << i << ": " << bad.substr(i > 20 ? i - 20 : 0, 40);
-        EXPECT_EQ(verified.error().exit, Exit::unproven) << i << verified.error().message;
+        EXPECT_EQ(verified.error().cause, Exit::unproven) << i << verified.error().message;
         EXPECT_FALSE(verified.error().message.empty());
     }
 }
@@ -68,7 +68,7 @@ TEST_F(VerifyTest, ADamagedPolicyMissesTheQuorum) {
     tool.policy_file = write("policy", policy);
     const auto verified = verify(golden("receipt.json"));
     ASSERT_FALSE(verified);
-    EXPECT_EQ(verified.error().exit, Exit::unproven);
+    EXPECT_EQ(verified.error().cause, Exit::unproven);
 }
 
 TEST_F(VerifyTest, ANewerFormatAsksForANewerRelease) {
@@ -86,7 +86,7 @@ TEST_F(VerifyTest, ANewerFormatAsksForANewerRelease) {
     for (const std::string& bytes : files) {
         const auto verified = verify(bytes);
         ASSERT_FALSE(verified) << bytes;
-        EXPECT_EQ(verified.error().exit, Exit::unproven) << bytes;
+        EXPECT_EQ(verified.error().cause, Exit::unproven) << bytes;
         EXPECT_THAT(verified.error().message, HasSubstr("install a release")) << bytes;
     }
 }
@@ -96,7 +96,7 @@ TEST_F(VerifyTest, AFileThatIsNotAReceiptIsNotProven) {
     for (const std::string_view bytes : {"", "{}", "[]", "{\"receipt\":2}", "hello"}) {
         const auto verified = verify(bytes);
         ASSERT_FALSE(verified) << bytes;
-        EXPECT_EQ(verified.error().exit, Exit::unproven) << bytes;
+        EXPECT_EQ(verified.error().cause, Exit::unproven) << bytes;
     }
 }
 

@@ -1,8 +1,8 @@
 // Secrets that follow from a key, and the codes of vouchers.
 #include "ledger/base/crypto.h"
 #include "tests/tools/points_fixture.h"
-#include "tools/tanji/shop/secrets.h"
-#include "tools/tanji/terminal/files.h"
+#include "tools/cmd/tanji/shop/secrets.h"
+#include "tools/lib/base/files.h"
 
 #include <gmock/gmock.h>
 

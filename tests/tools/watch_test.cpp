@@ -1,8 +1,8 @@
-#include "tools/tanji/check/watch.h"
+#include "tools/cmd/tanji/check/watch.h"
 
 #include "tests/tools/anchor_fixture.h"
-#include "tools/tanji/check/check.h"
-#include "tools/tanji/keys/keys.h"
+#include "tools/cmd/tanji/check/check.h"
+#include "tools/cmd/tanji/keys/keys.h"
 
 #include <gmock/gmock.h>
 
@@ -140,13 +140,13 @@ TEST_F(WatchTest, OnceEndsWithAStatusForScripts) {
     options.nodes.push_back(broken.url());
     const auto silent = try_call([&] { return watch(tool, options); });
     ASSERT_FALSE(silent);
-    EXPECT_EQ(silent.error().exit, Exit::unavailable);
+    EXPECT_EQ(silent.error().cause, Exit::unavailable);
     SmallLog other;
     other.leaves.back().code = "class_unknown";
     other.save(path("b"));
     const auto forked = try_call([&] { return watch(tool, options); });
     ASSERT_FALSE(forked);
-    EXPECT_EQ(forked.error().exit, Exit::fork);
+    EXPECT_EQ(forked.error().cause, Exit::fork);
     EXPECT_THAT(out.str(), HasSubstr(" ALARM "));
 }
 

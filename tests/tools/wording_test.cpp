@@ -1,4 +1,4 @@
-#include "tools/tanji/check/wording.h"
+#include "tools/cmd/tanji/check/wording.h"
 
 #include "ledger/state/execution/parsed_command.h"
 

@@ -5,7 +5,7 @@
 //
 // Events and subjects are known only by their deduplication tags, which are keyed hashes. Two apps
 // that report the same ride derive the same tag from the same text, such as the operator, the date
-// and the number of the ride (tools/import/import.h).
+// and the number of the ride (tools/lib/rides/record_maker.h).
 
 #pragma once
 

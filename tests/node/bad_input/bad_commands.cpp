@@ -3,7 +3,7 @@
 #include "ledger/base/json.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/methodology/catalogue.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <utility>
 

@@ -4,7 +4,7 @@
 
 #include "ledger/base/json.h"
 #include "ledger/carbon/methodology/catalogue.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 namespace tanji::node::test {
 namespace {

@@ -1,4 +1,4 @@
-#include "tools/demo_program/lan.h"
+#include "tools/cmd/demo/lan.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,5 +1,5 @@
 #include "ledger/base/crypto.h"
-#include "tools/demo_program/lan.h"
+#include "tools/cmd/demo/lan.h"
 
 #include <memory>
 

@@ -2,7 +2,7 @@
 
 #include "node/setup/setup.h"
 #include "tests/node/running/cluster_fixture.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <algorithm>
 #include <cstdint>

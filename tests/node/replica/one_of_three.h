@@ -2,7 +2,7 @@
 
 #include "node/replica/replica.h"
 #include "node/setup/setup.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <memory>
 #include <optional>

@@ -6,7 +6,7 @@
 #include "ledger/state/store/schema.h"
 #include "node/setup/founding.h"
 #include "node/setup/setup.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <gtest/gtest.h>
 

@@ -1,7 +1,7 @@
 #include "node/replica/replica.h"
 #include "node/setup/founding.h"
 #include "node/setup/setup.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <set>
 #include <utility>

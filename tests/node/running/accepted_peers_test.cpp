@@ -5,7 +5,7 @@
 #include "node/setup/setup.h"
 #include "tests/node/running/cluster_fixture.h"
 #include "tests/node/running/running_cluster.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

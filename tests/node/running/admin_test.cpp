@@ -1,7 +1,7 @@
 #include "api/client/client.h"
 #include "tests/node/running/running_cluster.h"
 #include "tests/support/soon.h"
-#include "tools/tanjid/admin_commands.h"
+#include "tools/cmd/tanjid/admin_commands.h"
 
 #include <algorithm>
 

@@ -2,11 +2,11 @@
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "tests/node/running/running_cluster.h"
-#include "tools/demo_program/alliance.h"
-#include "tools/demo_program/console.h"
-#include "tools/demo_program/data.h"
-#include "tools/demo_program/history.h"
-#include "tools/demo_program/nodes.h"
+#include "tools/cmd/demo/alliance.h"
+#include "tools/cmd/demo/console.h"
+#include "tools/cmd/demo/data.h"
+#include "tools/cmd/demo/history.h"
+#include "tools/cmd/demo/nodes.h"
 
 #include <map>
 #include <set>

@@ -8,7 +8,7 @@
 #include "node/setup/setup.h"
 #include "node/storage/superblock.h"
 #include "tests/node/storage/temporary_directory.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <optional>
 #include <vector>

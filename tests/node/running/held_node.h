@@ -11,7 +11,7 @@
 #include "tests/node/running/shared_store.h"
 #include "tests/node/storage/temporary_directory.h"
 #include "tests/support/soon.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <atomic>
 #include <chrono>

@@ -6,7 +6,7 @@
 #include "node/setup/config.h"
 #include "node/setup/setup.h"
 #include "tests/node/storage/temporary_directory.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

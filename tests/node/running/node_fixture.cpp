@@ -5,7 +5,7 @@
 #include "node/setup/tokens.h"
 #include "node/storage/startup.h"
 #include "tests/support/soon.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <chrono>
 #include <utility>

@@ -3,8 +3,8 @@
 #include "node/node.h"
 #include "node/setup/setup.h"
 #include "tests/node/storage/temporary_directory.h"
-#include "tools/demo_program/alliance.h"
-#include "tools/demo_program/data.h"
+#include "tools/cmd/demo/alliance.h"
+#include "tools/cmd/demo/data.h"
 
 #include <cstddef>
 #include <cstdint>

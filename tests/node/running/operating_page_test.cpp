@@ -4,8 +4,8 @@
 #include "tests/node/running/running_cluster.h"
 #include "tests/support/folders.h"
 #include "tests/support/soon.h"
-#include "tools/demo_program/data.h"
-#include "tools/demo_program/nodes.h"
+#include "tools/cmd/demo/data.h"
+#include "tools/cmd/demo/nodes.h"
 
 #include <filesystem>
 #include <map>

@@ -3,7 +3,7 @@
 #include "node/node.h"
 #include "tests/node/storage/temporary_directory.h"
 #include "tests/support/soon.h"
-#include "tools/tanjid/cluster_new.h"
+#include "tools/cmd/tanjid/cluster_new.h"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,4 +1,4 @@
-#include "tools/tanjid/cluster_new.h"
+#include "tools/cmd/tanjid/cluster_new.h"
 
 #include "node/setup/config.h"
 #include "node/setup/setup.h"

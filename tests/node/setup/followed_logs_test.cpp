@@ -3,7 +3,7 @@
 #include "node/setup/setup.h"
 #include "node/setup/witness.h"
 #include "tests/node/storage/temporary_directory.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <filesystem>
 #include <fstream>

@@ -1,7 +1,7 @@
 #include "node/setup/member_file.h"
 #include "node/setup/setup.h"
 #include "tests/node/storage/temporary_directory.h"
-#include "tools/tanjid/cluster_new.h"
+#include "tools/cmd/tanjid/cluster_new.h"
 
 #include <filesystem>
 

@@ -1,6 +1,6 @@
 #include "node/setup/key_expiry.h"
 #include "node/setup/setup.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -4,7 +4,7 @@
 #include "node/replica/cosigner_set.h"
 #include "node/setup/member_file.h"
 #include "tests/node/storage/temporary_directory.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

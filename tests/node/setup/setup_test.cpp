@@ -7,7 +7,7 @@
 #include "node/setup/config.h"
 #include "tests/node/storage/temporary_directory.h"
 #include "tests/support/folders.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <algorithm>
 #include <cstdlib>

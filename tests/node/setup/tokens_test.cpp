@@ -4,7 +4,7 @@
 #include "api/server/credentials.h"
 #include "node/setup/member_file.h"
 #include "tests/node/running/node_fixture.h"
-#include "tools/tanjid/admin_commands.h"
+#include "tools/cmd/tanjid/admin_commands.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -3,7 +3,7 @@
 #include "node/setup/setup.h"
 #include "snapshot_fixture.h"
 #include "tests/support/soon.h"
-#include "tools/demo_program/alliance.h"
+#include "tools/cmd/demo/alliance.h"
 
 #include <atomic>
 

@@ -1,0 +1,33 @@
+#!/usr/bin/env bash
+# tests/layering.cmake names each kind of planted fault, and accepts the same file without it.
+set -euo pipefail
+checker=$(dirname "${BASH_SOURCE[0]}")/layering.cmake
+house=$(mktemp -d)
+trap 'rm -rf "$house"' EXIT
+
+# check FOLDER LINE: checks a project of one file with this line.
+check() {
+    rm -rf "${house:?}"/*
+    mkdir -p "$house/$1"
+    printf '// A module.\n%s\n' "$2" >"$house/$1/planted.h"
+    cmake -DHOUSE="$house" -P "$checker" 2>&1
+}
+
+# refuses FOLDER LINE REASON
+refuses() {
+    local output
+    if output=$(check "$1" "$2") || [[ $output != *"$3"* ]]; then
+        printf 'expected "%s" for %s in %s, but got:\n%s\n' "$3" "$2" "$1" "$output"
+        exit 1
+    fi
+}
+
+check tools/lib/client '#include "tools/lib/base/failure.h"'
+refuses tools/lib/client '#include "tools/cmd/terminal/cli_context.h"' 'must not know tools/cmd/terminal'
+refuses tools/lib/base '#include "tools/lib/client/remote.h"' 'must not know tools/lib/client'
+refuses tools/cmd/gateway/shop '#include "tools/cmd/tanji/shop/pos.h"' 'must not know tools/cmd/tanji/shop'
+refuses tools/lib/rides 'void warn() { std::cerr << 1; }' 'no std::cerr in a library'
+refuses tools/lib/rides 'void stop() { std::exit(2); }' 'no exit( in a library'
+refuses tools/lib/rides '#include <CLI/CLI.hpp>' 'its home is'
+refuses tools/lib/new '' 'has no rule'
+refuses ledger/carbon/points 'double rate;' 'no double where every node must agree'

@@ -1,0 +1,623 @@
+#include "tools/cmd/demo/data.h"
+
+#include "ledger/base/crypto.h"
+#include "ledger/base/ids.h"
+#include "ledger/base/json.h"
+#include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/credits/book.h"
+#include "ledger/carbon/points/lot.h"
+#include "ledger/carbon/points/points_book.h"
+#include "ledger/log/sample.h"
+#include "tools/cmd/demo/assets.h"
+#include "tools/cmd/demo/sender.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include <fmt/format.h>
+
+namespace tanji::node {
+namespace {
+
+// The offers and redemptions of the demo. All of them are SYNTHETIC.
+
+struct DemoShops {
+    std::uint64_t offers = 0;
+    std::uint64_t redemptions = 0;
+};
+
+constexpr std::size_t redemption_count = 40;
+constexpr int hold_s = 900;
+constexpr int short_hold_s = 60;  // expires while the banner is being read
+
+struct DemoOffer {
+    std::string_view id;
+    std::string_view zh;
+    std::string_view en;
+    std::string_view programme;
+    Amount price;
+    Amount stock;  // 0: unlimited
+    std::string_view icon;
+};
+constexpr std::array<DemoOffer, 12> offers = {{
+    {"ev.charge-10kwh", "充电10度", "10 kWh of charging", "ride-points", 300, 500, "charge"},
+    {"ev.charge-5kwh", "充电5度", "5 kWh of charging", "green-points", 250, 500, "charge"},
+    {"ev.parking-hour", "停车一小时", "An hour of parking", "ride-points", 120, 0, "voucher"},
+    {"metro.day-pass", "地铁日票", "A day on the metro", "green-points", 400, 200, "card"},
+    {"metro.ride", "地铁单程票", "A metro ride", "ride-points", 100, 0, "ride"},
+    {"metro.ride-green", "地铁单程票", "A metro ride", "green-points", 150, 0, "ride"},
+    {"shop.bag", "环保袋", "A shopping bag", "green-points", 80, 300, "bag"},
+    {"shop.coffee", "咖啡一杯", "A cup of coffee", "green-points", 200, 1'000, "drink"},
+    {"shop.cup", "随行杯", "A cup to keep", "ride-points", 350, 40, "gift"},
+    {"shop.metro-card", "地铁储值卡", "A metro card", "green-points", 300, 100, "card"},
+    {"shop.tea", "茶一杯", "A cup of tea", "ride-points", 90, 1'000, "drink"},
+    {"shop.voucher-10", "十元券", "A voucher of 10 yuan", "green-points", 500, 0, "voucher"},
+}};
+
+struct DemoPlace {
+    std::string_view merchant;
+    std::string_view zh;
+    std::string_view en;
+    std::string_view hours;
+};
+constexpr std::array<DemoPlace, 3> shop_places = {{
+    {"ev", "福田区示例大道 20 号（虚构）", "20 Example Avenue, Futian (invented)", "0:00–24:00"},
+    {"metro", "各站客服中心（虚构）", "Any station's service desk (invented)", "6:30–23:00"},
+    {"shop", "南山区示例路 8 号（虚构）", "8 Example Road, Nanshan (invented)", "8:00–20:00"},
+}};
+constexpr std::string_view terms_zh = "仅供演示。请在营业时间内到店领取，不兑现、不找零。";
+constexpr std::string_view terms_en = "Demo only. Collect during opening hours. No cash value.";
+
+std::string merchant_of(std::string_view offer) {
+    return std::string(offer.substr(0, offer.find('.')));
+}
+
+class Shops {
+public:
+    Shops(DemoSender& sender, const std::vector<UserId>& accounts)
+        : sender_(sender),
+          accounts_(accounts) {}
+
+    Result<DemoShops> run(bool is_city);
+
+private:
+    Status publish(const DemoOffer& offer);
+    Status redeem(std::size_t number, const DemoOffer& offer, std::size_t fate);
+    Status order(std::string_view type, JsonWriter& body, const DemoOffer& offer);
+    Status confirm(const std::string& id, const DemoOffer& offer, Amount points);
+    Status refund(const std::string& id, const DemoOffer& offer, Amount points);
+    Status release(const std::string& id, const DemoOffer& offer);
+
+    DemoSender& sender_;
+    const std::vector<UserId>& accounts_;
+    DemoShops made_;
+};
+
+Status Shops::order(std::string_view type, JsonWriter& body, const DemoOffer& offer) {
+    auto sent =
+        sender_.send(type, body.close_object().take(), {sender_.key_of(merchant_of(offer.id))});
+    return sent ? Status() : refusal(sent);
+}
+
+Status Shops::publish(const DemoOffer& offer) {
+    const TimeMs now = sender_.now();
+    JsonWriter out;
+    out.open_object().member("offer", offer.id);
+    out.name("title").open_object().member("zh", offer.zh).member("en", offer.en).close_object();
+    out.member("programme", offer.programme).amount_member("price", offer.price);
+    out.name("stock");
+    offer.stock == 0 ? out.null() : out.amount(offer.stock);
+    out.member("opens_at", static_cast<std::uint64_t>(now));
+    out.member("closes_at", static_cast<std::uint64_t>(now + 180 * ms_per_day));
+    out.name("limit").null().member("cooldown_s", std::uint64_t{0});
+    out.member("quantity_max", std::uint64_t{5}).member("hold_s_max", std::uint64_t{86'400});
+    out.member("refund_days", std::uint64_t{14});
+    out.member("terms", sha256(fmt::format("{}\n\n{}", terms_zh, terms_en)).hex());
+    ++made_.offers;
+    return order("offer.publish", out, offer);
+}
+
+Status Shops::confirm(const std::string& id, const DemoOffer& offer, Amount points) {
+    JsonWriter out;
+    out.open_object().member("redemption", id).amount_member("points", points);
+    out.member("voucher", sender_.draw_hash().hex());
+    return order("redemption.confirm", out, offer);
+}
+
+Status Shops::refund(const std::string& id, const DemoOffer& offer, Amount points) {
+    JsonWriter out;
+    out.open_object().member("redemption", id).amount_member("points", points);
+    out.member("stock", "return").member("reason", "SYNTHETIC");
+    return order("redemption.refund", out, offer);
+}
+
+Status Shops::release(const std::string& id, const DemoOffer& offer) {
+    JsonWriter out;
+    out.open_object().member("redemption", id).member("reason", "SYNTHETIC");
+    out.name("instruction").null();
+    return order("redemption.release", out, offer);
+}
+
+Status Shops::redeem(std::size_t number, const DemoOffer& offer, std::size_t fate) {
+    const Account account(accounts_.at(number % accounts_.size()));
+    const auto lots = find_lots(*sender_.view(), account.text());
+    Amount usable = 0;
+    for (const auto& [lot, left] : lots) {
+        usable += lot.programme == offer.programme ? left.available : 0;
+    }
+    if (usable < offer.price) {
+        return {};
+    }
+    const CommandId id = sender_.draw_id();
+    JsonWriter out;
+    out.open_object().member("account", account.text()).member("offer", offer.id);
+    out.member("quantity", std::uint64_t{1}).amount_member("points", offer.price);
+    out.member("hold_s", static_cast<std::uint64_t>(fate == 9 ? short_hold_s : hold_s));
+    out.member("instruction", sender_.draw_hash().hex()).close_object();
+    auto reserved = sender_.send("redemption.reserve", out.take(), {sender_.key_of("wallet")}, id);
+    TRY(reserved);
+    ++made_.redemptions;
+    if (fate == 8) {
+        return release(id.hex(), offer);
+    }
+    if (fate < 2 || fate == 9) {
+        return {};
+    }
+    TRY(confirm(id.hex(), offer, offer.price));
+    if (fate == 6 || fate == 7) {
+        return refund(id.hex(), offer, fate == 6 ? offer.price / 2 : offer.price);
+    }
+    return {};
+}
+
+Result<DemoShops> Shops::run(bool is_city) {
+    for (const DemoOffer& offer : offers) {
+        TRY(publish(offer));
+    }
+    for (std::size_t i = 0; i < redemption_count; ++i) {
+        TRY(redeem(i, offers.at(i % offers.size()), i % 10));
+    }
+    constexpr std::size_t sold = 2;
+    const DemoOffer& tea = *std::ranges::find(offers, std::string_view("shop.tea"), &DemoOffer::id);
+    for (std::size_t i = 0; is_city && i < accounts_.size(); ++i) {
+        TRY(redeem(i, tea, sold));
+    }
+    return made_;
+}
+
+// Publishes twelve offers of three merchants and makes about forty redemptions: reserved,
+// confirmed, partly or fully refunded, released, and some whose hold expires while the demo runs.
+// The accounts need no keys, because the wallet signs for them. REQUIRES: the programmes in packs/
+// are published, and the accounts have points.
+Result<DemoShops> seed_shops(
+    DemoSender& sender, const std::vector<UserId>& accounts, bool is_city
+) {
+    return Shops(sender, accounts).run(is_city);
+}
+
+constexpr std::size_t account_count = 50;
+constexpr std::size_t keyed_accounts = 5;
+constexpr TimeMs today_takes_ms = 60'000;
+
+constexpr std::string_view library_name = "演示图书馆 / Demo library";
+
+using NamedHolding = std::pair<std::string, ledger::Holding>;
+std::optional<NamedHolding> largest_holding(const ledger::View& view, const UserId& account) {
+    const auto holdings = find_holdings(view, account.hex());
+    if (holdings.empty()) {
+        return std::nullopt;
+    }
+    return std::ranges::max(holdings, {}, [](const auto& holding) { return holding.second.held; });
+}
+
+Amount available_points(
+    const ledger::View& view, const UserId& account, std::string_view programme
+) {
+    for (const auto& [name, purse] : find_purses(view, account.hex())) {
+        if (name == programme) {
+            return purse.available;
+        }
+    }
+    return 0;
+}
+
+std::vector<UserId> draw_accounts(std::uint64_t seed) {
+    SeededRandom dice(seed, "accounts");
+    std::vector<UserId> accounts;
+    for (std::size_t i = 0; i < account_count; ++i) {
+        accounts.push_back(dice.fixed<UserId>());
+    }
+    return accounts;
+}
+
+class Seeder {
+public:
+    // The ids of commands are derived from `draws`.
+    Seeder(
+        DemoLedger& ledger,
+        const DemoAlliance& alliance,
+        std::uint64_t seed,
+        std::uint64_t draws,
+        TimeMs now
+    )
+        : sender_(ledger, alliance, draws),
+          seed_(seed),
+          now_(now),
+          accounts_(draw_accounts(seed)),
+          records_(seed, alliance.event_keys),
+          yesterday_{
+              .region = "440305",
+              .people = accounts_,
+              .first = demo_yesterday(now),
+              .last = demo_yesterday(now),
+          } {}
+
+    // What everything else needs: documents and accounts.
+    Status found();
+    Status play_months(DemoPast& past, bool is_city);
+    // Yesterday's rides, and today's shops.
+    Result<DemoData> run();
+    Status report_again(std::uint64_t number);
+    Status add_library();
+
+private:
+    Status publish_documents();
+    Status publish_programmes();
+    Status add_draw_keys();
+    Status allow_programs();
+    Status open_accounts();
+    Result<std::string> report(const DemoReport& report);
+    Status report_everything();
+    Status retire_some();
+    Status open_shops();
+    void list_holders();
+    std::vector<ledger::Record> trips(
+        std::string_view kind, std::string_view label, std::size_t count, std::uint64_t metres_max
+    ) const {
+        return records_.trips(yesterday_, kind, label, count, metres_max);
+    }
+    std::vector<ledger::Record> metro_trips() const {
+        return trips("metro.exit", "trips", 260, 18'000);
+    }
+
+    DemoSender sender_;
+    std::uint64_t seed_;
+    TimeMs now_;
+    std::vector<UserId> accounts_;
+    DemoRecords records_;
+    DemoDays yesterday_;
+    std::vector<SigningKey> holder_keys_;
+    bool is_city_ = false;
+    DemoData data_;
+};
+
+// The rows for buses alone, so that each methodology still has one factor set that fits.
+std::string factors_of_buses() {
+    JsonValue pack = parse_json(assets::pack_factors_3).value();
+    for (auto& [name, value] : std::get<JsonValue::Object>(pack.value)) {
+        if (name == "set") {
+            value.value = std::string(bus_factors);
+        } else if (name == "rows") {
+            std::erase_if(std::get<JsonValue::Array>(value.value), [](const JsonValue& row) {
+                const JsonValue* mode = row.find("where")->find("mode");
+                return mode == nullptr || *mode->string() != "electric-bus";
+            });
+        }
+    }
+    return to_canonical_text(pack);
+}
+
+Status Seeder::publish_documents() {
+    const auto governors = sender_.governors();
+    const auto body = [](std::string_view document, bool of_scheme) {
+        JsonWriter out;
+        out.open_object();
+        if (of_scheme) {
+            out.member("scheme", "sz-ph");
+        }
+        return out.member("document", document).close_object().take();
+    };
+    const std::string buses = factors_of_buses();
+    for (const std::string_view document : {assets::pack_factors, std::string_view(buses)}) {
+        TRY(sender_.send("factors.publish", body(document, false), governors));
+    }
+    for (const std::string_view document :
+         {assets::pack_metro, assets::pack_bus, assets::pack_bike, assets::pack_household}) {
+        TRY(sender_.send("methodology.publish", body(document, true), governors));
+    }
+    return {};
+}
+
+// The owners of the programmes are governors too, so their signatures are included.
+Status Seeder::publish_programmes() {
+    for (const std::string_view body : {assets::pack_green_points, assets::pack_ride_points}) {
+        auto sent = sender_.send("programme.publish", std::string(body), sender_.governors());
+        TRY(sent);
+    }
+    return {};
+}
+
+Status Seeder::open_accounts() {
+    for (std::size_t i = 0; i < account_count; ++i) {
+        JsonWriter out;
+        out.open_object().member("account", accounts_[i].hex()).member("kind", "user");
+        out.name("keys").open_array();
+        DemoSender::Keys keys = {sender_.key_of("wallet")};
+        if (i < keyed_accounts) {
+            holder_keys_.push_back(demo_key(seed_, fmt::format("wallet-{}", i + 1)));
+            out.string(to_base64(holder_keys_.back().public_key().view()));
+        }
+        out.close_array().name("owner").null().close_object();
+        if (i < keyed_accounts) {
+            keys.push_back(&holder_keys_.back());
+        }
+        TRY(sender_.send("account.open", out.take(), keys));
+    }
+    return {};
+}
+
+Result<std::string> Seeder::report(const DemoReport& report) {
+    auto batch = submit(sender_, report);
+    data_.records += batch ? report.records.size() : 0;
+    return batch;
+}
+
+Status Seeder::report_everything() {
+    const std::string region(yesterday_.region);
+    const auto rides = trips("bike.order", "rides", 260, 6'000);
+    // The wallet's app reports twenty rides that the operator reports too, and twenty others.
+    auto seen_by_app = trips("bike.order", "app-rides", 20, 6'000);
+    seen_by_app.insert(seen_by_app.end(), rides.begin(), rides.begin() + 20);
+    const auto meters = records_.meter_days(yesterday_, 0, 60, 2'000);
+    const std::array<DemoReport, 4> reports = {
+        DemoReport{"metro", "operator", "metro-shenzhen@1", "green-points", region, metro_trips()},
+        DemoReport{"ev", "operator", "bike-demo@1", "ride-points", region, rides},
+        DemoReport{"wallet", "app", "bike-demo@1", "ride-points", region, std::move(seen_by_app)},
+        DemoReport{"ev", "operator", "household-electricity@1", "green-points", region, meters},
+    };
+    for (const DemoReport& each : reports) {
+        TRY_ASSIGN(auto batch, report(each));
+        const auto row = find_batch(*sender_.view(), *CommandId::from_hex(batch));
+        data_.conflicts += row->counts.back();
+        TRY(accept(sender_, batch, "verico"));
+        data_.batches.push_back(batch);
+    }
+    // One more batch that stays unattested, as an example.
+    auto open = report({
+        .provider = "metro",
+        .rank = "operator",
+        .methodology = "metro-shenzhen@1",
+        .programme = "green-points",
+        .region = region,
+        .records = trips("metro.exit", "more-trips", 30, 18'000),
+    });
+    return open ? Status{} : refusal(open);
+}
+
+// The wallet reports a metro trip that the metro has already reported.
+Status Seeder::report_again(std::uint64_t number) {
+    const auto trips = metro_trips();
+    auto repeated = report({
+        .provider = "wallet",
+        .rank = "payer",
+        .methodology = "metro-shenzhen@1",
+        .programme = "green-points",
+        .region = std::string(yesterday_.region),
+        .records = {trips.at(number % trips.size())},
+    });
+    return repeated ? Status{} : refusal(repeated);
+}
+
+Status Seeder::retire_some() {
+    for (std::size_t i = 2; i < keyed_accounts; ++i) {
+        const auto holding = largest_holding(*sender_.view(), accounts_[i]);
+        if (!holding || holding->second.held <= 10) {
+            continue;
+        }
+        JsonWriter out;
+        out.open_object().member("account", accounts_[i].hex()).member("class", holding->first);
+        out.amount_member("amount", holding->second.held / 2).member("purpose", "voluntary");
+        out.member("beneficiary", library_name).name("commitment").null();
+        out.member("statement", "SYNTHETIC").name("inventory").null();
+        out.name("instruction").null().close_object();
+        TRY(sender_.send("credit.retire", out.take(), {&holder_keys_[i]}));
+        ++data_.retirements;
+    }
+    return {};
+}
+
+Status Seeder::add_library() {
+    constexpr Amount used_wh = 120'000;
+    constexpr Amount ug_per_wh = 530'600;
+    constexpr Amount uncovered = 10'000;
+    constexpr Amount gift_max = 3'000;
+    const DemoSender::Keys custodian = {sender_.key_of("wallet")};
+    const std::string venue = sender_.draw_id().hex();
+    const std::string opening =
+        fmt::format(R"({{"account":"{}","kind":"venue","keys":[],"owner":null}})", venue);
+    TRY(sender_.send("account.open", opening, custodian));
+    const CommandId inventory = sender_.draw_id();
+    const std::string filing = fmt::format(
+        R"({{"account":"{}","title":"{}","kind":"place","region":"440305","from":"{}","to":"{}",)"
+        R"("people":null,"boundary":"阅览室 / Reading room","left_out":null,"lines":[)"
+        R"({{"source":"power","what":"照明 / Lighting","unit":"Wh","amount":"{}","factor":"{}",)"
+        R"("from":"public-factors-core@1/grid-cn-2023"}}],"cuts":[],"verifier":null,)"
+        R"("report":null,"replaces":null,"instruction":"{}"}})",
+        venue,
+        library_name,
+        to_text(civil_from_day(yesterday_.last - 6)),
+        to_text(civil_from_day(yesterday_.last)),
+        used_wh,
+        ug_per_wh,
+        sender_.draw_hash().hex()
+    );
+    TRY(sender_.send("inventory.file", filing, custodian, inventory));
+    Amount left = used_wh * ug_per_wh / micrograms_per_gram - uncovered;
+    for (std::size_t i = keyed_accounts; i < account_count && left > 0; ++i) {
+        const auto holding = largest_holding(*sender_.view(), accounts_[i]);
+        const Amount grams = holding ? std::min({left, gift_max, holding->second.held}) : 0;
+        if (grams == 0) {
+            continue;
+        }
+        JsonWriter out;
+        out.open_object().member("account", accounts_[i].hex()).member("class", holding->first);
+        out.amount_member("amount", grams).member("purpose", "neutrality");
+        out.name("beneficiary").null().name("commitment").null().member("statement", "");
+        out.member("inventory", inventory.hex()).member("instruction", sender_.draw_hash().hex());
+        TRY(sender_.send("credit.retire", out.close_object().take(), custodian, {}, {}, 2));
+        left -= grams;
+    }
+    return {};
+}
+
+Status Seeder::open_shops() {
+    const std::vector<UserId> keyless(accounts_.begin() + keyed_accounts, accounts_.end());
+    TRY_ASSIGN(auto shops, seed_shops(sender_, keyless, is_city_));
+    data_.offers = shops.offers;
+    data_.redemptions = shops.redemptions;
+    return {};
+}
+
+void Seeder::list_holders() {
+    const auto view = sender_.view();
+    for (std::size_t i = 0; i < keyed_accounts; ++i) {
+        const auto holding = largest_holding(*view, accounts_[i]);
+        if (!holding) {
+            continue;
+        }
+        data_.holders.push_back({
+            .account = accounts_[i].hex(),
+            .key = fmt::format("wallet-{}", i + 1),
+            .grams = holding->second.held,
+            .credit_class = holding->first,
+            .points = available_points(*view, accounts_[i], "green-points"),
+        });
+    }
+}
+
+// From rules 3 on, verifiers need them before the first batch.
+Status Seeder::add_draw_keys() {
+    const ledger::Genesis& genesis = sender_.genesis();
+    for (const ledger::Member& member : genesis.members) {
+        if (!prove_samples(genesis.rules) ||
+            member.grant(ledger::Role::verifier, {}, sender_.now()) == nullptr) {
+            continue;
+        }
+        const SigningKey* key = sender_.key_of(member.member);
+        const auto drawing = ledger::draw_key_of(*key).public_key();
+        JsonWriter out;
+        out.open_object().member("member", member.member);
+        out.member("key", to_base64(drawing.view())).close_object();
+        TRY(sender_.send("draw_key.add", out.take(), {key}));
+    }
+    return {};
+}
+
+Status Seeder::allow_programs() {
+    if (name_attestation_method(sender_.genesis().rules)) {
+        TRY(sender_.send("scheme.review", R"({"scheme":"sz-ph","people":0})", sender_.governors()));
+    }
+    return {};
+}
+
+Status Seeder::found() {
+    for (const auto step :
+         {&Seeder::add_draw_keys,
+          &Seeder::allow_programs,
+          &Seeder::publish_documents,
+          &Seeder::publish_programmes,
+          &Seeder::open_accounts}) {
+        TRY((this->*step)());
+    }
+    return {};
+}
+
+Status Seeder::play_months(DemoPast& past, bool is_city) {
+    is_city_ = is_city;
+    TRY_ASSIGN(
+        auto played,
+        node::play_months(past, sender_, records_, accounts_, holder_keys_, now_, is_city)
+    );
+    data_.records += played.records;
+    data_.retirements += played.retirements;
+    return {};
+}
+
+Result<DemoData> Seeder::run() {
+    for (const auto step :
+         {&Seeder::report_everything, &Seeder::retire_some, &Seeder::open_shops}) {
+        TRY((this->*step)());
+    }
+    list_holders();
+    return std::move(data_);
+}
+
+}  // namespace
+
+Result<DemoData> seed_demo(
+    api::Service& service, const DemoAlliance& alliance, std::uint64_t seed, TimeMs now
+) {
+    RunningLedger ledger(service);
+    Seeder seeder(ledger, alliance, seed, seed, now);
+    auto founded = seeder.found();
+    return founded ? seeder.run() : refusal(founded);
+}
+
+Result<DemoData> seed_past(
+    DemoPast& past, const DemoAlliance& alliance, std::uint64_t seed, TimeMs now, bool is_city
+) {
+    Seeder seeder(past, alliance, seed, seed, now);
+    auto done = seeder.found();
+    if (done) {
+        done = seeder.play_months(past, is_city);
+    }
+    TRY(done);
+    past.set_clock(now - today_takes_ms);
+    return seeder.run();
+}
+
+Status seed_library(DemoLedger& ledger, const DemoAlliance& alliance, std::uint64_t seed) {
+    return Seeder(ledger, alliance, seed, read_u64(random_bytes(8)), ledger.now_ms()).add_library();
+}
+
+std::vector<ledger::Envelope> demo_offer_details(const DemoAlliance& alliance, TimeMs now) {
+    std::vector<ledger::Envelope> envelopes;
+    for (const DemoOffer& offer : offers) {
+        const std::string merchant = merchant_of(offer.id);
+        const DemoPlace& place = *std::ranges::find(shop_places, merchant, &DemoPlace::merchant);
+        JsonWriter out;
+        const auto write = [&](std::string_view name, std::string_view zh, std::string_view en) {
+            out.name(name).open_object().member("zh", zh).member("en", en).close_object();
+        };
+        out.open_object().member("ledger", alliance.genesis.ledger.hex()).member("offer", offer.id);
+        out.member("time", static_cast<std::uint64_t>(now)).member("icon", offer.icon);
+        write("address", place.zh, place.en);
+        write("hours", fmt::format("每天 {}", place.hours), fmt::format("Daily {}", place.hours));
+        write("terms", terms_zh, terms_en);
+        ledger::Envelope envelope{
+            .payload_type = "application/vnd.tanji.offer-details+json",
+            .payload = out.close_object().take(),
+        };
+        const SigningKey& key = alliance.keys.at(merchant);
+        envelope.signatures.push_back({.keyid = key.id(), .sig = key.sign(signed_bytes(envelope))});
+        envelopes.push_back(std::move(envelope));
+    }
+    return envelopes;
+}
+
+Status report_again(
+    api::Service& service,
+    const DemoAlliance& alliance,
+    std::uint64_t seed,
+    TimeMs now,
+    std::uint64_t number
+) {
+    const std::uint64_t draws = read_u64(random_bytes(8));
+    RunningLedger ledger(service);
+    return Seeder(ledger, alliance, seed, draws, now).report_again(number);
+}
+
+}  // namespace tanji::node

@@ -1,0 +1,636 @@
+#include "tools/cmd/demo/history.h"
+
+#include "ledger/base/json.h"
+#include "ledger/base/json_fields.h"
+#include "ledger/base/rules.h"
+#include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/batch_sample.h"
+#include "ledger/carbon/credits/book.h"
+#include "ledger/carbon/methodology/catalogue.h"
+#include "ledger/carbon/methodology/evaluate.h"
+#include "ledger/log/batch.h"
+#include "ledger/log/block.h"
+#include "ledger/log/sample.h"
+#include "ledger/state/execution/decoded_block.h"
+#include "ledger/state/execution/parsed_command.h"
+#include "node/storage/startup.h"
+
+#include <algorithm>
+#include <array>
+#include <cassert>
+#include <utility>
+
+#include <fmt/format.h>
+
+namespace tanji::node {
+namespace {
+
+constexpr int months_before = 6;
+constexpr TimeMs ms_of_hour = 3'600'000;
+
+struct District {
+    std::string_view region;
+    std::size_t people;
+};
+// 50 people. The holders live in the first one.
+constexpr std::array<District, 9> districts = {{
+    {"440305", 10},  // Nanshan
+    {"440306", 10},  // Bao'an
+    {"440304", 9},   // Futian
+    {"440307", 7},   // Longgang
+    {"440309", 6},   // Longhua
+    {"440303", 4},   // Luohu
+    {"440311", 2},   // Guangming
+    {"440308", 1},   // Yantian
+    {"440310", 1},   // Pingshan
+}};
+
+// From rules 4 on, a district's figures become public only with 20 people. So each district gets
+// more residents, who share its rides, and the larger ones get more meters.
+constexpr std::size_t residents_min = 26;
+constexpr std::size_t rides_per_resident_min = 3;
+constexpr std::size_t people_of_large_district = 9;
+
+// In percent of a good month, from January on. Shenzhen travels home at the Spring Festival, cycles
+// when it is dry and not hot, and can save most power while the air conditioning runs.
+struct Way {
+    std::string_view provider;
+    std::string_view methodology;
+    std::string_view verifier;
+    std::array<std::uint64_t, 12> season;
+};
+constexpr Way metro = {
+    "metro", "metro-shenzhen@1", "verico", {95, 60, 95, 97, 97, 95, 90, 88, 98, 92, 102, 105}
+};
+constexpr Way bicycle = {
+    "ev", "bike-demo@1", "verify-b", {90, 60, 100, 90, 75, 60, 55, 55, 75, 105, 115, 110}
+};
+constexpr Way home = {
+    "ev", "household-electricity@1", "verico", {50, 45, 55, 70, 90, 110, 125, 125, 110, 85, 60, 50}
+};
+constexpr Way bus = {
+    "metro", "bus-shenzhen@1", "verico", {95, 60, 95, 97, 97, 95, 92, 90, 98, 92, 102, 105}
+};
+constexpr std::array<const Way*, 4> ways = {&metro, &bicycle, &home, &bus};
+// Where the next metro is far.
+constexpr std::array<std::string_view, 3> bus_districts = {"440307", "440308", "440310"};
+
+constexpr std::uint64_t metro_rides = 26;  // of a person in a good month
+constexpr std::uint64_t bicycle_rides = 20;
+constexpr std::uint64_t bus_rides = 16;
+constexpr std::uint64_t saved_max_wh = 1'600;  // of a meter, on a day of a good month
+
+// How many people had joined, in percent, by full months since the beginning.
+constexpr std::array<std::uint64_t, 5> joined = {52, 70, 82, 92, 97};
+
+bool is_used_in(const Way& way, std::string_view region) {
+    return &way != &bus || std::ranges::find(bus_districts, region) != bus_districts.end();
+}
+
+std::size_t first_person_of(std::size_t district) {
+    std::size_t before = 0;
+    for (std::size_t i = 0; i < district; ++i) {
+        before += districts[i].people;
+    }
+    return before;
+}
+
+int months_of(const Date& date) {
+    return date.year * 12 + date.month - 1;
+}
+
+TimeMs time_of(Day day, TimeMs hours) {
+    return start_of_day(day, demo_zone_minutes) * ms_per_s + hours * ms_of_hour;
+}
+
+class Months {
+public:
+    Months(
+        DemoPast& past,
+        DemoSender& sender,
+        const DemoRecords& records,
+        std::span<const UserId> accounts,
+        std::span<const SigningKey> holders,
+        TimeMs now
+    )
+        : past_(past),
+          sender_(sender),
+          records_(records),
+          accounts_(accounts),
+          holders_(holders),
+          now_(now),
+          begin_(local_day(demo_begin(now) / ms_per_s, demo_zone_minutes)),
+          yesterday_(demo_yesterday(now)) {}
+
+    Result<DemoMonths> run(bool is_up_to_date);
+
+private:
+    Status open_districts();
+    Status play(Day day);
+    Status catch_up();
+    Status report(const Way& way, std::size_t district, Day last, TimeMs verdict_at);
+    std::vector<ledger::Record> records_of(const Way& way, std::size_t district, DemoDays days);
+    Status correct();
+    Status retire(std::size_t holder, std::string_view beneficiary);
+
+    DemoPast& past_;
+    DemoSender& sender_;
+    const DemoRecords& records_;
+    std::span<const UserId> accounts_;
+    std::span<const SigningKey> holders_;
+    std::array<std::vector<UserId>, districts.size()> residents_;
+    TimeMs now_;
+    Day begin_;
+    Day yesterday_;
+    std::string to_correct_;  // a batch of Futian's metro rides
+    DemoMonths made_;
+};
+
+std::vector<ledger::Record> Months::records_of(
+    const Way& way, std::size_t district, DemoDays days
+) {
+    const Date date = civil_from_day(days.last);
+    const auto since =
+        static_cast<std::size_t>(months_of(date) - months_of(civil_from_day(begin_)));
+    const std::uint64_t percent = (since < joined.size() ? joined[since] : 100) *
+                                  way.season[static_cast<std::size_t>(date.month - 1)];
+    const std::size_t people = districts[district].people;
+    const bool is_filled = days.people.size() > people;
+    constexpr std::uint64_t month_days = 31;
+    const std::uint64_t elapsed =
+        civil_from_day(days.last + 1).day == 1 ? month_days : static_cast<std::uint64_t>(date.day);
+    const auto count = [&](std::uint64_t rides) {
+        const std::uint64_t min = is_filled ? rides_per_resident_min * residents_min : 1;
+        return std::max<std::uint64_t>(
+            min, people * rides * percent * elapsed / month_days / 10'000
+        );
+    };
+    const std::string label = fmt::format("{} {} {}", way.methodology, days.region, days.last);
+    if (&way == &metro) {
+        return records_.trips(days, "metro.exit", label, count(metro_rides), 18'000);
+    }
+    if (&way == &bicycle) {
+        return records_.trips(days, "bike.order", label, count(bicycle_rides), 6'000);
+    }
+    if (&way == &bus) {
+        return records_.trips(days, "bus.tap", label, count(bus_rides), 14'000);
+    }
+    const std::size_t meters = people >= people_of_large_district ? days.people.size() : people;
+    const std::size_t first = is_filled ? district * residents_min : first_person_of(district);
+    return records_.meter_days(days, first, meters, saved_max_wh * percent / 10'000);
+}
+
+// Reports the month of `last` up to that day. The verifier answers at `verdict_at`, or at once.
+Status Months::report(const Way& way, std::size_t district, Day last, TimeMs verdict_at) {
+    const DemoDays days = {
+        .region = districts[district].region,
+        .people = residents_[district],
+        .first = last - civil_from_day(last).day + 1,
+        .last = last,
+    };
+    DemoReport made = {
+        .provider = std::string(way.provider),
+        .rank = "operator",
+        .methodology = std::string(way.methodology),
+        .programme = {},
+        .region = std::string(days.region),
+        .records = records_of(way, district, days),
+    };
+    if (&way == &bus) {
+        made.factors = bus_factors;
+    }
+    TRY_ASSIGN(auto batch, submit(sender_, made));
+    made_.records += made.records.size();
+    if (&way == &metro && days.region == "440304") {
+        to_correct_ = batch;
+    }
+    past_.set_clock(std::max(verdict_at, past_.now_ms()));
+    // A lock in Guangming invents a ride now and then.
+    const bool leaves_out = &way == &bicycle && days.region == "440311" && made.records.size() > 1;
+    return accept(sender_, batch, std::string(way.verifier), leaves_out ? 1 : 0);
+}
+
+// A gate had counted some people twice.
+Status Months::correct() {
+    JsonWriter out;
+    out.open_object().member("batch", to_correct_);
+    out.name("records").open_array().open_array().integer(0).integer(11).close_array().close_array(
+    );
+    out.member("reason", "false_data").member("free", false).name("evidence").null().close_object();
+    auto sent = sender_.send("activity.revoke", out.take(), {sender_.key_of("metro")});
+    return sent ? Status() : refusal(sent);
+}
+
+// Half of what the holder has of one class.
+Status Months::retire(std::size_t holder, std::string_view beneficiary) {
+    const std::string account = accounts_[holder].hex();
+    const auto holdings = find_holdings(*sender_.view(), account);
+    if (holdings.empty()) {
+        return {};
+    }
+    const auto& [name, holding] = holdings.front();
+    JsonWriter out;
+    out.open_object().member("account", account).member("class", name);
+    out.amount_member("amount", holding.held / 2).member("purpose", "event");
+    out.member("beneficiary", beneficiary).name("commitment").null();
+    out.member("statement", "SYNTHETIC").name("inventory").null();
+    out.name("instruction").null().close_object();
+    auto sent = sender_.send("credit.retire", out.take(), {&holders_[holder]});
+    TRY(sent);
+    ++made_.retirements;
+    return {};
+}
+
+// The larger districts report first, so that the beginning of a month has something to show.
+Status Months::play(Day day) {
+    const Date date = civil_from_day(day);
+    const int since = months_of(date) - months_of(civil_from_day(begin_));
+    const auto district = static_cast<std::size_t>(date.day - 1);
+    if (since > 0 && district < districts.size()) {
+        TimeMs hour = 6;
+        for (const Way* way : ways) {
+            if (!is_used_in(*way, districts[district].region)) {
+                continue;
+            }
+            past_.set_clock(time_of(day, hour));
+            TRY(report(*way, district, day - date.day, time_of(day, hour + 2)));
+            hour += 3;
+        }
+    }
+    past_.set_clock(time_of(day, 18));
+    if (date.day == 12 && since == months_before - 1 && !to_correct_.empty()) {
+        return correct();
+    }
+    if (date.day == 20 && since == 3) {
+        return retire(3, "演示马拉松 / Demo marathon");
+    }
+    if (date.day == 24 && since == months_before - 1) {
+        return retire(4, "演示学校 / Demo school");
+    }
+    return {};
+}
+
+Status Months::open_districts() {
+    for (std::size_t district = 0; district < districts.size(); ++district) {
+        const auto own = accounts_.subspan(first_person_of(district), districts[district].people);
+        std::vector<UserId>& residents = residents_[district];
+        residents.assign(own.begin(), own.end());
+        while (publish_figures(sender_.genesis().rules) && residents.size() < residents_min) {
+            residents.push_back(*UserId::from(sender_.draw_hash().view().substr(0, UserId::length))
+            );
+            const std::string body = fmt::format(
+                R"({{"account":"{}","kind":"user","keys":[],"owner":null}})", residents.back().hex()
+            );
+            TRY(sender_.send("account.open", body, {sender_.key_of("wallet")}));
+        }
+    }
+    return {};
+}
+
+// Reports what play() has left: yesterday's month, and early in a month the one before it.
+Status Months::catch_up() {
+    constexpr TimeMs before_now_ms = 120'000;
+    past_.set_clock(now_ - before_now_ms);
+    const Day end_of_last_month = yesterday_ - civil_from_day(yesterday_).day;
+    for (std::size_t district = 0; district < districts.size(); ++district) {
+        for (const Way* way : ways) {
+            if (!is_used_in(*way, districts[district].region)) {
+                continue;
+            }
+            if (end_of_last_month + 1 + static_cast<Day>(district) >= yesterday_) {
+                TRY(report(*way, district, end_of_last_month, 0));
+            }
+            // Yesterday's meter readings get a batch of their own later.
+            const Day last = way == &home ? yesterday_ - 1 : yesterday_;
+            if (last > end_of_last_month) {
+                TRY(report(*way, district, last, 0));
+            }
+        }
+    }
+    return {};
+}
+
+Result<DemoMonths> Months::run(bool is_up_to_date) {
+    TRY(open_districts());
+    for (Day day = begin_; day < yesterday_; ++day) {
+        TRY(play(day));
+    }
+    TRY(is_up_to_date ? catch_up() : Status());
+    return made_;
+}
+
+constexpr std::uint64_t max_sampled = 200;
+
+Result<ledger::BatchHeader> header_of(const ledger::View& view, const DemoReport& report) {
+    const auto row = find_methodology(view, report.methodology);
+    const std::string factors_ref(report.factors);
+    const auto factors_row = find_factor_set(view, factors_ref);
+    const auto read = ledger::read_methodology(row->document);
+    const auto factors = ledger::read_factor_set(factors_row->document);
+    ledger::Evaluator evaluator(*read, *factors);
+    const auto& records = report.records;
+    ledger::BatchHeader header;
+    header.provider = report.provider;
+    header.scheme = "sz-ph";
+    header.methodology = report.methodology;
+    header.methodology_digest = row->digest;
+    header.factors = factors_ref;
+    header.factors_digest = factors_row->digest;
+    header.rank = std::string(report.rank);
+    if (!report.programme.empty()) {
+        header.programme = std::string(report.programme);
+    }
+    header.region = report.region;
+    header.period_start = records.front().start;
+    header.count = static_cast<std::uint32_t>(records.size());
+    header.evidence_root = sha256({});
+    for (const auto& input : read->inputs) {
+        header.inputs.push_back({.name = input.name, .sum = 0});
+    }
+    for (const ledger::Record& record : records) {
+        header.period_start = std::min(header.period_start, record.start);
+        header.period_end = std::max(header.period_end, record.end);
+        for (std::size_t i = 0; i < record.inputs.size(); ++i) {
+            header.inputs[i].sum += record.inputs[i];
+        }
+        TRY_ASSIGN(
+            const auto evaluated,
+            evaluator.evaluate({
+                .inputs = record.inputs,
+                .keys = record.keys,
+                .quality = static_cast<char>(record.quality),
+                .day = local_day(record.end, read->utc_offset_minutes),
+            })
+        );
+        header.reduction_ug += evaluated.required ? evaluated.micrograms : 0;
+    }
+    header.records_root = ledger::records_root(records);
+    return header;
+}
+
+constexpr std::uint64_t first_term = 1;
+constexpr std::uint64_t first_node = 1;
+constexpr TimeMs command_ms = 200;
+
+ledger::Record blank_record(SeededRandom& dice, const DemoDays& days, TimeS start, TimeS seconds) {
+    ledger::Record record;
+    record.account = days.people[dice.below(days.people.size())];
+    record.start = start;
+    record.end = start + seconds;
+    record.region = days.region;
+    record.salt = dice.fixed<Salt>();
+    return record;
+}
+
+}  // namespace
+
+TimeMs demo_begin(TimeMs now) {
+    const Day today = local_day(now / ms_per_s, demo_zone_minutes);
+    const int month = months_of(civil_from_day(today)) - months_before;
+    const Day first = day_from_civil({.year = month / 12, .month = month % 12 + 1, .day = 1});
+    return time_of(first, 8) - now % (3'600 * ms_per_s);
+}
+
+Result<DemoMonths> play_months(
+    DemoPast& past,
+    DemoSender& sender,
+    const DemoRecords& records,
+    std::span<const UserId> accounts,
+    std::span<const SigningKey> holders,
+    TimeMs now,
+    bool is_up_to_date
+) {
+    return Months(past, sender, records, accounts, holders, now).run(is_up_to_date);
+}
+
+Result<std::string> submit(DemoSender& sender, const DemoReport& report) {
+    // No view stays open: a ledger in memory would have to be copied for it.
+    TRY_ASSIGN(auto header, header_of(*sender.view(), report));
+    JsonWriter body;
+    ledger::write(body, header);
+    const auto id = sender.draw_id();
+    auto sent = sender.send(
+        "activity.submit",
+        body.take(),
+        {sender.key_of(report.provider)},
+        id,
+        ledger::to_attachment(report.records)
+    );
+    return sent ? Result<std::string>(id.hex()) : refusal(sent);
+}
+
+Status accept(
+    DemoSender& sender, const std::string& batch, const std::string& verifier, std::uint64_t except
+) {
+    const auto id = *CommandId::from_hex(batch);
+    const ledger::BatchRow row = *find_batch(*sender.view(), id);
+    const std::uint64_t count = row.count;
+    const bool has_method = name_attestation_method(sender.genesis().rules);
+    const std::string_view method = except > 0                ? "all"
+                                    : row.provider == "metro" ? "sample"
+                                                              : "program";
+    const auto sample = find_batch_sample(*sender.view(), id);  // from rules 3 on
+    const SigningKey* key = sender.key_of(verifier);
+    JsonWriter out;
+    out.open_object().member("batch", batch);
+    out.member("verdict", except == 0 ? "accept" : "accept_except").name("except").open_array();
+    if (except > 0) {
+        out.open_array().integer(0).integer(except - 1).close_array();
+    }
+    out.close_array().member("level", "limited");
+    if (sample) {
+        const Hash& ledger = sender.genesis().ledger;
+        const auto text = ledger::draw_text(ledger, id, sample->records_root);
+        if (has_method) {
+            out.member("method", method);
+        } else {
+            out.name("looked").raw(fmt::format("[[0,{}]]", count - 1));
+        }
+        const bool draws = !has_method || method == "sample";
+        write_text_or_null(out, "draw", draws ? ledger::draw_key_of(*key).prove(text).hex() : "");
+        out.member("statement", "演示：合成数据。\nA demo with SYNTHETIC data.");
+    } else {
+        out.member("sampled", std::min(count, max_sampled));
+    }
+    out.member("report", sha256(batch).hex());
+    if (!sample) {
+        out.name("reason").null();
+    }
+    const std::uint64_t version = has_method ? 3 : sample ? 2 : 1;
+    auto sent = sender.send("activity.attest", out.close_object().take(), {key}, {}, {}, version);
+    return sent ? Status() : refusal(sent);
+}
+
+DemoPast::DemoPast(const DemoAlliance& alliance)
+    : alliance_(alliance),
+      now_(alliance.genesis.time),
+      store_(ledger::make_memory_store()),
+      ledger_(*store_, [this](BlockIndex index) -> std::optional<Bytes> {
+          return blocks_.at(index - 1);
+      }) {
+    apply(ledger::genesis_block(alliance.file, now_));
+}
+
+void DemoPast::set_clock(TimeMs now) {
+    assert(now >= now_);
+    now_ = now;
+}
+
+void DemoPast::apply(Bytes block) {
+    const auto decoded = ledger::decode_block(block, alliance_.genesis.ledger);
+    assert(decoded.has_value());
+    last_ = ledger::hash_of(decoded->header);
+    blocks_.push_back(std::move(block));
+    auto applied = ledger_.apply(*decoded);
+    assert(applied.has_value());  // no block is pruned
+    applied_ = std::move(*applied);
+}
+
+Result<ledger::CommandOutcome> DemoPast::execute(ledger::Envelope command, Bytes attachment) {
+    const std::array<Bytes, 1> commands = {
+        ledger::to_stored({.envelope = std::move(command), .attachment = std::move(attachment)})
+    };
+    const SigningKey& log = alliance_.nodes.front().log;
+    now_ += command_ms;
+    ledger::BlockHeader header;
+    header.kind = ledger::BlockKind::commands;
+    header.ledger = alliance_.genesis.ledger;
+    header.term = first_term;
+    header.index = blocks_.size() + 1;
+    header.time_ms = now_;
+    header.leader = log.id();
+    header.membership = 1;
+    header.command_count = 1;
+    header.body_bytes = static_cast<std::uint32_t>(sizeof(std::uint32_t) + commands[0].size());
+    header.prev_hash = last_;
+    header.body_root = ledger::body_root(commands);
+    header.claim_root = sha256({});
+    ledger::sign_header(header, log);
+    apply(ledger::encode_block(header, commands));
+    return std::move(applied_.outcomes.front());
+}
+
+void DemoPast::write_to(const DataDirectory& directory, const NodeIdentity& identity) const {
+    auto storage = open_storage(directory, identity, {});
+    if (!storage) {
+        throw std::move(storage).error();
+    }
+    std::vector<StoredBlock> stored;
+    for (std::size_t i = 1; i < blocks_.size(); ++i) {
+        stored.push_back({.index = i + 1, .bytes = blocks_[i]});
+    }
+    must(storage->log->append(
+        stored, HardState{first_term, first_node, storage->superblock.next_seq()}
+    ));
+    Superblock superblock = storage->superblock.current();
+    superblock.term = first_term;
+    superblock.vote = first_node;
+    superblock.block_term = first_term;
+    superblock.block_index = blocks_.size();
+    superblock.block_hash = last_;
+    // So the node applies all blocks at once, and makes no certificate for each part of them.
+    superblock.cosigned_block = applied_.block;
+    superblock.cosigned_size = applied_.size;
+    superblock.cosigned_root = applied_.root;
+    superblock.cosigned_time = static_cast<std::uint64_t>(now_ / ms_per_s);
+    must(storage->superblock.write(superblock));
+}
+
+Day demo_yesterday(TimeMs now) {
+    return local_day(now / ms_per_s, demo_zone_minutes) - 1;
+}
+
+const Bytes& DemoRecords::event_key(Day day) const {
+    return event_keys_.at(static_cast<std::uint64_t>(civil_from_day(day).year));
+}
+
+std::vector<ledger::Record> DemoRecords::trips(
+    const DemoDays& days,
+    std::string_view kind,
+    std::string_view label,
+    std::size_t count,
+    std::uint64_t metres_max
+) const {
+    SeededRandom dice(seed_, label);
+    const auto span = static_cast<std::uint64_t>(days.last - days.first + 1);
+    const Bytes& key = event_key(days.first);
+    std::vector<ledger::Record> records;
+    for (std::size_t i = 0; i < count; ++i) {
+        const auto later = static_cast<Day>(span > 1 ? dice.below(span) : 0);
+        const auto start = start_of_day(days.first + later, demo_zone_minutes) + 6 * 3'600 +
+                           static_cast<TimeS>(dice.below(15 * 3'600));
+        ledger::Record record =
+            blank_record(dice, days, start, 300 + static_cast<TimeS>(dice.below(1'500)));
+        record.source = ledger::Source::event;
+        record.tag = ledger::event_tag(key, kind, fmt::format("SYNTHETIC/{}/{:06}", label, i));
+        record.inputs = {static_cast<Amount>(500 + dice.below(metres_max))};
+        records.push_back(std::move(record));
+    }
+    return records;
+}
+
+std::vector<ledger::Record> DemoRecords::meter_days(
+    const DemoDays& days, std::size_t from, std::size_t count, std::uint64_t saved_max
+) const {
+    constexpr std::uint64_t used_more = 500;
+    const Bytes& key = event_key(days.first);
+    std::vector<ledger::Record> records;
+    for (Day day = days.first; day <= days.last; ++day) {
+        SeededRandom dice(seed_, fmt::format("meters {} {}", day, from));
+        for (std::size_t i = 0; i < count; ++i) {
+            ledger::Record record =
+                blank_record(dice, days, start_of_day(day, demo_zone_minutes), 86'399);
+            record.account = days.people[i % days.people.size()];
+            record.source = ledger::Source::interval;
+            record.tag =
+                ledger::subject_tag(key, "meter", fmt::format("SYNTHETIC/{:06}", from + i));
+            const auto mean = static_cast<Amount>(8'000 + dice.below(5'000));
+            record.inputs = {
+                mean,
+                mean + static_cast<Amount>(used_more) -
+                    static_cast<Amount>(dice.below(saved_max + used_more))
+            };
+            records.push_back(std::move(record));
+        }
+    }
+    return records;
+}
+
+std::string demo_rides_csv(std::uint64_t seed, std::size_t rides, TimeMs now) {
+    SeededRandom dice(seed, "csv");
+    const Day yesterday = local_day(now / 1'000, 0) - 1;
+    const auto date = to_text(civil_from_day(yesterday));
+    std::string csv =
+        "ride_id,rideable_type,started_at,ended_at,start_station_name,start_station_id,"
+        "end_station_name,end_station_id,start_lat,start_lng,end_lat,end_lng,member_casual\n";
+    for (std::size_t i = 0; i < rides; ++i) {
+        const std::uint64_t start = 6 * 3'600 + dice.below(12 * 3'600);
+        const std::uint64_t end = start + 240 + dice.below(2'400);
+        const auto clock = [&](std::uint64_t second) {
+            return fmt::format(
+                "{} {:02}:{:02}:{:02}", date, second / 3'600, second / 60 % 60, second % 60
+            );
+        };
+        const std::uint64_t from = dice.below(40);
+        // some rides end where they began, and the import rejects them
+        const std::uint64_t to = dice.below(40);
+        csv += fmt::format(
+            "SYNTHETIC{:07},classic_bike,{},{},Stop {},{},Stop {},{},22.{:04},114.{:04},22.{:04},"
+            "114.{:04},member\n",
+            i,
+            clock(start),
+            clock(end),
+            from,
+            from,
+            to,
+            to,
+            5'300 + 7 * from,
+            500 + 11 * from,
+            5'300 + 7 * to,
+            500 + 11 * to
+        );
+    }
+    return csv;
+}
+
+}  // namespace tanji::node

@@ -1,0 +1,62 @@
+#include "tools/cmd/demo/sender.h"
+
+#include "ledger/base/json.h"
+#include "ledger/log/envelope.h"
+
+#include <future>
+#include <memory>
+
+namespace tanji::node {
+
+Result<ledger::CommandOutcome> RunningLedger::execute(ledger::Envelope command, Bytes attachment) {
+    api::CommandRequest submission;
+    TRY_ASSIGN(auto read, api::read_payload(std::move(command)));
+    submission.command = std::move(read);
+    submission.attachment = std::move(attachment);
+    const auto answer = std::make_shared<std::promise<Result<api::Submitted>>>();
+    auto replied = answer->get_future();
+    service_.submit(std::move(submission), [answer](Result<api::Submitted> submitted) {
+        answer->set_value(std::move(submitted));
+    });
+    TRY_ASSIGN(auto submitted, replied.get());
+    return std::move(submitted.outcome);
+}
+
+DemoSender::DemoSender(DemoLedger& ledger, const DemoAlliance& alliance, std::uint64_t seed)
+    : ledger_(ledger),
+      alliance_(alliance),
+      dice_(seed, "commands") {}
+
+DemoSender::Keys DemoSender::governors() const {
+    Keys governors;
+    for (const auto& [member, key] : alliance_.keys) {
+        governors.push_back(&key);
+    }
+    return governors;
+}
+
+Result<ledger::CommandOutcome> DemoSender::send(
+    std::string_view type,
+    const std::string& body,
+    const Keys& keys,
+    CommandId id,
+    Bytes attachment,
+    std::uint64_t version
+) {
+    if (id.is_zero()) {
+        id = draw_id();
+    }
+    JsonWriter out;
+    out.open_object().member("type", type).member("v", version);
+    out.member("ledger", alliance_.genesis.ledger.hex()).member("id", id.hex());
+    const TimeMs not_after = ledger_.now_ms() + ms_per_day;
+    out.member("not_after", static_cast<std::uint64_t>(not_after));
+    out.member("salt", dice_.fixed<Salt>().hex()).name("body").raw(body).close_object();
+    auto outcome = ledger_.execute(ledger::sign_command(out.take(), keys), std::move(attachment));
+    if (outcome && outcome->error) {
+        return std::unexpected(*outcome->error);
+    }
+    return outcome;
+}
+
+}  // namespace tanji::node

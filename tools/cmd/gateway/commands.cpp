@@ -1,0 +1,391 @@
+#include "tools/cmd/gateway/commands.h"
+
+#include "ledger/base/rules.h"
+#include "ledger/base/text.h"
+#include "tools/cmd/gateway/core/registry.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/base/format.h"
+#include "tools/lib/client/key_request.h"
+#include "tools/lib/client/present_members.h"
+
+#include <ostream>
+#include <thread>
+
+#include <fmt/ranges.h>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::string_view first_settings =
+    R"(# The settings of tanji-gateway. Paths are relative to this file. Check them with: tanji-gateway check
+listen       = {listen}
+nodes        = [{nodes}]
+key          = {key}
+secret       = "gateway.secret"  # back it up, and never change it
+token_secret = "token.secret"    # replacing it ends all logins
+database     = "gateway.sqlite"  # or "postgresql://USER@HOST/DATABASE"
+daily_at     = "04:00"
+trusted_proxies = ["127.0.0.1", "::1"]  # your TLS proxy, which must set X-Forwarded-For
+# chat    = "https://robot.example/send?key=…"
+# peers   = {{ wallet = "https://gateway.wallet.example" }}
+# webhook = {{ url = "https://app.example/tanji", secret = "whsec_{webhook}" }}
+)";
+
+struct InitOptions {
+    std::string member;
+    std::string node = "http://127.0.0.1:8460";
+    std::string listen = "127.0.0.1:8470";
+    std::string genesis;
+    std::string out = ".";
+    std::string key = "gateway.key";
+    std::vector<std::string> parts;
+    bool reserves = false;
+    std::vector<Part> known_parts;
+};
+
+// `present` is the folder's settings, or null if it has none.
+std::vector<Part> parts_for(
+    const InitOptions& options, const JsonValue& member, const JsonValue& present
+) {
+    std::vector<Part> parts = options.known_parts;
+    std::erase_if(parts, [&](const Part& part) {
+        const bool is_wanted = options.parts.empty()
+                                   ? present.is_null() || present.find(part.name) != nullptr
+                                   : contains(options.parts, part.name);
+        return !is_wanted || !has_role(member, part.role);
+    });
+    if (parts.empty() || parts.size() < options.parts.size()) {
+        tools::fail(
+            tools::Cause::usage,
+            tr("{} lacks the role for a part: wallet needs operator, rides provider, verdicts "
+               "verifier, and shop merchant",
+               options.member)
+        );
+    }
+    if (options.reserves && std::ranges::count(parts, "wallet", &Part::name) == 0) {
+        tools::fail(tools::Cause::usage, tr("--reserve needs the part wallet"));
+    }
+    return parts;
+}
+
+// What a key may sign. Nothing if the file is gone, or the ledger does not know the key.
+std::vector<std::string> types_of_key(tools::Remote& remote, const std::filesystem::path& file) {
+    if (!is_regular_file(file)) {
+        return {};
+    }
+    const auto row = remote.try_json("/v1/keys/" + tools::load_key(file).id().hex());
+    if (!row && row.error().cause == tools::Cause::not_found) {
+        return {};
+    }
+    return words_of(tools::unwrap(row), "types");
+}
+
+// A member of a genesis file, with the fields of /v1/members that has_role() reads.
+JsonValue founding_member(const ledger::Genesis& genesis, const std::string& slug) {
+    const auto member = std::ranges::find(genesis.members, slug, &ledger::Member::member);
+    if (member == genesis.members.end()) {
+        return {};
+    }
+    const Json roles = json_array(member->roles, [](const ledger::RoleGrant& grant) {
+        return json_object({{"role", name_of(grant.role)}});
+    });
+    return json_of(json_object({{"status", "active"}, {"roles", roles}}));
+}
+
+void init_gateway(tools::CliContext& tool, const InitOptions& options) {
+    tool.node = options.node;
+    tools::Remote remote(tool);
+    std::optional<ledger::Genesis> genesis;
+    if (!options.genesis.empty()) {
+        genesis = tools::unwrap(
+            tools::Cause::usage, ledger::read_genesis(tools::read_file(options.genesis))
+        );
+    }
+    const auto facts =
+        genesis
+            ? tools::LedgerInfo{.ledger = genesis->ledger, .origin = {}, .rules = genesis->rules}
+            : tools::fetch_ledger_info(remote);
+    if (!have_service_keys(facts.rules)) {
+        tools::fail(
+            tools::Cause::usage,
+            tr("the gateway needs rules 4, but the ledger has rules {}", facts.rules)
+        );
+    }
+    const std::filesystem::path folder = options.out;
+    const std::filesystem::path file = folder / "gateway.toml";
+    const JsonValue present =
+        exists(file) ? settings_from_toml(tools::read_file(file, 1024 * 1024), file) : JsonValue();
+    const std::vector<Part> parts = parts_for(
+        options,
+        genesis ? founding_member(*genesis, options.member)
+                : tools::fetch_member(remote, options.member),
+        present
+    );
+    const auto write_new = [&](const std::string& name, std::string_view content) {
+        if (!exists(folder / name)) {
+            tools::save_file(folder / name, content, true);
+            tool.print((folder / name).string());
+        }
+    };
+    std::vector<std::string> nodes;
+    for (const auto url : std::views::split(options.node, ',')) {
+        nodes.push_back(Json(std::string_view(url.begin(), url.end())).text());
+    }
+    std::string settings = fmt::format(
+        first_settings,
+        fmt::arg("listen", Json(options.listen).text()),
+        fmt::arg("nodes", fmt::join(nodes, ", ")),
+        fmt::arg("key", Json(options.key).text()),
+        fmt::arg("webhook", to_base64(random_bytes(32)))
+    );
+    const std::vector<std::string> kept =
+        genesis ? std::vector<std::string>()
+                : types_of_key(remote, folder / present.text_in("key"));
+    std::set<std::string> types(kept.begin(), kept.end());
+    if (options.reserves) {
+        types.insert("redemption.reserve");
+    }
+    for (const Part& part : parts) {
+        settings += fmt::format("\n{}", part.example);
+        types.insert(part.command_types.begin(), part.command_types.end());
+        const Part::Files files = part.files ? part.files(present.find(part.name)) : Part::Files();
+        for (const auto& [name, content] : files) {
+            write_new(name, content);
+        }
+    }
+    constexpr std::string_view placeholder = "{member}";
+    for (auto at = settings.find(placeholder); at != std::string::npos;
+         at = settings.find(placeholder)) {
+        settings.replace(at, placeholder.size(), options.member);
+    }
+    if (present.is_null()) {  // otherwise a new secret would hide the loss of the old one
+        write_new("gateway.secret", to_hex(random_bytes(32)) + "\n");
+        write_new("token.secret", to_hex(random_bytes(32)) + "\n");
+    }
+    write_new("gateway.toml", settings);
+    write_new(options.key, SigningKey::generate().to_pem());
+
+    ledger::KeyRow terms;
+    terms.types = {types.begin(), types.end()};
+    const Json key = tools::new_key_json(
+        tools::load_key(folder / options.key), facts.ledger, options.member, terms
+    );
+    const std::filesystem::path request = folder / tools::request_file(options.key, "");
+    tools::write_file(
+        request,
+        tools::to_indented(json_of(json_object({{"member", options.member}, {"key", key}}))) + "\n"
+    );
+    tool.print(request.string());
+    if (genesis) {
+        return;
+    }
+    tool.log_info(
+        tr("next: add the key with `tanji key add {} --key MEMBER_KEY`, edit gateway.toml, and run "
+           "`tanji-gateway check`",
+           request.string())
+    );
+    for (const JsonValue& scheme : remote.get_list("/v1/schemes")) {
+        const std::uint64_t days = number_of(scheme, "recovery_days");
+        if (days > 1 && std::ranges::count(parts, "wallet", &Part::name) > 0) {
+            tool.log_info(
+                tr("warning: the scheme {} has recovery_days = {}, so a new phone cannot spend for "
+                   "that long; 1 is recommended",
+                   scheme.text_in("scheme"),
+                   days)
+            );
+        }
+    }
+}
+
+// `tanji found` leaves this marker, because members start their gateways before the ledger has
+// their keys. Without it, an unknown key is an error.
+void await_launch(Gateway& gateway) {
+    const auto marker =
+        std::filesystem::path(gateway.node().key_file()).replace_filename("awaiting-launch");
+    for (std::string logged; exists(marker);) {
+        const auto connected = tools::try_call([&] { gateway.node().connect(); });
+        if (connected) {
+            remove(marker);
+            return;
+        }
+        const std::string cause = connected.error().cause == tools::Cause::unavailable
+                                      ? connected.error().message
+                                      : "the gateway's key is not yet valid";
+        if (std::exchange(logged, cause) != cause) {
+            log("waiting for `tanji found launch`: " + cause);
+        }
+        std::this_thread::sleep_for(std::chrono::seconds(1));
+    }
+}
+
+// Adds a subcommand that works on the gateway of a settings file.
+void with_gateway(
+    const std::vector<Part>& parts,
+    tools::Subcommand& command,
+    std::function<void(tools::CliContext&, Gateway&)> action
+) {
+    const auto& file = command.text("-c,--config", "the settings file", "gateway.toml");
+    command.run([&file, &parts, action = std::move(action)](tools::CliContext& tool) {
+        try {
+            Gateway gateway(file, parts);
+            action(tool, gateway);
+        } catch (const tools::Failure&) {
+            throw;
+        } catch (...) {
+            const Problem problem = current_problem();
+            tools::fail(
+                problem.status == 503 ? tools::Cause::unavailable : tools::Cause::usage,
+                problem.detail
+            );
+        }
+    });
+}
+
+void register_api_key(tools::Group& top) {
+    tools::Subcommand command =
+        top.add("api-key", "make an API key, and print its entry for the settings");
+    command.examples("tanji-gateway api-key till --scope sell --scope refund >> gateway.toml");
+    const auto& name =
+        command.required("NAME", "keys of one name share limits and idempotency keys");
+    const auto& scopes = command.list("--scope", "what the key may do; can be repeated");
+    command.one_of(api_scopes()).required().run([&](tools::CliContext& tool) {
+        if (name.empty() || name.size() > 64 || !is_plain_text(name)) {
+            tools::fail(
+                tools::Cause::usage, Message("NAME ") + tr("must be a string of 1 to {} bytes", 64)
+            );
+        }
+        const std::string key = "tk1." + to_base64url(random_bytes(32));
+        const std::string digest = sha256(key).hex();
+        if (tool.json) {
+            tool.print(json_object(
+                           {{"key", key}, {"name", name}, {"sha256", digest}, {"scopes", scopes}}
+            ).text());
+            return;
+        }
+        tool.print(fmt::format(
+            "\n[[api_key]]\nname   = {}\nsha256 = \"{}\"\nscopes = {}",
+            Json(name).text(),
+            digest,
+            Json(scopes).text()
+        ));
+        tool.err << tool.text(tr("the API key, which is shown only now: {}", key)) << '\n';
+    });
+}
+
+void back_up_database(tools::CliContext& tool, Gateway& gateway, const std::string& file) {
+    if (gateway.db().is_postgresql()) {
+        tools::fail(tools::Cause::usage, tr("back up a PostgreSQL database with pg_dump"));
+    }
+    if (std::filesystem::exists(file)) {
+        tools::fail(tools::Cause::usage, tr("{} exists: choose a new name for each backup", file));
+    }
+    std::filesystem::remove(file + ".part");
+    gateway.db().copy_to(file + ".part");
+    std::filesystem::rename(file + ".part", file);
+    tool.print(file);
+}
+
+}  // namespace
+
+void register_gateway(tools::Group& top, const std::vector<Part>& parts) {
+    tools::Subcommand init =
+        top.add("init", "write settings, key, secrets and key request for a member");
+    init.examples(
+        "tanji-gateway init --member metro --out /var/lib/tanji-gateway",
+        "tanji-gateway init --member metro --key second.key    only a new key and its request"
+    );
+    InitOptions& options = init.run_with(init_gateway);
+    options.known_parts = parts;
+    init.option("--member", &options.member, "the member that runs the gateway").required();
+    init.option("--node", &options.node, "URL of a node, then fallbacks, separated by commas")
+        .or_env("TANJI_NODE");
+    init.option("--genesis", &options.genesis, "read this genesis file instead of asking a node");
+    init.option("--listen", &options.listen, "the address and port of the gateway");
+    init.option("--out", &options.out, "the folder; its files are never overwritten");
+    init.option("--key", &options.key, "name of the key file in that folder");
+    init.option(
+            "--part",
+            &options.parts,
+            "only this part, not all that the member's roles allow; can be repeated"
+    )
+        .one_of({"wallet", "rides", "verdicts", "shop"});
+    init.option(
+        "--reserve", &options.reserves, "the key may also spend the points of a counter's users"
+    );
+
+    register_api_key(top);
+
+    tools::Subcommand check =
+        top.add("check", "check settings, key, roles and files; create or upgrade the database");
+    with_gateway(
+        parts,
+        check.examples("tanji-gateway check -c gateway.toml"),
+        [](tools::CliContext& tool, Gateway& gateway) {
+            std::vector<Message> warnings = gateway.start();
+            for (const auto& trial : gateway.trials()) {
+                if (const Message flaw = trial(); !flaw.empty()) {
+                    warnings.push_back(tr("warning: {}", flaw));
+                }
+            }
+            for (const Message& warning : warnings) {
+                tool.log_info(warning);
+            }
+            tool.print(
+                warnings.empty() ? tr("the gateway of {} is ready to run", gateway.member())
+                                 : tr("the gateway of {} can start, but is not ready for users",
+                                      gateway.member())
+            );
+        }
+    );
+
+    tools::Subcommand run = top.add("run", "answer requests and run jobs until SIGTERM");
+    with_gateway(
+        parts,
+        run.examples("tanji-gateway run -c gateway.toml"),
+        [](tools::CliContext&, Gateway& gateway) {
+            await_launch(gateway);
+            // After a boot, the node may still be starting.
+            const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(30);
+            for (;;) {
+                const auto started = tools::try_call([&] { gateway.node().connect(); });
+                if (started || started.error().cause != tools::Cause::unavailable ||
+                    std::chrono::steady_clock::now() > deadline) {
+                    break;
+                }
+                std::this_thread::sleep_for(std::chrono::milliseconds(250));
+            }
+            for (const Message& warning : gateway.start()) {
+                log(warning.english);
+            }
+            gateway.serve();
+        }
+    );
+
+    tools::Subcommand jobs =
+        top.add("jobs", "run the jobs now, also the daily ones; the gateway may be running");
+    const auto& names = jobs.list("JOB", "only these jobs");
+    with_gateway(
+        parts,
+        jobs.examples("tanji-gateway jobs"),
+        [&](tools::CliContext&, Gateway& gateway) {
+            gateway.start();
+            if (const auto failed = gateway.run_jobs(names); !failed.empty()) {
+                tools::fail(
+                    tools::Cause::refused,
+                    tr("these jobs failed: {}", fmt::format("{}", fmt::join(failed, ", ")))
+                );
+            }
+        }
+    );
+
+    tools::Subcommand backup =
+        top.add("backup", "copy the SQLite database; the gateway may be running");
+    const auto& file = backup.required("FILE", "the copy, a new file");
+    with_gateway(
+        parts,
+        backup.examples("tanji-gateway backup /mnt/backup/gateway-2027-01-31.sqlite"),
+        [&](tools::CliContext& tool, Gateway& gateway) { back_up_database(tool, gateway, file); }
+    );
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,124 @@
+// One interface to SQLite and PostgreSQL. Both run the same SQL, with the placeholders $1, $2, …
+// Statements are prepared once per pooled connection, so their text must not contain values. A
+// transaction belongs to the thread that began it, and is durable when it returns. SQLite has one
+// writer, which commits concurrent transactions together (group commit). PostgreSQL runs them at
+// READ COMMITTED, so callers guard against races with constraints, conditional updates or lock().
+
+#pragma once
+
+#include "tools/lib/text/message.h"
+
+#include <concepts>
+#include <cstdint>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <stdexcept>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+namespace tanji::gateway {
+
+// Bytes for a BLOB column. Other strings are UTF-8 without NUL.
+struct Blob {
+    std::string bytes;
+};
+
+struct SqlValue {
+    enum class Kind : std::uint8_t { null, integer, text, blob };
+
+    // NOLINTBEGIN(google-explicit-constructor): callers pass plain values
+    SqlValue(std::nullptr_t = nullptr) {}
+    SqlValue(std::integral auto value)
+        : kind(Kind::integer),
+          integer(static_cast<std::int64_t>(value)) {}
+    SqlValue(std::string value) : kind(Kind::text), bytes(std::move(value)) {}
+    SqlValue(std::string_view value) : kind(Kind::text), bytes(value) {}
+    SqlValue(const char* value) : kind(Kind::text), bytes(value) {}
+    SqlValue(Blob value) : kind(Kind::blob), bytes(std::move(value.bytes)) {}
+    template <typename Value>
+    SqlValue(const std::optional<Value>& value) : SqlValue(value ? SqlValue(*value) : SqlValue()) {}
+    // NOLINTEND(google-explicit-constructor)
+
+    Kind kind = Kind::null;
+    std::int64_t integer = 0;
+    std::string bytes;
+};
+using SqlValues = std::vector<SqlValue>;
+
+// One row of a result. Name computed columns with AS. REQUIRES: the row has the column.
+class Row {
+public:
+    using Names = std::shared_ptr<const std::vector<std::string>>;
+    Row(Names names, SqlValues values) : names_(std::move(names)), values_(std::move(values)) {}
+
+    bool is_null(std::string_view column) const { return at(column).kind == SqlValue::Kind::null; }
+    // Of a TEXT or BLOB column. Empty for NULL.
+    const std::string& text(std::string_view column) const { return at(column).bytes; }
+    // 0 for NULL.
+    std::int64_t integer(std::string_view column) const { return at(column).integer; }
+
+private:
+    const SqlValue& at(std::string_view column) const;
+
+    Names names_;
+    SqlValues values_;
+};
+
+// The message has no values of rows. The server answers 503.
+struct DatabaseError : std::runtime_error {
+    explicit DatabaseError(const std::string& message, bool transient = false)
+        : std::runtime_error(message),
+          is_transient(transient) {}
+
+    bool is_transient;  // a deadlock, switchover or lost connection, before anything was committed
+};
+
+class Database {
+public:
+    // `address` is a postgresql:// URL or the path of an SQLite file. Connects on first use.
+    explicit Database(std::string address);
+    ~Database();
+    Database(const Database&) = delete;
+    Database& operator=(const Database&) = delete;
+
+    bool is_postgresql() const;
+    // Throws Failure if PostgreSQL's version, encoding or pooler is unfit. If a version without
+    // this check created the database, it returns the flaw as a warning instead.
+    // REQUIRES: it comes before the first upgrade().
+    std::optional<Message> check();
+
+    // Each runs one statement, inside this thread's transaction if there is one.
+    std::vector<Row> all(std::string_view sql, const SqlValues& values = {});
+    std::optional<Row> one(std::string_view sql, const SqlValues& values = {});
+    // Returns the number of changed rows.
+    std::int64_t run(std::string_view sql, const SqlValues& values = {});
+
+    // Commits what `work` writes, or rolls it back if it throws. After a transient error it calls
+    // `work` again, which therefore must not call the network. A nested call joins the outer one.
+    void transaction(const std::function<void()>& work);
+    // Serialises the transactions that lock the same name. REQUIRES: inside a transaction.
+    void lock(std::string_view name);
+
+    // Runs `work` while no other thread or process has the lock of this name. Without `waits`, it
+    // returns false at once if one has.
+    bool exclusively(std::string_view name, bool waits, const std::function<void()>& work);
+
+    // Runs the steps of a part's schema that this database lacks, each in one transaction. A step
+    // is statements separated by semicolons, and may only add. Throws if the database has more
+    // steps.
+    void upgrade(std::string_view part, const std::vector<std::string_view>& steps);
+
+    // Empties SQLite's write-ahead log, which still has the bytes of deleted rows.
+    void truncate_log();
+    // Writes a consistent copy of an SQLite database while it is in use.
+    void copy_to(const std::string& file);
+
+private:
+    struct Pool;
+    std::unique_ptr<Pool> pool_;
+};
+
+}  // namespace tanji::gateway

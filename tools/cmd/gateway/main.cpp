@@ -1,0 +1,53 @@
+// The entry point of `tanji-gateway`. Its subcommands are in commands.h, and its manual page
+// and shell completions are generated from their declarations. A usage error exits with status 2.
+
+#include "tools/cmd/gateway/commands.h"
+#include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/version/version.h"
+
+#include <csignal>
+#include <iostream>
+#include <vector>
+
+#include <CLI/CLI.hpp>
+#include <sys/stat.h>
+
+int main(int argc, char** argv) {
+    namespace gateway = tanji::gateway;
+    namespace tools = tanji::tools;
+    umask(077);  // the database and its copies hold personal data
+    static_cast<void>(std::signal(SIGPIPE, SIG_IGN));
+    tools::CliContext tool{std::cout, std::cerr};
+    CLI::App app{
+        "tanji-gateway: connects a member's users and systems to a Tanji ledger", "tanji-gateway"
+    };
+    app.require_subcommand(1);
+    app.set_version_flag("--version", fmt::format("tanji-gateway {}", tanji::program_version()));
+    tools::ParserState state;
+    tools::Group top(app, state);
+    top.examples(
+        "tanji-gateway init --member metro                          write the first settings",
+        "tanji-gateway api-key app --scope links >> gateway.toml    admit a back end",
+        "tanji-gateway run                                          serve"
+    );
+    top.option("--json", &tool.json, "print JSON on stdout");
+    top.option("--lang", &tool.language, "language of messages: zh or en").one_of({"zh", "en"});
+    // `jobs` runs their jobs in this order: a ride is reported, attested, earned and spent.
+    const std::vector parts{
+        gateway::links_part(),
+        gateway::rides_part(),
+        gateway::verdicts_part(),
+        gateway::wallet_part(),
+        gateway::shop_part(),
+        gateway::reserve_part(),
+        gateway::offer_details_part(),
+    };
+    gateway::register_gateway(top, parts);
+    tools::register_manual(top, app);
+    try {
+        app.parse(argc, argv);
+    } catch (const CLI::ParseError& error) {
+        return app.exit(error) == 0 ? 0 : 2;
+    }
+    return tools::finish(tool, tools::try_call([&] { state.chosen(tool); }));
+}

@@ -1,0 +1,150 @@
+#include "tools/cmd/gateway/rides/ride_rules.h"
+
+#include "ledger/carbon/activities/batch_records.h"
+#include "tools/cmd/gateway/rides/ride_table.h"
+#include "tools/lib/base/edited_files.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/client/documents.h"
+#include "tools/lib/rides/distance.h"
+#include "tools/lib/rides/names.h"
+#include "tools/lib/rides/row_reader.h"
+#include "tools/lib/rides/table_map.h"
+
+#include <map>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS ride_rules_life_s = 10;
+
+void load_ride_map(const RideSettings& settings, tools::Remote& remote, RideRules& rules) {
+    const std::string name = settings.map.filename().string();
+    const tools::BuiltinMap* const builtin = tools::find_builtin_map(name);
+    std::error_code error;
+    rules.map_text = builtin != nullptr && !std::filesystem::exists(settings.map, error)
+                         ? std::string(builtin->text)
+                         : tools::read_text_file(settings.map, 64UZ * 1024);
+    const tools::MapTitle about = tools::unwrap(name, tools::read_map_title(rules.map_text));
+    const std::string ref = settings.methodology.empty() ? about.methodology : settings.methodology;
+    if (!is_ref(ref)) {
+        tools::fail("rides.methodology or the map must name a methodology of the ledger");
+    }
+    const ledger::Methodology& methodology = rules.methodology = load_methodology(&remote, ref);
+    std::vector<Message> slips;
+    const std::string folder = settings.map.parent_path().string();
+    const tools::MapAnswers answers{.operator_name = settings.operator_name};
+    rules.map = tools::unwrap(
+        name,
+        read_map(rules.map_text, methodology, tools::MapRules::current, folder, slips, answers)
+    );
+    if (methodology.by_interval || rules.map->meter || !rules.map->evidence.empty()) {
+        tools::fail("the gateway takes no meter readings or evidence files: use tanji import");
+    }
+    std::string region = settings.region.empty() ? about.region : settings.region;
+    region = region.empty() && methodology.regions.size() == 1
+                 ? methodology.regions.front()
+                 : tools::find_region(region).value_or("");
+    if (region.empty() || !methodology.covers(region)) {
+        tools::fail("rides.region or the map must name a region that {} covers", ref);
+    }
+    rules.import.region = region;
+    rules.import.quality =
+        settings.quality.empty() ? methodology.discounts_ppm.rbegin()->first : settings.quality[0];
+    if (!methodology.discounts_ppm.contains(rules.import.quality)) {
+        tools::fail("rides.quality must be a quality that {} has", ref);
+    }
+}
+
+// Files that are no key of the ledger are ignored: next year's may arrive before its digest.
+void load_ride_keys(
+    const std::filesystem::path& folder,
+    const std::vector<ledger::YearKey>& stated,
+    RideRules& rules
+) {
+    std::map<Hash, std::string> keys;
+    for (const std::string& name : tools::file_names(folder)) {
+        if (const auto file =
+                tools::try_call([&] { return tools::read_secret_file(folder / name); })) {
+            const std::string key = tools::event_key_in(*file, stated);
+            keys[sha256(key)] = key;
+        }
+    }
+    for (const ledger::YearKey& each : stated) {
+        rules.import.event_keys[static_cast<int>(each.year)][each.from] = keys[each.digest];
+    }
+}
+
+RideRulesPtr load_ride_rules(Gateway& gateway, const RideSettings& settings) {
+    tools::Remote remote(gateway.node().options());
+    remote.retry_rate_limited();
+    const auto rules = std::make_shared<RideRules>();
+    rules->loaded_at = now();
+    load_ride_map(settings, remote, *rules);
+    const std::string& ref = rules->methodology.ref;
+    rules->factors = choose_factors(remote, settings.factors, rules->methodology);
+    rules->import.methodology = &rules->methodology;
+    rules->import.factors = &rules->factors;
+    rules->import.ledger_rules = gateway.node().ledger().rules;
+    rules->import.account_salt = "unused";  // the link names the account
+    const ledger::Genesis genesis = load_genesis(remote);
+    load_ride_keys(settings.event_keys, event_keys_of(remote, genesis), *rules);
+
+    ledger::BatchHeader& header = rules->header;
+    header.provider = gateway.member();
+    header.programme = settings.programme;
+    header.rank = rank_of_provider(remote, genesis, header.provider, ref);
+    for (const JsonValue& each : remote.get_list("/v1/methodologies")) {
+        if (text_of(each, "ref") == ref) {
+            header.scheme = text_of(each, "scheme");
+        }
+    }
+    for (const JsonValue& each : remote.get_list("/v1/schemes")) {
+        if (text_of(each, "scheme") == header.scheme) {
+            rules->correction_days = static_cast<std::int64_t>(number_of(each, "correction_days"));
+        }
+    }
+    return rules;
+}
+
+}  // namespace
+
+const std::string* RideRules::event_key(TimeS start, TimeS end) const {
+    return import.event_key(civil_from_day(counted_day(methodology, start, end)).year, end);
+}
+
+std::int64_t RideRules::days_left(TimeS start, TimeS end) const {
+    return counted_day(methodology, start, end) + methodology.report_within_days -
+           local_day(now(), methodology.utc_offset_minutes);
+}
+
+std::optional<Message> RideRules::table_fault() const try {
+    for (const tools::TableMap* each = map.get(); each != nullptr; each = each->otherwise.get()) {
+        for (const tools::InputSource& input : each->inputs) {
+            if (const auto* way = std::get_if<tools::BetweenStations>(&input)) {
+                const tools::DistanceTable loaded(way->file, way->to.empty());
+            }
+        }
+    }
+    return std::nullopt;
+} catch (const table::ReadError& error) {
+    return error.message;
+}
+
+RideRulesPtr RideSetup::rules(Gateway& gateway) {
+    const std::scoped_lock lock(mutex_);
+    if (!rules_ || std::abs(now() - rules_->loaded_at) > ride_rules_life_s) {
+        rules_ = load_ride_rules(gateway, settings);
+    }
+    return rules_;
+}
+
+void RideSetup::invalidate() {
+    const std::scoped_lock lock(mutex_);
+    rules_.reset();
+}
+
+std::int64_t report_within_days(Gateway& gateway) {
+    return gateway.state<RideSetup>().rules(gateway)->methodology.report_within_days;
+}
+
+}  // namespace tanji::gateway

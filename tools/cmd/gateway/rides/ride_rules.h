@@ -1,0 +1,69 @@
+// What turns a ride into a record: the settings of [rides], the column map, and the ledger's
+// methodology, factors and event keys. They are loaded as `tanji import` loads them, so both
+// programs give an event the same tag. A snapshot is immutable, and is replaced after ten seconds,
+// so new keys, factors and maps need no restart.
+
+#pragma once
+
+#include "tools/cmd/gateway/core/gateway.h"
+#include "tools/lib/rides/record_maker.h"
+#include "tools/lib/rides/table_map.h"
+
+#include <filesystem>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+
+namespace tanji::gateway {
+
+struct RideSettings {
+    std::filesystem::path map;
+    std::filesystem::path event_keys;
+    std::filesystem::path inbox;  // empty: there is none
+    std::string programme;
+    // These override the map, unless they are empty.
+    std::string methodology;
+    std::string region;
+    std::string operator_name;
+    std::string factors;
+    std::string quality;
+    TimeS inbox_quiet_s = 0;
+    Amount daily_grams = 0;  // of one person; riders above it get batches of their own
+};
+
+struct RideRules {
+    ledger::Methodology methodology;
+    ledger::FactorSet factors;
+    tools::ImportRules import;  // refers to both
+    tools::TableMapPtr map;
+    std::string map_text;
+    ledger::BatchHeader header;  // without what follows from the records
+    std::int64_t correction_days = 0;
+    TimeS loaded_at = 0;
+
+    // Null if the ledger or the folder lacks the key for this ride.
+    const std::string* event_key(TimeS start, TimeS end) const;
+    // For how many more days the ledger accepts the ride; 0 on the last one.
+    std::int64_t days_left(TimeS start, TimeS end) const;
+    // Why a table of distances that the map names cannot be read. It quotes no ride.
+    std::optional<Message> table_fault() const;
+};
+using RideRulesPtr = std::shared_ptr<const RideRules>;
+
+// The state of this part in a gateway.
+class RideSetup {
+public:
+    RideSettings settings;
+
+    // Throws a Failure if a file is wrong or no node answers. REQUIRES: outside a transaction.
+    RideRulesPtr rules(Gateway& gateway);
+    // The next call of rules() loads them again.
+    void invalidate();
+
+private:
+    std::mutex mutex_;
+    RideRulesPtr rules_;
+};
+
+}  // namespace tanji::gateway

@@ -1,0 +1,169 @@
+#include "tools/cmd/gateway/rides/ride_table.h"
+
+#include "ledger/carbon/methodology/cap.h"
+
+#include <algorithm>
+#include <ranges>
+
+#include <fmt/ranges.h>
+
+namespace tanji::gateway {
+namespace {
+
+// The index by link is partitioned into quarters of a day, so that a day's rides are written to few
+// of its pages. A lookup probes each partition.
+std::string for_rides_of_link(std::string_view statement, std::string_view rest = {}) {
+    return fmt::format(
+        "{} WHERE link = $1 AND ended / 21600 IN (WITH RECURSIVE quarters (k) AS"
+        " (SELECT MIN(ended) / 21600 FROM rides UNION ALL SELECT k + 1 FROM quarters"
+        " WHERE k < (SELECT MAX(ended) FROM rides) / 21600) SELECT k FROM quarters) {}",
+        statement,
+        rest
+    );
+}
+
+}  // namespace
+
+std::vector<std::string_view> ride_schema() {
+    // While a correction waits, `old_batch` and `old_n` name the record that still counts.
+    // `micrograms_before` are those of the values that the ledger got before the correction.
+    // `ride_batches` has the batches and revocations of this database, and adopted batches.
+    return {R"(
+CREATE TABLE rides (tag TEXT PRIMARY KEY, link TEXT, ended BIGINT NOT NULL, number TEXT,
+    micrograms BIGINT NOT NULL, wanted TEXT, sent TEXT, counted TEXT, cancelled BIGINT NOT NULL,
+    state TEXT NOT NULL, batch TEXT, n BIGINT, old_batch TEXT, old_n BIGINT,
+    rejections BIGINT NOT NULL DEFAULT 0, micrograms_before BIGINT NOT NULL DEFAULT 0);
+CREATE INDEX rides_due ON rides (ended, tag) WHERE state = 'new';
+CREATE INDEX rides_by_end ON rides (ended);
+CREATE INDEX rides_by_link ON rides ((ended / 21600), link);
+CREATE INDEX rides_by_batch ON rides (batch, n) WHERE batch IS NOT NULL;
+CREATE INDEX rides_by_old_batch ON rides (old_batch) WHERE old_batch IS NOT NULL;
+CREATE TABLE gate_entries (link TEXT, entered BIGINT, station TEXT NOT NULL,
+    read_at BIGINT NOT NULL, PRIMARY KEY (link, entered));
+CREATE TABLE ride_files (digest TEXT PRIMARY KEY, read_at BIGINT NOT NULL);
+CREATE TABLE ride_batches (id TEXT PRIMARY KEY, state TEXT NOT NULL, is_own BIGINT NOT NULL,
+    sent_at BIGINT NOT NULL, correctable_until BIGINT NOT NULL DEFAULT 0);
+CREATE INDEX ride_batches_by_state ON ride_batches (state, sent_at))"};
+}
+
+void delete_unsent_rides(Database& db, const std::string& link) {
+    db.run("DELETE FROM gate_entries WHERE link = $1", {link});
+    db.run(
+        for_rides_of_link(
+            "DELETE FROM rides", "AND counted IS NULL AND sent IS NULL AND state <> 'conflict'"
+        ),
+        {link}
+    );
+    // The ledger keeps what it has, unless the company lowered it or gave it to another person.
+    db.run(
+        for_rides_of_link(
+            "UPDATE rides SET wanted = CASE WHEN substr(wanted, 1, 32) ="
+            " substr(COALESCE(sent, counted), 1, 32) AND micrograms >= micrograms_before"
+            " THEN COALESCE(sent, counted) END,"
+            " state = CASE WHEN state IN ('sent', 'revoking') THEN state ELSE 'new' END",
+            "AND wanted <> COALESCE(sent, counted)"
+        ),
+        {link}
+    );
+}
+
+void forget_rides(Database& db, const std::string& link, TimeS until) {
+    db.run("DELETE FROM gate_entries WHERE link = $1 AND entered <= $2", {link, until});
+    db.run(for_rides_of_link(erase_ride_sql, "AND ended + 0 <= $3"), {link, now(), until});
+}
+
+void move_rides(Database& db, const std::string& link, const std::string& successor) {
+    db.run("UPDATE gate_entries SET link = $2 WHERE link = $1", {link, successor});
+    db.run(for_rides_of_link("UPDATE rides SET link = $2"), {link, successor});
+}
+
+LinkRides rides_of_link(Database& db, const std::string& link) {
+    LinkRides found;
+    for (const Row& row : db.all(
+             for_rides_of_link(
+                 "SELECT state, COUNT(*) AS rides, SUM(micrograms) AS micrograms FROM rides",
+                 "AND state IN ('new', 'sent') AND wanted IS NOT NULL AND counted IS NULL GROUP BY "
+                 "state"
+             ),
+             {link}
+         )) {
+        const auto rides = static_cast<std::uint64_t>(row.integer("rides"));
+        if (row.text("state") == "sent") {
+            found.waiting = rides;
+        } else {
+            found.unsent = rides;
+            found.unsent_grams = ledger::sum_up(row.integer("micrograms")).grams;
+        }
+    }
+    if (const auto mark = db.one("SELECT value FROM marks WHERE name = $1", {delivery_mark})) {
+        found.last_delivery = parse_amount(mark->text("value")).value_or(0);
+    }
+    return found;
+}
+
+std::string ride_values(const ledger::Record& record) {
+    return fmt::format(
+        "{} {} {} {} {} {} {}",
+        record.account.hex(),
+        record.start,
+        record.end,
+        record.region,
+        static_cast<char>(record.quality),
+        fmt::join(record.inputs, ","),
+        fmt::join(record.keys, ",")
+    );
+}
+
+ledger::Record ride_record(const std::string& tag, const std::string& values) {
+    const auto split = [](std::string_view text, char separator) {
+        std::vector<std::string_view> parts;
+        for (const auto part : std::views::split(text, separator)) {
+            parts.emplace_back(part.begin(), part.end());
+        }
+        return parts;
+    };
+    const auto number = [](std::string_view text) { return parse_amount(text).value_or(0); };
+    std::vector<std::string_view> fields = split(values, ' ');
+    fields.resize(7);
+    ledger::Record record;
+    record.tag = Tag::from_hex(tag).value_or(Tag{});
+    record.account = UserId::from_hex(fields[0]).value_or(UserId{});
+    record.start = number(fields[1]);
+    record.end = number(fields[2]);
+    record.region = fields[3];
+    record.quality = static_cast<std::uint8_t>(fields[4].empty() ? 0 : fields[4].front());
+    std::ranges::transform(split(fields[5], ','), std::back_inserter(record.inputs), number);
+    for (const std::string_view key : split(fields[6], ',')) {
+        record.keys.push_back(static_cast<std::uint16_t>(number(key)));
+    }
+    return record;
+}
+
+std::vector<Row> run_in_bulk(
+    Database& db, std::string_view sql, const SqlValues& common, std::span<const SqlValues> rows
+) {
+    std::vector<Row> selected;
+    // Three sizes, because each statement stays prepared.
+    for (const std::size_t count : {128UZ, 16UZ, 1UZ}) {
+        if (rows.size() < count) {
+            continue;
+        }
+        std::string tuples;
+        const std::size_t width = rows.front().size();
+        for (std::size_t i = 0; i < count * width; ++i) {
+            const char* const before = i == 0 ? "(" : i % width == 0 ? "), (" : ", ";
+            tuples += fmt::format("{}${}", before, common.size() + i + 1);
+        }
+        const std::string statement = fmt::format(fmt::runtime(sql), tuples + ')');
+        for (; rows.size() >= count; rows = rows.subspan(count)) {
+            SqlValues values = common;
+            for (const SqlValues& row : rows.first(count)) {
+                values.insert(values.end(), row.begin(), row.end());
+            }
+            std::ranges::move(db.all(statement, values), std::back_inserter(selected));
+        }
+    }
+    return selected;
+}
+
+}  // namespace tanji::gateway

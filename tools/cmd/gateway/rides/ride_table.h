@@ -1,0 +1,70 @@
+// The table `rides`, which has one row per deduplication tag. `wanted` is what the company says
+// now, `sent` what waits for a verdict, and `counted` what the ledger has issued. The intake writes
+// only `wanted`, and the daily run reconciles the ledger with it. All updates are conditional, so
+// requests, jobs and peer messages may run at once. No column has a card.
+//
+//     new        the daily run has to look at it
+//     sent       in the outbox, or waiting for a verdict
+//     revoking   its revocation is in the outbox
+//     issued, cancelled   the ledger agrees with the company
+//     wrong, too_late     not sent until the company reports other values
+//     conflict, erased    final
+
+#pragma once
+
+#include "ledger/log/record.h"
+#include "tools/cmd/gateway/core/gateway.h"
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tanji::gateway {
+
+// --- For links. What writes joins the caller's transaction ---
+
+// Deletes the rides and corrections of an ended link that the ledger does not have. A ride with
+// a lowering correction is revoked.
+void delete_unsent_rides(Database& db, const std::string& link);
+// Of the rides that ended up to `until`, keeps only the tags.
+void forget_rides(Database& db, const std::string& link, TimeS until);
+// The same account has linked the same card again.
+void move_rides(Database& db, const std::string& link, const std::string& successor);
+
+struct LinkRides {
+    std::uint64_t unsent = 0;
+    Amount unsent_grams = 0;
+    std::uint64_t waiting = 0;  // for a verdict
+    TimeS last_delivery = 0;    // of any rides to this gateway; 0: never
+};
+LinkRides rides_of_link(Database& db, const std::string& link);
+
+// Of the provider's methodology. REQUIRES: outside a transaction, because it may ask a node.
+std::int64_t report_within_days(Gateway& gateway);
+
+// --- For this part ---
+
+std::vector<std::string_view> ride_schema();
+
+// The mark with the time at which rides last arrived.
+inline constexpr std::string_view delivery_mark = "rides.delivered";
+
+// The assignments that erase a row. Its `ended` becomes $2, which should be the present.
+inline constexpr std::string_view erase_ride_sql =
+    "UPDATE rides SET state = 'erased', ended = $2, link = NULL, number = NULL, micrograms = 0,"
+    " wanted = NULL, sent = NULL, counted = NULL, batch = NULL, n = NULL, old_batch = NULL,"
+    " old_n = NULL, micrograms_before = 0";
+
+// A record as the columns `wanted`, `sent` and `counted` have it. It begins with the account.
+std::string ride_values(const ledger::Record& record);
+ledger::Record ride_record(const std::string& tag, const std::string& values);
+
+// Runs a statement for many rows, some hundred at a time, and returns what it selects. `{}` in
+// `sql` becomes `($2, $3), ($4, $5), …`, numbered after the `common` values.
+std::vector<Row> run_in_bulk(
+    Database& db, std::string_view sql, const SqlValues& common, std::span<const SqlValues> rows
+);
+
+}  // namespace tanji::gateway

@@ -1,0 +1,300 @@
+// The provider's part: its settings, its two routes and its jobs. Rides enter through intake.h,
+// from a request or from the inbox, and daily_run.h takes them to the ledger. The deadline of an
+// event key and a day without rides are alarms, because nothing else would fail in time.
+
+#include "tools/cmd/gateway/links/links.h"
+#include "tools/cmd/gateway/rides/daily_run.h"
+#include "tools/cmd/gateway/rides/inbox.h"
+#include "tools/cmd/gateway/rides/intake.h"
+#include "tools/cmd/gateway/rides/ride_table.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/rides/record_maker.h"
+#include "tools/lib/rides/table_map.h"
+#include "tools/lib/table/number_column.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::size_t request_rides_max = 1'000;
+constexpr TimeS verdict_poll_s = 300;
+
+constexpr std::string_view rides_example = R"([rides]
+map = "rides.toml"          # what the columns of your files mean
+programme = "green-points"
+event_keys = "event-keys"   # a folder with the ledger's event keys
+terms = "consent.txt"
+inbox = "inbox"             # under systemd, other users can only reach /var/spool/tanji-gateway
+)";
+
+constexpr std::string_view event_keys_note =
+    "Put each event key here, such as event-2027.hex, with mode 0600.\n"
+    "请把每年的源事件密钥（如 event-2027.hex）放在此处，权限设为 0600。\n";
+
+constexpr std::string_view ride_map_example =
+    R"(# Replace this with the output of `tanji import --make-map FILE`.
+methodology = "metro-shenzhen@1"
+operator = {}
+zone = "Asia/Shanghai"
+
+[columns]
+account = "card"
+number = "number"
+start = "start"
+end = "end"
+
+[inputs.distance_m]
+column = "distance_m"
+unit = "m"
+)";
+
+// The example map takes the section's operator, so that `tanji import` names rides alike.
+Part::Files first_ride_files(const JsonValue* section) {
+    Part::Files files{{"consent.txt", std::string(example_consent())}};
+    if (section == nullptr || tools::find_builtin_map(section->text_in("map")) == nullptr) {
+        const std::string name = section != nullptr ? section->text_in("operator") : "";
+        files.emplace_back(
+            "rides.toml", fmt::format(ride_map_example, Json(name.empty() ? "SZMC" : name).text())
+        );
+    }
+    files.emplace_back("event-keys/README", event_keys_note);
+    return files;
+}
+
+// As the importer normalises a cell, so that a request and a file name the same card and event.
+std::string read_ride_name(FieldReader& in, std::string_view field) {
+    const std::string name = table::NameColumn().read(in.text(field, 200)).value_or("");
+    if (name.empty()) {
+        in.error(field, tr("is empty or damaged"));
+    }
+    return name;
+}
+
+TimeS read_ride_time(FieldReader& in, std::string_view field) {
+    const std::string text = in.text(field, 40);
+    const bool has_date = parse_date(text.substr(0, 10)).has_value();
+    const TimeS time =
+        has_date ? table::TimeColumn().read(text).value_or(table::Moment{}).instant.value_or(0) : 0;
+    if (time <= 0) {
+        in.error(field, tr("is not a time with an offset, such as 2027-06-01T08:30:00+08:00"));
+    }
+    return time;
+}
+
+tools::SourceRow read_ride(FieldReader& in, const RideRules& rules) {
+    const ledger::Methodology& methodology = rules.methodology;
+    tools::SourceRow row;
+    row.is_cancelled = in.boolean("cancelled", false);
+    row.subject = read_ride_name(in, "card");
+    row.start = read_ride_time(in, "start");
+    row.end = read_ride_time(in, "end");
+    row.region = in.text_or("region", "");
+    const bool names_operator = in.has("operator") || !rules.map->operator_columns.empty();
+    row.event = tools::event_text(
+        methodology.kind,
+        {names_operator ? read_ride_name(in, "operator") : rules.map->operator_name,
+         read_ride_name(in, "number"),
+         row.start,
+         row.end,
+         methodology.utc_offset_minutes}
+    );
+    for (const ledger::Input& input : methodology.inputs) {
+        const bool is_read = !row.is_cancelled || in.has(input.name);
+        row.inputs.push_back(is_read ? in.integer(input.name, 0, FieldReader::integer_max) : 0);
+    }
+    for (const ledger::Key& key : methodology.keys) {
+        const std::string word =
+            in.word(key.name, key.values, row.is_cancelled ? key.values[0] : "");
+        const auto index = std::ranges::find(key.values, word) - key.values.begin();
+        row.keys.push_back(static_cast<std::uint16_t>(index));
+    }
+    return row;
+}
+
+Json take_rides(Gateway& gateway, Call& call) {
+    const RideRulesPtr rules = gateway.state<RideSetup>().rules(gateway);
+    FieldReader body = call.fields();
+    std::vector<std::pair<tools::SourceRow, bool>> rides;
+    const std::size_t count = list_of(call.body, "rides").size();
+    if (count == 0 || count > request_rides_max) {
+        body.value("rides");
+        body.error("rides", tr("must be a list of 1 to {} rides", request_rides_max));
+        body.finish();
+    }
+    for (FieldReader& in : body.objects("rides")) {
+        rides.emplace_back(read_ride(in, *rules), in.has("cancelled"));
+        rides.back().first.line = rides.size() - 1;
+    }
+    body.finish();
+    std::vector<std::string_view> results(rides.size());
+    std::vector<Json> errors;
+    RideIntake intake(
+        gateway,
+        rules,
+        RideIntake::From::request,
+        [&](std::uint64_t line, std::string_view result, const tools::RejectedRow* why) {
+            results[line] = result;
+            if (why != nullptr) {
+                errors.push_back(json_object({
+                    {"pointer", fmt::format("/rides/{}", line)},
+                    {"code", why->reason},
+                    {"detail", why->detail.english},
+                    {"detail_zh", why->detail.in("zh")},
+                }));
+            }
+        }
+    );
+    for (auto& [row, names_cancelled] : rides) {
+        intake.add(std::move(row), names_cancelled);
+    }
+    intake.finish();
+    return json_object({{"results", results}, {"errors", errors}});
+}
+
+Json show_ride_rows(Gateway& gateway, const Call& call) {
+    const std::string batch = call.parameter("batch");
+    Database& db = gateway.db();
+    need(
+        CommandId::from_hex(batch) && db.one("SELECT id FROM ride_batches WHERE id = $1", {batch}),
+        404,
+        "not_found",
+        tr("this gateway has no rides of such a batch")
+    );
+    std::vector<Json> rows;
+    for (const Row& ride : db.all(
+             "SELECT n, number, link, state FROM rides WHERE batch = $1 UNION ALL"
+             " SELECT old_n, number, link, state FROM rides WHERE old_batch = $1 ORDER BY 1",
+             {batch}
+         )) {
+        rows.push_back(json_object({
+            {"index", ride.integer("n")},
+            {"number", or_null(ride.text("number"))},
+            {"link", ride.text("link")},
+            {"state", ride.text("state")},
+        }));
+    }
+    return json_object({{"batch", batch}, {"data", rows}});
+}
+
+Message event_key_lack(int year) {
+    return tr(
+        "the event key for {} is not both on the ledger and in the folder rides.event_keys, "
+        "readable only by its owner",
+        year
+    );
+}
+
+void check_ride_supply(Gateway& gateway) {
+    const TimeS last = parse_amount(gateway.marked(delivery_mark).value_or("")).value_or(0);
+    const bool is_future = last > now() + clock_tolerance_ms / ms_per_s;
+    if (now() - std::max(is_future ? 0 : last, gateway.since()) > tools::day_s) {
+        gateway.alarm("no_rides", "", tr("no rides have arrived for more than 24 hours"));
+    }
+    const RideRulesPtr rules = gateway.state<RideSetup>().rules(gateway);
+    const Date date = civil_from_day(local_day(now(), rules->methodology.utc_offset_minutes));
+    constexpr int october = 10;
+    for (int year = date.year; year <= date.year + (date.month >= october ? 1 : 0); ++year) {
+        if (rules->import.event_key(year, time_s_max) == nullptr) {
+            gateway.alarm("event_key_missing", std::to_string(year), event_key_lack(year));
+        }
+    }
+}
+
+void add_rides(Gateway& gateway, FieldReader& in) {
+    RideSetup& setup = gateway.state<RideSetup>();
+    setup.settings = {
+        .map = gateway.path(in, "map"),
+        .event_keys = gateway.path(in, "event_keys"),
+        .inbox = in.has("inbox") ? gateway.path(in, "inbox") : "",
+        .programme = in.text("programme"),
+        .methodology = in.text_or("methodology", ""),
+        .region = in.text_or("region", ""),
+        .operator_name = in.text_or("operator", ""),
+        .factors = in.text_or("factors", ""),
+        .quality = in.text_or("quality", "", 1),
+        .inbox_quiet_s = in.integer("inbox_quiet_s", 0, tools::day_s, 60),
+        .daily_grams = in.integer("grams_a_person_and_day", 1, 1'000'000'000, 8'000),
+    };
+    gateway.on_start([&gateway, &setup] {
+        const RideRulesPtr rules = setup.rules(gateway);
+        const std::string fixed = tools::read_map_title(rules->map_text).value().operator_name;
+        const std::string& carrier = rules->map->operator_name;
+        if (!fixed.empty() && fixed != "?" && fixed != carrier &&
+            table::NameColumn().read(fixed) != carrier) {
+            gateway.warn(
+                tr("rides.operator overrides the map's operator {}: run tanji import with "
+                   "--operator {}, or rides are paid twice",
+                   fixed,
+                   carrier)
+            );
+        }
+        // Only a warning, because links and the other parts work without the key.
+        if (rules->event_key(now(), now()) == nullptr) {
+            log(tr("warning: {}", event_key_lack(civil_from_day(today()).year))
+                    .in(gateway.language()));
+        }
+        const std::string& programme = setup.settings.programme;
+        if (gateway.node().get("/v1/programmes/" + tools::query_value(programme)).status == 404) {
+            tools::fail("rides.programme: the ledger has no programme {}", programme);
+        }
+        if (!setup.settings.inbox.empty()) {
+            tools::make_folder(setup.settings.inbox);
+            if (const auto fault = rules->table_fault()) {
+                gateway.warn(*fault);
+            }
+        }
+    });
+    gateway.route("POST /v1/rides", "rides", [&gateway](Call& call) {
+        return take_rides(gateway, call);
+    });
+    gateway.route("GET /v1/rows/{batch}", "rides", [&gateway](Call& call) {
+        return show_ride_rows(gateway, call);
+    });
+    add_ride_handlers(gateway);
+
+    if (!setup.settings.inbox.empty()) {
+        const auto inbox = std::make_shared<RideInbox>(gateway);
+        gateway.every_round("rides_inbox", [inbox] { inbox->read_files(); });
+        gateway.daily("rides_old_files", [inbox] { inbox->delete_old_files(); });
+    }
+    gateway.every_round("rides_verdicts", [&gateway, polled = TimeS{0}]() mutable {
+        if (now() - polled >= verdict_poll_s) {
+            polled = now();
+            follow_ride_verdicts(gateway);
+        }
+    });
+    gateway.daily("rides_send", [&gateway] { send_due_rides(gateway); });
+    gateway.daily("rides_check", [&gateway] { check_ride_supply(gateway); });
+    gateway.daily("rides_retention", [&gateway] { delete_old_rides(gateway); });
+
+    for (const auto& [name, sql] : {
+             std::pair("rides_unsent", "SELECT COUNT(*) AS n FROM rides WHERE state = 'new'"),
+             std::pair(
+                 "ride_batches_waiting",
+                 "SELECT COUNT(*) AS n FROM ride_batches WHERE state = 'submitted'"
+             ),
+         }) {
+        gateway.gauge(name, [&gateway, query = sql] {
+            return gateway.db().one(query)->integer("n");
+        });
+    }
+}
+
+}  // namespace
+
+Part rides_part() {
+    return {
+        .name = "rides",
+        .role = "provider",
+        .command_types = {"activity.revoke", "activity.submit"},
+        .schema = ride_schema(),
+        .example = rides_example,
+        .files = first_ride_files,
+        .add = add_rides,
+    };
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,337 @@
+#include "tools/cmd/gateway/shop/shop.h"
+
+#include "ledger/base/crypto.h"
+#include "ledger/carbon/points/offer.h"
+#include "ledger/carbon/points/pickup_code.h"
+#include "tools/cmd/gateway/core/quota.h"
+#include "tools/cmd/gateway/wallet/wallet.h"
+#include "tools/lib/client/redemptions.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tanji::gateway {
+namespace {
+
+using tools::json_amount;
+
+// The log entry of the last sale that was counted.
+constexpr std::string_view sales_mark = "sales";
+constexpr std::size_t sale_reason_bytes = 64;
+constexpr std::size_t sale_invoice_bytes = 40;
+
+// The node's milliseconds as seconds. Null stays null.
+Json seconds_or_null(const JsonValue& object, std::string_view name) {
+    const std::uint64_t* time = member_of(object, name).integer();
+    return time != nullptr ? Json(static_cast<TimeMs>(*time) / ms_per_s) : Json(nullptr);
+}
+
+std::string redemption_in_path(const Call& call) {
+    const std::string id = call.parameter("id");
+    const auto parsed = CommandId::from_hex(id);
+    need(
+        parsed && *parsed != CommandId{}, 404, "redemption_unknown", tr("there is no such purchase")
+    );
+    return id;
+}
+
+// The node answers alike for another merchant's purchase and for an unknown one.
+JsonValue read_own_redemption(Gateway& gateway, const std::string& id) {
+    Answer answer = gateway.node().get("/v1/redemptions/" + id);
+    // An operator that also sells can read its users' purchases at other merchants.
+    const bool is_foreign = answer.ok() && answer.json.text_in("merchant") != gateway.member();
+    need(
+        !is_foreign && answer.status != 404 && answer.code() != "forbidden",
+        404,
+        "redemption_unknown",
+        tr("there is no such purchase")
+    );
+    if (!answer.ok()) {
+        throw answer.problem();
+    }
+    return std::move(answer.json);
+}
+
+// What confirm, release and refund answer. `points` names the amount in the command's result.
+Json redemption_step(const JsonValue& outcome, const std::string& id, std::string_view points) {
+    const JsonValue& result = member_of(outcome, "result");
+    return logged_as(outcome).add({
+        {"redemption", id},
+        {"state", result.text_in("state")},
+        {"points", amount_of(result, points)},
+    });
+}
+
+Json show_own_redemption(Gateway& gateway, const Call& call) {
+    const std::string id = redemption_in_path(call);
+    const JsonValue held = read_own_redemption(gateway, id);
+    Json answer = json_object({{"redemption", id}});
+    for (const std::string_view name : {"state", "offer", "title", "quantity", "invoice"}) {
+        answer.add(name, member_of(held, name));
+    }
+    for (const std::string_view name : {"points", "confirmed", "refunded"}) {
+        answer.add(name, amount_of(held, name));
+    }
+    for (const std::string_view name :
+         {"reserved_at", "hold_until", "confirmed_at", "refund_until"}) {
+        answer.add(name, seconds_or_null(held, name));
+    }
+    return answer;
+}
+
+Json confirm_by_code(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const auto code = ledger::read_pickup_code(in.text("code"));
+    if (!code) {
+        in.error("code", tr("is not a pickup code: 44 letters and digits that begin with TJ"));
+    }
+    const std::string offer = in.text_or("offer", "");
+    const std::int64_t points = in.integer("points", 1, FieldReader::integer_max, 0);
+    const std::string invoice = in.text_or("invoice", "", sale_invoice_bytes);
+    in.finish();
+    const ledger::PickupCode shown = code.value_or(ledger::PickupCode{});
+    const std::string redemption = shown.redemption.hex();
+    JsonValue held;
+    const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
+        held = read_own_redemption(gateway, redemption);
+        const std::string reserved = held.text_in("offer");
+        need(
+            offer.empty() || reserved == offer || reserved == gateway.member() + "." + offer,
+            409,
+            "offer_mismatch",
+            tr("this code is for the offer {}", reserved)
+        );
+        const Json body = json_object({
+            {"redemption", redemption},
+            {"points", json_amount(points > 0 ? points : amount_of(held, "points"))},
+            {"pickup", shown.secret.hex()},
+            {"voucher", nullptr},
+            {"sealed", nullptr},
+            {"invoice", or_null(invoice)},
+        });
+        return Submission{.body = gateway.node().command(id, "redemption.confirm", 2, body)};
+    });
+    if (held.is_null()) {
+        held =
+            read_own_redemption(gateway, redemption);  // a retry: offer and quantity never change
+    }
+    return redemption_step(outcome, redemption, "points")
+        .add({{"offer", member_of(held, "offer")}, {"quantity", member_of(held, "quantity")}});
+}
+
+Json release_own_redemption(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const std::string reason = in.text_or("reason", "cancelled", sale_reason_bytes);
+    in.finish();
+    const std::string redemption = redemption_in_path(call);
+    const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
+        read_own_redemption(gateway, redemption);
+        const Json body =
+            json_object({{"redemption", redemption}, {"reason", reason}, {"instruction", nullptr}});
+        return Submission{.body = gateway.node().command(id, "redemption.release", 1, body)};
+    });
+    return redemption_step(outcome, redemption, "returned");
+}
+
+Json refund_own_sale(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const std::int64_t points = in.integer("points", 1, FieldReader::integer_max);
+    const std::int64_t units = in.integer("units", 0, 100, -1);
+    const std::string reason = in.text_or("reason", "refund", sale_reason_bytes);
+    in.finish();
+    const std::string redemption = redemption_in_path(call);
+    const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
+        const JsonValue sale = read_own_redemption(gateway, redemption);
+        const Json body = json_object({
+            {"redemption", redemption},
+            {"points", json_amount(points)},
+            {"units", units < 0 ? Json(tools::refunded_units(sale, points)) : Json(units)},
+            {"reason", reason},
+        });
+        return charging_points(
+            gateway, call, points, gateway.node().command(id, "redemption.refund", 2, body)
+        );
+    });
+    return redemption_step(outcome, redemption, "points");
+}
+
+// The secret follows from the command's id, so a retry gets the same code and no table has it.
+ledger::PickupCode counter_pickup_code(const Gateway& gateway, const std::string& id) {
+    const std::string secret = gateway.mac({"pickup", id}).substr(0, 20);
+    return {
+        .redemption = CommandId::from_hex(id).value_or(CommandId{}),
+        .secret = ledger::PickupSecret::from_hex(secret).value_or(ledger::PickupSecret{}),
+    };
+}
+
+Json reserve_at_counter(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const std::string user = in.text("user");
+    const std::string offer = in.text("offer");
+    if (!ledger::is_offer_id(offer)) {
+        in.error("offer", tr("must be the merchant, a dot and the offer's name"));
+    }
+    const std::int64_t quantity = in.integer("quantity", 1, 100, 1);
+    const std::int64_t agreed = in.integer("points", 1, FieldReader::integer_max, 0);
+    const std::int64_t hold_s = in.integer("hold_s", 60, 86'400, 0);
+    const std::string order = in.document("order", 10'000);
+    in.finish();
+    const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
+        const std::string account = user_named(gateway, user).account;
+        const JsonValue terms = read_offer(gateway, offer);
+        // The ledger refuses a total that is not the price, so the bound changes no valid one.
+        const Amount price = std::min(amount_of(terms, "price"), FieldReader::integer_max);
+        const Amount points = agreed > 0 ? agreed : price * quantity;
+        const ledger::PickupCode code = counter_pickup_code(gateway, id);
+        const Json body = json_object({
+            {"account", account},
+            {"offer", offer},
+            {"quantity", quantity},
+            {"points", json_amount(points)},
+            {"hold_s", hold_s > 0 ? Json(hold_s) : Json(member_of(terms, "hold_s_max"))},
+            {"instruction", sha256(order).hex()},
+            {"pickup", ledger::pickup_commitment(code.redemption, code.secret).hex()},
+            {"box", nullptr},
+        });
+        return charging_points(
+            gateway, call, points, gateway.node().command(id, "redemption.reserve", 2, body)
+        );
+    });
+    const std::string id = outcome.text_in("command");
+    return redemption_step(outcome, id, "points")
+        .add({
+            {"offer", offer},
+            {"quantity", quantity},
+            {"code", to_text(counter_pickup_code(gateway, id))},
+            {"hold_until", seconds_or_null(member_of(outcome, "result"), "hold_until")},
+        });
+}
+
+// Counters and webhooks begin with the first start, and then also cover downtime.
+void begin_sales(Gateway& gateway) {
+    const std::uint64_t size = number_of(gateway.node().read("/v1/ledger"), "size");
+    gateway.db().transaction([&] {
+        gateway.db().lock(sales_mark);
+        if (gateway.marked(sales_mark).value_or("").empty()) {
+            gateway.mark(sales_mark, std::to_string(size - 1));
+        }
+    });
+}
+
+void announce_sale(Gateway& gateway, const JsonValue& sale) {
+    const std::string kind = sale.text_in("kind");
+    if (kind != "sale" && kind != "refund") {
+        return;
+    }
+    gateway.count(kind == "sale" ? "sales" : "refunds");
+    Json data = logged_as(sale).add("points", amount_of(sale, "points"));
+    for (const std::string_view name : {"redemption", "offer", "quantity", "invoice"}) {
+        data.add(name, member_of(sale, name));
+    }
+    gateway.outbox().webhook(kind + ".created", sale.text_in("command"), data);
+}
+
+// Reads the ledger, so sales of the merchant's other tills count too.
+void follow_sales(Gateway& gateway) {
+    const std::string after = gateway.marked(sales_mark).value_or("");
+    if (after.empty()) {
+        return;
+    }
+    NodeClient& node = gateway.node();
+    const std::string list = sales_after(gateway, after, 500);
+    for (std::string target = list; !target.empty() && !gateway.is_stopping();) {
+        const JsonValue page = node.read(target);
+        const JsonValue::Array& sales = list_of(page, "data");
+        if (!sales.empty()) {
+            gateway.db().transaction([&] {
+                for (const JsonValue& sale : sales) {
+                    announce_sale(gateway, sale);
+                }
+                gateway.mark(sales_mark, std::to_string(number_of(sales.back(), "leaf_index")));
+            });
+        }
+        const std::string next = page.text_in("next");
+        target = next.empty() ? "" : fmt::format("{}&cursor={}", list, next);
+    }
+}
+
+void add_shop(Gateway& gateway, FieldReader& section) {
+    const std::string programme = section.text("programme");
+    if (!is_slug(programme)) {
+        section.error("programme", tr("must be the name of a programme, such as green-points"));
+    }
+    const auto route = [&](std::string_view line, std::string_view scope, auto* handle) {
+        gateway.route(line, scope, [&gateway, handle](Call& call) {
+            return handle(gateway, call);
+        });
+    };
+    route("POST /v1/redemptions/confirm", "sell", confirm_by_code);
+    route("POST /v1/redemptions/{id}/release", "sell", release_own_redemption);
+    route("GET /v1/redemptions/{id}", "sell", show_own_redemption);
+    route("POST /v1/redemptions/{id}/refund", "refund", refund_own_sale);
+    add_point_refunds(gateway);
+    add_offer_routes(gateway, programme);
+    gateway.on_start([&gateway, programme] {
+        if (gateway.node().get("/v1/programmes/" + programme).status == 404) {
+            tools::fail(
+                tools::Cause::usage, tr("shop.programme: the ledger has no programme {}", programme)
+            );
+        }
+        begin_sales(gateway);
+    });
+    gateway.every_round("sales", [&gateway] { follow_sales(gateway); });
+}
+
+}  // namespace
+
+std::string sales_after(Gateway& gateway, std::string_view leaf, int limit) {
+    const NodeClient& node = gateway.node();
+    const std::string key = node.is_till() ? "&key=" + node.key().id().hex() : "";
+    return fmt::format(
+        "/v1/sales?merchant={}&after={}&limit={}{}", gateway.member(), leaf, limit, key
+    );
+}
+
+Json logged_as(const JsonValue& outcome) {
+    return json_object({
+        {"command", member_of(outcome, "command")},
+        {"leaf_index", member_of(outcome, "leaf_index")},
+        {"time", seconds_or_null(outcome, "time")},
+    });
+}
+
+Part shop_part() {
+    return {
+        .name = "shop",
+        .role = "merchant",
+        .command_types =
+            {"offer.close",
+             "offer.publish",
+             "offer.restock",
+             "offer.revise",
+             "redemption.confirm",
+             "redemption.refund",
+             "redemption.release"},
+        .example =
+            "[shop]\nprogramme = \"green-points\"  # whose points buy new offers\n"
+            "# wallets = { wallet = \"https://gateway.wallet.example\" }  # get offer details\n",
+        .add = add_shop,
+    };
+}
+
+Part reserve_part() {
+    const auto add = [](Gateway& gateway, FieldReader&) {
+        if (gateway.has("wallet")) {
+            add_point_refunds(gateway);
+            gateway.route("POST /v1/redemptions", "reserve", [&gateway](Call& call) {
+                return reserve_at_counter(gateway, call);
+            });
+        }
+    };
+    return {.name = "reserve", .add = add};
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,896 @@
+// `tanji attest`: a verifier's verdict on a batch. With a token it recomputes every record
+// (recheck.h), and refuses to accept differing records or a sample that fails the sampling plan.
+// Without one, the verifier has to state what was checked. The verdict carries the SHA-256 of a
+// report; a generated report is salted, and saved before the verdict is sent. From rules 4 on it
+// names its method, which says that people checked records only if the verifier says so.
+
+#include "ledger/base/crypto.h"
+#include "ledger/base/json.h"
+#include "ledger/base/rules.h"
+#include "ledger/carbon/parties/scheme.h"
+#include "tools/cmd/tanji/activities/activities.h"
+#include "tools/cmd/tanji/activities/activity.h"
+#include "tools/cmd/tanji/command/sending.h"
+#include "tools/cmd/tanji/remote/credentials.h"
+#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/client/remote.h"
+#include "tools/lib/verify/objections.h"
+#include "tools/lib/verify/recheck.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <iterator>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tanji::tools {
+namespace {
+
+// What a verdict is based on.
+struct Findings {
+    std::uint64_t sampled = 0;       // number of reviewed records
+    std::optional<Draw> draw;        // from rules 3 on; from rules 4 on only for a sample
+    IndexRanges looked;              // then these are the records
+    IndexRanges wrong;               // and these of them were wrong
+    std::optional<Recheck> checked;  // empty if the verifier checked without this program
+    std::string error;               // why the records could not be recomputed
+    bool is_supposed = false;        // unchecked: allows a dry run, but no signature
+};
+
+}  // namespace
+
+using Says = ledger::SampleResult::Says;
+
+namespace {
+
+std::uint64_t number_of_records(const IndexRanges& ranges) {
+    std::uint64_t number = 0;
+    for (const auto& [first, last] : ranges) {
+        number += last - first + 1;
+    }
+    return number;
+}
+
+// Without a token this program cannot read the records. Then the verifier has to say what was
+// checked.
+Findings accept_own_findings(
+    const CliContext& tool, const AttestOptions& options, std::uint64_t count, Findings findings
+) {
+    const bool has_method = !options.method.empty();
+    if (options.method == "program") {
+        fail("--method program recomputes the records: give the verifier's token with --token-file"
+        );
+    }
+    const bool has_looked =
+        has_method || (findings.draw ? !options.looked.empty() : options.sampled > 0);
+    const bool said = has_looked && !options.evidence.empty();
+    if (!said && !options.send.dry_run) {
+        fail(
+            "no record was read: give the verifier's token with --token-file, or say what you have "
+            "checked yourself with {} and --evidence REPORT",
+            has_method      ? "--method"
+            : findings.draw ? "--looked RECORDS"
+                            : "--sampled NUMBER"
+        );
+    }
+    if (has_method ? options.method == "sample" && !options.reject && options.looked != "drawn"
+                   : options.looked == "drawn") {
+        fail(
+            "which records are drawn depends on their grams: give the verifier's token with "
+            "--token-file"
+        );
+    }
+    tool.log_info(
+        "the records were not recomputed, because that needs the verifier's token: --token-file"
+    );
+    findings.looked = parse_ranges(options.looked).value_or(IndexRanges{});
+    findings.sampled = findings.draw         ? number_of_records(findings.looked)
+                       : options.sampled > 0 ? options.sampled
+                                             : std::min(count, ledger::sample_min);
+    findings.is_supposed = !said;
+    return findings;
+}
+
+// The reviewed records. The recomputation covers every drawn record, but reasonable assurance needs
+// a manual review.
+IndexRanges looked_at(const AttestOptions& options, const std::vector<std::uint32_t>& sample) {
+    if (options.looked == "drawn" || (options.looked.empty() && options.level == "limited")) {
+        return ranges_of(sample);
+    }
+    if (options.looked.empty() && !options.reject) {
+        fail(
+            "reasonable assurance needs your finding for each of the {} drawn records: tanji show "
+            "sample lists them. Then give --looked drawn, and with --except those that are wrong",
+            sample.size()
+        );
+    }
+    return parse_ranges(options.looked).value_or(IndexRanges{});
+}
+
+// Draws the sample and compares the findings with the plan.
+void follow_plan(const AttestOptions& options, Findings& findings) {
+    std::vector<Amount> micrograms;
+    for (const RecheckedRecord& record : findings.checked->records) {
+        micrograms.push_back(drawable_micrograms(record.outcome, record.said));
+    }
+    findings.checked->sample = records_to_review(*findings.draw, micrograms, findings.wrong);
+    findings.looked = looked_at(options, findings.checked->sample);
+    findings.sampled = number_of_records(findings.looked);
+    const auto result = judge(*findings.draw, micrograms, findings.looked, findings.wrong);
+    if (!options.reject && result.says == Says::look_further) {
+        fail(
+            "not signed: {} records of the first {} draws have no finding. tanji show sample lists "
+            "them",
+            result.open,
+            result.draws
+        );
+    }
+    if (!options.reject && result.says == Says::reject) {
+        fail(
+            Exit::unproven,
+            "not signed: {} of {} draws hit wrong records, so more of the batch may be wrong. "
+            "Reject it, or look at every record",
+            result.wrong,
+            result.draws
+        );
+    }
+}
+
+// The records that differ from the recomputation, as --except would name them.
+IndexRanges differing(const Recheck& checked) {
+    std::vector<std::uint32_t> records;
+    for (const RecheckedRecord& record : checked.records) {
+        if (!record.agrees) {
+            records.push_back(record.index);
+        }
+    }
+    return ranges_of(std::move(records));
+}
+
+// Reads the batch and recomputes every record. Differences prevent an acceptance, and are a reason
+// to reject.
+Findings read_batch(
+    const CliContext& tool,
+    Remote& remote,
+    const AttestOptions& options,
+    const JsonValue& header,
+    Findings findings
+) {
+    auto checked = try_call([&] { return recheck(remote, options.batch, header); });
+    if (!checked && options.reject && checked.error().cause == Exit::unproven) {
+        tool.log_info(to_text(checked.error()));
+        findings.sampled = std::min(number_of(header, "count"), ledger::sample_min);
+        findings.error = to_text(checked.error());
+        return findings;
+    }
+    if (!checked) {
+        throw checked.error();
+    }
+    findings.checked = std::move(*checked);
+    if (findings.draw) {
+        follow_plan(options, findings);
+    } else if (options.method.empty()) {
+        findings.checked->sample = draw_sample_of(remote, options.batch, options.sampled);
+        findings.sampled = findings.checked->sample.size();
+    }
+    if (!tool.quiet && !tool.json) {
+        print_recheck(tool, *findings.checked);
+    }
+    if (!options.reject && differing(*findings.checked).size() > tanji::ranges_max) {
+        fail(
+            Exit::unproven,
+            "not signed: {} of {} records differ from the recomputation. A verdict cannot name so "
+            "many, so reject the batch. The provider then sends the right records again",
+            findings.checked->differences(),
+            findings.checked->records.size()
+        );
+    }
+    if (!options.reject && !findings.checked->holds(findings.wrong)) {
+        fail(
+            Exit::unproven,
+            "not signed: {} of {} records differ from the recomputation, or the batch is not the "
+            "one that was signed",
+            findings.checked->differences(),
+            findings.checked->records.size()
+        );
+    }
+    return findings;
+}
+
+std::string text_of_ranges(const IndexRanges& ranges, std::string_view between) {
+    std::string text;
+    for (const auto& [first, last] : ranges) {
+        text += text.empty() ? "" : between;
+        text += first == last ? fmt::format("{}", first) : fmt::format("{}–{}", first, last);
+    }
+    return text;
+}
+
+// A program cannot accept records that people drew or found wrong in an earlier batch.
+void check_no_review_is_due(
+    Remote& remote, const AttestOptions& options, const Findings& findings
+) {
+    const auto sample = remote.get_json("/v1/activities/" + options.batch + "/sample");
+    std::vector<std::uint32_t> due;
+    for (const JsonValue& each : list_of(sample, "earlier")) {
+        const std::uint64_t index = each.integer() != nullptr ? *each.integer() : UINT64_MAX;
+        const auto& records = findings.checked->records;
+        const auto has_it = [&](const auto& range) {
+            return range.first <= index && index <= range.second;
+        };
+        if (index < records.size() && std::ranges::none_of(findings.wrong, has_it) &&
+            (records[index].outcome == "counted" || records[index].outcome == "cut")) {
+            due.push_back(records[index].index);
+        }
+    }
+    if (!due.empty()) {
+        fail(
+            Exit::unproven,
+            "not signed: {} records, first number {}, were drawn from an earlier batch. People "
+            "have "
+            "to check them: tanji show sample lists them, then use --method sample",
+            due.size(),
+            due.front()
+        );
+    }
+}
+
+// Reads and recomputes the batch if there is a token. Fails if the findings do not allow the
+// verdict. `batch` is the node's reply about the batch.
+Findings gather_findings(
+    const CliContext& tool, Remote& remote, const AttestOptions& options, const JsonValue& batch
+) {
+    const JsonValue& header = header_of(batch);
+    Findings findings;
+    if (options.method.empty() || options.method == "sample") {
+        findings.draw = draw_from(
+            tool, remote, batch, {.file = options.draw_key, .is_lost = options.has_no_draw}
+        );
+    }
+    if (findings.draw && !findings.draw->proof && !options.reject) {
+        fail(
+            "your member had no draw key when this batch came, so another verifier has to accept "
+            "it. Or use --reject, and the provider sends its records again{}",
+            options.method.empty() ? "" : ". Or check every record, and use --method all"
+        );
+    }
+    findings.wrong =
+        parse_ranges(options.reject ? options.wrong : options.except).value_or(IndexRanges{});
+    if (findings.draw && options.sampled > 0) {
+        fail("this batch needs to know which records you looked at: --looked RECORDS");
+    }
+    if (tool.token_file.empty()) {
+        return accept_own_findings(tool, options, number_of(header, "count"), std::move(findings));
+    }
+    findings = read_batch(tool, remote, options, header, std::move(findings));
+    if (options.method == "program" && !options.reject) {
+        check_no_review_is_due(remote, options, findings);
+    }
+    return findings;
+}
+
+// The wrong records that a verdict names. Beside the proof of the draw, those of a rejected sample
+// would reveal the batch's total.
+IndexRanges published_wrong(const AttestOptions& options, const Findings& findings) {
+    return options.reject && options.method == "sample" ? IndexRanges() : findings.wrong;
+}
+
+// What people checked, as far as the verifier said so.
+Message review_of(const AttestOptions& options, const Findings& findings) {
+    if (options.method == "program" || (options.method.empty() && options.looked.empty())) {
+        return tr("The verifier reports no check by a person.");
+    }
+    return options.method.empty()       ? tr("Records looked at: {}.", findings.sampled)
+           : options.reject             ? tr("The verifier's staff rejected the batch.")
+           : options.method == "sample" ? tr("People checked every record of the random sample.")
+                                        : tr("People checked every record.");
+}
+
+// The public statement of what the verifier did and found, in Chinese and English.
+std::string statement_of(const AttestOptions& options, const Findings& findings) {
+    Message statement = review_of(options, findings);
+    if (findings.checked) {
+        statement += tr(" All {} records were recomputed.", findings.checked->records.size());
+    }
+    if (!findings.error.empty()) {
+        statement += tr(" The records could not be recomputed.");
+    }
+    if (!published_wrong(options, findings).empty()) {
+        const Message comma = tr_in("list", ", ");
+        statement +=
+            tr(" Wrong records, by index: {}.",
+               Message(
+                   text_of_ranges(findings.wrong, comma.english),
+                   text_of_ranges(findings.wrong, comma.chinese)
+               ));
+    } else if (!options.reject) {
+        statement += tr(" None was wrong.");
+    }
+    std::string text = statement.chinese + "\n" + statement.english;
+    return options.reason.empty() ? text : text + "\n" + options.reason;
+}
+
+// The report that a verdict refers to if the verifier has none of its own. The ledger stores its
+// digest. The report contains a salt, so its content cannot be guessed from the digest.
+
+JsonWriter begin_report(const std::string& batch) {
+    JsonWriter out;
+    out.open_object()
+        .member("tanji", "recheck/1")
+        .member("batch", batch)
+        .member("time", static_cast<std::uint64_t>(now_ms()))
+        .member("salt", to_hex(random_bytes(16)));
+    return out;
+}
+
+void write(JsonWriter& out, const RecheckedRecord& record) {
+    out.open_object()
+        .member("index", static_cast<std::uint64_t>(record.index))
+        .member("outcome", record.outcome)
+        .amount_member("kept_ug", record.said)
+        .amount_member("recomputed_ug", record.made)
+        .member("agrees", record.agrees)
+        .close_object();
+}
+
+std::string report_text(const AttestOptions& options, const Recheck& checked) {
+    JsonWriter out = begin_report(options.batch);
+    if (!options.method.empty()) {
+        out.member("method", options.method);
+        out.member("wrong", options.reject ? options.wrong : options.except);
+    }
+    out.member("records", checked.records.size())
+        .member("records_are_those_signed", checked.root_matches)
+        .member("documents_are_those_signed", checked.documents_match);
+    if (checked.reduction_reported) {
+        out.amount_member("reduction_signed_ug", *checked.reduction_reported);
+    }
+    out.amount_member("reduction_recomputed_ug", checked.reduction_recomputed)
+        .amount_member("grams_kept", checked.grams_reported)
+        .amount_member("grams_recomputed", checked.grams_recomputed)
+        .name("sample")
+        .open_array();
+    for (const std::uint32_t index : checked.sample) {
+        if (index < checked.records.size()) {
+            write(out, checked.records[index]);
+        }
+    }
+    out.close_array().name("differences").open_array();
+    for (const RecheckedRecord& record : checked.records) {
+        if (!record.agrees) {
+            write(out, record);
+        }
+    }
+    return out.close_array().close_object().take() + "\n";
+}
+
+// The report if the records could not be recomputed at all.
+std::string report_text(const std::string& batch, const std::string& error) {
+    JsonWriter out = begin_report(batch);
+    return out.member("fault", error).close_object().take() + "\n";
+}
+
+std::string_view verdict_of(const AttestOptions& options) {
+    return options.accept ? "accept" : options.reject ? "reject" : "accept_except";
+}
+
+// The report that the verdict refers to: the verifier's own, or one made from the recomputation.
+struct Report {
+    Hash digest;
+    std::string text;  // empty if the verifier has its own report
+};
+
+Report report_of(const AttestOptions& options, const Findings& findings) {
+    auto own = digest_of(options.evidence);
+    if (own) {
+        return Report{.digest = *own, .text = {}};
+    }
+    std::string text = findings.checked ? report_text(options, *findings.checked)
+                                        : report_text(options.batch, findings.error);
+    return Report{.digest = sha256(text), .text = std::move(text)};
+}
+
+// Saves the report before the ledger refers to it. Each attempt writes a file of its own.
+void save_report(const CliContext& tool, const std::string& batch, const Report& report) {
+    const auto folder = state_folder() / "reports";
+    const auto file = folder / fmt::format("{}-{}.json", batch, report.digest.hex().substr(0, 16));
+    make_folder(folder);
+    write_file(file, report.text, true);
+    tool.log_info("report, keep it: " + file.string());
+}
+
+std::string question(const AttestOptions& options, const Findings& findings) {
+    std::string text = options.reject   ? "Reject the batch: nothing is issued"
+                       : options.accept ? "Accept the batch"
+                                        : "Accept the batch without records " + options.except;
+    if (!options.reject && findings.checked) {
+        const auto except = parse_ranges(options.except).value_or(IndexRanges{});
+        text += fmt::format(
+            ": {} g are issued", with_separators(findings.checked->grams_without(except))
+        );
+    }
+    if (!options.method.empty()) {
+        const std::string review = review_of(options, findings).english;
+        return fmt::format("{}; assurance {}. {} Sign this verdict?", text, options.level, review);
+    }
+    return fmt::format(
+        "{}; assurance {}, {} records sampled. Sign this verdict?",
+        text,
+        options.level,
+        findings.sampled
+    );
+}
+
+// Prints what the verdict issued, or would issue. From rules 4 on its outcome has no sums, but the
+// verifier may read them from the batch.
+void print_issued(
+    const CliContext& tool, Remote& remote, const std::string& batch, const Delivered& attested
+) {
+    const JsonValue* result = attested.outcome.find("result");
+    if (!attested.applied() || result == nullptr || tool.json) {
+        return;
+    }
+    const bool simulated = flag_of(attested.outcome, "simulated");
+    if (!text_of(*result, "grams").empty()) {
+        tool.log_info((simulated ? "it would issue " : "issued: ") + issued_text(*result));
+    } else if (!simulated && text_of(*result, "state") == "issued") {
+        const auto after =
+            remote.try_json("/v1/activities/" + batch, member_credential(tool, remote));
+        if (after && flag_of(*after, "exact")) {
+            tool.log_info("issued: " + issued_text(*after));
+        }
+    }
+}
+
+// The ledger itself excludes a record of an accepted correction if it can no longer replace the old
+// one. `except` are those that the verifier excluded.
+void warn_of_unreplaced(
+    const CliContext& tool, Remote& remote, const std::string& batch, const IndexRanges& except
+) {
+    const auto facts = remote.try_json("/v1/activities/" + batch);
+    if (!facts || text_of(*facts, "corrects").empty()) {
+        return;
+    }
+    const auto& leaves = list_of(*facts, "leaves");
+    if (leaves.size() < 2 || leaves[1].integer() == nullptr) {
+        return;
+    }
+    const auto leaf = remote.try_json(fmt::format("/v1/leaves/{}", *leaves[1].integer()));
+    const JsonValue* effect = leaf ? &*leaf : nullptr;
+    for (const std::string_view name : {"value", "effects", "replaced"}) {
+        effect = effect != nullptr ? effect->find(name) : nullptr;
+    }
+    const std::uint64_t accepted =
+        number_of(header_of(*facts), "count") - number_of_records(except);
+    if (effect != nullptr && number_of(*effect, "records") < accepted) {
+        const Message warning = tr(
+            "warning: batch {}: {} records were left out, because their old records were revoked, "
+            "replaced or erased meanwhile, or their accounts are closing",
+            batch,
+            accepted - number_of(*effect, "records")
+        );
+        tool.err << tool.text(warning) << '\n';
+    }
+}
+
+// The public statement: the verifier's own, or one made from the findings.
+std::string public_statement(const AttestOptions& options, const Findings& findings) {
+    return options.statement.empty() ? statement_of(options, findings)
+                                     : read_file(options.statement, ledger::statement_bytes_max);
+}
+
+Draft draft_of(const AttestOptions& options, const Findings& findings, const Hash& report) {
+    Json body = json_object({{"batch", options.batch}, {"verdict", verdict_of(options)}});
+    body.add("except", published_wrong(options, findings));
+    const bool has_method = !options.method.empty();
+    if (!findings.draw && !has_method) {
+        body.add("level", options.level).add("sampled", findings.sampled);
+        body.add("report", report.hex()).add("reason", or_null(options.reason));
+        return {.type = "activity.attest", .body = body.text()};
+    }
+    if (has_method) {
+        body.add("method", options.method);
+    } else {
+        body.add("looked", findings.looked);
+    }
+    const bool is_proven = findings.draw && findings.draw->proof;
+    body.add("draw", or_null(is_proven ? findings.draw->proof->hex() : ""));
+    body.add("level", options.level).add("statement", public_statement(options, findings));
+    body.add("report", report.hex());
+    return {.type = "activity.attest", .version = has_method ? 3U : 2U, .body = body.text()};
+}
+
+// Does a dry run without signatures, for a verdict without findings. The node never gets a command
+// that it could execute.
+void simulate_verdict(
+    const CliContext& tool, Remote& remote, const LedgerInfo& facts, const Draft& draft
+) {
+    const auto command =
+        compose(draft.type, facts, draft.body, command_life_ms, draft.version, draft.id);
+    auto tried =
+        simulate(remote, ledger::sign_command(command, {}), member_credential(tool, remote));
+    print_outcomes(tool, {tried});
+    conclude({tried});
+}
+
+// A verdict that names more ranges would be refused.
+void check_room(std::string_view option, const std::string& records, std::string_view hint) {
+    const std::size_t parts = parse_ranges(records).value_or(IndexRanges{}).size();
+    if (parts <= tanji::ranges_max) {
+        return;
+    }
+    fail(
+        "{} has {} separate parts, and a verdict names {} at most. {}",
+        option,
+        with_separators(static_cast<std::int64_t>(parts)),
+        with_separators(tanji::ranges_max),
+        hint
+    );
+}
+
+void check_words(const AttestOptions& options) {
+    if (options.batch.empty() != options.all) {
+        fail("give either BATCH or --all");
+    }
+    const SendOptions& send = options.send;
+    if (options.all && (!options.accept || !options.looked.empty() || !send.envelope.empty() ||
+                        !send.save.empty() || send.until != "committed")) {
+        fail("--all needs --accept, and takes no --looked, --envelope, --save or --until");
+    }
+    if (!options.method.empty() && (!options.looked.empty() || options.sampled > 0)) {
+        fail("--method says what was checked: leave out --looked and --sampled");
+    }
+    if ((options.accept ? 1 : 0) + (options.reject ? 1 : 0) + (options.except.empty() ? 0 : 1) !=
+        1) {
+        fail("give exactly one of --accept, --reject and --except 3,10-14");
+    }
+    if (!options.except.empty() && !parse_ranges(options.except)) {
+        fail("--except needs ascending indexes such as 3,10-14");
+    }
+    if (!options.looked.empty() && options.looked != "drawn" && !parse_ranges(options.looked)) {
+        fail("--looked needs ascending indexes such as 3,10-14, or drawn");
+    }
+    if (options.has_no_draw && !options.reject) {
+        fail("--no-draw belongs to --reject: nobody accepts a batch without a sample");
+    }
+    if (!options.wrong.empty() && (!options.reject || !parse_ranges(options.wrong))) {
+        fail(
+            "--wrong belongs to --reject and needs ascending indexes such as 3,10-14. To accept "
+            "the "
+            "others, use --except"
+        );
+    }
+    check_room(
+        "--except",
+        options.except,
+        "Reject the batch, and the provider sends the right records again"
+    );
+    check_room(
+        "--wrong", options.wrong, "Name those of the sample, and put the others into your report"
+    );
+    check_room("--looked", options.looked, "Name those of the sample: --looked drawn");
+}
+
+// How many people of the verifier the batch's scheme requires. 0: a program may attest.
+std::uint64_t reviewers_for(Remote& remote, const JsonValue& batch) {
+    const auto schemes = remote.try_list("/v1/schemes");
+    for (const JsonValue& scheme : schemes.value_or(JsonValue::Array())) {
+        if (text_of(scheme, "scheme") == text_of(batch, "scheme") &&
+            scheme.find("reviewers") != nullptr) {
+            return number_of(scheme, "reviewers");
+        }
+    }
+    return 1;
+}
+
+// A verdict with too few signatures would be refused, and the refusal stays public forever.
+void check_people(const AttestOptions& options, const JsonValue& batch, std::uint64_t needed) {
+    if (options.method == "program" && needed > 0) {
+        fail(
+            "{} requires a review by people. If they checked the records of tanji show sample, or "
+            "all records, say so with --method sample or --method all. The governors can allow "
+            "--method program with tanji scheme review --people 0",
+            text_of(batch, "scheme")
+        );
+    }
+    if (options.send.is_final() && 1 + options.send.other_keys.size() < needed) {
+        fail(
+            "{} wants {} people of the verifier to sign: add --also-key COLLEAGUE.KEY, or save "
+            "the verdict with --envelope FILE, which a colleague signs with tanji cosign",
+            text_of(batch, "scheme"),
+            needed
+        );
+    }
+}
+
+// Adapts the options to the version of the verdict that the batch needs: afterwards `method` is set
+// exactly for version 3. Unless the verifier says that people checked records, it is `program`.
+AttestOptions adapted(AttestOptions options, const JsonValue& batch, std::uint64_t rules) {
+    const std::uint64_t count = number_of(header_of(batch), "count");
+    const bool is_drawn = text_of(batch, "drawn_by") == "verifier";
+    if (is_drawn && options.method == "sample") {
+        options.looked = "drawn";
+    }
+    if (!is_drawn || !name_attestation_method(rules)) {
+        if (options.method == "program") {
+            fail("--method program needs rules 4, and a batch that came under rules 3 or later");
+        }
+        if (options.method == "all" && is_drawn) {
+            options.looked = fmt::format("0-{}", count - 1);
+        } else if (options.method == "all") {
+            options.sampled = static_cast<std::uint32_t>(count);
+        }
+        options.method.clear();
+        return options;
+    }
+    if (options.sampled > 0) {
+        fail("this batch needs to know how it was checked: --method sample, all or program");
+    }
+    if (options.method.empty()) {
+        const IndexRanges looked = parse_ranges(options.looked).value_or(IndexRanges{});
+        const bool is_all =
+            !looked.empty() && looked.back().second < count && number_of_records(looked) == count;
+        options.method = is_all                                      ? "all"
+                         : options.reject || !options.looked.empty() ? "sample"
+                                                                     : "program";
+    }
+    if (options.method == "program" && options.level == "reasonable") {
+        fail("reasonable assurance needs a review by people: --method sample or --method all");
+    }
+    return options;
+}
+
+// Only a person who names the batch may accept it over an open objection.
+void check_objections(
+    const CliContext& tool, Remote& remote, const AttestOptions& options, const JsonValue& batch
+) {
+    for (const JsonValue& objection : remote.get_list(open_objections_path(batch))) {
+        const Message text =
+            tr("{} objects in declaration {}: {}",
+               text_of(objection, "owner"),
+               text_of(objection, "id"),
+               text_of(objection, "note"));
+        if (!options.reject && (options.all || options.method == "program")) {
+            fail(Exit::refused, text);
+        }
+        tool.log_info(text);
+    }
+}
+
+// A verdict that is ready to be signed.
+struct PreparedVerdict {
+    AttestOptions options;
+    Findings findings;
+    Report report;
+    Draft draft;
+};
+
+PreparedVerdict prepare_verdict(
+    const CliContext& tool, Remote& remote, const LedgerInfo& facts, const AttestOptions& given
+) {
+    const auto batch = read_batch_facts(tool, remote, given.batch);
+    AttestOptions options = adapted(given, batch, facts.rules);
+    check_people(options, batch, reviewers_for(remote, batch));
+    if (name_attestation_method(facts.rules)) {
+        check_objections(tool, remote, options, batch);
+    }
+    Findings findings = gather_findings(tool, remote, options, batch);
+    Report report = report_of(options, findings);
+    Draft draft = draft_of(options, findings, report.digest);
+    return {std::move(options), std::move(findings), std::move(report), std::move(draft)};
+}
+
+void confirm_signing(const CliContext& tool, const SendOptions& send, const std::string& asked) {
+    if (send.is_final() && !tool.no_input && !tool.json && !tool.confirm(asked)) {
+        fail("not signed: answer y, or add -y in a script");
+    }
+}
+
+// A refusal stays public, and one wrong key would leave one for each batch. A node that cannot tell
+// is no reason to stop.
+std::optional<CommandReply> refusal_of_verdict(
+    const CliContext& tool,
+    Remote& remote,
+    const AttestOptions& options,
+    const ledger::Envelope& verdict
+) {
+    const auto tried = try_call([&] { return simulate(remote, verdict); });
+    if (!tried || tried->applied() || tried->outcome.is_null()) {
+        return std::nullopt;
+    }
+    Message cause(tried->detail, tried->detail_zh);
+    if (tried->code == "signatures_insufficient" && !options.method.empty() &&
+        options.method != "program") {
+        cause +=
+            tr(". --method {} needs a person's key: a service key signs only --method program",
+               options.method);
+    }
+    tool.err
+        << tool.text(tr(
+               "{}; nothing was sent, because a refusal stays public for ever (--anyway sends it)",
+               cause
+           ))
+        << '\n';
+    return CommandReply{static_cast<std::uint64_t>(tried->status), tried->code, tried->detail};
+}
+
+struct DraftVerdict {
+    Draft draft;
+    std::size_t records = 0;
+};
+
+// Sends the verdicts as groups, each within the 1 MiB that a node takes. One block issues all
+// records of a group while other commands wait, so their number is limited too. A dry run simulates
+// each verdict.
+std::vector<CommandReply> send_verdicts(
+    const CliContext& tool,
+    Remote& remote,
+    const LedgerInfo& facts,
+    const AttestOptions& options,
+    std::span<const DraftVerdict> drafts
+) {
+    const SendOptions& send = options.send;
+    constexpr std::size_t payload_bytes_of_group = 600'000;
+    constexpr std::size_t records_of_group = 10'000;
+    const auto keys = load_keys(tool, send.other_keys);
+    std::vector<const SigningKey*> colleagues;  // they sign each verdict alone
+    for (const SigningKey& key : std::span(keys).subspan(1)) {
+        colleagues.push_back(&key);
+    }
+    std::vector<const SigningKey*> signers = colleagues;
+    signers.insert(signers.begin(), &keys.front());
+    std::vector<CommandReply> replies;
+    std::vector<ledger::Envelope> group;
+    std::vector<std::size_t> places;  // of the group's replies
+    std::size_t bytes = 0;
+    std::size_t grouped_records = 0;
+    for (const auto& [draft, records] : drafts) {
+        std::string payload = compose(draft.type, facts, draft.body, ttl_of(send), draft.version);
+        if (send.dry_run) {
+            const auto tried = simulate(
+                remote, ledger::sign_command(payload, {}), member_credential(tool, remote)
+            );
+            replies.push_back({static_cast<std::uint64_t>(tried.status), tried.code, tried.detail});
+            continue;
+        }
+        const auto refusal =
+            send.anyway
+                ? std::nullopt
+                : refusal_of_verdict(tool, remote, options, ledger::sign_command(payload, signers));
+        if (!refusal) {
+            bytes += payload.size();
+            grouped_records += records;
+            group.push_back(ledger::sign_command(payload, colleagues));
+            places.push_back(replies.size());
+        }
+        replies.push_back(refusal.value_or(CommandReply{}));
+        const bool is_full = bytes > payload_bytes_of_group || grouped_records >= records_of_group;
+        if (!group.empty() && (is_full || replies.size() == drafts.size())) {
+            auto sent = sign_and_send_many(remote, facts, group, keys.front());
+            for (std::size_t i = 0; i < places.size(); ++i) {
+                replies[places[i]] = std::move(sent.at(i));
+            }
+            places.clear();
+            group.clear();
+            bytes = 0;
+            grouped_records = 0;
+        }
+    }
+    return replies;
+}
+
+// Accepts each waiting batch that passes its checks. The others keep waiting, and fail the command
+// at its end.
+void attest_all(
+    const CliContext& tool, Remote& remote, const LedgerInfo& facts, AttestOptions options
+) {
+    if (tool.token_file.empty()) {
+        fail("--all recomputes the records: give the verifier's token with --token-file");
+    }
+    CliContext brief = tool;
+    brief.quiet = true;
+    std::vector<std::string> batches;
+    std::vector<Report> reports;
+    std::vector<DraftVerdict> drafts;
+    std::optional<Exit> failed;
+    std::string review;
+    for (const std::string& batch : acceptable_batches(tool, remote)) {
+        options.batch = batch;
+        auto made = try_call([&] { return prepare_verdict(brief, remote, facts, options); });
+        if (!made) {
+            tool.err << batch << ": " << to_text(made.error()) << '\n';
+            failed = failed.value_or(made.error().cause);
+            continue;
+        }
+        const Recheck& checked = *made->findings.checked;
+        tool.log_info(fmt::format(
+            "{}: {} records recomputed, {} g{}",
+            batch,
+            checked.records.size(),
+            with_separators(checked.grams_recomputed),
+            checked.doubles.empty() ? ""
+                                    : fmt::format("; {} could be double", checked.doubles.size())
+        ));
+        review = made->options.method.empty()
+                     ? review
+                     : " " + review_of(made->options, made->findings).english;
+        batches.push_back(batch);
+        reports.push_back(std::move(made->report));
+        drafts.push_back({std::move(made->draft), checked.records.size()});
+    }
+    if (!drafts.empty()) {
+        confirm_signing(
+            tool, options.send, fmt::format("Accept {} batches.{} Sign?", drafts.size(), review)
+        );
+    }
+    for (std::size_t i = 0; i < reports.size() && !options.send.dry_run; ++i) {
+        if (!reports[i].text.empty()) {
+            save_report(tool, batches[i], reports[i]);
+        }
+    }
+    const auto replies = send_verdicts(tool, remote, facts, options, drafts);
+    std::vector<std::vector<std::string>> rows{{"BATCH", "OUTCOME"}};
+    for (std::size_t i = 0; i < replies.size(); ++i) {
+        const std::string outcome = !replies[i].applied()  ? replies[i].code
+                                    : options.send.dry_run ? "would be issued"
+                                                           : "issued";
+        rows.push_back({batches[i], outcome});
+        if (replies[i].applied() && !options.send.dry_run) {
+            warn_of_unreplaced(tool, remote, batches[i], {});
+        }
+        if (tool.json) {
+            tool.print(json_object({{"batch", batches[i]},
+                                    {"outcome", replies[i].applied() ? "applied" : "refused"},
+                                    {"code", or_null(replies[i].code)}}
+            ).text());
+        }
+        failed = replies[i].applied() ? failed : failed.value_or(Exit::refused);
+    }
+    if (!tool.json && !replies.empty()) {
+        tool.out << to_table(rows);
+    }
+    if (failed) {
+        fail(*failed, "some batches were not accepted");
+    }
+    if (replies.empty()) {
+        tool.log_info("no batch can be accepted now");
+    }
+}
+
+}  // namespace
+
+void attest(CliContext& tool, const AttestOptions& given) {
+    check_words(given);
+    if (!given.all && !CommandId::from_hex(given.batch)) {
+        fail("{} is not a batch id: expected 32 hexadecimal digits", given.batch);
+    }
+    Remote remote(tool);
+    const auto facts = fetch_ledger_info(remote);
+    if (given.all) {
+        return attest_all(tool, remote, facts, given);
+    }
+    const auto [options, findings, report, draft] = prepare_verdict(tool, remote, facts, given);
+    if (findings.is_supposed) {
+        return simulate_verdict(tool, remote, facts, draft);
+    }
+    confirm_signing(tool, options.send, question(options, findings));
+    if (!report.text.empty() && !options.send.dry_run) {
+        save_report(tool, options.batch, report);
+    }
+    auto sent = send_draft(tool, remote, facts, draft, options.send);
+    if (!sent) {
+        return;
+    }
+    print_outcomes(tool, {*sent});
+    print_issued(tool, remote, options.batch, *sent);
+    if (sent->applied() && !options.reject && !options.send.dry_run) {
+        warn_of_unreplaced(tool, remote, options.batch, findings.wrong);
+    }
+    conclude({*sent});
+}
+
+}  // namespace tanji::tools

@@ -1,0 +1,332 @@
+#include "tools/cmd/tanji/check/audit_records.h"
+
+#include "ledger/base/crypto.h"
+#include "ledger/base/error_code.h"
+#include "ledger/base/json.h"
+#include "ledger/log/batch.h"
+#include "tools/cmd/tanji/check/audit.h"
+
+#include <algorithm>
+#include <chrono>
+#include <thread>
+
+namespace tanji::tools {
+
+using ledger::Leaf;
+
+using ledger::BatchHeader;
+
+namespace {
+
+CliContext asking_node(const CliContext& tool, const AuditOptions& options) {
+    CliContext asking = tool;
+    if (options.source.contains("://")) {
+        asking.node = options.source;
+    }
+    return asking;
+}
+
+// Why the records of a leaf are not proven, or could not be read.
+void failed_at(LeafIndex index, std::string_view type, const CommandId& id, const Error& error) {
+    constexpr std::array unanswered = {
+        ErrorCode::outcome_unknown,
+        ErrorCode::overloaded,
+        ErrorCode::draining,
+        ErrorCode::rate_limited,
+    };
+    const std::string location = fmt::format("leaf {} ({} {})", index, type, id.hex());
+    if (error.code == ErrorCode::authentication_required ||
+        error.code == ErrorCode::token_invalid) {
+        fail(Exit::refused, "the node does not accept the token: {}", error.detail);
+    }
+    if (std::ranges::count(unanswered, error.code) > 0) {
+        fail(Exit::unavailable, "{}: {}", location, error.detail);
+    }
+    if (error.code == ErrorCode::pruned || error.code == ErrorCode::not_found) {
+        not_proven(
+            "{}: its records are missing: {}. Audit a node that keeps all blocks, or leave out "
+            "--token-file",
+            location,
+            error.detail
+        );
+    }
+    const std::string record = error.index ? fmt::format("record {}: ", *error.index) : "";
+    not_proven("{}: {}{}", location, record, error.detail);
+}
+
+constexpr std::string_view ndjson_form = "application/x-ndjson";
+
+std::vector<std::string> lines_of_reply(std::string_view text) {
+    std::vector<std::string> lines;
+    while (!text.empty()) {
+        const std::size_t end = std::min(text.find('\n'), text.size());
+        lines.emplace_back(text.substr(0, end));
+        text.remove_prefix(std::min(end + 1, text.size()));
+    }
+    return lines;
+}
+
+std::unexpected<Error> error_from(const CliError& failed) {
+    const auto code = error_code_of(failed.code).value_or(ErrorCode::outcome_unknown);
+    return refuse(code, "{}", failed.message);
+}
+
+// The canonical text of a member of a JSON object.
+Result<std::string> entry_text_of(const JsonValue& object, std::string_view name) {
+    const JsonValue* found = object.find(name);
+    if (found == nullptr) {
+        return refuse(ErrorCode::internal, "the node's answer has no {}", name);
+    }
+    return to_canonical_text(*found);
+}
+
+}  // namespace
+
+Result<std::vector<std::string>> RecordsAudit::Reader::allocations(const CommandId& batch) {
+    return ready ? *std::exchange(ready, std::nullopt) : NodeBatches::allocations(batch);
+}
+
+RecordsAudit::RecordsAudit(
+    const CliContext& tool, const AuditOptions& options, unsigned jobs, TimeMs pruned_until
+)
+    : nodes_([&] {
+          std::deque<Reader> nodes;
+          for (unsigned i = 0; i < jobs; ++i) {
+              nodes.emplace_back(asking_node(tool, options), documents_);
+          }
+          return nodes;
+      }()),
+      replay_(nodes_.front(), sha256(random_bytes(Hash::length))),
+      pruned_until_(pruned_until) {}
+
+// Asks once for all batches of the same provider and methodology. More does not matter.
+bool RecordsAudit::may_read(const CommandId& id, const ledger::Replay::Batch& batch) {
+    const auto [found, is_new] =
+        readable_.try_emplace({batch.scheme, batch.methodology, batch.provider}, false);
+    if (is_new) {
+        found->second = nodes_.front().may_read(id);
+    }
+    return found->second;
+}
+
+std::vector<RecordsAudit::Step> RecordsAudit::steps_of(
+    std::span<const Leaf> leaves, const ledger::Replay& replay
+) {
+    std::vector<Step> steps;
+    for (const Leaf& leaf : leaves) {
+        Step step{.index = next_++, .leaf = &leaf, .rules = 0, .header = {}};
+        first_kept_ = leaf.time <= pruned_until_ ? next_ : first_kept_;
+        if (!leaf.applied || (!leaf.type.starts_with("activity.") && leaf.type != "backlog.book")) {
+            continue;
+        }
+        step.rules = replay.rules_at(step.index);
+        if (const auto& batch = leaf.effects.batch) {
+            const ledger::Replay::Batch& known = replay.batches().at(batch->id);
+            step.readable = known.submitted >= first_kept_ && may_read(batch->id, known);
+        }
+        if (leaf.type == "activity.submit") {
+            step.header = *ledger::header_in(leaf);
+            documents_.add(*step.header, replay);
+        }
+        steps.push_back(std::move(step));
+    }
+    return steps;
+}
+
+RecordsAudit::Read RecordsAudit::read(const Step& step, NodeBatches& node) {
+    Read read;
+    if (!step.readable) {
+        return read;
+    }
+    if (step.header) {
+        read.batch = node.records(step.leaf->id, *step.header);
+    } else if (step.leaf->effects.allocations) {
+        read.allocations = node.NodeBatches::allocations(step.leaf->effects.batch->id);
+    }
+    return read;
+}
+
+void RecordsAudit::take_step(const Step& step, Read read) {
+    if (!step.header) {
+        // The allocations of a skipped batch are never requested.
+        if (const auto& batch = step.leaf->effects.batch; batch && replay_.has(batch->id)) {
+            nodes_.front().ready = std::move(read.allocations);
+        }
+        const auto fed = replay_.feed(*step.leaf, step.rules);
+        if (!fed) {
+            failed_at(step.index, step.leaf->type, step.leaf->id, fed.error());
+        }
+        return;
+    }
+    if (step.index < first_kept_) {
+        replay_.note_pruned(step.header->scheme);
+    }
+    // Members read a batch only until its corrections end (docs/api.md, "Tasks").
+    const bool has_ended =
+        read.batch && !*read.batch && read.batch->error().code == ErrorCode::forbidden;
+    const ledger::Methodology& methodology = documents_.methodology(step.header->methodology);
+    // Only later leaves show whether the node was allowed to prune it.
+    const bool is_pruned =
+        read.batch && !*read.batch && read.batch->error().code == ErrorCode::pruned;
+    if (is_pruned) {
+        pruned_.push_back({step.index, step.leaf->id, read.batch->error()});
+    }
+    if (!step.readable || has_ended || is_pruned) {
+        replay_.leave_out(step.index, step.leaf->id, *step.header, methodology);
+        left_out_ += step.header->count;
+        return;
+    }
+    if (!*read.batch) {
+        failed_at(step.index, step.leaf->type, step.leaf->id, read.batch->error());
+    }
+    const auto fed = replay_.feed_submit(
+        step.index, *step.leaf, *step.header, methodology, std::move(**read.batch)
+    );
+    if (!fed) {
+        failed_at(step.index, step.leaf->type, step.leaf->id, fed.error());
+    }
+    (*fed ? recomputed_ : left_out_) += step.header->count;
+}
+
+void RecordsAudit::take(std::span<const Leaf> leaves, const ledger::Replay& replay) {
+    const auto steps = steps_of(leaves, replay);
+    Prefetcher<Read> ahead(
+        steps.size(),
+        static_cast<unsigned>(nodes_.size()),
+        [&](std::size_t task, unsigned thread) { return read(steps[task], nodes_[thread]); }
+    );
+    for (const Step& step : steps) {
+        take_step(step, ahead.next());
+    }
+}
+
+void RecordsAudit::finish(const ledger::Replay& replay) const {
+    for (const auto& [index, id, error] : pruned_) {
+        const std::string& state = replay.batches().at(id).state;
+        if (state != "rejected" && state != "lapsed" && state != "revoked") {
+            failed_at(index, "activity.submit", id, error);
+        }
+    }
+}
+
+void AuditDocuments::add(const BatchHeader& header, const ledger::Replay& replay) {
+    if (!methodologies_.contains(header.methodology)) {
+        auto read = ledger::read_methodology(replay.methodology_text(header.methodology));
+        if (!read) {
+            not_proven(
+                "{} is not a valid methodology: {}", header.methodology, read.error().detail
+            );
+        }
+        methodologies_.emplace(header.methodology, std::move(*read));
+    }
+    if (!factor_sets_.contains(header.factors)) {
+        auto read = ledger::read_factor_set(replay.factors_text(header.factors));
+        if (!read) {
+            not_proven("{} is not a valid factor set: {}", header.factors, read.error().detail);
+        }
+        factor_sets_.emplace(header.factors, std::move(*read));
+    }
+}
+
+const ledger::Methodology& AuditDocuments::methodology(const std::string& ref) const {
+    return methodologies_.at(ref);
+}
+
+const ledger::FactorSet& AuditDocuments::factors(const std::string& ref) const {
+    return factor_sets_.at(ref);
+}
+
+NodeBatches::NodeBatches(const CliContext& tool, const AuditDocuments& documents)
+    : remote_(tool),
+      documents_(documents) {}
+
+Result<std::string> NodeBatches::get(
+    const CommandId& batch, std::string_view what, std::string_view form
+) {
+    constexpr int tries = 100;
+    const std::string target = fmt::format("/v1/activities/{}/{}", batch.hex(), what);
+    const Fields fields{{"Accept", std::string(form)}, {"Tanji-Purpose", "audit"}};
+    for (int i = 1;; ++i) {
+        auto text = remote_.try_text(target, fields);
+        if (text) {
+            return std::move(*text);
+        }
+        if (text.error().code != "rate_limited" || i == tries) {
+            return error_from(text.error());
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(100));
+    }
+}
+
+ledger::Evaluator& NodeBatches::evaluator(const BatchHeader& header) {
+    auto& known = evaluators_[{header.methodology, header.factors}];
+    if (known == nullptr) {
+        known = std::make_unique<ledger::Evaluator>(
+            documents_.methodology(header.methodology), documents_.factors(header.factors)
+        );
+    }
+    return *known;
+}
+
+Result<ledger::RecomputedBatch> NodeBatches::records(
+    const CommandId& batch, const BatchHeader& header
+) {
+    TRY_ASSIGN(auto bytes, get(batch, "records", ledger::batch_media_type));
+    return ledger::recompute_batch(header, bytes, evaluator(header));
+}
+
+Result<std::vector<std::string>> NodeBatches::results(const CommandId& batch) {
+    TRY_ASSIGN(auto text, get(batch, "records", ndjson_form));
+    std::vector<std::string> results;
+    for (const std::string& line : lines_of_reply(text)) {
+        auto parsed = parse_json(line);
+        TRY_ASSIGN(auto result, parsed ? entry_text_of(*parsed, "result") : refusal(parsed));
+        results.push_back(std::move(result));
+    }
+    return results;
+}
+
+Result<std::vector<std::string>> NodeBatches::conflicts(const CommandId& batch) {
+    auto text = get(batch, "conflicts", "application/json");
+    TRY_ASSIGN(auto parsed, text ? parse_json(*text) : refusal(text));
+    const JsonValue* data = parsed.find("data");
+    std::vector<std::string> conflicts;
+    if (data == nullptr || data->array() == nullptr) {
+        return refuse(ErrorCode::internal, "the node's answer has no list of conflicts");
+    }
+    for (const JsonValue& element : *data->array()) {
+        TRY_ASSIGN(auto conflict, entry_text_of(element, "conflict"));
+        conflicts.push_back(std::move(conflict));
+    }
+    return conflicts;
+}
+
+Result<std::vector<std::string>> NodeBatches::allocations(const CommandId& batch) {
+    TRY_ASSIGN(auto text, get(batch, "allocations", ndjson_form));
+    if (!text.starts_with(R"({"data":)")) {
+        return lines_of_reply(text);
+    }
+    // Nodes of release 0.1.0 answer with the first page of a list.
+    auto list = remote_.try_list(fmt::format("/v1/activities/{}/allocations", batch.hex()));
+    if (!list) {
+        return error_from(list.error());
+    }
+    std::vector<std::string> texts;
+    for (const JsonValue& allocation : *list) {
+        texts.push_back(to_canonical_text(allocation));
+    }
+    return texts;
+}
+
+bool NodeBatches::may_read(const CommandId& batch) {
+    const std::string target = fmt::format("/v1/activities/{}/records?limit=1", batch.hex());
+    const auto reply = try_call([&] { return remote_.get(target, {{"Tanji-Purpose", "audit"}}); });
+    constexpr int forbidden = 403;
+    if (!reply || reply->status != forbidden) {
+        return true;
+    }
+    const auto problem = parse_tolerant_json(reply->body);
+    return problem && text_of(*problem, "reason") == "task_ended";
+}
+
+}  // namespace tanji::tools

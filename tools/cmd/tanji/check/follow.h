@@ -1,0 +1,95 @@
+// A light client for the consortium's membership. From a pinned genesis file it derives the current
+// members, keys and quorum policy, reading only the governance leaves. The node only says where to
+// look: leaf 0 must be the pinned genesis, each leaf needs an inclusion proof, each change a
+// decision that the governors signed, and the last policy must certify the checkpoint. The module
+// also follows a ledger to its successor, and tells which leaves that one lost.
+
+#pragma once
+
+#include "ledger/carbon/parties/member.h"
+#include "ledger/governance/membership.h"
+#include "ledger/log/checkpoint.h"
+#include "ledger/log/policy.h"
+#include "tools/cmd/tanji/check/proven.h"
+#include "tools/cmd/tanji/check/trust.h"
+#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/remote.h"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tanji::tools {
+
+// A ledger before the pinned one, up to the leaf with which its successor began.
+struct EndedLedger {
+    ledger::MembershipHistory membership_history;
+    TreeSize size = 0;
+};
+
+// The leaves that changed a consortium, as a node shows them or a file has kept them. Untrusted
+// until follow_leaves() has verified them.
+struct AllianceLeaves {
+    struct Shown {
+        LeafIndex index = 0;
+        std::string text;
+        std::string proof;  // tlog-proof@v1 for the size of the checkpoint
+    };
+
+    std::string checkpoint;     // signed
+    std::vector<Shown> leaves;  // ascending, the first one is leaf 0
+};
+// {"checkpoint","leaves":[{"leaf_index","leaf","proof"}]}
+std::string to_text(const AllianceLeaves& shown);
+AllianceLeaves read_alliance_leaves(std::string_view json);
+
+// The policies of all memberships, as a policy file.
+std::string policies_text(const ledger::MembershipHistory& membership_history);
+
+struct FollowResult {
+    ledger::MembershipHistory membership_history;
+    ledger::NoteVerdict checkpoint;       // certified by the newest policy
+    std::vector<EndedLedger> ended;       // the first one first
+    std::vector<ledger::Member> members;  // and their keys, also former ones; without most shops
+    std::vector<ledger::KeyRow> keys;
+    AllianceLeaves proof;  // all this follows from it and the genesis file
+};
+
+// Follows the members, keys and nodes of a pinned ledger up to the newest certified checkpoint of a
+// node. REQUIRES: trust.genesis.
+FollowResult follow_memberships(Remote& remote, const Trust& trust);
+// The same without a node. REQUIRES: trust.genesis.
+FollowResult follow_leaves(AllianceLeaves shown, const Trust& trust);
+
+// Fails with Exit::lost if a successor of this ledger is known that dropped one of these leaves.
+// REQUIRES: the leaves are proven.
+void check_retained(
+    const CliContext& tool,
+    const std::string& file,
+    const Trust& trust,
+    const std::vector<Shown>& shown
+);
+
+// The file of the ledger to which a checkpoint of this origin belongs. Leaf 0 has only the genesis
+// file of the first ledger, so a successor has to be known from --policy or a pin.
+std::string founding_file(
+    const CliContext& tool, const std::string& genesis_in_leaf, const std::string& origin
+);
+
+// Fails with Exit::fork if another successor of one of the ledgers in this file is pinned.
+void check_only_successor(const CliContext& tool, const Trust& trust);
+
+// Whether a checkpoint of an earlier ledger has leaves that its successor did not keep. Then the
+// trusted log cannot continue it.
+bool has_lost_leaves(const Trust& trust, const ledger::Checkpoint& checkpoint);
+
+// Says which ledger has ended, where and why.
+void print_succession(const CliContext& tool, const ledger::Genesis& successor);
+
+// The file of the ledger that a node serves, if it succeeds a pinned one. It is not pinned yet, and
+// only the leaves prove that the governors of the ledger before have signed it. Fails with
+// Exit::usage if none of its ledgers is pinned.
+Trust find_successor_at(Remote& remote);
+
+}  // namespace tanji::tools

@@ -1,0 +1,260 @@
+#include "tools/cmd/tanji/check/log_tree.h"
+
+#include "tools/cmd/tanji/check/verify_evidence.h"
+#include "tools/lib/base/files.h"
+
+#include <algorithm>
+#include <cassert>
+#include <span>
+
+namespace tanji::tools {
+namespace {
+
+constexpr int levels_per_tile = 8;
+
+// Goes down from the tile at the top. The entries of a level that are equal say at which tile of
+// the level below the first difference can be.
+LeafIndex first_difference(LogTree& one, LogTree& other) {
+    std::uint64_t first = 0;
+    for (int level = ledger::tile_level_max; level >= 0; --level) {
+        const auto a = one.tile(level, first);
+        const auto parted = std::ranges::mismatch(a, other.tile(level, first)).in1;
+        first = first * ledger::tile_entries + static_cast<std::uint64_t>(parted - a.begin());
+    }
+    return first;
+}
+
+}  // namespace
+
+ledger::Checkpoint checkpoint_in(std::string_view note) {
+    auto checkpoint = ledger::checkpoint_in(note);
+    if (!checkpoint) {
+        not_proven("the checkpoint is malformed: {}", checkpoint.error().detail);
+    }
+    if (checkpoint->size == 0) {
+        not_proven("the checkpoint is of an empty log");
+    }
+    return std::move(*checkpoint);
+}
+
+LogTree LogTree::open(AuditSource source, std::string name) {
+    auto note = source.get("checkpoint");
+    return at(std::move(note), std::move(source), std::move(name));
+}
+
+LogTree LogTree::at(std::string note, AuditSource source, std::string name) {
+    auto checkpoint = try_call([&] { return checkpoint_in(note); });
+    if (!checkpoint) {
+        not_proven("{}: {}", name, checkpoint.error().message);
+    }
+    LogTree log(std::move(source), std::move(name));
+    log.note_ = std::move(note);
+    log.checkpoint_ = std::move(*checkpoint);
+    return log;
+}
+
+std::vector<Hash> LogTree::tile(int level, std::uint64_t n) {
+    const std::vector<Hash>* found = load(level, n);
+    if (found == nullptr) {
+        throw *failed_;
+    }
+    return std::vector<Hash>(*found);
+}
+
+// Null if the tile cannot be read.
+const std::vector<Hash>* LogTree::load(int level, std::uint64_t n) {
+    const auto [it, is_new] = tiles_.try_emplace({level, n});
+    const std::uint32_t width = ledger::tile_width(level, n, size());
+    if (!is_new || width == 0) {
+        return &it->second;
+    }
+    const std::string file = ledger::tile_path(level, n, width);
+    auto bytes = try_call([&] { return source_.get(file); });
+    auto hashes = bytes ? ledger::read_tile(*bytes) : Result<std::vector<Hash>>();
+    if (bytes && hashes && hashes->size() == width) {
+        it->second = std::move(*hashes);
+        return &it->second;
+    }
+    tiles_.erase(it);
+    if (!failed_) {
+        failed_ =
+            bytes ? CliError{Exit::unproven, fmt::format("{}: {} is not a tile", name_, file), {}}
+                  : std::move(bytes.error());
+    }
+    return nullptr;
+}
+
+Hash LogTree::node(int level, std::uint64_t index) {
+    const int below = level % levels_per_tile;
+    const std::uint64_t first = index << static_cast<unsigned>(below);
+    const std::size_t count = std::size_t{1} << static_cast<unsigned>(below);
+    const std::vector<Hash>* hashes = load(level / levels_per_tile, first / ledger::tile_entries);
+    if (hashes == nullptr) {
+        return {};  // the caller looks at failed_
+    }
+    assert(first % ledger::tile_entries + count <= hashes->size());
+    return ledger::tree_root(std::span(*hashes).subspan(first % ledger::tile_entries, count));
+}
+
+LogTree::LogPrefix LogTree::beginning(TreeSize size) {
+    const ledger::NodeReader reader = [this](int level, std::uint64_t index) {
+        return node(level, index);
+    };
+    LogPrefix found{
+        .root = ledger::root_at(size, reader),
+        .proof = ledger::consistency_proof(size, checkpoint_.size, reader),
+    };
+    if (failed_) {
+        throw *std::exchange(failed_, std::nullopt);
+    }
+    const auto continued = ledger::verify_consistency(
+        size, checkpoint_.size, found.root, checkpoint_.root, found.proof
+    );
+    if (!continued) {
+        not_proven("{}: the tiles do not have the root of the checkpoint", name_);
+    }
+    return found;
+}
+
+std::optional<ledger::CheckpointFork> fork_from(const std::string& note, LogTree& log) {
+    auto older = checkpoint_in(note);
+    assert(older.size <= log.size());
+    auto then = log.beginning(older.size);
+    if (then.root == older.root) {
+        return std::nullopt;
+    }
+    ledger::CheckpointFork fork{.a = note, .b = log.note(), .prefix_root = {}, .prefix_proof = {}};
+    if (older.size < log.size()) {
+        fork.prefix_root = then.root;
+        fork.prefix_proof = std::move(then.proof);
+    }
+    return fork;
+}
+
+std::optional<LogDivergence> compare_logs(LogTree& one, LogTree& other) {
+    auto fork =
+        one.size() <= other.size() ? fork_from(one.note(), other) : fork_from(other.note(), one);
+    if (!fork) {
+        return std::nullopt;
+    }
+    auto leaf = first_difference(one, other);
+    return LogDivergence{.fork = std::move(*fork), .first_leaf = leaf};
+}
+
+ledger::NoteVerdict check_signatures(const LogTree& log, const ledger::Pinned& pinned) {
+    auto verdict = ledger::check_note(log.note(), pinned);
+    if (!verdict) {
+        not_proven("{}: {}", log.name(), verdict.error().detail);
+    }
+    if (verdict->finality != ledger::Finality::certified) {
+        not_proven(
+            "{}: the checkpoint of {} leaves does not have the quorum of the policy",
+            log.name(),
+            log.size()
+        );
+    }
+    return std::move(*verdict);
+}
+
+void check_same_history(LogTree& one, LogTree& other, const ledger::Pinned& pinned) {
+    auto parting = compare_logs(one, other);
+    if (!parting) {
+        return;
+    }
+    fail(
+        Exit::fork,
+        "{} and {} tell different histories: leaf {} is the first that differs; {}",
+        one.name(),
+        other.name(),
+        parting->first_leaf,
+        save_evidence(parting->fork, pinned)
+    );
+}
+
+AuditSource AuditSource::of(const CliContext& tool, const std::string& source) {
+    return source.contains("://") ? of_node(tool, source) : of_folder(source);
+}
+
+AuditSource AuditSource::of_node(const CliContext& tool, const std::string& url) {
+    CliContext asked = tool;
+    // A mirror may be in a subfolder of its host.
+    const std::size_t path = std::min(url.find('/', url.find("://") + 3), url.size());
+    asked.node = url.substr(0, path);
+    asked.token_file.clear();  // only public data is read
+    AuditSource source;
+    source.remote_ = std::make_unique<Remote>(asked);
+    source.path_ = url.substr(path);
+    while (source.path_.ends_with('/')) {
+        source.path_.pop_back();
+    }
+    return source;
+}
+
+AuditSource AuditSource::of_folder(const std::filesystem::path& folder) {
+    AuditSource source;
+    // A mirror has the same files as a copy, but below `log`.
+    std::error_code error;
+    const bool is_mirror = std::filesystem::exists(folder / "log" / "checkpoint", error);
+    source.folder_ = is_mirror ? folder / "log" : folder;
+    return source;
+}
+
+std::string AuditSource::get(std::string_view name) {
+    if (remote_ != nullptr) {
+        auto text = remote_->try_text(path_ + "/log/" + std::string(name));
+        if (!text && text.error().code == "pruned") {
+            fail(
+                Exit::not_found,
+                tr("{} is behind the history horizon, and {} has no valid archive file for it: use "
+                   "a node with an archive, or a mirror",
+                   name,
+                   remote_->url()),
+                "pruned"
+            );
+        }
+        return unwrap(std::move(text));
+    }
+    return read_file(folder_ / name);
+}
+
+void save_copy(const std::filesystem::path& folder, std::string_view name, std::string_view bytes) {
+    if (folder.empty()) {
+        return;
+    }
+    save_file(folder / name, bytes);
+}
+
+std::string fetch(
+    AuditSource& source, const std::string& name, const std::filesystem::path& folder
+) {
+    auto bytes = try_call([&] { return source.get(name); });
+    if (!bytes && bytes.error().cause != Exit::unavailable && bytes.error().code != "pruned") {
+        fail(Exit::unproven, "{} is missing: {}", name, bytes.error().message);
+    }
+    if (!bytes) {
+        throw bytes.error();
+    }
+    save_copy(folder, name, *bytes);
+    return std::move(*bytes);
+}
+
+BundleFile read_bundle_file(const ReadLogFile& read, std::uint64_t n, TreeSize size) {
+    BundleFile file;
+    file.tile = {
+        .level = ledger::entries_level,
+        .n = n,
+        .width = ledger::tile_width(ledger::entries_level, n, size),
+    };
+    const auto try_read = [&] { return try_call([&] { return read(file.name()); }); };
+    auto bytes = try_read();
+    if (!bytes && bytes.error().cause != Exit::unavailable) {
+        file.tile.level = ledger::long_entries_level;
+        if (auto long_entries = try_read()) {
+            bytes = std::move(long_entries);
+        }
+    }
+    file.bytes = unwrap(std::move(bytes));
+    return file;
+}
+
+}  // namespace tanji::tools

@@ -1,0 +1,511 @@
+#include "tools/cmd/tanji/check/trust.h"
+
+#include "ledger/base/self_test.h"
+#include "ledger/governance/successor.h"
+#include "tools/cmd/tanji/check/check.h"
+#include "tools/cmd/tanji/check/dossier_check.h"
+#include "tools/cmd/tanji/check/follow.h"
+#include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/base/json_builder.h"
+#include "tools/lib/text/edited_text.h"
+
+#include <algorithm>
+#include <cassert>
+
+#include <fmt/ranges.h>
+
+namespace tanji::tools {
+namespace {
+
+constexpr std::size_t policies_bytes_max = 16UZ * 1024 * 1024;
+
+std::filesystem::path trust_folder() {
+    return config_folder() / "trust";
+}
+
+// In a separate folder, because earlier versions read every file beside the genesis files as a
+// genesis file.
+std::filesystem::path policies_file(const Hash& ledger) {
+    return trust_folder() / "policies" / (ledger.hex() + ".txt");
+}
+
+// Every lookup of trust precedes a signature check, so the library must agree with the nodes.
+void check_library() {
+    if (!passes_self_test()) {
+        fail(
+            Exit::unproven,
+            "{}, so nothing can be proven with it. Install another release of it",
+            verifies_otherwise
+        );
+    }
+}
+
+// The text of the policies that were pinned after the first one, or empty.
+std::string pinned_policies(const Hash& ledger) {
+    const auto path = policies_file(ledger);
+    return std::filesystem::exists(path) ? read_file(path, policies_bytes_max) : std::string();
+}
+
+void add_policies(Trust& trust) {
+    auto text = pinned_policies(trust.pinned.ledger);
+    if (text.empty()) {
+        return;
+    }
+    auto file = ledger::read_policy_file(text);
+    if (!file || file->ledger != trust.pinned.ledger || file->policies.front().from != 0) {
+        fail(
+            "{} is damaged: remove it, and run tanji trust update",
+            policies_file(trust.pinned.ledger).string()
+        );
+    }
+    trust.pinned.policies = std::move(file->policies);
+}
+
+// Reads the file of --policy, which contains policies or a genesis file.
+Trust trust_file(const std::string& file, const Hash& hint) {
+    auto text = read_file(file, policies_bytes_max);
+    if (text.starts_with('{')) {
+        return trust_genesis(text, "genesis from " + file);
+    }
+    text = decode_lines(text);
+    auto read = ledger::read_policy_file(text);
+    if (!read) {
+        const Message why = with_subject(file, Message(read.error().detail));
+        fail(Exit::usage, with_cause(why, find_invisible(text)));
+    }
+    Trust trust;
+    trust.pinned.origin = read->policies.front().policy.logs().front().name;
+    trust.pinned.ledger = read->ledger.value_or(hint);
+    trust.pinned.policies = std::move(read->policies);
+    trust.first_from = std::exchange(trust.pinned.policies.front().from, 0);
+    trust.source = "policy from " + file;
+    return trust;
+}
+
+// Whether a key of this ledger is named in a signature. The signature itself is not verified.
+bool knows_signer(const Trust& trust, const ledger::Note& note) {
+    const auto keys = note_keys(trust.pinned);
+    return std::ranges::any_of(note.lines, [&](const ledger::NoteLine& line) {
+        return std::ranges::any_of(keys, [&](const auto& key) { return line.is_by(key); });
+    });
+}
+
+}  // namespace
+
+ledger::KnownKeys Trust::known_keys() const {
+    return [this](const KeyId& id) -> std::optional<PublicKey> {
+        const auto found = keys.find(id);
+        return found != keys.end() ? std::optional(found->second.key) : std::nullopt;
+    };
+}
+
+std::string Trust::doubt(TreeSize size) const {
+    const auto& policies = pinned.policies;
+    const auto* used = ledger::policy_for(pinned, size);
+    if (used == nullptr) {
+        return {};
+    }
+    const TreeSize from = used->from == 0 ? first_from : used->from;
+    const bool is_newest =
+        std::ranges::none_of(policies, [&](const auto& other) { return other.from > used->from; });
+    if (size < from) {
+        return fmt::format(
+            "; this policy is valid from size {} on, but the receipt has size {}", from, size
+        );
+    }
+    if (!is_newest) {
+        return {};
+    }
+    return fmt::format(
+        "; the newest known policy is valid from size {} on, and the receipt has size {}: if nodes "
+        "were replaced in between, {}",
+        from,
+        size,
+        genesis ? "run tanji trust update" : "the receipt needs the policy of its own size"
+    );
+}
+
+Trust trust_genesis(std::string_view file, std::string source) {
+    auto genesis = unwrap(Exit::usage, ledger::read_genesis(file));
+    auto policy = unwrap(Exit::usage, ledger::Policy::parse(genesis.policy()));
+    Trust trust;
+    trust.pinned.origin = genesis.origin;
+    trust.pinned.ledger = genesis.ledger;
+    trust.pinned.policies.push_back({0, std::move(policy)});
+    for (const ledger::KeyRow& row : genesis.keys) {
+        trust.keys.emplace(key_id(row.key), row);
+    }
+    for (const ledger::Genesis* before = &genesis; before->succession != nullptr;
+         before = &before->succession->before) {
+        const ledger::Cut& cut = before->succession->plan.cut;
+        trust.pinned.earlier.insert(
+            trust.pinned.earlier.begin(), {.ledger = cut.ledger, .last = cut.block}
+        );
+    }
+    trust.source = std::move(source);
+    trust.genesis = std::move(genesis);
+    return trust;
+}
+
+namespace {
+
+std::vector<Trust>::iterator find_ledger(std::vector<Trust>& known, const Hash& ledger) {
+    return std::ranges::find(known, ledger, [](const Trust& one) { return one.pinned.ledger; });
+}
+
+// Adds the ledgers before these, as the files of their successors have them.
+std::vector<Trust> with_earlier(std::vector<Trust> known) {
+    for (std::size_t i = 0; i < known.size(); ++i) {
+        const Trust& later = known[i];
+        const auto succession = later.genesis ? later.genesis->succession : nullptr;
+        if (!succession || find_ledger(known, succession->before.ledger) != known.end()) {
+            continue;
+        }
+        auto before = trust_genesis(succession->before.file, later.source + ", the ledger before");
+        add_policies(before);
+        known.push_back(std::move(before));
+    }
+    return known;
+}
+
+// The ledgers in the file of --policy, or the pinned ones. `hint` is the ledger of a policy that
+// names none.
+std::vector<Trust> trusted_ledgers(const CliContext& tool, const Hash& hint = {}) {
+    if (tool.policy_file.empty()) {
+        return with_earlier(pinned_ledgers());
+    }
+    check_library();
+    if (std::error_code ignored; std::filesystem::is_directory(tool.policy_file, ignored)) {
+        return with_earlier(trust_of_dossier(tool.policy_file));
+    }
+    auto given = trust_file(tool.policy_file, hint);
+    return with_earlier(std::vector{std::move(given)});
+}
+
+}  // namespace
+
+std::optional<ledger::Genesis> known_successor(const CliContext& tool, const Hash& ledger) {
+    auto known = with_earlier(pinned_ledgers());
+    if (!tool.policy_file.empty()) {
+        std::ranges::move(trusted_ledgers(tool), std::back_inserter(known));
+    }
+    for (Trust& one : known) {
+        const auto succession = one.genesis ? one.genesis->succession : nullptr;
+        if (succession && succession->before.ledger == ledger) {
+            return std::move(one.genesis);
+        }
+    }
+    return std::nullopt;
+}
+
+ledger::Pinned followed(
+    ledger::Pinned pinned, const ledger::MembershipHistory& membership_history
+) {
+    for (const ledger::MembershipRow& row : membership_history.memberships) {
+        if (row.membership.number > 1) {
+            auto policy = ledger::Policy::parse(membership_history.policy(row));
+            assert(policy.has_value());
+            std::erase_if(pinned.policies, [&](const ledger::PinnedPolicy& known) {
+                return known.from == row.policy_from();
+            });
+            pinned.policies.push_back({row.policy_from(), std::move(*policy)});
+        }
+    }
+    return pinned;
+}
+
+std::vector<ledger::NoteKey> note_keys(const ledger::Pinned& pinned) {
+    std::vector<ledger::NoteKey> keys;
+    for (const ledger::PinnedPolicy& one : pinned.policies) {
+        keys.insert(keys.end(), one.policy.logs().begin(), one.policy.logs().end());
+        for (const auto& witness : one.policy.witnesses()) {
+            keys.push_back(witness.key);
+        }
+    }
+    return keys;
+}
+
+Trust find_trust(
+    const CliContext& tool, const Hash& ledger, const std::string& origin, std::string_view note
+) {
+    if (tool.policy_file.empty()) {
+        return find_pinned(ledger, origin, note);
+    }
+    auto known = trusted_ledgers(tool, ledger);
+    const auto found = std::ranges::find_if(known, [&](const Trust& one) {
+        return ledger.is_zero() ? one.pinned.origin == origin : one.pinned.ledger == ledger;
+    });
+    return std::move(found != known.end() ? *found : known.front());
+}
+
+Trust find_pinned(const Hash& ledger, const std::string& origin, std::string_view note) {
+    auto pinned = with_earlier(pinned_ledgers());
+    auto found = find_ledger(pinned, ledger);
+    if (found == pinned.end() && !origin.empty()) {
+        const auto has_origin = [&](const Trust& one) { return one.pinned.origin == origin; };
+        const auto parsed = ledger::parse_note(note);
+        found = std::ranges::find_if(pinned, [&](const Trust& one) {
+            return has_origin(one) && parsed && knows_signer(one, *parsed);
+        });
+        if (found == pinned.end()) {
+            found = std::ranges::find_if(pinned, has_origin);
+        }
+    }
+    if (found != pinned.end()) {
+        return std::move(*found);
+    }
+    fail(
+        "nothing is pinned for {}: give --policy FILE, or run tanji trust add genesis.json",
+        origin.empty() ? "ledger " + ledger.hex() : origin
+    );
+}
+
+Trust find_trust_of_key(const CliContext& tool, std::uint32_t log_key_id) {
+    auto known = trusted_ledgers(tool);
+    for (Trust& trust : known) {
+        const auto keys = note_keys(trust.pinned);
+        if (std::ranges::find(keys, log_key_id, &ledger::NoteKey::id) != keys.end()) {
+            return trust;
+        }
+    }
+    fail(
+        tool.policy_file.empty() ? Exit::usage : Exit::unproven,
+        "no trusted policy has the key {:08x}, which signed this certificate: give the genesis "
+        "file of its ledger to --policy or tanji trust add. If nodes were replaced, run tanji "
+        "trust update",
+        log_key_id
+    );
+}
+
+std::vector<Trust> pinned_ledgers() {
+    check_library();
+    std::vector<Trust> pinned;
+    for (const std::string& name : file_names(trust_folder())) {
+        auto file = read_file(trust_folder() / name, ledger::successor_bytes_max);
+        auto trust = trust_genesis(file, "pinned ledger " + name.substr(0, name.find('.')));
+        if (trust.pinned.ledger.hex() + ".json" != name) {
+            const auto path = trust_folder() / name;
+            fail("{} is damaged: pin that ledger again", path.string());
+        }
+        add_policies(trust);
+        pinned.push_back(std::move(trust));
+    }
+    return pinned;
+}
+
+void pin_genesis(const Trust& trust, std::string_view file) {
+    save_file(trust_folder() / (trust.pinned.ledger.hex() + ".json"), file);
+}
+
+std::size_t pin_policies(const ledger::MembershipHistory& membership_history, TreeSize size) {
+    const auto path = policies_file(membership_history.ledger);
+    auto trusted = with_earlier(pinned_ledgers());
+    if (find_ledger(trusted, membership_history.ledger) == trusted.end()) {
+        return 0;
+    }
+    auto known = pinned_policies(membership_history.ledger);
+    const std::string proven = policies_text(membership_history);
+    // The part of the pinned text that concerns trees up to this size.
+    std::size_t known_end = 0;
+    std::size_t count = 1;  // the genesis file contains one policy
+    if (!known.empty()) {
+        const auto sections = ledger::policy_sections(known);
+        const auto later = std::ranges::find_if(sections, [&](const ledger::PolicySection& one) {
+            return one.from > size;
+        });
+        count = static_cast<std::size_t>(later - sections.begin());
+        known_end = later == sections.end()
+                        ? known.size()
+                        : static_cast<std::size_t>(later->text.data() - known.data());
+    }
+    const bool is_whole = known_end == known.size();
+    std::string_view so_far = std::string_view(known).substr(0, known_end);
+    if (!is_whole) {
+        so_far.remove_suffix(1);  // the empty line before the next policy
+    }
+    if (is_whole ? !proven.starts_with(so_far) : so_far != proven) {
+        fail(
+            Exit::unproven,
+            "this log of {} leaves proves other policies than those pinned in {}: the log has "
+            "another history, or the file was changed",
+            size,
+            path.string()
+        );
+    }
+    const std::size_t added = membership_history.memberships.size() -
+                              std::min(count, membership_history.memberships.size());
+    if (!is_whole || added == 0) {
+        return 0;
+    }
+    save_file(path, proven);
+    return added;
+}
+
+namespace {
+
+// tanji trust add, list, update
+
+std::vector<const ledger::PinnedPolicy*> by_size(const Trust& trust) {
+    std::vector<const ledger::PinnedPolicy*> sorted;
+    for (const ledger::PinnedPolicy& one : trust.pinned.policies) {
+        sorted.push_back(&one);
+    }
+    std::ranges::sort(sorted, {}, &ledger::PinnedPolicy::from);
+    return sorted;
+}
+
+std::string sizes_of(const Trust& trust) {
+    std::string sizes;
+    for (const ledger::PinnedPolicy* one : by_size(trust)) {
+        sizes += fmt::format("{}{}", sizes.empty() ? "" : ",", one->from);
+    }
+    return sizes;
+}
+
+std::vector<std::string> names_of(const ledger::Policy& policy) {
+    std::vector<std::string> names;
+    for (const ledger::Policy::Witness& witness : policy.witnesses()) {
+        names.push_back(witness.name);
+    }
+    return names;
+}
+
+Json trust_json(const Trust& trust) {
+    const Json policies = json_array(by_size(trust), [](const ledger::PinnedPolicy* one) {
+        return json_object({{"from", one->from}, {"cosigners", names_of(one->policy)}});
+    });
+    const ledger::Pinned& pinned = trust.pinned;
+    return json_object({{"ledger", pinned.ledger.hex()}, {"origin", pinned.origin}}
+    ).add("policies", policies);
+}
+
+void print_policies(const CliContext& tool, const Trust& trust) {
+    std::vector<std::vector<std::string>> rows{{"FROM SIZE", "COSIGNERS"}};
+    for (const ledger::PinnedPolicy* one : by_size(trust)) {
+        rows.push_back(
+            {fmt::to_string(one->from), fmt::format("{}", fmt::join(names_of(one->policy), ", "))}
+        );
+    }
+    tool.out << to_table(rows);
+}
+
+// Receipts of the ledgers before this one need their policies, too.
+void report_and_pin_ended(
+    const CliContext& tool, const Trust& trust, const std::vector<EndedLedger>& ended
+) {
+    for (const EndedLedger& one : ended) {
+        pin_policies(one.membership_history, one.size);
+    }
+    // A node of the old ledger does not know this.
+    if (const auto next = try_call([&] { return known_successor(tool, trust.pinned.ledger); });
+        next && *next) {
+        print_succession(tool, **next);
+    }
+}
+
+void pin_file(CliContext& tool, const TrustOptions& options) {
+    const auto file = read_file(options.file, ledger::successor_bytes_max);
+    const auto trust = trust_genesis(file, options.file);
+    check_only_successor(tool, trust);
+    pin_genesis(trust, file);
+    const std::string id = trust.pinned.ledger.hex();
+    if (trust.genesis->succession != nullptr) {
+        print_succession(tool, *trust.genesis);
+        tool.log_info(
+            "only the file says who its governors were: compare the ledger id with them. tanji "
+            "trust update proves it from a pin of the old ledger on"
+        );
+    }
+    if (tool.json) {
+        tool.print(json_object({{"ledger", id}, {"origin", trust.pinned.origin}}));
+    } else {
+        tool.out << to_table({{"ledger", id}, {"origin", trust.pinned.origin}});
+    }
+}
+
+void pin_newest(CliContext& tool, const TrustOptions& options) {
+    CliContext asked = tool;
+    asked.node = options.node.empty() ? tool.node : options.node;
+    asked.token_file.clear();  // only public data is read
+    Remote remote(asked);
+    const auto facts = remote.get_json("/v1/ledger");
+    const auto id = Hash::from_hex(text_of(facts, "ledger"));
+    auto trust =
+        try_call([&] { return find_pinned(id.value_or(Hash{}), text_of(facts, "origin")); });
+    const bool is_successor = !trust;
+    if (is_successor) {
+        auto successor = try_call([&] { return find_successor_at(remote); });
+        const bool is_none = !successor && successor.error().cause == Exit::usage;
+        trust = is_none ? std::move(trust) : std::move(successor);
+    }
+    if (!trust) {
+        throw trust.error();
+    }
+    const auto followed_log = follow_memberships(remote, *trust);
+    if (is_successor) {
+        check_only_successor(tool, *trust);
+        pin_genesis(*trust, trust->genesis->file);
+        print_succession(tool, *trust->genesis);
+    }
+    report_and_pin_ended(tool, *trust, followed_log.ended);
+    const TreeSize size = followed_log.checkpoint.checkpoint.size;
+    const auto added = pin_policies(followed_log.membership_history, size);
+    trust = find_pinned(trust->pinned.ledger, "");
+    if (tool.json) {
+        tool.print(trust_json(*trust));
+        return;
+    }
+    print_policies(tool, *trust);
+    tool.log_info(
+        fmt::format("{}: {} new, proven from genesis up to {} leaves", trust->source, added, size)
+    );
+}
+
+void register_add_trust(Group& trust) {
+    Subcommand command = trust.add("add", "pin a ledger by its genesis file");
+    command.examples("tanji trust add genesis.json");
+    auto& options = command.run_with(add_trust);
+    command.option("GENESIS", &options.file).required();
+}
+
+void register_update_trust(Group& trust) {
+    Subcommand command =
+        trust.add("update", "pin the newest policies, after nodes were added or replaced");
+    command.examples("tanji trust update http://127.0.0.1:8460");
+    auto& options = command.run_with(update_trust);
+    command.option("URL", &options.node, "URL of a node; default: --node");
+}
+
+}  // namespace
+
+void add_trust(CliContext& tool, const TrustOptions& options) {
+    pin_file(tool, options);
+}
+
+void list_trust(CliContext& tool) {
+    auto pinned = pinned_ledgers();
+    std::vector<std::vector<std::string>> rows{{"LEDGER", "ORIGIN", "POLICIES FROM SIZE"}};
+    for (const Trust& trust : pinned) {
+        rows.push_back({trust.pinned.ledger.hex(), trust.pinned.origin, sizes_of(trust)});
+    }
+    if (tool.json) {
+        tool.print(json_array(pinned, trust_json));
+    } else {
+        tool.out << to_table(rows);
+    }
+}
+
+void update_trust(CliContext& tool, const TrustOptions& options) {
+    pin_newest(tool, options);
+}
+
+void register_trust(Group& top) {
+    Group trust = top.group("trust", "pin a ledger and update its trusted keys");
+    trust.examples("tanji trust add genesis.json", "tanji trust update", "tanji trust list");
+    register_add_trust(trust);
+    register_update_trust(trust);
+    trust.add("list", "list the pinned ledgers").examples("tanji trust list").run(list_trust);
+}
+
+}  // namespace tanji::tools

@@ -1,0 +1,56 @@
+// Evidence of equivocation, and the anchors in receipts. Evidence such as two conflicting signed
+// checkpoints convicts the keys that signed both, and is verified offline. A contradiction between
+// the log and a contract also needs a node of that chain. A receipt's anchors must cover its own
+// checkpoint, and each source counts once towards the required number.
+
+#pragma once
+
+#include "ledger/log/evidence.h"
+#include "ledger/log/policy.h"
+#include "tools/cmd/tanji/check/anchor_check.h"
+#include "tools/cmd/tanji/check/anchor_trust.h"
+#include "tools/cmd/tanji/check/proven.h"
+#include "tools/cmd/terminal/cli_context.h"
+
+#include <span>
+#include <string>
+#include <vector>
+
+namespace tanji::tools {
+
+// Verifies a file of evidence offline and prints the guilty keys, one per line. Fails with
+// Exit::unproven if it proves nothing, or if only an audit of the log could decide.
+void verify_evidence(CliContext& tool, const std::string& file, const std::string& bytes);
+
+// Saves the proof that a log has two histories in the user's state folder, unless it convicts no
+// key. Returns a message that says where it is, or why there is none.
+std::string save_evidence(const ledger::CheckpointFork& fork, const ledger::Pinned& pinned);
+
+// Verifies a file that says: the members signed another history than a contract on a chain holds.
+// Fails as unproven if it is not so, and as unavailable if the chain could not be asked.
+void verify_contradiction(
+    CliContext& tool,
+    const std::string& file,
+    const std::string& bytes,
+    const AnchorTrust& outsiders
+);
+
+// Adds the cosignatures of outside witnesses, which are in the anchors, to the receipt's
+// checkpoint. So the reader's policy can demand them.
+void add_outside_lines(ledger::Receipt& receipt);
+
+// Checks the anchors that the receipts of one file carry. Fails as unproven if one is malformed, or
+// is not about the checkpoint of all these receipts. REQUIRES: at least one receipt.
+std::vector<CheckedAnchor> check_anchors(
+    const CliContext& tool,
+    const std::string& file,
+    std::span<const Shown> shown,
+    const AnchorTrust& trust
+);
+
+// Fails as unproven if fewer outsiders than the reader requires have proven something.
+void require_anchors(
+    const std::string& file, std::span<const CheckedAnchor> anchors, const AnchorTrust& trust
+);
+
+}  // namespace tanji::tools

@@ -1,0 +1,76 @@
+// Delivers one command. deliver() first saves the request in an outbox on disk, where it survives a
+// crash of the program until its outcome is known. The outcome becomes output and an exit status.
+
+#pragma once
+
+#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/compose.h"
+
+#include <string>
+#include <vector>
+
+namespace tanji::tools {
+
+// One request that contains one command, byte for byte as it is sent.
+struct OutboxEntry {
+    CommandId id;
+    std::string path;  // /v1/commands, /v1/activities
+    std::string content_type;
+    std::string signature;  // the Tanji-Signature field; empty if the body is an envelope
+    std::string body;
+};
+
+// The outbox has one file per command: `$XDG_STATE_HOME/tanji/outbox/<id>`.
+void save_to_outbox(const OutboxEntry& outbox_entry);
+void forget(const CommandId& id);
+std::vector<OutboxEntry> load_outbox();
+
+// The envelope as a request to POST /v1/commands.
+OutboxEntry pack(const ledger::Envelope& envelope);
+
+// The node's answer to a command.
+struct Delivered {
+    CommandId id;
+    int status = 0;
+    JsonValue reply;    // the complete reply
+    JsonValue outcome;  // the outcome object if the command was executed, otherwise null
+    std::string code;   // the error code, empty if it was applied
+    std::string detail;
+    std::string detail_zh;
+    std::string reason;
+    bool wants_certificate = false;  // the caller asked to wait for a certificate
+
+    bool applied() const { return status >= 200 && status < 300; }
+};
+
+struct Delivery {
+    bool dry_run = false;
+    bool until_certified = false;
+    unsigned certificate_s = 30;  // how long the node may wait for the certificate
+};
+
+// Saves the entry in the outbox and sends it. Retries while there is no reply or a retryable one,
+// for at most --timeout seconds. A final answer removes it from the outbox.
+Delivered deliver(
+    const CliContext& tool,
+    Remote& remote,
+    const OutboxEntry& outbox_entry,
+    const Delivery& delivery
+);
+
+// Asks the node for a dry run, once and without saving anything. The envelope needs no signatures,
+// so that the node never gets a command that it could execute. What such a dry run tells about
+// single rides and accounts is shown only with a credential for them, in `fields`.
+Delivered simulate(Remote& remote, const ledger::Envelope& envelope, const Fields& fields = {});
+
+// The exit status for several commands: that of the first refused one, otherwise that of the first
+// one that was to be certified and is not, otherwise success.
+void conclude(const std::vector<Delivered>& delivered);
+
+// Prints the outcomes as a table, or as one JSON document per line.
+void print_outcomes(const CliContext& tool, const std::vector<Delivered>& delivered);
+
+// Saves the receipt, if the outcome has one.
+void save_receipt(const Delivered& delivered, const std::string& file);
+
+}  // namespace tanji::tools

@@ -1,0 +1,329 @@
+#include "tools/cmd/tanji/command/sending.h"
+
+#include "ledger/base/crypto.h"
+#include "ledger/governance/terms.h"
+#include "tools/cmd/tanji/command/envelope_view.h"
+#include "tools/lib/base/files.h"
+
+#include <algorithm>
+#include <array>
+
+#include <fmt/ranges.h>
+
+namespace tanji::tools {
+
+void add_until_options(Subcommand& command, std::string& until) {
+    command
+        .option(
+            "--until",
+            &until,
+            "wait until committed (default) or certified; exit status 7 if the quorum did not sign "
+            "in time"
+        )
+        .one_of({"committed", "certified"});
+}
+
+void add_delivery_options(Subcommand& command, SendOptions& send) {
+    command.option("--also-key", &send.other_keys, "another key that also signs")
+        .option(
+            "--envelope,--save-envelope",
+            &send.envelope,
+            "save the envelope for others to sign, and do not send it"
+        )
+        .option(
+            "--valid", &send.valid, "how long the command can be signed and sent: 3d; default: 1h"
+        )
+        .lasting(command_ttl_max_ms / 1'000)
+        .option("--save", &send.save, "file for the receipt")
+        .option("--dry-run", &send.dry_run, "only show what would happen")
+        .option(
+            "--anyway",
+            &send.anyway,
+            "send it even if the ledger would refuse it; the refusal stays public for ever"
+        );
+}
+
+void add_send_options(Subcommand& command, SendOptions& send) {
+    add_delivery_options(command, send);
+    add_until_options(command, send.until);
+}
+
+void add_decision_options(Subcommand& command, SendOptions& send) {
+    constexpr unsigned days_max = 30;
+    add_send_options(command, send);
+    command
+        .option(
+            "--propose", &send.propose, "open a proposal on which the governors vote, do not decide"
+        )
+        .option("--days", &send.days, "how long the proposal is open; default: 7")
+        .between(1, days_max);
+}
+
+void add_instruction_options(Subcommand& command, std::string& instruction) {
+    command.option(
+        "--instruction",
+        &instruction,
+        "the holder's order if a custodian signs, as a file or digest"
+    );
+}
+
+TimeMs ttl_of(const SendOptions& send) {
+    const auto life_s = parse_duration(send.valid);
+    return life_s ? *life_s * tanji::ms_per_s : command_life_ms;
+}
+
+Delivery delivery_of(const SendOptions& send) {
+    return {.dry_run = send.dry_run, .until_certified = send.until == "certified"};
+}
+
+std::optional<Hash> digest_of(const std::string& hex_or_file) {
+    if (hex_or_file.empty()) {
+        return std::nullopt;
+    }
+    if (const auto digest = Hash::from_hex(hex_or_file)) {
+        return digest;
+    }
+    return sha256(read_file(hex_or_file));
+}
+
+JsonValue read_object(const std::string& file) {
+    constexpr std::size_t body_bytes_max = 40'000;
+    const auto text = read_file(file, body_bytes_max);
+    auto value = parse_json(text);
+    if (!value) {
+        CliError error = make_error(Exit::usage, value.error());
+        error.message = file + ": " + error.message;
+        throw std::move(error);
+    }
+    if (value->object() == nullptr) {
+        fail("{} is not a JSON object", file);
+    }
+    return std::move(*value);
+}
+
+void save_for_others(
+    const CliContext& tool, const ledger::Envelope& envelope, const std::string& file
+) {
+    write_file(file, to_text(envelope) + "\n");
+    tool.log_info("saved for others to sign: " + file);
+    if (tool.quiet) {
+        return;
+    }
+    if (const auto view = try_call([&] { return inspect(tool, envelope); })) {
+        tool.log_info("valid until " + local_time_text(view->command.not_after));
+        tool.log_info(next_step(*view, file));
+    }
+}
+
+std::optional<OutboxEntry> sign_draft(
+    const CliContext& tool,
+    Remote& remote,
+    const LedgerInfo& facts,
+    const Draft& draft,
+    const SendOptions& send
+) {
+    const auto keys = load_keys(tool, send.other_keys);
+    const auto envelope =
+        sign(compose(draft.type, facts, draft.body, ttl_of(send), draft.version, draft.id), keys);
+    if (!send.envelope.empty()) {
+        save_for_others(tool, envelope, send.envelope);
+        return std::nullopt;
+    }
+    if (!send.dry_run) {
+        throw_if_refused(tool, remote, envelope, send);
+    }
+    return pack(envelope);
+}
+
+std::optional<Delivered> send_draft(
+    const CliContext& tool,
+    Remote& remote,
+    const LedgerInfo& facts,
+    const Draft& draft,
+    const SendOptions& send
+) {
+    const auto outbox_entry = sign_draft(tool, remote, facts, draft, send);
+    if (!outbox_entry) {
+        return std::nullopt;
+    }
+    auto delivered = deliver(tool, remote, *outbox_entry, delivery_of(send));
+    save_receipt(delivered, send.save);
+    return delivered;
+}
+
+std::optional<Delivered> send_command(
+    const CliContext& tool,
+    Remote& remote,
+    const LedgerInfo& facts,
+    std::string_view type,
+    std::string_view body,
+    const SendOptions& send,
+    std::uint64_t version
+) {
+    const Draft draft{.type = type, .version = version, .body = std::string(body)};
+    const auto outbox_entry = sign_draft(tool, remote, facts, draft, send);
+    if (!outbox_entry) {
+        return std::nullopt;
+    }
+    auto delivered = deliver(tool, remote, *outbox_entry, delivery_of(send));
+    print_outcomes(tool, {delivered});
+    save_receipt(delivered, send.save);
+    return delivered;
+}
+
+void outcome_of(const std::optional<Delivered>& sent) {
+    if (sent) {
+        conclude({*sent});
+    }
+}
+
+void dispatch(
+    const CliContext& tool,
+    std::string_view type,
+    std::string_view body,
+    const SendOptions& send,
+    std::uint64_t version
+) {
+    Remote remote(tool);
+    const auto facts = fetch_ledger_info(remote);
+    outcome_of(send_command(tool, remote, facts, type, body, send, version));
+}
+
+namespace {
+
+// The ledger's clock may be behind this one, and accepts 30 days at most.
+constexpr TimeMs proposal_ms_max = 30 * ms_per_day - 300'000;
+
+std::string proposal_body(
+    std::string_view type, std::string_view body, const LedgerInfo& facts, unsigned days
+) {
+    const TimeMs open_ms = std::min(days * ms_per_day, proposal_ms_max);
+    const TimeMs until = std::max(now_ms(), facts.time) + open_ms;
+    const Json action = json_object({{"type", type}, {"v", 1}, {"body", Json::raw(body)}});
+    return json_object({{"action", action}, {"expires_at", until}}).text();
+}
+
+}  // namespace
+
+void require_rules(const LedgerInfo& facts, bool (*gate)(std::uint64_t), const Message& what) {
+    if (!gate(facts.rules)) {
+        fail(Exit::usage, tr("{} needs newer rules: this ledger has rules {}", what, facts.rules));
+    }
+}
+
+void decide(
+    const CliContext& tool, std::string_view type, std::string_view body, const SendOptions& send
+) {
+    if (!send.propose) {
+        SendOptions deciding = send;
+        deciding.is_decision = true;
+        return dispatch(tool, type, body, deciding);
+    }
+    Remote remote(tool);
+    const auto facts = fetch_ledger_info(remote);
+    const auto opened = send_command(
+        tool, remote, facts, "proposal.open", proposal_body(type, body, facts, send.days), send
+    );
+    if (opened && opened->applied() && !send.dry_run) {
+        tool.log_info(fmt::format(
+            "the other governors look at it and vote: tanji proposal vote {} --yes",
+            opened->id.hex()
+        ));
+    }
+    outcome_of(opened);
+}
+
+namespace {
+
+// Whether governors decide this, or a member decides about its own keys, shops, nodes and
+// declarations. The first word of the type tells.
+bool is_decision(const ledger::Envelope& envelope) {
+    constexpr std::array others = {
+        std::string_view("declaration"),
+        std::string_view("event_key"),
+        std::string_view("node"),
+        std::string_view("proposal"),
+        std::string_view("shop"),
+        std::string_view("threshold"),
+    };
+    const auto command = ledger::read_command(envelope.payload);
+    const std::string type = command ? command->type : std::string();
+    const std::string_view word = std::string_view(type).substr(0, type.find('.'));
+    const auto governed = ledger::governed_actions();
+    return std::ranges::find(governed, word) != governed.end() ||
+           std::ranges::find(others, word) != others.end();
+}
+
+// The governors who still have to sign, as far as the node knows them.
+std::string missing_governors(const CliContext& tool, const ledger::Envelope& envelope) {
+    const auto view = try_call([&] { return inspect(tool, envelope); });
+    if (!view || !view->governors || view->governors->missing() == 0) {
+        return {};
+    }
+    const Governors& governors = *view->governors;
+    return fmt::format(" ({} more of {})", governors.missing(), fmt::join(governors.others, ", "));
+}
+
+[[noreturn]] void too_few_signatures(
+    const CliContext& tool, const ledger::Envelope& envelope, const Delivered& tried
+) {
+    fail(
+        Exit::refused,
+        tr("{}{}; nothing was sent: add --propose to let the governors vote, or --envelope FILE "
+           "to let them sign this",
+           Message(tried.detail, tried.detail_zh),
+           missing_governors(tool, envelope)),
+        tried.code
+    );
+}
+
+CliError not_sent(const CliContext& tool, const Delivered& tried) {
+    if (tool.json) {
+        print_outcomes(tool, {tried});  // what a script would have read after a refusal
+    }
+    return make_error(
+        Exit::refused,
+        tr("{}; nothing was sent, because a refusal stays public for ever (--anyway sends it)",
+           Message(tried.detail, tried.detail_zh)),
+        tried.code
+    );
+}
+
+}  // namespace
+
+void throw_if_refused(
+    const CliContext& tool,
+    Remote& remote,
+    const ledger::Envelope& envelope,
+    const SendOptions& send
+) {
+    if (send.anyway || (!tool.is_interactive() && !is_decision(envelope))) {
+        return;
+    }
+    const auto tried = try_call([&] { return simulate(remote, envelope); });
+    // A refusal before execution leaves no public trace. A node that cannot tell is no reason to
+    // stop.
+    if (!tried || tried->applied() || flag_of(tried->outcome, "replayed")) {
+        return;
+    }
+    if (send.is_decision && tried->code == "signatures_insufficient") {
+        too_few_signatures(tool, envelope, *tried);
+    }
+    if (tried->outcome.is_null()) {
+        return;
+    }
+    if (!tool.is_interactive()) {
+        throw not_sent(tool, *tried);
+    }
+    tool.err << to_text(
+                    {Exit::refused, tried->detail, tried->code, tried->detail_zh}, tool.language
+                )
+             << '\n';
+    if (tool.confirm("The ledger would refuse this, and the refusal would stay public for ever. "
+                     "Send it anyway?")) {
+        return;
+    }
+    throw CliError{Exit::refused, "nothing was sent", tried->code};
+}
+
+}  // namespace tanji::tools

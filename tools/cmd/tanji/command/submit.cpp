@@ -1,0 +1,505 @@
+#include "tools/cmd/tanji/command/submit.h"
+
+#include "ledger/log/envelope.h"
+#include "ledger/state/execution/parsed_command.h"
+#include "tools/cmd/tanji/command/envelope_view.h"
+#include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/base/json_builder.h"
+#include "tools/lib/client/remote.h"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+
+#include <fmt/ranges.h>
+
+namespace tanji::tools {
+namespace {
+
+// `tanji send`: any command, from words such as `amount=500`.
+
+struct TypedOptions {
+    std::string type;                 // empty: list all types
+    std::vector<std::string> fields;  // NAME=VALUE; none: show what the command demands
+    SendOptions send;
+};
+
+// What a field takes, in a few words.
+std::string demand_of(const Field& field) {
+    if (!field.words.empty()) {
+        return fmt::format("{}", fmt::join(field.words, ", "));
+    }
+    if (field.kind == FieldKind::integer) {
+        return fmt::format("{} to {}", field.min, field.max);
+    }
+    if (field.kind == FieldKind::list && field.inside.front().kind == FieldKind::object) {
+        std::vector<std::string> names;
+        std::ranges::transform(
+            field.inside.front().inside, std::back_inserter(names), &Field::name
+        );
+        return fmt::format("a JSON list of objects with {}", fmt::join(names, ", "));
+    }
+    if (field.kind == FieldKind::list) {
+        return fmt::format("a list with commas: {}", demand_of(field.inside.front()));
+    }
+    if (field.kind == FieldKind::ranges) {
+        return "ranges such as [[0,5],[8,8]]";
+    }
+    if (field.kind == FieldKind::text) {
+        return fmt::format("text, at most {} bytes", field.max);
+    }
+    if (field.kind == FieldKind::hex) {
+        return fmt::format("{} hex digits", 2 * field.max);
+    }
+    std::string name(name_of(field.kind));
+    std::ranges::replace(name, '_', ' ');
+    return name == "other" ? "text or JSON" : name;
+}
+
+// Fields inside an object have names such as `title.zh`. They may be left out if the object may.
+void list_fields(
+    std::ostream& out,
+    const std::vector<Field>& fields,
+    const std::string& before = {},
+    bool is_optional = false
+) {
+    for (const Field& field : fields) {
+        const std::string name = before + field.name;
+        if (field.kind == FieldKind::object) {
+            list_fields(out, field.inside, name + ".", is_optional || field.is_optional);
+        } else {
+            out << fmt::format(
+                "  {:<20} {}{}\n",
+                name,
+                demand_of(field),
+                is_optional || field.is_optional ? "; may be left out" : ""
+            );
+        }
+    }
+}
+
+// Makes the body of a command.
+class BodyWriter {
+public:
+    explicit BodyWriter(std::map<std::string, std::string> given) : given_(std::move(given)) {}
+
+    void write(const std::vector<Field>& fields, const std::string& before) {
+        out_.open_object();
+        for (const Field& field : fields) {
+            out_.name(field.name);
+            write(field, before + field.name);
+        }
+        out_.close_object();
+    }
+
+    std::string take(std::string_view type) {
+        if (!given_.empty()) {
+            fail("{} has no field {}", type, given_.begin()->first);
+        }
+        if (!missing_.empty()) {
+            fail("{} also needs {}", type, fmt::join(missing_, ", "));
+        }
+        return out_.take();
+    }
+
+private:
+    void write(const Field& field, const std::string& name) {
+        const auto found = given_.find(name);
+        const bool has_parts = std::ranges::any_of(given_, [&](const auto& each) {
+            return each.first.starts_with(name + ".");
+        });
+        if (found != given_.end()) {
+            const std::string text = std::move(found->second);
+            given_.erase(found);
+            write_text(field, text);
+        } else if (has_parts || (field.kind == FieldKind::object && !field.is_optional)) {
+            write(field.inside, name + ".");
+        } else {
+            if (!field.is_optional) {
+                missing_.push_back(name);
+            }
+            out_.null();
+        }
+    }
+
+    // An invalid number or boolean stays text, so that the ledger's parser reports it.
+    void write_text(const Field& field, const std::string& text) {
+        const bool is_json = text.starts_with('[') || text.starts_with('{');
+        if (field.is_optional && text.empty()) {
+            out_.null();
+        } else if (const auto json = parse_json(text);
+                   json && (is_json || json->integer() != nullptr || json->boolean() != nullptr) &&
+                   takes_json(field.kind)) {
+            out_.raw(to_canonical_text(*json));
+        } else if (field.kind == FieldKind::list && !is_json) {
+            write_list(field, text);
+        } else {
+            out_.string(text);
+        }
+    }
+
+    static bool takes_json(FieldKind kind) {
+        return kind == FieldKind::integer || kind == FieldKind::boolean ||
+               kind == FieldKind::list || kind == FieldKind::ranges || kind == FieldKind::object ||
+               kind == FieldKind::other;
+    }
+
+    void write_list(const Field& field, std::string_view text) {
+        out_.open_array();
+        while (!text.empty()) {
+            const std::string_view element = text.substr(0, text.find(','));
+            text.remove_prefix(std::min(text.size(), element.size() + 1));
+            write_text(field.inside.front(), std::string(element));
+        }
+        out_.close_array();
+    }
+
+    std::map<std::string, std::string> given_;
+    std::vector<std::string> missing_;
+    JsonWriter out_;
+};
+
+std::map<std::string, std::string> split_fields(const std::vector<std::string>& words) {
+    std::map<std::string, std::string> given;
+    for (const std::string& word : words) {
+        const std::size_t equals = word.find('=');
+        if (equals == std::string::npos) {
+            fail("{} is not NAME=VALUE", word);
+        }
+        if (!given.emplace(word.substr(0, equals), word.substr(equals + 1)).second) {
+            fail("{} is given twice", word.substr(0, equals));
+        }
+    }
+    return given;
+}
+
+// A document is long, so it can be the name of a file: `document=@metro.json`.
+void read_documents(const std::vector<Field>& fields, std::map<std::string, std::string>& given) {
+    for (const Field& field : fields) {
+        const auto found = given.find(field.name);
+        if (field.kind == FieldKind::document && found != given.end() &&
+            found->second.starts_with('@')) {
+            auto read = read_input(found->second.substr(1));
+            found->second = std::move(read);
+        }
+    }
+}
+
+// The rules of the ledger, if they decide which version of the command it takes.
+std::uint64_t rules_for(const CliContext& tool, std::span<const ledger::CommandForm> versions) {
+    if (versions.size() == 1 || versions.back().rules <= default_rules) {
+        return newest_rules;
+    }
+    Remote remote(tool);
+    return fetch_ledger_info(remote).rules;
+}
+
+void list_types(const CliContext& tool) {
+    for (const std::string_view type : ledger::command_types()) {
+        tool.out << type << '\n';
+    }
+}
+
+void send_typed(CliContext& tool, const TypedOptions& options) {
+    if (options.type.empty()) {
+        list_types(tool);
+        return;
+    }
+    const auto forms = ledger::command_forms();
+    const auto versions =
+        std::ranges::equal_range(forms, options.type, {}, &ledger::CommandForm::type);
+    if (versions.empty()) {
+        fail("there is no command {}: tanji send lists them", options.type);
+    }
+    if (options.fields.empty()) {
+        list_fields(tool.out, versions.back().fields);
+        return;
+    }
+    const std::uint64_t rules = rules_for(tool, versions);
+    const auto known = std::ranges::count_if(versions, [&](const ledger::CommandForm& form) {
+        return form.rules <= rules;
+    });
+    const auto newest = versions.begin() + (std::max(known, std::ptrdiff_t{1}) - 1);
+    auto given = split_fields(options.fields);
+    read_documents(newest->fields, given);
+    const auto command_in = [&](const ledger::CommandForm& form) {
+        BodyWriter writer(given);
+        writer.write(form.fields, "");
+        const Json body = Json::raw(writer.take(options.type));
+        return json_object({{"type", options.type}, {"v", form.version}, {"body", body}}).text();
+    };
+    const auto fits = [&](const ledger::CommandForm& form) {
+        const auto payload = try_call([&] { return complete(command_in(form), {}); });
+        return payload && ledger::read_command_body(*payload);
+    };
+    // The versions of rules 4 stand beside older ones, whose fields scripts still give.
+    const bool is_older = newest != versions.begin() && newest->rules >= 4 && !fits(*newest) &&
+                          fits(*std::prev(newest));
+    send_all(tool, {command_in(is_older ? *std::prev(newest) : *newest)}, options.send);
+}
+
+// Splits a file into commands: either one per line, or a single one over several lines.
+std::vector<std::string_view> split(std::string_view text) {
+    if (parse_tolerant_json(text)) {
+        return {text};
+    }
+    std::vector<std::string_view> lines;
+    while (!text.empty()) {
+        const std::string_view line = text.substr(0, text.find('\n'));
+        text.remove_prefix(std::min(text.size(), line.size() + 1));
+        if (line.find_first_not_of(" \t\r") != std::string_view::npos) {
+            lines.push_back(line);
+        }
+    }
+    return lines;
+}
+
+// Returns an envelope unchanged. Completes a bare command and signs it with --key.
+ledger::Envelope to_envelope(
+    const CliContext& tool, std::string_view json, const LedgerInfo& facts, const SendOptions& send
+) {
+    const auto value = parse_tolerant_json(json);
+    const bool is_signed = value && value->find("payloadType") != nullptr;
+    if (!send.valid.empty() && value && (is_signed || value->find("not_after") != nullptr)) {
+        fail("the command already says until when it is valid: leave out --valid");
+    }
+    if (is_signed) {
+        return unwrap(Exit::usage, ledger::read_envelope(json));
+    }
+    auto payload = complete(json, facts, ttl_of(send));
+    const auto keys = load_keys(tool, send.other_keys);
+    return sign(std::move(payload), keys);
+}
+
+Delivered send_one(
+    const CliContext& tool,
+    Remote& remote,
+    const ledger::Envelope& envelope,
+    const SendOptions& send
+) {
+    const Delivery delivery = delivery_of(send);
+    const auto outbox_entry = pack(envelope);
+    if (!delivery.dry_run) {
+        throw_if_refused(tool, remote, envelope, send);
+    }
+    return deliver(tool, remote, outbox_entry, delivery);
+}
+
+void register_submit(Group& top) {
+    Subcommand command = top.add("submit", "send a saved command");
+    command.examples(
+        "tanji submit command.json --key member.pem",
+        "tanji submit envelope.json --until certified --save receipt.json"
+    );
+    auto& options = command.run_with(submit);
+    command
+        .option(
+            "FILE",
+            &options.file,
+            "a command or envelope, several with one per line, or - for stdin"
+        )
+        .required();
+    add_send_options(command, options.send);
+}
+
+void register_send_typed(Group& top) {
+    Subcommand command = top.add("send", "sign and send any command type from NAME=VALUE fields");
+    command.examples(
+        "tanji send                                       all types of commands",
+        "tanji send credit.retire                         the fields of one",
+        "tanji send member.restore member=verico --key governor.pem"
+    );
+    auto& options = command.run_with(send_typed);
+    command.option("TYPE", &options.type)
+        .option("FIELDS", &options.fields, "NAME=VALUE; without any, the fields are listed");
+    add_send_options(command, options.send);
+}
+
+void register_cosign(Group& top) {
+    Subcommand command = top.add("cosign", "review a saved command and add your signature");
+    command.examples(
+        "tanji show envelope envelope.json                  look, do not sign",
+        "tanji cosign envelope.json --key governor.pem"
+    );
+    auto& options = command.run_with(cosign);
+    command.option("FILE", &options.file)
+        .required()
+        .option("--out", &options.send.envelope, "write to this file instead")
+        .option("--also-key", &options.send.other_keys, "another key that also signs");
+}
+
+// tanji cosign: shows a saved envelope and adds a signature.
+
+struct Opened {
+    ledger::Envelope envelope;
+    EnvelopeView view;
+};
+
+Opened open_envelope(const CliContext& tool, const std::string& file) {
+    const auto text = read_input(file);
+    auto envelope = unwrap(Exit::usage, ledger::read_envelope(text));
+    auto view = inspect(tool, envelope);
+    return Opened{std::move(envelope), std::move(view)};
+}
+
+// Says as whom the user signs. A governed command needs governors. If a key signs that the ledger
+// does not know, the ledger refuses the whole command, and the other signatures are lost. So such a
+// key is refused here, unless no node says so.
+void check_who_signs(const CliContext& tool, const EnvelopeView& view, const SigningKey& key) {
+    if (!view.genesis) {
+        return;
+    }
+    const auto& keys = view.alliance->keys;
+    const auto found = std::ranges::find_if(keys, [&](const ledger::KeyRow& row) {
+        return key_id(row.key) == key.id();
+    });
+    std::string owner = found != keys.end() ? found->owner : std::string();
+    if (owner.empty() && view.governors) {
+        Remote remote(tool);
+        const auto known = remote.try_json("/v1/keys/" + key.id().hex());
+        owner = known ? text_of(*known, "owner") : std::string();
+        const std::string nobody = fmt::format(
+            "key {} does not belong to a member, but a governor has to sign this", key.id().hex()
+        );
+        if (!known && known.error().code == name_of(ErrorCode::not_found)) {
+            fail("{}", nobody);
+        }
+        if (owner.empty()) {
+            tool.log_info(nobody);
+        }
+    }
+    if (!owner.empty()) {
+        tool.log_info("you sign as " + owner);
+    }
+}
+
+void add_signature(ledger::Envelope& envelope, const SigningKey& key, const std::string& message) {
+    const auto is_its = [id = key.id()](const ledger::EnvelopeSignature& signature) {
+        return signature.keyid == id;
+    };
+    if (std::ranges::any_of(envelope.signatures, is_its)) {
+        fail("key {} has already signed this", key.id().hex());
+    }
+    if (envelope.signatures.size() == ledger::signatures_max) {
+        fail("an envelope has room for {} signatures at most", ledger::signatures_max);
+    }
+    envelope.signatures.push_back({key.id(), key.sign(message)});
+}
+
+}  // namespace
+
+void submit(CliContext& tool, const SubmitOptions& options) {
+    const auto text = read_input(options.file);
+    const auto commands = split(text);
+    if (!options.send.envelope.empty() && commands.size() != 1) {
+        fail(
+            "an envelope contains one command, but {} has {}: save them one by one",
+            options.file,
+            commands.size()
+        );
+    }
+    send_all(tool, commands, options.send);
+}
+
+void send_all(
+    CliContext& tool, const std::vector<std::string_view>& commands, const SendOptions& options
+) {
+    Remote remote(tool);
+    const auto facts = fetch_ledger_info(remote);
+    // Read and check all commands before sending the first one, so that an error in the last line
+    // stops everything.
+    std::vector<ledger::Envelope> envelopes;
+    for (const std::string_view json : commands) {
+        envelopes.push_back(to_envelope(tool, json, facts, options));
+    }
+    if (!options.envelope.empty()) {
+        return save_for_others(tool, envelopes.front(), options.envelope);
+    }
+    SendOptions send = options;
+    // A refused command does not keep a script from sending those after it.
+    send.anyway = send.anyway || (envelopes.size() > 1 && !tool.is_interactive());
+    std::vector<Delivered> all;
+    for (const ledger::Envelope& envelope : envelopes) {
+        auto delivered = try_call([&] { return send_one(tool, remote, envelope, send); });
+        if (!delivered) {
+            print_outcomes(tool, all);
+            throw delivered.error();
+        }
+        save_receipt(*delivered, options.save);
+        all.push_back(std::move(*delivered));
+    }
+    print_outcomes(tool, all);
+    conclude(all);
+}
+
+void resume(CliContext& tool) {
+    const auto parcels = load_outbox();
+    Remote remote(tool);
+    std::vector<Delivered> all;
+    for (const OutboxEntry& outbox_entry : parcels) {
+        auto delivered = try_call([&] { return deliver(tool, remote, outbox_entry, {}); });
+        if (!delivered) {
+            print_outcomes(tool, all);
+            throw delivered.error();
+        }
+        all.push_back(std::move(*delivered));
+    }
+    if (all.empty()) {
+        tool.log_info("the outbox is empty");
+        return;
+    }
+    print_outcomes(tool, all);
+    conclude(all);
+}
+
+void register_commands(Group& top) {
+    register_submit(top);
+    register_send_typed(top);
+    register_cosign(top);
+    top.add("resume", "retry commands whose outcome is unknown")
+        .examples("tanji resume")
+        .run(resume);
+}
+
+void cosign(CliContext& tool, const SubmitOptions& options) {
+    auto opened = open_envelope(tool, options.file);
+    auto& [envelope, view] = opened;
+    if (tool.is_interactive() || (!tool.quiet && !tool.json)) {
+        tool.err << to_text(view);
+    }
+    view.check(options.file);
+    const auto keys = load_keys(tool, options.send.other_keys);
+    const std::string message = ledger::signed_bytes(envelope);
+    for (const SigningKey& key : keys) {
+        check_who_signs(tool, view, key);
+        add_signature(envelope, key, message);
+    }
+    if (tool.is_interactive() && !tool.confirm("Sign this?")) {
+        fail("not signed");
+    }
+    update(view, envelope);
+    const std::string out = options.send.envelope.empty() ? options.file : options.send.envelope;
+    if (out == "-") {
+        tool.log_info(fmt::format("{} signatures in {}", envelope.signatures.size(), out));
+        tool.print(to_text(envelope));
+        return;
+    }
+    write_file(out, to_text(envelope) + "\n");
+    tool.log_info(fmt::format("{} signatures in {}", envelope.signatures.size(), out));
+    tool.log_info(next_step(view, out));
+}
+
+void show_envelope(const CliContext& tool, const std::string& file) {
+    const auto opened = open_envelope(tool, file);
+    if (tool.json) {
+        tool.print(to_json(opened.view));
+        return;
+    }
+    tool.out << to_text(opened.view);
+    if (try_call([&] { return opened.view.check(file); })) {
+        tool.log_info(next_step(opened.view, file));
+    }
+}
+
+}  // namespace tanji::tools

@@ -1,0 +1,373 @@
+#include "tools/cmd/tanji/founding/document.h"
+
+#include "ledger/governance/terms.h"
+#include "ledger/log/checkpoint.h"
+#include "ledger/state/execution/parsed_command.h"
+#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/base/format.h"
+#include "tools/lib/rides/names.h"
+#include "tools/lib/text/edited_text.h"
+
+#include <set>
+
+namespace tanji::assets {
+extern const std::string_view founding_terms_en, founding_terms_zh;
+}
+
+namespace tanji::tools::founding {
+namespace {
+
+constexpr std::uint64_t founding_version = 1;
+
+Bytes signed_part(std::string_view kind, std::string_view body) {
+    return dsse_message(fmt::format("tanji/founding-{}@v{}", kind, founding_version), body);
+}
+
+std::string fingerprint_of(std::string_view bytes) {
+    std::string text = sha256(bytes).hex().substr(0, 40);
+    for (std::size_t at = 36; at > 0; at -= 4) {
+        text.insert(at, " ");
+    }
+    return text;
+}
+
+Json bilingual(const Message& name) {
+    return json_object({{"en", name.english}, {"zh", name.chinese}});
+}
+
+Json scheme_of(const Plan& plan) {
+    std::vector<std::string> accepts{"verified", "secondary"};
+    if (plan.risks.contains("demo-methodology")) {
+        accepts.emplace_back("platform-rule");
+    }
+    const std::string registrar = plan.with_role("registrar").front();
+    return json_object({
+        {"scheme", field(plan.json, "scheme")},
+        {"title", bilingual(plan.name)},
+        {"authority", plan.member(registrar).name.chinese},
+        {"issues", "credits"},
+        {"accepts", accepts},
+        {"reserve_ppm", 20'000},
+        {"correction_days", field(plan.json, "correction_days")},
+        {"obligation_days", 90},
+        {"registrar", registrar},
+    });
+}
+
+Json member_of(
+    const Plan& plan, const PlannedMember& member, const PublicKey& key, const Json& time
+) {
+    std::map<std::string, std::set<std::string>> scopes;
+    scopes["registrar"] = {plan.json.text_in("scheme")};
+    scopes["programme"] = {plan.programme.text_in("slug")};
+    for (const ledger::Methodology& each : plan.methodologies) {
+        scopes["verifier"].emplace(slug_of(each.ref));
+    }
+    if (member.is("provider")) {
+        scopes["provider"].emplace(slug_of(member.settings.at("methodology")));
+    }
+    const auto lasting = [&](Json::Members fields) {
+        return json_object(fields).add("from", time).add("until", nullptr);
+    };
+    const auto grant = [&](const std::string& role) {
+        const Json rank = role == "provider" ? Json(member.settings.at("rank")) : nullptr;
+        return lasting({{"role", role}, {"scope", scopes[role]}, {"rank", rank}});
+    };
+    const Json purposes =
+        Json::raw(member.governs() ? R"(["command","governor"])" : R"(["command"])");
+    return json_object({
+        {"member", member.slug},
+        {"name", bilingual(member.name)},
+        {"region", field(plan.json, "city")},
+        {"keys", std::array{lasting({{"purposes", purposes}, {"public", key}})}},
+        {"roles", json_array(member.roles, grant)},
+    });
+}
+
+ledger::Genesis genesis_of(const Plan& plan, const JsonValue& body) {
+    const std::string origin = plan.json.text_in("origin");
+    if (!ledger::is_note_name(origin) || origin.contains("://")) {
+        fail("origin must be like carbon.example/city, without https:// or spaces");
+    }
+    std::vector<Json> members, draw_keys, nodes;
+    for (const PlannedMember& member : plan.members) {
+        const auto key = [&](const char* name) {
+            return key_in(field(field(body, "keys"), member.slug), name);
+        };
+        members.push_back(member_of(plan, member, key("member"), field(body, "time")));
+        if (member.is("verifier")) {
+            draw_keys.push_back(json_object({{"member", member.slug}, {"key", key("sampling")}}));
+        }
+        if (!member.node.empty()) {
+            const std::string cosigner = ledger::cosigner_name(origin, member.slug);
+            nodes.push_back(json_object({
+                {"node", nodes.size() + 1},
+                {"member", member.slug},
+                {"address", member.node},
+                {"log", to_vkey(ledger::log_key(origin, key("log")))},
+                {"cosign", to_vkey(ledger::cosign_key(cosigner, key("cosign")))},
+                {"peer", key("peer")},
+                {"voter", true},
+            }));
+        }
+    }
+    Json thresholds = json_object({});
+    for (const std::string_view action : ledger::governed_actions(closed_rules)) {
+        thresholds.add(
+            action, action == "programme" || action == "scheme" ? "majority" : "two-thirds"
+        );
+    }
+    const Json file = json_object({
+        {"tanji", "genesis/1"},
+        {"name", bilingual(plan.name)},
+        {"origin", origin},
+        {"time", field(body, "time")},
+        {"suite", "ed25519-sha256"},
+        {"rules", closed_rules},
+        {"utc_offset_minutes", 480},
+        {"members", members},
+        {"draw_keys", draw_keys},
+        {"nodes", nodes},
+        {"schemes", std::array{scheme_of(plan)}},
+        {"thresholds", thresholds},
+        {"event_keys", field(body, "event_keys")},
+        {"consensus", json_object({{"snapshot_every_blocks", 65'536}, {"min_cosigners", nullptr}})},
+        {"privacy", json_object({{"k_anonymity", field(plan.json, "k_anonymity")}})},
+    });
+    return unwrap(Exit::usage, ledger::read_genesis(file.text() + "\n"));
+}
+
+}  // namespace
+
+std::string SignedFile::fingerprint() const {
+    return fingerprint_of(to_canonical_text(body));
+}
+
+std::string SignedFile::signer_fingerprint() const {
+    return fingerprint_of(signer);
+}
+
+std::string signed_text(std::string_view kind, const Json& body, const SigningKey& key) {
+    Json file = json_object(
+        {{"tanji", kind}, {"v", founding_version}, {"body", body}, {"key", key.public_key()}}
+    );
+    file.add("signature", to_base64(key.sign(signed_part(kind, body)).view()));
+    return to_indented(parsed(file)) + "\n";
+}
+
+SignedFile read_signed(const fs::path& file, std::string_view kind) {
+    const std::string text = read_text(file, 8 * 1024 * 1024);
+    const JsonValue json = parse_json(text).value_or(JsonValue());
+    const auto reject = [&](const Message& why) {
+        const Message found = find_invisible(text);
+        const Message cause =
+            found.empty() ? found : tr("{}: send the file as an attachment, not as text", found);
+        fail(Exit::usage, with_cause(why, cause));
+    };
+    const std::uint64_t version = number_of(json, "v");
+    if (json.text_in("tanji") == kind && version > founding_version) {
+        fail(
+            "{} has format version {}, but this program reads version {}: upgrade tanji",
+            file.string(),
+            version,
+            founding_version
+        );
+    }
+    if (json.text_in("tanji") != kind || version != founding_version) {
+        reject(tr(
+            "{} is not a complete {} file of tanji found", file.string(), look_up(kind, "founding")
+        ));
+    }
+    const auto signature = Signature::from(from_base64(json.text_in("signature")).value_or(""));
+    if (!signature ||
+        !verify(key_in(json, "key"), signed_part(kind, Json(field(json, "body"))), *signature)) {
+        reject(tr("{} was changed after it was signed: ask its sender for it again", file.string())
+        );
+    }
+    return {json.text_in("key"), field(json, "body")};
+}
+
+void check_identifiers(const Plan& plan) {
+    Values identifiers{{"origin", plan.json.text_in("origin")}};
+    for (const PlannedMember& member : plan.members) {
+        if (const auto carrier = member.settings.find("carrier");
+            carrier != member.settings.end()) {
+            identifiers[fmt::format("members.{}.carrier", member.slug)] = carrier->second;
+        }
+    }
+    for (const auto& [name, value] : identifiers) {
+        if (const Message fault = identifier_fault(value); !fault.empty()) {
+            fail(Exit::usage, with_subject(name, fault));
+        }
+    }
+}
+
+std::vector<std::string> key_names(const PlannedMember& member) {
+    std::vector<std::string> names{"member", "box"};
+    if (!member.node.empty()) {
+        names.insert(names.end(), {"log", "cosign", "peer"});
+    }
+    if (member.is("verifier")) {
+        names.emplace_back("sampling");
+    }
+    return names;
+}
+
+PublicKey key_in(const JsonValue& keys, std::string_view name) {
+    return PublicKey::from(from_base64(keys.text_in(name)).value_or("")).value_or(PublicKey());
+}
+
+Document::Document(const JsonValue& body)
+    : plan(read_plan(field(body, "plan"))),
+      until(static_cast<TimeMs>(number_of(body, "until"))),
+      genesis(genesis_of(plan, body)) {
+    const auto decide = [&](const char* type, const Json& fields, const std::string& subject) {
+        decisions.push_back({type, fields, subject});
+        unwrap(
+            Exit::usage, ledger::parse_command({command(decisions.back(), 0), {}}, genesis.ledger)
+        );
+    };
+    const std::string scheme = plan.json.text_in("scheme");
+    decide(
+        "scheme.publish",
+        scheme_of(plan).add("recovery_days", field(plan.json, "recovery_days")),
+        scheme
+    );
+    decide("scheme.review", json_object({{"scheme", scheme}, {"people", 0}}), scheme);
+    for (std::size_t i = 0; const std::string& text : words_of(plan.json, "factors")) {
+        decide("factors.publish", json_object({{"document", text}}), plan.factors[i++].ref());
+    }
+    for (std::size_t i = 0; const std::string& text : words_of(plan.json, "methodologies")) {
+        const Json fields = json_object({{"scheme", scheme}, {"document", text}});
+        decide("methodology.publish", fields, plan.methodologies[i++].ref);
+    }
+    decide("programme.publish", plan.programme, plan.programme.text_in("slug"));
+    if (const std::uint64_t days = number_of(plan.json, "history_days"); days > 0) {
+        decide("history.set", json_object({{"days", days}}), std::to_string(days));
+    }
+}
+
+ledger::Envelope Document::command(const Action& action, std::size_t period) const {
+    const std::string digest =
+        sha256(genesis.ledger.view(), Json(plan.json).text() + action.type + action.body.text())
+            .hex();
+    const Json payload = json_object({
+        {"type", action.type},
+        {"v", action.type == "key.add" ? 2 : 1},  // version 2 adds a service key
+        {"ledger", genesis.ledger.hex()},
+        {"id", digest.substr(0, 32)},
+        // Half a day of margin on both sides of the period.
+        {"not_after", until - static_cast<TimeMs>(period) * period_ms + ms_per_day / 2},
+        {"salt", digest.substr(32)},
+        {"body", action.body},
+    });
+    return ledger::sign_command(payload.text(), {});
+}
+
+std::size_t Document::period_at(TimeMs now) const {
+    if (now > until) {
+        fail(
+            "the founding document expired at {}: the initiator assembles it again, and all "
+            "approve again",
+            local_time_text(until)
+        );
+    }
+    if (std::max(genesis.time, until - approval_ms) > now + 3'600'000) {
+        fail("the founding document is dated in the future: check your clock and the initiator's");
+    }
+    return std::min(static_cast<std::size_t>((until - now) / period_ms), periods - 1);
+}
+
+std::string Document::in_words(std::string_view language) const {
+    // Quoted and escaped, so that a name cannot imitate other lines.
+    const auto quoted = [](const std::string& text) { return to_indented({text}); };
+    const auto both = [&](const Message& name) {
+        return quoted(name.chinese) + " " + quoted(name.english);
+    };
+    Values values;
+    // Each term is available as @name@, and as the condition @name=value@.
+    for (const JsonValue* terms :
+         {&plan.json,
+          &plan.programme,
+          &field(plan.programme, "rate"),
+          &field(plan.programme, "title"),
+          &field(plan.programme, "clearing")}) {
+        for (const auto& [name, value] : *terms->object()) {
+            const std::string text = to_indented(value);
+            const std::string bare =
+                value.string() != nullptr ? text.substr(1, text.size() - 2) : text;
+            values[fmt::format("{}={}", name, bare)] = "";
+            if (!value.is_null() && bare != "any") {
+                values[name] = bare;
+            }
+        }
+    }
+    values.erase(values.contains("history_days=0") ? "history_days" : "");
+    values.erase(values.contains("sponsor=provider") ? "sponsor" : "");
+    values.erase(values.contains("delay_days=0") ? "delay_days" : "");
+    values["zone"] = (values.contains("utc_offset_minutes=480")
+                          ? tr("China Standard Time")
+                          : tr("UTC + {} min", values["utc_offset_minutes"]))
+                         .in(language);
+    values["currency_zh"] = values.contains("currency=CNY") ? "元" : values["currency"];
+    const auto list = [&](const char* name, const Message& line) {
+        values[name] += "\n  " + line.in(language);
+    };
+    for (const PlannedMember& member : plan.members) {
+        list("member_list", tr("{} {} {}", member.slug, both(member.name), member.url));
+        const auto detail = [&](const Message& line) {
+            list("member_list", Message("    ") + line);
+        };
+        for (const std::string& role : member.roles) {
+            detail(
+                role == "registrar"
+                    ? tr("runs the scheme, revokes wrong records and settles disputes")
+                : role == "programme" ? tr("runs the points programme")
+                : role == "operator"  ? tr("opens and recovers citizens' accounts")
+                : role == "provider"  ? tr("reports rides")
+                : role == "verifier"  ? tr("attests reported rides")
+                                      : tr("sells for points")
+            );
+        }
+        detail(member.governs() ? tr("votes on decisions") : tr("has no vote"));
+        if (!member.node.empty()) {
+            detail(tr("runs a node at {}, which stores all private records", member.node));
+        }
+        for (const std::string& network : member.front_proxies) {
+            detail(tr("trusts a proxy at {}", network));
+        }
+        for (const auto& [name, value] : member.settings) {
+            detail(with_subject(look_up(name, "founding").in(language), Message(quoted(value))));
+        }
+    }
+    const auto publish = [&](const std::string& ref, const ledger::Title& title, const Hash& digest
+                         ) {
+        list(
+            "document_list",
+            tr("{} {}\n      {}", ref, quoted(language == "zh" ? title.zh : title.en), digest.hex())
+        );
+    };
+    for (const ledger::Methodology& each : plan.methodologies) {
+        publish(each.ref, each.title, each.digest);
+    }
+    for (const ledger::FactorSet& each : plan.factors) {
+        publish(each.ref(), each.title(), each.digest());
+    }
+    for (const auto& [name, risk] : plan.risks) {
+        list("risk_list", risk);
+    }
+    values["city"] = region_text(values["city"]).in(language);
+    values["ledger"] = genesis.ledger.hex();
+    values["rules"] = std::to_string(genesis.rules);
+    values["nodes"] = std::to_string(genesis.nodes.size());
+    values["quorum"] = std::to_string(ledger::cosign_quorum(genesis.nodes.size()));
+    values["value"] = exact_money(amount_of(field(plan.programme, "clearing"), "micro_per_point"));
+    for (const char* comma = " "; const ledger::EventKey& key : genesis.event_keys) {
+        values["years"] += comma + std::to_string(key.year);
+        comma = language == "zh" ? "、" : ", ";
+    }
+    values["until"] = local_time_text(until);
+    return render(language == "zh" ? assets::founding_terms_zh : assets::founding_terms_en, values);
+}
+
+}  // namespace tanji::tools::founding

@@ -1,0 +1,513 @@
+#include "tools/cmd/tanji/founding/plan.h"
+
+#include "ledger/governance/membership.h"
+#include "tools/cmd/tanji/import/map_dialog.h"
+#include "tools/lib/base/edited_files.h"
+#include "tools/lib/rides/names.h"
+#include "tools/lib/rides/table_map.h"
+#include "tools/lib/table/encoding.h"
+#include "tools/lib/table/number_column.h"
+
+#include <set>
+#include <sstream>
+
+#include <arpa/inet.h>
+#include <toml++/toml.h>
+
+namespace tanji::tools::founding {
+namespace {
+
+constexpr std::size_t plan_bytes_max = 32 * 1024;  // also of each document
+constexpr std::string_view plan_defaults = R"({"k_anonymity":20,"recovery_days":1,
+    "correction_days":90,"history_days":400,"issuance":"daily","accept_risks":[]})";
+constexpr std::array<std::string_view, 2> issuances{"daily", "immediate"};
+constexpr std::array plan_roles{
+    "registrar", "programme", "operator", "provider", "verifier", "merchant"
+};
+constexpr std::array gateway_settings{
+    "carrier",
+    "methodology",
+    "rank",
+    "map",
+    "link_page",
+    "oidc_issuer",
+    "oidc_client",
+    "wechat_appid"
+};
+
+// A DNS name or an IPv4 address, and a port.
+bool is_host_and_port(std::string_view text) {
+    const std::size_t colon = text.find(':');
+    const auto is_plain = [](char c) { return is_alphanumeric(c) || c == '.' || c == '-'; };
+    return colon > 0 && colon < text.size() &&
+           std::ranges::all_of(text.substr(0, colon), is_plain) &&
+           parse_int<std::uint16_t>(text.substr(colon + 1)).value_or(0) > 0;
+}
+
+// An IP address, with or without a prefix length. With length 0, anyone could forge an address.
+bool is_proxy_network(const std::string& text) {
+    const std::size_t slash = text.find('/');
+    const bool is_v6 = text.contains(':');
+    const unsigned bits = is_v6 ? 128 : 32;
+    const unsigned length =
+        slash == std::string::npos ? bits : parse_int<unsigned>(text.substr(slash + 1)).value_or(0);
+    in6_addr address{};
+    return is_plain_text(text) && length > 0 && length <= bits &&
+           inet_pton(is_v6 ? AF_INET6 : AF_INET, text.substr(0, slash).c_str(), &address) == 1;
+}
+
+Message read_names(JsonReader& in) {
+    Message name{in.text("name_en", 128), in.text("name_zh", 128)};
+    if (table::trimmed(name.english).empty() || table::trimmed(name.chinese).empty()) {
+        in.error(table::trimmed(name.english).empty() ? "name_en" : "name_zh", "is missing");
+    }
+    return name;
+}
+
+PlannedMember read_member(JsonReader& in, const JsonMember& json) {
+    const auto optional = [&](const char* name) {
+        return json.value.find(name) != nullptr ? std::string(table::trimmed(in.text(name, 255)))
+                                                : "";
+    };
+    PlannedMember member;
+    member.slug = json.name;
+    member.name = read_names(in);
+    in.elements("roles", 1, plan_roles.size());
+    for (const std::string& role : words_of(json.value, "roles")) {
+        if (!member.is(role)) {
+            member.roles.push_back(role);
+        }
+    }
+    member.node = optional("node");
+    member.url = lowercase(optional("url"));
+    for (const std::string_view end : {"/", ":443"}) {  // browsers omit them from an origin
+        member.url.resize(member.url.size() - (member.url.ends_with(end) ? end.size() : 0));
+    }
+    member.port = json.value.find("port") != nullptr ? in.integer("port", 1, 65'525) : 8460;
+    for (const char* name : gateway_settings) {
+        if (const std::string value = optional(name); !value.empty()) {
+            member.settings[name] = value;
+        }
+    }
+    if (json.value.find("front_proxies") != nullptr) {
+        in.elements("front_proxies", 0, 256);
+        member.front_proxies = words_of(json.value, "front_proxies");
+    }
+    return member;
+}
+
+void check_member(const PlannedMember& member, bool is_on_one_machine) {
+    const std::string& slug = member.slug;
+    for (const std::string& role : member.roles) {
+        if (!contains(plan_roles, role)) {
+            fail("{}: {} is not a role; the plan's comments list them", slug, role);
+        }
+    }
+    const std::string host = member.url.starts_with("https://") ? member.url.substr(8) : "";
+    const bool is_called = !is_on_one_machine && (!member.node.empty() || member.is("provider"));
+    if (member.url.empty() ? is_called
+                           : !is_host_and_port(host) && !is_host_and_port(host + ":443")) {
+        fail("{} needs an address without a path, such as url = \"https://host.example\"", slug);
+    }
+    if (!member.front_proxies.empty() &&
+        (member.url.empty() || !std::ranges::all_of(member.front_proxies, is_proxy_network))) {
+        fail("{}: front_proxies needs a url, and lists networks such as 10.0.0.0/8", slug);
+    }
+    if (member.settings.contains("oidc_issuer") != member.settings.contains("oidc_client")) {
+        fail("{} needs both oidc_issuer and oidc_client", slug);
+    }
+}
+
+void check_carrier(const PlannedMember& member) {
+    const std::string& name = member.settings.at("map");
+    const bool has_carrier = member.settings.contains("carrier");
+    if (name == "rides.toml" && has_carrier) {
+        return;  // only the member has this map
+    }
+    const BuiltinMap* map = find_builtin_map(name);
+    if (map == nullptr) {
+        fail("{} needs a carrier, or the name of a built-in map", member.slug);
+    }
+    if (!has_carrier) {
+        if (contains(unwrap(name, read_map_title(map->text)).open, "operator")) {
+            fail("{} needs a carrier, because the map {} names none", member.slug, name);
+        }
+    } else if (const auto fixed = conflicting_operator(map->text, member.settings.at("carrier"))) {
+        fail(
+            "{}: the map {} names the carrier {}: remove `carrier`, or rides could be paid twice",
+            member.slug,
+            name,
+            *fixed
+        );
+    }
+}
+
+void complete_provider(Plan& plan, PlannedMember& member) {
+    Values& settings = member.settings;
+    settings.emplace(
+        "methodology", plan.methodologies.size() == 1 ? plan.methodologies[0].ref : ""
+    );
+    settings.emplace("rank", "operator");
+    settings.emplace("map", "rides.toml");
+    const auto used =
+        std::ranges::find(plan.methodologies, settings["methodology"], &ledger::Methodology::ref);
+    if (used == plan.methodologies.end()) {
+        fail(
+            "{} needs one of the plan's methodologies, such as methodology = \"{}\"",
+            member.slug,
+            plan.methodologies[0].ref
+        );
+    }
+    if (used->by_interval) {
+        fail(
+            "{}: a gateway takes no meter readings, so grant this role after the launch",
+            member.slug
+        );
+    }
+    if (!contains(used->reporters, settings["rank"])) {
+        fail("{}: {} does not accept the rank {}", member.slug, used->ref, settings["rank"]);
+    }
+    check_carrier(member);
+    if (member.is("registrar")) {
+        plan.risks.emplace(
+            "own-registrar",
+            tr("{} reports rides and supervises itself as the registrar", member.slug)
+        );
+    }
+    if (member.is("verifier")) {
+        plan.risks.emplace(
+            "own-verifier",
+            tr("{} reports rides, so it is not an independent verifier", member.slug)
+        );
+        if (plan.with_role("verifier").size() == 1) {
+            fail("{} cannot attest its own rides: add another verifier", member.slug);
+        }
+    }
+}
+
+void check_node_addresses(const Plan& plan) {
+    const auto is_remote = [](const PlannedMember& member) {
+        return !member.node.empty() && !member.node.starts_with("127.") &&
+               !member.node.starts_with("localhost:");
+    };
+    const bool has_remote = std::ranges::any_of(plan.members, is_remote);
+    for (const PlannedMember& member : plan.members) {
+        if (member.node.empty()
+                ? member.is("operator")
+                : !is_host_and_port(member.node) || member.node.starts_with("0.0.0.0:")) {
+            fail("{} needs a node address such as node = \"host.example:8461\"", member.slug);
+        }
+    }
+    for (const PlannedMember& member : plan.members) {
+        if (has_remote && !member.node.empty() && !is_remote(member)) {
+            fail("{}: nodes on other machines cannot reach {}", member.slug, member.node);
+        }
+    }
+}
+
+void check_members(Plan& plan) {
+    check_node_addresses(plan);
+    const bool is_on_one_machine = std::ranges::all_of(plan.members, [](const auto& member) {
+        return member.node.empty() || member.node.starts_with("127.0.0.1:");
+    });
+    std::set<std::string> addresses;
+    for (PlannedMember& member : plan.members) {
+        check_member(member, is_on_one_machine);
+        const bool is_local = is_on_one_machine && (!member.node.empty() || member.has_gateway());
+        for (const std::string& address :
+             {member.node,
+              member.url,
+              is_local ? member.local(0) : "",
+              is_local ? member.local(10) : ""}) {
+            if (!address.empty() && !addresses.insert(address).second) {
+                fail("{}: the address {} is used twice", member.slug, address);
+            }
+        }
+        if (member.is("provider")) {
+            complete_provider(plan, member);
+        }
+    }
+    for (const std::string_view role : plan_roles) {
+        const std::size_t count = plan.with_role(role).size();
+        if (count == 0 && role != "merchant") {
+            fail("no member has the role {}", role);
+        }
+        if (count > 1 && (role == "registrar" || role == "programme")) {
+            fail("only one member can have the role {}", role);
+        }
+    }
+    if (std::cmp_greater(
+            std::ranges::count_if(plan.members, &PlannedMember::governs), ledger::voters_max
+        )) {
+        fail("at most {} founders can govern: admit the others later", ledger::voters_max);
+    }
+    if (plan.node_urls().size() < 3) {
+        plan.risks.emplace(
+            "few-voters", tr("with fewer than three nodes, one failure stops the ledger")
+        );
+    }
+}
+
+void read_documents(Plan& plan) {
+    std::map<std::string, int> versions;
+    const auto check_order = [&](const std::string& ref) {
+        if (version_of(ref) != ++versions[std::string(slug_of(ref))]) {
+            fail("list {} once, and after all its earlier versions", ref);
+        }
+    };
+    for (const std::string& text : words_of(plan.json, "factors")) {
+        check_order(
+            plan.factors.emplace_back(unwrap(Exit::usage, ledger::read_factor_set(text))).ref()
+        );
+    }
+    const auto history = static_cast<std::int64_t>(number_of(plan.json, "history_days"));
+    const auto corrections = static_cast<std::int64_t>(number_of(plan.json, "correction_days"));
+    for (const std::string& text : words_of(plan.json, "methodologies")) {
+        const auto& each =
+            plan.methodologies.emplace_back(unwrap(Exit::usage, ledger::read_methodology(text)));
+        check_order(each.ref);
+        if (!each.covers(plan.json.text_in("city"))) {
+            fail("{} does not apply in {}", each.ref, region_text(plan.json.text_in("city")));
+        }
+        if (std::ranges::none_of(plan.factors, [&](const auto& set) {
+                return has_factors_for(set, each);
+            })) {
+            fail("none of the plan's factor sets has the factors of {}", each.ref);
+        }
+        if (each.status == ledger::SourceStatus::platform_rule) {
+            plan.risks.emplace(
+                "demo-methodology",
+                tr("{} has no external source, and is only fit for a demo", each.ref)
+            );
+        }
+        if (history > 0 &&
+            history < corrections + each.report_within_days + each.attest_within_days) {
+            plan.risks.emplace(
+                "short-history",
+                tr("rides of {} would be deleted while they can still be corrected", each.ref)
+            );
+        }
+    }
+}
+
+// The pack's owner and scheme are examples, which the plan replaces.
+void adopt_programme(Plan& plan) {
+    plan.programme = parsed(plan.json.text_in("programme"));
+    if (number_of(plan.programme, "version") != 1) {
+        fail("programme must be version 1 of a points programme");
+    }
+    for (auto& [name, value] : std::get<JsonValue::Object>(plan.programme.value)) {
+        if (name == "owner") {
+            value = {plan.with_role("programme").front()};
+        } else if (name == "schemes") {
+            value = parsed(Json(std::array{plan.json.text_in("scheme")}));
+        } else if (name == "sponsor" && plan.programme.text_in(name) != "provider") {
+            plan.member(plan.programme.text_in(name));
+        } else if (name == "earners" || name == "merchants") {
+            std::ranges::for_each(words_of(plan.programme, name), [&](const auto& slug) {
+                plan.member(slug);
+            });
+        }
+    }
+}
+
+void check_risks(Plan& plan) {
+    if (number_of(plan.json, "k_anonymity") < 20) {
+        plan.risks.emplace(
+            "small-k", tr("public totals of fewer than 20 accounts can reveal a person's rides")
+        );
+    }
+    for (const auto& [name, example] : Values{
+             {"name_en", "Example Carbon Ledger"},
+             {"name_zh", "示例碳账本"},
+             {"origin", "carbon.example/ledger"}
+         }) {
+        if (plan.json.text_in(name) == example) {
+            plan.risks.emplace(
+                "example-name", tr("the ledger would keep the example's {} permanently", name)
+            );
+        }
+    }
+    Message refused;
+    for (const auto& [name, risk] : plan.risks) {
+        if (!contains(words_of(plan.json, "accept_risks"), name)) {
+            refused += Message("\n  ") + with_subject(name, risk);
+        }
+    }
+    if (!refused.empty()) {
+        fail("change the plan, or list these risks in accept_risks:{}", refused);
+    }
+}
+
+// Replaces the names of packs by their text.
+void inline_packs(JsonValue& names, const fs::path& folder) {
+    if (auto* list = std::get_if<JsonValue::Array>(&names.value)) {
+        std::ranges::for_each(*list, [&](JsonValue& name) { inline_packs(name, folder); });
+    } else if (auto* name = std::get_if<std::string>(&names.value)) {
+        const auto pack = std::ranges::find(ready_documents(), *name, &BuiltinMap::name);
+        if (pack == ready_documents().end() && !name->ends_with(".json")) {
+            fail("{} is neither a built-in pack nor a .json file", *name);
+        }
+        *name = name->ends_with(".json") ? read_text(folder / *name, plan_bytes_max)
+                                         : std::string(pack->text);
+    }
+}
+
+}  // namespace
+
+const PlannedMember& Plan::member(const std::string& slug) const {
+    const auto found = std::ranges::find(members, slug, &PlannedMember::slug);
+    if (found == members.end()) {
+        fail("the plan has no member {}", slug);
+    }
+    return *found;
+}
+
+std::vector<std::string> Plan::with_role(std::string_view role) const {
+    std::vector<std::string> slugs;
+    for (const PlannedMember& each : members) {
+        if (each.is(role)) {
+            slugs.push_back(each.slug);
+        }
+    }
+    return slugs;
+}
+
+std::vector<std::string> Plan::node_urls() const {
+    std::vector<std::string> urls;
+    for (const PlannedMember& each : members) {
+        if (!each.node.empty()) {
+            urls.push_back(each.node_url());
+        }
+    }
+    return urls;
+}
+
+Plan read_plan(const JsonValue& json) {
+    Plan plan;
+    plan.json = json;
+    JsonErrors errors;
+    JsonReader in(json, "", errors);
+    plan.name = read_names(in);
+    in.text("origin", 200);
+    in.region("city");
+    in.slug("scheme");
+    in.integer("k_anonymity", 1, 1'000'000);
+    in.elements("factors", 1, 32);
+    in.elements("methodologies", 1, 32);
+    in.document("programme", plan_bytes_max);
+    in.integer("recovery_days", 1, 30);
+    in.integer("correction_days", 0, 36'500);
+    in.integer("history_days", number_of(json, "history_days") == 0 ? 0 : 90, 36'500);
+    in.word("issuance", issuances);
+    in.slugs("accept_risks");
+    in.object("members", [&](JsonReader& all) {
+        const JsonValue::Object* members = field(json, "members").object();
+        for (const JsonMember& each :
+             members != nullptr ? std::span(*members) : std::span<const JsonMember>()) {
+            if (!is_member_slug(each.name)) {
+                fail(
+                    "{} cannot name a member: use 2 to 32 of a-z, 0-9 and -, and no reserved word",
+                    each.name
+                );
+            }
+            all.object(each.name, [&](JsonReader& one) {
+                plan.members.push_back(read_member(one, each));
+            });
+        }
+    });
+    in.finish();
+    if (errors.any()) {
+        fail(
+            "the plan is invalid: {}",
+            make_error(Exit::usage, errors.refusal().error()).translatable()
+        );
+    }
+    read_documents(plan);
+    check_members(plan);
+    adopt_programme(plan);
+    check_risks(plan);
+    return plan;
+}
+
+namespace {
+
+Plan parse_plan(std::string_view source, const fs::path& file) try {
+    const toml::table written = toml::parse(source);
+    std::ostringstream text;
+    text << toml::json_formatter(written);
+    JsonValue json = unwrap(Exit::usage, parse_tolerant_json(text.str()));
+    auto& fields = std::get<JsonValue::Object>(json.value);
+    for (auto& [name, value] : fields) {
+        if (name == "factors" || name == "methodologies" || name == "programme") {
+            inline_packs(value, file.parent_path());
+        } else if (name == "city") {
+            value = {
+                find_region(value.string() != nullptr ? *value.string() : to_canonical_text(value))
+                    .value_or("")
+            };
+        }
+    }
+    const JsonValue defaults = parsed(plan_defaults);
+    std::ranges::copy_if(*defaults.object(), std::back_inserter(fields), [&](const auto& each) {
+        return json.find(each.name) == nullptr;
+    });
+    return read_plan(json);
+} catch (const toml::parse_error& error) {
+    const auto [line, column] = error.source().begin;
+    const Message what = tr("{}, line {}: {}", file.string(), line, error.description());
+    fail(Exit::usage, with_cause(what, find_mistyped(source, line, column)));
+} catch (const CliError& error) {
+    fail(error.cause, with_cause(error.translatable(), find_invisible(source)), error.code);
+}
+
+}  // namespace
+
+Plan load_plan(const fs::path& file) {
+    return parse_plan(read_text(file, plan_bytes_max), file);
+}
+
+std::optional<std::string> conflicting_operator(std::string_view map, const std::string& carrier) {
+    const std::string fixed = read_map_title(map).value_or(MapTitle{}).operator_name;
+    const bool agrees = carrier.empty() || fixed.empty() || fixed == "?" ||
+                        table::NameColumn().read(fixed).value_or(fixed) ==
+                            table::NameColumn().read(carrier).value_or(carrier);
+    return agrees ? std::nullopt : std::optional(fixed);
+}
+
+std::string read_text(const fs::path& file, std::size_t bytes_max) {
+    std::string text = read_text_file(file, bytes_max);
+    if (text.contains(table::damaged_character) || text.contains('\0')) {
+        fail("the encoding of {} is unclear: save it as UTF-8", file.string());
+    }
+    return text;
+}
+
+JsonValue parsed(std::string_view json) {
+    return unwrap(Exit::usage, parse_json(json));
+}
+
+const JsonValue& field(const JsonValue& object, std::string_view name) {
+    static const JsonValue none;
+    const JsonValue* found = object.find(name);
+    return found != nullptr ? *found : none;
+}
+
+std::string render(std::string_view text, const Values& values) {
+    std::string rendered;
+    for (const auto line : std::views::split(text.substr(0, text.size() - 1), '\n')) {
+        std::string filled;
+        bool is_name = false;
+        bool is_complete = true;
+        for (const auto part : std::views::split(line, '@')) {
+            const std::string piece(part.begin(), part.end());
+            is_complete = is_complete && (!is_name || values.contains(piece));
+            filled += is_name && is_complete ? values.at(piece) : piece;
+            is_name = !is_name;
+        }
+        rendered += is_complete ? filled + "\n" : "";
+    }
+    return rendered;
+}
+
+}  // namespace tanji::tools::founding

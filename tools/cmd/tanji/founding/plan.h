@@ -1,0 +1,80 @@
+// The founding plan: names, members, documents and terms of a new consortium. The initiator's TOML
+// becomes self-contained JSON, with defaults filled in and packs inlined, which invitations and the
+// founding document carry. Every member validates it again, because its values reach settings
+// files.
+
+#pragma once
+
+#include "ledger/base/json_fields.h"
+#include "ledger/base/text.h"
+#include "ledger/carbon/methodology/catalogue.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/base/json_builder.h"
+
+#include <map>
+
+namespace tanji::tools::founding {
+
+namespace fs = std::filesystem;
+
+struct PlannedMember {
+    std::string slug;
+    Message name;
+    std::vector<std::string> roles;
+    std::string node;  // its peer address, or empty
+    std::string url;   // empty: reachable only on its own machine
+    std::uint64_t port = 0;
+    std::map<std::string, std::string> settings;  // those of its gateway that are set
+    std::vector<std::string> front_proxies;       // the networks of a WAF or load balancer
+
+    bool is(std::string_view role) const { return contains(roles, role); }
+    // Merchants do not vote, or absent shops could block every decision.
+    bool governs() const { return !node.empty() || roles.size() > 1 || !is("merchant"); }
+    bool has_gateway() const {
+        return is("operator") || is("provider") || is("verifier") ||
+               (is("merchant") && !url.empty());
+    }
+    std::string local(unsigned offset) const { return fmt::format("127.0.0.1:{}", port + offset); }
+    std::string node_url() const { return url.empty() ? "http://" + local(0) : url; }
+    std::string gateway_url() const {
+        return url.empty() ? "http://" + local(10) : url + "/gateway";
+    }
+};
+
+struct Plan {
+    JsonValue json;
+    Message name;
+    std::vector<PlannedMember> members;  // by slug
+    std::vector<ledger::FactorSet> factors;
+    std::vector<ledger::Methodology> methodologies;
+    JsonValue programme;                        // the body of programme.publish
+    std::multimap<std::string, Message> risks;  // by their name in accept_risks
+
+    const PlannedMember& member(const std::string& slug) const;
+    std::vector<std::string> with_role(std::string_view role) const;
+    std::vector<std::string> node_urls() const;
+};
+
+// Both fail if the plan is invalid, or has a risk that it does not accept.
+Plan read_plan(const JsonValue& json);
+Plan load_plan(const fs::path& file);
+
+// The operator that the map fixes, if `carrier` is another. It is part of each ride's identifier,
+// so the gateway and `tanji import` would both be paid for one ride.
+std::optional<std::string> conflicting_operator(std::string_view map, const std::string& carrier);
+
+// A text file in UTF-8 without a byte-order mark, also if it was saved as UTF-16 or GBK.
+std::string read_text(const fs::path& file, std::size_t bytes_max);
+inline bool is_present(const fs::path& file) {
+    std::error_code unreadable;
+    return fs::exists(file, unreadable);
+}
+JsonValue parsed(std::string_view json);
+// Null if the object has no such member.
+const JsonValue& field(const JsonValue& object, std::string_view name);
+
+// Replaces each @name@ of a template, and drops the lines that use a name without a value.
+using Values = std::map<std::string, std::string>;
+std::string render(std::string_view text, const Values& values);
+
+}  // namespace tanji::tools::founding

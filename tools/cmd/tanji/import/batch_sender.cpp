@@ -1,0 +1,432 @@
+#include "tools/cmd/tanji/import/batch_sender.h"
+
+#include "ledger/base/crypto.h"
+#include "ledger/base/json.h"
+#include "ledger/base/rules.h"
+#include "ledger/log/command.h"
+#include "ledger/log/merkle.h"
+#include "tools/cmd/tanji/activities/row_list.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/client/compose.h"
+
+#include <algorithm>
+#include <fstream>
+#include <map>
+#include <span>
+
+#include <fmt/ranges.h>
+
+namespace tanji::tools {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::string_view crowd_too_small = "crowd_too_small";
+constexpr std::string_view command_expired = "command_expired";
+
+// Records with their earlier tags, in the order of the file, each tag once.
+using Candidates = std::span<const EarlierRecord* const>;
+
+using Ask = std::function<std::optional<std::uint64_t>(Candidates)>;
+
+// Adds the tags that the ledger has. What was imported together lies together, so that a few
+// dry runs are enough.
+void find_known(Candidates candidates, const Ask& ask, std::set<Tag>& known) {
+    if (candidates.empty()) {
+        return;
+    }
+    const std::optional<std::uint64_t> conflicts = ask(candidates);
+    if (conflicts == candidates.size()) {
+        for (const EarlierRecord* candidate : candidates) {
+            known.insert(candidate->imported.record.tag);
+        }
+    } else if (conflicts != 0 && candidates.size() > 1) {
+        const std::size_t half = candidates.size() / 2;
+        find_known(candidates.first(half), ask, known);
+        find_known(candidates.subspan(half), ask, known);
+    }
+}
+
+void restore_with(BatchDraft& draft, const Ask& ask) {
+    std::set<Tag> asked;
+    std::vector<const EarlierRecord*> candidates;
+    for (const EarlierRecord& earlier : draft.earlier) {
+        if (asked.insert(earlier.imported.record.tag).second) {
+            candidates.push_back(&earlier);
+        }
+    }
+    std::set<Tag> known;
+    find_known(candidates, ask, known);
+    for (const EarlierRecord& earlier : draft.earlier) {
+        if (known.contains(earlier.imported.record.tag)) {
+            draft.records[earlier.index] = earlier.imported.record;
+        }
+    }
+}
+
+// A draft like this one, with other records.
+BatchDraft redraft(const BatchDraft& draft, const std::vector<ImportedRecord>& records) {
+    Batcher batcher(records.size() + 1);
+    std::ranges::for_each(records, [&](const ImportedRecord& each) { batcher.add(each); });
+    BatchDraft made = records.empty() ? BatchDraft{} : std::move(batcher.finish().front());
+    made.region = draft.region;
+    made.reaches = draft.reaches;
+    return made;
+}
+
+}  // namespace
+
+// The request that an interrupted run prepared or sent, if it was for the same batch.
+std::optional<OutboxEntry> BatchSender::interrupted_entry(
+    const BatchDraft& draft, const fs::path& stem
+) const {
+    std::error_code error;
+    if (fs::exists(stem.string() + ".outcome.json", error)) {
+        return std::nullopt;
+    }
+    const auto bytes = try_read_file(stem.string() + ".container");
+    const auto signature = try_read_file(stem.string() + ".signature", 8'192);
+    if (!bytes || !signature) {
+        return std::nullopt;
+    }
+    const auto container = ledger::read_container(*bytes);
+    if (!container) {
+        return std::nullopt;
+    }
+    const auto command = ledger::read_command(container->payload);
+    if (!command || root_of_content(container->records) != root_of_content(draft.records)) {
+        return std::nullopt;
+    }
+    return OutboxEntry{
+        command->id, "/v1/activities", std::string(ledger::batch_media_type), *signature, *bytes
+    };
+}
+
+// Tells batches apart. The same records get other salts each time if these are drawn.
+Hash BatchSender::root_of_content(std::vector<ledger::Record> records) const {
+    if (erase_on_request(setup_.rules.ledger_rules)) {
+        std::ranges::for_each(records, [](ledger::Record& record) { record.salt = {}; });
+    }
+    return ledger::records_root(records);
+}
+
+std::uint64_t min_people(const ImportSetup& setup) {
+    const bool is_told = setup.genesis && wait_for_crowds(setup.rules.ledger_rules);
+    return is_told ? setup.genesis->k_anonymity : 1;
+}
+
+bool pools_records(const ImportSetup& setup) {
+    return min_people(setup) > 1 || publish_figures(setup.rules.ledger_rules);
+}
+
+BatchSender::BatchSender(
+    CliContext& tool,
+    Remote& remote,
+    const ImportOptions& options,
+    const ImportSetup& setup,
+    fs::path folder,
+    const fs::path& list
+)
+    : tool_(tool),
+      remote_(remote),
+      options_(options),
+      setup_(setup),
+      folder_(std::move(folder)),
+      report_(tool),
+      facts_(setup.facts.value_or(LedgerInfo{})),
+      revocations_(tool, remote, facts_, !options.corrects.empty()),
+      closed_(facts_) {
+    for (const fs::path file : options.files) {
+        const fs::path place = options.home.empty() ? file : options.home / file.filename();
+        // Queued records remember both.
+        sources_.push_back(
+            {fs::absolute(place).string(), pools_records(setup) ? fs::absolute(list) : list}
+        );
+    }
+    if (setup_.operator_key) {
+        accounts_.emplace(tool_, *setup_.facts);
+    }
+}
+
+std::uint32_t BatchSender::add_source(const RowSource& source) {
+    const auto found = std::ranges::find(sources_, source);
+    const auto place = static_cast<std::uint32_t>(found - sources_.begin());
+    if (found == sources_.end()) {
+        sources_.push_back(source);
+    }
+    return place;
+}
+
+// Pooled batches also have records of earlier files, so each gets a name of its own.
+fs::path BatchSender::batch_stem(const BatchDraft& draft) const {
+    return folder_ / (pools_records(setup_)
+                          ? "batch-" + root_of_content(draft.records).hex().substr(0, 16)
+                          : fmt::format("batch-{:04}", report_.batches() + 1));
+}
+
+Delivered BatchSender::try_out(const BatchDraft& draft) {
+    return deliver(tool_, remote_, sign_batch(assemble(draft)), {.dry_run = true});
+}
+
+std::optional<PreparedBatch> BatchSender::prepare(const BatchDraft& draft) const {
+    if (options_.dry_run) {
+        return std::nullopt;
+    }
+    PreparedBatch prepared{.stem = batch_stem(draft), .batch = assemble(draft)};
+    if (const auto records = probe_records(draft.imported); !records.empty()) {
+        prepared.probe = assemble(redraft(draft, records));
+    }
+    return prepared;
+}
+
+// False if the ledger would refuse the batch.
+bool BatchSender::skip_closed(BatchDraft& draft, const UnsignedBatch* probe) {
+    if (!ledger_has_closings_) {
+        constexpr TreeSize searched_max = 10'000;  // the leaves in ten pages of events
+        ledger_has_closings_ =
+            facts_.rules > 1 && (facts_.size > searched_max || may_have_closed_accounts(remote_));
+    }
+    if (!*ledger_has_closings_) {
+        return true;
+    }
+    const auto is_of_closed = [&](const ImportedRecord& each) {
+        return closed_.has(each.record.account);
+    };
+    if (probe != nullptr && std::ranges::none_of(draft.imported, is_of_closed)) {
+        const Delivered tried = deliver(tool_, remote_, sign_batch(*probe), {.dry_run = true});
+        if (!tried.applied() || outcomes_in(tried, "ineligible") == 0) {
+            return tried.applied();
+        }
+    }
+    const bool is_taken = closed_.search(draft.imported, [&](const auto& records) {
+        const Delivered tried = try_out(redraft(draft, records));
+        return tried.applied() ? std::optional(outcomes_in(tried, "ineligible")) : std::nullopt;
+    });
+    const auto closed = std::erase_if(draft.imported, is_of_closed);
+    if (closed > 0) {
+        report_.others().skipped += closed;
+        tool_.log_info(tr("{} rows are skipped, because their accounts are closed", closed));
+        draft = redraft(draft, draft.imported);
+    }
+    return is_taken;
+}
+
+// How many records the ledger would not count again. A batch that it refuses for another reason is
+// refused when it is sent.
+std::optional<std::uint64_t> BatchSender::count_conflicts(const BatchDraft& draft) {
+    const Delivered delivered = try_out(draft);
+    return delivered.code == crowd_too_small
+               ? std::nullopt
+               : std::optional(conflicts_in(delivered, draft.records.size()));
+}
+
+void BatchSender::open_accounts(const BatchDraft& draft) {
+    if (accounts_) {
+        std::set<UserId> accounts;
+        for (const ledger::Record& record : draft.records) {
+            accounts.insert(record.account);
+        }
+        report_.count_accounts(
+            accounts_->open(remote_, accounts, *setup_.operator_key, setup_.rules.account_salt)
+        );
+    }
+}
+
+bool BatchSender::lacks_account(const UserId& account) {
+    if (options_.open_accounts) {
+        return false;
+    }
+    const auto asked =
+        sign(compose("account.open", facts_, user_body(account, {}, sha256(""))), {});
+    return deliver(tool_, remote_, pack(asked), {.dry_run = true}).code != "account_exists";
+}
+
+// Records that the ledger had before stay with the batch that brought them.
+void BatchSender::list_rows(const BatchDraft& draft, const Delivered& delivered) const {
+    if (!delivered.applied()) {
+        return;
+    }
+    const std::set<std::uint32_t> before = conflicting_records(delivered);
+    std::map<fs::path, std::vector<ListedRow>> lists;
+    std::vector<ListedRow> rows;
+    for (std::uint32_t i = 0; i < draft.records.size(); ++i) {
+        const ledger::Record& record = draft.records[i];
+        const RowSource& source = sources_[draft.imported[i].row.file];
+        if (!before.contains(i)) {
+            rows.push_back({
+                .file = source.file,
+                .line = draft.imported[i].row.line,
+                .batch = delivered.id,
+                .record = i,
+                .leaf = number_of(delivered.outcome, "leaf_index"),
+                .tag = record.tag,
+                .account = record.account.hex(),
+                .content = content_of(record),
+            });
+            lists[source.list].push_back(rows.back());
+        }
+    }
+    for (const auto& [list, listed] : lists) {
+        std::error_code error;
+        if (lists.size() == 1 || fs::exists(list, error)) {
+            append_rows(list, delivered.id, listed);
+        }
+    }
+    // A correction wants the list of its file, and `tanji show record` one list for each batch.
+    if (lists.size() > 1) {
+        make_folder(folder_ / "joined");
+        append_rows(folder_ / "joined", delivered.id, rows);
+    }
+}
+
+BatchOutcome BatchSender::send(BatchDraft& draft, std::optional<PreparedBatch> prepared) {
+    if (options_.dry_run) {
+        const fs::path stem = batch_stem(draft);
+        std::string lines;
+        for (const ledger::Record& record : draft.records) {
+            ledger::append_text(lines, record);
+            lines += '\n';
+        }
+        report_.expect(draft);
+        write_file(stem.string() + ".records.ndjson", lines);
+        return BatchOutcome::applied;
+    }
+    open_accounts(draft);
+    const bool is_in_doubt =
+        !skip_closed(draft, prepared && prepared->probe ? &*prepared->probe : nullptr);
+    if (draft.records.empty()) {
+        return BatchOutcome::known;
+    }
+    bool replaces = false;
+    for (const ImportedRecord& each : draft.imported) {
+        if (const auto old = revocations_.replaced_by(key_of(each.record)); !old.empty()) {
+            draft.follows = old.front().batch;
+            replaces = true;
+            break;
+        }
+    }
+    if (replaces || is_in_doubt) {
+        const Delivered tried = try_out(draft);
+        if (tried.code == crowd_too_small) {
+            return BatchOutcome::is_below_threshold;
+        }
+        if (!tried.applied() && tried.code != "activity_conflict") {
+            settle(tried);
+        }
+        revocations_.revoke_replaced(draft.imported);
+    }
+    const auto count = [&](const BatchDraft& asked) { return count_conflicts(asked); };
+    if (pools_records(setup_)) {
+        restore_earlier_tags_in_bulk(draft, count);
+    } else {
+        restore_earlier_tags(draft, count);
+    }
+    // Closed accounts, replaced records and earlier tags change the draft.
+    if (!prepared || prepared->batch.records.size() != draft.records.size() || replaces ||
+        !draft.earlier.empty()) {
+        prepared = PreparedBatch{.stem = batch_stem(draft), .batch = assemble(draft)};
+    }
+    const fs::path& stem = prepared->stem;
+    const auto interrupted = interrupted_entry(draft, stem);
+    const OutboxEntry outbox_entry =
+        interrupted ? *interrupted : make_outbox_entry(prepared->batch, stem);
+    report_.expect(draft);
+    const Delivery delivery{.dry_run = false, .until_certified = options_.until == "certified"};
+    Delivered delivered = deliver(tool_, remote_, outbox_entry, delivery);
+    if (interrupted && delivered.code == command_expired) {  // it never reached the ledger
+        delivered = deliver(tool_, remote_, make_outbox_entry(prepared->batch, stem), delivery);
+    }
+    // The outcome comes last: without it, a run after this one sends and lists the batch again.
+    list_rows(draft, delivered);
+    write_file(stem.string() + ".outcome.json", to_canonical_text(delivered.reply));
+    last_batch_ = delivered.id;
+    if (delivered.code == crowd_too_small) {
+        report_.take_back(draft);
+        return BatchOutcome::is_below_threshold;
+    }
+    settle(delivered);
+    return delivered.applied() ? BatchOutcome::applied : BatchOutcome::known;
+}
+
+void BatchSender::settle(const Delivered& delivered) {
+    try {
+        report_.settle(delivered);
+    } catch (const CliError& error) {
+        if (!accounts_ &&
+            (error.code == "account_unknown" || delivered.reason == "account_unknown")) {
+            fail(
+                error.cause,
+                tr("{}; --open-accounts opens those that are missing, and --only-cards skips their "
+                   "rows",
+                   error.translatable()),
+                error.code
+            );
+        }
+        throw;
+    }
+}
+
+UnsignedBatch BatchSender::assemble(BatchDraft draft) const {
+    if (erase_on_request(setup_.rules.ledger_rules)) {
+        draw_salts(draft.records);
+    }
+    ledger::BatchHeader header = header_of(draft, setup_.rules, setup_.header);
+    return {std::move(header), std::move(draft.records)};
+}
+
+OutboxEntry BatchSender::sign_batch(const UnsignedBatch& batch) const {
+    const ledger::BatchHeader& header = batch.header;
+    JsonWriter body;
+    ledger::write(body, header);
+    std::string payload =
+        compose("activity.submit", *setup_.facts, body.text(), command_life_ms, header.version());
+    const ledger::Envelope envelope = sign(std::move(payload), std::span(&*setup_.key, 1));
+    return {
+        ledger::read_command(envelope.payload)->id,
+        "/v1/activities",
+        std::string(ledger::batch_media_type),
+        ledger::to_signature_header(envelope.signatures),
+        ledger::to_container(envelope.payload, batch.records),
+    };
+}
+
+// A new request, which is saved before it is sent.
+OutboxEntry BatchSender::make_outbox_entry(const UnsignedBatch& batch, const fs::path& stem) const {
+    OutboxEntry outbox_entry = sign_batch(batch);
+    std::error_code error;
+    fs::remove(stem.string() + ".outcome.json", error);
+    write_file(stem.string() + ".container", outbox_entry.body);
+    write_file(stem.string() + ".signature", outbox_entry.signature);
+    return outbox_entry;
+}
+
+void restore_earlier_tags(BatchDraft& draft, const CountConflicts& count_conflicts) {
+    restore_with(draft, [&](Candidates candidates) {
+        Batcher batcher(candidates.size() + 1);
+        for (const EarlierRecord* candidate : candidates) {
+            batcher.add(candidate->imported);
+        }
+        return count_conflicts(batcher.finish().front());
+    });
+}
+
+void restore_earlier_tags_in_bulk(BatchDraft& draft, const CountConflicts& count_conflicts) {
+    if (draft.earlier.empty()) {
+        return;
+    }
+    const std::optional<std::uint64_t> before = count_conflicts(draft);
+    if (!before) {
+        return;
+    }
+    restore_with(draft, [&](Candidates candidates) -> std::optional<std::uint64_t> {
+        BatchDraft asked = draft;
+        for (const EarlierRecord* candidate : candidates) {
+            asked.records[candidate->index] = candidate->imported.record;
+        }
+        const std::optional<std::uint64_t> conflicts = count_conflicts(asked);
+        return conflicts ? std::optional(*conflicts - *before) : std::nullopt;
+    });
+}
+
+}  // namespace tanji::tools

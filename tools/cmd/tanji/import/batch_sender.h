@@ -1,0 +1,142 @@
+// Signs the batches of an import and submits them. Each signed request is saved to an outbox before
+// it is sent, so an interrupted import resends the same bytes and the retry is idempotent. Dry runs
+// come first where they are needed: to find closed accounts and earlier deduplication tags, and to
+// check a batch before the records that it replaces are revoked.
+
+#pragma once
+
+#include "tools/cmd/tanji/accounts/accounts.h"
+#include "tools/cmd/tanji/command/delivery.h"
+#include "tools/cmd/tanji/import/import_options.h"
+#include "tools/cmd/tanji/import/report.h"
+#include "tools/cmd/tanji/import/revocations.h"
+#include "tools/cmd/tanji/import/setup.h"
+#include "tools/lib/client/remote.h"
+#include "tools/lib/rides/closed_accounts.h"
+#include "tools/lib/rides/record_maker.h"
+
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace tanji::tools {
+
+// How many people a batch needs: more than one only under rules 3.
+std::uint64_t min_people(const ImportSetup& setup);
+// Whether a RecordPool makes the batches. Otherwise they follow the order of the rows.
+bool pools_records(const ImportSetup& setup);
+
+// A file with rows, and the folder of the list that leads back to them.
+struct RowSource {
+    std::string file;
+    std::filesystem::path list;
+
+    bool operator==(const RowSource&) const = default;
+};
+
+// What became of a batch.
+enum class BatchOutcome : std::uint8_t {
+    applied,
+    known,               // each of its records was counted before
+    is_below_threshold,  // only under rules 3
+};
+
+// A batch with its salts and its header.
+struct UnsignedBatch {
+    ledger::BatchHeader header;
+    std::vector<ledger::Record> records;
+};
+
+// What can be computed of a draft while the batch before it is sent. Nothing is signed yet, so it
+// does not expire.
+struct PreparedBatch {
+    std::filesystem::path stem;  // of its files
+    UnsignedBatch batch;
+    std::optional<UnsignedBatch> probe = {};  // for the dry run that finds closed accounts
+};
+
+// From rules 3 on, the records get random salts when they are signed.
+class BatchSender {
+public:
+    // Keeps its files in `folder`. `files` are those of the import. REQUIRES: the references
+    // outlive it, and the setup has a ledger unless this is a dry run.
+    BatchSender(
+        CliContext& tool,
+        Remote& remote,
+        const ImportOptions& options,
+        const ImportSetup& setup,
+        std::filesystem::path folder,
+        const std::filesystem::path& list
+    );
+
+    // Sends a full batch and reports what it gave. In a dry run, writes its records to a file
+    // instead. Removes the records of closed accounts from the draft. Revokes what the batch
+    // replaces, once a dry run shows that the ledger takes it.
+    BatchOutcome send(BatchDraft& draft, std::optional<PreparedBatch> prepared = std::nullopt);
+    // Nothing in a dry run. It reads only the options and the setup, so another thread may call it
+    // during send(). REQUIRES: pools_records(setup).
+    std::optional<PreparedBatch> prepare(const BatchDraft& draft) const;
+    // The batch that was sent last.
+    const CommandId& last_batch() const { return last_batch_; }
+
+    ImportReport& report() { return report_; }
+    Revocations& revocations() { return revocations_; }
+    // As far as earlier imports have found out.
+    bool is_closed(const UserId& account) const { return closed_.has(account); }
+    // Whether the account does not exist, and this import will not open it.
+    bool lacks_account(const UserId& account);
+
+    // The sources of rows. The first ones are the files of the import, in their order.
+    const std::vector<RowSource>& sources() const { return sources_; }
+    // Returns its number for RowLocation::file.
+    std::uint32_t add_source(const RowSource& source);
+
+private:
+    Delivered try_out(const BatchDraft& draft);
+    bool skip_closed(BatchDraft& draft, const UnsignedBatch* probe);
+    void settle(const Delivered& delivered);
+    std::optional<std::uint64_t> count_conflicts(const BatchDraft& draft);
+    void open_accounts(const BatchDraft& draft);
+    void list_rows(const BatchDraft& draft, const Delivered& delivered) const;
+    std::optional<OutboxEntry> interrupted_entry(
+        const BatchDraft& draft, const std::filesystem::path& stem
+    ) const;
+    Hash root_of_content(std::vector<ledger::Record> records) const;
+    OutboxEntry make_outbox_entry(const UnsignedBatch& batch, const std::filesystem::path& stem)
+        const;
+    UnsignedBatch assemble(BatchDraft draft) const;
+    OutboxEntry sign_batch(const UnsignedBatch& batch) const;
+    std::filesystem::path batch_stem(const BatchDraft& draft) const;
+
+    CliContext& tool_;
+    Remote& remote_;
+    const ImportOptions& options_;
+    const ImportSetup& setup_;
+    std::filesystem::path folder_;
+    std::vector<RowSource> sources_;
+    ImportReport report_;
+    LedgerInfo facts_;
+    Revocations revocations_;
+    ClosedAccounts closed_;
+    std::optional<bool> ledger_has_closings_;
+    CommandId last_batch_;
+    std::optional<OpenedAccounts> accounts_;
+};
+
+// Says how many records of a batch the ledger has counted already, without sending the batch.
+// Nothing if the ledger does not say, because too few people are in the others.
+using CountConflicts = std::function<std::optional<std::uint64_t>(const BatchDraft&)>;
+
+// Release 274a3bb made the tag of some events from the text as it was printed. This looks up which
+// of them the ledger has, and gives those records their earlier tag again. The ledger then knows
+// them, and nothing is counted twice.
+void restore_earlier_tags(BatchDraft& draft, const CountConflicts& count_conflicts);
+// The same for a ledger with a k-anonymity threshold. Each query is about the whole batch, in which
+// some records have their earlier tags.
+void restore_earlier_tags_in_bulk(BatchDraft& draft, const CountConflicts& count_conflicts);
+
+}  // namespace tanji::tools

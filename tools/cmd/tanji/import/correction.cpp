@@ -1,0 +1,898 @@
+#include "tools/cmd/tanji/import/correction.h"
+
+#include "ledger/base/crypto.h"
+#include "ledger/base/json.h"
+#include "ledger/base/rules.h"
+#include "tools/cmd/tanji/import/secrets.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/base/json_builder.h"
+#include "tools/lib/rides/table_map.h"
+#include "tools/lib/rides/zone.h"
+#include "tools/lib/table/number_column.h"
+
+#include <algorithm>
+#include <fstream>
+#include <ranges>
+
+namespace tanji::tools {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+constexpr std::size_t records_max = 5'000'000;
+
+Hash content_digest(const std::string& account, const std::string& content) {
+    return sha256(account + '\n' + content);
+}
+
+bool has_record(const BatchRecords& records, const CommandId& batch, std::uint32_t record) {
+    const auto found = records.find(batch);
+    return found != records.end() && found->second.contains(record);
+}
+
+constexpr std::string_view note_name = "import-note.json";
+constexpr std::string_view list_of_import = "rows.csv";
+// Two lines for each file that corrected the list, oldest first: its folder, and the file.
+constexpr std::string_view history_name = "corrections";
+constexpr std::size_t operators_max = 20;
+
+void add_operator(std::vector<std::string>& all, const std::string& name) {
+    if (!name.empty() && all.size() < operators_max && std::ranges::count(all, name) == 0) {
+        all.push_back(name);
+    }
+}
+
+void write_note(const fs::path& folder, const ImportMetadata& note) {
+    JsonWriter out;
+    out.open_object().member("provider", note.provider).member("kind", note.kind);
+    out.name("operators").raw(Json(note.operators));
+    out.member("first", static_cast<std::uint64_t>(std::max<TimeS>(note.first, 0)));
+    out.member("last", static_cast<std::uint64_t>(std::max<TimeS>(note.last, 0)));
+    out.member("cards", note.cards).member("only_cards", note.only_cards);
+    out.member("programme", note.programme).member("files", note.files);
+    // Without the note, the next import reads the whole list.
+    ignore_errors([&] { write_file(folder / note_name, out.close_object().text() + '\n'); });
+}
+
+std::int64_t shift_of(const fs::path& folder) {
+    const auto text = try_read_file(folder / "import.json", 4'096);
+    const auto value = text ? parse_json(*text) : parse_json("");
+    return value ? static_cast<std::int64_t>(number_of(*value, "shift_days")) : 0;
+}
+
+// The note of an import that has made none.
+ImportMetadata note_of_list(const EarlierImport& import) {
+    ImportMetadata note;
+    read_intact_rows(import.folder, [&](const ListedRow& row) {
+        if (const auto span = span_of(row)) {
+            const TimeS start = span->first - import.shift_days * day_s;
+            note.add({.provider = {}, .kind = {}, .operators = {}, .first = start, .last = start});
+        }
+    });
+    return note;
+}
+
+// The same folder always has the same text.
+fs::path whole_path(const fs::path& folder) {
+    const fs::path whole = fs::absolute(folder.empty() ? "." : folder).lexically_normal();
+    return whole.has_filename() ? whole : whole.parent_path();  // no `/` at the end
+}
+
+// The folders of all batches that this machine has sent, the newest first. Then those in `home`.
+std::vector<fs::path> folders_of_imports(const fs::path& home) {
+    std::vector<std::string> sent;
+    std::ifstream lines(state_folder() / "imports");  // `batch folder`
+    for (std::string line; std::getline(lines, line);) {
+        const std::size_t blank = line.find(' ');
+        if (blank != std::string::npos && (sent.empty() || sent.back() != line.substr(blank + 1))) {
+            sent.push_back(line.substr(blank + 1));
+        }
+    }
+    std::vector<fs::path> found;
+    std::transform(sent.rbegin(), sent.rend(), std::back_inserter(found), whole_path);
+    std::error_code error;
+    for (const auto& entry : fs::directory_iterator(home, error)) {
+        if (entry.path().extension() == ".tanji") {
+            found.push_back(entry.path());
+        }
+    }
+    std::set<fs::path> known;
+    // What lies in `joined` has also lists of its own.
+    std::erase_if(found, [&](const fs::path& folder) {
+        return folder.filename() == "joined" || !known.insert(folder).second ||
+               !fs::exists(folder, error);
+    });
+    return found;
+}
+
+// The names in the maps of a folder, the newest map first.
+std::vector<std::string> operators_in_maps(
+    const fs::path& home, const ledger::Methodology& methodology
+) {
+    std::multimap<fs::file_time_type, std::string, std::greater<>> names;
+    const fs::path folder = whole_path(home);
+    for (const std::string& name : file_names(folder)) {
+        const auto text =
+            name.ends_with(".map.toml") ? try_read_file(folder / name, 64 * 1024) : "";
+        const auto about = text && !text->empty() ? read_map_title(*text) : MapTitle{};
+        std::error_code error;
+        if (about && !about->operator_name.empty() && about->operator_name != "?" &&
+            about->methodology.starts_with(fmt::format("{}@", slug_of(methodology.ref)))) {
+            const std::string& written = about->operator_name;
+            names.emplace(
+                fs::last_write_time(folder / name, error),
+                table::NameColumn().read(written).value_or(written)
+            );
+        }
+    }
+    std::vector<std::string> found;
+    for (const auto& [time, name] : names) {
+        add_operator(found, name);
+    }
+    return found;
+}
+
+// `2026-06-04T08:20:07Z`
+std::optional<TimeS> time_in(std::string_view text) {
+    constexpr std::string_view form = "0000-00-00T00:00:00Z";
+    const auto date = parse_date(text.substr(0, 10));
+    if (!date || text.size() != form.size()) {
+        return std::nullopt;
+    }
+    const auto two_digits = [&](std::size_t at) {
+        return 10 * TimeS{text[at] - '0'} + TimeS{text[at + 1] - '0'};
+    };
+    return day_from_civil(*date) * day_s + two_digits(11) * 3'600 + two_digits(14) * 60 +
+           two_digits(17);
+}
+
+}  // namespace
+
+void Correction::find_later_files(const fs::path& list, const ImportOptions& options) {
+    if (!corrects_ || !correct_atomically(ledger_.rules())) {
+        return;
+    }
+    const fs::path corrected = whole_path(options.corrects);
+    std::ifstream lines(list / history_name);
+    bool is_corrected = false;
+    std::string folder_before;
+    for (std::string folder, file; std::getline(lines, folder) && std::getline(lines, file);) {
+        // The files of one run share their folder.
+        is_corrected =
+            corrected == folder || corrected == file || (is_corrected && folder == folder_before);
+        if (is_corrected) {
+            later_files_.clear();
+        } else {
+            later_files_.insert(file);
+        }
+        newest_file_ = file;
+        folder_before = folder;
+    }
+    for (const std::string& own : options.files) {
+        later_files_.erase(whole_path(own).string());
+    }
+}
+
+void Correction::become_newest(const ImportOptions& options, const fs::path& folder) const {
+    if (!corrects_ || folder_.empty() || !correct_atomically(ledger_.rules())) {
+        return;
+    }
+    std::ofstream lines(folder_ / history_name, std::ios::app);
+    for (const std::string& file : options.files) {
+        lines << whole_path(folder).string() << '\n' << whole_path(file).string() << '\n';
+    }
+    if (!lines.flush()) {
+        fail("cannot write {}", (folder_ / history_name).string());
+    }
+}
+
+void Correction::open(const fs::path& folder) {
+    folder_ = fs::absolute(folder);
+    lists_.push_back(folder_);
+    std::string file;
+    std::map<std::string, std::uint32_t> numbers;
+    bool is_later = false;
+    read_row_list(folder, [&](const ListedRow& row) {
+        if (row.file != file) {
+            file = row.file;
+            is_later = later_files_.contains(whole_path(file).string());
+        }
+        const auto [number, is_new] =
+            numbers.try_emplace(file, static_cast<std::uint32_t>(files_.size()));
+        if (is_new) {
+            files_.push_back(file);
+        }
+        add_line(row, is_later, number->second);
+    });
+}
+
+void Correction::adopt(const fs::path& list, const ListedRow& row) {
+    if (lists_.empty() || lists_.back() != list) {
+        lists_.push_back(list);
+    }
+    add_line(row, false, UINT32_MAX);
+}
+
+void Correction::add_line(const ListedRow& row, bool is_later, std::uint32_t file) {
+    if (old_.size() >= records_max) {
+        fail("more than {} records can only be corrected in parts", records_max);
+    }
+    const auto [start, end] = span_of(row).value_or(std::pair<TimeS, TimeS>());
+    const Tag key = key_of(row.tag, row.content);
+    // A later line is about a later correction of the same event.
+    const auto [line, is_new] = old_.try_emplace(key);
+    if (!is_new && correct_atomically(ledger_.rules()) && line->second.batch != row.batch) {
+        before_.emplace(key, line->second);
+    }
+    line->second = {
+        row.batch,
+        row.record,
+        content_digest(row.account, row.content),
+        UserId::from_hex(row.account).value_or(UserId{}),
+        row.tag,
+        start,
+        end,
+        is_later,
+        static_cast<std::uint32_t>(lists_.size() - 1),
+        file
+    };
+}
+
+void Correction::ask(const CliContext& tool, bool has_key) {
+    std::set<CommandId> batches;
+    for (const auto& [tag, old] : old_) {
+        batches.insert(old.batch);
+    }
+    for (const auto& [tag, old] : before_) {
+        batches.insert(old.batch);
+    }
+    Progress progress(tool, "asked about", "batches", batches.size());
+    for (std::uint64_t asked = 0; const CommandId& batch : batches) {
+        standings_[batch] =
+            corrects_ && has_key ? ledger_.standing_of(batch) : ledger_.state_of(batch);
+        progress.at(++asked);
+    }
+    progress.end();
+    choose_lines();
+    for (auto at = old_.begin(); at != old_.end();) {
+        auto& [key, old] = *at;
+        const Standing standing = standing_of(old.batch);
+        const bool is_gone = standing == Standing::revoked || standing == Standing::gone;
+        old.is_erased = is_gone && ledger_.is_erased(old.batch, old.record);
+        if (corrects_ && has_key && ledger_.is_erased(old.batch, old.record)) {
+            erased_contents_.insert(old.content);
+        }
+        if (!is_gone || old.is_erased) {
+            ++at;
+            continue;
+        }
+        gone_[old.batch].insert(old.record);
+        if (standing == Standing::revoked) {
+            issued_before_.insert(key);
+        }
+        at = old_.erase(at);
+    }
+}
+
+// A correction that was rejected, or whose record was excluded, has left the old record as it was.
+// So the file is compared with the newest line that owns its event or waits for it.
+void Correction::choose_lines() {
+    const auto holds = [&](const OldRecord& line) {
+        const Standing standing = standing_of(line.batch);
+        return standing != Standing::gone && standing != Standing::revoked &&
+               ledger_.is_replaceable(line.batch, line.record);
+    };
+    for (auto& [key, line] : std::views::reverse(before_)) {
+        OldRecord& chosen = old_.at(key);
+        if (line.list != chosen.list && ledger_.corrects(line.batch, chosen.batch)) {
+            std::swap(line, chosen);  // lines of two lists come in any order
+        }
+        // The verdict excludes every record that corrects a revoked batch.
+        const bool is_void = standing_of(line.batch) == Standing::revoked &&
+                             (standing_of(chosen.batch) == Standing::waiting || !holds(chosen)) &&
+                             ledger_.corrects(chosen.batch, line.batch);
+        if (is_void || (holds(line) && !holds(chosen))) {
+            std::swap(line, chosen);
+        }
+        if (is_void || !holds(line)) {
+            superseded_[line.batch].insert(line.record);
+        }
+    }
+    before_.clear();
+}
+
+Standing Correction::standing_of(const CommandId& batch) const {
+    const auto found = standings_.find(batch);
+    return found == standings_.end() ? Standing::open : found->second;
+}
+
+Tag Correction::key_of(const Tag& tag, std::string_view content) const {
+    if (!by_interval_) {
+        return tag;
+    }
+    const std::string_view start = content.substr(0, content.find(','));
+    return *Tag::from(sha256(fmt::format("{}{}", tag.hex(), start)).view());
+}
+
+std::map<Tag, Correction::OldRecord>::iterator Correction::find(const ImportedRecord& imported) {
+    const std::string content = by_interval_ ? content_of(imported.record) : "";
+    auto old = old_.find(key_of(imported.record.tag, content));
+    for (auto tag = imported.earlier_tags.begin();
+         old == old_.end() && tag != imported.earlier_tags.end();
+         ++tag) {
+        old = old_.find(key_of(*tag, content));
+    }
+    return old;
+}
+
+void Correction::skip(const ImportedRecord& imported) {
+    if (const auto old = find(imported); old != old_.end()) {
+        old->second.seen = true;
+    }
+}
+
+void Correction::skip_closed(const ImportedRecord& imported) {
+    const auto found = find(imported);
+    if (found == old_.end() || found->second.seen || found->second.moves_to) {
+        return;
+    }
+    if (!corrects_ || found->second.account == imported.record.account) {
+        found->second.seen = true;
+        return;
+    }
+    found->second.moves_to = imported.record.account;
+    ++moved_;
+}
+
+Earlier Correction::compare(const ImportedRecord& imported) {
+    const ledger::Record& record = imported.record;
+    const std::string content = content_of(record);
+    const auto found = find(imported);
+    if (found == old_.end()) {
+        if (!erased_contents_.empty() &&
+            erased_contents_.contains(content_digest(record.account.hex(), content))) {
+            return Earlier::erased;  // the same ride under another number
+        }
+        const Tag key = key_of(record.tag, content);
+        added_count_ += added_.insert(key) ? 1U : 0U;
+        if (corrects_) {
+            added_for_.try_emplace(record.account, tools::key_of(record));
+        }
+        return issued_before_.contains(key) ? Earlier::revoked : Earlier::unknown;
+    }
+    OldRecord& old = found->second;
+    // If an event stands there twice, its first row counts.
+    if (!old.seen) {
+        old.seen = true;
+        moved_ -= old.moves_to ? 1U : 0U;  // an earlier row of a closed account does not count
+        old.moves_to = old.account == record.account ? std::nullopt : std::optional(record.account);
+        ++(old.moves_to ? moved_ : stayed_);
+        old.changed = old.content != content_digest(record.account.hex(), content);
+        old.is_erased =
+            old.is_erased || (corrects_ && old.changed && ledger_.is_erased(old.batch, old.record));
+        old.is_atomic = corrects_ && old.changed && (!by_interval_ || old.end == record.end) &&
+                        ledger_.is_replaceable(old.batch, old.record);
+        old.is_too_old =
+            old.changed && !old.is_erased && !old.is_atomic && record.start < oldest_start_;
+        old.successor = tools::key_of(record);
+    }
+    if (old.is_erased || !old.changed) {
+        return old.is_erased ? Earlier::erased : Earlier::same;
+    }
+    const bool can_change = standing_of(old.batch) == Standing::open && !old.is_too_old;
+    return can_change ? Earlier::different : Earlier::left_out;
+}
+
+ImportedRecord Correction::as_replacement(ImportedRecord imported) {
+    const OldRecord& old = find(imported)->second;
+    if (old.is_atomic && (!by_interval_ || old.end == imported.record.end)) {
+        imported.corrects = old.batch;
+        imported.record.tag = old.tag;
+        imported.earlier_tags.clear();
+    }
+    return imported;
+}
+
+void Correction::drop_exempt(ImportWarnings& warnings) {
+    std::map<std::string, std::uint64_t> counts;
+    std::erase_if(old_, [&](const auto& each) {
+        const OldRecord& old = each.second;
+        if (old.seen || old.moves_to || has_record(displaced_, old.batch, old.record)) {
+            return false;
+        }
+        const auto found = std::ranges::find_if(exempt_, [&](const auto& group) {
+            return has_record(group.second, old.batch, old.record);
+        });
+        if (found != exempt_.end() && !found->first.empty()) {
+            ++counts[found->first];
+        }
+        return found != exempt_.end();
+    });
+    for (const auto& [files, count] : counts) {
+        warnings.add(
+            "{} rides are no longer in this file, but still count because they are in {}. To "
+            "revoke them, correct that too",
+            count,
+            files
+        );
+    }
+}
+
+void Correction::settle(bool retains_missing, ImportWarnings& warnings) {
+    retains_missing_ = retains_missing;
+    drop_exempt(warnings);
+    const auto name_rows = [&](const BatchRecords& records, const std::string& reason) {
+        for (const fs::path& list : lists_) {
+            warnings.name_rows(list, records, reason);
+        }
+    };
+    for (auto& [key, old] : old_) {
+        if (corrects_ && !old.seen) {
+            old.is_erased = ledger_.is_erased(old.batch, old.record);
+            const auto added = added_for_.find(old.account);
+            if (added != added_for_.end() && !old.moves_to) {
+                old.successor = added->second;
+            }
+        }
+        if (corrects_ && old.successor && !old.is_atomic && is_outdated(old) &&
+            standing_of(old.batch) == Standing::open) {
+            ledger_.postpone(*old.successor, {old.batch, old.record, lists_[old.list].string()});
+        }
+    }
+    if (const BatchRecords erased = records_that(&OldRecord::is_erased); !erased.empty()) {
+        warnings.add(
+            "{} records were erased at the request of their people. They stay as they are, and are "
+            "not sent again",
+            count_of(erased)
+        );
+        name_rows(erased, "erased");
+    }
+    if (!corrects_) {
+        return;
+    }
+    if (moved_ > 0) {
+        warnings.add(
+            "{} records move to another account, and their old accounts lose the points", moved_
+        );
+    }
+    if (const BatchRecords twice = paid_again(); !twice.empty()) {
+        warnings.add(
+            "{} records have no row, and their accounts have a new one, as after a changed date or "
+            "number. The old record is revoked and the new one is paid. Spent points are "
+            "offset for one old batch per new one, and otherwise paid twice",
+            count_of(twice)
+        );
+        name_rows(twice, "paid_again");
+    }
+    if (added_count_ > 0 && !later_files_.empty()) {
+        warnings.add(
+            "{} rows count as new, but a later correction may have removed them. The newest file "
+            "is {}",
+            added_count_,
+            newest_file_
+        );
+    }
+    if (const BatchRecords kept = retained_missing(); !kept.empty()) {
+        warnings.add(
+            "{} records have no valid row and still count, because a rejected row may be theirs. "
+            "Repair the rejected rows, or add --revoke-missing",
+            count_of(kept)
+        );
+        name_rows(kept, "still_counts");
+    }
+    if (const BatchRecords lost = irreversible(); !lost.empty()) {
+        if (correct_atomically(ledger_.rules())) {
+            warnings.add(
+                "{} records have no row and are revoked at once. They are past the reporting "
+                "deadline, so restoring their rows may not bring their points back",
+                count_of(lost)
+            );
+        } else {
+            warnings.add(
+                "{} records have no row and are revoked at once. They are of a past year or past "
+                "the reporting deadline, so restoring their rows may not bring their points back",
+                count_of(lost)
+            );
+        }
+        name_rows(lost, "revoked_for_good");
+    }
+    name_rows(too_old(), "too_old_to_correct");
+    name_rows(outdated(Standing::closed), "too_old_to_correct");
+    name_rows(outdated(Standing::waiting), "not_issued_yet");
+}
+
+BatchRecords Correction::records_that(const std::function<bool(const OldRecord&)>& holds) const {
+    BatchRecords records;
+    for (const auto& [tag, old] : old_) {
+        if (holds(old)) {
+            records[old.batch].insert(old.record);
+        }
+    }
+    return records;
+}
+
+bool Correction::is_retained(const OldRecord& old) const {
+    return (retains_missing_ || retained_accounts_.contains(old.account) ||
+            has_record(retained_, old.batch, old.record)) &&
+           !has_record(displaced_, old.batch, old.record);
+}
+
+bool Correction::is_unrelated(bool is_strict) const {
+    std::uint64_t present = 0;
+    std::uint64_t missing = 0;
+    bool revokes = false;
+    for (const auto& [key, old] : old_) {
+        if (old.file >= files_.size()) {
+            continue;
+        }
+        if (old.seen || old.moves_to || has_record(displaced_, old.batch, old.record)) {
+            ++present;
+        } else if (!old.is_erased && (is_strict || !old.successor)) {
+            ++missing;
+            revokes = revokes || !is_retained(old);
+        }
+    }
+    return revokes && missing > 1 && (is_strict ? missing > present : present == 0);
+}
+
+std::string Correction::omitted_file() const {
+    std::set<std::uint32_t> present;
+    for (const auto& [key, old] : old_) {
+        if (old.seen || has_record(displaced_, old.batch, old.record)) {
+            present.insert(old.file);
+        }
+    }
+    for (const auto& [key, old] : old_) {
+        if (old.file < files_.size() && !old.is_erased && !present.contains(old.file)) {
+            return files_[old.file];
+        }
+    }
+    return "";
+}
+
+bool Correction::is_outdated(const OldRecord& old) const {
+    return !old.is_erased && (old.seen ? old.changed && !old.is_too_old : !is_retained(old));
+}
+
+BatchRecords Correction::outdated(Standing standing) const {
+    return records_that([&](const OldRecord& old) {
+        return is_outdated(old) && standing_of(old.batch) == standing;
+    });
+}
+
+BatchRecords Correction::outdated_with(bool is_atomic) const {
+    return records_that([&](const OldRecord& old) {
+        return is_outdated(old) && standing_of(old.batch) == Standing::open &&
+               old.is_atomic == is_atomic;
+    });
+}
+
+BatchRecords Correction::irreversible() const {
+    return records_that([&](const OldRecord& old) {
+        return is_revoked_at_once(old) && old.start < std::max(oldest_start_, year_start_);
+    });
+}
+
+bool Correction::is_revoked_at_once(const OldRecord& old) const {
+    return corrects_ && is_outdated(old) && !old.successor &&
+           standing_of(old.batch) == Standing::open;
+}
+
+BatchRecords Correction::retained_missing() const {
+    return records_that([&](const OldRecord& old) {
+        return is_retained(old) && !old.seen && !old.is_erased;
+    });
+}
+
+bool Correction::revokes_fewer_than(std::uint64_t people) const {
+    std::map<CommandId, std::set<UserId>> accounts;
+    for (const auto& [tag, old] : old_) {
+        if (is_outdated(old) && standing_of(old.batch) == Standing::open) {
+            accounts[old.batch].insert(old.account);
+        }
+    }
+    return std::ranges::any_of(accounts, [&](const auto& each) {
+        return each.second.size() < people;
+    });
+}
+
+std::uint64_t Correction::changed() const {
+    return count_of(records_that(&OldRecord::changed));
+}
+
+std::uint64_t Correction::left_out() const {
+    return count_of(outdated(Standing::waiting)) + count_of(outdated(Standing::closed)) +
+           count_of(too_old()) + count_of(retained_missing());
+}
+
+void Correction::stop_if_all_queued() const {
+    if (!outdated(Standing::waiting).empty() && outdated(Standing::closed).empty() &&
+        outdated().empty() && too_old().empty()) {
+        fail(
+            Exit::refused,
+            tr("nothing was sent: a batch can be corrected once it is issued, and before that its "
+               "verifier can reject records"),
+            "batch_state"
+        );
+    }
+}
+
+void Correction::stop_if_stale() const {
+    const BatchRecords later = records_that([&](const OldRecord& old) {
+        return old.is_later && is_outdated(old) && standing_of(old.batch) == Standing::open;
+    });
+    if (!later.empty()) {
+        fail(
+            "nothing was sent: a later correction has changed {} records, and this file would "
+            "overwrite them. If that is right, correct the newest file: --corrects {}",
+            count_of(later),
+            shell_quote(newest_file_)
+        );
+    }
+}
+
+BatchRecords Correction::paid_again() const {
+    return records_that([&](const OldRecord& old) {
+        return corrects_ && correct_atomically(ledger_.rules()) && !old.seen && old.successor &&
+               is_outdated(old) && standing_of(old.batch) == Standing::open;
+    });
+}
+
+BatchRecords Correction::moved_to_closed(const std::function<bool(const UserId&)>& is_closed
+) const {
+    return records_that([&](const OldRecord& old) {
+        return old.is_atomic && old.moves_to && is_outdated(old) &&
+               standing_of(old.batch) == Standing::open && is_closed(*old.moves_to);
+    });
+}
+
+void Correction::warn_if_changed(const CliContext& tool, const std::string& file) const {
+    if (changed() > 0) {
+        tool.log_info(
+            tr("{} records have changed since they were sent, and the ledger keeps the old ones. "
+               "--corrects {} replaces them",
+               changed(),
+               file)
+        );
+    }
+}
+
+void Correction::print(const CliContext& tool) const {
+    const auto gone = static_cast<std::uint64_t>(std::ranges::count_if(old_, [](const auto& old) {
+        return !old.second.seen;
+    }));
+    tool.log_info(tr(
+        "compared with the earlier import: {} records are the same, {} changed, {} are new, {} are "
+        "gone",
+        old_.size() - changed() - gone,
+        changed(),
+        added_count_,
+        gone
+    ));
+    for (const auto& [batch, records] : gone_) {
+        tool.log_info(tr(
+            "batch {}: the ledger has none of its records any more, so those of the file are new",
+            batch.hex()
+        ));
+    }
+    for (const auto& [batch, records] : outdated_with(true)) {
+        tool.log_info(
+            tr("batch {}: {} records will be replaced when the verifier accepts the correction. "
+               "They count until then, and only the difference changes points",
+               batch.hex(),
+               records.size())
+        );
+    }
+    for (const auto& [batch, records] : to_revoke()) {
+        const std::vector<std::uint32_t> numbers(records.begin(), records.end());
+        const std::string ranges = ranges_text(numbers).substr(0, 200);
+        tool.log_info(
+            tr("batch {}: {} records will be revoked (record numbers: {})",
+               batch.hex(),
+               records.size(),
+               ranges)
+        );
+    }
+    for (const auto& [batch, records] : outdated(Standing::waiting)) {
+        tool.log_info(tr(
+            "batch {}: {} records are left out until its verifier has issued it. Correct the file "
+            "again then",
+            batch.hex(),
+            records.size()
+        ));
+    }
+    for (const auto& [batch, records] : outdated(Standing::closed)) {
+        tool.log_info(tr(
+            "batch {}: {} records are left out, because it was issued too long ago to correct it",
+            batch.hex(),
+            records.size()
+        ));
+    }
+    for (const auto& [batch, records] : too_old()) {
+        const std::vector<std::uint32_t> numbers(records.begin(), records.end());
+        tool.log_info(
+            tr("batch {}: {} changed records stay as they are, because they are too old to be sent "
+               "again (record numbers: {}). To take them back for good, use tanji revoke",
+               batch.hex(),
+               records.size(),
+               ranges_text(numbers).substr(0, 200))
+        );
+    }
+}
+
+// The list loses its rows at the end. If a run is killed before that, the next one finds out that
+// the ledger has them no more.
+void Correction::revoke_missing() const {
+    BatchRecords dropped = gone_;
+    for (const auto& [batch, records] :
+         records_that([&](const OldRecord& old) { return is_revoked_at_once(old); })) {
+        ledger_.take_back(batch, records);
+        dropped.emplace(batch, records);
+    }
+    for (const auto& [batch, records] : superseded_) {
+        // The lines of a rejected correction remind later imports to repeat it.
+        if (corrects_ || standing_of(batch) != Standing::gone) {
+            dropped[batch].insert(records.begin(), records.end());
+        }
+    }
+    if (!dropped.empty()) {
+        for (const fs::path& list : lists_) {
+            drop_rows(list, dropped);
+        }
+    }
+}
+
+std::optional<CommandId> Correction::first_batch() const {
+    const auto records = outdated();
+    return records.empty() ? std::nullopt : std::optional(records.begin()->first);
+}
+
+std::optional<ImportMetadata> read_note(const fs::path& folder) {
+    const auto text = try_read_file(folder / note_name, 64 * 1024);
+    const auto value = text ? parse_json(*text) : parse_json("");
+    if (!value) {
+        return std::nullopt;
+    }
+    ImportMetadata note{
+        .provider = text_of(*value, "provider"),
+        .kind = text_of(*value, "kind"),
+        .operators = {},
+        .first = static_cast<TimeS>(number_of(*value, "first")),
+        .last = static_cast<TimeS>(number_of(*value, "last")),
+        .cards = text_of(*value, "cards"),
+        .only_cards = text_of(*value, "only_cards"),
+        .programme = text_of(*value, "programme"),
+        .files = number_of(*value, "files"),
+    };
+    const JsonValue* const operators = value->find("operators");
+    if (operators != nullptr && operators->array() != nullptr) {
+        for (const JsonValue& name : *operators->array()) {
+            add_operator(note.operators, name.string() != nullptr ? *name.string() : "");
+        }
+    }
+    return note;
+}
+
+void ImportMetadata::add(
+    const ImportRules& rules, const ImportedRecord& imported, const SourceRow& source
+) {
+    const TimeS start = imported.record.start - rules.shift_days * day_s;
+    first = last == 0 ? start : std::min(first, start);
+    last = std::max(last, start);
+    if (operators.empty() || operators.back() != source.operator_name) {
+        add_operator(operators, source.operator_name);
+    }
+}
+
+void ImportMetadata::add(const ImportMetadata& other) {
+    if (other.last != 0) {
+        first = last == 0 ? other.first : std::min(first, other.first);
+        last = std::max(last, other.last);
+    }
+    provider = provider.empty() ? other.provider : provider;
+    files = std::max(files, other.files);
+    kind = kind.empty() ? other.kind : kind;
+    for (const std::string& name : other.operators) {
+        add_operator(operators, name);
+    }
+}
+
+std::optional<std::pair<TimeS, TimeS>> span_of(const ListedRow& row) {
+    const std::string_view content = row.content;
+    const std::size_t comma = content.find(',');
+    const std::size_t second = content.find(',', comma == std::string::npos ? comma : comma + 1);
+    if (second == std::string::npos) {
+        return std::nullopt;
+    }
+    const auto start = time_in(content.substr(0, comma));
+    const auto end = time_in(content.substr(comma + 1, second - comma - 1));
+    return start && end ? std::optional(std::pair(*start, *end)) : std::nullopt;
+}
+
+void save_import_note(const fs::path& folder, ImportMetadata note) {
+    std::error_code error;
+    if (const auto before = read_note(folder)) {
+        note.add(*before);
+    } else if (fs::exists(folder / list_of_import, error)) {
+        note.add(note_of_list({folder, {}, shift_of(folder)}));
+    }
+    write_note(folder, note);
+}
+
+void remember_import(const fs::path& folder) {
+    make_folder(state_folder());
+    std::ofstream lines(state_folder() / "imports", std::ios::app);
+    if (!(lines << "- " << whole_path(folder).string() << '\n').flush()) {
+        fail("cannot write {}", (state_folder() / "imports").string());
+    }
+}
+
+std::vector<EarlierImport> earlier_imports(const fs::path& home) {
+    std::vector<EarlierImport> imports;
+    for (const fs::path& folder : folders_of_imports(whole_path(home))) {
+        EarlierImport import{folder, {}, shift_of(folder)};
+        std::error_code error;
+        if (auto note = read_note(folder)) {
+            import.note = *std::move(note);
+        } else if (fs::exists(folder / list_of_import, error)) {
+            import.note = note_of_list(import);
+            write_note(folder, import.note);
+        } else {
+            continue;
+        }
+        imports.push_back(std::move(import));
+    }
+    return imports;
+}
+
+std::vector<std::string> earlier_operators(
+    const std::vector<EarlierImport>& imports,
+    const fs::path& home,
+    const ledger::Methodology& methodology
+) {
+    std::vector<std::string> names;
+    for (const EarlierImport& import : imports) {
+        if (import.note.kind == methodology.kind) {
+            std::ranges::for_each(import.note.operators, [&](const std::string& name) {
+                add_operator(names, name);
+            });
+        }
+    }
+    for (const std::string& name : operators_in_maps(home, methodology)) {
+        add_operator(names, name);
+    }
+    return names;
+}
+
+std::string usual_operator(const fs::path& home, const ledger::Methodology& methodology) {
+    std::vector<EarlierImport> imports = earlier_imports(home);
+    std::erase_if(imports, [&](const EarlierImport& import) {
+        return import.note.kind != methodology.kind || import.note.operators.empty();
+    });
+    const auto here = std::ranges::find_if(imports, [&](const EarlierImport& import) {
+        return import.folder.parent_path() == whole_path(home);
+    });
+    if (here != imports.end()) {
+        return here->note.operators.front();
+    }
+    if (const auto in_maps = operators_in_maps(home, methodology); !in_maps.empty()) {
+        return in_maps.front();
+    }
+    const bool is_one_provider = std::ranges::all_of(imports, [&](const EarlierImport& import) {
+        return import.note.provider == imports.front().note.provider;
+    });
+    return !imports.empty() && is_one_provider ? imports.front().note.operators.front() : "";
+}
+
+void propose_operator(
+    ProposedMap& map, const fs::path& home, const ledger::Methodology& methodology
+) {
+    for (ProposedLine& line : map) {
+        if (line.section.empty() && line.key == "operator") {
+            line.usual = usual_operator(home, methodology);
+        }
+    }
+}
+
+}  // namespace tanji::tools

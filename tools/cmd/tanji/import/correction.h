@@ -1,0 +1,266 @@
+// Corrects an earlier import. It compares a file with the list of what was sent, by deduplication
+// tag and content hash, revokes the records that are gone, and selects the changed and new rows for
+// sending. From rules 4 on, the ledger replaces a changed record when the verifier accepts the
+// correction, so the list keeps both lines until the ledger has decided. Where that is impossible,
+// the old record is revoked when the new one is about to be sent. An erased record is never sent
+// again. Batches that the ledger does not let it correct are left out, and the next run tries them
+// again. From rules 4 on, it overwrites nothing that came after the file that it corrects.
+
+#pragma once
+
+#include "ledger/base/time.h"
+#include "ledger/carbon/methodology/methodology.h"
+#include "tools/cmd/tanji/activities/row_list.h"
+#include "tools/cmd/tanji/import/proposed_map.h"
+#include "tools/cmd/tanji/import/revocations.h"
+#include "tools/cmd/tanji/import/sent_events.h"
+#include "tools/cmd/tanji/import/warnings.h"
+#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/rides/record_maker.h"
+#include "tools/lib/rides/row_reader.h"
+
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tanji::tools {
+
+// What the list of an earlier import says of a record.
+enum class Earlier : std::uint8_t {
+    unknown,
+    same,
+    different,
+    revoked,   // its batch was issued, and then revoked whole
+    erased,    // it must not be sent again
+    left_out,  // different, but it cannot be corrected now
+};
+
+// The difference between a file and an earlier import of it.
+class Correction {
+public:
+    // All days of a meter have the same tag. They are told apart `by_interval`.
+    // Unless it `corrects`, it only compares. REQUIRES: the ledger outlives this object.
+    Correction(Revocations& ledger, bool by_interval, bool corrects)
+        : ledger_(ledger),
+          by_interval_(by_interval),
+          corrects_(corrects) {}
+
+    // Finds the corrections of this list that came after the corrected file or folder. REQUIRES:
+    // called before open().
+    void find_later_files(const std::filesystem::path& list, const ImportOptions& options);
+    // Notes that these files, with their batches in `folder`, are the newest correction.
+    void become_newest(const ImportOptions& options, const std::filesystem::path& folder) const;
+    // Reads the list in this folder, which goes on with the corrected rows.
+    void open(const std::filesystem::path& folder);
+    // Also compares a line of another list, as of a gate ride across two files. REQUIRES: called
+    // between open() and ask().
+    void adopt(const std::filesystem::path& list, const ListedRow& row);
+    bool has_event(const Tag& tag) const { return old_.contains(tag); }
+    // If the record has no row, it is not missing. A warning names `files`, which have its rows.
+    void exempt(const CommandId& batch, std::uint32_t record, const std::string& files) {
+        exempt_[files][batch].insert(record);
+    }
+    // If the record has no valid row, it stays, because a rejected one is probably its own.
+    void retain(const CommandId& batch, std::uint32_t record) { retained_[batch].insert(record); }
+    void retain(const UserId& account) { retained_accounts_.insert(account); }
+    // Asks which batches of the list can be corrected. Otherwise all count as such. If the ledger
+    // has nothing of a batch any more, its rows are unknown. REQUIRES: called before compare().
+    void ask(const CliContext& tool, bool has_key);
+    // Lines of the list whose event belongs to another line. REQUIRES: after ask().
+    const BatchRecords& superseded() const { return superseded_; }
+    // No ordinary batch can have a record that began before that. So an old one that has changed
+    // stays as it is: without another in its place, the person would lose it. A record from before
+    // `year_start` can only be sent again with others of its year.
+    void retain_older_than(TimeS start, TimeS year_start = 0) {
+        oldest_start_ = start;
+        year_start_ = year_start;
+    }
+
+    Earlier compare(const ImportedRecord& record);
+    // The record as a part of an atomic correction, if it can be one. REQUIRES: compare() has
+    // found it different.
+    ImportedRecord as_replacement(ImportedRecord record);
+    // Keeps the old record after all. REQUIRES: compare() has found this one different.
+    void mark_too_old(const ImportedRecord& record) { find(record)->second.is_too_old = true; }
+    // What was sent for this row stays, whatever the row says.
+    void skip(const ImportedRecord& record);
+    // The same for a row of a closed account. If another account has its record, that is revoked.
+    void skip_closed(const ImportedRecord& record);
+    // A new gate ride overlaps these records, so they are revoked even if rows were rejected.
+    void displace(const CommandId& batch, const std::set<std::uint32_t>& records) {
+        displaced_[batch].insert(records.begin(), records.end());
+    }
+    bool can_displace(const CommandId& batch, std::uint32_t record) const {
+        return standing_of(batch) == Standing::open && !ledger_.is_erased(batch, record);
+    }
+    // Decides about records without a row, after the last compare(). Postpones the revocation of
+    // what has a replacement: a changed row, or a new row of the same account, as after a wrong
+    // date or number.
+    void settle(bool retains_missing, ImportWarnings& warnings);
+
+    // Whether anything was counted that the new file does not say. REQUIRES: compare() has seen all
+    // records.
+    bool has_outdated() const { return !outdated().empty(); }
+    // Whether several records have a row, and each of these rows names another account.
+    bool moves_all() const { return moved_ > 1 && stayed_ == 0; }
+    // Whether several records have no row, and some would be revoked. If `is_strict`, they are the
+    // majority. Otherwise no record has a row, and their accounts have no new one either.
+    bool is_unrelated(bool is_strict) const;
+    // A listed file of which no record has a row, or an empty text.
+    std::string omitted_file() const;
+    // Says what a correction will do.
+    void print(const CliContext& tool) const;
+    // Without a correction: says that the ledger keeps what was sent.
+    void warn_if_changed(const CliContext& tool, const std::string& file) const;
+    // How many records differ from what was sent.
+    std::uint64_t changed() const;
+    // What is to be replaced or revoked in batches with that standing.
+    BatchRecords outdated(Standing standing = Standing::open) const;
+    // What this run revokes.
+    BatchRecords to_revoke() const { return outdated_with(false); }
+    // What is revoked at once and probably cannot be sent again.
+    BatchRecords irreversible() const;
+    // Whether the revocations in one batch concern fewer people than that.
+    bool revokes_fewer_than(std::uint64_t people) const;
+    // Ends the run if all that is to be revoked waits for verifiers.
+    void stop_if_all_queued() const;
+    // Ends the run if it would change what a later correction has sent.
+    void stop_if_stale() const;
+    // Records without a row whose account has a new row, as after a wrong date or number. From
+    // rules 4 on, only these can be paid twice.
+    BatchRecords paid_again() const;
+    // Replacements whose new account has turned out to be closed, so that the old records stay.
+    BatchRecords moved_to_closed(const std::function<bool(const UserId&)>& is_closed) const;
+    // How many records should be corrected and are left out.
+    std::uint64_t left_out() const;
+
+    // Revokes the records that are gone and have no replacement, and removes from the list what the
+    // ledger has no more. REQUIRES: a correction has called settle().
+    void revoke_missing() const;
+    // The batch that the new one corrects.
+    std::optional<CommandId> first_batch() const;
+
+private:
+    struct OldRecord {
+        CommandId batch;
+        std::uint32_t record = 0;
+        Hash content;
+        UserId account;
+        Tag tag;
+        TimeS start = 0;
+        TimeS end = 0;
+        bool is_later = false;   // than the corrected file
+        std::uint32_t list = 0;  // in `lists_`
+        std::uint32_t file = 0;  // in `files_`, unless the line is adopted
+        bool seen = false;
+        bool changed = false;
+        bool is_too_old = false;  // to be sent again
+        bool is_erased = false;
+        bool is_atomic = false;  // the ledger replaces it at the attestation
+        std::optional<EventKey> successor = {};
+        std::optional<UserId> moves_to = {};
+    };
+
+    Tag key_of(const Tag& tag, std::string_view content) const;
+    Standing standing_of(const CommandId& batch) const;
+    std::map<Tag, OldRecord>::iterator find(const ImportedRecord& imported);
+    void add_line(const ListedRow& row, bool is_later, std::uint32_t file);
+    void choose_lines();
+    void drop_exempt(ImportWarnings& warnings);
+    bool is_retained(const OldRecord& old) const;
+    bool is_outdated(const OldRecord& old) const;
+    BatchRecords outdated_with(bool is_atomic) const;
+    bool is_revoked_at_once(const OldRecord& old) const;
+    BatchRecords records_that(const std::function<bool(const OldRecord&)>& holds) const;
+    BatchRecords too_old() const { return records_that(&OldRecord::is_too_old); }
+    BatchRecords retained_missing() const;
+
+    Revocations& ledger_;
+    bool by_interval_;
+    bool corrects_;
+    bool retains_missing_ = false;
+    std::map<UserId, EventKey> added_for_;  // a new record of each account
+    std::filesystem::path folder_;
+    std::vector<std::filesystem::path> lists_;  // that folder, then those of adopted lines
+    std::set<std::string> later_files_;
+    std::string newest_file_;
+    std::map<CommandId, Standing> standings_;
+    BatchRecords gone_;            // the ledger has them no more
+    std::set<Tag> issued_before_;  // keys of those for which grams were issued
+    std::map<Tag, OldRecord> old_;
+    std::multimap<Tag, OldRecord> before_;  // earlier lines of the same events, the oldest first
+    BatchRecords superseded_;
+    BatchRecords displaced_;
+    BatchRecords retained_;
+    std::set<UserId> retained_accounts_;
+    std::vector<std::string> files_;  // that the lines of its own list name
+    std::map<std::string, BatchRecords> exempt_;
+    std::set<Hash> erased_contents_;
+    TimeS oldest_start_ = 0;
+    TimeS year_start_ = 0;
+    SeenTags added_;
+    std::uint64_t added_count_ = 0;
+    std::uint64_t moved_ = 0;  // records whose row names another account
+    std::uint64_t stayed_ = 0;
+};
+
+// What earlier imports on this machine have left: a folder each, with the list of what was sent
+// (tools/cmd/tanji/activities/row_list.h) and a note.
+
+// The times are those of the file, also where a demo has moved them.
+struct ImportMetadata {
+    std::string provider;
+    std::string kind;                    // of the events
+    std::vector<std::string> operators;  // who ran the service, as the tags have it
+    TimeS first = 0;                     // starts of the oldest and the newest record
+    TimeS last = 0;
+    std::string cards = {};  // the files of --cards and --only-cards, which a correction inherits
+    std::string only_cards = {};
+    std::string programme = {};
+    std::uint64_t files = 0;  // the most that one run has read
+
+    void add(const ImportRules& rules, const ImportedRecord& imported, const SourceRow& source);
+    void add(const ImportMetadata& other);
+};
+
+std::optional<ImportMetadata> read_note(const std::filesystem::path& folder);
+// Adds the note to the one in the folder of an import.
+void save_import_note(const std::filesystem::path& folder, ImportMetadata note);
+// Lets earlier_imports() find a folder from which no batch may be sent.
+void remember_import(const std::filesystem::path& folder);
+
+struct EarlierImport {
+    std::filesystem::path folder;
+    ImportMetadata note;
+    std::int64_t shift_days = 0;  // by which a demo has moved its times
+};
+
+// Start and end of the record of a listed row. Nothing if the list was edited.
+std::optional<std::pair<TimeS, TimeS>> span_of(const ListedRow& row);
+
+// Those that this machine remembers, the newest first, and others whose folders lie in `home`.
+// Reads the whole list of an import only if a release without notes has made it.
+std::vector<EarlierImport> earlier_imports(const std::filesystem::path& home);
+
+// Who ran such a service in earlier files, the newest answer first. Also reads the maps in `home`.
+std::vector<std::string> earlier_operators(
+    const std::vector<EarlierImport>& imports,
+    const std::filesystem::path& home,
+    const ledger::Methodology& methodology
+);
+// The answer to propose. Empty if there is none, or if the answers of several providers are here.
+std::string usual_operator(
+    const std::filesystem::path& home, const ledger::Methodology& methodology
+);
+// Gives the question about the operator this answer.
+void propose_operator(
+    ProposedMap& map, const std::filesystem::path& home, const ledger::Methodology& methodology
+);
+
+}  // namespace tanji::tools

@@ -1,0 +1,858 @@
+#include "tools/cmd/tanji/import/import_run.h"
+
+#include "ledger/base/rules.h"
+#include "tools/cmd/tanji/activities/row_list.h"
+#include "tools/cmd/tanji/import/batch_sender.h"
+#include "tools/cmd/tanji/import/correction.h"
+#include "tools/cmd/tanji/import/gate_history.h"
+#include "tools/cmd/tanji/import/import_rows.h"
+#include "tools/cmd/tanji/import/map_dialog.h"
+#include "tools/cmd/tanji/import/pipeline.h"
+#include "tools/cmd/tanji/import/preview.h"
+#include "tools/cmd/tanji/import/record_pool.h"
+#include "tools/cmd/tanji/import/renamed_events.h"
+#include "tools/cmd/tanji/import/secrets.h"
+#include "tools/lib/base/files.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <variant>
+#include <vector>
+
+namespace tanji::tools {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+// What came of an import.
+struct ImportOutcome {
+    std::uint64_t records = 0;
+    std::uint64_t counted = 0;
+    std::uint64_t rejected = 0;
+    std::uint64_t left_out =
+        0;  // of a correction, in batches that the ledger does not let it correct
+    bool can_count_nothing = false;  // a corrected file may say the same, and records may wait
+    bool has_valid_rows = true;
+    std::string rejects;  // the file with the rejected rows
+};
+
+// Ends a run that left something out with a status of its own, so that a nightly job notices.
+// The code of the failure tells whether anything was counted.
+void finish_import(const ImportOutcome& end) {
+    const bool has_nothing = end.counted == 0 && (!end.can_count_nothing || !end.has_valid_rows);
+    const auto partly = [&](const Message& message, const char* code) {
+        fail(Exit::partly, message, has_nothing ? "nothing_counted" : code);
+    };
+    if (end.rejected == 1) {
+        partly(tr("1 row was rejected: see {}", end.rejects), "rows_rejected");
+    }
+    if (end.rejected > 0) {
+        partly(tr("{} rows were rejected: see {}", end.rejected, end.rejects), "rows_rejected");
+    }
+    if (end.left_out > 0) {
+        partly(tr("{} records were left out of the correction", end.left_out), "records_left_out");
+    }
+    if (end.counted == 0 && !end.can_count_nothing) {
+        partly(
+            end.records == 0 ? tr("nothing was counted: no row below the header is an activity")
+                             : tr("nothing was counted"),
+            ""
+        );
+    }
+}
+
+// Like rows.read(), but another thread parses the rows and makes their records.
+void read_rows_ahead(ImportRows& rows, const RowHandler& handler) {
+    constexpr std::size_t chunk_rows = 1'024;
+    using Taken = std::pair<ImportedRecord, SourceRow>;
+    using Rejected = std::pair<std::uint32_t, RejectedRow>;
+    using Chunk = std::vector<std::variant<Taken, Rejected>>;
+    const auto produce = [&](const Emit<Chunk>& emit) {
+        Chunk chunk;
+        const auto add = [&](const auto& first, const auto& second) {
+            chunk.emplace_back(std::pair(first, second));
+            if (chunk.size() == chunk_rows) {
+                emit(std::exchange(chunk, {}));
+            }
+        };
+        try {
+            rows.read({.take = add, .reject = add});
+        } catch (...) {  // the rows before a damaged one are still handled
+            emit(std::move(chunk));
+            throw;
+        }
+        emit(std::move(chunk));
+    };
+    run_pipeline<Chunk>(produce, [&](const Chunk& chunk) {
+        for (const auto& row : chunk) {
+            if (const auto* taken = std::get_if<Taken>(&row)) {
+                std::apply(handler.take, *taken);
+            } else {
+                std::apply(handler.reject, std::get<Rejected>(row));
+            }
+        }
+    });
+}
+
+class ImportRun {
+public:
+    // REQUIRES: the tool outlives this object.
+    ImportRun(CliContext& tool, const ImportOptions& options)
+        : tool_(tool),
+          options_(options),
+          remote_(tool),
+          gates_(options_, setup_, remote_) {
+        remote_.retry_rate_limited();
+    }
+
+    const ImportOptions& options() const { return options_; }  // with what the user has answered
+    // Returns the name of the operator with which the import has to begin again, if there is one.
+    std::optional<std::string> run() {
+        const ImportOptions given = options_;
+        const bool is_preview_only = !is_released() && !options_.dry_run &&
+                                     needs_secrets(options_) && tool_.is_interactive();
+        options_.dry_run = options_.dry_run || is_preview_only;
+        inherit_card_lists();
+        setup_ = set_up(tool_, options_, remote_);
+        // The files that a released dry run writes are the same at any time.
+        if (setup_.is_published && !(is_released() && options_.dry_run)) {
+            setup_.rules.latest_end = ledger_now_ms() / 1'000;
+        }
+        if (setup_.facts && setup_.facts->history_days != 0) {
+            constexpr TimeMs import_ms_max = 3'600'000;
+            const TimeMs due = ledger_now_ms() - setup_.facts->history_days * ms_per_day;
+            setup_.rules.horizon = std::max(setup_.facts->horizon, due + import_ms_max);
+        }
+        setup_.rules.corrects = is_correction();
+        rows_.emplace(tool_, options_, setup_, is_released() ? nullptr : &gates_);
+        choose_programme(tool_, options_, remote_, setup_);
+        if (!is_released()) {
+            print_setup();
+        }
+        folder_ = options_.out.empty() ? options_.files.front() + ".tanji" : options_.out;
+        list_ = folder_;
+        make_folder(folder_);
+        if (options_.demo) {
+            rows_->shift_days(folder_);
+        }
+        if (!is_released() && !needs_secrets(options_)) {
+            list_ = list_folder_of(is_correction() ? options_.corrects : folder_.string());
+        }
+        sender_.emplace(tool_, remote_, options_, setup_, folder_, list_);
+        warnings_.emplace(tool_, folder_);
+        warnings_->look_around(remote_, options_, setup_, sender_->revocations(), list_);
+        if (pools_records(setup_)) {
+            record_pool_.emplace(tool_, remote_, options_, setup_, *sender_, folder_);
+        }
+        if (is_released()) {
+            rows_->save_shift(folder_);
+            send_at_once();
+            return std::nullopt;
+        }
+        open_earlier_list();
+        const std::map<EventKey, QueuedRecord> none;
+        gates_.load(
+            list_,
+            folder_,
+            record_pool_ ? record_pool_->queued() : none,
+            sender_->revocations(),
+            is_correction() ? &*earlier_ : nullptr
+        );
+        ask_about_earlier_list();
+        compare_names();
+        preview();
+        // The record pool rejects them one by one, and has the records of earlier files.
+        if (records_ > 0 && late_ == records_ &&
+            (record_pool_ ? is_preview_only : !given.dry_run)) {
+            throw all_rows_are_late(*setup_.methodology, note_.last);
+        }
+        if (is_preview_only && records_ > 0) {
+            go_on_with_secrets(given);
+            return std::nullopt;
+        }
+        if (auto name = settle_names(tool_, options_, setup_, found_)) {
+            return name;
+        }
+        if (is_correction()) {
+            earlier_->stop_if_stale();
+        }
+        if (is_correction() && !options_.dry_run) {
+            stop_if_all_is_lost();
+            earlier_->stop_if_all_queued();
+        }
+        const bool has_records = record_pool_ ? record_pool_->has_work() : records_ > 0;
+        const bool has_work = has_records || (is_correction() && earlier_->has_outdated());
+        if (!has_work && !options_.dry_run) {
+            save_without_sending();
+        }
+        if (!has_work || options_.dry_run) {
+            record_pool_ ? conclude(options_.dry_run ? records_ : 0, sender_->report().rejected())
+                         // Late rows alone do not change the exit status of a dry run.
+                         : conclude(records_, rejected_ > 0 ? rejected_ + late_ : 0);
+            return std::nullopt;
+        }
+        if (!tool_.yes && !tool_.is_interactive()) {
+            fail("nothing was sent: add --yes to send it without a question");
+        }
+        ask_about_losses();
+        const bool only_queues = has_threshold() && !record_pool_->has_batches();
+        if (!tool_.confirm(
+                only_queues ? tr("Keep these records until there are enough people?")
+                            : tr("Sign and send these records?")
+            )) {
+            fail("nothing was sent");
+        }
+        save_state();
+        save_import_note(list_, note_);
+        send();
+        return std::nullopt;
+    }
+
+private:
+    bool is_correction() const { return !options_.corrects.empty(); }
+    // The import does not send these records.
+    bool stays(Earlier earlier) const {
+        return earlier == Earlier::erased ||
+               (is_correction() && (earlier == Earlier::same || earlier == Earlier::left_out));
+    }
+    bool has_threshold() const { return record_pool_ && record_pool_->has_threshold(); }
+    bool is_released() const { return is_released_format(options_.format); }
+
+    // Later imports depend on this, so a dry run or a declined one must not get here.
+    void save_state() {
+        rows_->save_shift(folder_);
+        if (is_correction()) {
+            continue_list(list_, folder_);
+        }
+        if (record_pool_ && earlier_) {
+            record_pool_->forget_sent(earlier_->superseded());
+        }
+        if (gates_.has_rows() || has_gate_rows(list_)) {
+            gates_.save(list_, note_);
+        }
+    }
+
+    void save_without_sending() {
+        if (gates_.removed_rows() > 0 && !tool_.confirm(tr("Remove these gate rows?"))) {
+            fail("nothing was changed: confirm the correction, or add --yes");
+        }
+        save_state();
+        if (earlier_) {
+            earlier_->become_newest(options_, folder_);
+            earlier_->revoke_missing();  // only updates the list
+        }
+    }
+
+    // Without its lists, a correction would move rides to other accounts and send those of cards
+    // that have not signed up.
+    void inherit_card_lists() {
+        const auto earlier =
+            is_correction() ? read_note(list_folder_of(options_.corrects)) : std::nullopt;
+        const auto inherit = [&](std::string& option, std::string ImportMetadata::* list) {
+            if (option.empty() && earlier && !((*earlier).*list).empty()) {
+                option = (*earlier).*list;
+                tool_.log_info(
+                    tr("the corrected import used the cards in {}, and so does this one", option)
+                );
+            }
+            note_.*list = option.empty() ? "" : fs::absolute(option).string();
+        };
+        inherit(options_.cards, &ImportMetadata::cards);
+        inherit(options_.only_cards, &ImportMetadata::only_cards);
+    }
+
+    // Another day's file, a failed export and a wrong salt all look like a correction of every
+    // record.
+    void stop_if_all_is_lost() const {
+        if (options_.revoke_missing) {
+            return;
+        }
+        const std::uint64_t files = read_note(list_).value_or(ImportMetadata{}).files;
+        if (const std::string omitted = earlier_->omitted_file();
+            options_.files.size() < files && !omitted.empty()) {
+            fail(
+                "{} files were imported together, and the records of {} would be revoked. Name all "
+                "of these files, or add --revoke-missing",
+                files,
+                omitted
+            );
+        }
+        // Existing scripts may correct the date of a whole file without that option.
+        const bool is_atomic = correct_atomically(setup_.rules.ledger_rules);
+        if ((gates_.has_rows() || is_atomic) && valid_rows_ + rejected_gate_rows_ > 0 &&
+            earlier_->is_unrelated(gates_.has_rows() && is_atomic)) {
+            fail(
+                "this file lacks most records of {}, which would be revoked. If it "
+                "really replaces that file, add --revoke-missing",
+                options_.corrects
+            );
+        }
+        if (!earlier_->has_outdated()) {
+            return;
+        }
+        if (valid_rows_ + rejected_gate_rows_ + unlisted_ + closed_ == 0) {
+            fail(
+                "the file has no rows, so every record would be revoked. If that is right, add "
+                "--revoke-missing"
+            );
+        }
+        if (earlier_->moves_all()) {
+            fail(
+                "every ride would move to another account: check the salt and --cards. If that is "
+                "right, add --revoke-missing"
+            );
+        }
+    }
+
+    // Scripts have only the warnings.
+    void ask_about_losses() const {
+        const auto ask = [&](bool applies, const Message& question) {
+            if (applies && !tool_.confirm(question)) {
+                fail("nothing was sent");
+            }
+        };
+        ask(reused_ > 0, tr("Count only the first row of each number?"));
+        ask(is_correction() && !earlier_->paid_again().empty(),
+            tr("Revoke the old records and pay the new ones?"));
+        ask(is_correction() && !earlier_->irreversible().empty(),
+            tr("Revoke the records without a row for good?"));
+    }
+
+    // The preview needed no secrets. With them the run begins again, because the ledger may know
+    // some of the records.
+    void go_on_with_secrets(ImportOptions given) {
+        tool_.out.flush();
+        const std::string named_map = given.map;
+        given.map = setup_.map_name;
+        given.operator_name = options_.operator_name;  // the preview has asked
+        given.zone = options_.zone;
+        given.region = options_.region;
+        given.methodology = options_.methodology;
+        ImportOptions complete = prompt_secrets(tool_, std::move(given));
+        import_with(tool_, complete);
+        complete.map = named_map;  // others are found again
+        if (complete.methodology == methodology_of_map(setup_.map_name, options_.files.front())) {
+            complete.methodology.clear();
+        }
+        tool_.log_info(tr("Next time: {}", noninteractive_command(tool_, complete)));
+    }
+
+    void print_setup() const {
+        rows_->print_file_formats();
+        tool_.log_info(
+            tr("map {}, methodology {}, region {}",
+               setup_.map_name,
+               setup_.methodology->ref,
+               setup_.rules.region)
+        );
+    }
+
+    // A file that was imported before is compared with what it gave then. Without --corrects that
+    // only serves the preview, so a long list is left alone.
+    void open_earlier_list() {
+        constexpr std::uintmax_t long_list = 256UZ * 1024 * 1024;
+        if (needs_secrets(options_)) {
+            return;  // the tags of a preview are other ones
+        }
+        std::error_code error;
+        const std::uintmax_t size = fs::file_size(list_ / "rows.csv", error);
+        if (!is_correction() && (error || size > long_list)) {
+            return;
+        }
+        earlier_.emplace(sender_->revocations(), setup_.methodology->by_interval, is_correction());
+        const bool waited = is_correction() && record_pool_ && record_pool_->drop_queued(list_);
+        earlier_->find_later_files(list_, options_);
+        // There is no list if all of it waited, or was unpaired.
+        if (!error || (!waited && !has_gate_rows(list_))) {
+            earlier_->open(list_);
+        }
+    }
+
+    void ask_about_earlier_list() {
+        if (!earlier_) {
+            return;
+        }
+        if (setup_.facts) {
+            earlier_->ask(tool_, setup_.key.has_value());
+        }
+        if (record_pool_) {
+            record_pool_->hide_sent(earlier_->superseded());
+        }
+        if (is_correction() && record_pool_) {
+            earlier_->retain_older_than(
+                record_pool_->oldest_start(),
+                std::max(has_threshold() ? record_pool_->year_start() : 0, horizon_start())
+            );
+        }
+    }
+
+    // The history horizon refuses new records that begin earlier.
+    TimeS horizon_start() const {
+        const int zone = setup_.methodology->utc_offset_minutes;
+        const Day limit = local_day(setup_.rules.horizon / ms_per_s, zone) + 2;
+        const Day new_year =
+            day_from_civil({.year = civil_from_day(limit).year, .month = 1, .day = 1});
+        return start_of_day(setup_.methodology->by_interval ? new_year : limit + 1, zone);
+    }
+
+    // Reads the rows, without those of other cards and of closed accounts.
+    void read_rows(const RowHandler& handler) {
+        valid_rows_ = unlisted_ = closed_ = rejected_gate_rows_ = 0;
+        std::uint64_t rejected = 0;
+        std::uint64_t duplicates = 0;
+        gates_.restart();
+        const auto reject = [&](std::uint32_t file, const RejectedRow& row) {
+            const bool has_card = gates_.has_rows() && !row.card.empty();
+            if (has_card && !gates_.is_wanted(row.card)) {
+                ++unlisted_;
+                return;
+            }
+            ++rejected;
+            rejected_gate_rows_ += has_card ? 1U : 0U;
+            if (has_card && !row.is_unpaired()) {
+                gates_.retain_rides(row.card);
+            }
+            handler.reject(file, row);
+        };
+        const auto take = [&](const ImportedRecord& record, const SourceRow& source) {
+            const bool is_listed =
+                options_.only_cards.empty() || setup_.rules.cards.contains(source.subject);
+            if (is_listed && !sender_->is_closed(record.record.account)) {
+                const auto verdict =
+                    gates_.has_rows() ? gates_.check(record, source) : GateHistory::Verdict{};
+                if (verdict.overlap) {
+                    reject(record.row.file, *verdict.overlap);
+                    return;
+                }
+                ++valid_rows_;
+                if (verdict.is_duplicate && is_correction()) {
+                    ++duplicates;
+                } else {
+                    handler.take(record, source);
+                }
+                return;
+            }
+            ++(is_listed ? closed_ : unlisted_);
+            if (earlier_) {
+                is_listed ? earlier_->skip_closed(record) : earlier_->skip(record);
+            }
+        };
+        OtherRows& others = sender_->report().others();
+        others.skipped = 0;  // the sender may find more closed accounts meanwhile
+        const RowHandler filtered{.take = take, .reject = reject};
+        if (setup_.map->gates) {  // its reader uses `gates_`, which the handlers change
+            rows_->read(filtered);
+        } else {
+            read_rows_ahead(*rows_, filtered);
+        }
+        others.left_out = rows_->left_out().count;
+        others.skipped += unlisted_ + closed_ + duplicates;
+        others.read = valid_rows_ + rejected + unlisted_ + closed_ + others.left_out;
+    }
+
+    void warn_of_rows() {
+        if (unlisted_ > 0) {
+            warnings_->add(
+                "{} rows are skipped, because their cards are not in {}",
+                unlisted_,
+                options_.only_cards
+            );
+        }
+        if (closed_ > 0) {
+            warnings_->add("{} rows are skipped, because their accounts are closed", closed_);
+        }
+        if (const std::uint64_t removed = gates_.removed_rows(); removed > 0) {
+            warnings_->add(
+                "{} gate rows that can pair with other files are removed or changed", removed
+            );
+        }
+        if (gates_.dropped() > 0) {
+            warnings_->add(
+                "{} unpaired gate rows exceed the limit, and are not paired with other files",
+                gates_.dropped()
+            );
+        }
+        if (reused_ > 0) {
+            warnings_->add(
+                "{} rows have the number of an earlier row, but other amounts, times or people. "
+                "Only the first row of each number counts",
+                reused_
+            );
+        }
+        if (record_pool_) {
+            record_pool_->warn(*warnings_);
+        }
+    }
+
+    void warn_of_spent_points() {
+        const std::uint64_t spenders =
+            setup_.key && setup_.programme() != nullptr
+                ? sender_->revocations().count_spenders(
+                      is_correction() ? earlier_->to_revoke() : BatchRecords(), *setup_.programme()
+                  )
+                : 0;
+        if (spenders > 0) {
+            warnings_->add(
+                "{} accounts hold fewer points than their old records earned. Spent or expired "
+                "points are not taken back, and a replacement earns its points in full",
+                spenders
+            );
+        }
+    }
+
+    // Until rules 2, each batch and each revocation shows its sums.
+    void warn_if_public(std::uint64_t people) {
+        const std::uint64_t min = setup_.genesis.value_or(ledger::Genesis{}).k_anonymity;
+        const std::uint64_t rules = setup_.facts ? setup_.facts->rules : 0;
+        if (rules > 0 && !enforce_k_anonymity(rules) &&
+            (people < min || (is_correction() && earlier_->revokes_fewer_than(min)))) {
+            warnings_->add(
+                "this publishes figures of fewer than {} people for ever, and can reveal what one "
+                "person did: under rules {}, the times and sums of each batch and the grams of "
+                "each revocation are public",
+                min,
+                rules
+            );
+        }
+    }
+
+    void compare_names() {
+        note_.provider = setup_.header.provider;
+        note_.programme = options_.programme;
+        note_.files = options_.files.size();
+        note_.kind = setup_.methodology->kind;
+        renamed_ = compare_with_earlier_files(
+            options_, setup_, folder_, is_correction() ? list_ : fs::path()
+        );
+        if (record_pool_ && renamed_) {
+            record_pool_->add_queued(*renamed_);
+        }
+    }
+
+    // A demo moves the times, and only a node tells which methodology counts.
+    bool knows_time() const { return setup_.is_published && !options_.demo && !is_released(); }
+
+    void preview() {
+        RejectsFile rejects(path_of_rejects());
+        Preview shown(setup_.rules, options_.files, options_.batch, rows_->zone());
+        if (!record_pool_ && knows_time()) {
+            shown.find_late_rows(
+                ledger_now_ms() / 1'000,
+                [&](std::uint32_t file, const RejectedRow& row) {
+                    rejects.add(options_.files[file], row);
+                }
+            );
+        }
+        if (!setup_.programmes.empty() && (setup_.header.programme || !needs_secrets(options_))) {
+            shown.show_points(setup_);
+        }
+        Progress progress(tool_, "read", "rows", 0);
+        std::uint64_t rows = 0;
+        std::uint64_t unchanged = 0;
+        const auto reject = [&](std::uint32_t file, const RejectedRow& row) {
+            shown.reject(file, row);
+            rejects.add(options_.files[file], row);
+            if (record_pool_) {
+                count_reject(row);
+            }
+        };
+        read_rows({
+            .take =
+                [&](const ImportedRecord& read, const SourceRow& source) {
+                    if (++rows % 256 == 0) {  // at() makes a system call
+                        progress.at(rows);
+                    }
+                    note_.add(setup_.rules, read, source);
+                    if (renamed_) {
+                        renamed_->take(read, source);
+                    }
+                    const Earlier earlier = earlier_ ? earlier_->compare(read) : Earlier::unknown;
+                    const auto changed = earlier == Earlier::different
+                                             ? std::optional(earlier_->as_replacement(read))
+                                             : std::nullopt;
+                    const ImportedRecord& record = changed ? *changed : read;
+                    if (const auto old = reject_behind_horizon(setup_.rules, record);
+                        old && !stays(earlier)) {
+                        if (changed) {
+                            earlier_->mark_too_old(read);
+                        }
+                        reject(record.row.file, *old);
+                        return;
+                    }
+                    if (source.is_reused) {
+                        ++reused_;
+                        warnings_->name_row(
+                            options_.files[record.row.file], record.row.line, "number_reused"
+                        );
+                    }
+                    unchanged += is_correction() && stays(earlier) ? 1U : 0U;
+                    if (record_pool_) {
+                        gather(record, earlier);
+                    }
+                    if (is_correction()
+                            ? !stays(earlier)
+                            : earlier == Earlier::unknown || earlier == Earlier::revoked) {
+                        shown.take(record, source);
+                    } else if (!is_correction()) {
+                        shown.take_known(record, source);
+                    }
+                },
+            .reject =
+                [&](std::uint32_t file, const RejectedRow& row) {
+                    progress.at(++rows);
+                    reject(file, row);
+                },
+        });
+        progress.end();
+        shown.finish();
+        OtherRows others = sender_->report().others();
+        others.unchanged = unchanged;
+        shown.add_others(others, rows_->left_out().example);
+        found_ = renamed_ ? find_renamed(remote_, setup_, *renamed_) : RenamedRecords{};
+        shown.add_duplicates(found_.remarks(), fs::path(found_.file).filename().string());
+        if (earlier_) {
+            // A gate row retains only rides of its own card.
+            earlier_->settle(
+                shown.rejected() > rejected_gate_rows_ && !options_.revoke_missing, *warnings_
+            );
+        }
+        if (record_pool_) {
+            record_pool_->plan(
+                rejects,
+                std::bind_front(&Preview::drop_record, &shown),
+                std::bind_front(&Preview::drop_known, &shown)
+            );
+        }
+        if (has_threshold()) {
+            shown.add_queued(queued_groups(record_pool_->record_queue(), ledger_now_ms() / 1'000));
+        }
+        if (is_correction()) {
+            earlier_->print(tool_);
+        }
+        warn_of_rows();
+        warn_of_spent_points();
+        warn_if_public(shown.min_people_seen());
+        shown.add_warnings(warnings_->messages());
+        shown.print(tool_);
+        records_ = shown.records();
+        rejected_ = shown.rejected();
+        late_ = record_pool_ ? record_pool_->late() : shown.late();
+        if (earlier_ && !is_correction()) {
+            earlier_->warn_if_changed(tool_, options_.files.front());
+        }
+        if (has_threshold()) {
+            print_queue_status(tool_, record_pool_->record_queue());
+        }
+        warnings_->print();
+        rejects.finish();
+    }
+
+    void gather(const ImportedRecord& record, Earlier earlier) {
+        sender_->report().count_row();
+        if (stays(earlier)) {
+            ++sender_->report().others().unchanged;
+        } else if (record.repeated && !is_released()) {
+            // The record pool would keep the row that ends first.
+            sender_->report().count_repeated(1);
+        } else {
+            record_pool_->take(
+                record,
+                earlier == Earlier::revoked || (is_correction() && earlier == Earlier::different)
+            );
+        }
+    }
+
+    void count_reject(const RejectedRow& row) {
+        sender_->report().count_row();
+        sender_->report().count_reject(row.reason);
+    }
+
+    void send() {
+        if (is_correction()) {
+            if (record_pool_) {
+                record_pool_->forget_sent(earlier_->to_revoke());
+            }
+            // In a pool, each batch names its own predecessor.
+            setup_.header.corrects = record_pool_ ? std::nullopt : earlier_->first_batch();
+        }
+        if (earlier_) {
+            earlier_->become_newest(options_, folder_);
+            earlier_->revoke_missing();
+        }
+        if (record_pool_) {
+            record_pool_->send();
+        } else {
+            send_in_order({});
+        }
+        sender_->revocations().update_lists();
+        if (is_correction()) {
+            warn_of_closed_targets();
+        }
+        sender_->report().finish(false, options_.demo, path_of_rejects());
+        conclude(sender_->report().counted(), sender_->report().rejected());
+    }
+
+    // The sender may be the first to learn that an account is closed. The next run knows it.
+    void warn_of_closed_targets() {
+        const BatchRecords stuck = earlier_->moved_to_closed([&](const UserId& account) {
+            return sender_->is_closed(account);
+        });
+        stuck_ = count_of(stuck);
+        if (stuck_ > 0) {
+            warnings_->add(
+                "{} records cannot move, because their new accounts are closed. Repeat the command "
+                "to revoke them",
+                stuck_
+            );
+            warnings_->name_rows(list_, stuck, "still_counts");
+            warnings_->print();
+        }
+    }
+
+    // As release 274a3bb did, without a preview.
+    void send_at_once() {
+        RejectsFile rejects(path_of_rejects());
+        const auto reject = [&](std::uint32_t file, const RejectedRow& row) {
+            rejects.add(options_.files[file], row);
+        };
+        warnings_->print();
+        if (record_pool_) {
+            read_rows({
+                .take = [&](const ImportedRecord& record,
+                            const SourceRow&) { gather(record, Earlier::unknown); },
+                .reject =
+                    [&](std::uint32_t file, const RejectedRow& row) {
+                        count_reject(row);
+                        reject(file, row);
+                    },
+            });
+            record_pool_->plan(rejects);
+            if (has_threshold()) {
+                print_queue_status(tool_, record_pool_->record_queue());
+            }
+            record_pool_->send();
+        } else {
+            send_in_order(reject);
+        }
+        sender_->revocations().update_lists();
+        warn_of_rows();
+        warnings_->print();
+        rejects.finish();
+        rows_->print_file_formats();
+        sender_->report().finish(options_.strict, options_.demo, path_of_rejects());
+    }
+
+    // Sends all records in the order of the rows.
+    void send_in_order(const std::function<void(std::uint32_t, const RejectedRow&)>& reject) {
+        Batcher batcher(options_.batch);
+        read_rows({
+            .take =
+                [&](const ImportedRecord& record, const SourceRow&) {
+                    if (earlier_ && stays(earlier_->compare(record))) {
+                        ++sender_->report().others().unchanged;
+                        return;
+                    }
+                    sender_->report().count_row();
+                    if (auto full = batcher.add(record)) {
+                        send_in_time(std::move(*full));
+                    }
+                },
+            .reject =
+                [&](std::uint32_t file, const RejectedRow& row) {
+                    count_reject(row);
+                    if (reject) {
+                        reject(file, row);
+                    }
+                },
+        });
+        for (BatchDraft& draft : batcher.finish()) {
+            send_in_time(std::move(draft));
+        }
+    }
+
+    // The preview has listed the rows of a batch that comes too late.
+    void send_in_time(BatchDraft draft) {
+        if (is_released()) {
+            warn_if_public(draft.expected.accounts());
+            warnings_->print();
+        }
+        if (!knows_time() || !is_past_deadline(*setup_.methodology, draft.records)) {
+            sender_->send(draft);
+            return;
+        }
+        for (const ImportedRecord& late : draft.imported) {
+            sender_->report().count_reject(late_row(*setup_.methodology, late.row.line).reason);
+        }
+    }
+
+    std::string path_of_rejects() const {
+        return options_.rejects.empty() ? (folder_ / "rejects.csv").string() : options_.rejects;
+    }
+
+    void conclude(std::uint64_t counted, std::uint64_t rejected) {
+        const bool is_refused =
+            correct_atomically(setup_.rules.ledger_rules) && sender_->report().conflicts() > 0;
+        finish_import({
+            .records = records_ + unlisted_ + closed_,
+            .counted = counted,
+            .rejected = rejected,
+            .left_out = is_correction() ? earlier_->left_out() + stuck_ : 0,
+            .can_count_nothing =
+                (is_correction() && !is_refused) || (record_pool_ && record_pool_->waiting() > 0),
+            .has_valid_rows = valid_rows_ > late_,
+            .rejects = path_of_rejects(),
+        });
+    }
+
+    CliContext& tool_;
+    ImportOptions options_;
+    Remote remote_;
+    ImportSetup setup_;
+    GateHistory gates_;
+    fs::path folder_;  // for batches and rejected rows
+    fs::path list_;    // the folder with the list that leads back to rows
+    std::optional<ImportRows> rows_;
+    std::optional<Correction> earlier_;  // the list of an earlier run, if there is one
+    std::optional<ImportWarnings> warnings_;
+    std::unique_ptr<RenamedEvents> renamed_;
+    RenamedRecords found_;
+    ImportMetadata note_;
+    std::optional<BatchSender> sender_;
+    std::optional<RecordPool> record_pool_;  // if pools_records()
+    std::uint64_t records_ = 0;
+    std::uint64_t rejected_ = 0;
+    std::uint64_t valid_rows_ = 0;
+    std::uint64_t unlisted_ = 0;  // rows that are skipped
+    std::uint64_t closed_ = 0;
+    std::uint64_t rejected_gate_rows_ = 0;  // whose card is known
+    std::uint64_t stuck_ = 0;               // records that could not move to a closed account
+    std::uint64_t reused_ = 0;  // rows that differ from an earlier one with their number
+    std::uint64_t late_ = 0;    // records that the ledger takes no more
+};
+
+}  // namespace
+
+void import_with(CliContext& tool, ImportOptions& options) {
+    for (bool is_done = false; !is_done;) {
+        ImportRun run(tool, options);
+        const auto name = run.run();
+        is_done = !name.has_value();
+        options.programme = run.options().programme;
+        options.no_programme = run.options().no_programme;
+        if (name) {
+            options.operator_name = *name;
+            options.region = run.options().region;
+            options.zone = run.options().zone;
+        }
+    }
+}
+
+}  // namespace tanji::tools

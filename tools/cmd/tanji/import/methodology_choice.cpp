@@ -1,0 +1,246 @@
+#include "tools/cmd/tanji/import/methodology_choice.h"
+
+#include "ledger/base/ids.h"
+#include "ledger/carbon/methodology/catalogue.h"
+#include "tools/cmd/tanji/import/import_options.h"
+#include "tools/lib/client/documents.h"
+#include "tools/lib/rides/table_map.h"
+#include "tools/lib/table/encoding.h"
+#include "tools/lib/table/table_finder.h"
+
+#include <algorithm>
+#include <array>
+#include <functional>
+#include <iterator>
+
+namespace tanji::tools {
+namespace {
+
+// The first ones win where two fit equally well.
+constexpr auto activity_kinds = std::to_array<ActivityKind>({
+    {"metro.exit", "metro rides"},
+    {"bus.tap", "bus rides"},
+    {"ev.session", "charging sessions"},
+    {"bike.order", "bicycle rides"},
+    {"meter", "readings of electricity meters"},
+    {"walk", "walks"},
+    {"", "daily steps"},
+    {"invoice.number", "electronic invoices"},
+    {"recycle.weighing", "returned or recycled things"},
+    {"cup.return", "returned cups"},
+    {"resale.order", "second-hand goods"},
+    {"", "meals"},
+    {"ev.day", "days of electric vehicles"},
+});
+
+constexpr int of_column = 3;  // a word in the name of a column says more than one in a cell
+constexpr std::size_t values_read = 200;
+
+// Whether a text has the word. Latin words begin where a word begins: `bus`, but not `business`.
+bool says(const std::string& text, std::string_view word) {
+    if (!table::is_ascii(word)) {
+        return text.contains(word);
+    }
+    const auto is_letter = [](char c) { return c >= 'a' && c <= 'z'; };
+    for (std::size_t at = text.find(word); at != std::string::npos; at = text.find(word, at + 1)) {
+        const std::size_t end = at + word.size();
+        const bool begins = at == 0 || !is_letter(text[at - 1]);
+        const bool ends =
+            end == text.size() || !is_letter(text[end]) || text[end] == 's' || text[end] == 'i';
+        if (begins && ends) {
+            return true;
+        }
+    }
+    return false;
+}
+
+int score(const ActivityKind& kind, const ColumnProfiles& columns, const std::string& file) {
+    int sum = 0;
+    for (const auto& [word, key] : table::words(kind.plural)) {
+        bool in_name = says(file, word);
+        bool in_cell = false;
+        for (const ColumnProfile& column : columns) {
+            in_name = in_name || says(table::folded(column.name), word);
+            std::size_t left = column.is_number() || column.is_unique() ? 0 : values_read;
+            for (auto value = column.values.begin(); value != column.values.end() && left > 0;
+                 ++value, --left) {
+                in_cell = in_cell || says(table::folded(*value), word);
+            }
+        }
+        sum += in_name ? of_column : in_cell ? 1 : 0;
+    }
+    return sum;
+}
+
+std::string refs_of(const std::vector<ledger::Methodology>& all) {
+    std::string names;
+    for (const ledger::Methodology& each : all) {
+        names += fmt::format("{}{} ({})", names.empty() ? "" : "; ", each.ref, each.title.en);
+    }
+    return names.empty() ? "none" : names;
+}
+
+Message why_none(const ActivityKind* kind, const std::string& file) {
+    return kind == nullptr
+               ? tr("{} does not show what its rows are about", file)
+               : tr("{} seems to have {}, and nobody has published a methodology for them",
+                    file,
+                    look_up(kind->plural));
+}
+
+ledger::Methodology prompt_one(
+    const std::vector<ledger::Methodology>& fitting, const Prompter& prompter
+) {
+    std::vector<std::vector<std::string>> table;
+    for (const ledger::Methodology& each : fitting) {
+        table.push_back(
+            {std::to_string(table.size() + 1),
+             each.ref,
+             prompter.text({each.title.en, each.title.zh})}
+        );
+    }
+    prompter.show(table);
+    const std::size_t line = prompter.prompt_choice(
+        tr("What are the rows? Type a number, or press Enter to stop"), fitting.size()
+    );
+    if (line == 0) {
+        fail(
+            "nothing was sent. The governors of the ledger publish new methodologies: tanji "
+            "publish methodology"
+        );
+    }
+    return fitting[line - 1];
+}
+
+std::vector<ledger::Methodology> all_methodologies() {
+    std::vector<ledger::Methodology> all;
+    for (const BuiltinMap& document : ready_documents()) {
+        if (auto read = ledger::read_methodology(document.text)) {
+            all.push_back(*std::move(read));
+        }
+    }
+    return all;
+}
+
+}  // namespace
+
+const ActivityKind* guess_activity(const ColumnProfiles& columns, std::string_view file) {
+    const std::string name = table::folded(file.substr(file.rfind('/') + 1));
+    const ActivityKind* best = nullptr;
+    int max = 0;
+    for (const ActivityKind& kind : activity_kinds) {
+        if (const int found = score(kind, columns, name); found > max) {
+            max = found;
+            best = &kind;
+        }
+    }
+    return best;
+}
+
+KnownMethodologies known_methodologies(Remote& remote) {
+    auto listed = remote.try_list("/v1/methodologies");
+    if (!listed && listed.error().cause == Exit::unavailable) {
+        return {.all = shipped_methodologies(), .are_published = false};
+    }
+    KnownMethodologies known;
+    for (const JsonValue& entry : unwrap(std::move(listed))) {
+        const JsonValue* const superseded = entry.find("superseded");
+        if (superseded == nullptr || superseded->integer() == nullptr) {
+            known.all.push_back(load_methodology(&remote, text_of(entry, "ref")));
+        }
+    }
+    return known;
+}
+
+std::vector<ledger::Methodology> matching_methodologies(
+    const KnownMethodologies& known, const ActivityKind* kind, const ColumnProfiles& columns
+) {
+    std::vector<ledger::Methodology> fitting;
+    std::ranges::copy_if(known.all, std::back_inserter(fitting), [&](const auto& each) {
+        return kind != nullptr && !kind->name.empty() && each.kind == kind->name;
+    });
+    // Monthly statements and lists of readings both name meters. Only statements have last year's
+    // number.
+    const bool has_last_year = std::ranges::any_of(columns, [](const ColumnProfile& column) {
+        return names_last_year(column.name);
+    });
+    const auto best_match = [&](const ledger::Methodology& each) {
+        return compares_with_last_year(each) == has_last_year;
+    };
+    if (std::ranges::any_of(fitting, best_match)) {
+        std::erase_if(fitting, std::not_fn(best_match));
+    }
+    return fitting;
+}
+
+ledger::Methodology choose_methodology(
+    const KnownMethodologies& known,
+    const ColumnProfiles& columns,
+    const std::string& file,
+    const Prompter* prompter
+) {
+    const ActivityKind* const kind = guess_activity(columns, file);
+    std::vector<ledger::Methodology> fitting = matching_methodologies(known, kind, columns);
+    if (fitting.size() == 1) {
+        return std::move(fitting.front());
+    }
+    if (prompter == nullptr && fitting.empty()) {
+        fail(
+            "{}. There are: {}. Choose with --methodology", why_none(kind, file), refs_of(known.all)
+        );
+    }
+    if (prompter == nullptr) {
+        fail("several methodologies fit: {}. Choose with --methodology", refs_of(fitting));
+    }
+    if (fitting.empty()) {
+        prompter->log_info(tr_in("sentence", "{}.", why_none(kind, file)));
+        prompter->log_info(tr("There are these methodologies:"));
+    }
+    return prompt_one(fitting.empty() ? known.all : fitting, *prompter);
+}
+
+std::vector<ledger::Methodology> shipped_methodologies() {
+    std::vector<ledger::Methodology> newest;
+    for (ledger::Methodology& each : all_methodologies()) {
+        const auto same = std::ranges::find_if(newest, [&](const ledger::Methodology& other) {
+            return slug_of(other.ref) == slug_of(each.ref);
+        });
+        if (same == newest.end()) {
+            newest.push_back(std::move(each));
+        } else if (version_of(each.ref) > version_of(same->ref)) {
+            *same = std::move(each);
+        }
+    }
+    return newest;
+}
+
+ledger::Methodology shipped_methodology(std::string_view ref) {
+    for (ledger::Methodology& each : all_methodologies()) {
+        if (each.ref == ref) {
+            return std::move(each);
+        }
+    }
+    fail(Exit::unavailable, "no node answers, and this program has no methodology {} itself", ref);
+}
+
+ledger::FactorSet shipped_factors(const ledger::Methodology& methodology) {
+    std::optional<ledger::FactorSet> newest;
+    for (const BuiltinMap& document : ready_documents()) {
+        auto read = ledger::read_factor_set(document.text);
+        if (read && ledger::has_factors_for(*read, methodology) &&
+            (!newest || version_of(read->ref()) > version_of(newest->ref()))) {
+            newest = *std::move(read);
+        }
+    }
+    if (!newest) {
+        fail(
+            Exit::unavailable,
+            "no node answers, and this program has no factors for {} itself: name them with "
+            "--factors FILE",
+            methodology.ref
+        );
+    }
+    return *std::move(newest);
+}
+
+}  // namespace tanji::tools

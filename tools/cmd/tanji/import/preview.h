@@ -1,0 +1,161 @@
+// Shows what an import would count, before anything is signed: sample records, rejected rows by
+// reason, suspected duplicates, and the expected grams and points, as text or JSON. It accumulates
+// them in one pass over the rows, and keeps only counts and examples of its findings.
+
+#pragma once
+
+#include "ledger/base/json.h"
+#include "tools/cmd/tanji/import/queued_records.h"
+#include "tools/cmd/tanji/import/report.h"
+#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/rides/record_maker.h"
+#include "tools/lib/rides/row_reader.h"
+#include "tools/lib/rides/zone.h"
+#include "tools/lib/verify/recheck.h"
+
+#include <array>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tanji::tools {
+
+class Preview {
+public:
+    // Shows times on the clock of `zone`. REQUIRES: rules and files outlive it.
+    Preview(
+        const ImportRules& rules,
+        const std::vector<std::string>& files,
+        std::size_t batch,
+        const Zone& zone
+    )
+        : rules_(rules),
+          files_(files),
+          batch_(batch),
+          zone_(zone) {}
+
+    // The ledger takes a batch only some days after its last record. Calls `reject` for each row
+    // that comes later than that at `now`.
+    void find_late_rows(
+        TimeS now, std::function<void(std::uint32_t file, const RejectedRow&)> reject
+    ) {
+        now_ = now;
+        reject_late_ = std::move(reject);
+    }
+
+    void take(const ImportedRecord& record, const SourceRow& source);
+    // The same for a record that an earlier run sent, so that it gives nothing now.
+    void take_known(ImportedRecord record, const SourceRow& source);
+    void reject(std::uint32_t file, const RejectedRow& row);
+    void finish();
+    // Records with the same persons and times as some that another import has sent.
+    void add_duplicates(std::uint64_t count, const std::string& file);
+    // The queued records, for JSON.
+    void add_queued(std::vector<QueuedGroup> groups) { waiting_ = std::move(groups); }
+
+    // Shows what the programme awards. REQUIRES: called before take(), and the setup outlives this
+    // object.
+    void show_points(const ImportSetup& setup) { setup_ = &setup; }
+    // Rows that are not among the rows of the preview. `example` is one that a filter leaves out.
+    void add_others(const OtherRows& others, const Message& example);
+    // A row that gave a record, which cannot be sent.
+    void reject_record(const RowLocation& row, const RejectedRow& why);
+    // The same, and from rules 4 on its grams are no longer expected.
+    void drop_record(const ImportedRecord& record, const RejectedRow& why);
+    // A record turns out to have been sent before. Does nothing after take_known().
+    void drop_known(const ImportedRecord& record);
+    void add_warnings(std::vector<Message> messages) { warnings_ = std::move(messages); }
+
+    // The people in the smallest batch that gives something, under rules 1 and 2.
+    std::uint64_t min_people_seen() const { return min_people_seen_; }
+    std::uint64_t records() const { return records_; }
+    std::uint64_t rejected() const { return rows_ - records_; }
+    std::uint64_t late() const { return late_; }
+
+    // Ten records as they will be counted, each reason with an example, and the sums.
+    void print(const CliContext& tool) const;
+
+private:
+    // Rows with the same remark, and the first of them.
+    struct FlaggedRows {
+        std::uint64_t count = 0;
+        Message example;
+        std::string ending;  // of its message
+        Message other;       // an example with another ending, and so with another cause
+    };
+
+    // Remarks about records, in the order in which they are shown.
+    enum Remark : std::uint8_t {
+        known,
+        repeated,
+        alike,
+        twin,
+        spelling,
+        doubtful,
+        ineligible,
+        left_out
+    };
+    struct FirstRecord {
+        ImportedRecord imported;
+        std::string who;
+    };
+
+    // A batch that the import would fill, without its records.
+    struct OpenBatch {
+        std::vector<RowLocation> rows;
+        TimeS end = 0;
+        ExpectedGrams expected;
+    };
+
+    void subtract(const ImportedRecord& record);
+    void close(const OpenBatch& batch);
+    Amount expected_grams() const;
+    Int128 expected_points() const;
+    bool looks_like_earlier(std::string_view name);
+    void show(const ImportedRecord& record, const SourceRow& source);
+    void note(FlaggedRows& noted, const RowLocation& row, const Message& detail) const;
+    void print_json(const CliContext& tool) const;
+    void write_remarks(const CliContext& tool, JsonWriter& out) const;
+    void write_points(JsonWriter& out) const;
+    void write_first(JsonWriter& out) const;
+    void print_first(const CliContext& tool) const;
+    void print_flagged(const CliContext& tool) const;
+
+    const ImportRules& rules_;
+    const std::vector<std::string>& files_;
+    std::size_t batch_;              // most records in one
+    std::map<int, OpenBatch> open_;  // by year
+    Zone zone_;
+    SeenTags letters_{250'000};  // of the names, without signs, blanks and capitals
+    SuspiciousRides rides_;
+    SeenTags seen_;  // persons and times, to find rides listed under two numbers
+    SeenTags accounts_;
+    std::vector<FirstRecord> first_;
+    std::map<std::string, FlaggedRows> rejected_;  // by reason
+    std::array<FlaggedRows, 8> remarks_;
+    std::map<std::uint32_t, std::vector<bool>> known_lines_;  // by file
+    OtherRows others_;
+    std::uint64_t rows_ = 0;
+    std::uint64_t records_ = 0;
+    std::uint64_t replacements_ = 0;
+    std::uint64_t people_ = 0;
+    std::vector<Int128> sums_;  // of the inputs, without repeated events
+    Amount grams_ = 0;
+    ExpectedGrams dropped_;  // they are part of grams_ and points_
+    const ImportSetup* setup_ = nullptr;
+    Int128 points_ = 0;
+    std::uint64_t min_people_seen_ = UINT64_MAX;
+    std::vector<Message> warnings_;
+    Int128 micrograms_ = 0;  // before grams are rounded down for each account
+    TimeS now_ = 0;          // 0: the ledger's time is unknown
+    std::function<void(std::uint32_t, const RejectedRow&)> reject_late_;
+    std::uint64_t late_ = 0;
+    std::vector<QueuedGroup> waiting_;
+    TimeS begin_ = 0;
+    TimeS end_ = 0;
+};
+
+}  // namespace tanji::tools

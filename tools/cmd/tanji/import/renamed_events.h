@@ -1,0 +1,151 @@
+// Detects double counting that the ledger cannot see. The ledger knows an event by its
+// deduplication tag alone, and the tag changes with the operator's name or the event's number. A
+// sort-merge join on person and times (external_sort.h) finds records that an earlier import on
+// this machine has sent or queued under another tag. The user then says whether they are the same.
+
+#pragma once
+
+#include "tools/cmd/tanji/import/correction.h"
+#include "tools/cmd/tanji/import/external_sort.h"
+#include "tools/cmd/tanji/import/import_options.h"
+#include "tools/cmd/tanji/import/setup.h"
+#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/remote.h"
+#include "tools/lib/rides/record_maker.h"
+#include "tools/lib/rides/row_reader.h"
+#include "tools/lib/rides/table_map.h"
+
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tanji::tools {
+
+// Records that the ledger would count again.
+struct RenamedRecords {
+    std::uint64_t renamed = 0;  // sent before under another operator
+    std::string before;         // its name then
+    std::string now;            // and in this file
+    // Sent before with the same person and times, but the number is another one too, or the earlier
+    // operator is unknown.
+    std::uint64_t alike = 0;
+    std::uint64_t renumbered = 0;  // the same, but the operator has kept its name
+    std::uint64_t known = 0;       // sent before with the same tag, so that they count once
+    std::uint64_t records = 0;     // all of this import
+    std::string file;              // with which one of them was sent
+
+    // Those that are only a remark.
+    std::uint64_t remarks() const { return are_a_question() ? 0 : alike + renumbered; }
+    // A person can have two orders in one minute. A tenth of a file cannot be such a case.
+    bool are_a_question() const { return renamed > 0 || (alike > 0 && 10 * alike >= records); }
+};
+
+// The join. Takes as long as sorting the records from the days of earlier imports.
+class RenamedEvents {
+public:
+    using StillCounts = std::function<bool(const CommandId& batch)>;
+
+    // Keeps large files in `folder`. `names` are those of earlier operators. REQUIRES: the rules
+    // outlive this object.
+    RenamedEvents(
+        const ImportRules& rules,
+        std::filesystem::path folder,
+        std::vector<EarlierImport> imports,
+        std::vector<std::string> names
+    );
+
+    void take(const ImportedRecord& imported, const SourceRow& source);
+    // A record of an earlier import that is still queued, and its file.
+    void load_queued(const ledger::Record& record, const std::string& file);
+    // REQUIRES: called once, after all records.
+    RenamedRecords finish(const StillCounts& still_counts);
+
+private:
+    // Where an earlier record was.
+    struct Source {
+        std::string file;
+        CommandId batch;                                      // zero if the record is queued
+        const std::vector<std::string>* operators = nullptr;  // of that import, if they are known
+
+        bool operator==(const Source&) const = default;
+    };
+    struct EarlierEvent {
+        std::string tag;  // half of it
+        std::uint32_t source = 0;
+    };
+
+    bool is_in_earlier_days(TimeS start) const;
+    void read_list(const EarlierImport& import);
+    void add_earlier(
+        std::string_view account, TimeS start, TimeS end, const Tag& tag, const Source& source
+    );
+    void compare(
+        ByteView text,
+        const std::vector<EarlierEvent>& earlier,
+        const StillCounts& still_counts,
+        RenamedRecords& found
+    ) const;
+
+    const ImportRules& rules_;
+    std::vector<EarlierImport> imports_;
+    std::vector<std::string> names_;
+    std::vector<std::pair<TimeS, TimeS>> days_;  // ascending and apart
+    ExternalSort sort_;
+    std::vector<Source> sources_;
+    TimeS first_ = 0;
+    TimeS last_ = 0;
+    std::uint64_t records_ = 0;
+};
+
+// The check as a step of an import run.
+
+// Null if there is nothing to compare: without secrets, accounts are other ones. A correction takes
+// back what the list `corrected` has, so that this list is left out; empty: there is none.
+// REQUIRES: the setup outlives it.
+std::unique_ptr<RenamedEvents> compare_with_earlier_files(
+    const ImportOptions& options,
+    const ImportSetup& setup,
+    const std::filesystem::path& folder,
+    const std::filesystem::path& corrected
+);
+
+RenamedRecords find_renamed(Remote& remote, const ImportSetup& setup, RenamedEvents& events);
+
+// Asks if records were sent before under another name. Returns the name of the operator with which
+// the import has to begin again, if there is one, and writes it into the map.
+std::optional<std::string> settle_names(
+    const CliContext& tool,
+    const ImportOptions& options,
+    const ImportSetup& setup,
+    const RenamedRecords& found
+);
+
+// Prompts and warnings about such records.
+
+// The reason of the error that prompt_about_names() throws.
+inline constexpr std::string_view rows_renamed = "rows_renamed";
+
+// Asks whether they are the same. Returns the name of the operator with which the import has to
+// begin again, or nothing if they are new. Throws a CliError if they are the same and the user has
+// to change something else, or if the run is not interactive. On a page, its message says what to
+// type.
+std::optional<std::string> prompt_about_names(
+    const CliContext& tool, const RenamedRecords& found, const TableMap& map, bool on_page
+);
+
+// A remark about records that another file has sent.
+void warn_of_duplicates(
+    const CliContext& tool, const RenamedRecords& found, const std::string& kind
+);
+
+// The map with another operator. Nothing if it does not name `before` in a line of its own.
+std::optional<std::string> with_operator(
+    std::string map, const std::string& before, const std::string& now
+);
+
+}  // namespace tanji::tools

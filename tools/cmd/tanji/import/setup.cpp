@@ -1,0 +1,555 @@
+#include "tools/cmd/tanji/import/setup.h"
+
+#include "ledger/base/ids.h"
+#include "ledger/base/rules.h"
+#include "tools/cmd/tanji/accounts/accounts.h"
+#include "tools/cmd/tanji/activities/activity.h"
+#include "tools/cmd/tanji/activities/row_list.h"
+#include "tools/cmd/tanji/import/correction.h"
+#include "tools/cmd/tanji/import/map_dialog.h"
+#include "tools/cmd/tanji/import/methodology_choice.h"
+#include "tools/cmd/tanji/import/queued_records.h"
+#include "tools/cmd/tanji/import/secrets.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/client/documents.h"
+#include "tools/lib/client/present_members.h"
+#include "tools/lib/rides/names.h"
+#include "tools/lib/table/number_column.h"
+#include "tools/lib/table/table.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <set>
+
+#include <fmt/ranges.h>
+
+namespace tanji::tools {
+namespace {
+
+// Reads which cards belong to accounts that exist already, from a table with the columns `card` and
+// `account`. Throws a CliError that names the line of an error. With an account salt, the account
+// can be missing, and is then derived.
+std::map<std::string, UserId> read_cards(
+    const std::string& path, std::string_view account_salt = {}
+);
+
+constexpr std::size_t cards_max = 5'000'000;
+
+std::map<std::string, UserId> read_cards(const std::string& path, std::string_view account_salt) {
+    table::Wanted wanted{.columns = {{"card", "account"}, {"card"}}};
+    wanted.columns.resize(account_salt.empty() ? 1 : 2);
+    const auto list = unwrap(path, table::Table::open(path, wanted));
+    table::NameColumn names;
+    table::RowsPtr rows = list.rows();
+    for (table::Row row; rows->next(row);) {
+        names.see(row.read_error.empty() ? row.cells[list.column_index("card")] : "");
+    }
+    std::map<std::string, UserId> cards;
+    rows = list.rows();
+    for (table::Row row; rows->next(row);) {
+        const auto card = row.read_error.empty() ? names.read(row.cells[list.column_index("card")])
+                                                 : std::unexpected(row.read_error);
+        if (!card) {
+            fail("{}, line {}: {}", path, row.line, card.error());
+        }
+        const auto account =
+            names.read(list.variant() == 0 ? row.cells[list.column_index("account")] : "");
+        auto id = account ? UserId::from_hex(*account) : std::nullopt;
+        if (account == "" && !account_salt.empty()) {
+            id = account_of(account_salt, *card);
+        }
+        if (!id || card->empty()) {
+            fail("{}, line {}: expected a card and 32 hex digits", path, row.line);
+        }
+        if (!cards.emplace(*card, *id).second && cards[*card] != *id) {
+            fail("{}, line {}: the card {} has two accounts", path, row.line, *card);
+        }
+        if (cards.size() > cards_max) {
+            fail("{}: more than {} cards", path, cards_max);
+        }
+    }
+    return cards;
+}
+
+constexpr std::string_view citibike_region = "US";
+
+void set_up_node(
+    CliContext& tool, const ImportOptions& options, Remote& remote, ImportSetup& setup
+) {
+    setup.key = load_keys(tool, {}).front();
+    setup.facts = fetch_ledger_info(remote);
+    setup.rules.ledger_rules = setup.facts->rules;
+    if (options.demo && !setup.facts->demo) {
+        fail("--demo works only with the ledger of a demo");
+    }
+    setup.genesis = load_genesis(remote);
+    setup.header.provider = options.provider.empty()
+                                ? owner_of(remote, *setup.genesis, setup.key->id())
+                                : options.provider;
+    if (setup.header.provider.empty()) {
+        fail("{} is not the key of a member of this ledger", tool.key_file);
+    }
+    setup.header.scheme = choose_scheme(remote, *setup.genesis, options.scheme);
+    setup.header.rank = options.rank;
+    if (options.open_accounts) {
+        setup.operator_key =
+            load_key(options.operator_key.empty() ? tool.key_file : options.operator_key);
+    }
+}
+
+// Finds out for which year and from when on each event key counts: the year given with it, or all
+// years for which the ledger has the key's digest.
+void set_up_event_keys(
+    const CliContext& tool, const ImportOptions& options, Remote& remote, ImportSetup& setup
+) {
+    const std::vector<ledger::YearKey> stated =
+        setup.genesis ? event_keys_of(remote, *setup.genesis) : std::vector<ledger::YearKey>{};
+    for (const std::string& given : options.event_keys) {
+        const bool with_year = given.size() > 5 && given[4] == '=';
+        const int year =  // 0: any year
+            with_year ? static_cast<int>(parse_amount(given.substr(0, 4)).value_or(0)) : 0;
+        const SecretFile file = read_secret_file(year != 0 ? given.substr(5) : given);
+        const std::string key = event_key_in(file, stated);
+        if (!setup.genesis) {
+            setup.rules.event_keys[year][0] = key;
+            continue;
+        }
+        bool known = false;
+        for (const ledger::YearKey& each : stated) {
+            const int key_year = static_cast<int>(each.year);
+            if (each.digest == sha256(key) && (year == 0 || year == key_year)) {
+                setup.rules.event_keys[key_year][each.from] = key;
+                known = true;
+            }
+        }
+        if (!known) {
+            const Message why = tr("{} is not an event key of this ledger", given);
+            fail(Exit::usage, with_cause(why, file.flaw));
+        }
+        if (key == file.literal() && !file.flaw.empty()) {
+            tool.log_info(tr("warning: {}", file.literal_warning()));
+        }
+    }
+    // A key that was replaced must not be used for later activities.
+    for (const ledger::YearKey& each : stated) {
+        setup.rules.event_keys[static_cast<int>(each.year)].try_emplace(each.from);
+    }
+}
+
+// Documents that are not files come from the node, also in a dry run. If no node answers, a preview
+// uses those of this program.
+template <typename Document, typename Ship>
+Document load_or_ship(Caught<Document> loaded, const ImportOptions& options, const Ship& ship) {
+    const bool can_ship = !loaded && loaded.error().cause == Exit::unavailable && options.dry_run &&
+                          !is_released_format(options.format);
+    return can_ship ? ship() : unwrap(std::move(loaded));
+}
+
+void set_up_documents(const ImportOptions& options, Remote& remote, ImportSetup& setup) {
+    setup.methodology = std::make_unique<ledger::Methodology>(load_or_ship(
+        try_call([&] { return load_methodology(&remote, options.methodology); }),
+        options,
+        [&] {
+            setup.is_published = false;
+            return shipped_methodology(options.methodology);
+        }
+    ));
+    setup.is_published = setup.is_published && (!options.dry_run || is_ref(options.methodology));
+    setup.factors = std::make_unique<ledger::FactorSet>(load_or_ship(
+        try_call([&] { return choose_factors(remote, options.factors, *setup.methodology); }),
+        options,
+        [&] { return shipped_factors(*setup.methodology); }
+    ));
+    setup.rules.methodology = setup.methodology.get();
+    setup.rules.factors = setup.factors.get();
+    if (options.quality.size() > 1) {
+        fail("--quality must be one letter");
+    }
+    setup.rules.quality = options.quality.empty() ? setup.methodology->discounts_ppm.rbegin()->first
+                                                  : options.quality.front();
+}
+
+// Checks that the methodology covers these activities and this region. A demo may pretend another
+// region.
+void check_fit(
+    const ImportOptions& options, const std::string& region, const ledger::Methodology& methodology
+) {
+    const bool citibike = options.format == "citibike";
+    if (citibike && (methodology.kind != "bike.order" || methodology.inputs.size() != 1)) {
+        fail("{} does not measure bicycle rides in metres", methodology.ref);
+    }
+    if (region.empty()) {
+        fail("say where the activities took place, such as --region 110000");
+    }
+    if (!is_region(region)) {
+        fail("{} is not a region, which is a code such as 440300; say --region CODE", region);
+    }
+    if (!methodology.covers(region)) {
+        fail(
+            "{} does not cover {}, but {}; say --region CODE",
+            methodology.ref,
+            region,
+            fmt::join(methodology.regions, ", ")
+        );
+    }
+    if (citibike && !options.demo && !region_covers(citibike_region, region)) {
+        fail(
+            "these rides took place in {}, not in {}: only --demo can pretend another region",
+            citibike_region,
+            region
+        );
+    }
+    if (options.shift_days && !options.demo) {
+        fail("--shift-days is allowed only with --demo");
+    }
+}
+
+void check_options(const ImportOptions& options) {
+    if (options.batch < 1 || options.batch > ledger::batch_records_max) {
+        fail("a batch has 1 to {} records", ledger::batch_records_max);
+    }
+    if (options.methodology.empty()) {
+        fail("say with which methodology: --methodology REF, or methodology = \"REF\" in the map");
+    }
+    // A correction compares tags, which only the secrets give.
+    const bool is_preview =
+        options.dry_run && options.corrects.empty() && !is_released_format(options.format);
+    if (needs_secrets(options) && !is_preview) {
+        fail("an import needs --account-salt FILE and --event-key FILE");
+    }
+}
+
+// A file, a built-in map, one that was saved, or a new one in an interactive run.
+ChosenMap choose_or_make_map(CliContext& tool, const ImportOptions& options, Remote& remote) {
+    if (!tool.is_interactive()) {
+        return choose_map(options.map, options.files.front());
+    }
+    auto found = find_map(options.map, options.files.front());
+    return found ? *std::move(found) : make_map_interactively(tool, remote, options);
+}
+
+ChosenMap released_map(const ImportOptions& options) {
+    if (options.format == "csv") {
+        const std::string folder = std::filesystem::path(options.map).parent_path().string();
+        return {options.map, folder, read_file(options.map, 64 * 1024)};
+    }
+    return {options.format, "", std::string(find_builtin_map(options.format)->text)};
+}
+
+// A preview shows what would be queued. With a key and the secrets, that includes the existing
+// queue.
+void check_anonymity(
+    CliContext& tool, const ImportOptions& options, Remote& remote, ImportSetup& setup
+) {
+    const auto facts = try_call([&] { return fetch_ledger_info(remote); });
+    if (facts) {
+        setup.facts = *facts;
+    }
+    if (!facts || !enforce_k_anonymity(facts->rules)) {
+        return;
+    }
+    setup.genesis = load_genesis(remote);
+    setup.rules.ledger_rules = facts->rules;
+    if (!tool.key_file.empty() && !needs_secrets(options)) {
+        set_up_node(tool, options, remote, setup);
+    }
+}
+
+// What the map leaves to the user. Without a terminal, the error names the option.
+void prompt_rest(
+    const CliContext& tool, const MapTitle& about, const ImportSetup& setup, ImportOptions& options
+) {
+    const auto ask = [&](const char* key, std::string& answer, bool is_open) {
+        if (is_open && answer.empty() && tool.is_interactive()) {
+            const std::string usual = std::string_view(key) == "operator"
+                                          ? usual_operator(home_of(options), *setup.methodology)
+                                          : "";
+            answer = prompt_key(Prompter(tool), *setup.methodology, key, usual);
+        }
+    };
+    ask("operator", options.operator_name, std::ranges::count(about.open, "operator") > 0);
+    ask("zone", options.zone, std::ranges::count(about.open, "zone") > 0);
+    ask("region", options.region, about.region.empty() && setup.methodology->regions.size() > 1);
+}
+
+TableMapPtr read_rides(
+    CliContext& tool, const ImportOptions& options, ChosenMap map, ImportSetup& setup
+) {
+    if (map.name == "citibike" && setup.methodology->inputs.size() == 1) {
+        // The one number of the methodology can have any name.
+        constexpr std::string_view input = "distance_m";
+        const std::string& name = setup.methodology->inputs.front().name;
+        for (std::size_t at = map.text.find(input); at != std::string::npos;
+             at = map.text.find(input, at + name.size())) {
+            map.text.replace(at, input.size(), name);
+        }
+    }
+    MapAnswers answers{.zone = options.format == "csv" ? "" : options.zone, .dates = options.dates};
+    auto rules = MapRules::released;
+    if (!is_released_format(options.format)) {
+        answers.operator_name = options.operator_name;
+        answers.encoding = options.encoding;
+        answers.repeated_hour = options.repeated_hour;
+        rules = MapRules::current;
+    }
+    std::vector<Message> slips;
+    TableMapPtr read =
+        unwrap(map.name, read_map(map.text, *setup.methodology, rules, map.folder, slips, answers));
+    for (const Message& message : slips) {
+        tool.log_info(message);
+    }
+    return read;
+}
+
+// A built-in map can name a methodology that this ledger does not have.
+std::string methodology_for_map(
+    const CliContext& tool, Remote& remote, const std::string& named, const std::string& file
+) {
+    const auto found = try_call([&] { return load_methodology(&remote, named); });
+    if (found || found.error().cause != Exit::not_found || !is_ref(named)) {
+        return named;
+    }
+    if (!tool.is_interactive()) {
+        fail(
+            Exit::not_found,
+            tr("the map names {}, which this ledger does not have. Choose with --methodology",
+               named),
+            found.error().code
+        );
+    }
+    const Prompter prompter(tool);
+    const ColumnProfiles columns = profile_file(file, "").columns;
+    return choose_methodology(known_methodologies(remote), columns, file, &prompter).ref;
+}
+
+// A built-in map fits many methodologies, so a correction keeps the one of its import, and with it
+// the region if all batches have the same.
+void inherit_methodology(Remote& remote, const MapTitle& about, ImportOptions& options) {
+    std::set<CommandId> batches;
+    read_intact_rows(list_folder_of(options.corrects), [&](const ListedRow& row) {
+        batches.insert(row.batch);
+    });
+    std::set<std::string> methodologies;
+    std::set<std::string> regions;
+    for (const CommandId& batch : batches) {
+        if (const auto facts = remote.try_json("/v1/activities/" + batch.hex())) {
+            methodologies.insert(text_of(*facts, "methodology"));
+            regions.insert(text_of(header_of(*facts), "region"));
+        }
+    }
+    if (methodologies.size() != 1 || *methodologies.begin() == about.methodology) {
+        return;
+    }
+    options.methodology = *methodologies.begin();
+    if (options.region.empty() && regions.size() == 1) {
+        options.region = *regions.begin();
+    }
+}
+
+// Which programme awards points for the batches of an import.
+
+// A dry run does not always know the scheme and the provider.
+std::vector<ledger::Programme> programmes_for(Remote& remote, const ledger::BatchHeader& header) {
+    std::vector<ledger::Programme> found;
+    for (const auto& listed : remote.try_list("/v1/programmes").value_or(JsonValue::Array())) {
+        const auto admits = [&](std::string_view list, const std::string& name) {
+            const std::vector<std::string> names = words_of(listed, list);
+            return name.empty() || names.empty() || std::ranges::count(names, name) > 0;
+        };
+        const JsonValue* const title = listed.find("title");
+        const JsonValue* const rate = listed.find("rate");
+        if (title != nullptr && rate != nullptr && admits("schemes", header.scheme) &&
+            admits("earners", header.provider)) {
+            ledger::Programme& programme = found.emplace_back();
+            programme.slug = text_of(listed, "slug");
+            programme.title_en = text_of(*title, "en");
+            programme.title_zh = text_of(*title, "zh");
+            programme.rate_points = parse_amount(text_of(*rate, "points")).value_or(0);
+            programme.rate_grams =
+                std::max<Amount>(1, parse_amount(text_of(*rate, "grams")).value_or(1));
+        }
+    }
+    return found;
+}
+
+// The programme with which the rows of the corrected import were sent, or wait.
+std::string inherited_programme(Remote& remote, const ImportOptions& options) {
+    const std::filesystem::path list = std::filesystem::absolute(list_folder_of(options.corrects));
+    std::set<CommandId> batches;
+    read_intact_rows(list, [&](const ListedRow& row) { batches.insert(row.batch); });
+    std::set<std::string> names;
+    for (const CommandId& batch : batches) {
+        auto facts = remote.try_json("/v1/activities/" + batch.hex());
+        if (facts || facts.error().cause != Exit::not_found) {
+            names.insert(text_of(unwrap(std::move(facts)), "programme"));
+        }
+    }
+    for (const RecordQueue& waiting : load_queues(waiting_folder(options))) {
+        if (std::ranges::count(waiting.records, list.string(), &QueuedRecord::list) > 0) {
+            names.insert(waiting.programme);
+        }
+    }
+    if (const auto note = read_note(list); note && names.empty()) {
+        return note->programme;  // other files have sent all its rides, or all were revoked
+    }
+    names.erase("");
+    if (names.size() > 1) {
+        fail(
+            "the corrected import has the programmes {}. Choose with --programme",
+            fmt::join(names, " / ")
+        );
+    }
+    return names.empty() ? "" : *names.begin();
+}
+
+std::string prompt_programme(
+    const Prompter& prompter, const std::vector<ledger::Programme>& programmes
+) {
+    std::vector<std::vector<std::string>> table;
+    for (const ledger::Programme& each : programmes) {
+        table.push_back({each.slug, prompter.text({each.title_en, each.title_zh})});
+    }
+    for (prompter.show(table);;) {
+        const std::string answer = prompter.ask(
+            tr("Which programme awards points for these records? Type - for none"),
+            programmes.size() == 1 ? programmes.front().slug : ""
+        );
+        if (answer == "-" || std::ranges::count(programmes, answer, &ledger::Programme::slug) > 0) {
+            return answer == "-" ? "" : answer;
+        }
+    }
+}
+
+}  // namespace
+
+void show_account_of_card(CliContext& tool, const CardOptions& options) {
+    in_file(options.cards, [&] {
+        const auto card = table::NameColumn().read(options.card);
+        if (!card || card->empty()) {
+            fail(Exit::usage, card ? tr("the card has no number") : card.error());
+        }
+        if (!options.cards.empty()) {
+            const auto cards = read_cards(options.cards);
+            if (const auto known = cards.find(*card); known != cards.end()) {
+                tool.print(known->second.hex());
+                return;
+            }
+        }
+        ImportOptions lookup;
+        lookup.account_salt = options.account_salt;
+        lookup.raw_salt = options.raw_salt;
+        lookup.dry_run = true;
+        tool.print(account_of(load_account_salt(tool, lookup, *card), *card).hex());
+    });
+}
+
+const ledger::Programme* ImportSetup::programme() const {
+    const auto found =
+        std::ranges::find(programmes, header.programme.value_or(""), &ledger::Programme::slug);
+    return found == programmes.end() ? nullptr : &*found;
+}
+
+bool is_released_format(std::string_view format) {
+    return format == "citibike" || format == "csv";
+}
+
+bool needs_secrets(const ImportOptions& options) {
+    return options.account_salt.empty() || options.event_keys.empty();
+}
+
+ImportSetup set_up(CliContext& tool, ImportOptions& options, Remote& remote) {
+    ChosenMap map;
+    MapTitle about;
+    if (!is_released_format(options.format)) {
+        map = choose_or_make_map(tool, options, remote);
+        about = unwrap(map.name, read_map_title(map.text));
+        if (options.methodology.empty() && !options.corrects.empty() &&
+            (about.methodology.empty() || find_builtin_map(map.name))) {
+            inherit_methodology(remote, about, options);
+        }
+        if (options.methodology.empty() && !about.methodology.empty()) {
+            options.methodology =
+                methodology_for_map(tool, remote, about.methodology, options.files.front());
+        }
+    }
+    check_options(options);
+    ImportSetup setup;
+    if (needs_secrets(options)) {
+        // The accounts and tags of a preview are never shown.
+        setup.rules.account_salt = "preview";
+        setup.rules.event_keys[0][0] = "preview";
+    } else {
+        setup.rules.account_salt = load_account_salt(tool, options);
+    }
+    if (is_released_format(options.format)) {
+        map = released_map(options);
+    }
+    if (!options.dry_run) {
+        set_up_node(tool, options, remote, setup);
+    }
+    set_up_documents(options, remote, setup);
+    if (options.dry_run && setup.is_published && !is_released_format(options.format)) {
+        check_anonymity(tool, options, remote, setup);
+    }
+    if (!is_released_format(options.format)) {
+        prompt_rest(tool, about, setup, options);
+    }
+    const std::vector<std::string>& regions = setup.methodology->regions;
+    setup.rules.region = options.region.empty() ? about.region : options.region;
+    if (!is_released_format(options.format)) {
+        setup.rules.region = find_region(setup.rules.region).value_or(setup.rules.region);
+    }
+    if (setup.rules.region.empty() && regions.size() == 1) {
+        setup.rules.region = regions.front();
+    }
+    check_fit(options, setup.rules.region, *setup.methodology);
+    if (!setup.header.provider.empty() && setup.header.rank.empty()) {
+        setup.header.rank =
+            rank_of_provider(remote, *setup.genesis, setup.header.provider, setup.methodology->ref);
+    }
+    if (!needs_secrets(options)) {
+        set_up_event_keys(tool, options, remote, setup);
+    }
+    if (!options.cards.empty() && !is_released_format(options.format)) {
+        setup.rules.cards = in_file(options.cards, [&] { return read_cards(options.cards); });
+    }
+    if (const std::string& only = options.only_cards; !only.empty()) {
+        auto listed = in_file(only, [&] { return read_cards(only, setup.rules.account_salt); });
+        for (auto& [card, account] : listed) {
+            const auto known = setup.rules.cards.find(card);
+            account = known == setup.rules.cards.end() ? account : known->second;
+        }
+        setup.rules.cards = std::move(listed);
+    }
+    setup.map_name = map.name;
+    setup.map = read_rides(tool, options, std::move(map), setup);
+    return setup;
+}
+
+void choose_programme(
+    const CliContext& tool, ImportOptions& options, Remote& remote, ImportSetup& setup
+) {
+    if (options.no_programme && !options.programme.empty()) {
+        fail("--programme and --no-programme exclude each other");
+    }
+    const auto is_open = [&] {
+        return setup.facts && options.programme.empty() && !options.no_programme;
+    };
+    if (setup.facts) {
+        setup.programmes = programmes_for(remote, setup.header);
+    }
+    if (is_open() && !options.corrects.empty()) {
+        options.programme = inherited_programme(remote, options);
+    }
+    if (is_open() && !setup.programmes.empty() && tool.is_interactive() && !options.dry_run &&
+        !is_released_format(options.format)) {
+        options.programme = prompt_programme(Prompter(tool), setup.programmes);
+        options.no_programme = options.programme.empty();
+    }
+    if (!options.programme.empty()) {
+        setup.header.programme = options.programme;
+    }
+}
+
+}  // namespace tanji::tools

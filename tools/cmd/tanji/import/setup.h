@@ -1,0 +1,62 @@
+// Loads and validates all that an import needs before its first row: methodology, factor set,
+// column map, secrets, card lists, batch header and points programme. The options take precedence
+// over the map's defaults. What is still missing is prompted for in an interactive run, and is
+// otherwise an error.
+
+#pragma once
+
+#include "ledger/base/crypto.h"
+#include "ledger/carbon/methodology/factor_set.h"
+#include "ledger/carbon/methodology/methodology.h"
+#include "ledger/carbon/points/programme.h"
+#include "ledger/governance/genesis.h"
+#include "tools/cmd/tanji/import/import_options.h"
+#include "tools/lib/client/compose.h"
+#include "tools/lib/rides/record_maker.h"
+#include "tools/lib/rides/table_map.h"
+
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tanji::tools {
+
+struct ImportSetup {
+    std::unique_ptr<ledger::Methodology> methodology;
+    std::unique_ptr<ledger::FactorSet> factors;
+    ImportRules rules;  // refers to both
+    TableMapPtr map;
+    std::string map_name;      // of its file, or of a built-in map
+    bool is_published = true;  // the methodology is one of the node, which can also be asked
+
+    // Empty in a dry run, which asks the node only for documents and the k-anonymity threshold.
+    std::optional<LedgerInfo> facts;
+    std::optional<ledger::Genesis> genesis;
+    std::optional<SigningKey> key;
+    std::optional<SigningKey> operator_key;     // only if accounts are to be opened
+    ledger::BatchHeader header;                 // without what follows from the records
+    std::vector<ledger::Programme> programmes;  // that can reward these batches
+
+    // The programme of the header. Null if there is none, or if it is not among these.
+    const ledger::Programme* programme() const;
+};
+
+// `csv` and `citibike`, which import as release 274a3bb did.
+bool is_released_format(std::string_view format);
+
+// Whether the account salt or the event key is missing. A preview does without them.
+bool needs_secrets(const ImportOptions& options);
+
+// Asks what the columns mean if no map fits and the run is interactive. The map says what its files
+// are usually imported with, and fills the options that are empty.
+ImportSetup set_up(CliContext& tool, ImportOptions& options, Remote& remote);
+
+// Puts the programme into the options and the header: the one that was named, that of the corrected
+// import, or the answer of the user.
+void choose_programme(
+    const CliContext& tool, ImportOptions& options, Remote& remote, ImportSetup& setup
+);
+
+}  // namespace tanji::tools

@@ -1,0 +1,174 @@
+#include "tools/cmd/tanji/import/warnings.h"
+
+#include "ledger/base/rules.h"
+#include "tools/cmd/tanji/activities/row_list.h"
+#include "tools/cmd/tanji/import/queued_records.h"
+#include "tools/cmd/tanji/remote/credentials.h"
+#include "tools/lib/client/present_members.h"
+
+#include <ranges>
+
+#include <fmt/ranges.h>
+
+namespace tanji::tools {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+bool needs_draw_key(Remote& remote) {
+    const auto decisions = remote.try_list("/v1/decisions");
+    return decisions && std::ranges::none_of(*decisions, [](const JsonValue& each) {
+               return text_of(each, "type") == "draw_key.add";
+           });
+}
+
+bool reports_through_gateway(Remote& remote, const std::string& provider) {
+    const auto member = try_call([&] { return read_member(fetch_member(remote, provider)); });
+    return member && std::ranges::any_of(member->keys, [](const ledger::KeyRow& key) {
+               return key.valid_at(ledger_now_ms()) &&
+                      std::ranges::count(key.types, "activity.submit") > 0;
+           });
+}
+
+}  // namespace
+
+void ImportWarnings::name_rows(
+    const fs::path& list, const BatchRecords& records, const std::string& reason
+) {
+    if (records.empty()) {
+        return;
+    }
+    read_row_list(list, [&](const ListedRow& row) {
+        if (records.contains(row.batch) && records.at(row.batch).contains(row.record)) {
+            name_row(row.file, row.line, reason);
+        }
+    });
+}
+
+void ImportWarnings::look_around(
+    Remote& remote,
+    const ImportOptions& options,
+    const ImportSetup& setup,
+    Revocations& ledger,
+    const fs::path& list
+) {
+    if (!setup.facts || needs_secrets(options)) {
+        return;  // a first look at a file
+    }
+    // The page asks for the programme instead.
+    if (setup.programme() == nullptr && !setup.programmes.empty() && !options.no_programme &&
+        options.home.empty()) {
+        add("these records earn no points. To award points, add --programme {}",
+            fmt::join(std::views::transform(setup.programmes, &ledger::Programme::slug), " / "));
+    }
+    const bool lacks_draw_key = prove_samples(setup.facts->rules) &&
+                                (!setup.genesis || setup.genesis->draw_keys.empty()) &&
+                                needs_draw_key(remote);
+    if (lacks_draw_key && name_attestation_method(setup.facts->rules)) {
+        add("no verifier has a draw key, so a batch that is sent now cannot be attested by a "
+            "sample. The verifier has to run tanji key draw first");
+    } else if (lacks_draw_key) {
+        add("no verifier has a draw key, so a batch that is sent now can only be rejected. The "
+            "verifier has to run tanji key draw first");
+    }
+    const std::string provider =
+        setup.header.provider.empty()
+            ? try_call([&] { return own_member(tool_, remote); }).value_or("")
+            : setup.header.provider;
+    if (provider.empty()) {
+        return;
+    }
+    if (have_service_keys(setup.facts->rules) && !options.demo && !setup.methodology->by_interval &&
+        reports_through_gateway(remote, provider)) {
+        add("{} has a service key for reporting. If its gateway serves these cards, put the file "
+            "into the gateway's inbox instead: an import ignores its card links, consents and "
+            "rides, and can pay the wrong account or pay twice",
+            provider);
+    }
+    find_rejected(remote, provider, ledger, list);
+    for (const RecordQueue& other : load_queues(
+             waiting_folder(options) / setup.facts->ledger.hex().substr(0, 16) / provider
+         )) {
+        const bool is_own = other.methodology == setup.methodology->ref &&
+                            other.rank == setup.header.rank &&
+                            other.programme == setup.header.programme.value_or("");
+        for (const QueuedGroup& group : queued_groups(other, ledger_now_ms() / 1'000)) {
+            if (!is_own && group.days_left >= 0) {
+                add("{} records wait for an import with --methodology {} {}, and expire after {}",
+                    group.records,
+                    other.methodology,
+                    other.programme.empty() ? "--no-programme" : "--programme " + other.programme,
+                    to_text(civil_from_day(group.last_day)));
+            }
+        }
+    }
+}
+
+// The rows of a rejected batch leave their list when its file is imported again.
+void ImportWarnings::find_rejected(
+    Remote& remote, const std::string& provider, Revocations& ledger, const fs::path& list
+) {
+    constexpr TimeMs remembered_ms = 90 * ms_per_day;
+    for (const char* const state : {"rejected", "lapsed"}) {
+        const auto batches = remote.try_list(fmt::format(
+            "/v1/activities?provider={}&state={}&from={}",
+            provider,
+            state,
+            ledger_now_ms() - remembered_ms
+        ));
+        for (const JsonValue& batch : batches.value_or(JsonValue::Array())) {
+            std::map<std::string, std::uint64_t> files;
+            bool was_joined = false;  // this import sent it, with rows that had waited
+            for (const fs::path& folder : folders_of_batch(text_of(batch, "id"))) {
+                std::error_code error;
+                if (folder.filename() == "joined") {
+                    was_joined = was_joined || fs::equivalent(folder.parent_path(), list, error);
+                    continue;
+                }
+                if (fs::equivalent(folder, list, error)) {
+                    continue;
+                }
+                read_intact_rows(folder, [&](const ListedRow& row) {
+                    if (row.batch.hex() != text_of(batch, "id")) {
+                        return;
+                    }
+                    const bool is_erased = ledger.is_erased(row.batch, row.record);
+                    name_row(row.file, row.line, is_erased ? "erased" : "batch_rejected");
+                    if (!is_erased) {
+                        ++files[row.file];
+                    }
+                });
+            }
+            for (const auto& [file, rows] : files) {
+                if (!text_of(batch, "corrects").empty()) {
+                    add("correction {} was rejected or has lapsed, so {} rows keep their old "
+                        "records. Import their file again with --corrects: {}",
+                        text_of(batch, "id"),
+                        rows,
+                        file);
+                    continue;
+                }
+                add("batch {} was rejected or has lapsed, so {} rows do not count. Import their "
+                    "file again: {}",
+                    text_of(batch, "id"),
+                    rows,
+                    file);
+                if (was_joined && wait_for_crowds(ledger.rules())) {
+                    add("import {} before this file, so that their rows go into one batch again. "
+                        "Afterwards its rows may have to wait for other people, without points",
+                        file);
+                }
+            }
+        }
+    }
+}
+
+void ImportWarnings::print() {
+    rows_.finish();
+    for (; printed_ < messages_.size(); ++printed_) {
+        tool_.log_info(tr("warning: {}", messages_[printed_]));
+    }
+}
+
+}  // namespace tanji::tools

@@ -1,0 +1,658 @@
+#include "tools/cmd/tanji/mirror/mirror.h"
+
+#include "ledger/anchor/anchor.h"
+#include "ledger/base/ids.h"
+#include "ledger/log/checkpoint.h"
+#include "ledger/log/leaf.h"
+#include "ledger/log/merkle.h"
+#include "ledger/log/note.h"
+#include "ledger/log/policy.h"
+#include "ledger/verify/audit/replay.h"
+#include "tools/cmd/tanji/check/follow.h"
+#include "tools/cmd/tanji/check/log_tree.h"
+#include "tools/cmd/tanji/check/trust.h"
+#include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/base/json_builder.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <optional>
+#include <ranges>
+#include <set>
+#include <span>
+#include <string_view>
+#include <system_error>
+#include <vector>
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+namespace tanji::tools {
+
+namespace fs = std::filesystem;
+
+using ledger::tile_entries;
+
+namespace {
+
+// The folder of a mirror. Its subfolder `log` has the files that a node serves under /log, so any
+// static host can serve the folder in place of a node. New files first wait in the subfolder
+// `.new`. An interrupted run leaves them there for the next one.
+class MirrorFolder {
+public:
+    // Creates the folder if it is missing. Fails if another process writes to it, or if it contains
+    // something else.
+    static MirrorFolder open(std::filesystem::path folder);
+
+    // The mirrored checkpoint. Empty for a new mirror.
+    const std::optional<ledger::Checkpoint>& before() const { return before_; }
+    std::filesystem::path log() const { return folder_ / "log"; }
+
+    // Names are those below /log. A new file is found before the one that it will replace.
+    std::string read(std::string_view name) const;
+    // Whether an interrupted run left this file. It was not verified.
+    bool is_waiting(std::string_view name) const;
+    // Adds a file, unless the same one is in place.
+    void add(std::string name, std::string_view bytes);
+
+    // Puts the added files in place, in the order in which they were added. `checkpoint` has to be
+    // the last one, because it refers to the others. The partial tiles of the checkpoint before
+    // stay for one more run, because a client may be reading them.
+    void publish();
+    // Removes all new files.
+    void discard();
+
+private:
+    std::filesystem::path waiting() const { return folder_ / ".new"; }
+    std::filesystem::path note_before() const { return folder_ / ".before"; }
+    void remove_old_partial_tiles() const;
+
+    std::filesystem::path folder_;
+    std::shared_ptr<const int> lock_;  // an open file
+    std::optional<ledger::Checkpoint> before_;
+    std::vector<std::string> added_;
+};
+
+// Null if another process has the lock.
+std::shared_ptr<const int> lock_folder(const fs::path& folder) {
+    const int file = ::open(folder.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    std::shared_ptr<const int> lock(new int(file), [](const int* held) {
+        if (*held >= 0) {
+            ::close(*held);
+        }
+        delete held;
+    });
+    return file >= 0 && ::flock(file, LOCK_EX | LOCK_NB) == 0 ? lock : nullptr;
+}
+
+// The names of the partial tiles and bundles of a tree.
+std::set<std::string> partial_tiles(TreeSize size) {
+    std::set<std::string> names;
+    for (const ledger::Tile& tile : ledger::tiles_of(size)) {
+        if (tile.width < ledger::tile_entries) {
+            names.insert(ledger::tile_path(tile));
+            if (tile.level == ledger::entries_level) {  // the mirror has one of the two
+                names.insert(ledger::tile_path(ledger::long_entries_level, tile.n, tile.width));
+            }
+        }
+    }
+    return names;
+}
+
+std::optional<ledger::Checkpoint> saved_checkpoint(const fs::path& file) {
+    const auto note = try_read_file(file, ledger::note_bytes_max);
+    const auto checkpoint =
+        note ? try_call([&] { return checkpoint_in(*note); }) : ledger::Checkpoint();
+    return note && checkpoint ? std::optional(*checkpoint) : std::nullopt;
+}
+
+MirrorFolder MirrorFolder::open(fs::path folder) {
+    make_folder(folder);
+    MirrorFolder mirror;
+    mirror.folder_ = std::move(folder);
+    mirror.lock_ = lock_folder(mirror.folder_);
+    if (mirror.lock_ == nullptr) {
+        fail(Exit::unavailable, "another process writes to the mirror {}", mirror.folder_.string());
+    }
+    const fs::path saved = mirror.log() / "checkpoint";
+    mirror.before_ = saved_checkpoint(saved);
+    std::error_code error;
+    if (!mirror.before_ && fs::exists(saved, error)) {
+        fail("{} is damaged, or no checkpoint", saved.string());
+    }
+    return mirror;
+}
+
+bool MirrorFolder::is_waiting(std::string_view name) const {
+    std::error_code error;
+    return fs::exists(waiting() / name, error);
+}
+
+std::string MirrorFolder::read(std::string_view name) const {
+    return read_file((is_waiting(name) ? waiting() : log()) / name);
+}
+
+void MirrorFolder::add(std::string name, std::string_view bytes) {
+    if (const auto there = try_call([&] { return read(name); }); !there || *there != bytes) {
+        save_file(waiting() / name, bytes);
+    }
+    if (is_waiting(name)) {
+        added_.push_back(std::move(name));
+    }
+}
+
+void MirrorFolder::publish() {
+    for (const std::string& name : added_) {
+        const fs::path place = log() / name;
+        if (name == "checkpoint" && before_) {
+            remove_old_partial_tiles();
+            write_file(note_before(), read_file(place));
+        }
+        make_folder(place.parent_path());
+        std::error_code error;
+        fs::rename(waiting() / name, place, error);
+        if (error) {
+            fail("cannot write {}: {}", place.string(), error.message());
+        }
+    }
+    discard();
+}
+
+void MirrorFolder::discard() {
+    std::error_code error;
+    fs::remove_all(waiting(), error);
+    added_.clear();
+}
+
+void MirrorFolder::remove_old_partial_tiles() const {
+    const auto old = saved_checkpoint(note_before());
+    if (!old) {
+        return;
+    }
+    const auto needed = partial_tiles(before_->size);
+    for (const std::string& name : partial_tiles(old->size)) {
+        std::error_code error;
+        if (!needed.contains(name) && std::ranges::find(added_, name) == added_.end()) {
+            fs::remove(log() / name, error);
+            fs::remove((log() / name).parent_path(), error);  // only if it is empty
+        }
+    }
+}
+
+using FileNames = std::set<std::string>;
+
+// An anchor may be of a day that has ended, for example when its chain was unreachable.
+constexpr std::ptrdiff_t overlap_days = 8;
+
+void add_lines(FileNames& names, const Caught<std::string>& text) {
+    for (const auto line : std::views::split(text.value_or(""), '\n')) {
+        if (!line.empty()) {
+            names.emplace(line.begin(), line.end());
+        }
+    }
+}
+
+std::string lines_of(const FileNames& names) {
+    std::string text;
+    for (const std::string& name : names) {
+        text += name + "\n";
+    }
+    return text;
+}
+
+// Releases without anchors have no such lists.
+FileNames list_in(AuditSource& source, const std::string& file) {
+    auto text = try_call([&] { return source.get(file); });
+    if (!text && text.error().cause == Exit::unavailable) {
+        throw text.error();
+    }
+    FileNames names;
+    add_lines(names, text);
+    return names;
+}
+
+void add_anchor(AuditSource& source, MirrorFolder& mirror, const std::string& path) {
+    const auto text = source.get(path);
+    const auto anchor = ledger::read_anchor(text);
+    if (!anchor || !path.ends_with("/" + file_name(entry_of(*anchor)))) {
+        not_proven("{} is not the anchor that its name says", path);
+    }
+    mirror.add(path, text);
+}
+
+std::size_t mirror_day(AuditSource& source, MirrorFolder& mirror, const std::string& day) {
+    const std::string folder = "anchors/" + day + "/";
+    const auto theirs = list_in(source, folder + "names");
+    FileNames names;
+    add_lines(names, try_call([&] { return mirror.read(folder + "names"); }));
+    const std::size_t before = names.size();
+    for (const std::string& name : theirs) {
+        if (!ledger::read_file_name(name) || names.contains(name)) {
+            continue;
+        }
+        add_anchor(source, mirror, folder + name);
+        names.insert(name);
+    }
+    mirror.add(folder + "names", lines_of(names));
+    return names.size() - before;
+}
+
+// Adds the anchors that the mirror does not have yet, and returns their number. A mirror that reads
+// several nodes in turn has the anchors of all. Only their form is checked here: an anchor that
+// contradicts the ledger is evidence, which an audit finds.
+std::size_t mirror_anchors(AuditSource& source, MirrorFolder& mirror) {
+    auto theirs = list_in(source, "anchors/days");
+    std::erase_if(theirs, [](const std::string& day) { return !parse_date(day); });
+    FileNames days;
+    add_lines(days, try_call([&] { return mirror.read("anchors/days"); }));
+    std::size_t count = 0;
+    auto left = std::ssize(theirs);
+    for (const std::string& day : theirs) {
+        if (left-- > overlap_days && days.contains(day)) {
+            continue;
+        }
+        const auto added = mirror_day(source, mirror, day);
+        count += added;
+        days.insert(day);
+    }
+    if (!days.empty()) {
+        mirror.add("anchors/days", lines_of(days));
+    }
+    return count;
+}
+
+// The entries of the result can be read.
+BundleFile read_stored_bundle(const MirrorFolder& mirror, std::uint64_t n, TreeSize size) {
+    auto file = try_call([&] {
+        return read_bundle_file(
+            [&](const std::string& name) { return mirror.read(name); }, n, size
+        );
+    });
+    if (file && file->entries()) {
+        return std::move(*file);
+    }
+    not_proven(
+        "{} is missing or damaged: repair the mirror with --all",
+        ledger::tile_path(
+            ledger::entries_level, n, ledger::tile_width(ledger::entries_level, n, size)
+        )
+    );
+}
+
+Trust trust_in_log(const CliContext& tool, const std::string& genesis_file) {
+    auto own = try_call([&] {
+        return trust_genesis(
+            genesis_file, "no ledger is pinned, so the policy comes from the log's own leaf 0"
+        );
+    });
+    if (!own) {
+        not_proven("leaf 0: {}", own.error().message);
+    }
+    auto trust = try_call([&] { return find_trust(tool, own->pinned.ledger, own->pinned.origin); });
+    // A pin that cannot be read is an error, and not the same as no pin.
+    if (!trust && tool.policy_file.empty() && try_call([&] { return pinned_ledgers(); })) {
+        return std::move(*own);
+    }
+    if (trust && trust->pinned.ledger != own->pinned.ledger) {
+        not_proven(
+            "leaf 0 belongs to ledger {}, but {} is {}",
+            own->pinned.ledger.hex(),
+            trust->pinned.origin,
+            trust->pinned.ledger.hex()
+        );
+    }
+    Trust found = unwrap(std::move(trust));
+    found.genesis = std::move(own->genesis);
+    return found;
+}
+
+void feed_change(
+    ledger::GovernanceReplay& replay,
+    const ledger::Genesis& genesis,
+    std::uint64_t index,
+    ByteView text
+) {
+    constexpr ByteView before_type = R"("type":")";  // its first occurrence in a leaf
+    const std::size_t type = text.find(before_type);
+    if (type == ByteView::npos ||
+        !ledger::GovernanceReplay::concerns(text.substr(type + before_type.size()))) {
+        return;
+    }
+    const auto leaf = ledger::read_leaf(text);
+    if (!leaf || !ledger::GovernanceReplay::concerns(*leaf)) {
+        return;
+    }
+    auto fed = ledger::check_leaf(*leaf, genesis);
+    if (fed) {
+        replay.drop_expired_decision(*leaf);
+        fed = replay.feed(*leaf, index);
+    }
+    if (!fed) {
+        not_proven("leaf {} ({}): {}", index, leaf->type, fed.error().detail);
+    }
+}
+
+// Reads every leaf, because any of them may change the membership.
+ledger::MembershipHistory replay_memberships(
+    const ReadBundle& read, const ledger::Genesis& genesis, const ledger::Checkpoint& checkpoint
+) {
+    ledger::GovernanceReplay replay(genesis);
+    ledger::TreeBuilder tree;
+    for (std::uint64_t n = 0; tree.size() < checkpoint.size; ++n) {
+        const auto bundle = read(n);
+        const auto entries = bundle.entries();
+        for (const ByteView entry : *entries) {
+            feed_change(replay, genesis, tree.size(), entry);
+            tree.append(ledger::leaf_hash(entry));
+        }
+    }
+    if (tree.root() != checkpoint.root) {
+        not_proven("the {} leaves do not have the root of the checkpoint", checkpoint.size);
+    }
+    return replay.membership_history();
+}
+
+// Whether a policy certifies the checkpoint in this note.
+bool is_policy_of(const std::string& policy, const std::string& note) {
+    auto parsed = ledger::Policy::parse(policy);
+    const auto checkpoint = try_call([&] { return checkpoint_in(note); });
+    if (!parsed || !checkpoint) {
+        return false;
+    }
+    ledger::Pinned pinned{.origin = checkpoint->origin, .ledger = {}, .policies = {}};
+    pinned.policies.push_back({.from = 0, .policy = std::move(*parsed)});
+    return certifies(pinned, note);
+}
+
+constexpr int levels_of_a_tile = 8;
+
+std::string tile_bytes(std::span<const Hash> hashes) {
+    std::string tile;
+    for (const Hash& hash : hashes) {
+        tile += hash.view();
+    }
+    return tile;
+}
+
+class LogMirror {
+public:
+    LogMirror(const CliContext& tool, AuditSource& source, MirrorFolder& mirror)
+        : tool_(tool),
+          source_(source),
+          mirror_(mirror) {}
+
+    ledger::Checkpoint run(bool all);
+
+private:
+    void read_stored();
+    void read_new();
+    std::vector<Hash> stored_tile(std::uint64_t n, std::uint32_t width) const;
+    std::vector<Hash> new_tile(std::uint64_t n);
+    void append(const Hash& leaf);
+    void add_upper_tiles();
+    void add_keys(const std::string& note);
+    [[noreturn]] void another_history();
+
+    const CliContext& tool_;
+    AuditSource& source_;
+    MirrorFolder& mirror_;
+    ledger::Checkpoint now_;
+    ledger::TreeBuilder tree_;
+    std::map<TreeSize, Hash> roots_;  // at the sizes of both checkpoints
+    // The entries of all tiles above level 0: the roots of the full tiles below them.
+    std::map<int, std::vector<Hash>> upper_;
+};
+
+ledger::Checkpoint LogMirror::run(bool all) {
+    const auto note = source_.get("checkpoint");
+    now_ = checkpoint_in(note);
+    const auto& before = mirror_.before();
+    if (before && !all) {
+        read_stored();
+        if (now_.size <= before->size) {
+            if (roots_.at(now_.size) != now_.root) {
+                another_history();
+            }
+            return now_;
+        }
+    }
+    read_new();
+    check_certified(tool_, note, [&](std::uint64_t n) {
+        return read_stored_bundle(mirror_, n, now_.size);
+    });
+    add_upper_tiles();
+    add_keys(note);
+    mirror_.add("checkpoint", note);
+    return now_;
+}
+
+[[noreturn]] void LogMirror::another_history() {
+    mirror_.discard();
+    not_proven(
+        "this log of {} leaves has another history than the mirrored one of {}; the mirror was not "
+        "changed",
+        now_.size,
+        mirror_.before()->size
+    );
+}
+
+// Continues at the last full tile of the mirror, and checks its tiles on the way.
+void LogMirror::read_stored() {
+    const ledger::Checkpoint& before = *mirror_.before();
+    ledger::TreeBuilder full;
+    for (std::uint64_t n = 0; tree_.size() < before.size; ++n) {
+        const std::uint32_t width = ledger::tile_width(0, n, before.size);
+        if (width < tile_entries) {
+            full = tree_;
+        }
+        const auto hashes = stored_tile(n, width);
+        std::ranges::for_each(hashes, [&](const Hash& hash) { append(hash); });
+    }
+    if (tree_.root() != before.root) {
+        not_proven("the tiles of the mirror are damaged: repair it with --all");
+    }
+    if (before.size % tile_entries != 0) {
+        tree_ = std::move(full);
+    }
+}
+
+void LogMirror::read_new() {
+    Progress progress(tool_, "mirror", "leaves", now_.size);
+    for (std::uint64_t n = tree_.size() / tile_entries; tree_.size() < now_.size; ++n) {
+        const auto hashes = new_tile(n);
+        std::ranges::for_each(hashes, [&](const Hash& hash) { append(hash); });
+        progress.at(tree_.size());
+    }
+    if (tree_.root() != now_.root) {
+        mirror_.discard();
+        not_proven("the {} leaves do not have the root of the checkpoint", now_.size);
+    }
+    const auto& before = mirror_.before();
+    if (before && before->size > now_.size) {
+        fail(Exit::unavailable, "it has only {} leaves, the mirror {}", now_.size, before->size);
+    }
+    if (before && roots_.at(before->size) != before->root) {
+        another_history();
+    }
+}
+
+void LogMirror::append(const Hash& leaf) {
+    tree_.append(leaf, [&](int level, std::uint64_t, const Hash& hash) {
+        if (level > 0 && level % levels_of_a_tile == 0) {
+            upper_[level / levels_of_a_tile].push_back(hash);
+        }
+    });
+    const auto& before = mirror_.before();
+    if (tree_.size() == now_.size || (before && tree_.size() == before->size)) {
+        roots_[tree_.size()] = tree_.root();
+    }
+}
+
+std::vector<Hash> LogMirror::stored_tile(std::uint64_t n, std::uint32_t width) const {
+    const std::string name = ledger::tile_path(0, n, width);
+    auto bytes = try_read_file(mirror_.log() / name);
+    auto hashes = bytes ? ledger::read_tile(*bytes) : Result<std::vector<Hash>>();
+    if (!bytes || !hashes || hashes->size() != width) {
+        not_proven("{} is missing or damaged: repair the mirror with --all", name);
+    }
+    return std::move(*hashes);
+}
+
+// Reads a bundle, which may be left by an interrupted run, and makes its tile.
+std::vector<Hash> LogMirror::new_tile(std::uint64_t n) {
+    const auto read = [this](const std::string& name) {
+        return mirror_.is_waiting(name) ? mirror_.read(name) : source_.get(name);
+    };
+    const auto file = read_bundle_file(read, n, now_.size);
+    const std::uint32_t width = file.tile.width;
+    const auto entries = file.entries();
+    if (!entries || entries->size() != width) {
+        mirror_.discard();
+        not_proven("{} does not contain {} entries", file.name(), width);
+    }
+    std::vector<Hash> hashes;
+    for (const ByteView entry : *entries) {
+        hashes.push_back(ledger::leaf_hash(entry));
+    }
+    mirror_.add(file.name(), file.bytes);
+    mirror_.add(ledger::tile_path(0, n, width), tile_bytes(hashes));
+    return hashes;
+}
+
+void LogMirror::add_upper_tiles() {
+    for (const ledger::Tile& tile : ledger::tiles_of(now_.size)) {
+        if (tile.level < 1) {
+            continue;
+        }
+        const auto hashes =
+            std::span(upper_.at(tile.level)).subspan(tile.n * tile_entries, tile.width);
+        mirror_.add(ledger::tile_path(tile), tile_bytes(hashes));
+    }
+}
+
+// The policy and the keys are a convenience: readers verify with their own. A policy that is newer
+// than the checkpoint comes with the next one.
+void LogMirror::add_keys(const std::string& note) {
+    const auto policy = try_call([&] { return source_.get("policy"); });
+    if (policy && is_policy_of(*policy, note)) {
+        mirror_.add("policy", *policy);
+    }
+    const auto keys = try_call([&] { return source_.get("vkeys"); });
+    const auto is_key = [](auto line) {
+        return line.empty() || ledger::parse_vkey(std::string_view(line)).has_value();
+    };
+    const bool sound = keys && std::ranges::all_of(std::views::split(*keys, '\n'), is_key);
+    if (sound) {
+        mirror_.add("vkeys", *keys);
+    }
+}
+
+// Reads what is new in a log, and adds it to the new files of the mirror. Fails as unproven unless
+// the checkpoint is certified by the members, all leaves have its root, and it continues the
+// mirrored log. With `all`, reads the whole log again and replaces every file.
+ledger::Checkpoint mirror_log(
+    const CliContext& tool, AuditSource& source, MirrorFolder& mirror, bool all
+) {
+    return LogMirror(tool, source, mirror).run(all);
+}
+
+// tanji mirror
+
+void print_mirror(const CliContext& tool, TreeSize before, TreeSize now, std::size_t anchors) {
+    const TreeSize size = std::max(before, now);
+    if (tool.json) {
+        tool.print(
+            json_object({{"size", size}, {"new_leaves", size - before}, {"new_anchors", anchors}})
+        );
+        return;
+    }
+    tool.tick(
+        true,
+        fmt::format(
+            "the mirror has {} leaves, {} of them new, and {} new anchors",
+            with_separators(size),
+            with_separators(size - before),
+            anchors
+        )
+    );
+    if (now < before) {
+        tool.log_info(fmt::format("the source is behind the mirror: it has only {} leaves", now));
+    }
+}
+
+void bring_up_to_date(CliContext& tool, const MirrorOptions& options) {
+    auto folder = MirrorFolder::open(options.folder);
+    const TreeSize before = folder.before() ? folder.before()->size : 0;
+    AuditSource source = AuditSource::of(tool, options.source);
+    const auto anchors = mirror_anchors(source, folder);
+    const auto checkpoint = mirror_log(tool, source, folder, options.all);
+    folder.publish();
+    // For `tanji trust add`, when no node is left to ask.
+    const auto genesis =
+        genesis_file_in(read_stored_bundle(folder, 0, std::max(before, checkpoint.size)));
+    const auto file = std::filesystem::path(options.folder) / "genesis.json";
+    write_file(file, founding_file(tool, genesis, checkpoint.origin));
+    print_mirror(tool, before, checkpoint.size, anchors);
+}
+
+}  // namespace
+
+std::string genesis_file_in(const BundleFile& first) {
+    const auto leaf = ledger::read_leaf(first.entries()->front());
+    const JsonValue* file = leaf ? leaf->public_part.find("genesis") : nullptr;
+    if (!(file != nullptr && file->string() != nullptr)) {
+        not_proven("leaf 0 is not a genesis leaf");
+    }
+    return std::string(*file->string());
+}
+
+bool certifies(const ledger::Pinned& pinned, const std::string& note) {
+    const auto verdict = ledger::check_note(note, pinned);
+    return verdict && verdict->finality == ledger::Finality::certified;
+}
+
+ledger::Pinned check_certified(
+    const CliContext& tool, const std::string& note, const ReadBundle& read
+) {
+    const auto checkpoint = checkpoint_in(note);
+    const auto trust =
+        trust_in_log(tool, founding_file(tool, genesis_file_in(read(0)), checkpoint.origin));
+    if (certifies(trust.pinned, note)) {
+        return trust.pinned;
+    }
+    const auto membership_history = replay_memberships(read, *trust.genesis, checkpoint);
+    auto policies = followed(trust.pinned, membership_history);
+    if (!certifies(policies, note)) {
+        not_proven(
+            "the checkpoint of {} leaves does not have the quorum of the policy", checkpoint.size
+        );
+    }
+    auto pinned = try_call([&] { return pin_policies(membership_history, checkpoint.size); });
+    if (!pinned && pinned.error().cause == Exit::unproven) {
+        throw pinned.error();
+    }
+    return policies;
+}
+
+void mirror(CliContext& tool, const MirrorOptions& options) {
+    bring_up_to_date(tool, options);
+}
+
+void register_mirror(Group& top) {
+    Subcommand command = top.add("mirror", "copy the public log to static files");
+    command.examples(
+        "tanji mirror http://127.0.0.1:8460 site",
+        "rclone sync site store:ledger && tanji audit https://ledger.example"
+    );
+    auto& options = command.run_with(mirror);
+    command.option("SOURCE", &options.source, "URL of a node or of another mirror").required();
+    command.option("FOLDER", &options.folder, "folder of the mirror").required();
+    command.option("--all", &options.all, "read the whole log again, to repair a damaged mirror");
+}
+
+}  // namespace tanji::tools

@@ -1,0 +1,58 @@
+// `tanji clearing`: the monthly settlement between members. It lists months, closes them, confirms
+// payments and proposes a multilateral netting. Before a member signs a closing, the rows are
+// checked against the month's sums and digest (settled.h). Netting is greedy, not always minimal.
+// Also declares reconciliation (compare_sales.cpp) and statements (statement.cpp).
+
+#pragma once
+
+#include "ledger/base/amount.h"
+#include "tools/cmd/tanji/command/sending.h"
+#include "tools/cmd/terminal/cli_context.h"
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace tanji::tools {
+
+struct ProposedPayment {
+    std::string payer;
+    std::string payee;
+    Int128 value = 0;
+};
+
+// Payments that settle all debts: at most one fewer than there are members. `nets` has what each
+// member is owed (positive) or owes (negative). The same nets give the same payments. REQUIRES: the
+// nets sum to zero.
+std::vector<ProposedPayment> settle(std::map<std::string, Int128> nets);
+
+struct StatementOptions {
+    std::string month;
+    std::string programme;  // empty: all
+    std::string member;     // empty: the member that owns --key
+    std::string out;
+    bool csv = false;
+};
+void statement(CliContext& tool, const StatementOptions& options);
+
+struct ClearingOptions {
+    std::string month;
+    std::string programme;
+    std::string with;  // the other member
+    std::string file;  // check: the user's own list
+    SendOptions send;
+};
+void list_clearing(CliContext& tool, const ClearingOptions& options);
+void check_clearing(CliContext& tool, const ClearingOptions& options);
+void close_clearing(CliContext& tool, const ClearingOptions& options);
+void net_clearing(CliContext& tool, const ClearingOptions& options);
+
+struct PaymentOptions {
+    std::vector<std::string> closings;
+    std::string value;
+    std::string reference;
+    SendOptions send;
+};
+void confirm_payment(CliContext& tool, const PaymentOptions& options);
+
+}  // namespace tanji::tools

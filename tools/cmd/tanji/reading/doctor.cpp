@@ -1,0 +1,590 @@
+// `tanji doctor` lists what a ledger lacks before a ride earns points and a merchant sells for
+// them, who must act, and the commands, in an order that works. It needs no credential, and
+// verifies nothing. One complete methodology suffices: the gaps of others are then warnings.
+// Members' private files are left to `tanji-gateway check`.
+
+#include "ledger/base/rules.h"
+#include "ledger/base/text.h"
+#include "ledger/carbon/methodology/catalogue.h"
+#include "tools/cmd/tanji/reading/reading.h"
+#include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/base/json_builder.h"
+#include "tools/lib/client/documents.h"
+#include "tools/lib/client/present_members.h"
+
+#include <algorithm>
+#include <chrono>
+#include <filesystem>
+#include <ranges>
+#include <set>
+#include <thread>
+
+#include <fmt/ranges.h>
+
+namespace tanji::tools {
+namespace {
+
+// Repeats a request while its server is unavailable.
+auto retry_until(std::chrono::steady_clock::time_point deadline, const auto& request) {
+    for (;; std::this_thread::sleep_for(std::chrono::milliseconds(250))) {
+        auto reply = request();
+        if (reply || reply.error().cause != Exit::unavailable ||
+            std::chrono::steady_clock::now() >= deadline) {
+            return reply;
+        }
+    }
+}
+
+class Doctor {
+public:
+    explicit Doctor(const CliContext& tool) : tool_(tool), remote_(tool) {}
+
+    void run(const std::vector<std::string>& gateways, const std::string& dir) {
+        is_system_ = dir == "/etc/tanji";
+        remote_.retry_rate_limited();
+        ledger_ = remote_.get_json("/v1/ledger");
+        for (const std::string& folder : Names{"", dir + "/member/"}) {
+            const auto file = parse_json(try_read_file(folder + "founding.json").value_or(""));
+            const JsonValue founding = part(file.value_or(JsonValue()), "body");
+            if (text_of(founding, "ledger") == text_of(ledger_, "ledger")) {
+                founders_ = part(part(founding, "plan"), "members");
+                key_folder_ = is_system_ || folder.empty() ? folder : "DIR/member/";
+            }
+        }
+        if (const auto file =
+                parse_json(try_read_file(dir + "/member/invitation.json").value_or(""))) {
+            self_ = text_of(part(*file, "body"), "member");
+            dir_ = std::filesystem::canonical(dir);
+            dir_ = dir_.find_first_of(" \t'&;|<>()*?[{") == std::string::npos ? dir_
+                                                                              : '"' + dir_ + '"';
+        }
+        if (check_nodes() && check_launch()) {
+            check_governance();
+            check_event_keys();
+            check_methodologies();
+            check_offers();
+            check_gateways(gateways);
+        }
+        report();
+    }
+
+private:
+    using Names = std::vector<std::string>;
+    using Clock = std::chrono::steady_clock;
+    using Role = ledger::Role;
+    struct Finding {
+        std::string code;
+        Message problem;
+        std::set<std::string> who;
+        Names commands;  // words in capitals are the reader's choice
+        bool blocks = true;
+    };
+
+    // Starts a finding, to which the ask functions add commands.
+    void note(const char* code, const Message& problem, bool blocks = true) {
+        findings_.push_back({code, problem, {}, {}, blocks});
+    }
+    void ask(std::string command, const Names& who = {}) {
+        if (const auto at = command.find("--key ");
+            at != std::string::npos && !command.contains("NEW.key")) {
+            command.insert(command.find(' ', at) + 1, key_folder_);
+        }
+        if (command.contains("--key ") || command.starts_with("tanji proposal")) {
+            command += remote_.url() == "http://127.0.0.1:8460" ? "" : " --node " + remote_.url();
+        }
+        Finding& finding = findings_.back();
+        finding.who.insert(who.begin(), who.end());
+        if (const auto at = command.find(" DIR/");
+            at != std::string::npos && finding.who.contains(self_)) {
+            command.replace(at + 1, 3, dir_);
+        }
+        finding.commands.push_back(std::move(command));
+    }
+    void ask_governors(const std::string& command) {
+        const auto key = governors_.size() == 1 ? governors_[0] + ".key" : "GOVERNOR.key --propose";
+        ask("tanji " + command + " --key " + key, governors_);
+    }
+    static JsonValue part(const JsonValue& object, std::string_view name) {
+        return object.find(name) != nullptr ? *object.find(name) : JsonValue();
+    }
+    static std::string pack(const std::string& name) {
+        std::error_code error;
+        const auto bin = std::filesystem::read_symlink("/proc/self/exe", error).parent_path();
+        const auto installed = bin.parent_path() / "share/doc/tanji/packs";
+        return (exists(installed, error) ? installed.string() : "packs") + "/" + name + ".json";
+    }
+    // A programme's `earners` and `merchants` are lists, or "any".
+    static bool allows(const JsonValue& programme, const char* field, const std::string& name) {
+        return text_of(programme, field) == "any" || contains(words_of(programme, field), name);
+    }
+    Names holders(Role role, std::string_view scope = {}) const {
+        Names names;
+        for (const auto& [name, each] : members_) {
+            if (!each.member.suspended && each.member.grant(role, scope, now_) != nullptr) {
+                names.push_back(name);
+            }
+        }
+        return names;
+    }
+    bool has_service_key(const std::string& name, const char* type) const {
+        return std::ranges::any_of(members_.at(name).keys, [&](const ledger::KeyRow& key) {
+            return key.valid_at(now_) && contains(key.types, type);
+        });
+    }
+    // Founders often grant roles for documents that they publish later.
+    std::string planned_scope(Role role, const std::string& fallback) const {
+        const Names names = holders(role);
+        const Names scope =
+            names.empty() ? names : members_.at(names[0]).member.grant(role, {}, now_)->scope;
+        return scope.empty() ? fallback : scope[0];
+    }
+    void ask_to_admit(const std::string& role) {
+        findings_.back().problem += tr("; admit one, or use tanji role grant");
+        ask("tanji key new --out NEW.key");
+        ask("tanji member request NEW --name-en NAME --name-zh NAME --region REGION --no-vote "
+            "--key NEW.key");
+        ask_governors("member admit NEW.request.json --role " + role);
+    }
+    // The bodies of all applied commands of a type, including executed proposals.
+    JsonValue::Array decided(std::string_view type) {
+        JsonValue::Array bodies;
+        for (const JsonValue& each : remote_.get_list("/v1/decisions")) {
+            if (text_of(each, "type") == type) {
+                const auto leaf =
+                    remote_.get_json(fmt::format("/v1/leaves/{}", number_of(each, "leaf_index")));
+                const auto payload = parse_json(text_of(part(leaf, "value"), "payload"));
+                bodies.push_back(part(unwrap(Exit::unavailable, payload), "body"));
+            }
+        }
+        for (const JsonValue& each : remote_.get_list("/v1/proposals?state=executed")) {
+            if (text_of(part(each, "action"), "type") == type) {
+                bodies.push_back(part(part(each, "action"), "body"));
+            }
+        }
+        return bodies;
+    }
+
+    // False without a quorum, when further reads could time out.
+    bool check_nodes() {
+        Names down;
+        std::uint64_t voters = 0;
+        const JsonValue cluster = remote_.get_json("/v1/cluster");
+        for (const JsonValue& node : list_of(cluster, "data")) {
+            if (!flag_of(node, "answers")) {
+                down.push_back(text_of(node, "member"));
+            } else if (flag_of(node, "voter")) {
+                ++voters;
+            }
+        }
+        const std::uint64_t quorum = number_of(ledger_, "q");
+        if (!down.empty()) {
+            const Message problem =
+                tr("nodes are down: {} voters answer, {} are needed", voters, quorum);
+            note("nodes", problem, voters < quorum);
+            ask(is_system_ ? "systemctl enable --now tanjid" : "tanjid start -c DIR/node.toml",
+                down);
+            ask("tanjid status");
+        }
+        return down.empty() || voters >= quorum;
+    }
+
+    // Documents that governors publish by hand would make the plan's launch fail.
+    bool check_launch() {
+        programmes_ = remote_.get_list("/v1/programmes");
+        if (founders_.is_null() || !programmes_.empty()) {
+            return true;
+        }
+        note("launch", tr("the ledger has not been launched"));
+        ask("tanji found launch *.approval.json", {"INITIATOR"});
+        return false;
+    }
+
+    void check_governance() {
+        genesis_ = load_genesis(remote_);
+        rules_ = number_of(ledger_, "rules");
+        now_ = ledger_now_ms();
+        today_ = civil_from_day(local_day(now_ / ms_per_s, genesis_.utc_offset_minutes));
+        for (const JsonValue& each : remote_.get_list("/v1/members")) {
+            members_.emplace(text_of(each, "member"), read_member(each));
+            if (flag_of(each, "governs")) {
+                governors_.push_back(text_of(each, "member"));
+            }
+        }
+        if (!have_service_keys(rules_)) {
+            const Message problem =
+                !let_members_change(rules_)
+                    ? tr("proposals and changes of members or keys need rules 2")
+                : wait_for_crowds(rules_)
+                    ? tr("until rules 4, a batch needs {} people, and no gateway runs",
+                         genesis_.k_anonymity)
+                    : tr("the gateway needs rules 4, but the ledger has rules {}", rules_);
+            note("rules", problem, false);
+            ask("tanji rules activate latest --key GOVERNOR.key", governors_);
+        }
+        for (const JsonValue& each : remote_.get_list("/v1/proposals?state=open")) {
+            const std::string id = text_of(each, "id");
+            const std::string type = text_of(part(each, "action"), "type");
+            note("proposal", tr("the proposal {} ({}) awaits votes", id, type), false);
+            ask("tanji proposal show " + id, words_of(each, "missing"));
+            ask("tanji proposal vote " + id + " --yes --key MEMBER.key",
+                words_of(each, "must_approve"));
+        }
+        if (holders(Role::operator_).empty()) {
+            note("operator", tr("no member may open accounts"));
+            ask_governors("role grant MEMBER operator");
+        }
+    }
+
+    // Next year's key is due in October. In January, providers still report December.
+    void check_event_keys() {
+        std::set<std::uint64_t> years;
+        for (const JsonValue& key : remote_.get_list("/v1/event-keys")) {
+            years.insert(number_of(key, "year"));
+        }
+        const int last = today_.year + (today_.month >= 10 ? 1 : 0);
+        for (int year = today_.year - (today_.month == 1 ? 1 : 0); year <= last; ++year) {
+            if (!years.contains(static_cast<std::uint64_t>(year))) {
+                const Message problem =
+                    tr("rides of {} need an event key; give its file to every provider", year);
+                note("event_key", problem, year == today_.year);
+                ask_governors(fmt::format("event-key add --year {}", year));
+            }
+        }
+    }
+
+    void check_methodologies() {
+        for (const JsonValue& each : remote_.get_list("/v1/schemes")) {
+            reviewers_.emplace(text_of(each, "scheme"), number_of(each, "reviewers"));
+        }
+        if (reviewers_.empty()) {
+            note("scheme", tr("there is no scheme; adapt this example"));
+            ask_governors("scheme publish " + pack("schemes/sz-ph"));
+            reviewers_.emplace("sz-ph", 1);
+        }
+
+        for (const JsonValue& body : decided("draw_key.add")) {
+            genesis_.draw_keys.try_emplace(text_of(body, "member"));
+        }
+        std::set<std::string> withdrawn;
+        for (const JsonValue& body : decided("methodology.withdraw")) {
+            if (std::cmp_less_equal(number_of(body, "from"), now_ / ms_per_s)) {
+                withdrawn.insert(text_of(body, "methodology"));
+            }
+        }
+        std::vector<ledger::FactorSet> factors;
+        std::string next_factors = pack("factors");
+        for (const JsonValue& each : remote_.get_list("/v1/factors")) {
+            if (const std::string ref = text_of(each, "ref"); number_of(each, "superseded") == 0) {
+                factors.push_back(load_factors(&remote_, ref));
+                if (slug_of(ref) == "public-factors-core") {
+                    next_factors = pack(fmt::format("factors-{}", version_of(ref) + 1));
+                    next_factors = std::filesystem::exists(next_factors) ? next_factors : "FILE";
+                }
+            }
+        }
+        if (factors.empty()) {
+            note("factors", tr("there are no emission factors"));
+            ask_governors("publish factors " + next_factors);
+        }
+        const auto published = remote_.get_list("/v1/methodologies");
+        const auto first = std::ssize(findings_);
+        bool is_complete = false;
+        for (const JsonValue& each : published) {
+            const auto method = load_methodology(&remote_, text_of(each, "ref"));
+            if (withdrawn.contains(method.ref) || !method.is_valid_on(today_)) {
+                continue;
+            }
+            const auto own = std::views::drop(std::ssize(findings_));
+            const auto fits = [&](const auto& set) { return has_factors_for(set, method); };
+            if (!factors.empty() && std::ranges::none_of(factors, fits)) {
+                note("factors", tr("no factor set has the factors of {}", method.ref));
+                ask_governors("publish factors " + next_factors);
+            }
+            check_roles(
+                std::string(slug_of(method.ref)), text_of(each, "scheme"), method.reporters.at(0)
+            );
+            is_complete = is_complete || std::ranges::none_of(findings_ | own, &Finding::blocks);
+        }
+        if (!is_complete && first == std::ssize(findings_)) {
+            const std::string slug = planned_scope(Role::provider, "metro-shenzhen");
+            const std::string scheme = reviewers_.begin()->first;
+            note("methodology", tr("no methodology is in force"));
+            ask_governors(
+                "publish methodology " + (published.empty() ? pack(slug) : "FILE") + " --scheme " +
+                scheme
+            );
+            check_roles(slug, scheme, "operator");
+        }
+        for (Finding& gap : findings_ | std::views::drop(first)) {
+            gap.blocks = gap.blocks && !is_complete;
+        }
+    }
+
+    void check_roles(const std::string& slug, const std::string& scheme, const std::string& rank) {
+        const Names providers = holders(Role::provider, slug);
+        if (providers.empty()) {
+            note("provider", tr("{} has no provider", slug));
+            ask_governors("role grant MEMBER provider:" + slug + ":" + rank);
+        }
+        const std::set<std::string> sponsors = check_programmes(scheme, providers);
+        Names verifiers = holders(Role::verifier, slug);
+        std::erase_if(verifiers, [&](const std::string& name) {
+            return providers == Names{name} || sponsors == std::set{name};
+        });
+        if (verifiers.empty()) {
+            note("verifier", tr("{} has no independent verifier", slug));
+            ask_to_admit("verifier:" + slug);
+        }
+        // Rules 4 can attest without a sample. A successor ledger inherits keys without listing
+        // them.
+        const auto has_key = [&](const auto& name) { return genesis_.draw_keys.contains(name); };
+        const bool blocks = !name_attestation_method(rules_) && !genesis_.succession &&
+                            std::ranges::none_of(verifiers, has_key);
+        for (const std::string& name : verifiers) {
+            if (prove_samples(rules_) && !has_key(name)) {
+                note("sampling_key", tr("{} has no sampling key", name), blocks);
+                ask("tanji key draw --key " + name + ".key", {name});
+            }
+            if (reviewers_[scheme] > 0 && has_service_key(name, "activity.attest")) {
+                note("review", tr("{} lets no gateway attest", scheme), false);
+                ask_governors("scheme review " + scheme + " --people 0");
+            }
+        }
+    }
+
+    // Returns the sponsors of the programmes in which these providers' riders earn.
+    std::set<std::string> check_programmes(const std::string& scheme, const Names& providers) {
+        std::set<std::string> sponsors;
+        for (const JsonValue& each : programmes_) {
+            const auto earns = [&](const auto& name) { return allows(each, "earners", name); };
+            if (allows(each, "schemes", scheme) &&
+                (providers.empty() || std::ranges::any_of(providers, earns))) {
+                sponsors.insert(text_of(each, "sponsor"));
+                earning_.emplace(text_of(each, "slug"), each);
+            }
+        }
+        if (programmes_.empty() && !governors_.empty()) {
+            const std::string slug = planned_scope(Role::programme, "green-points");
+            const Names owners = holders(Role::programme, slug);
+            const std::string owner = owners.empty() ? governors_[0] : owners[0];
+            const bool cosigns = governors_.size() == 1 && owner != governors_[0];
+            const std::string also = cosigns ? " --also-key " + owner + ".key" : "";
+            if (owners.empty()) {
+                note("programme_owner", tr("no member may run a points programme"));
+                ask_governors("role grant " + owner + " programme:" + slug);
+            }
+            note("programme", tr("there is no points programme; adapt this example"));
+            const auto edit =
+                fmt::format(R"(.slug="{}" | .owner="{}" | .schemes=["{}"])", slug, owner, scheme);
+            ask("jq -c '" + edit + "' " + pack("green-points") + " >programme.json");
+            ask_governors("publish programme programme.json" + also);
+        } else if (sponsors.empty()) {
+            note("programme", tr("no programme rewards the providers of {}", scheme));
+            ask_governors("publish programme FILE");
+        }
+        return sponsors;
+    }
+
+    void check_offers() {
+        Names merchants = holders(Role::merchant);
+        for (const JsonValue& offer : remote_.get_list("/v1/offers?open=true")) {
+            const auto programme = earning_.find(text_of(offer, "programme"));
+            const std::string name = text_of(offer, "merchant");
+            if (programme != earning_.end() && allows(programme->second, "merchants", name) &&
+                text_of(part(offer, "stock"), "remaining") != "0" &&
+                (members_.contains(name)
+                     ? contains(merchants, name)
+                     : text_of(fetch_member(remote_, name), "status") == "active")) {
+                return;
+            }
+        }
+        if (merchants.empty()) {
+            note("merchant", tr("there is no merchant"));
+            ask_to_admit("merchant");
+        }
+        const std::string name = merchants.size() == 1 ? merchants[0] : "MERCHANT";
+        const std::string command = fmt::format(
+            "tanji offer publish {0}.ITEM --title TITLE --price POINTS{1} --key {0}.key",
+            name,
+            programmes_.size() > 1 ? " --programme PROGRAMME" : ""
+        );
+        note("offer", tr("no offer is open and in stock for the points that riders earn"));
+        ask(command, merchants.empty() ? Names{name} : merchants);
+    }
+
+    void check_gateways(const Names& given) {
+        const Names operators = holders(Role::operator_);
+        const auto signs_up = [&](const auto& name) {
+            return has_service_key(name, "account.open");
+        };
+        if (have_service_keys(rules_) && std::ranges::none_of(operators, signs_up)) {
+            note("wallet_gateway", tr("no gateway signs citizens up"), false);
+            ask("tanji-gateway init --member MEMBER --part wallet", operators);
+        }
+        std::map<std::string, Names> owners{
+            {text_of(part(ledger_, "gateways"), "wallet"), operators},
+            {text_of(part(ledger_, "gateways"), "verifier"), holders(Role::verifier)}
+        };
+        owners.erase("");
+        const bool is_on_one_machine = std::ranges::any_of(operators, [&](const auto& name) {
+            return text_of(part(founders_, name), "node").starts_with("127.0.0.1:");
+        });
+        for (const Role role : {Role::operator_, Role::provider, Role::verifier}) {
+            for (const std::string& name : holders(role)) {
+                const JsonValue founder = part(founders_, name);
+                if (const auto url = text_of(founder, "url"); !url.empty()) {
+                    owners[url + (url.ends_with('/') ? "gateway" : "/gateway")] = {name};
+                } else if (is_on_one_machine && !founder.is_null()) {
+                    const std::uint64_t port = number_of(founder, "port");
+                    owners[fmt::format("http://127.0.0.1:{}", port == 0 ? 8470 : port + 10)] = {name
+                    };
+                }
+            }
+        }
+        for (const std::string& url : given) {
+            owners.emplace(url, Names{url});
+        }
+        // Gateways start only after they have seen the launch. They share one grace period.
+        const auto deadline = Clock::now() + std::chrono::seconds(std::min(tool_.timeout_s, 5U));
+        for (const auto& [url, who] : owners) {
+            checked_.insert(who.begin(), who.end());
+            check_gateway(url, who, deadline);
+        }
+        for (const std::string& name : std::views::keys(members_)) {
+            check_issuer(name, is_on_one_machine);
+            if (!checked_.contains(name) &&
+                (signs_up(name) || has_service_key(name, "activity.submit"))) {
+                note("unchecked", tr("the gateway of {} was not checked", name), false);
+                ask("tanji doctor --gateway URL --node " + remote_.url(), {name});
+            }
+        }
+    }
+
+    // Only a warning, because this machine may have no route to the issuer.
+    void check_issuer(const std::string& name, bool is_on_one_machine) {
+        std::string url = text_of(part(founders_, name), "oidc_issuer");
+        if (url.empty() || (url.contains("//127.") && !is_on_one_machine)) {
+            return;
+        }
+        url = url.substr(0, url.find_last_not_of('/') + 1) + "/.well-known/openid-configuration";
+        const auto answer = try_call([&] {
+            const auto at = api::split_url(url);
+            Remote issuer({.nodes = at.server, .timeout_s = probe_s_});
+            return issuer.try_text(url.substr(at.server.size())).has_value();
+        });
+        if (!answer.value_or(false)) {
+            note("issuer", tr("the OpenID provider of {} does not answer", name), false);
+            ask("curl OIDC_ISSUER/.well-known/openid-configuration", {name});
+        }
+    }
+
+    void check_gateway(const std::string& url, const Names& who, Clock::time_point deadline) {
+        const std::string folder = is_system_ ? "/var/lib/tanji-gateway" : "DIR/gateway";
+        const std::string restart = is_system_ ? "systemctl restart tanji-gateway"
+                                               : "tanji-gateway run -c DIR/gateway/gateway.toml";
+        // A bare path belongs to the node's proxy, which --node may bypass.
+        const bool is_path = url.starts_with('/');
+        const auto [server, path] =
+            api::split_url(is_path ? api::split_url(remote_.url()).server + url : url);
+        Remote gateway({.nodes = server, .timeout_s = probe_s_});
+        const std::string base = path.ends_with('/') ? path : path + "/";
+        const auto about =
+            retry_until(deadline, [&] { return gateway.try_json(base + "v1/gateway"); });
+        const auto ready = is_path || !about ? "" : retry_until(deadline, [&] {
+            return gateway.try_text(base + "readyz");
+        });
+        checked_.insert(about ? text_of(*about, "member") : "");
+        if (about && text_of(part(*about, "policy"), "text").contains("Replace this text")) {
+            note("draft", tr("{} shows citizens the draft of privacy-policy.txt", url), false);
+            ask("cp FILE " + folder + "/privacy-policy.txt", who);
+            ask(restart);
+        }
+        if (!about || !ready) {
+            const Message cause = (about ? ready.error() : about.error()).translatable();
+            note("gateway", tr("gateway {} is not ready: {}", url, cause), !is_path);
+        } else if (text_of(*about, "ledger") != text_of(ledger_, "ledger")) {
+            note("gateway", tr("gateway {} serves another ledger", url));
+        } else if (words_of(*about, "logins") == Names{"key"}) {
+            note("login", tr("{} needs wechat or oidc in [wallet.login]", url), false);
+        } else {
+            return;
+        }
+        ask(is_system_ ? "cd " + folder + " && runuser -u tanji-gateway -- tanji-gateway check"
+                       : "tanji-gateway check -c DIR/gateway/gateway.toml",
+            who);
+        ask(restart);
+    }
+
+    void report() {
+        std::set<std::string> seen;
+        std::erase_if(findings_, [&](auto& f) { return !seen.insert(f.problem.english).second; });
+        const bool is_ready = std::ranges::none_of(findings_, &Finding::blocks);
+        if (tool_.json) {
+            const Json list = json_array(findings_, [](const Finding& each) {
+                return json_object(
+                    {{"code", each.code},
+                     {"blocks", each.blocks},
+                     {"problem", each.problem.english},
+                     {"who", each.who},
+                     {"commands", each.commands}}
+                );
+            });
+            tool_.print(json_object({{"ready", is_ready}, {"findings", list}}).text());
+        } else {
+            for (const Finding& each : findings_) {
+                tool_.print(
+                    each.blocks ? tr("to do: {}", each.problem) : tr("warning: {}", each.problem)
+                );
+                tool_.print(tr("  who acts: {}", fmt::format("{}", fmt::join(each.who, ", "))));
+                tool_.print(fmt::format("    {}\n", fmt::join(each.commands, "\n    ")));
+            }
+            tool_.print(
+                is_ready ? tr("the ledger is ready for rides and sales")
+                         : tr("not ready: replace the words in capitals, run the commands in this "
+                              "order, and check again")
+            );
+        }
+        if (!is_ready) {
+            fail(Exit::not_found, Message());
+        }
+    }
+
+    const CliContext& tool_;
+    unsigned probe_s_ = std::min(tool_.timeout_s, 10U);
+    Remote remote_;
+    JsonValue ledger_;
+    JsonValue founders_;       // null unless this machine has the ledger's founding plan
+    ledger::Genesis genesis_;  // its draw_keys also name those who added one later
+    std::uint64_t rules_ = 0;
+    TimeMs now_ = 0;
+    Date today_{};
+    std::map<std::string, ListedMember> members_;
+    Names governors_;
+    bool is_system_ = true;
+    std::string self_;  // the member that joined in --dir
+    std::string dir_;   // replaces DIR in its commands
+    std::string key_folder_;
+    std::set<std::string> checked_;                   // members whose gateway was asked
+    std::map<std::string, std::uint64_t> reviewers_;  // by scheme
+    JsonValue::Array programmes_;
+    std::map<std::string, JsonValue> earning_;  // the programmes in which riders earn, by slug
+    std::vector<Finding> findings_;
+};
+
+}  // namespace
+
+void register_doctor(Group& top) {
+    Subcommand command = top.add("doctor", "list what is missing before the first ride and sale");
+    command.examples(
+        "tanji doctor     exit status 0: ready; 3: something is missing; 5: no node answers",
+        "tanji doctor --gateway https://gateway.metro.example"
+    );
+    const auto& gateways = command.list(
+        "--gateway", "also check this gateway, besides those that the node names; can be repeated"
+    );
+    const auto& dir = command.text("--dir", "the folder given to tanji found join", "/etc/tanji");
+    command.run([&](CliContext& tool) { Doctor(tool).run(gateways, dir); });
+}
+
+}  // namespace tanji::tools

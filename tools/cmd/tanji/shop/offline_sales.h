@@ -1,0 +1,67 @@
+// Store-and-forward for a point of sale (POS) that reaches no node, and `tanji till`. The POS
+// accepts pickup codes unverified, up to a limit of points, and rejects a code that is already
+// queued. Each sale is a file in `$XDG_STATE_HOME/tanji/till/<key id>` until the ledger has
+// decided: it is then confirmed, reported as unpaid, or kept as evidence of a forged code.
+
+#pragma once
+
+#include "tools/cmd/tanji/shop/pos.h"
+#include "tools/cmd/terminal/cli_context.h"
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+namespace tanji::tools {
+
+struct OfflineSale {
+    CommandId redemption;
+    std::string code;  // the pickup code
+    Amount points = 0;
+    TimeMs at = 0;
+    std::string command;  // a confirmation whose answer was lost, or empty
+};
+
+class OfflineSaleStore {
+public:
+    explicit OfflineSaleStore(const KeyId& till);
+
+    std::vector<OfflineSale> all() const;
+    // Codes that no shop of this key has ever sold. They stay as evidence.
+    std::vector<OfflineSale> forged_sales() const;
+    void save(const OfflineSale& accepted) const;
+    void forget(const CommandId& redemption) const;
+    void mark_forged(const CommandId& redemption) const;
+
+private:
+    std::vector<OfflineSale> read(bool forged_sales) const;
+
+    std::filesystem::path folder_;
+};
+
+// The list of the till that owns --key.
+OfflineSaleStore open_offline_sales(const CliContext& tool);
+
+// Queues an offline sale, unless the queue would exceed `limit` points.
+void accept_offline(
+    const CliContext& tool, const OfflineSaleStore& list, const OfflineSale& accepted, Amount limit
+);
+
+// Confirms the queued sales, and reports with redemption.unpaid what the ledger refuses. Says what
+// became of each. Fails if the node does not answer any more; the rest stays queued.
+void settle_offline_sales(
+    const CliContext& tool, PosSession& counter, const OfflineSaleStore& list
+);
+
+// The body of redemption.confirm, version 2.
+struct Confirmation {
+    Amount points = 0;
+    std::string voucher;  // commitment
+    std::string sealed;
+    std::string invoice;
+};
+std::string confirmation_body(
+    const JsonValue& redemption, const PresentedCode& shown, const Confirmation& confirmation
+);
+
+}  // namespace tanji::tools

@@ -1,0 +1,342 @@
+#include "tools/cmd/tanji/shop/pos.h"
+
+#include "ledger/base/text.h"
+#include "ledger/base/time.h"
+#include "ledger/carbon/points/clearing.h"
+#include "tools/cmd/tanji/command/sending.h"
+#include "tools/cmd/tanji/month/sheet_writer.h"
+#include "tools/cmd/tanji/remote/day_option.h"
+#include "tools/cmd/tanji/shop/offline_sales.h"
+#include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/base/format.h"
+
+#include <algorithm>
+#include <map>
+
+namespace tanji::tools {
+namespace {
+
+CliError key_ended(const MemberAccess& access) {
+    const std::string at = clock_text(access.ended);
+    const std::string name(name_of(ErrorCode::key_revoked));
+    if (access.till.empty()) {
+        return make_error(
+            Exit::refused, tr("this key of {} is not valid since {}", access.member, at), name
+        );
+    }
+    return make_error(
+        Exit::refused,
+        tr("this till is closed since {}: ask the owner of {}", at, access.member),
+        name
+    );
+}
+
+// The sales of a local day or month, with their sums.
+
+struct SalesOptions {
+    std::string day;    // empty: today
+    std::string month;  // instead of a day
+    std::string shop;   // empty: the member that owns --key
+    bool csv = false;
+};
+
+// `10:42`, in the time zone of the ledger.
+std::string minute_text(TimeMs time, int utc_offset_minutes) {
+    return time_of_day_text(time / tanji::ms_per_s, utc_offset_minutes, Precision::minutes);
+}
+
+// What became of the sale in this row.
+std::string fate_of(const CliContext& tool, const JsonValue& sale) {
+    const std::string kind = text_of(sale, "kind");
+    if (kind == "refund") {
+        return tool.text(tr("refund"));
+    }
+    if (kind == "unpaid") {
+        return tool.text(tr("NOT PAID"));
+    }
+    const std::string state = text_of(sale, "state");
+    return tool.text(
+        state == "refunded"          ? tr("refunded")
+        : state == "partly_refunded" ? tr("partly refunded")
+                                     : tr("sold")
+    );
+}
+
+// A refund takes away what a sale has brought.
+Int128 signed_amount(const JsonValue& sale, std::string_view member) {
+    const Int128 amount = amount_of(sale, member);
+    return text_of(sale, "kind") == "refund" ? -amount : amount;
+}
+
+std::string till_text(const JsonValue& sale) {
+    const std::uint64_t till = number_of(sale, "till");
+    return till == 0 ? std::string("–") : std::to_string(till);
+}
+
+// The local days that are listed, both included.
+struct ListedDays {
+    std::string first;
+    std::string last;
+
+    bool is_one() const { return first == last; }
+};
+
+ListedDays listed_days(const SalesOptions& options, int utc_offset_minutes) {
+    if (!options.day.empty() && !options.month.empty()) {
+        fail("--day and --month: choose one of them");
+    }
+    if (!options.month.empty()) {
+        const auto first = parse_date(options.month + "-01");
+        if (!first || !ledger::parse_month(options.month)) {
+            fail("--month {}: expected one such as 2026-12", options.month);
+        }
+        const bool is_last = first->month == 12;
+        const Date next{
+            .year = first->year + (is_last ? 1 : 0),
+            .month = is_last ? 1 : first->month + 1,
+            .day = 1
+        };
+        const Date last = civil_from_day(day_from_civil(next) - 1);
+        return ListedDays{.first = to_text(*first), .last = to_text(last)};
+    }
+    if (!options.day.empty() && !parse_date(options.day)) {
+        fail("--day {}: expected a day such as 2026-12-20", options.day);
+    }
+    const Day today = local_day(now_ms() / tanji::ms_per_s, utc_offset_minutes);
+    const std::string day = options.day.empty() ? to_text(civil_from_day(today)) : options.day;
+    return ListedDays{.first = day, .last = day};
+}
+
+struct Sum {
+    std::uint64_t count = 0;
+    Int128 points = 0;
+    std::map<std::string, Int128> value;  // by currency
+};
+
+std::string sum_text(const Sum& sum, std::string_view what, std::string_view points) {
+    std::string text =
+        fmt::format("{} {}, {} {}", sum.count, what, with_separators(sum.points), points);
+    for (const auto& [currency, value] : sum.value) {
+        if (value != 0) {
+            text += fmt::format(", {} {}", exact_money(value), currency);
+        }
+    }
+    return text;
+}
+
+// `38 sold, 7 600 points, 76.00 CNY; 1 refund, 200 points, 2.00 CNY`
+std::string sums_text(const CliContext& tool, const JsonValue::Array& sales) {
+    std::map<std::string, Sum> sums;
+    for (const JsonValue& sale : sales) {
+        Sum& sum = sums[text_of(sale, "kind")];
+        ++sum.count;
+        sum.points += amount_of(sale, "points");
+        sum.value[text_of(sale, "currency")] += amount_of(sale, "value");
+    }
+    const std::string points = tool.text(tr("points"));
+    std::string text = sum_text(sums["sale"], tool.text(tr_in("count", "sold")), points);
+    if (sums.contains("refund")) {
+        text += "; " + sum_text(sums["refund"], tool.text(tr_in("count", "refunded")), points);
+    }
+    if (sums.contains("unpaid")) {
+        text += "; " + sum_text(sums["unpaid"], tool.text(tr_in("count", "NOT PAID")), points);
+    }
+    return text;
+}
+
+void print_sales(
+    const CliContext& tool,
+    const JsonValue::Array& sales,
+    const ListedDays& days,
+    int utc_offset_minutes
+) {
+    constexpr std::size_t year_length = 5;
+    std::vector<std::vector<std::string>> rows{
+        {"TIME", "OFFER", "QUANTITY", "POINTS", "MONEY", "STATE", "TILL"}
+    };
+    for (const JsonValue& sale : sales) {
+        const auto handed_over = number_of(sale, "handed_over_at");
+        const auto time = handed_over != 0 ? handed_over : number_of(sale, "time");
+        rows.push_back(
+            {(days.is_one() ? "" : text_of(sale, "day").substr(year_length) + " ") +
+                 minute_text(static_cast<TimeMs>(time), utc_offset_minutes),
+             title_of(tool, sale),
+             std::to_string(number_of(sale, "quantity")),
+             with_separators(signed_amount(sale, "points")),
+             exact_money(signed_amount(sale, "value")) + " " + text_of(sale, "currency"),
+             fate_of(tool, sale),
+             till_text(sale)}
+        );
+    }
+    if (!sales.empty()) {
+        tool.out << to_table(rows);
+    }
+    tool.print(sums_text(tool, sales));
+}
+
+// A text that begins like a formula gets an apostrophe, so that a spreadsheet shows it as text.
+std::string csv_cell(std::string_view text) {
+    return csv_quoted((begins_like_formula(text) ? "'" : "") + std::string(text));
+}
+
+void print_csv(const CliContext& tool, const JsonValue::Array& sales, int utc_offset_minutes) {
+    tool.out
+        << "day,time,kind,offer,title,quantity,points,money,currency,till,invoice,redemption\r\n";
+    for (const JsonValue& sale : sales) {
+        const auto time = static_cast<TimeMs>(number_of(sale, "time"));
+        const std::uint64_t till = number_of(sale, "till");
+        tool.out << fmt::format(
+            "{},{},{},{},{},{},{},{},{},{},{},{}\r\n",
+            text_of(sale, "day"),
+            minute_text(time, utc_offset_minutes),
+            text_of(sale, "kind"),
+            text_of(sale, "offer"),
+            csv_cell(title_of(tool, sale)),
+            number_of(sale, "quantity"),
+            to_decimal(signed_amount(sale, "points")),
+            exact_money(signed_amount(sale, "value")),
+            text_of(sale, "currency"),
+            till == 0 ? std::string() : std::to_string(till),
+            csv_cell(text_of(sale, "invoice")),
+            text_of(sale, "redemption")
+        );
+    }
+}
+
+// Codes that this till accepted without a connection are no sales yet.
+void print_pending(const CliContext& tool) {
+    const auto waiting = try_call([&] {
+        return tool.key_file.empty() ? std::vector<OfflineSale>() : open_offline_sales(tool).all();
+    });
+    if (waiting && !waiting->empty()) {
+        tool.log_info(
+            tr("{} codes were accepted on trust and wait: tanji till send", waiting->size())
+        );
+    }
+}
+
+void list_sales(CliContext& tool, const SalesOptions& options) {
+    listed_days(options, 0);  // refuses bad days before a node is asked
+    Remote remote(tool);
+    auto counter = open_pos(tool, remote);
+    const auto zone = zone_of_ledger(remote);
+    const auto days = listed_days(options, zone);
+    const std::string shop = options.shop.empty() ? counter.access.member : options.shop;
+    if (shop.empty()) {
+        fail("whose sales? name the shop with --shop, or give its --key");
+    }
+    const auto sales = remote.get_list(
+        fmt::format(
+            "/v1/sales?merchant={}&from={}&to={}{}",
+            query_value(shop),
+            days.first,
+            days.last,
+            counter.access.till.empty() ? "" : "&key=" + counter.access.till
+        ),
+        counter.access.fields
+    );
+    if (tool.json) {
+        for (const JsonValue& sale : sales) {
+            tool.print(to_canonical_text(sale));
+        }
+    } else if (options.csv) {
+        print_csv(tool, sales, zone);
+    } else {
+        print_sales(tool, sales, days, zone);
+        print_pending(tool);
+    }
+}
+
+}  // namespace
+
+PresentedCode parse_presented_code(const std::string& code_or_id) {
+    std::string id = code_or_id;
+    std::erase(id, ' ');  // the wallet shows groups of four
+    if (const auto code = ledger::read_pickup_code(id)) {
+        return PresentedCode{.redemption = code->redemption, .secret = code->secret};
+    }
+    std::ranges::transform(id, id.begin(), to_lower);
+    const auto redemption = CommandId::from_hex(id);
+    if (!redemption) {
+        fail(
+            "{} is neither a pickup code, which has 44 letters and digits and begins with TJ, nor "
+            "the id of a redemption, which has 32 hexadecimal digits",
+            code_or_id
+        );
+    }
+    return PresentedCode{.redemption = *redemption, .secret = std::nullopt};
+}
+
+Amount read_count(InputErrors& errors, std::string_view option, const std::string& text) {
+    const auto amount = parse_amount(text);
+    if (!amount || *amount == 0) {
+        errors.add("{} {}: expected a whole number, at least 1", option, text);
+    }
+    return amount.value_or(0);
+}
+
+std::uint64_t fetch_rules(Remote& remote) {
+    const auto ledger = remote.get_json("/v1/ledger");
+    return std::max<std::uint64_t>(1, number_of(ledger, "rules"));
+}
+
+PosSession open_pos(const CliContext& tool, Remote& remote) {
+    auto facts = fetch_ledger_info(remote);
+    auto access = access_of_member(tool, remote);
+    if (access.ended != 0) {
+        throw key_ended(access);
+    }
+    return PosSession{.remote = remote, .facts = facts, .access = std::move(access)};
+}
+
+JsonValue fetch_redemption(PosSession& counter, const CommandId& redemption) {
+    return counter.remote.get_json("/v1/redemptions/" + redemption.hex(), counter.access.fields);
+}
+
+std::string title_of(const CliContext& tool, const JsonValue& value) {
+    const JsonValue* title = value.find("title");
+    return title != nullptr ? text_of(*title, tool.language) : std::string();
+}
+
+std::string clock_text(TimeMs time) {
+    constexpr std::size_t date_length = 10;
+    constexpr std::size_t minute_length = 16;
+    const std::string text = local_time_text(time).substr(0, minute_length);
+    const bool today = local_time_text(now_ms()).starts_with(text.substr(0, date_length));
+    return today ? text.substr(date_length + 1) : text;
+}
+
+CliError why_not(const JsonValue& redemption) {
+    const std::string state = text_of(redemption, "state");
+    const auto at = [&](std::string_view member) {
+        return clock_text(static_cast<TimeMs>(number_of(redemption, member)));
+    };
+    if (state == "expired") {
+        const std::string ended = at("hold_until");
+        return make_error(Exit::refused, tr("the hold ended at {}", ended), "reservation_expired");
+    }
+    if (state == "released") {
+        return make_error(Exit::refused, tr("the points were given back"), "redemption_state");
+    }
+    const std::uint64_t till = number_of(redemption, "till");
+    const Message sold = till == 0 ? tr("sold at {}", at("sold_at"))
+                                   : tr("sold at {} by till {}", at("sold_at"), till);
+    return make_error(
+        Exit::refused, state == "refunded" ? tr("{}, and refunded", sold) : sold, "redemption_state"
+    );
+}
+
+void register_sales(Group& top) {
+    Subcommand command = top.add("sales", "list sales by day or month");
+    command.examples(
+        "tanji sales --key shop.pem",
+        "tanji sales --month 2026-12 --csv --key reader.pem >sales.csv"
+    );
+    auto& options = command.run_with(list_sales);
+    command.option("--day", &options.day, "default: today");
+    command.option("--month", &options.month, "a whole month, such as 2026-12");
+    command.option("--shop", &options.shop, "a shop of yours; default: the owner of --key");
+    command.option("--csv", &options.csv, "for a spreadsheet");
+}
+
+}  // namespace tanji::tools

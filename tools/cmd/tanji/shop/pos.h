@@ -1,0 +1,49 @@
+// What the point-of-sale (POS) subcommands share: parsing the code that a customer presents, a
+// session with the merchant's read credential, and the reason why a redemption cannot be sold. It
+// also implements `tanji sales`, the list of a day or month as a table, JSON or CSV.
+
+#pragma once
+
+#include "ledger/base/json.h"
+#include "ledger/carbon/points/pickup_code.h"
+#include "tools/cmd/tanji/remote/credentials.h"
+#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/remote.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace tanji::tools {
+
+// What a customer shows: a pickup code, or only the id of the redemption, which proves nothing.
+struct PresentedCode {
+    CommandId redemption;
+    std::optional<ledger::PickupSecret> secret;
+};
+// Accepts capital and small letters.
+PresentedCode parse_presented_code(const std::string& code_or_id);
+
+// Reads a whole number, at least 1.
+Amount read_count(InputErrors& errors, std::string_view option, const std::string& text);
+
+// The version of the rules. Rules 1 know neither pickup codes nor sales.
+std::uint64_t fetch_rules(Remote& remote);
+
+// A node, and the shop for which it is asked. A key that has ended opens none.
+struct PosSession {
+    Remote& remote;
+    LedgerInfo facts;
+    MemberAccess access;
+};
+PosSession open_pos(const CliContext& tool, Remote& remote);
+JsonValue fetch_redemption(PosSession& counter, const CommandId& redemption);
+
+// The field `title` in the user's language.
+std::string title_of(const CliContext& tool, const JsonValue& value);
+// `10:42`, with the date unless it is today. In the time zone of the ledger.
+std::string clock_text(TimeMs time);
+// `sold at 10:42 by till 2`, or why else the redemption cannot be handed over any more.
+CliError why_not(const JsonValue& redemption);
+
+}  // namespace tanji::tools

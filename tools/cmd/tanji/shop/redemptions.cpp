@@ -1,0 +1,464 @@
+#include "tools/cmd/tanji/shop/redemptions.h"
+
+#include "ledger/base/crypto.h"
+#include "ledger/carbon/points/offer.h"
+#include "ledger/log/command.h"
+#include "ledger/state/execution/parsed_command.h"
+#include "tools/cmd/tanji/remote/credentials.h"
+#include "tools/cmd/tanji/shop/pos.h"
+#include "tools/cmd/tanji/shop/secrets.h"
+#include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/client/redemptions.h"
+
+#include <algorithm>
+
+namespace tanji::tools {
+
+namespace {
+
+struct RedeemOptions {
+    std::string offer;
+    unsigned quantity = 1;
+    std::string points;  // empty: the offer's current price
+    std::string hold = "15m";
+    std::string account;      // empty: the account remembered for --key
+    std::string instruction;  // digest, or a file
+    SendOptions send;
+};
+
+void check_id(const std::string& id) {
+    if (!CommandId::from_hex(id)) {
+        fail("{} is not the id of a redemption: expected 32 hexadecimal digits", id);
+    }
+}
+
+Amount read_points(const std::string& text) {
+    const auto points = parse_amount(text);
+    if (!points || *points == 0) {
+        fail("--points {}: expected a whole number, at least 1", text);
+    }
+    return *points;
+}
+
+// The points that the user agrees to pay: --points, or the offer's current price.
+Amount price_of(Remote& remote, const RedeemOptions& options) {
+    if (!options.points.empty()) {
+        return read_points(options.points);
+    }
+    const auto offer = remote.get_json("/v1/offers/" + options.offer);
+    const auto price = parse_amount(text_of(offer, "price"));
+    const Int128 points =
+        static_cast<Int128>(price.value_or(0)) * static_cast<int>(options.quantity);
+    const auto whole = parse_amount(to_decimal(points));
+    if (!whole || *whole == 0) {
+        fail(Exit::unavailable, "{} does not say what {} costs", remote.url(), options.offer);
+    }
+    return *whole;
+}
+
+std::string account_to_charge(
+    const CliContext& tool, const LedgerInfo& facts, const RedeemOptions& options
+) {
+    if (!options.account.empty()) {
+        if (!UserId::from_hex(options.account)) {
+            fail("the id of an account has 32 hexadecimal digits");
+        }
+        return options.account;
+    }
+    const auto keys = load_keys(tool, {});
+    auto known = account_of_key(facts.ledger, keys.front().id());
+    if (!known) {
+        fail(
+            "choose an account with --account, because none was opened on this machine with {}",
+            tool.key_file
+        );
+    }
+    return std::move(*known);
+}
+
+std::string points_text(const std::string& points) {
+    const auto amount = parse_signed(points);
+    return amount ? with_separators(*amount) : points;
+}
+
+// The state of the redemption after this step, in one line.
+std::string state_line(const JsonValue& step) {
+    std::string line = text_of(step, "id") + "  " + text_of(step, "state");
+    if (const std::string offer = text_of(step, "offer"); !offer.empty()) {
+        line += fmt::format("  {} × {}", number_of(step, "quantity"), offer);
+    }
+    const Amount expired = amount_of(step, "expired");
+    if (const std::string points = text_of(step, expired > 0 ? "returned" : "points");
+        !points.empty()) {
+        line += fmt::format("  {} points of {}", points_text(points), text_of(step, "programme"));
+    }
+    line += expired > 0 ? fmt::format("  {} expired", with_separators(expired)) : "";
+    if (text_of(step, "state") == "reserved") {
+        const auto until = static_cast<TimeMs>(number_of(step, "hold_until"));
+        line += "  held until " + local_time_text(until);
+    }
+    return line;
+}
+
+// Prints the redemption's new state below the table of outcomes, with the pickup code if it has
+// one.
+void print_state(
+    const CliContext& tool,
+    const Delivered& delivered,
+    const SendOptions& send,
+    const std::string& pickup_code = {}
+) {
+    const JsonValue* result = delivered.outcome.find("result");
+    if (tool.json || !delivered.applied()) {
+        return;
+    }
+    if (result != nullptr && !text_of(*result, "state").empty()) {
+        tool.print(
+            state_line(*result) + (pickup_code.empty() ? "" : "  pickup code " + pickup_code)
+        );
+    }
+    if (result != nullptr && amount_of(*result, "expired") > 0) {
+        tool.log_info(
+            tr("{} of these points had expired: the customer gets {}",
+               with_separators(amount_of(*result, "expired")),
+               with_separators(amount_of(*result, "returned")))
+        );
+    }
+    if (!send.save.empty() && !send.dry_run) {
+        tool.print("receipt  " + send.save);
+    }
+}
+
+// The ledger's outcome, or nothing if the command was not sent.
+using Sent = std::optional<Delivered>;
+
+Sent send_alone(
+    CliContext& tool, std::string_view type, std::string_view body, const SendOptions& send
+) {
+    Remote remote(tool);
+    const auto facts = fetch_ledger_info(remote);
+    auto sent = send_command(tool, remote, facts, type, body, send);
+    if (sent) {
+        print_state(tool, *sent, send);
+    }
+    return sent;
+}
+
+bool is_applied(const Sent& sent, const SendOptions& send) {
+    return sent && sent->applied() && !send.dry_run;
+}
+
+void print_handover_hint(
+    const CliContext& tool,
+    const std::string& file,
+    const Voucher& voucher,
+    const Delivered& confirmed
+) {
+    if (flag_of(confirmed.outcome, "certified")) {
+        tool.log_info("certified: the code in " + file + " may be handed over");
+    } else {
+        tool.log_info(fmt::format(
+            "hand over the code in {} when `tanji show voucher {}` says released",
+            file,
+            voucher.commitment().hex()
+        ));
+    }
+}
+
+// Writes what version 2 adds to a reservation: the commitment to the pickup secret, and the key for
+// which a voucher is encrypted. Returns the pickup code.
+std::string write_pickup(Json& body, const SigningKey& key, const CommandId& redemption) {
+    const ledger::PickupCode code = pickup_code_of(key, redemption);
+    body.add("pickup", ledger::pickup_commitment(redemption, code.secret).hex());
+    body.add("box", box_key(box_secret(key, redemption)));
+    return to_text(code);
+}
+
+// Prints the outcome. As JSON, the reply has the pickup code as one more field.
+void print_reserved(
+    const CliContext& tool,
+    Delivered& reserved,
+    const SendOptions& send,
+    const std::string& pickup_code
+) {
+    const bool has_code = reserved.applied() && !send.dry_run && !pickup_code.empty();
+    if (auto* reply = std::get_if<JsonValue::Object>(&reserved.reply.value);
+        has_code && reply != nullptr) {
+        reply->push_back({"pickup_code", {pickup_code}});
+    }
+    print_outcomes(tool, {reserved});
+    print_state(tool, reserved, send, has_code ? pickup_code : std::string());
+}
+
+void redeem(CliContext& tool, const RedeemOptions& options) {
+    if (!ledger::is_offer_id(options.offer)) {
+        fail("{} is not an offer: expected merchant.name", options.offer);
+    }
+    const auto hold_s = parse_duration(options.hold);
+    if (!hold_s) {
+        fail("--hold {}: expected a time such as 15m", options.hold);
+    }
+    const auto instruction = digest_of(options.instruction);
+    Remote remote(tool);
+    const auto facts = fetch_ledger_info(remote);
+    const auto account = account_to_charge(tool, facts, options);
+    const auto points = price_of(remote, options);
+    const auto rules = fetch_rules(remote);
+    const auto keys = load_keys(tool, {});
+    const CommandId id = new_id(std::max(now_ms(), facts.time));
+    Json body = json_object({{"account", account}, {"offer", options.offer}});
+    body.add("quantity", options.quantity).add("points", json_amount(points));
+    body.add("hold_s", *hold_s).add("instruction", or_null(instruction));
+    const std::string code = rules >= 2 ? write_pickup(body, keys.front(), id) : std::string();
+    const Draft draft{
+        .type = "redemption.reserve",
+        .version = rules >= 2 ? 2U : 1U,
+        .id = id,
+        .body = body.text(),
+    };
+    auto reserved = send_draft(tool, remote, facts, draft, options.send);
+    if (reserved) {
+        print_reserved(tool, *reserved, options.send, code);
+    }
+    // Remember the holder's account, so that --account can be omitted next time. Not for
+    // custodians, whose key signs for many accounts.
+    if (is_applied(reserved, options.send) && options.instruction.empty()) {
+        ignore_errors([&] { remember_account(facts.ledger, keys.front().id(), account); });
+    }
+    outcome_of(reserved);
+}
+
+void register_release_redemption(Group& top) {
+    Subcommand command =
+        top.add("release", "cancel a reservation and return its points, as holder or merchant");
+    command.examples(
+        "tanji release 01a1fb67180070008000000000000005 --reason 'changed my mind' --key holder.pem"
+    );
+    const auto& id = command.required("ID");
+    const auto& reason = command.text("--reason", "why");
+    const auto& given_instruction = command.include(add_instruction_options);
+    const auto& send = command.include(add_send_options);
+    command.run([&](CliContext& tool) {
+        const auto shown = parse_presented_code(id);
+        const auto instruction = digest_of(given_instruction);
+        Json body = json_object({{"redemption", shown.redemption.hex()}, {"reason", reason}});
+        body.add("instruction", or_null(instruction));
+        outcome_of(send_alone(tool, "redemption.release", body.text(), send));
+    });
+}
+
+// Prints the outcome of a step.
+void conclude_step(const CliContext& tool, const Delivered& step, const SendOptions& send) {
+    print_outcomes(tool, {step});
+    print_state(tool, step, send);
+    conclude({step});
+}
+
+// The same refund in the outbox: its answer was lost, so the ledger may have executed it.
+std::optional<OutboxEntry> unanswered_refund(const CommandId& redemption, Amount points) {
+    for (OutboxEntry& outbox_entry :
+         try_call([&] { return load_outbox(); }).value_or(std::vector<OutboxEntry>())) {
+        const auto envelope = ledger::read_envelope(outbox_entry.body);
+        const auto command = ledger::read_command(envelope ? envelope->payload : Bytes());
+        if (command && command->type == "redemption.refund" &&
+            text_of(command->body, "redemption") == redemption.hex() &&
+            amount_of(command->body, "points") == points) {
+            return std::move(outbox_entry);
+        }
+    }
+    return std::nullopt;
+}
+
+bool refund_by_units(std::uint64_t rules) {
+    return ledger::is_known_command("redemption.refund", 2, rules);
+}
+
+// Says what the cashier may not expect of this refund. Returns whether it deserves a question.
+// `returned` is set if the refund names its units.
+bool warn_of_refund(
+    const CliContext& tool,
+    Remote& remote,
+    const JsonValue& sale,
+    Amount points,
+    bool returns_stock,
+    std::optional<std::uint64_t> returned
+) {
+    const Amount refunded = amount_of(sale, "refunded");
+    const Amount left = amount_of(sale, "confirmed") - refunded;
+    if (points > left) {
+        return false;  // the ledger refuses it, and says why
+    }
+    const JsonValue* voucher = sale.find("voucher");
+    const auto used = static_cast<TimeMs>(voucher != nullptr ? number_of(*voucher, "used_at") : 0);
+    if (used != 0) {
+        tool.log_info(tr("warning: this voucher was used at {}", clock_text(used)));
+    }
+    if (refunded > 0) {
+        tool.log_info(tr(
+            "warning: {} points of this purchase were already refunded", with_separators(refunded)
+        ));
+    }
+    const auto offer = remote.try_json("/v1/offers/" + text_of(sale, "offer"));
+    const JsonValue* stock = offer ? offer->find("stock") : nullptr;
+    const bool has_stock = stock != nullptr && !stock->is_null();
+    const std::uint64_t units = number_of(sale, "quantity");
+    if (has_stock && returned) {
+        tool.log_info(
+            tr("{} of {} units return to the stock; --units changes that", *returned, units)
+        );
+    } else if (has_stock && points < left) {
+        tool.log_info(
+            tr("warning: a partial refund does not change the stock. --stock of the last refund "
+               "decides for the whole quantity of {}",
+               units)
+        );
+    } else if (has_stock && returns_stock && (refunded > 0 || used != 0)) {
+        tool.log_info(
+            tr("warning: this refund returns the whole quantity of {} to the stock. --stock "
+               "write_off returns none",
+               units)
+        );
+    } else if (has_stock && refunded > 0) {
+        tool.log_info(
+            tr("warning: none of the quantity of {} returns to the stock. tanji offer restock adds "
+               "what came back earlier",
+               units)
+        );
+    }
+    return used != 0 || refunded > 0;
+}
+
+void register_refund_redemption(Group& top) {
+    Subcommand command = top.add("refund", "refund a sale");
+    command.examples(
+        "tanji refund 01a1fb67180070008000000000000005 --points 50 --stock return \\\n"
+        "      --reason 'out of order' --key shop.pem"
+    );
+    const auto& id = command.required("ID");
+    const auto& given_points =
+        command.required("--points", "points to give back, at most those that were confirmed");
+    const auto& stock = command.text(
+        "--stock",
+        "whether the refunded goods can be sold again; before rules 4 only the last refund counts",
+        "return"
+    );
+    command.one_of({"return", "write_off"});
+    const auto& given_units = command.text(
+        "--units", "how many units return to the stock; default: those that --points pays for"
+    );
+    const auto& reason = command.text("--reason", "why");
+    const auto& send = command.include(add_send_options);
+    command.run([&](CliContext& tool) {
+        const auto shown = parse_presented_code(id);
+        const auto points = read_points(given_points);
+        const auto wanted = parse_amount(given_units);
+        if (!given_units.empty() && (!wanted || (*wanted > 0 && stock != "return"))) {
+            fail(
+                Exit::usage,
+                tr("--units {}: expected a whole number, and 0 with --stock write_off", given_units)
+            );
+        }
+        Remote remote(tool);
+        const auto facts = fetch_ledger_info(remote);
+        // Null if this key may not read the purchase. The ledger then decides without a warning.
+        const auto sale =
+            remote
+                .try_json(
+                    "/v1/redemptions/" + shown.redemption.hex(), member_credential(tool, remote)
+                )
+                .value_or(JsonValue());
+        const bool sends = send.is_final();
+        std::optional<std::uint64_t> units;
+        if (wanted) {
+            require_rules(facts, refund_by_units, Message("--units", "--units"));
+            units = static_cast<std::uint64_t>(*wanted);
+        } else if (refund_by_units(facts.rules) && !sale.is_null()) {
+            units = stock == "return" ? refunded_units(sale, points) : 0;
+        }
+        const bool is_doubtful =
+            warn_of_refund(tool, remote, sale, points, stock == "return", units);
+        if (const auto earlier =
+                sends ? unanswered_refund(shown.redemption, points) : std::nullopt) {
+            const Delivered again = deliver(tool, remote, *earlier, delivery_of(send));
+            save_receipt(again, send.save);
+            // The node refuses a command after its time, also one that it has executed.
+            const bool is_old = again.code == "command_expired";
+            const auto is_it = [&](const auto& step) {
+                return text_of(step, "command") == again.id.hex();
+            };
+            if (!is_old || std::ranges::any_of(list_of(sale, "steps"), is_it)) {
+                tool.log_info(
+                    tr("this repeats refund {}, whose answer was lost: no second refund is made",
+                       again.id.hex())
+                );
+                if (!is_old) {
+                    conclude_step(tool, again, send);
+                }
+                return;
+            }
+        }
+        if (is_doubtful && sends && tool.is_interactive() &&
+            !tool.confirm(tr("Refund it anyway?"))) {
+            fail(Exit::usage, tr("nothing was refunded"));
+        }
+        Json body =
+            json_object({{"redemption", shown.redemption.hex()}, {"points", json_amount(points)}});
+        (units ? body.add("units", *units) : body.add("stock", stock)).add("reason", reason);
+        const Draft draft{
+            .type = "redemption.refund", .version = units ? 2U : 1U, .body = body.text()
+        };
+        const auto sent = send_draft(tool, remote, facts, draft, send);
+        if (sent) {
+            conclude_step(tool, *sent, send);
+        }
+    });
+}
+
+}  // namespace
+
+void confirm_redemption(CliContext& tool, const ConfirmOptions& options) {
+    check_id(options.redemption);
+    const auto points = read_points(options.points);
+    const auto voucher = find_voucher(options.voucher_file, options.redemption);
+    // Save the code before the ledger gets the commitment to it: the merchant could not hand over a
+    // lost code.
+    if (!options.send.dry_run) {
+        write_file(options.voucher_file, voucher.to_json(), true);
+    }
+    Json body = json_object({{"redemption", options.redemption}, {"points", json_amount(points)}});
+    body.add("voucher", voucher.commitment().hex());
+    const auto confirmed = send_alone(tool, "redemption.confirm", body.text(), options.send);
+    if (is_applied(confirmed, options.send)) {
+        print_handover_hint(tool, options.voucher_file, voucher, *confirmed);
+    }
+    outcome_of(confirmed);
+}
+
+void register_redeem(Group& top) {
+    Subcommand command = top.add("redeem", "reserve an offer with points");
+    command.examples(
+        "tanji redeem shop.metro-card --key holder.pem    for the key's account",
+        "tanji redeem shop.ev-10kwh --quantity 2 --hold 30m hold for half an hour",
+        "tanji redeem shop.metro-card --dry-run --json    what would happen"
+    );
+    auto& options = command.run_with(redeem);
+    command.option("OFFER", &options.offer).required();
+    command.option("--quantity", &options.quantity, "how many").between(1, 100);
+    command.option(
+        "--points", &options.points, "agreed total price; default: the offer's current price"
+    );
+    command.option("--hold", &options.hold, "how long the points are held: 15m");
+    command.option(
+        "--account", &options.account, "default: the account opened on this machine with --key"
+    );
+    add_instruction_options(command, options.instruction);
+    add_send_options(command, options.send);
+}
+
+void register_refunds(Group& top) {
+    register_release_redemption(top);
+    register_refund_redemption(top);
+}
+
+}  // namespace tanji::tools

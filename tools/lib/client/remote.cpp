@@ -1,0 +1,313 @@
+#include "tools/lib/client/remote.h"
+
+#include "ledger/base/text.h"
+#include "tools/lib/base/edited_files.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/base/format.h"
+
+#include <algorithm>
+#include <atomic>
+#include <ctime>
+#include <thread>
+
+namespace tanji::tools {
+namespace {
+
+bool same_name(std::string_view a, std::string_view b) {
+    return std::ranges::equal(a, b, {}, to_lower, to_lower);
+}
+
+std::atomic<TimeMs> clock_behind_node = 0;  // as of the last reply
+
+// `date` is a header Date: `Sun, 06 Nov 1994 08:49:37 GMT`.
+void note_time(const std::string& date) {
+    std::tm parts{};
+    if (strptime(date.c_str(), "%a, %d %b %Y %H:%M:%S GMT", &parts) != nullptr) {
+        clock_behind_node = TimeMs{timegm(&parts)} * tanji::ms_per_s - now_ms();
+    }
+}
+
+Reply to_reply(api::ClientReply&& raw) {
+    Reply reply;
+    reply.status = raw.status;
+    for (api::HeaderField& field : raw.fields) {
+        reply.fields.emplace_back(std::move(field.name), std::move(field.value));
+    }
+    reply.body = std::move(raw.body);
+    note_time(reply.field("date"));
+    note_ledger_zone(reply.field("tanji-utc-offset"));
+    return reply;
+}
+
+using std::chrono::steady_clock;
+
+constexpr std::uint32_t ready_ms_max = 2'000;  // a node that hangs takes connections all the same
+constexpr std::chrono::seconds probe_interval(10);  // without a request
+
+std::vector<std::string> urls_in(std::string_view list) {
+    std::vector<std::string> urls;
+    for (std::size_t begin = 0; begin <= list.size();) {
+        const std::size_t end = std::min(list.find(',', begin), list.size());
+        std::string_view url = list.substr(begin, end - begin);
+        while (url.starts_with(' ')) {
+            url.remove_prefix(1);
+        }
+        while (url.ends_with('/') || url.ends_with(' ')) {
+            url.remove_suffix(1);
+        }
+        urls.emplace_back(url);
+        begin = end + 1;
+    }
+    return urls;
+}
+
+Result<api::Client> client_of(const std::string& url, std::uint32_t timeout_ms) {
+    return api::Client::open({.url = url, .timeout_ms = timeout_ms, .ca_file = {}});
+}
+
+bool is_url(const std::string& text) {
+    return api::Client::open({.url = text, .timeout_ms = 1, .ca_file = {}}).has_value();
+}
+
+// No reply, or the node or its reverse proxy says so. The ledger may still have executed a command.
+bool cannot_serve(const Result<api::ClientReply>& reply) {
+    return !reply || (reply->status >= 502 && reply->status <= 504);
+}
+
+}  // namespace
+
+TimeMs ledger_now_ms() {
+    const TimeMs behind = clock_behind_node;
+    return now_ms() + (behind > 0 || behind < -ms_per_day ? behind : 0);
+}
+
+std::string Reply::field(std::string_view name) const {
+    const auto found =
+        std::ranges::find_if(fields, [&](const auto& each) { return same_name(each.first, name); });
+    return found != fields.end() ? found->second : std::string();
+}
+
+Remote::Remote(const ClientOptions& options) : nodes_(options), timeout_s_(options.timeout_s) {
+    if (!options.token_file.empty()) {
+        token_ = try_call([&] { return read_token_file(options.token_file); });
+    }
+}
+
+Reply Remote::get(std::string_view target, const Fields& fields) {
+    for (int left = retries_;; --left) {
+        auto reply = send("GET", target, {}, {}, fields);
+        if (reply.status != 429 || left == 0) {
+            return reply;
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(200));
+    }
+}
+
+Reply Remote::post(
+    std::string_view target,
+    std::string_view content_type,
+    std::string_view body,
+    const Fields& fields
+) {
+    return send("POST", target, content_type, body, fields);
+}
+
+Reply Remote::send(
+    std::string_view method,
+    std::string_view target,
+    std::string_view content_type,
+    std::string_view body,
+    const Fields& fields
+) {
+    api::ClientRequest request;
+    request.method = method;
+    request.target = target;
+    request.body = body;
+    if (!content_type.empty()) {
+        request.fields.push_back({"Content-Type", std::string(content_type)});
+    }
+    if (!token_) {
+        throw token_.error();
+    }
+    if (!token_->empty()) {
+        request.fields.push_back({"Authorization", "Bearer " + *token_});
+    }
+    for (const auto& [name, value] : fields) {
+        request.fields.push_back({name, value});
+    }
+    auto reply = nodes_.send(request);
+    return to_reply(std::move(reply));
+}
+
+std::string Remote::get_text(std::string_view target, const Fields& fields) {
+    auto reply = get(target, fields);
+    if (!reply.ok()) {
+        throw problem_of(reply);
+    }
+    return std::move(reply.body);
+}
+
+JsonValue Remote::get_json(std::string_view target, const Fields& fields) {
+    auto text = get_text(target, fields);
+    auto value = parse_tolerant_json(text);
+    if (!value) {
+        fail(
+            Cause::unavailable,
+            "the reply from {}{} is not JSON: {}",
+            url(),
+            target,
+            value.error().detail
+        );
+    }
+    return std::move(*value);
+}
+
+JsonValue::Array Remote::get_list(const std::string& target, const Fields& fields) {
+    const std::string first = target + (target.contains('?') ? "&" : "?") + "limit=500";
+    JsonValue::Array all;
+    for (std::string page_target = first; !page_target.empty();) {
+        auto page = get_json(page_target, fields);
+        const JsonValue* data = page.find("data");
+        if (data == nullptr || data->array() == nullptr) {
+            fail(Cause::unavailable, "{}{} is not a list", url(), target);
+        }
+        all.insert(all.end(), data->array()->begin(), data->array()->end());
+        const std::string next = text_of(page, "next");
+        page_target = next.empty() ? "" : first + "&cursor=" + query_value(next);
+    }
+    return all;
+}
+
+Failure problem_of(const Reply& reply) {
+    Failure failed;
+    failed.cause = reply.status == 404 || reply.status == 410 ? Cause::not_found
+                   : reply.status == 408 || reply.status == 429 || reply.status >= 500
+                       ? Cause::unavailable
+                   : reply.status == 400 ? Cause::usage
+                                         : Cause::refused;
+    failed.message = fmt::format("the node replied with status {}", reply.status);
+    if (const auto problem = parse_tolerant_json(reply.body)) {
+        failed.code = text_of(*problem, "code");
+        failed.chinese = text_of(*problem, "detail_zh");
+        std::string said = text_of(*problem, "detail");
+        if (said.empty()) {
+            said = text_of(*problem, "title");
+        }
+        if (!said.empty()) {
+            failed.message = said;
+        }
+    }
+    return failed;
+}
+
+std::string query_value(std::string_view text) {
+    std::string encoded;
+    for (const char c : text) {
+        const bool plain = is_alphanumeric(c) || c == '-' || c == '.' || c == '_' || c == '~' ||
+                           c == '@' || c == ':';
+        if (plain) {
+            encoded += c;
+        } else {
+            encoded += fmt::format("%{:02X}", static_cast<unsigned char>(c));
+        }
+    }
+    return encoded;
+}
+
+Nodes::Nodes(const ClientOptions& options) : urls_(urls_in(options.nodes)), options_(options) {
+    const auto wrong = std::ranges::find_if_not(urls_, is_url);
+    wrong_ = wrong != urls_.end() ? std::optional(*wrong) : std::nullopt;
+}
+
+api::ClientReply Nodes::send(const api::ClientRequest& request) {
+    if (wrong_) {
+        fail("{} is not the URL of a node, such as http://127.0.0.1:8460", *wrong_);
+    }
+    if (urls_.size() > 1 && steady_clock::now() >= next_probe_) {
+        choose(current_, urls_.size());
+    }
+    std::string asked = url();
+    auto reply = ask(request);
+    for (std::size_t others = urls_.size() - 1; others > 0 && cannot_serve(reply); --others) {
+        choose(current_ + 1, urls_.size() - 1);
+        auto next = ask(request);
+        if (next || !reply) {
+            asked = url();
+            reply = std::move(next);
+        }
+    }
+    next_probe_ = steady_clock::now() + probe_interval;
+    if (!reply) {
+        fail(Cause::unavailable, "{}: {}", asked, reply.error().detail);
+    }
+    return std::move(*reply);
+}
+
+bool Nodes::answer_within(std::chrono::milliseconds time) const {
+    const auto each_ms =
+        static_cast<std::uint32_t>(time.count()) / static_cast<std::uint32_t>(urls_.size());
+    return wrong_ || std::ranges::any_of(urls_, [&](const std::string& url) {
+               return client_of(url, each_ms)->get("/readyz").has_value();
+           });
+}
+
+bool Nodes::is_ready(std::size_t node) const {
+    auto client = client_of(urls_[node], ready_ms_max);
+    const auto reply = client->get("/readyz");
+    return reply && reply->status < 500;  // a mirror does not know this page
+}
+
+// Chooses the first ready one of that many nodes, or the first one if none is ready.
+void Nodes::choose(std::size_t first, std::size_t max) {
+    std::size_t chosen = first % urls_.size();
+    for (std::size_t i = 0; i < max; ++i) {
+        if (const std::size_t node = (first + i) % urls_.size(); is_ready(node)) {
+            chosen = node;
+            break;
+        }
+    }
+    if (chosen == current_) {
+        return;
+    }
+    if (options_.on_failover) {
+        options_.on_failover(url(), urls_[chosen]);
+    }
+    current_ = chosen;
+    client_.reset();
+}
+
+Result<api::ClientReply> Nodes::ask(const api::ClientRequest& request) {
+    if (!client_) {
+        // The node may wait up to `timeout_s` before it replies, so the client waits a little
+        // longer.
+        client_.emplace(std::move(*client_of(url(), 1'000 * (options_.timeout_s + 5))));
+    }
+    return client_->send(request);
+}
+
+LedgerInfo fetch_ledger_info(Remote& remote) {
+    auto reply = remote.get_json("/v1/ledger");
+    std::string id = text_of(reply, "ledger");
+    if (id.empty()) {
+        id = text_of(reply, "id");
+    }
+    const auto ledger = Hash::from_hex(id);
+    if (!ledger) {
+        fail(Cause::unavailable, "{} did not say which ledger it serves", remote.url());
+    }
+    LedgerInfo facts;
+    facts.ledger = *ledger;
+    facts.origin = text_of(reply, "origin");
+    facts.time = static_cast<TimeMs>(number_of(reply, "time"));
+    facts.size = number_of(reply, "size");
+    facts.certified_size = number_of(reply, "certified_size");
+    facts.rules = number_of(reply, "rules");
+    facts.demo = flag_of(reply, "demo");
+    if (const JsonValue* history = reply.find("history")) {
+        facts.horizon = static_cast<TimeMs>(number_of(*history, "time"));
+        facts.history_days = static_cast<std::int64_t>(number_of(*history, "days"));
+    }
+    return facts;
+}
+
+}  // namespace tanji::tools

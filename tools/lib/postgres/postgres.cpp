@@ -1,0 +1,281 @@
+#include "tools/lib/postgres/postgres.h"
+
+#include "ledger/base/crypto.h"
+#include "ledger/base/text.h"
+#include "tools/lib/base/failure.h"
+
+#include <algorithm>
+#include <array>
+#include <string_view>
+
+#include <libpq-fe.h>
+
+namespace tanji::tools {
+namespace {
+
+constexpr int postgres_version_min = 12;
+constexpr int pooler_probes = 3;
+
+// An unescaped @ or / in a password moves a part of it into the host, port or database name, which
+// libpq's messages quote. A socket's path and a database's name can also have an @ of their own.
+bool has_at_sign(const PQconninfoOption* options, std::string_view keyword) {
+    for (const auto* each = options; each->keyword != nullptr; ++each) {
+        if (each->val != nullptr && each->keyword == keyword) {
+            const std::string_view value = each->val;
+            return value.contains('@') && !value.starts_with('/') && !value.starts_with('@');
+        }
+    }
+    return false;
+}
+
+[[noreturn]] void fail_address() {
+    fail(
+        "the database's address is malformed: expected postgresql://USER@HOST/NAME. Percent-encode "
+        "a password, or put it into ~/.pgpass"
+    );
+}
+
+// Connection errors, a standby, deadlocks, exhausted resources, lock timeouts and shutdowns.
+bool is_transient(std::string_view sqlstate) {
+    return std::ranges::any_of(
+        std::array{"08", "25006", "40", "53", "55P03", "57"},
+        [&](const char* prefix) { return sqlstate.starts_with(prefix); }
+    );
+}
+
+bool can_write(PGconn* connection) {
+    const std::shared_ptr<PGresult> shown(
+        PQexec(connection, "SHOW transaction_read_only"), PQclear
+    );
+    return PQntuples(shown.get()) == 1 && std::string_view(PQgetvalue(shown.get(), 0, 0)) == "off";
+}
+
+}  // namespace
+
+Postgres::Postgres(std::string address, const Options& options)
+    : address_(std::move(address)),
+      options_(options) {
+    const std::shared_ptr<PQconninfoOption> parsed(
+        PQconninfoParse(address_.c_str(), nullptr), PQconninfoFree
+    );
+    if (!parsed || address_.empty() || has_at_sign(parsed.get(), "host")) {
+        fail_address();
+    }
+    // The address overrides the keywords before `dbname`, but not those after it.
+    const std::array<const char*, 8> keywords{
+        "connect_timeout",
+        "tcp_user_timeout",
+        "keepalives_idle",
+        "application_name",
+        "target_session_attrs",
+        "dbname",
+        "client_encoding"
+    };
+    std::array<const char*, 8> values{
+        options.connect_timeout_s,
+        options.tcp_user_timeout_ms,
+        "30",
+        options.application_name,
+        "read-write",
+        address_.c_str(),
+        "UTF8"
+    };
+    connection_.reset(PQconnectdbParams(keywords.data(), values.data(), 1), PQfinish);
+    // libpq believes the in_hot_standby that a pooler announces, and PgBouncer keeps announcing it
+    // after a promotion.
+    if (PQstatus(connection_.get()) != CONNECTION_OK &&
+        std::string_view(PQerrorMessage(connection_.get())).contains("read-only")) {
+        values[4] = "any";
+        const std::shared_ptr<PGconn> any(
+            PQconnectdbParams(keywords.data(), values.data(), 1), PQfinish
+        );
+        connection_ = can_write(any.get()) ? any : connection_;
+    }
+    if (PQstatus(connection_.get()) != CONNECTION_OK) {
+        if (has_at_sign(parsed.get(), "port") || has_at_sign(parsed.get(), "dbname")) {
+            fail_address();
+        }
+        fail_connection();
+    }
+    PQsetNoticeProcessor(connection_.get(), [](void*, const char*) {}, nullptr);
+    // Otherwise the server keeps the locks of a machine that lost power for two hours, or releases
+    // those of an idle session. Older versions lack some of these settings.
+    run("SELECT set_config(name, wanted, false) FROM pg_settings JOIN (VALUES "
+        "('tcp_keepalives_idle', '30'), ('tcp_keepalives_interval', '10'), "
+        "('tcp_keepalives_count', '3'), ('tcp_user_timeout', '60000'), "
+        "('idle_session_timeout', '0')) AS own (name, wanted) USING (name)");
+}
+
+std::optional<Message> Postgres::flaw(const Needs& needs) {
+    const int version = PQserverVersion(connection_.get()) / 10'000;
+    if (version < postgres_version_min) {
+        return tr("PostgreSQL {} is too old: use {} or later", version, postgres_version_min);
+    }
+    const std::string encoding = run("SHOW server_encoding").at(0).at(0);
+    if (encoding != "UTF8" && (needs.decodes_text || encoding != "SQL_ASCII")) {
+        return tr(
+            "the database has the encoding {}: create one with createdb -E UTF8 -T template0",
+            encoding
+        );
+    }
+    if (needs.keeps_session && shares_session()) {
+        return tr("a pooler shares the database's sessions: set pool_mode = session");
+    }
+    return std::nullopt;
+}
+
+// While another client has a transaction open, a pooler in transaction mode gives this client's
+// server process away, or gives it a different one.
+bool Postgres::shares_session() {
+    const auto process_of = [](Postgres& db) {
+        return db.run("SELECT pg_backend_pid()").at(0).at(0);
+    };
+    const std::string own = process_of(*this);
+    if (own == std::to_string(PQbackendPID(connection_.get()))) {
+        return false;  // a pooler would have announced its own number
+    }
+    Postgres other(address_, options_);
+    bool is_shared = false;
+    for (int probe = 0; probe < pooler_probes && !is_shared; ++probe) {
+        other.run("BEGIN");
+        is_shared = process_of(other) == own || process_of(*this) != own;
+        other.run("ROLLBACK");
+    }
+    return is_shared;
+}
+
+bool Postgres::is_idle() {
+    // A server that has shut down has sent a message, and then closed the connection.
+    PQconsumeInput(connection_.get());
+    PQconsumeInput(connection_.get());
+    return PQtransactionStatus(connection_.get()) == PQTRANS_IDLE;
+}
+
+void Postgres::fail_connection() const {
+    const std::string_view message = PQerrorMessage(connection_.get());
+    // libpq has no SQLSTATE for a failed login. A message in another language counts as an outage.
+    const bool is_permanent =
+        message.contains("does not exist") || message.contains("authentication failed");
+    fail(
+        is_permanent ? Cause::usage : Cause::unavailable,
+        "PostgreSQL: {}",
+        message.substr(0, message.find('\n'))
+    );
+}
+
+std::shared_ptr<pg_result> Postgres::checked(pg_result* result) {
+    std::shared_ptr<pg_result> owner(result, PQclear);
+    const auto status = PQresultStatus(result);
+    if (status != PGRES_COMMAND_OK && status != PGRES_TUPLES_OK && status != PGRES_COPY_IN) {
+        const char* const sqlstate = PQresultErrorField(result, PG_DIAG_SQLSTATE);
+        if (sqlstate == nullptr || PQstatus(connection_.get()) != CONNECTION_OK) {
+            fail_connection();
+        }
+        throw Failure{
+            .cause = is_transient(sqlstate) ? Cause::unavailable : Cause::usage,
+            .message =
+                fmt::format("PostgreSQL: {}", PQresultErrorField(result, PG_DIAG_MESSAGE_PRIMARY)),
+            .code = sqlstate,
+        };
+    }
+    return owner;
+}
+
+Postgres::Rows Postgres::run(
+    const std::string& sql, std::initializer_list<std::string> parameters
+) {
+    std::vector<const char*> values(parameters.size());
+    std::ranges::transform(parameters, values.begin(), [](const auto& each) {
+        return each.c_str();
+    });
+    const int count = static_cast<int>(values.size());
+    PGconn* const db = connection_.get();
+    const auto result = checked(
+        count == 0
+            ? PQexec(db, sql.c_str())
+            : PQexecParams(db, sql.c_str(), count, nullptr, values.data(), nullptr, nullptr, 0)
+    );
+    if (sql == "COMMIT" && PQcmdStatus(result.get()) != sql) {
+        fail("PostgreSQL: the transaction was rolled back after an error");
+    }
+    Rows rows;
+    for (int row = 0; row < PQntuples(result.get()); ++row) {
+        auto& fields = rows.emplace_back();
+        for (int column = 0; column < PQnfields(result.get()); ++column) {
+            fields.emplace_back(PQgetvalue(result.get(), row, column));
+        }
+    }
+    return rows;
+}
+
+Postgres::Table Postgres::run_prepared(std::string_view sql, const Values& parameters) {
+    PGconn* const db = connection_.get();
+    auto name = statement_names_.find(sql);
+    if (name == statement_names_.end()) {
+        const std::string text(sql);
+        const std::string hash = sha256(text).hex().substr(0, 32);
+        checked(PQprepare(db, hash.c_str(), text.c_str(), 0, nullptr));
+        name = statement_names_.emplace(text, hash).first;
+    }
+    std::vector<const char*> values(parameters.size());
+    std::ranges::transform(parameters, values.begin(), [](const auto& each) {
+        return each ? each->c_str() : nullptr;
+    });
+    const int count = static_cast<int>(values.size());
+    const auto result =
+        checked(PQexecPrepared(db, name->second.c_str(), count, values.data(), nullptr, nullptr, 0)
+        );
+    Table table;
+    table.changed = parse_int<std::int64_t>(PQcmdTuples(result.get())).value_or(0);
+    table.rows.resize(static_cast<std::size_t>(PQntuples(result.get())));
+    for (int column = 0; column < PQnfields(result.get()); ++column) {
+        table.names.emplace_back(PQfname(result.get(), column));
+        table.types.push_back(PQftype(result.get(), column));
+        for (int row = 0; Values & fields : table.rows) {
+            auto& field = fields.emplace_back();
+            if (PQgetisnull(result.get(), row, column) == 0) {
+                field = PQgetvalue(result.get(), row, column);
+            }
+            ++row;
+        }
+    }
+    return table;
+}
+
+void Postgres::begin_copy(const std::string& table) {
+    run("COPY " + table + " FROM STDIN (FORMAT binary)");
+    buffer_ = "PGCOPY\n\377\r\n";
+    buffer_ += '\0';
+    append_u64(buffer_, 0);  // no flags and no header extension
+}
+
+void Postgres::copy_row(std::initializer_list<ByteView> fields) {
+    append_u16(buffer_, static_cast<std::uint16_t>(fields.size()));
+    for (const ByteView field : fields) {
+        append_u32(buffer_, static_cast<std::uint32_t>(field.size()));
+        buffer_ += field;
+    }
+    if (buffer_.size() >= 64 * 1024) {
+        send_buffer();
+    }
+}
+
+void Postgres::send_buffer() {
+    if (PQputCopyData(connection_.get(), buffer_.data(), static_cast<int>(buffer_.size())) != 1) {
+        fail_connection();
+    }
+    buffer_.clear();
+}
+
+void Postgres::end_copy() {
+    append_u16(buffer_, 0xffff);  // the trailer
+    send_buffer();
+    if (PQputCopyEnd(connection_.get(), nullptr) != 1) {
+        fail_connection();
+    }
+    while (pg_result* result = PQgetResult(connection_.get())) {
+        checked(result);
+    }
+}
+
+}  // namespace tanji::tools

@@ -1,0 +1,80 @@
+// The PostgreSQL connection of the gateway and the SQL replica: blocking libpq, with prepared
+// statements and binary COPY. It accepts only a server that can write, unless the address sets
+// target_session_attrs. A failure is a Failure. One that a new connection may overcome has
+// Cause::unavailable, and a server's error has its SQLSTATE as the code. No message contains the
+// password. Closing the connection rolls back its transaction and releases its locks.
+
+#pragma once
+
+#include "ledger/base/bytes.h"
+#include "tools/lib/text/message.h"
+
+#include <cstdint>
+#include <initializer_list>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+struct pg_conn;
+struct pg_result;
+
+namespace tanji::tools {
+
+class Postgres {
+public:
+    // The address can override these.
+    struct Options {
+        const char* application_name;
+        const char* connect_timeout_s;
+        const char* tcp_user_timeout_ms;
+    };
+    struct Needs {
+        bool decodes_text = false;   // in SQL, which SQL_ASCII cannot
+        bool keeps_session = false;  // for prepared statements and session locks
+    };
+    using Rows = std::vector<std::vector<std::string>>;  // NULL is an empty string
+    using Values = std::vector<std::optional<std::string>>;
+    struct Table {
+        std::vector<std::string> names;
+        std::vector<unsigned> types;  // OIDs
+        std::vector<Values> rows;
+        std::int64_t changed = 0;
+    };
+
+    // `address` is a URL or a keyword/value connection string.
+    Postgres(std::string address, const Options& options);
+
+    // What makes the database unfit: its version, its encoding, or a pooler in transaction mode.
+    // Under load, such a pooler can go unnoticed.
+    std::optional<Message> flaw(const Needs& needs);
+    // False if the connection is lost, or inside a transaction.
+    bool is_idle();
+
+    // Without parameters, `sql` may have several statements. The rows are those of the last one.
+    // A COMMIT that rolls back is a failure.
+    Rows run(const std::string& sql, std::initializer_list<std::string> parameters = {});
+    // Names the statement by the hash of its text, so a shared session never runs another one.
+    Table run_prepared(std::string_view sql, const Values& parameters);
+
+    void begin_copy(const std::string& table);
+    // Each field is in the binary format of its column's type.
+    void copy_row(std::initializer_list<ByteView> fields);
+    void end_copy();
+
+private:
+    bool shares_session();
+    std::shared_ptr<pg_result> checked(pg_result* result);
+    void send_buffer();
+    [[noreturn]] void fail_connection() const;
+
+    std::string address_;
+    Options options_;
+    std::shared_ptr<pg_conn> connection_;
+    std::map<std::string, std::string, std::less<>> statement_names_;
+    Bytes buffer_;
+};
+
+}  // namespace tanji::tools

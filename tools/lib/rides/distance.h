@@ -1,0 +1,73 @@
+// The distance of a ride, in whole metres: along the great circle between two coordinates
+// (haversine formula), or from a table of stations or fares. Where the table lists only
+// neighbouring stations, Dijkstra's algorithm finds the shortest path. A plausibility check flags
+// unlikely speeds.
+
+#pragma once
+
+#include "ledger/base/amount.h"
+#include "ledger/base/time.h"
+#include "tools/lib/text/message.h"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <unordered_map>
+#include <vector>
+
+namespace tanji::tools {
+
+// Reads a decimal number exactly, as a multiple of 10^-places: `-74.0337589` with 9 places is
+// -74033758900. Further digits are dropped. Nothing for exponents, blanks or more than 18 digits.
+std::optional<std::int64_t> parse_decimal(std::string_view text, int places);
+
+// A point on the earth, in units of 10^-9 degrees.
+struct GeoPoint {
+    std::int64_t latitude = 0;
+    std::int64_t longitude = 0;
+};
+
+// Reads latitude and longitude. Nothing if they are not numbers or out of range. Also nothing if
+// both are zero, because exports write that for "unknown".
+std::optional<GeoPoint> parse_point(std::string_view latitude, std::string_view longitude);
+
+// The distance in metres along the great circle, rounded down: the haversine formula on a sphere
+// with a radius of 6,371,009 m. Do not change the order of the floating-point operations. It is
+// documented, so that other programs get the same metres (docs/formats.md, "Importers").
+Amount great_circle_metres(const GeoPoint& from, const GeoPoint& to);
+
+// The routes through a network, from a file with the columns `from`, `to` and `metres` or `km`. A
+// route that it has in one direction only holds for both. A table of fares has the column `fare`
+// instead of the stations.
+class DistanceTable {
+public:
+    // Throws a table::ReadError that names the file.
+    DistanceTable(const std::string& path, bool has_fares);
+
+    bool has_fares() const { return has_fares_; }
+    // Whether the file is a list of neighbouring stations. Only then is a route that it lacks the
+    // shortest path: in a table of all pairs, a path over a third station could be a detour.
+    bool has_neighbours() const { return !paths_.empty(); }
+
+    // In metres. Nothing if the table has no such route.
+    std::optional<Amount> between(std::string_view from, std::string_view to) const;
+    std::optional<Amount> for_fare(std::string_view decimal) const;
+
+private:
+    std::size_t add_station(std::string_view name);
+    std::vector<Amount> paths_from(std::size_t origin) const;
+
+    bool has_fares_;
+    std::map<std::int64_t, Amount> fares_;  // by hundredths
+    std::unordered_map<std::string, std::size_t> stations_;
+    std::vector<std::map<std::size_t, Amount>> ways_;  // from each station
+    mutable std::vector<std::vector<Amount>> paths_;   // the same; empty until needed
+};
+
+// Why the distance of a ride or a walk is implausible, or an empty text: a bicycle does not go 39
+// km in 16 minutes. Kilometres and metres are often mistaken for one another.
+Message speed_warning(std::string_view kind, Amount metres, TimeS seconds);
+
+}  // namespace tanji::tools

@@ -1,0 +1,445 @@
+#include "tools/lib/rides/mapped_rows.h"
+
+#include "tools/lib/rides/distance.h"
+#include "tools/lib/rides/meters.h"
+#include "tools/lib/table/encoding.h"
+#include "tools/lib/table/table_finder.h"
+
+#include <algorithm>
+#include <ranges>
+#include <tuple>
+#include <unordered_map>
+
+#include <boost/algorithm/string/replace.hpp>
+
+namespace tanji::tools {
+namespace {
+
+bool is_midnight_at(TimeS time, int utc_offset_minutes) {
+    constexpr TimeS day_s = 24 * 60 * 60;
+    return (time + TimeS{utc_offset_minutes} * 60) % day_s == 0;
+}
+
+// Two rows make one ride: the entry and the exit at the gates of a metro. The rows of a card can
+// stand in any order.
+
+constexpr std::size_t gate_rows_max = 20'000'000;  // half a gigabyte
+
+// One row of a gate.
+struct GateEvent {
+    std::uint64_t card = 0;  // a hash
+    TimeS time = 0;
+    std::uint32_t station = 0;
+    bool is_exit = false;
+    std::uint64_t line = 0;
+
+    bool is_copy_of(const GateEvent& other) const {
+        return card == other.card && time == other.time && station == other.station &&
+               is_exit == other.is_exit;
+    }
+};
+
+// What is known about a row when the rows of its card were put in order.
+struct GatePair {
+    std::uint64_t line = 0;
+    bool found = false;
+    bool is_outermost = false;  // an exit before, or an entry after, all other rows of its card
+    TimeS start = 0;            // of an exit: when the ride began. If not found: UnpairedRow::limit
+    std::uint32_t station = 0;  // and where
+};
+
+// Finds the entry of each exit. A copy of a row gets what the row got.
+std::vector<GatePair> pair_up(std::vector<GateEvent> events, TimeS longest) {
+    std::ranges::sort(events, [](const GateEvent& a, const GateEvent& b) {
+        return std::tuple(a.card, a.time, !a.is_exit, a.station, a.line) <
+               std::tuple(b.card, b.time, !b.is_exit, b.station, b.line);
+    });
+    std::vector<GatePair> pairs(events.size());
+    constexpr std::size_t none = SIZE_MAX;
+    std::size_t entry = none;  // the place of the last one that has no exit yet
+    for (std::size_t i = 0; i < events.size(); ++i) {
+        const GateEvent& event = events[i];
+        pairs[i].line = event.line;
+        if (i > 0 && event.is_copy_of(events[i - 1])) {
+            pairs[i] = pairs[i - 1];
+            pairs[i].line = event.line;
+            continue;
+        }
+        if (!event.is_exit) {
+            entry = i;
+            continue;
+        }
+        const bool belongs = entry != none && events[entry].card == event.card &&
+                             events[entry].time < event.time &&
+                             event.time - events[entry].time <= longest;
+        if (belongs) {
+            pairs[i].found = true;
+            pairs[i].start = events[entry].time;
+            pairs[i].station = events[entry].station;
+            for (std::size_t copy = entry; copy < i && events[copy].is_copy_of(events[entry]);
+                 ++copy) {
+                pairs[copy].found = true;
+            }
+        }
+        entry = none;
+    }
+    for (std::size_t i = 0; i < events.size(); ++i) {
+        const std::size_t beside = events[i].is_exit ? i - 1 : i + 1;
+        pairs[i].is_outermost = beside >= events.size() || events[beside].card != events[i].card;
+    }
+    // A partner in another file lies before the card's next row, or after its previous one.
+    for (std::size_t first = 0, next = 0; first < events.size(); first = next) {
+        const GateEvent& event = events[first];
+        while (next < events.size() && events[next].is_copy_of(event)) {
+            ++next;
+        }
+        const std::size_t beside = event.is_exit ? first - 1 : next;
+        const bool is_bounded = beside < events.size() && events[beside].card == event.card;
+        const TimeS reach =
+            is_bounded ? std::min(longest, std::abs(events[beside].time - event.time)) : longest;
+        for (std::size_t i = first; i < next && !pairs[i].found; ++i) {
+            pairs[i].start = event.is_exit ? event.time - reach : event.time + reach;
+        }
+    }
+    std::ranges::sort(pairs, {}, &GatePair::line);
+    return pairs;
+}
+
+// In a kept cell, stands for the card, which a transaction number may contain.
+constexpr std::string_view card_mark = "\x01";
+
+std::string_view unpadded_card(std::string_view card) {
+    return card.substr(std::min(card.find_first_not_of('0'), card.size() - 1));
+}
+
+class GateReader final : public MappedRows {
+public:
+    GateReader(
+        const table::Table& table,
+        const TableMapPtr& map,
+        const ReadOptions& options,
+        OpenEntries* entries,
+        OtherGateFiles* history
+    )
+        : MappedRows(table, map, options),
+          open_entries_(entries),
+          history_(history),
+          kind_(table.column_index(map->gates->column)),
+          entry_(map->gates->entry),
+          exit_(map->gates->exit) {
+        std::ranges::transform(entry_, entry_.begin(), table::name_key);
+        std::ranges::transform(exit_, exit_.begin(), table::name_key);
+        std::vector<GateEvent> events;
+        const table::RowsPtr rows = table.rows();
+        for (table::Row row; rows->next(row);) {
+            if (row.read_error.empty() && is_gate(row) && columns_.wanted.has(row)) {
+                add(row, events);
+            }
+        }
+        pairs_ = pair_up(std::move(events), map->gates->longest_s);
+        if (history_ != nullptr) {
+            share_unpaired();
+        }
+    }
+
+protected:
+    std::optional<SourceRow> read(const table::Row& row) override {
+        if (!is_gate(row)) {
+            columns_.wanted.leave_out(row, map_->gates->column, table::trimmed(row.cells[kind_]));
+            return std::nullopt;
+        }
+        SourceRow made;
+        made.line = row.line;
+        made.subject = columns_.names.account(row);
+        try {
+            return read_ride(row, made);
+        } catch (RejectedRow& rejected) {
+            rejected.card = made.subject;
+            rejected.is_unlinked = open_entries_ != nullptr && !rejected.is_unpaired() &&
+                                   !open_entries_->is_linked(made.subject);
+            throw;
+        }
+    }
+
+private:
+    // An entry that has its exit in this import is not a row of its own.
+    std::optional<SourceRow> read_ride(const table::Row& row, SourceRow made) {
+        made.end = columns_.times.read_one(row, is_exit(row));
+        const GatePair& pair = *std::ranges::lower_bound(pairs_, row.line, {}, &GatePair::line);
+        if (open_entries_ != nullptr && pair.is_outermost) {
+            if (!is_exit(row)) {
+                open_entries_->keep(made.subject, {made.end, columns_.amounts.station(row, false)});
+            } else if (const auto entry = open_entries_->last_before(made.subject, made.end);
+                       entry && made.end - entry->time <= map_->gates->longest_s) {
+                return complete(row, std::move(made), entry->time, entry->station);
+            }
+        }
+        const bool asks_history = !pair.found && history_ != nullptr;
+        const UnpairedRow unpaired{made.end, pair.start, is_exit(row)};
+        const UnpairedRow* const partner =
+            asks_history ? history_->partner_of(made.subject, unpaired) : nullptr;
+        made.spans_imports = partner != nullptr && !partner->is_own;
+        if (partner != nullptr && is_exit(row)) {
+            return complete(row, std::move(made), partner->time, partner->cells.at(0));
+        }
+        if (partner != nullptr) {
+            return partner->is_own ? std::nullopt : std::optional(with_exit(row, made, *partner));
+        }
+        if (asks_history && history_->is_duplicate(made.subject, unpaired)) {
+            return std::nullopt;
+        }
+        if (!pair.found && is_exit(row)) {
+            reject(row, "entry_missing", "no entry of this card stands before it in the file");
+        }
+        if (!pair.found) {
+            reject(row, "exit_missing", "no exit of this card follows it in the file");
+        }
+        if (!is_exit(row)) {
+            return std::nullopt;
+        }
+        return complete(row, std::move(made), pair.start, stations_[pair.station]);
+    }
+
+    SourceRow complete(const table::Row& exit, SourceRow made, TimeS start, const std::string& from)
+        const {
+        made.start = start;
+        columns_.names.describe(exit, made);
+        try {
+            read_inputs(exit, made, from);
+        } catch (RejectedRow& rejected) {
+            if (rejected.reason == "distance_unknown" && !from.empty() &&
+                from == columns_.amounts.station(exit, true)) {
+                rejected.detail = tr("it ended where it began");
+                // The gateway raises no alarm for this code. The importer keeps its released one.
+                rejected.reason = open_entries_ != nullptr ? "same_station" : rejected.reason;
+            }
+            throw;
+        }
+        return made;
+    }
+
+    // Rebuilds the exit's row in the layout of this file, so that the ride gets its usual tag.
+    SourceRow with_exit(const table::Row& entry, SourceRow made, UnpairedRow kept) const {
+        table::Row exit{.line = entry.line, .cells = entry.cells};
+        for (std::size_t i = 1; i < kept.cells.size(); i += 2) {
+            std::string& cell = kept.cells[i];
+            boost::replace_all(cell, card_mark, unpadded_card(made.subject));
+            if (const auto column = table::find_column(table_.columns(), kept.cells[i - 1])) {
+                exit.cells[*column] = cell;
+            }
+        }
+        const TimeS start = std::exchange(made.end, kept.time);
+        return complete(exit, std::move(made), start, columns_.amounts.station(entry, false));
+    }
+
+    void share_unpaired() {
+        std::map<std::size_t, std::string> mapped;
+        for (const std::string& name : std::views::join(map_->columns)) {
+            if (const auto column = table::find_column(table_.columns(), name);
+                column && name != map_->account) {
+                mapped[*column] = name;
+            }
+        }
+        const table::RowsPtr rows = table_.rows();
+        auto pair = pairs_.begin();
+        for (table::Row row; pair != pairs_.end() && rows->next(row);) {
+            if (row.line != pair->line || (pair++)->found) {
+                continue;
+            }
+            const std::string card = columns_.names.account(row);
+            const bool exit = is_exit(row);
+            UnpairedRow kept{columns_.times.read_one(row, exit), std::prev(pair)->start, exit};
+            if (exit) {
+                for (const auto& [column, name] : mapped) {
+                    const std::string cell(row.cells[column]);
+                    kept.cells.push_back(name);
+                    kept.cells.push_back(
+                        boost::replace_all_copy(cell, unpadded_card(card), card_mark)
+                    );
+                }
+            } else {
+                kept.cells = {columns_.amounts.station(row, false)};
+            }
+            history_->add(card, std::move(kept));
+        }
+    }
+
+    bool says(const table::Row& row, const std::vector<std::string>& words) const {
+        return std::ranges::count(words, table::name_key(row.cells[kind_])) > 0;
+    }
+    bool is_exit(const table::Row& row) const {
+        return exit_.empty() ? !says(row, entry_) : says(row, exit_);
+    }
+    bool is_gate(const table::Row& row) const { return is_exit(row) || says(row, entry_); }
+
+    void add(const table::Row& row, std::vector<GateEvent>& events) {
+        const bool exit = is_exit(row);
+        const auto [known, is_new] = station_numbers_.try_emplace(
+            columns_.amounts.station(row, exit), static_cast<std::uint32_t>(stations_.size())
+        );
+        if (is_new) {
+            stations_.push_back(known->first);
+        }
+        try {
+            const std::string card = columns_.names.account(row);
+            const TimeS time = columns_.times.read_one(row, exit);
+            events.push_back({std::hash<std::string>{}(card), time, known->second, exit, row.line});
+            if (history_ != nullptr) {
+                history_->announce(card, time, map_->gates->longest_s);
+            }
+        } catch (const RejectedRow&) {
+            return;  // read() says why
+        }
+        if (events.size() > gate_rows_max) {
+            table::read_error(
+                "more than {} rows of gates; split the file at a quiet hour", gate_rows_max
+            );
+        }
+    }
+
+    OpenEntries* open_entries_;
+    OtherGateFiles* history_;
+    std::size_t kind_;
+    std::vector<std::string> entry_;  // as name_key() writes them
+    std::vector<std::string> exit_;
+    std::unordered_map<std::string, std::uint32_t> station_numbers_;
+    std::vector<std::string> stations_;
+    std::vector<GatePair> pairs_;  // for each row of a gate that can be read, in order
+};
+
+}  // namespace
+
+MappedColumns::MappedColumns(
+    const table::Table& table, const TableMap& map, std::shared_ptr<ReversedIds> taken_back
+)
+    : wanted(table, map, std::move(taken_back)),
+      names(table, map),
+      times(table, map),
+      amounts(table, map) {
+    const table::RowsPtr rows = table.rows();
+    for (table::Row row; rows->next(row);) {
+        if (row.read_error.empty() && wanted.see(row)) {
+            names.see(row);
+            wanted.select_row(row, times.see(row));
+            amounts.see(row);
+        }
+    }
+    names.settle();
+    times.settle();
+    amounts.settle(times.has_commas(table.separator()));
+    wanted.settle(table, amounts.numbers());
+    found = table.found() + times.words() + wanted.words() + names.words() + amounts.words();
+}
+
+MappedRows::MappedRows(const table::Table& table, TableMapPtr map, const ReadOptions& options)
+    : table_(table),
+      map_(std::move(map)),
+      columns_(table, *map_, options.taken_back),
+      cancellations_(options.cancellations && !map_->gates),
+      rows_(table.rows()) {}
+
+void MappedRows::restart() {
+    rows_ = table_.rows();
+    columns_.times.restart();
+}
+
+bool MappedRows::next(ReadRow& row) {
+    while (rows_->next(row_)) {
+        try {
+            if (!row_.read_error.empty()) {
+                reject(row_, "malformed", "{}", row_.read_error);
+            }
+            columns_.wanted.check_credit(row_);
+            if (auto made = columns_.wanted.take(row_) ? read(row_) : read_cancelled()) {
+                row = *std::move(made);
+                return true;
+            }
+        } catch (const RejectedRow& rejected) {
+            row = rejected;
+            return true;
+        }
+    }
+    return false;
+}
+
+// Its amounts are not read, because they are often empty or zero.
+std::optional<SourceRow> MappedRows::read_cancelled() {
+    if (!cancellations_ || !columns_.wanted.cancels(row_)) {
+        return std::nullopt;
+    }
+    SourceRow made;
+    made.line = row_.line;
+    made.is_cancelled = true;
+    try {
+        made.subject = columns_.names.account(row_);
+        const Span span = columns_.times.read(row_, made.subject, columns_.amounts.numbers());
+        made.start = span.start;
+        made.end = span.end;
+        columns_.names.describe(row_, made);
+    } catch (const RejectedRow&) {
+        return std::nullopt;  // an order that was cancelled before it began
+    }
+    return made;
+}
+
+void MappedRows::read_inputs(
+    const table::Row& row, SourceRow& made, const std::optional<std::string>& entry
+) const {
+    const TimeS lasts = made.end - made.start;
+    made.inputs = columns_.amounts.read(row, lasts, entry);
+    if (map_->asks && map_->way) {
+        made.doubt = speed_warning(map_->kind, made.inputs[*map_->way], lasts);
+    }
+}
+
+std::optional<SourceRow> MappedRows::read(const table::Row& row) {
+    SourceRow made;
+    made.line = row.line;
+    made.subject = columns_.names.account(row);
+    const Span span = columns_.times.read(row, made.subject, columns_.amounts.numbers());
+    made.start = span.start;
+    made.end = span.end;
+    columns_.names.describe(row, made);
+    read_inputs(row, made);
+    // Whole days end on their last one: 31 December does not reach into the next year.
+    if (map_->asks && is_midnight_at(made.start, map_->utc_offset_minutes) &&
+        is_midnight_at(made.end, map_->utc_offset_minutes)) {
+        --made.end;
+    }
+    return made;
+}
+
+table::Result<RowReaderPtr> read_mapped(
+    const std::string& file, const TableMapPtr& map, const ReadOptions& options
+) {
+    return read_mapped(file, map, options, nullptr);
+}
+
+table::Result<RowReaderPtr> read_mapped(
+    const std::string& file,
+    const TableMapPtr& map,
+    const ReadOptions& options,
+    OpenEntries* entries,
+    OtherGateFiles* history
+) {
+    table::Wanted wanted{
+        .columns = map->columns, .separator = map->separator, .encoding = map->encoding
+    };
+    if (map->otherwise) {
+        const auto& others = map->otherwise->columns;
+        wanted.columns.insert(wanted.columns.end(), others.begin(), others.end());
+    }
+    const auto table = table::Table::open(file, wanted);
+    TRY(table);
+    const TableMapPtr& fitting = table->variant() < map->columns.size() ? map : map->otherwise;
+    try {
+        return fitting->gates
+                   ? std::make_unique<GateReader>(*table, fitting, options, entries, history)
+               : fitting->meter ? read_meters(*table, fitting, options)
+                                : std::make_unique<MappedRows>(*table, fitting, options);
+    } catch (const table::ReadError& read_error) {
+        return std::unexpected(read_error.message);
+    }
+}
+
+}  // namespace tanji::tools
