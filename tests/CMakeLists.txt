@@ -166,6 +166,11 @@ add_test(NAME house.catalogue COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/catalogue.py)
 set_tests_properties(house.catalogue PROPERTIES LABELS house SKIP_RETURN_CODE 77)
 add_test(NAME house.alarm_rules COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/alarm_rules.py)
 set_tests_properties(house.alarm_rules PROPERTIES LABELS house SKIP_RETURN_CODE 77)
+# Also for the unit tests and Python scripts that skip a part by themselves.
+add_test(NAME house.packages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/needs)
+set_tests_properties(house.packages PROPERTIES LABELS house SKIP_RETURN_CODE 77)
+add_test(NAME house.skipping COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/skipping.sh)
+set_tests_properties(house.skipping PROPERTIES LABELS house)
 
 # A fuzz target is an ordinary function. libFuzzer gets a program for each; the ordinary tests replay
 # the corpora of all with one program, with any compiler.

@@ -3,13 +3,11 @@
 
 A healthy node is measured for two days, and no alarm rings. Then one thing at a time goes wrong, and
 exactly the alarms that are meant for it ring. Also, the manual describes every alarm, and every metric
-that a rule or the dashboard names. Standard library only. Without promtool (Debian: prometheus) it ends
-with 77."""
+that a rule or the dashboard names. Standard library only."""
 
 import json
 import pathlib
 import re
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -204,9 +202,8 @@ def metrics_in(path: pathlib.Path) -> set[str]:
 
 
 def main() -> None:
-    if not shutil.which("promtool"):
-        print("alarm_rules: no promtool here (Debian: prometheus), skipped")
-        sys.exit(77)
+    if status := subprocess.call([ROOT / "tests/needs", "promtool"]):
+        sys.exit(status)
     subprocess.run(["promtool", "check", "rules", RULES], check=True)
     alarms = set(re.findall(r"- alert: (\w+)", RULES.read_text()))
     tried = set().union(*(expected for _, _, expected in FAULTS))

@@ -9,7 +9,6 @@
 import ast
 import json
 import re
-import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
@@ -92,9 +91,8 @@ def faults() -> Iterator[str]:
 def main() -> int:
     found = list(faults())
     print("\n".join(found) or f"{len(entries())} entries, 0 faults")
-    if not shutil.which("msgfmt"):
-        print("no msgfmt: install gettext")
-        return 1 if found else 77
+    if status := subprocess.call([ROOT / "tests/needs", "msgfmt"]):
+        return 1 if found else status
     return subprocess.run(["msgfmt", "--check", "-o", "/dev/null", CATALOGUE], check=False).returncode or bool(found)
 
 

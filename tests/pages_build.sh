@@ -4,19 +4,12 @@
 # Builds api/pages/dist again and compares it, holds the sources against tsc and eslint, looks for texts of shipped
 # documents that have one language only, and checks the sums of inventories, the reading of bills, and that the oldest
 # browsers have what styles and scripts use.
-# Skipped, with status 77, without Node.js 20.
 set -eu
 cd "$(dirname "$0")/.."
-if ! command -v node >/dev/null || ! node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'; then
-    echo "pages_build: no Node.js 20 here, skipped"
-    exit 77
-fi
+tests/needs node20 api/pages
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT INT TERM
 
-contract=$PWD/api/pages
-# shellcheck source=tests/contract/install.sh
-. tests/contract/install.sh
 cd api/pages
 npm run --silent lint
 node test/translations.mjs

@@ -1,24 +1,14 @@
 #!/bin/sh
 # packs/anchor-contract on a real chain: both contracts compile to the committed code, accept what
 # enough members signed, refuse the rest, and their state is proven by our own code. The newer one
-# refuses every history but one. Prints the gas of large ledgers. Skipped, with status 77, without
-# Node.js or the packages of tests/chain.
+# refuses every history but one. Prints the gas of large ledgers.
 set -eu
 root=$(cd "$(dirname "$0")/../.." && pwd)
 contract=$root/tests/chain
 tests=${TANJI_TEST_PROGRAMS:-$1/tests}
-if ! [ -x "$tests/anchor_tests" ]; then
-    echo "anchor_contract: no anchor_tests in $tests: build them first"
-    exit 77
-fi
+"$(dirname "$0")/../needs" "$tests/anchor_tests" anvil
 tests=$(cd "$tests" && pwd)
-# shellcheck source=tests/contract/install.sh
-. "$root/tests/contract/install.sh"
 anvil=$contract/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil
-if ! "$anvil" --version >/dev/null 2>&1; then
-    echo "anchor_contract: the local chain (anvil) does not run on this machine, skipped"
-    exit 77
-fi
 node "$contract/compile.mjs"
 
 folder=$(mktemp -d)

@@ -6,7 +6,9 @@
 #     tests/end_to_end/benchmark.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
 programs=$(cd "$1" && pwd)
-benchmark=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)/tools/benchmark
+root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
+benchmark=$root/tools/benchmark
+"$root/tests/needs" "$root/api/js" || [ $? = 77 ]
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
@@ -93,6 +95,7 @@ jq -e '[.lines[] | select((.system | startswith("application")) and .rounds["1"]
         or ($works == [] and any(.notes[]; endswith("is not installed.")))' peer.json >/dev/null ||
     fail "another shape: $(cat peer.json)"
 [ -z "$(ls data)" ] || fail "it left $(ls data)"
+jq -r '.notes[] | select(endswith("is not installed.")) | "skipped: \(.) (tools/benchmark --install)"' peer.json
 echo "benchmark: the application server"
 
 "$benchmark" "${begin[@]}" > said 2> cut.log &

@@ -4,11 +4,7 @@
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 contract=$here/../chain
-. "$here/../contract/install.sh"
 anvil=$contract/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil
-if ! "$anvil" --version >/dev/null 2>&1; then
-    echo "chain.sh: anvil does not run here, skipped" >&2
-    exit 77
-fi
+"$here/../needs" anvil
 python3 "$here/anchor_chaos.py" "$1" "$anvil" --anchors 4 --calm --seed 5
 echo "chain: ok"

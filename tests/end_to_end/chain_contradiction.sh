@@ -9,13 +9,8 @@ programs=$(cd "$1" && pwd)
 here=$(cd "$(dirname "$0")" && pwd)
 PATH=$programs:$PATH
 contract=$here/../chain
-# shellcheck source=tests/contract/install.sh
-. "$here/../contract/install.sh"
 anvil=$contract/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil
-if ! "$anvil" --version >/dev/null 2>&1; then
-    echo "chain_contradiction: the local chain (anvil) does not run on this machine, skipped"
-    exit 77
-fi
+"$here/../needs" anvil
 folder=$(mktemp -d)
 export HOME="$folder" LC_ALL=C.UTF-8
 unset XDG_CONFIG_HOME XDG_STATE_HOME TANJI_NODE TANJI_KEY

@@ -10,6 +10,7 @@
 #include <stdint.h>
 #include <stdlib.h>
 #include <sys/mman.h>
+#include <sys/syscall.h>
 #include <sys/time.h>
 #include <time.h>
 #include <unistd.h>
@@ -47,6 +48,10 @@ static void shift(struct timespec *time, int64_t by) {
 
 int clock_gettime(clockid_t clock, struct timespec *time) {
     if (!real_gettime) {
+        /* AddressSanitizer's allocator asks before `begin`, and dlsym would call that allocator. */
+        if (clock == CLOCK_MONOTONIC) {
+            return (int)syscall(SYS_clock_gettime, clock, time);
+        }
         begin();
     }
     const int status = real_gettime(clock, time);

@@ -1,16 +1,10 @@
 #!/bin/sh
 # api/openapi.json is clean for two linters, and its types in api/js are up to date and compile. A whole
 # story through prism, and random requests against every route, find a node that does what it says.
-# Skipped, with status 77, without Node.js.
 set -eu
 contract=$(cd "$(dirname "$0")/../contract" && pwd)
 build=$(cd "$1" 2>/dev/null && pwd) || build=$1
-if ! [ -x "$build/tanjid" ]; then
-    echo "contract: no tanjid in $build: build the preset programs first"
-    exit 77
-fi
-# shellcheck source=tests/contract/install.sh
-. "$contract/install.sh"
+"$(dirname "$0")/../needs" "$build/tanjid" "$contract"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT INT TERM
 mkdir "$folder/story" "$folder/properties"

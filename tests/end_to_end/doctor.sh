@@ -9,7 +9,7 @@ set -euo pipefail
 prepare_one_node "$@"
 unset LD_PRELOAD
 export TANJI_DRAIN_DELAY_S=0
-command -v cc >/dev/null || exit 77
+"$here/../needs" cc
 cc -shared -fPIC -O1 -o clock.so "$here/chaos_clock.c" -ldl
 year=$(($(date +%Y) + 1))
 

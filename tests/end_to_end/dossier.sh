@@ -8,6 +8,9 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/helpers"
 programs=$(cd "$1" && pwd)
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+browser_status=0
+"$here/../needs" node20 chromium "$here/../../api/pages" || browser_status=$?
+[ "$browser_status" = 0 ] || [ "$browser_status" = 77 ]
 PATH=$programs:$PATH
 folder=$(mktemp -d)
 export HOME="$folder/party" LC_ALL=C.UTF-8 PYTHONDONTWRITEBYTECODE=1
@@ -110,8 +113,7 @@ while read -r command; do
     (cd batch && eval "$command") >said.log 2>&1 || fail "$command"
 done <commands
 
-if command -v chromium >/dev/null && [ -d "$here/../../api/pages/node_modules" ] &&
-    node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'; then
+if [ "$browser_status" = 0 ]; then
     node "$here/../../api/pages/test/dossier.mjs" "$PWD/batch" "$PWD/ride" "$PWD/retirement" "$PWD/purchase"
 fi
 

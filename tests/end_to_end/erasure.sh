@@ -5,7 +5,6 @@
 #
 #     tests/end_to_end/erasure.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
-command -v cc >/dev/null || { echo "no C compiler, which the clock needs"; exit 77; }
 tests=${TANJI_TEST_PROGRAMS:-${1:?usage: erasure.sh FOLDER_OF_THE_PROGRAMS}/tests}
-[ -x "$tests/node_tests" ] || { echo "no node_tests, which read the disks"; exit 77; }
+"$(dirname "$0")/../needs" cc "$tests/node_tests"
 exec python3 "$(dirname "$0")/erasure.py" "$1" "$tests/node_tests"

@@ -5,22 +5,17 @@
 #     gateway.sh FOLDER_OF_THE_PROGRAMS [NAME…]
 #
 # TANJI_GATEWAY names another tanji-gateway, TANJI_ONLY is a pattern for the names of tests, and TANJI_KEEP=1 keeps
-# logs and databases. Skipped, with status 77, without Node.js 20 or a C compiler.
+# logs and databases. A sanitizer's report, also of a leak, fails the run.
 set -eu
 tests=$(cd "$(dirname "$0")/.." && pwd)
 TANJI_PROGRAMS=$(cd "${1:?usage: ${0##*/} FOLDER_OF_THE_PROGRAMS [NAME…]}" && pwd)
 export TANJI_PROGRAMS
 shift
-if ! command -v cc >/dev/null || ! node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'; then
-    echo "gateway: no Node.js 20 or no C compiler here, skipped"
-    exit 77
-fi
-for contract in "$tests/../api/js" "$tests/../api/pages" "$tests/contract" "$tests/gateway"; do
-    # shellcheck source=tests/contract/install.sh
-    . "$tests/contract/install.sh"
-done
+"$tests/needs" node20 cc "$tests/../api/js" "$tests/../api/pages" "$tests/contract" "$tests/gateway"
 if [ $# = 0 ] && [ -z "${TANJI_POSTGRESQL:-}" ]; then
     (cd "$tests/gateway" && npm run --silent lint)
     "$0" "$TANJI_PROGRAMS" wallet_app
+    # ctest's own build of the gateway. In the preset dev it has the sanitizers.
+    export TANJI_GATEWAY="${TANJI_GATEWAY:-${TANJI_TEST_PROGRAMS:+$TANJI_TEST_PROGRAMS/../tanji-gateway}}"
 fi
 exec node --test-reporter=spec ${TANJI_ONLY:+"--test-name-pattern=$TANJI_ONLY"} "$tests/gateway/run.mjs" "$@"

@@ -4,12 +4,9 @@
 #
 #     gateway_postgresql.sh FOLDER_OF_THE_PROGRAMS [NAME…]
 #
-# TANJI_FSYNC=1 makes PostgreSQL durable, for measurements. Skipped, with status 77, without Debian's postgresql.
+# TANJI_FSYNC=1 makes PostgreSQL durable, for measurements.
 set -eu
-server=$(find /usr/lib/postgresql -name initdb 2>/dev/null | sort -V | tail -n 1)
-if [ -z "$server" ]; then
-    echo "gateway_postgresql: no PostgreSQL server here (Debian: postgresql), skipped"
-    exit 77
-fi
+"$(dirname "$0")/../needs" postgresql
+server=$(find /usr/lib/postgresql -name initdb | sort -V | tail -n 1)
 export TANJI_POSTGRESQL="${server%/*}"
 exec "$(dirname "$0")/gateway.sh" "$@"

@@ -110,7 +110,7 @@ def at_end(story):
     if glob.glob("/usr/lib/postgresql/*/bin/initdb"):
         load_replica(story, bare, sums)
     else:
-        print("the SQL replica is skipped: no PostgreSQL")
+        print("skipped: no PostgreSQL server (apt install postgresql)")
 
 
 def load_replica(story, bare, sums):

@@ -1,16 +1,10 @@
 #!/usr/bin/env bash
 # The importer in a browser: `tanji import --page` before a demo node, with the files of a metro company.
-# Skipped, with status 77, without Node.js 20 or chromium.
 set -euo pipefail
 programs=$(cd "${1:?usage: import_page.sh FOLDER_OF_THE_PROGRAMS}" && pwd)
 here=$(cd "$(dirname "$0")" && pwd)
 contract=$(cd "$here/../../api/pages" && pwd)
-if ! command -v chromium >/dev/null || ! node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'; then
-    echo "import_page: no chromium or no Node.js 20 here (Debian: chromium), skipped"
-    exit 77
-fi
-# shellcheck source=tests/contract/install.sh
-. "$here/../contract/install.sh"
+"$here/../needs" node20 chromium "$contract"
 folder=$(mktemp -d)
 cd "$folder"
 node=

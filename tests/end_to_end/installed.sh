@@ -7,10 +7,7 @@
 set -euo pipefail
 build=$(cd "$1" 2>/dev/null && pwd) || build=$1
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-if ! [ -x "$build/tanjid" ] || ! [ -x "$build/tanji" ] || ! [ -f "$build/CPackConfig.cmake" ]; then
-    echo "no build of tanjid and tanji in $build: build the preset programs first"
-    exit 77
-fi
+"$(dirname "$0")/../needs" "$build/tanjid" "$build/tanji" "$build/CPackConfig.cmake"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 export LC_ALL=C.UTF-8

@@ -1,14 +1,10 @@
 #!/bin/sh
 # A verifier that is not ours reads the log of an alliance of four, before and after its leader died:
-# Go's sumdb, as Debian packages it (golang-go, golang-golang-x-mod-dev). Skipped, with status 77,
-# where that is not installed.
+# Go's sumdb, as Debian packages it (golang-go, golang-golang-x-mod-dev).
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 build=$1
-if ! command -v go >/dev/null || [ ! -d /usr/share/gocode/src/golang.org/x/mod/sumdb ]; then
-    echo "interop: no Go with x/mod here, skipped" >&2
-    exit 77
-fi
+"$here/../needs" go
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 trap 'exit 1' INT TERM

@@ -265,7 +265,7 @@ class StartingGateway(http.server.BaseHTTPRequestHandler):
 
 def behind_nginx():
     if not shutil.which("nginx"):
-        return print("no nginx here: its settings are not checked")
+        return print("skipped: no nginx (apt install nginx)")
     url = f'url = "https://127.0.0.1:{PORT + 7}", front_proxies = ["127.0.0.8/31", "fd00::/8"], node ='
     Path("other/plan.toml").write_text(Path("plan.toml").read_text().replace("node =", url))
     found("invite --plan other/plan.toml")

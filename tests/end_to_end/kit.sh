@@ -3,14 +3,13 @@
 # sandbox that has as little as a mini-program. Also its size, its types and its samples, and an erasure and
 # groups of commands on a second demo, whose rules know them.
 #     kit.sh BUILD_DIR
-# Skipped, with status 77, without Node.js. Without Chromium or Node.js 20, the other surroundings are tested.
+# Without Chromium or Node.js 20, the other surroundings are tested.
 set -eu
 tests=$(cd "$(dirname "$0")/.." && pwd)
 kit=$tests/../api/js
 build=$(cd "$1" && pwd)
 contract=$kit
-# shellcheck source=tests/contract/install.sh
-. "$tests/contract/install.sh"
+"$(dirname "$0")/../needs" "$contract"
 folder=$(mktemp -d)
 nodes=
 cleanup() {
@@ -65,14 +64,15 @@ done
 node test/app.mjs "$demo" "$erasing"
 "$build/tanji" voucher secret >/dev/null 2>&1 # the tills of the shop share it
 
-CHROMIUM=$(command -v chromium-headless-shell || command -v chromium || true)
-node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)' || CHROMIUM=
-export CHROMIUM
-surroundings='node sandbox chromium'
-if [ -z "$CHROMIUM" ]; then
-    echo "kit: no chromium or no Node.js 20 here, so not tested in a browser" >&2
-    surroundings='node sandbox'
+CHROMIUM=
+surroundings='node sandbox'
+if "$tests/needs" node20 chromium; then
+    CHROMIUM=$(command -v chromium-headless-shell || command -v chromium)
+    surroundings="$surroundings chromium"
+else
+    [ $? = 77 ]
 fi
+export CHROMIUM
 tested=
 for each in $surroundings; do
     node test/run.mjs "$demo" "$build" "$each" &

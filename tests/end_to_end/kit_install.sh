@@ -3,18 +3,17 @@
 # packed file, and with the address of this repository. Then it runs, and its types are found by old and
 # new settings of TypeScript.
 #     kit_install.sh
-# Skipped, with status 77, without Node.js, or if the registry cannot be reached.
 set -eu
 root=$(cd "$(dirname "$0")/../.." && pwd)
 contract=$root/api/js
-# shellcheck source=tests/contract/install.sh
-. "$root/tests/contract/install.sh"
+"$root/tests/needs" "$contract"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT INT TERM
 export LC_ALL=C.UTF-8
 
 # The committed files, as somebody else gets them.
-git -C "$root" rev-parse --verify --quiet HEAD >/dev/null || { echo "kit_install: no git repository, skipped"; exit 77; }
+git -C "$root" rev-parse --verify --quiet HEAD >/dev/null ||
+    { echo "skipped: no git repository (run it in a clone)"; exit 77; }
 git clone --quiet --depth 1 "file://$root" "$folder/clone"
 # Here the tools for the build are there. npm clones the repository without them.
 ln -s "$contract/node_modules" "$folder/clone/api/js/node_modules"

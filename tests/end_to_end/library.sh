@@ -2,12 +2,12 @@
 # A libsodium that accepts signatures which the ledger refuses: the node does not start, and the
 # verifier proves nothing.
 set -eu
+"$(dirname "$0")/../needs" cc
 programs=$(cd "$1" && pwd)
 golden=$(cd "$(dirname "$0")/../tools/golden" && pwd)
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"
-command -v cc >/dev/null || { echo "no C compiler"; exit 77; }
 
 # One accepts everything. The other verifies as OpenSSL does, which accepts points of small order.
 cat > generous.c <<'END'

@@ -13,7 +13,7 @@ set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 released=${2:-${TANJI_RELEASED:-}}
 if [ ! -x "$released/tanjid" ] || [ ! -x "$released/tanji" ]; then
-    echo "mixed: no released programs (\$TANJI_RELEASED), skipped" >&2
+    echo "skipped: no programs of an older release (build one, and set TANJI_RELEASED to their folder)" >&2
     exit 77
 fi
 exec python3 "$here/mixed.py" "$1" "$released"

@@ -294,7 +294,7 @@ class Months:
         """LibreOffice saves the workbook as CSV. Text is still text, and the totals are equal."""
         office = shutil.which("soffice")
         if not office:
-            print("LibreOffice is not installed, so the workbook was not opened")
+            print("skipped: no LibreOffice (apt install libreoffice-calc)")
             return
         # All sheets, in UTF-8.
         form = "csv:Text - txt - csv (StarCalc):44,34,76,1,,0,false,true,false,false,false,-1"

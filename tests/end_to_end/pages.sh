@@ -3,20 +3,10 @@
 # demo: axe finds nothing, no other host is asked, and a node that changes one byte gets no tick for it.
 # Then the first visit on a slow phone, which may load only so much, the limits for custodians,
 # and the published figures of rules 4.
-# Skipped, with status 77, without Node.js 20 or chromium.
 set -eu
 contract=$(cd "$(dirname "$0")/../../api/pages" && pwd)
 build=$(cd "$1" 2>/dev/null && pwd) || build=$1
-if ! [ -x "$build/tanjid" ]; then
-    echo "pages: no tanjid in $build: build the preset programs first"
-    exit 77
-fi
-if ! command -v chromium >/dev/null || ! node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'; then
-    echo "pages: no chromium or no Node.js 20 here (Debian: chromium), skipped"
-    exit 77
-fi
-# shellcheck source=tests/contract/install.sh
-. "$(dirname "$0")/../contract/install.sh"
+"$(dirname "$0")/../needs" "$build/tanjid" node20 chromium "$contract"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT INT TERM
 node "$contract/test/story.mjs" "$build" "$folder"

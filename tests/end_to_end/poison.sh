@@ -9,7 +9,7 @@ set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 packs=$(cd "$here/../../packs" && pwd)
 programs=$(cd "$1" && pwd)
-command -v cc >/dev/null || { echo "no C compiler"; exit 77; }
+"$here/../needs" cc
 port=$(python3 "$here/ports.py" 40)
 work=$(mktemp -d)
 members=(metro wallet registry certco)

@@ -1,17 +1,11 @@
 #!/bin/sh
 # A node behind the nginx and the HAProxy of Debian, with the settings that Debian gives them: reads,
 # writes, an upload, an event stream, a long poll, health checks, and callers told apart.
-# Skipped, with status 77, where one of them is not installed.
 #
 #     tests/end_to_end/proxies.sh FOLDER_OF_THE_PROGRAMS
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 PATH=$PATH:/usr/sbin
-for program in nginx haproxy; do
-    if ! command -v "$program" >/dev/null; then
-        echo "proxies: skipped: there is no $program"
-        exit 77
-    fi
-done
+"$here/../needs" nginx haproxy
 python3 "$here/proxies.py" "$1"
 echo "proxies: ok"

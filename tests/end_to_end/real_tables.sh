@@ -9,7 +9,7 @@ programs=$(cd "${1:?usage: real_tables.sh FOLDER_OF_THE_PROGRAMS}" && pwd)
 here=$(cd "$(dirname "$0")" && pwd)
 packs=$here/../../packs
 tables=${TABLES:-$here/../../../shared/data/real}
-[ -d "$tables" ] || { echo "real_tables: skipped: there is no folder $tables"; exit 77; }
+[ -d "$tables" ] || { echo "skipped: no real tables (set TABLES to their folder)"; exit 77; }
 tables=$(cd "$tables" && pwd)
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT

@@ -6,10 +6,7 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/../released" && pwd)
 programs=$(cd "$1" 2>/dev/null && pwd) || programs=$1
-if ! [ -x "$programs/tanjid" ] || ! [ -x "$programs/tanji" ]; then
-    echo "no tanjid and tanji in $programs: build the preset programs first"
-    exit 77
-fi
+"$here/../needs" "$programs/tanjid" "$programs/tanji"
 work=$(mktemp -d)
 node=0
 cleanup() {

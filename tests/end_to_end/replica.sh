@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
 # `tanji replica` with a real PostgreSQL: a damaged source, a kill, restarts, a second loader, a pooler, the
-# views, and logs that it has to refuse. Skipped, with status 77, without Debian's postgresql.
+# views, and logs that it has to refuse.
 #
 #     tests/end_to_end/replica.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/helpers"
-compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null || { echo "replica: no PostgreSQL, skipped"; exit 77; }
+"$(dirname "$0")/../needs" postgresql
 prepare_one_node "$@"
 chmod 711 .
 loader='' postgres='' pooler=''
@@ -155,7 +155,7 @@ load_behind_pooler() {
     db=$pooled expect "SELECT count(*), current_setting('synchronous_commit') FROM pg_locks WHERE locktype = 'advisory'" '0|on'
     kill $pooler
 }
-if [ -x /usr/sbin/pgbouncer ]; then load_behind_pooler; else echo "replica: no PgBouncer, so no pooler is tried"; fi
+if "$here/../needs" pgbouncer; then load_behind_pooler; else [ $? = 77 ]; fi
 
 # --- The table without a key of 0.3.0 gets one. A loader that does not own it warns.
 sql 'ALTER TABLE log DROP CONSTRAINT log_pkey'

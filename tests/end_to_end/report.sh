@@ -1,11 +1,8 @@
 #!/usr/bin/env bash
 # Over random histories under rules 2, 3 and 4, the report, the signed sums and the SQL replica agree with the
-# published figures, and reveal no amount of fewer than k people. Skipped, with status 77, without PostgreSQL.
+# published figures, and reveal no amount of fewer than k people.
 #
 #     tests/end_to_end/report.sh FOLDER_OF_THE_PROGRAMS [--seed 1 --seeds 20 --rounds 3]
 set -euo pipefail
-if ! compgen -G '/usr/lib/postgresql/*/bin/initdb' >/dev/null; then
-    echo "report: no PostgreSQL server here (Debian: postgresql), skipped"
-    exit 77
-fi
+"$(dirname "$0")/../needs" postgresql
 exec python3 -B "$(dirname "${BASH_SOURCE[0]}")/report.py" "$@"

@@ -9,13 +9,8 @@ set -euo pipefail
 programs=$(cd "$1" && pwd)
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 contract=$here/../chain
-# shellcheck source=tests/contract/install.sh
-. "$here/../contract/install.sh"
 anvil=$contract/node_modules/@foundry-rs/anvil-linux-amd64/bin/anvil
-if ! "$anvil" --version >/dev/null 2>&1; then
-    echo "rewritten.sh: the local chain (anvil) does not run on this machine, skipped" >&2
-    exit 77
-fi
+"$here/../needs" anvil
 PATH=$programs:$PATH
 folder=$(mktemp -d)
 export LC_ALL=C.UTF-8

@@ -2,16 +2,10 @@
 # The sums that a browser makes of a random history equal the ledger's books. The test program writes the
 # history, and compares GET /v1/savings with them, too. TANJI_SEED chooses other histories. Before that, a browser gets signed sums
 # that it may not believe.
-# Skipped, with status 77, without Node.js 20.
 set -eu
 contract=$(cd "$(dirname "$0")/../../api/pages" && pwd)
 tests=${TANJI_TEST_PROGRAMS:-$1/tests}
-if ! [ -x "$tests/api_tests" ] || ! node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'; then
-    echo "savings_books: no api_tests in $tests, or no Node.js 20 here, skipped"
-    exit 77
-fi
-# shellcheck source=tests/contract/install.sh
-. "$(dirname "$0")/../contract/install.sh"
+"$(dirname "$0")/../needs" "$tests/api_tests" node20 "$contract"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT INT TERM
 node "$contract/test/savings.mjs" "$folder"

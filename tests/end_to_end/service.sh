@@ -8,10 +8,7 @@ set -euo pipefail
 programs=$(cd "$1" 2>/dev/null && pwd) || programs=$1
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../.." && pwd)
-if ! [ -x "$programs/tanjid" ] || ! [ -x "$programs/tanji" ]; then
-    echo "no tanjid and tanji in $programs: build the preset programs first"
-    exit 77
-fi
+"$here/../needs" "$programs/tanjid" "$programs/tanji"
 folder=$(mktemp -d)
 node=0
 cleanup() {
@@ -88,7 +85,7 @@ echo "unit: ok"
 
 # The service's user owns the directory.
 if [ "$(id -u)" -ne 0 ]; then
-    echo "service: ok, except for what only root can do"
+    echo "skipped: the checks that change the owners of files (run them as root)"
     exit
 fi
 chmod 711 "$folder"

@@ -4,10 +4,7 @@
 #     tests/end_to_end/shells.sh BUILD_DIR
 set -euo pipefail
 build=$(cd "$1" 2>/dev/null && pwd) || build=$1
-if ! [ -x "$build/tanjid" ] || ! [ -x "$build/tanji" ]; then
-    echo "no build of tanjid and tanji in $build: build the preset programs first"
-    exit 77
-fi
+"$(dirname "$0")/../needs" "$build/tanjid" "$build/tanji"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"

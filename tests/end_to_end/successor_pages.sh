@@ -7,12 +7,7 @@
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 contract=$(cd "$here/../../api/pages" && pwd)
-if ! command -v chromium >/dev/null || ! node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'; then
-    echo "successor_pages: no chromium or no Node.js 20 here (Debian: chromium), skipped"
-    exit 77
-fi
-# shellcheck source=tests/contract/install.sh
-. "$here/../contract/install.sh"
+"$here/../needs" node20 chromium "$contract"
 programs=$(cd "$1" && pwd)
 port=$(python3 "$here/ports.py" 4)
 work=$(mktemp -d)

@@ -1,20 +1,10 @@
 #!/bin/sh
 # Two tills in two browsers sell one purchase while the leader of four nodes is killed. One hands over, and
 # the ledger has one sale.
-# Skipped, with status 77, without Node.js 20 or chromium.
 set -eu
 contract=$(cd "$(dirname "$0")/../../api/pages" && pwd)
 build=$(cd "$1" 2>/dev/null && pwd) || build=$1
-if ! [ -x "$build/tanjid" ]; then
-    echo "two_tills: no tanjid in $build: build the preset programs first"
-    exit 77
-fi
-if ! command -v chromium >/dev/null || ! node -e 'process.exit(parseInt(process.versions.node) < 20 ? 1 : 0)'; then
-    echo "two_tills: no chromium or no Node.js 20 here (Debian: chromium), skipped"
-    exit 77
-fi
-# shellcheck source=tests/contract/install.sh
-. "$(dirname "$0")/../contract/install.sh"
+"$(dirname "$0")/../needs" "$build/tanjid" node20 chromium "$contract"
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT INT TERM
 node "$contract/test/killed_leader.mjs" "$build" "$folder"

@@ -2,12 +2,10 @@
 # A wallet of a few lines of JavaScript, written from openapi.json and the README alone, against a
 # demo: it opens an account, sees points arrive, redeems them, and verifies its receipts offline. All
 # its screens together take at most 8 requests.
-# Skipped, with status 77, without Node.js.
 set -eu
 contract=$(cd "$(dirname "$0")/../contract" && pwd)
 build=$1
-# shellcheck source=tests/contract/install.sh
-. "$contract/install.sh"
+"$(dirname "$0")/../needs" "$contract"
 folder=$(mktemp -d)
 node=
 client=

@@ -2,12 +2,12 @@
 // Importing this file founds it. Tests run one after the other, each with people and cards of its own.
 import { Gateway } from './gateway.mjs';
 import { ledger } from './ledger.mjs';
-import { env, folder, gatewayProgram, isPostgres, port, programs, root, stopAll } from './machine.mjs';
+import { env, folder, gatewayProgram, isPostgres, isSanitized, port, programs, root, stopAll } from './machine.mjs';
 import { members } from './settings.mjs';
 import { resetStandIns } from './stand_ins.mjs';
 
 export { Proxy, request, serve, until } from './http.mjs';
-export { base64, envelopeOf, fresh, keyIn, keyOf, launch, run, sdk, sha256 } from './machine.mjs';
+export { base64, envelopeOf, fresh, keyIn, keyOf, lacks, launch, run, sdk, sha256 } from './machine.mjs';
 export { consentText, policyText } from './settings.mjs';
 export { chat, hooks, openId, weChat } from './stand_ins.mjs';
 
@@ -20,7 +20,12 @@ await ledger.tanji(['key', 'draw', '--draw-key', verifier.keyFile], { by: 'verif
 
 export const city = {
   ...ledger,
-  ...{ env, folder, gatewayProgram, isPostgres, port, programs, root, stop: stopAll },
+  ...{ env, folder, gatewayProgram, isPostgres, isSanitized, port, programs, root },
+
+  async stop() {
+    await Promise.all(Object.values(gateways).map((gateway) => gateway.end()));
+    await stopAll();
+  },
 
   /** Undoes what a test changed in settings, proxies and stand-ins, and restarts the gateways that it stopped. */
   async reset() {

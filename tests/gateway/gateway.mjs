@@ -3,11 +3,12 @@
 // first use.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { databaseOf } from './databases.mjs';
 import { Proxy, request, until } from './http.mjs';
 import { ledger } from './ledger.mjs';
-import { folder, fresh, gatewayProgram, isAlive, isPostgres, launch, port, run, sha256 } from './machine.mjs';
+import { folder, fresh, gatewayProgram, isAlive, isPostgres, isSanitized, launch, port, run, sha256 } from './machine.mjs';
 import { commonSettings } from './settings.mjs';
 import { checkAnswer } from './specification.mjs';
 
@@ -118,9 +119,15 @@ export class Gateway {
 
   kill = () => this.stop('SIGKILL');
 
+  /** Like `kill`, but a sanitized gateway first gets ten seconds to exit, because only then does it look for leaks. */
+  async end() {
+    if (isSanitized) await Promise.race([this.stop(), sleep(10_000, null, { ref: false })]);
+    await this.kill();
+  }
+
   /** `changes` apply to the default settings. */
   async restart(changes = {}) {
-    await this.kill();
+    await this.end();
     this.settings = merged(structuredClone(this.defaults), changes);
     await (this.#started = this.#launchAll());
   }

@@ -6,7 +6,6 @@ import { request, until } from './http.mjs';
 import { folder, fresh, isAlive, launch, port, run } from './machine.mjs';
 
 const schema = '/usr/share/dbconfig-common/data/glewlwyd/install/sqlite3';
-export const hasGlewlwyd = fs.existsSync(schema);
 
 export async function startGlewlwyd(redirect) {
   const at = port();

@@ -1,8 +1,8 @@
 // Logins at providers that differ from the usual, several logins of one account, and what alarms and `check` say of them.
 import assert from 'node:assert/strict';
 import { afterEach, describe, test } from 'node:test';
-import { chat, city, fresh, hooks, openId, policyText, sdk, sha256, until, wallet, weChat } from './city.mjs';
-import { hasGlewlwyd, startGlewlwyd } from './glewlwyd.mjs';
+import { chat, city, fresh, hooks, lacks, openId, policyText, sdk, sha256, until, wallet, weChat } from './city.mjs';
+import { startGlewlwyd } from './glewlwyd.mjs';
 import { overHttp, phone } from './people.mjs';
 
 const acceptance = { policy: sha256(policyText), over_14: true };
@@ -92,7 +92,7 @@ describe('logins', () => {
     assert.equal((await post(byOpenId(user))).code, 'login_refused');
   });
 
-  test('Glewlwyd, whose auth_time is 0, signs people up and in, but its session recovers no account', { skip: !hasGlewlwyd && 'no glewlwyd' }, async (context) => {
+  test('Glewlwyd, whose auth_time is 0, signs people up and in, but its session recovers no account', { skip: lacks('glewlwyd') }, async (context) => {
     const provider = await startGlewlwyd(openId.redirect);
     context.after(provider.stop);
     await restartWith({ oidc: { ...provider.settings, auth_time: 'optional' } });

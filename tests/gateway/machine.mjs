@@ -2,7 +2,7 @@
 //
 // The clock starts on 10 June of next year, so no test meets midnight, the end of a month or New Year by
 // chance. Programs get it through a preloaded library, and this process through `Date`.
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { createHash, randomBytes } from 'node:crypto';
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
@@ -17,6 +17,29 @@ export const isPostgres = Boolean(process.env.TANJI_POSTGRESQL);
 export const folder = fs.mkdtempSync(`${tmpdir()}/tanji-gateway-`);
 export const fresh = () => randomBytes(16).toString('hex');
 export const sha256 = (text) => createHash('sha256').update(text).digest('hex');
+
+/** A value for a test's `skip`: false, or the reason that tests/needs gives. Throws where that forbids skipping. */
+export function lacks(...needs) {
+  const { status, stderr } = spawnSync(`${root}/tests/needs`, needs, { encoding: 'utf8' });
+  if (status !== 0 && status !== 77) throw new Error(stderr);
+  process.stderr.write(stderr);
+  return status === 77 && stderr.replaceAll('skipped: ', '').trim();
+}
+
+// --- sanitizers ---
+
+export const isSanitized = spawnSync('grep', ['-q', '__asan_init', gatewayProgram]).status === 0;
+// Reports go to files, because many tests expect a gateway to fail or kill it. The clock is loaded before the runtime.
+const sanitizerOptions = {
+  ASAN_OPTIONS: `${process.env.ASAN_OPTIONS ?? ''}:verify_asan_link_order=0:log_path=${folder}/sanitizer`,
+  UBSAN_OPTIONS: `print_stacktrace=1:log_path=${folder}/sanitizer`,
+};
+
+function sanitizerReports() {
+  const files = fs.readdirSync(folder).filter((name) => name.startsWith('sanitizer.'));
+  const texts = files.map((name) => fs.readFileSync(`${folder}/${name}`, 'utf8'));
+  return texts.filter((text) => /ERROR: |runtime error: |fatal error|CHECK failed/.test(text));
+}
 
 // --- ports ---
 
@@ -55,7 +78,7 @@ shiftClock(Date.parse(`${new Date().getUTCFullYear() + 1}-06-10T10:00:00+08:00`)
 fs.mkdirSync(`${folder}/home`);
 export const env = {
   ...{ PATH: `${path.dirname(gatewayProgram)}:${programs}:${process.env.PATH}`, HOME: `${folder}/home` },
-  ...{ LC_ALL: 'C.UTF-8', NO_COLOR: '1', ASAN_OPTIONS: 'verify_asan_link_order=0' },
+  ...{ LC_ALL: 'C.UTF-8', NO_COLOR: '1', ...sanitizerOptions },
   ...{ LD_PRELOAD: `${folder}/clock.so`, TANJI_TEST_CLOCK: `${folder}/clock`, TANJI_TEST_TIME_PASSES: '1' },
 };
 const children = new Set();
@@ -99,6 +122,10 @@ export async function stopAll() {
 
 process.on('exit', () => {
   for (const child of children) child.kill(child.lastSignal);
+  for (const report of sanitizerReports()) {
+    fs.writeSync(2, `A sanitizer fails this run:\n${report}\n`);
+    process.exitCode = 1;
+  }
   if (process.env.TANJI_KEEP) console.log(`kept ${folder}`);
   else fs.rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
 });

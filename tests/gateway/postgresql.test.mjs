@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import net from 'node:net';
 import { afterEach, describe, test } from 'node:test';
-import { city, fresh, launch, shop, until } from './city.mjs';
+import { city, fresh, lacks, launch, shop, until } from './city.mjs';
 import { psql, server, serverUser } from './databases.mjs';
 
 const restock = async () => (await shop.post('/v1/offers/coffee', { restock: 1 })).status;
@@ -80,7 +80,7 @@ describe('PostgreSQL', { skip: !city.isPostgres }, () => {
     assert.doesNotMatch(await check(address), /read-only/);
   });
 
-  test('a pooler has to be in session mode', { skip: !fs.existsSync('/usr/sbin/pgbouncer') && 'no pgbouncer' }, async (context) => {
+  test('a pooler has to be in session mode', { skip: lacks('pgbouncer') }, async (context) => {
     const [at, file, name] = [city.port(), `${city.folder}/pgbouncer.ini`, await newDatabase()];
     const entry = (alias, database, mode) => `${alias} = host=127.0.0.1 port=${new URL(server).port} dbname=${database} user=tanji pool_mode=${mode}`;
     const entries = [entry('session', name, 'session'), entry('shared', name, 'transaction'), entry('inherited', await inheritedDatabase(), 'transaction')];

@@ -585,6 +585,7 @@ describe('rides', () => {
   });
 
   const gates = `${process.env.TANJI_SHARED_DATA}/real/metro-shenzhen/szt_14_14.csv`;
+  if (!fs.existsSync(gates)) console.log('skipped: no real gate records (set TANJI_SHARED_DATA)');
   test('real gate records leave no trace of unlinked cards', { skip: !fs.existsSync(gates) }, async () => {
     const day = (ago) => localTime(daysAgo(ago)).slice(0, 10);
     const text = fs.readFileSync(gates, 'utf8').replaceAll('2018-09-01', day(1)).replaceAll('2018-08-31', day(2));

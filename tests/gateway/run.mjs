@@ -20,7 +20,7 @@ const { after, describe, test } = await import('node:test');
 const all = fs.readdirSync(here).filter((file) => file.endsWith('.test.mjs') && file !== 'wallet_app.test.mjs').sort();
 const files = names.length ? names.map((name) => `${name}.test.mjs`) : all;
 
-describe(`tanji-gateway on ${city.isPostgres ? 'PostgreSQL' : 'SQLite'}`, async () => {
+describe(`tanji-gateway on ${city.isPostgres ? 'PostgreSQL' : 'SQLite'}${city.isSanitized ? ', under sanitizers' : ''}`, async () => {
   after(async () => {
     if (names.length) for (const difference of differences) console.log(`differs from openapi.json: ${difference}`);
     await city.stop();

@@ -1,9 +1,8 @@
 // What needs all five gateways at once: points of two companies buy one coffee, and the consortium contains
 // a stolen gateway.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { afterEach, describe, test } from 'node:test';
-import { city, fresh, gateways, hooks, launch, policyText, sha256, shop, until, wallet } from './city.mjs';
+import { city, fresh, gateways, hooks, lacks, launch, policyText, sha256, shop, until, wallet } from './city.mjs';
 import { freshCard, person, phone, report, ride, settle, ticketFor } from './people.mjs';
 import { members } from './settings.mjs';
 
@@ -83,13 +82,13 @@ describe('story', () => {
     assert.equal((await shop.ok('/v1/redemptions/confirm', { code: (await wang.buy()).code })).points, 200);
   });
 
-  const hasSeccomp = spawnSync('sh', ['-c', 'command -v systemd-analyze && /usr/bin/python3 -c "import seccomp"']).status === 0;
-  test("a gateway sells and sends webhooks under its systemd unit's limits", { skip: !hasSeccomp }, async () => {
+  test("a gateway sells and sends webhooks under its systemd unit's limits", { skip: lacks('systemd-analyze', 'seccomp') }, async () => {
     const buyer = await person({ cards: [], points: 200 });
     await shop.start();
     await shop.stop();
     const words = [`${city.root}/docs/systemd/tanji-gateway.service`, city.gatewayProgram, 'run', '-c', 'gateway.toml'];
-    const service = launch(`${city.root}/tests/end_to_end/under_unit.py`, words, { cwd: shop.folder });
+    const env = { ...city.env, LSAN_OPTIONS: 'detect_leaks=0' }; // the unit forbids ptrace, which that check needs
+    const service = launch(`${city.root}/tests/end_to_end/under_unit.py`, words, { cwd: shop.folder, env });
     try {
       await until(() => service.output.includes('listening on') || service.exitCode !== null);
       const { redemption } = await shop.ok('/v1/redemptions/confirm', { code: (await buyer.buy()).code }, { instance: 0 });

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import { after, afterEach, before, describe, test } from 'node:test';
-import { chat, city, fresh, request, sha256, until, verifier } from './city.mjs';
+import { chat, city, fresh, lacks, request, sha256, until, verifier } from './city.mjs';
 
 const dayS = 86_400;
 const methodologies = { metro: 'metro-shenzhen@1', bike: 'bike-demo@1' };
@@ -272,7 +272,7 @@ describe('verdicts', () => {
   });
 
   describe('the monthly sample', () => {
-    const skip = !process.env.PATH.split(':').some((folder) => fs.existsSync(`${folder}/chromium`)) && 'no chromium';
+    const skip = lacks('chromium');
     let sample, heavy, held;
     after(() => skip && verifier.ok(`/v1/samples/${month}`, { wrong: [], report: sha256('') }));
 

@@ -1,12 +1,11 @@
 // The wallet page in Chromium with a real OpenID provider: sign-up, the return from a provider's linking page, an
 // invitation, the key as text on an iPhone, and the recovery on a second phone.
 import assert from 'node:assert/strict';
-import { spawnSync } from 'node:child_process';
 import { afterEach, describe, test } from 'node:test';
-import { city, fresh, openId, shop, wallet } from './city.mjs';
+import { city, fresh, lacks, openId, shop, wallet } from './city.mjs';
 import { freshCard, person, report, ride, settle, ticketFor } from './people.mjs';
 
-const skip = city.isPostgres || spawnSync('sh', ['-c', 'command -v chromium']).status !== 0;
+const skip = city.isPostgres || lacks('chromium');
 const redirect = `${city.url}/`;
 openId.otherRedirects.push(redirect);
 

@@ -4,13 +4,13 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import { after, before, describe, test } from 'node:test';
 import { dataOf, hostSample, idle, picture, scan, sees, tap } from '../../api/js/test/phone/host.mjs';
-import { city, consentText, envelopeOf, fresh, policyText, shop, until, wallet, weChat } from './city.mjs';
+import { city, consentText, envelopeOf, fresh, lacks, policyText, shop, until, wallet, weChat } from './city.mjs';
 import { freshCard, report, ride, settle, ticketFor } from './people.mjs';
 
 const chromium = ['chromium-headless-shell', 'chromium']
   .flatMap((name) => process.env.PATH.split(':').map((folder) => `${folder}/${name}`))
   .find((path) => fs.existsSync(path));
-const skip = (!chromium && 'no chromium') || (city.isPostgres && 'runs on SQLite');
+const skip = (city.isPostgres && 'runs on SQLite') || lacks('chromium');
 
 describe('the WeChat mini-program', { skip }, () => {
   const [openid, card] = [`o${fresh()}`, freshCard()];

@@ -257,7 +257,7 @@ def check(programs, release):
         consortium.continue_after(json.loads((consortium.folder / "day.json").read_text()))
     print("the gateways continue on SQLite")
     if not shutil.which("pg_restore"):
-        print("no PostgreSQL here: its gateways and the replica are skipped")
+        print("skipped: no PostgreSQL server (apt install postgresql)")
         return
     with postgresql(), unpacked(programs, release / "postgresql.tar.xz") as consortium:
         for name in (*PORTS, "replica"):
