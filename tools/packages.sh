@@ -1,5 +1,5 @@
-# Read by tools/demo, tools/package and tools/test with `.`: steps that print their name and time, and
-# Debian packages that are installed only when one of them is missing.
+# Read by the scripts of this folder with `.`: steps that print their name and time, Debian packages that are
+# installed only when one of them is missing, and builds.
 
 # Written like dependencies of a Debian package: of several alternatives, the first that the system offers
 # is taken.
@@ -17,6 +17,7 @@ build_packages=(
 )
 deb_packages=(dpkg-dev file)
 simulator_packages=(libgtest-dev libgmock-dev)
+mutant_packages=("${simulator_packages[@]}" clang-19 lld-19 patch)
 test_packages=(
     "${deb_packages[@]}" "${simulator_packages[@]}"
     clang-19 clang-format-19 clang-tidy-19 libclang-rt-19-dev llvm-19 lld-19
@@ -40,6 +41,7 @@ declare -A services=(
 # Another Node.js than Debian's may be here; it brings its own npm and refuses Debian's.
 if ! command -v npm >/dev/null; then
     story_packages+=(nodejs npm)
+    peer_packages+=(nodejs npm)
 fi
 
 # Objects can be shared between checkouts, and with precompiled headers.
@@ -166,3 +168,20 @@ build_programs() {
     fi
     cmake --build --preset programs
 }
+
+# build/release/tests/simulation_tests
+build_simulator() {
+    cd "$root"
+    if [ ! -f build/release/build.ninja ]; then
+        cmake --preset release -DTANJI_TESTS=OFF -DTANJI_SIMULATION=ON >/dev/null
+    elif ! grep -q '^TANJI_SIMULATION:BOOL=ON' build/release/CMakeCache.txt; then
+        cmake -DTANJI_SIMULATION=ON build/release >/dev/null
+    fi
+    cmake --build --preset release --target simulation_tests
+}
+
+# prepare programs|simulator [DEPENDENCY…]: installs and builds what is missing or outdated. It prints only to stderr.
+prepare() {
+    step packages install "${build_packages[@]}" "${@:2}"
+    step build "build_$1"
+} >&2

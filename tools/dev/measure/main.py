@@ -138,7 +138,7 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--read", type=pathlib.Path, metavar="FILE",
                         help="measure nothing, show what --json wrote")
     parser.add_argument("--install", action="store_true",
-                        help="install the Debian packages that are missing (apt, no questions)")
+                        help="also install the compared systems and the SDK's packages (apt and npm, no questions)")
     parser.add_argument("--programs", type=pathlib.Path, metavar="DIR",
                         help="folder of tanjid and tanji (default: builds them into build/release)")
     parser.add_argument("--folder", type=pathlib.Path, default=pathlib.Path("/var/tmp"), metavar="DIR",
@@ -171,12 +171,12 @@ def make_programs(options: argparse.Namespace) -> pathlib.Path:
     """The folder of tanjid and tanji."""
     steps = []
     if options.install:
-        steps.append('step packages install "${build_packages[@]}" "${peer_packages[@]}"')
+        steps += ['step peers install "${peer_packages[@]}"', 'step sdk "$root/tests/needs" "$root/api/js"']
     if not options.programs:
-        steps.append("step build build_programs")
+        steps.append("prepare programs")
     script = ["set -euo pipefail", f"root='{ROOT}'", '. "$root/tools/packages.sh"', *steps]
     if steps and subprocess.run(["bash", "-c", "\n".join(script)], stdout=sys.stderr).returncode != 0:
-        raise Failed("the programs cannot be built. --install installs the packages that are missing")
+        raise Failed("a package cannot be installed, or the programs cannot be built")
     programs = pathlib.Path(options.programs or ROOT / "build/release").resolve()
     if not (programs / "tanjid").exists():
         raise Failed(f"there is no tanjid in {programs}")
