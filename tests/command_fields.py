@@ -15,6 +15,8 @@ from itertools import groupby
 from pathlib import Path
 from typing import Any
 
+from format_openapi import formatted
+
 Schema = dict[str, Any]
 
 root = Path(__file__).resolve().parent.parent
@@ -170,7 +172,7 @@ def contract_differences(write: bool) -> Iterator[str]:
     write_schemas()
     changed = [name for name, schema in schemas.items() if json.dumps(schema) != before.get(name)]
     if write and changed:
-        contract_file.write_text(json.dumps(contract, indent=1, ensure_ascii=False) + "\n")
+        contract_file.write_text(formatted(contract))
     elif changed:
         yield f"api/openapi.json has other fields than the ledger in {', '.join(changed)}: run {again}"
 

@@ -1,5 +1,5 @@
 # Writes OUTPUT: one array of characters per file of PAIRS (file, name, file, name, …) below ROOT.
-# The contract is embedded without its line breaks and indentation, more than a quarter of it.
+# The contract is embedded without its line breaks and indentation.
 #
 #     cmake -DOUTPUT=out.cpp "-DPAIRS=api/openapi.json;openapi_json" -DROOT=. -P tests/embed.cmake
 set(text "// Made by tests/embed.cmake.\n#include <string_view>\n\nnamespace tanji::assets {\n")

@@ -9,7 +9,7 @@ manual, only links are checked.
 - Every log event, setting and file that the node's code has in quotes, such as "peer.away", is on a page.
 - What the operator's page advises stands on docs/operating/alarms.md, word for word.
 - Each line in a code block of a Chinese page also stands in one of an English page, except for words in Chinese.
-- The fields of each command in docs/rules.md are those of the contract.
+- The fields of each command in docs/rules.md are those of the contract, which has the layout of format_openapi.py.
 - Each refusal is described once, and in the words that docs/contributing.md asks for (refusals.py, wording.py).
 - Each English page keeps to its word budget (word_budgets.py).
 """
@@ -125,6 +125,7 @@ def stray_lines(page: Path, english: set[str]) -> Iterator[str]:
 
 def check_code(pages: list[Path]) -> Iterator[str]:
     import command_fields  # these read the contract and the code, which a manual alone does not have
+    import format_openapi
     import refusals
     import word_budgets
     import wording
@@ -137,6 +138,7 @@ def check_code(pages: list[Path]) -> Iterator[str]:
     chinese = [page for page in pages if page.parts[:2] == ("docs", "zh")]
     english = {line for page in {*pages, Path("api/js/README.md")} - {*chinese} for line in code_lines(page)}
     yield from (fault for page in chinese for fault in stray_lines(page, english))
+    yield from format_openapi.differences()
     yield from command_fields.differences()
     yield from refusals.differences()
     yield from wording.faults()

@@ -11,6 +11,8 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from format_openapi import formatted
+
 root = Path(__file__).resolve().parent.parent
 values = root / "ledger/base"
 page = root / "docs/errors.md"
@@ -80,7 +82,7 @@ def written_contract() -> str:
     for response in whole["components"]["responses"].values():
         example = response["content"]["application/problem+json"]["example"]
         write_example(example, known[example["type"]])
-    return json.dumps(whole, indent=1, ensure_ascii=False) + "\n"
+    return formatted(whole)
 
 
 # --- The code. ------------------------------------------------------------------------------------

@@ -1,5 +1,7 @@
 // Makes the examples of openapi.json from the requests and replies of a story, so that they are true.
+import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
 
 const listMax = 2;
 const textMax = 4_000;
@@ -68,7 +70,8 @@ export class Examples {
       const problem = this.problems.get(name === 'refused' ? 'bad_request' : name);
       if (problem) content[problemType].example = problem;
     }
-    writeFileSync(file, `${JSON.stringify(contract, null, 1)}\n`);
+    writeFileSync(file, JSON.stringify(contract));
+    execFileSync(fileURLToPath(new URL('../format_openapi.py', import.meta.url)), [file]);
   }
 }
 
