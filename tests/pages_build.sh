@@ -1,7 +1,8 @@
 #!/bin/sh
-# The committed bundle is what its sources give: tests/pages_build.sh
+# The sources of the pages are sound: tests/pages_build.sh. With TANJI_COMPARE_DIST=1, which `tools/test --full` sets,
+# the committed api/pages/dist also has to be what they give.
 #
-# Builds api/pages/dist again and compares it, holds the sources against tsc and eslint, looks for texts of shipped
+# Builds the pages in a temporary folder, holds the sources against tsc and eslint, looks for texts of shipped
 # documents that have one language only, and checks the sums of inventories, the reading of bills, and that the oldest
 # browsers have what styles and scripts use.
 set -eu
@@ -21,7 +22,7 @@ node test/declared_files.mjs "$folder"
 node test/key_text.mjs "$folder"
 node build.mjs "$folder/dist"
 node test/compatibility.mjs "$folder/dist"
-if ! diff -rq dist "$folder/dist"; then
+if [ -n "${TANJI_COMPARE_DIST:-}" ] && ! diff -rq dist "$folder/dist"; then
     echo "pages_build: api/pages/dist is not what the sources give: run \`npm run build\` there"
     exit 1
 fi

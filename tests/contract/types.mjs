@@ -142,7 +142,7 @@ export type AnswerOf<Name extends Route> = Routes[Name]['answer'];\n`;
 }
 
 const parts = [
-  '// Made from api/openapi.json by tests/contract/types.mjs: change the contract and run it again.\n',
+  '// Generated from api/openapi.json by `npm run types` in tests/contract; do not edit.\n',
   ...Object.entries(schemas).map(declaration),
   commandTable(),
   routeTable(),

@@ -1,4 +1,4 @@
-// Made from api/openapi.json by tests/contract/types.mjs: change the contract and run it again.
+// Generated from api/openapi.json by `npm run types` in tests/contract; do not edit.
 
 /** The id of a user or venue, or the name of a member */
 export type Account = string;
