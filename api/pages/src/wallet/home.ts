@@ -178,7 +178,7 @@ export function Home(shown: Shown): View {
     <${isNew ? FirstSteps : Balances} ...${overview} />
     <${Pickups} ...${shown} />
     <${BackupHint} ...${shown} />
-    ${!isNew && head(say('最近行程', 'Recent trips'), more(say('全部明细', 'All activity'), to('wallet', 'history')))}
+    ${!isNew && head(say('最近记录', 'Recent records'), more(say('全部明细', 'All activity'), to('wallet', 'history')))}
     ${!isNew && html`<${Unlinked} ...${overview} />`}
     <${WaitingRides} ...${shown} limit=${2} />
     ${!isNew && !overview.waiting.length && html`<${LastRide} ...${shown} />`}
