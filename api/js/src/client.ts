@@ -44,7 +44,12 @@ interface Attempt {
 }
 
 /** `readWithinMs` is the timeout of one read. */
-export function connect(nodes: string[], request: Request, patienceMs: number, readWithinMs = answerWithinMs): Client {
+export function connect(
+  nodes: string[],
+  request: Request,
+  patienceMs: number,
+  readWithinMs = answerWithinMs,
+): Client {
   /** Where calls begin: at the node that answered last, or behind the one that failed last. */
   let preferred = 0;
   let ahead: number | null = null;
@@ -52,11 +57,18 @@ export function connect(nodes: string[], request: Request, patienceMs: number, r
 
   function ask(from: number, path: string, headers: Headers, body?: string): Promise<Attempt> {
     const address = `${nodes[from]}`;
-    const failed = (fault: unknown) => ({ from, problem: { ...unreachable, reason: `${address}: ${String(fault)}` } });
+    const failed = (fault: unknown) => ({
+      from,
+      problem: { ...unreachable, reason: `${address}: ${String(fault)}` },
+    });
     const answered = async (): Promise<Attempt> => {
       // Without a sentence in Chinese, a refusal has at least a title.
       const all = { 'Accept-Language': 'zh', ...headers };
-      const { status, date, body: text } = await request(body ? 'POST' : 'GET', address + path, all, body);
+      const {
+        status,
+        date,
+        body: text,
+      } = await request(body ? 'POST' : 'GET', address + path, all, body);
       const told = Date.parse(date || '');
       // These may come from a cache, with the Date of their first answer.
       if (told && !/\/(certificate$|genesis|methodologies)/.test(path)) ahead = told - Date.now();
@@ -64,7 +76,11 @@ export function connect(nodes: string[], request: Request, patienceMs: number, r
       if (status < 400) return { from, reply };
       return { from, problem: reply.code ? reply : unreachable }; // of a proxy
     };
-    return within(answered().catch(failed), body ? outcomeWithinMs : readWithinMs, failed('timeout'));
+    return within(
+      answered().catch(failed),
+      body ? outcomeWithinMs : readWithinMs,
+      failed('timeout'),
+    );
   }
 
   // A command may reach two nodes. The ledger executes it once.
@@ -73,11 +89,13 @@ export function connect(nodes: string[], request: Request, patienceMs: number, r
     // A node is rightly silent while it waits for events.
     const [, waitS = 0] = (!body && /[?&]wait=(\d+)/.exec(path)) || [];
     const open = new Map<number, Promise<Attempt>>();
-    for (let node = preferred, mayAsk = true; ; ) {
+    for (let node = preferred, mayAsk = true; ;) {
       if (mayAsk) open.set(node, ask(node, path, headers, body));
       const first = Promise.race(open.values());
       const mayHedge: boolean = mayAsk && open.size < nodes.length;
-      const attempt: Attempt | null = await (mayHedge ? within(first, hedgeAfterMs + 1000 * +waitS, null) : first);
+      const attempt: Attempt | null = await (mayHedge
+        ? within(first, hedgeAfterMs + 1000 * +waitS, null)
+        : first);
       let waitMs = 0;
       if (attempt) {
         const { from, reply, problem } = attempt;

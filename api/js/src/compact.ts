@@ -179,7 +179,11 @@ function readLeaf(from: Reader): string {
 
 function readPackedLeaf(from: Reader): string {
   const text = unpackText(from.take(from.number()));
-  const { type, effects, groups } = JSON.parse(text) as { type: Json; effects: Members; groups?: Json };
+  const { type, effects, groups } = JSON.parse(text) as {
+    type: Json;
+    effects: Members;
+    groups?: Json;
+  };
   must(type !== 'credit.retire' || effects.inventory !== undefined || groups, notReadable); // it has the first version
   return text;
 }
@@ -275,7 +279,8 @@ export function verifyCompact(
 export function withName(text: string, name: string, salt: string): string {
   must(!readCompact(text).name, 'it shows a name already');
   const bytes = fromDigits(text.trim().slice(head.length));
-  const named = text.trim().slice(0, head.length) + toDigits(join(bytes, fromHex(salt) ?? [], utf8(name)));
+  const named =
+    text.trim().slice(0, head.length) + toDigits(join(bytes, fromHex(salt) ?? [], utf8(name)));
   must(readCompact(named).name === name, 'the name or its salt cannot be used');
   return named;
 }

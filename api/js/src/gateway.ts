@@ -68,7 +68,14 @@ export interface Me {
   undated_grams?: number;
   months: { month: string; grams: number }[];
   ahead_of_percent: number | null;
-  groups: { id: string; name: string; kind: string; people: number; grams: number | null; invitation: string }[];
+  groups: {
+    id: string;
+    name: string;
+    kind: string;
+    people: number;
+    grams: number | null;
+    invitation: string;
+  }[];
   links: Link[];
 }
 
@@ -93,13 +100,18 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
   const send = <Reply>(path: string, body?: object, token?: string): Promise<Reply> =>
     call(
       path,
-      { ...(body && { 'Content-Type': 'application/json' }), ...(token && { Authorization: `Bearer ${token}` }) },
+      {
+        ...(body && { 'Content-Type': 'application/json' }),
+        ...(token && { Authorization: `Bearer ${token}` }),
+      },
       body && JSON.stringify(body),
     );
 
   /** The key also binds an earlier login that has no account to the wallet's. */
   async function keyProof(adds?: string): Promise<object> {
-    const { challenge, gateway } = await send<{ [name: string]: string }>('/v1/logins/begin', { login: 'key' });
+    const { challenge, gateway } = await send<{ [name: string]: string }>('/v1/logins/begin', {
+      login: 'key',
+    });
     const envelope = wallet.statement('login', { gateway, challenge, adds });
     return { login: 'key', envelope, ...(session && !session.account && { token: session.token }) };
   }
@@ -121,12 +133,18 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
   }
 
   /** Runs a call of the wallet with the gateway as its cosigner, and throws the gateway's own refusal. */
-  async function cosigned(more: object, run: (cosigner: (envelope: string) => Promise<string>) => Promise<unknown>) {
+  async function cosigned(
+    more: object,
+    run: (cosigner: (envelope: string) => Promise<string>) => Promise<unknown>,
+  ) {
     let cause: unknown;
     const cosigner = (envelope: string) =>
-      ask('/cosign', { envelope: JSON.parse(envelope) as object, ...more }).then(JSON.stringify, (refusal) => {
-        throw (cause = refusal);
-      });
+      ask('/cosign', { envelope: JSON.parse(envelope) as object, ...more }).then(
+        JSON.stringify,
+        (refusal) => {
+          throw (cause = refusal);
+        },
+      );
     await run(cosigner).catch((refusal) => {
       throw cause || refusal;
     });
@@ -143,7 +161,8 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
     about: (): Promise<About> => send('/v1/gateway'),
 
     /** For up to 25 offers. Needs no login. */
-    offerDetails: (offers: string[]): Promise<{ data: ShopDetails[] }> => send(`/v1/offer-details?offers=${offers.join()}`),
+    offerDetails: (offers: string[]): Promise<{ data: ShopDetails[] }> =>
+      send(`/v1/offer-details?offers=${offers.join()}`),
 
     /** For OpenID Connect: keep `attempt` in sessionStorage, go to `url`, and pass it to `login` on return. */
     beginLogin: (): Promise<{ url: string; state: string; attempt: string }> =>
@@ -160,13 +179,15 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
 
     /** Opens the login's account, and returns its id. If the answer was lost, call it again. */
     async signUp(acceptance: Acceptance): Promise<string> {
-      await cosigned(acceptance, (cosigner) => wallet.create(cosigner)).catch((refusal: Refusal) => {
-        const { account } = refusal.problem as { account?: string };
-        if (refusal.code !== 'account_exists' || !account) throw refusal;
-        return wallet.adopt(account).catch((failure: Refusal) => {
-          throw failure.problem.retryable ? failure : refusal; // another phone opened it
-        });
-      });
+      await cosigned(acceptance, (cosigner) => wallet.create(cosigner)).catch(
+        (refusal: Refusal) => {
+          const { account } = refusal.problem as { account?: string };
+          if (refusal.code !== 'account_exists' || !account) throw refusal;
+          return wallet.adopt(account).catch((failure: Refusal) => {
+            throw failure.problem.retryable ? failure : refusal; // another phone opened it
+          });
+        },
+      );
       return loggedIn();
     },
 
@@ -174,7 +195,11 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
     async recover({ lost = false } = {}): Promise<string> {
       const { account, evidence } = { ...session };
       if (!account || !evidence) {
-        throw refuse({ code: 'account_unknown', detail: 'Log in to the account first', detail_zh: '请先登录该账户' });
+        throw refuse({
+          code: 'account_unknown',
+          detail: 'Log in to the account first',
+          detail_zh: '请先登录该账户',
+        });
       }
       await cosigned({ lost }, (cosigner) => wallet.recover(account, evidence, cosigner));
       return loggedIn();
@@ -182,8 +207,12 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
 
     /** Takes over an account without keys at once, with the code from its custodian. */
     async claim(code: string, acceptance: Acceptance): Promise<string> {
-      const { account, evidence } = await ask<{ account: string; evidence: string }>('/claim', { code });
-      await cosigned({ claim: code, ...acceptance }, (cosigner) => wallet.recover(account, evidence, cosigner));
+      const { account, evidence } = await ask<{ account: string; evidence: string }>('/claim', {
+        code,
+      });
+      await cosigned({ claim: code, ...acceptance }, (cosigner) =>
+        wallet.recover(account, evidence, cosigner),
+      );
       return loggedIn();
     },
 
@@ -195,7 +224,16 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
 
     /** Signs the terms that the user has seen, and links the card. */
     consent: ({ ticket, provider, text, first_day }: LinkTerms): Promise<Link> =>
-      ask('/links', wallet.statement('link', { do: 'link', to: provider, ticket, terms: sha256Hex(text), first_day })),
+      ask(
+        '/links',
+        wallet.statement('link', {
+          do: 'link',
+          to: provider,
+          ticket,
+          terms: sha256Hex(text),
+          first_day,
+        }),
+      ),
 
     /** Withdraws the consent. Rides that the provider has not sent yet are deleted. */
     unlink: (link: string): Promise<Link> => ask(`/links/${link}/end`, {}),

@@ -25,4 +25,5 @@ export const commandType = 'application/vnd.tanji.command+json';
 
 /** The type and the text that the signature of a group of commands covers. */
 export const groupType = 'application/vnd.tanji.command-group+json';
-export const groupText = (count: number, root: Uint8Array): string => JSON.stringify({ count, root: toHex(root) });
+export const groupText = (count: number, root: Uint8Array): string =>
+  JSON.stringify({ count, root: toHex(root) });

@@ -1,9 +1,27 @@
 export type * as Contract from './contract.js';
 export { openGateway } from './gateway.js';
-export type { About, Acceptance, Gateway, GatewayOptions, Link, LinkTerms, Login, LoginProof, Me } from './gateway.js';
+export type {
+  About,
+  Acceptance,
+  Gateway,
+  GatewayOptions,
+  Link,
+  LinkTerms,
+  Login,
+  LoginProof,
+  Me,
+} from './gateway.js';
 export { cosign, keyOf, readGrant, verifySignature } from './keys.js';
 export { verifyFile } from './proof/verify.js';
-export type { Check, Checkpoint, Json, Leaf, Proven, Verdict, VerifySignature } from './proof/verify.js';
+export type {
+  Check,
+  Checkpoint,
+  Json,
+  Leaf,
+  Proven,
+  Verdict,
+  VerifySignature,
+} from './proof/verify.js';
 export { Refusal } from './refusal.js';
 export { roundGrams } from './round.js';
 export { overFetch, overHost } from './transport.js';

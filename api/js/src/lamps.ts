@@ -22,7 +22,8 @@ export interface Lamps {
  */
 export function lampsOf(grams: string, gramsPerKwh: number): Lamps {
   const hourly = gramsPerKwh * kilowatts;
-  const lampsFor = ([hours]: [number, string, string]) => Math.floor(Number(grams) / hours / hourly);
+  const lampsFor = ([hours]: [number, string, string]) =>
+    Math.floor(Number(grams) / hours / hourly);
   const span = spans.find((each) => lampsFor(each) >= lampsLeast) || [1, '一小时', 'an hour'];
   const count = lampsFor(span);
   const [, zh, en] = span;
@@ -30,7 +31,10 @@ export function lampsOf(grams: string, gramsPerKwh: number): Lamps {
     count,
     text: {
       zh: `${count} 盏灯亮${zh}，也就排这么多。`,
-      en: count === 1 ? `One lamp causes as much in ${en}.` : `${count} lamps cause as much in ${en}.`,
+      en:
+        count === 1
+          ? `One lamp causes as much in ${en}.`
+          : `${count} lamps cause as much in ${en}.`,
     },
   };
 }

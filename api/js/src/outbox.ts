@@ -47,14 +47,16 @@ export function openOutbox(state: State, store: Surroundings['store'], client: C
   async function post(sent: Sent): Promise<Outcome> {
     const json = { 'Content-Type': 'application/json' };
     const path = `${sent.path}?until=certified`;
-    const outcome = await client.call<Outcome>(path, json, sent.body).catch(async (refused: Refusal) => {
-      if (!refused.problem.retryable) {
-        await settle(sent);
-        throw refused;
-      }
-      unanswered.push(sent);
-      return refuseAgain(refused.problem);
-    });
+    const outcome = await client
+      .call<Outcome>(path, json, sent.body)
+      .catch(async (refused: Refusal) => {
+        if (!refused.problem.retryable) {
+          await settle(sent);
+          throw refused;
+        }
+        unanswered.push(sent);
+        return refuseAgain(refused.problem);
+      });
     await settle(sent, outcome);
     return outcome;
   }
@@ -70,7 +72,8 @@ export function openOutbox(state: State, store: Surroundings['store'], client: C
       await update(() => {
         const { account, path } = sent;
         // A second tap, or a second try after a lost answer. Changes of phones differ in their commands.
-        if (path !== '/v1/commands' && state.outbox.some((other) => actOf(other) === actOf(sent))) refuseAgain();
+        if (path !== '/v1/commands' && state.outbox.some((other) => actOf(other) === actOf(sent)))
+          refuseAgain();
         if (account) state.account = account;
         state.outbox.push(sent);
       });

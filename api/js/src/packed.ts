@@ -43,7 +43,7 @@ const parts = [
 /** The text that was packed. */
 export function unpackText(bytes: Uint8Array): string {
   const pieces: (string | Uint8Array)[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const first = bytes[at] ?? 0;
     const length = first === packedHex ? (bytes[at + 1] ?? 0) : first === packedSignature ? 64 : 0;
     const from = first === packedHex ? at + 2 : at + 1;

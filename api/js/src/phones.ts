@@ -43,7 +43,11 @@ export function phoneCalls(inside: Inside) {
   const take = (account: string): Promise<unknown> =>
     update(() => {
       if (state.account && state.account !== account) {
-        throw refuse({ code: 'account_exists', detail: 'There is an account', detail_zh: '已有账户' });
+        throw refuse({
+          code: 'account_exists',
+          detail: 'There is an account',
+          detail_zh: '已有账户',
+        });
       }
     });
 
@@ -69,7 +73,12 @@ export function phoneCalls(inside: Inside) {
     /** Signs a login or a consent for a gateway. The ledger executes no envelope of these types. */
     statement(kind: 'login' | 'link', fields: object): Envelope {
       const payloadType = `application/vnd.tanji.${kind === 'login' ? kind : 'link'}+json`;
-      const text = JSON.stringify({ ...fields, ledger: state.ledger, account: state.account, key: ownKey });
+      const text = JSON.stringify({
+        ...fields,
+        ledger: state.ledger,
+        account: state.account,
+        key: ownKey,
+      });
       const signatures = [{ keyid: key.id, sig: toBase64(key.sign(payloadType, text)) }];
       return { payloadType, payload: toBase64(utf8(text)), signatures };
     },
@@ -103,7 +112,11 @@ export function phoneCalls(inside: Inside) {
         hasLength(signature, 64) &&
         inside.verify(signedBytes(commandType, text), signature, publicKey);
       if (!isSigned) {
-        throw refuse({ code: 'key_not_proven', detail: 'This is not the code of a new phone', detail_zh: '这不是新手机的码' });
+        throw refuse({
+          code: 'key_not_proven',
+          detail: 'This is not the code of a new phone',
+          detail_zh: '这不是新手机的码',
+        });
       }
       const keyid = keyId(publicKey);
       await namePhone(keyid, name.join('.'));
@@ -139,7 +152,11 @@ export function phoneCalls(inside: Inside) {
 
     /** Closes the account after the waiting time. It must be empty; `forfeit` gives up its points at once. */
     close: ({ forfeit = false } = {}): Promise<Outcome> =>
-      send('/v1/commands', 'account.close', () => ({ account: state.account, forfeit, instruction: null })),
+      send('/v1/commands', 'account.close', () => ({
+        account: state.account,
+        forfeit,
+        instruction: null,
+      })),
 
     /** Stops the closure or change of keys that `home` warns of. */
     object: (): Promise<Outcome> =>

@@ -26,8 +26,14 @@ export function drawCode(paper: Paper, text: string, side: number, x = 0, y = 0)
     row.forEach((isDark, right) => {
       if (!isDark) return;
       // Whole pixels, or thin lines would show between the squares.
-      const [left, top] = [x + right * square, y + down * square].map(Math.round) as [number, number];
-      const end = [x + (right + 1) * square, y + (down + 1) * square].map(Math.round) as [number, number];
+      const [left, top] = [x + right * square, y + down * square].map(Math.round) as [
+        number,
+        number,
+      ];
+      const end = [x + (right + 1) * square, y + (down + 1) * square].map(Math.round) as [
+        number,
+        number,
+      ];
       paper.fillRect(left, top, end[0] - left, end[1] - top);
     }),
   );
@@ -51,7 +57,13 @@ export const pictureHeight = 1440;
 
 const margin = 84;
 const font = '-apple-system, "PingFang SC", "Noto Sans CJK SC", "Microsoft YaHei", sans-serif';
-const colours = { ground: '#0d1411', ink: '#e8efeb', soft: '#a1b1a8', house: '#25332b', lamp: '#ffc53d' };
+const colours = {
+  ground: '#0d1411',
+  ink: '#e8efeb',
+  soft: '#a1b1a8',
+  house: '#25332b',
+  lamp: '#ffc53d',
+};
 const ownFigure = {
   zh: '扫码可查：这样的数字怎么算，谁核查过。我的账户只有我能看到。',
   en: 'Scan it to see how such figures are computed, and who checks them. My account is visible to me alone.',
@@ -76,7 +88,13 @@ class Writer {
   }
 
   /** Writes a paragraph below the last one. Lines end between Chinese signs and between words. */
-  write(text: string, size: number, colour: string, width = pictureWidth - 2 * margin, isBold = false): void {
+  write(
+    text: string,
+    size: number,
+    colour: string,
+    width = pictureWidth - 2 * margin,
+    isBold = false,
+  ): void {
     const { paper } = this;
     paper.fillStyle = colour;
     paper.font = `${isBold ? 'bold ' : ''}${size}px ${font}`;
@@ -86,7 +104,8 @@ class Writer {
       paper.fillText(line, margin, this.y - size * 0.35);
       line = '';
     };
-    for (const piece of text.match(/[\u3000-\u9fff][，。：；、）]?|[^\u3000-\u9fff\s]+\s*|\s+/g) || []) {
+    for (const piece of text.match(/[\u3000-\u9fff][，。：；、）]?|[^\u3000-\u9fff\s]+\s*|\s+/g) ||
+      []) {
       if (line && paper.measureText(line + piece.trim()).width > width) end();
       line += piece;
     }

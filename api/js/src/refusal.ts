@@ -19,4 +19,5 @@ export class Refusal extends Error {
 }
 Refusal.prototype.name = 'Refusal';
 
-export const refuse = (problem: Partial<Problem>, isPending?: boolean): Refusal => new Refusal(problem, isPending);
+export const refuse = (problem: Partial<Problem>, isPending?: boolean): Refusal =>
+  new Refusal(problem, isPending);

@@ -13,7 +13,10 @@ export { keyOf } from './keys.js';
 export { Refusal } from './refusal.js';
 export { overFetch, overHost } from './transport.js';
 
-export interface SenderOptions extends Pick<Surroundings, 'nodes' | 'request' | 'random' | 'patienceMs'> {
+export interface SenderOptions extends Pick<
+  Surroundings,
+  'nodes' | 'request' | 'random' | 'patienceMs'
+> {
   key: Key;
   /** The id of the ledger, from somebody whom you trust and not from the node. */
   ledger: string;
@@ -54,7 +57,11 @@ const isPlain = ({ payloadType, payload, signatures }: Envelope): boolean =>
   new Set(signatures.map(({ keyid }) => keyid)).size === signatures.length &&
   signatures.every(
     ({ keyid, sig, ...rest }) =>
-      isText(keyid) && /^[0-9a-f]{32}$/.test(keyid) && isText(sig) && hasLength(fromBase64(sig), 64) && !('group' in rest),
+      isText(keyid) &&
+      /^[0-9a-f]{32}$/.test(keyid) &&
+      isText(sig) &&
+      hasLength(fromBase64(sig), 64) &&
+      !('group' in rest),
   );
 
 /** Takes the commands for one request from the front. */
@@ -70,7 +77,9 @@ function takeNext(waiting: Waiting[]): Waiting[] {
 }
 
 function signGroup(envelopes: Envelope[], key: Key): string {
-  const root = treeRoot(envelopes.map(({ payload }) => groupLeaf(fromBase64(payload) as Uint8Array)));
+  const root = treeRoot(
+    envelopes.map(({ payload }) => groupLeaf(fromBase64(payload) as Uint8Array)),
+  );
   const sig = toBase64(key.sign(groupType, groupText(envelopes.length, root)));
   const commands = envelopes.map(({ payload, signatures }) => ({ payload, signatures }));
   return JSON.stringify({ signatures: [{ keyid: key.id, sig }], commands });
@@ -78,7 +87,9 @@ function signGroup(envelopes: Envelope[], key: Key): string {
 
 /** The first signer pays for a command, in a group and alone. */
 function signAlone(envelope: Envelope, key: Key): string {
-  const { signatures } = JSON.parse(cosign(JSON.stringify({ ...envelope, signatures: [] }), key)) as Envelope;
+  const { signatures } = JSON.parse(
+    cosign(JSON.stringify({ ...envelope, signatures: [] }), key),
+  ) as Envelope;
   return JSON.stringify({ ...envelope, signatures: [...signatures, ...envelope.signatures] });
 }
 
@@ -107,8 +118,15 @@ export async function openSender(options: SenderOptions): Promise<Sender> {
       const body = signAlone(first.envelope, key);
       return first.resolve(await client.call<Outcome>('/v1/commands?until=certified', json, body));
     }
-    const body = signGroup(commands.map(({ envelope }) => envelope), key);
-    const { answers } = await client.call<GroupAnswers>('/v1/groups?until=certified&receipts=true', json, body);
+    const body = signGroup(
+      commands.map(({ envelope }) => envelope),
+      key,
+    );
+    const { answers } = await client.call<GroupAnswers>(
+      '/v1/groups?until=certified&receipts=true',
+      json,
+      body,
+    );
     commands.forEach((command, i) => {
       const answer = answers[i] as GroupAnswers['answers'][number];
       if (answer.status < 400) command.resolve(answer.body as Outcome);
@@ -121,7 +139,9 @@ export async function openSender(options: SenderOptions): Promise<Sender> {
     while (waiting.length) {
       const commands = takeNext(waiting);
       await post(commands).catch((fault: Refusal) =>
-        commands.forEach((command) => (fault.problem ? giveUp(command, fault.problem) : command.reject(fault))),
+        commands.forEach((command) =>
+          fault.problem ? giveUp(command, fault.problem) : command.reject(fault),
+        ),
       );
     }
     requests -= 1;
@@ -137,13 +157,29 @@ export async function openSender(options: SenderOptions): Promise<Sender> {
   return {
     async command(type, body, v = 1) {
       const [id, salt] = [await fresh(), await fresh()];
-      const text = JSON.stringify({ type, v, ledger, id, not_after: client.now() + validMs, salt, body });
-      return JSON.stringify({ payloadType: commandType, payload: toBase64(utf8(text)), signatures: [] });
+      const text = JSON.stringify({
+        type,
+        v,
+        ledger,
+        id,
+        not_after: client.now() + validMs,
+        salt,
+        body,
+      });
+      return JSON.stringify({
+        payloadType: commandType,
+        payload: toBase64(utf8(text)),
+        signatures: [],
+      });
     },
     send: (command) =>
       new Promise((resolve, reject) => {
         const { payloadType, payload, signatures } = JSON.parse(command) as Envelope;
-        const envelope = { payloadType, payload, signatures: signatures.filter(({ keyid }) => keyid !== key.id) };
+        const envelope = {
+          payloadType,
+          payload,
+          signatures: signatures.filter(({ keyid }) => keyid !== key.id),
+        };
         // A node refuses the whole of a group that it cannot read. A broken envelope must not harm the others.
         const isAlone = rules < groupRules || !isPlain(envelope);
         enqueue({ envelope, end: Date.now() + patienceMs, isAlone, resolve, reject });

@@ -64,7 +64,13 @@ export const overHost =
   (request: HostRequest): Request =>
   (method, url, headers, body) =>
     new Promise((resolve, reject) => {
-      const success = ({ statusCode, status = statusCode, header, headers: all, data }: HostAnswer) => {
+      const success = ({
+        statusCode,
+        status = statusCode,
+        header,
+        headers: all,
+        data,
+      }: HostAnswer) => {
         const received = header || all || {};
         const date = received.Date || received.date;
         resolve({ status: status || 0, date, body: String(data) });

@@ -21,7 +21,11 @@ export const vouchers: Vouchers = {
     if (!opened) return null;
     const code = textOf(opened.slice(16));
     if (commit('voucher', toHex(opened.slice(0, 16)), code) !== commitment) {
-      throw refuse({ code: 'digest_mismatch', detail: 'The shop has sent a wrong code', detail_zh: '商户发来的券码不正确' });
+      throw refuse({
+        code: 'digest_mismatch',
+        detail: 'The shop has sent a wrong code',
+        detail_zh: '商户发来的券码不正确',
+      });
     }
     return code;
   },

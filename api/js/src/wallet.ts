@@ -59,7 +59,11 @@ export async function open(around: Surroundings) {
   async function meet(): Promise<void> {
     const { ledger } = await call<Ledger>('/v1/ledger');
     if (ledger !== (state.ledger || ledgerOf(policy) || ledger)) {
-      throw refuse({ code: 'wrong_ledger', detail: 'The node belongs to another ledger', detail_zh: '节点属于另一个账本' });
+      throw refuse({
+        code: 'wrong_ledger',
+        detail: 'The node belongs to another ledger',
+        detail_zh: '节点属于另一个账本',
+      });
     }
     state.ledger = ledger;
   }
@@ -93,7 +97,12 @@ export async function open(around: Surroundings) {
   }
 
   const requireAccount = (account = state.account): void => {
-    if (!account) throw refuse({ code: 'account_unknown', detail: 'There is no account yet', detail_zh: '还没有账户' });
+    if (!account)
+      throw refuse({
+        code: 'account_unknown',
+        detail: 'There is no account yet',
+        detail_zh: '还没有账户',
+      });
   };
 
   const send: Inside['send'] = async (path, type, body, more = {}) => {
@@ -176,7 +185,20 @@ export async function open(around: Surroundings) {
     const Authorization = `Bearer ${readGrant(key, state.ledger, account, endOfCommand())}`;
     return call(`/v1/accounts/${account}`, { Authorization });
   }
-  const inside = { state, key, phone, verify, fresh, endOfCommand, meet, checkKey, mine, textOf, enveloped, send };
+  const inside = {
+    state,
+    key,
+    phone,
+    verify,
+    fresh,
+    endOfCommand,
+    meet,
+    checkKey,
+    mine,
+    textOf,
+    enveloped,
+    send,
+  };
 
   const wallet = {
     ...phoneCalls({ ...outbox, ...inside }),
@@ -186,7 +208,10 @@ export async function open(around: Surroundings) {
       ...{ call, read, mine, send, eventsAfter, policy, verifySignature: verify },
       verifyFile: (file: string, signatures: typeof verify) => verifyFile(file, policy, signatures),
       sign: async (type: string, body: object, lifeMs: number) =>
-        cosign(enveloped(textOf(type, 1, await fresh(), await fresh(), now() + lifeMs, body), []), key),
+        cosign(
+          enveloped(textOf(type, 1, await fresh(), await fresh(), now() + lifeMs, body), []),
+          key,
+        ),
       isSending: (path: string) => state.outbox.some((sent) => sent.path === path),
       stored: () => state.app,
       save: (next: () => object) => outbox.update(() => (state.app = next())),
@@ -225,13 +250,16 @@ export async function open(around: Surroundings) {
         byId[redemption] = { ...hold, isAnswered, code: pickupCode(seed, redemption) };
       };
       for (const { hold } of state.outbox) if (hold) add(hold, false);
-      for (const hold of (state.bought || []).concat((state.home ? state.home.holds : []) as [])) add(hold, true);
+      for (const hold of (state.bought || []).concat((state.home ? state.home.holds : []) as []))
+        add(hold, true);
       return Object.values(byId);
     },
 
     /** Newest first, each line with its source. `before` is the `next` of the page before. */
     history: ({ before = '', limit = 50, type = '' } = {}): Promise<Page<HistoryLine>> =>
-      mine(`/history?expand=source&limit=${limit}${type && `&type=${type}`}${before && `&cursor=${before}`}`),
+      mine(
+        `/history?expand=source&limit=${limit}${type && `&type=${type}`}${before && `&cursor=${before}`}`,
+      ),
 
     /** Purchases, newest first. `code` gives the pickup code of one that is reserved. */
     orders: ({ before = '', limit = 50 } = {}): Promise<Page<Order>> =>
@@ -266,14 +294,16 @@ export async function open(around: Surroundings) {
         data,
         next: last && (next || all.length > limit) ? `${last.time}` : null,
         since,
-        missing: others.filter((member, i) => !asked.includes(member) && others.indexOf(member) === i),
+        missing: others.filter(
+          (member, i) => !asked.includes(member) && others.indexOf(member) === i,
+        ),
       };
     },
 
     /** What can be bought now; with `affordable`, what the points are enough for. */
     async offers({ affordable = false } = {}): Promise<Offer[]> {
       const offers: Offer[] = [];
-      for (let cursor: string | null = ''; cursor !== null; ) {
+      for (let cursor: string | null = ''; cursor !== null;) {
         const path: string = `/v1/offers?open=true&limit=500${cursor && `&cursor=${cursor}`}`;
         const page = await call<Page<Offer>>(path);
         offers.push(...page.data);
@@ -310,7 +340,7 @@ export async function open(around: Surroundings) {
         receipt: JSON.stringify(outcome.receipt),
         cancel: () => wallet.cancel(redemption),
         async done() {
-          for (let after = `${outcome.leaf_index}.0`; ; ) {
+          for (let after = `${outcome.leaf_index}.0`; ;) {
             const bought = await redemptionOf(redemption);
             if (bought.state !== 'reserved') return bought;
             after = (await eventsAfter(after)).next || after;
@@ -341,7 +371,8 @@ export async function open(around: Surroundings) {
     },
 
     /** How far the newest `erase` is. Null if there was none. */
-    erasure: async (): Promise<AccountView['erasure'] | null> => (await mine<AccountView>('')).erasure || null,
+    erasure: async (): Promise<AccountView['erasure'] | null> =>
+      (await mine<AccountView>('')).erasure || null,
 
     /** The code that an online shop takes. Null if the shop has not sent one for this phone. */
     voucher: ({ redemption, voucher }: Order): string | null =>
@@ -352,7 +383,12 @@ export async function open(around: Surroundings) {
     /** Asks the shop to send a voucher's code again, for this phone. */
     async askVoucher(redemption: string): Promise<Outcome> {
       const box = boxOf(redemption);
-      if (!box) throw refuse({ code: 'bad_request', detail: 'It was opened without vouchers', detail_zh: '未启用兑换券' });
+      if (!box)
+        throw refuse({
+          code: 'bad_request',
+          detail: 'It was opened without vouchers',
+          detail_zh: '未启用兑换券',
+        });
       const body = { redemption, box, instruction: null };
       return send('/v1/commands', 'voucher.ask', () => body);
     },
@@ -361,13 +397,24 @@ export async function open(around: Surroundings) {
     async retire(grams: string, options: RetireOptions = {}): Promise<Certificate> {
       const { name = '', organisation = null, statement = '' } = options;
       const { credits } = await wallet.home();
-      const from = credits.find((each) => !isLess(each.held, grams) && each.class === (options.class || each.class));
+      const from = credits.find(
+        (each) => !isLess(each.held, grams) && each.class === (options.class || each.class),
+      );
       if (!from) {
         const detail = `No class has ${grams} grams`;
-        throw refuse({ code: 'insufficient_credits', detail, detail_zh: `没有一类减排量够 ${grams} 克` });
+        throw refuse({
+          code: 'insufficient_credits',
+          detail,
+          detail_zh: `没有一类减排量够 ${grams} 克`,
+        });
       }
       const { command } = await send('/v1/retirements', 'credit.retire', (id) => ({
-        ...{ account: state.account, class: from.class, amount: grams, purpose: 'voluntary' as const },
+        ...{
+          account: state.account,
+          class: from.class,
+          amount: grams,
+          purpose: 'voluntary' as const,
+        },
         ...{ beneficiary: organisation, statement, inventory: null, instruction: null },
         commitment: organisation && !name ? null : commit('beneficiary', nameSalt(seed, id), name),
       }));
@@ -392,10 +439,13 @@ export async function open(around: Surroundings) {
     follow(listener: (event: Event) => void, { checkpoints = true } = {}): () => void {
       let isOver = false;
       const run = async () => {
-        for (let after = 'now'; !isOver; ) {
+        for (let after = 'now'; !isOver;) {
           try {
             const { events, next } = await eventsAfter(after, checkpoints);
-            if (!isOver) events.filter(({ type }) => checkpoints || type !== 'checkpoint.certified').forEach(listener);
+            if (!isOver)
+              events
+                .filter(({ type }) => checkpoints || type !== 'checkpoint.certified')
+                .forEach(listener);
             after = next || after;
           } catch (thrown) {
             if ((thrown as Refusal).code === 'pruned') after = 'now';

@@ -139,12 +139,24 @@ export const bodies: { [Type in CommandType]: BodyOf<Type> } = {
   'factors.publish': { document: '{}' },
   'inventory.file': {
     ...{ account: 'metro', title: 'SYNTHETIC', kind: 'place', region: '440300' },
-    ...{ from: '2026-01-01', to: '2026-12-31', people: null, boundary: 'SYNTHETIC', left_out: null },
+    ...{
+      from: '2026-01-01',
+      to: '2026-12-31',
+      people: null,
+      boundary: 'SYNTHETIC',
+      left_out: null,
+    },
     lines: [{ source: 'power', what: 'grid', unit: 'Wh', amount: '1', factor: '1', from: 'bill' }],
     ...{ cuts: [], verifier: null, report: null, replaces: null, instruction: null },
   },
   'inventory.green': {
-    ...{ inventory: id, month: '2026-03', codes: ['0'.repeat(32)], proof: digest, instruction: null },
+    ...{
+      inventory: id,
+      month: '2026-03',
+      codes: ['0'.repeat(32)],
+      proof: digest,
+      instruction: null,
+    },
   },
   'key.add': { member: 'shop', key: newKey },
   'key.revoke': { key: id, reason },

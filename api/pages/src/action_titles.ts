@@ -26,4 +26,5 @@ const titles: { [type in Action['type']]: [string, string] } = {
   'threshold.set': ['修改决定所需的票数', 'Set how many votes a decision needs'],
 };
 
-export const actionTitle = (type: Action['type']): string => (titles[type] ? say(...titles[type]) : type);
+export const actionTitle = (type: Action['type']): string =>
+  titles[type] ? say(...titles[type]) : type;

@@ -12,17 +12,72 @@ interface Activity {
 }
 
 const activities: Activity[] = [
-  { in: /metro|subway/, way: ['地铁', 'Metro'], by: ['坐地铁', 'by metro'], counted: ['次地铁出行', 'metro ride', 'metro rides'] },
-  { in: /\bbus\b/, way: ['公交', 'Bus'], by: ['坐公交', 'by bus'], counted: ['次公交出行', 'bus ride', 'bus rides'] },
-  { in: /bike|bicycle|cycling/, way: ['单车', 'Bicycle'], by: ['骑车', 'by bicycle'], counted: ['次骑行', 'bicycle ride', 'bicycle rides'] },
-  { in: /walk/, way: ['步行', 'Walking'], by: ['走路', 'on foot'], counted: ['次步行', 'walk', 'walks'] },
-  { in: /office/, way: ['办公节电', 'Office electricity'], by: ['在办公室省电', 'at work'], counted: ['条办公节电记录', 'month of office electricity', 'months of office electricity'] },
-  { in: /household|electricity/, way: ['家庭节电', 'Household electricity'], by: ['省电', 'at home'], counted: ['条节电记录', 'day of household electricity', 'days of household electricity'] },
-  { in: /ev-driving/, way: ['电动车', 'Electric cars'], by: ['开电动车', 'by electric car'], counted: ['条电动车出行记录', 'day with an electric car', 'days with an electric car'] },
-  { in: /\bev\b/, way: ['电动车', 'Electric cars'], by: ['开电动车', 'by electric car'], counted: ['次电动车充电', 'charge of an electric car', 'charges of electric cars'] },
-  { in: /invoice/, way: ['电子发票', 'Electronic invoices'], by: ['用电子发票', 'with electronic invoices'], counted: ['张电子发票', 'electronic invoice', 'electronic invoices'] },
-  { in: /second-hand/, way: ['二手商品', 'Second-hand goods'], by: ['买二手商品', 'with second-hand goods'], counted: ['件二手商品', 'second-hand purchase', 'second-hand purchases'] },
-  { in: /recycl/, way: ['旧物回收', 'Recycling'], by: ['回收旧物', 'by recycling'], counted: ['次旧物回收', 'return of used things', 'returns of used things'] },
+  {
+    in: /metro|subway/,
+    way: ['地铁', 'Metro'],
+    by: ['坐地铁', 'by metro'],
+    counted: ['次地铁出行', 'metro ride', 'metro rides'],
+  },
+  {
+    in: /\bbus\b/,
+    way: ['公交', 'Bus'],
+    by: ['坐公交', 'by bus'],
+    counted: ['次公交出行', 'bus ride', 'bus rides'],
+  },
+  {
+    in: /bike|bicycle|cycling/,
+    way: ['单车', 'Bicycle'],
+    by: ['骑车', 'by bicycle'],
+    counted: ['次骑行', 'bicycle ride', 'bicycle rides'],
+  },
+  {
+    in: /walk/,
+    way: ['步行', 'Walking'],
+    by: ['走路', 'on foot'],
+    counted: ['次步行', 'walk', 'walks'],
+  },
+  {
+    in: /office/,
+    way: ['办公节电', 'Office electricity'],
+    by: ['在办公室省电', 'at work'],
+    counted: ['条办公节电记录', 'month of office electricity', 'months of office electricity'],
+  },
+  {
+    in: /household|electricity/,
+    way: ['家庭节电', 'Household electricity'],
+    by: ['省电', 'at home'],
+    counted: ['条节电记录', 'day of household electricity', 'days of household electricity'],
+  },
+  {
+    in: /ev-driving/,
+    way: ['电动车', 'Electric cars'],
+    by: ['开电动车', 'by electric car'],
+    counted: ['条电动车出行记录', 'day with an electric car', 'days with an electric car'],
+  },
+  {
+    in: /\bev\b/,
+    way: ['电动车', 'Electric cars'],
+    by: ['开电动车', 'by electric car'],
+    counted: ['次电动车充电', 'charge of an electric car', 'charges of electric cars'],
+  },
+  {
+    in: /invoice/,
+    way: ['电子发票', 'Electronic invoices'],
+    by: ['用电子发票', 'with electronic invoices'],
+    counted: ['张电子发票', 'electronic invoice', 'electronic invoices'],
+  },
+  {
+    in: /second-hand/,
+    way: ['二手商品', 'Second-hand goods'],
+    by: ['买二手商品', 'with second-hand goods'],
+    counted: ['件二手商品', 'second-hand purchase', 'second-hand purchases'],
+  },
+  {
+    in: /recycl/,
+    way: ['旧物回收', 'Recycling'],
+    by: ['回收旧物', 'by recycling'],
+    counted: ['次旧物回收', 'return of used things', 'returns of used things'],
+  },
 ];
 
 const activityOf = (methodology: string): Activity | undefined =>

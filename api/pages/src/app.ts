@@ -34,7 +34,8 @@ interface HeadProps {
 
 /** The ledger's name. What stands in brackets, such as "(synthetic data)", is smaller. */
 function Name({ root }: { root: Root | null }): View {
-  const [, name, more] = /^(.+?)\s*([（(].*)?$/.exec(titleOf(root?.name, say('碳迹', 'Tanji'))) ?? [];
+  const [, name, more] =
+    /^(.+?)\s*([（(].*)?$/.exec(titleOf(root?.name, say('碳迹', 'Tanji'))) ?? [];
   return html`<a class="brand" href=${to('')}>${name}${more && html` <small>${more}</small>`}</a>`;
 }
 
@@ -48,7 +49,13 @@ function Head({ root, isOpen, toggle, redraw }: HeadProps): View {
     <button class="plain" lang=${languageNow() === 'zh' ? 'en' : 'zh'} onClick=${change}>
       ${languageNow() === 'zh' ? 'English' : '中文'}
     </button>
-    <button id="open-menu" class="plain" aria-expanded=${isOpen} aria-controls="menu" onClick=${toggle}>
+    <button
+      id="open-menu"
+      class="plain"
+      aria-expanded=${isOpen}
+      aria-controls="menu"
+      onClick=${toggle}
+    >
       ${say('菜单', 'Menu')}
     </button>
   </header>`;
@@ -61,10 +68,16 @@ function Opened({ route }: { route: Route }): View {
     const load = laterPages.get(route.name);
     return ready ?? (load ? load() : askJson<never>(`pages/${route.name}`));
   });
-  if (problem) return html`<h1>${say('页面不存在', 'Page not found')}</h1>
-    <${Problems} problem=${problem} />`;
-  if (check) return html`<h1>${say('页面加载失败', 'The page could not be loaded')}</h1>
-    <p><button onClick=${() => location.reload()}>${say('重新加载', 'Reload')}</button></p>`;
+  if (problem)
+    return html`
+      <h1>${say('页面不存在', 'Page not found')}</h1>
+      <${Problems} problem=${problem} />
+    `;
+  if (check)
+    return html`
+      <h1>${say('页面加载失败', 'The page could not be loaded')}</h1>
+      <p><button onClick=${() => location.reload()}>${say('重新加载', 'Reload')}</button></p>
+    `;
   const page = ready ?? value;
   if (!page) return Waiting();
   // With a key, the state of a page ends with it. The wallet's screens share theirs.
@@ -81,11 +94,16 @@ function Foot({ root, page }: { root: Root | null; page: string }): View {
         ${say(
           '带 ✓ 的内容已由您的浏览器根据成员单位的签名验证，其余内容未经验证。',
           "Your browser verified the ticked items against the members' signatures. Other items are unverified.",
-        )}${' '}
+        )}
+        ${' '}
         ${isSaved
           ? html`${say('节点', 'Node')} ${nodeAddress()}`
-          : html`<a href="pages/tanji.html">${say('下载离线版', 'Download the offline version')}</a>`}
-        ${' · '}<a href="${nodeAddress()}pages/api.html">API</a>${' · '}Tanji ${String(root?.version ?? '').replace(/~.*/, '')}
+          : html`<a href="pages/tanji.html">
+              ${say('下载离线版', 'Download the offline version')}
+            </a>`}
+        ${' · '}
+        <a href="${nodeAddress()}pages/api.html">API</a>
+        ${' · '}Tanji ${String(root?.version ?? '').replace(/~.*/, '')}
       </small>
     </p>
   </footer>`;

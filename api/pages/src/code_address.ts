@@ -4,7 +4,8 @@ import { isCompact } from '../../js/src/compact.js';
 
 const place = '#/verify/';
 
-export const addressOfCode = (code: string, pages: string): string => `${pages}${place}${code.trim()}`;
+export const addressOfCode = (code: string, pages: string): string =>
+  `${pages}${place}${code.trim()}`;
 
 // More letters than these do not fit into a QR code. Without an address they are capitals only, and take less room.
 const lettersMost = 2953;

@@ -15,7 +15,10 @@ export interface Command {
 
 /** These bodies are those of version 2. A verdict has it if it names the records that were looked at. */
 const isSecondVersion = (type: CommandType, body: object): boolean =>
-  type === 'redemption.confirm' || type === 'offer.publish' || type === 'offer.revise' || 'looked' in body ||
+  type === 'redemption.confirm' ||
+  type === 'offer.publish' ||
+  type === 'offer.revise' ||
+  'looked' in body ||
   (type === 'redemption.refund' && 'units' in body);
 
 /** A verdict that names its method has version 3. */
@@ -25,7 +28,13 @@ const versionOf = (type: CommandType, body: object): number =>
 export const fresh = (): string => toHex(crypto.getRandomValues(new Uint8Array(16)));
 
 /** A command, which the ledger takes for so many milliseconds. It executes each id once. */
-export function compose<T extends CommandType>(ledger: string, type: T, body: BodyOf<T>, validMs: number, id = fresh()): Command {
+export function compose<T extends CommandType>(
+  ledger: string,
+  type: T,
+  body: BodyOf<T>,
+  validMs: number,
+  id = fresh(),
+): Command {
   const [signed, v] = [client.now(), versionOf(type, body)];
   const not_after = signed + validMs;
   const text = JSON.stringify({ type, v, ledger, id, not_after, salt: fresh(), body });

@@ -21,7 +21,10 @@ const titles: { [type in EntryType]: [string, string] } = {
   'activity.lapse': ['批次逾期未核查', 'Batches lapsed'],
   'activity.revoke': ['错误记录收回', 'Records revoked'],
   'activity.submit': ['批次报送', 'Batch submitted'],
-  'backlog.book': ['规则升级前等待入账的更正已入账', 'Corrections from before the new rules were booked'],
+  'backlog.book': [
+    '规则升级前等待入账的更正已入账',
+    'Corrections from before the new rules were booked',
+  ],
   'chain.observe': ['公链区块登记', 'Public blockchain block recorded'],
   'checkpoint.certified': ['成员联署', 'Checkpoint cosigned'],
   'clearing.close': ['月度对账完成', 'Monthly statement closed'],
@@ -110,7 +113,8 @@ export function subjects(type: string, effects: Effects): [string, string][] {
   const { batch, replaced, retirement, offer, document, proposal } = effects;
   const found: [string, string][] = [];
   if (batch) found.push([say('批次详情', 'Batch details'), to('batches', batch.id)]);
-  if (replaced) found.push([say('被更正的批次', 'The batch that it corrects'), to('batches', replaced.batch)]);
+  if (replaced)
+    found.push([say('被更正的批次', 'The batch that it corrects'), to('batches', replaced.batch)]);
   if (retirement) found.push([say('证书', 'The certificate'), to('retirements', retirement.id)]);
   if (offer) found.push([say('权益详情', 'The offer'), to('offers', offer.id)]);
   if (proposal) found.push([say('提案', 'The proposal'), to('proposals', proposal.id)]);

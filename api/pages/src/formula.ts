@@ -37,7 +37,13 @@ export interface Methodology {
   leakage: Expression | null;
   negative: 'zero' | 'net';
   quality: { quality: string; discount_ppm: number }[];
-  caps: { group: string; per: string; window: string; records: number | null; micrograms: string | null }[];
+  caps: {
+    group: string;
+    per: string;
+    window: string;
+    records: number | null;
+    micrograms: string | null;
+  }[];
   vectors: Vector[];
 }
 
@@ -89,7 +95,8 @@ function inner(part: Expression): string {
 }
 
 const joined = (parts: unknown, sign: string): string => list(parts).map(inner).join(sign);
-const called = (name: string, parts: unknown): string => `${name}(${list(parts).map(formula).join(', ')})`;
+const called = (name: string, parts: unknown): string =>
+  `${name}(${list(parts).map(formula).join(', ')})`;
 
 const writers: { [operation: string]: (value: never) => string } = {
   input: (name: string) => name,
@@ -121,7 +128,11 @@ export function formula(expression: Expression): string {
 }
 
 /** The rows of a factor set that this methodology can use, each with what a record has to choose for it. */
-export function rowsFor(use: FactorUse, { rows }: FactorSet, { keys }: Methodology): (FactorRow & { chosen: string[] })[] {
+export function rowsFor(
+  use: FactorUse,
+  { rows }: FactorSet,
+  { keys }: Methodology,
+): (FactorRow & { chosen: string[] })[] {
   const valuesOf = (value: string | { key: string }): string[] =>
     typeof value === 'string' ? [value] : (keys.find(({ key }) => key === value.key)?.values ?? []);
   const open = Object.keys(use.where).filter((name) => typeof use.where[name] !== 'string');
@@ -129,7 +140,9 @@ export function rowsFor(use: FactorUse, { rows }: FactorSet, { keys }: Methodolo
     .filter(
       ({ quantity, where }) =>
         quantity === use.quantity &&
-        Object.entries(use.where).every(([name, value]) => valuesOf(value).includes(where[name] ?? '')),
+        Object.entries(use.where).every(([name, value]) =>
+          valuesOf(value).includes(where[name] ?? ''),
+        ),
     )
     .map((row) => ({ ...row, chosen: open.map((name) => row.where[name] ?? '') }));
 }

@@ -2,7 +2,8 @@
 import { nodeAddress } from './node.js';
 import { useEffect, useState } from './view.js';
 
-const types = 'activity.submit,activity.attest,activity.revoke,credit.retire,redemption.confirm,offer.publish';
+const types =
+  'activity.submit,activity.attest,activity.revoke,credit.retire,redemption.confirm,offer.publish';
 const pauseMs = 4000;
 
 export interface Live {

@@ -56,7 +56,11 @@ const groups = (): Group[] => [
 
 /** The title of a page in the menu. Empty for the first page, and for pages that only others lead to. */
 export const titleOfPage = (name: string): string =>
-  (name && groups().flatMap(({ entries }) => entries).find(([page]) => page === name)?.[1]) || '';
+  (name &&
+    groups()
+      .flatMap(({ entries }) => entries)
+      .find(([page]) => page === name)?.[1]) ||
+  '';
 
 const asked = ['batches', 'offers', 'verify', 'members', 'figures', 'work'];
 
@@ -74,7 +78,12 @@ function Search(): View {
   };
   const hint = say('名称、地区、编号、哈希…', 'Name, district, ID, hash…');
   return html`<form class="search" role="search" onSubmit=${find}>
-    <input name="words" type="search" aria-label=${say('搜索账本', 'Search the ledger')} placeholder=${hint} />
+    <input
+      name="words"
+      type="search"
+      aria-label=${say('搜索账本', 'Search the ledger')}
+      placeholder=${hint}
+    />
     <button>${say('搜索', 'Search')}</button>
   </form>`;
 }
@@ -98,11 +107,15 @@ export function Menu({ route, redraw, close }: Shown): View {
     redraw();
   };
   const one = ([page, title]: Entry): View => html`<li>
-    <a href=${to(page)} aria-current=${page === route.name ? 'page' : null} onClick=${close}>${title}</a>
+    <a href=${to(page)} aria-current=${page === route.name ? 'page' : null} onClick=${close}>
+      ${title}
+    </a>
   </li>`;
   return html`<nav id="menu" aria-label=${say('菜单', 'Menu')}>
     <div>
-      ${groups().map(({ title, entries }) => html`<div><h2>${title}</h2><ul>${entries.map(one)}</ul></div>`)}
+      ${groups().map(
+        ({ title, entries }) => html`<div><h2>${title}</h2><ul>${entries.map(one)}</ul></div>`,
+      )}
     </div>
     <${Search} />
     <button class="plain" onClick=${recolour}>${say('外观：', 'Theme: ')}${themeName()}</button>

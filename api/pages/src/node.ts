@@ -76,7 +76,11 @@ async function fetchInTime(path: string, headers: HeadersInit): Promise<Response
   const ending = new AbortController();
   const timer = setTimeout(() => ending.abort(), patienceMs);
   try {
-    return await fetch(nodeAddress() + path, { headers, cache: cacheOf(path), signal: ending.signal });
+    return await fetch(nodeAddress() + path, {
+      headers,
+      cache: cacheOf(path),
+      signal: ending.signal,
+    });
   } finally {
     clearTimeout(timer);
   }
@@ -101,8 +105,7 @@ export async function ask(path: string, accept = 'application/json', more = {}):
   }
 }
 
-export const askText = async (path: string): Promise<string> =>
-  (await ask(path, '*/*')).text();
+export const askText = async (path: string): Promise<string> => (await ask(path, '*/*')).text();
 
 export async function askJson<T>(path: string): Promise<T> {
   const response = await ask(path);
@@ -132,7 +135,10 @@ export interface Page<T> {
 }
 
 /** The path of a list with its filters. Filters without a value are left out. */
-export function listPath(path: string, filters: { [name: string]: string | number | null }): string {
+export function listPath(
+  path: string,
+  filters: { [name: string]: string | number | null },
+): string {
   const given = Object.entries(filters).filter(([, value]) => value !== null && value !== '');
   const query = new URLSearchParams(given.map(([name, value]) => [name, `${value}`]));
   return given.length ? `${path}?${query}` : path;

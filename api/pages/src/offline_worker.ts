@@ -27,11 +27,14 @@ async function keepAll(): Promise<void> {
 }
 
 async function dropOlder(): Promise<void> {
-  const others = (await caches.keys()).filter((each) => each.startsWith(prefix) && each !== cacheName);
+  const others = (await caches.keys()).filter(
+    (each) => each.startsWith(prefix) && each !== cacheName,
+  );
   await Promise.all(others.map((each) => caches.delete(each)));
 }
 
-const kept = async (url: string): Promise<Response> => (await caches.match(url)) ?? Response.error();
+const kept = async (url: string): Promise<Response> =>
+  (await caches.match(url)) ?? Response.error();
 
 /** The node's own page, as long as it answers. In front of a node that is away, a proxy answers with an error. */
 async function newest(): Promise<Response> {
@@ -46,5 +49,6 @@ addEventListener('fetch', (event) => {
   const { request, respondWith } = event as Asking;
   const answer = respondWith.bind(event);
   if (request.mode === 'navigate' && request.url.split(/[?#]/)[0] === firstPage) answer(newest());
-  else if (files.includes(request.url)) answer(kept(request.url).then((found) => (found.ok ? found : fetch(request))));
+  else if (files.includes(request.url))
+    answer(kept(request.url).then((found) => (found.ok ? found : fetch(request))));
 });

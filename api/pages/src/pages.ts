@@ -6,8 +6,10 @@ import type { PageView } from './route.js';
 type Read = typeof import('./pages_read.js');
 type Later = typeof import('./pages_later.js');
 
-const read = (name: keyof Read) => async (): Promise<PageView> => (await import('./pages_read.js'))[name];
-const later = (name: keyof Later) => async (): Promise<PageView> => (await import('./pages_later.js'))[name];
+const read = (name: keyof Read) => async (): Promise<PageView> =>
+  (await import('./pages_read.js'))[name];
+const later = (name: keyof Later) => async (): Promise<PageView> =>
+  (await import('./pages_later.js'))[name];
 
 export const readyPages = new Map<string, PageView>([['', overview]]);
 

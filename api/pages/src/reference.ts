@@ -33,7 +33,13 @@ interface Operation {
   deprecated?: boolean;
   tags: string[];
   security?: object[];
-  parameters?: { name: string; in: string; required?: boolean; description?: string; schema: Schema }[];
+  parameters?: {
+    name: string;
+    in: string;
+    required?: boolean;
+    description?: string;
+    schema: Schema;
+  }[];
   requestBody?: Message;
   responses: Record<string, Message>;
 }
@@ -46,7 +52,8 @@ interface Specification {
 type Route = Operation & { method: string; path: string };
 type Field = [name: string, schema: Schema, notes: string, description?: string];
 
-const escaped = (text: string): string => text.replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
+const escaped = (text: string): string =>
+  text.replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
 const code = (text: string): string => `<code>${escaped(text)}</code>`;
 const link = (id: string, content: string): string => `<a href="#${id}">${content}</a>`;
 const nameOf = (reference: string): string => reference.slice(reference.lastIndexOf('/') + 1);
@@ -60,14 +67,20 @@ function typeOf(schema: Schema): string {
   if (schema.$ref) return link(nameOf(schema.$ref), nameOf(schema.$ref));
   if ('const' in schema) return code(JSON.stringify(schema.const));
   if (schema.enum) return schema.enum.map((each) => code(JSON.stringify(each))).join(', ');
-  const choices = schema.properties ? undefined : schema.anyOf ?? schema.oneOf;
+  const choices = schema.properties ? undefined : (schema.anyOf ?? schema.oneOf);
   if (choices) return choices.map(typeOf).join(' or ');
   if (schema.allOf) return schema.allOf.map(typeOf).join(' and ');
-  if (schema.items) return `array of ${schema.maxItems ? `up to ${schema.maxItems} ` : ''}${typeOf(schema.items)}`;
-  if (typeof schema.additionalProperties === 'object') return `map of ${typeOf(schema.additionalProperties)}`;
+  if (schema.items)
+    return `array of ${schema.maxItems ? `up to ${schema.maxItems} ` : ''}${typeOf(schema.items)}`;
+  if (typeof schema.additionalProperties === 'object')
+    return `map of ${typeOf(schema.additionalProperties)}`;
   const { minimum, maximum = Number.MAX_SAFE_INTEGER } = schema;
   const range = maximum < Number.MAX_SAFE_INTEGER ? ` ${minimum ?? ''}…${maximum}` : '';
-  return [schema.type ?? 'any'].flat().join(' or ') + range + (schema.pattern ? ` ${code(schema.pattern)}` : '');
+  return (
+    [schema.type ?? 'any'].flat().join(' or ') +
+    range +
+    (schema.pattern ? ` ${code(schema.pattern)}` : '')
+  );
 }
 
 /** The fields of a schema and of the unnamed objects inside it, such as `data[].id`. */
@@ -75,7 +88,10 @@ function fieldsOf(schema: Schema, path = ''): Field[] {
   const own = Object.entries(schema.properties ?? {}).flatMap(([key, field]): Field[] => {
     const name = path ? `${path}.${key}` : key;
     const notes = [!schema.required?.includes(key) && 'optional', field.deprecated && 'deprecated'];
-    return [[name, field, notes.filter(Boolean).join(', '), field.description], ...fieldsOf(field, name)];
+    return [
+      [name, field, notes.filter(Boolean).join(', '), field.description],
+      ...fieldsOf(field, name),
+    ];
   });
   const parts = [schema.allOf, schema.anyOf, schema.oneOf].flatMap((each) => each ?? []);
   const values = schema.additionalProperties;
@@ -95,11 +111,15 @@ function fieldList(fields: Field[]): string {
 }
 
 function contentOf({ content = {} }: Message): string {
-  return Object.entries(content).map(([type, { schema = {}, example }]) => {
-    const text = typeof example === 'string' ? example : JSON.stringify(example, null, 2);
-    const shown = text ? `<details><summary>Example</summary><pre>${escaped(text)}</pre></details>` : '';
-    return `<p>${code(type)}: ${typeOf(schema)}</p>${fieldList(fieldsOf(schema))}${shown}`;
-  }).join('');
+  return Object.entries(content)
+    .map(([type, { schema = {}, example }]) => {
+      const text = typeof example === 'string' ? example : JSON.stringify(example, null, 2);
+      const shown = text
+        ? `<details><summary>Example</summary><pre>${escaped(text)}</pre></details>`
+        : '';
+      return `<p>${code(type)}: ${typeOf(schema)}</p>${fieldList(fieldsOf(schema))}${shown}`;
+    })
+    .join('');
 }
 
 function accessOf({ security }: Route): string {
@@ -108,11 +128,18 @@ function accessOf({ security }: Route): string {
   return `<p><b>${isOptional ? 'Shows more with' : 'Needs'} a member token or read grant.</b></p>`;
 }
 
-const titleOf = ({ method, path }: Route): string => `<b>${method.toUpperCase()}</b> ${escaped(path)}`;
+const titleOf = ({ method, path }: Route): string =>
+  `<b>${method.toUpperCase()}</b> ${escaped(path)}`;
 
 function routeSection(route: Route): string {
-  const parameters = (route.parameters ?? []).map(({ name, schema, in: place, required, description }): Field =>
-    [name, schema, required ? place : `${place}, optional`, description]);
+  const parameters = (route.parameters ?? []).map(
+    ({ name, schema, in: place, required, description }): Field => [
+      name,
+      schema,
+      required ? place : `${place}, optional`,
+      description,
+    ],
+  );
   const responses = Object.entries(route.responses);
   const errors = responses.filter(([status]) => Number(status) >= 400).map(([status]) => status);
   return `<section id="${route.operationId}"><h3>${titleOf(route)}</h3>
@@ -120,35 +147,56 @@ function routeSection(route: Route): string {
 ${route.description === `${route.summary}.` ? '' : paragraphs(route.description)}${accessOf(route)}
 ${parameters.length ? `<h4>Parameters</h4>${fieldList(parameters)}` : ''}
 ${route.requestBody ? `<h4>Request</h4>${contentOf(route.requestBody)}` : ''}
-${responses.filter(([status]) => Number(status) < 400).map(([status, response]) =>
-    `<h4>Response ${status} <small>${inline(response.description)}</small></h4>${contentOf(response)}`).join('')}
+${responses
+  .filter(([status]) => Number(status) < 400)
+  .map(
+    ([status, response]) =>
+      `<h4>Response ${status} <small>${inline(response.description)}</small></h4>${contentOf(response)}`,
+  )
+  .join('')}
 <p>Errors: ${errors.join(', ')} (${link('Problem', 'Problem')})</p></section>\n`;
 }
 
 function schemaSection([name, schema]: [string, Schema]): string {
   const result = schema['x-result'];
-  return `<section id="${name}"><h3>${name}</h3>${paragraphs(schema.description)}` +
+  return (
+    `<section id="${name}"><h3>${name}</h3>${paragraphs(schema.description)}` +
     `${schema.properties ? '' : `<p>${typeOf(schema)}</p>`}${fieldList(fieldsOf(schema))}` +
-    `${result ? `<p>Result: ${link(result, result)}</p>` : ''}</section>\n`;
+    `${result ? `<p>Result: ${link(result, result)}</p>` : ''}</section>\n`
+  );
 }
 
 /** One line for each command type, with links to its body and its result. */
 function commandList(schemas: Record<string, Schema>): string {
   const rows = (schemas.Command?.oneOf ?? []).map(({ $ref = '' }) => {
-    const { properties: { type = {}, body = {} } = {}, 'x-result': result } = schemas[nameOf($ref)] ?? {};
-    return `<dt>${link(nameOf($ref), code(String(type.const)))}</dt>` +
-      `<dd>${typeOf(body)}${result ? ` → ${link(result, result)}` : ''}</dd>\n`;
+    const { properties: { type = {}, body = {} } = {}, 'x-result': result } =
+      schemas[nameOf($ref)] ?? {};
+    return (
+      `<dt>${link(nameOf($ref), code(String(type.const)))}</dt>` +
+      `<dd>${typeOf(body)}${result ? ` → ${link(result, result)}` : ''}</dd>\n`
+    );
   });
   return `<p>The body and the result of each ${link('Command', 'Command')}.</p><dl>${rows.join('')}</dl>`;
 }
 
 /** `style` is the name of the style sheet beside the page. */
-export function referencePage({ info, tags, paths, components: { schemas } }: Specification, style: string): string {
+export function referencePage(
+  { info, tags, paths, components: { schemas } }: Specification,
+  style: string,
+): string {
   const routes = Object.entries(paths).flatMap(([path, methods]) =>
-    Object.entries(methods).map(([method, operation]): Route => ({ ...operation, method, path })));
-  const topics = tags.map(({ name }) => ({ name, routes: routes.filter((route) => route.tags[0] === name) }));
-  const contents = topics.map(({ name, routes }) => `<details><summary>${name}</summary><ul>${
-    routes.map((route) => `<li>${link(route.operationId, titleOf(route))}</li>`).join('')}</ul></details>\n`);
+    Object.entries(methods).map(([method, operation]): Route => ({ ...operation, method, path })),
+  );
+  const topics = tags.map(({ name }) => ({
+    name,
+    routes: routes.filter((route) => route.tags[0] === name),
+  }));
+  const contents = topics.map(
+    ({ name, routes }) =>
+      `<details><summary>${name}</summary><ul>${routes
+        .map((route) => `<li>${link(route.operationId, titleOf(route))}</li>`)
+        .join('')}</ul></details>\n`,
+  );
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escaped(info.title)} API reference</title><link rel="icon" href="data:,"><link rel="stylesheet" href="${style}">
@@ -159,7 +207,10 @@ export function referencePage({ info, tags, paths, components: { schemas } }: Sp
 <main><h1>API reference</h1>${paragraphs(info.description)}
 ${topics.map(({ name, routes }) => `<h2>${name}</h2>${routes.map(routeSection).join('')}`).join('')}
 <h2 id="command-types">Command types</h2>${commandList(schemas)}
-<h2 id="schemas">Schemas</h2>${Object.entries(schemas).sort(([a], [b]) => (a < b ? -1 : 1)).map(schemaSection).join('')}
+<h2 id="schemas">Schemas</h2>${Object.entries(schemas)
+    .sort(([a], [b]) => (a < b ? -1 : 1))
+    .map(schemaSection)
+    .join('')}
 </main></body></html>
 `;
 }

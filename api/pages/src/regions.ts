@@ -16,11 +16,11 @@ const cities =
   '3601 南昌 Nanchang,3701 济南 Jinan,3702 青岛 Qingdao,4101 郑州 Zhengzhou,4201 武汉 Wuhan,' +
   '4301 长沙 Changsha,4401 广州 Guangzhou,4403 深圳 Shenzhen,4404 珠海 Zhuhai,4406 佛山 Foshan,' +
   '4413 惠州 Huizhou,4419 东莞 Dongguan,4420 中山 Zhongshan,4501 南宁 Nanning,4601 海口 Haikou,' +
-  '4602 三亚 Sanya,5101 成都 Chengdu,5201 贵阳 Guiyang,5301 昆明 Kunming,5401 拉萨 Lhasa,6101 西安 Xi\'an,' +
+  "4602 三亚 Sanya,5101 成都 Chengdu,5201 贵阳 Guiyang,5301 昆明 Kunming,5401 拉萨 Lhasa,6101 西安 Xi'an," +
   '6201 兰州 Lanzhou,6301 西宁 Xining,6401 银川 Yinchuan,6501 乌鲁木齐 Ürümqi';
 
 const districts =
-  '440303 罗湖 Luohu,440304 福田 Futian,440305 南山 Nanshan,440306 宝安 Bao\'an,440307 龙岗 Longgang,' +
+  "440303 罗湖 Luohu,440304 福田 Futian,440305 南山 Nanshan,440306 宝安 Bao'an,440307 龙岗 Longgang," +
   '440308 盐田 Yantian,440309 龙华 Longhua,440310 坪山 Pingshan,440311 光明 Guangming';
 
 const names = new Map(
@@ -47,7 +47,9 @@ export const mapOf = (city: string): string[] | null => maps[city] ?? null;
 /** The smallest region that has all of these: a city, a province, or China. Empty if there is none. */
 export function regionOver(codes: string[]): string {
   const [first = '', ...others] = codes.filter(Boolean);
-  const larger = /^\d{6}$/.test(first) ? [`${first.slice(0, 4)}00`, `${first.slice(0, 2)}0000`, 'CN'] : [first];
+  const larger = /^\d{6}$/.test(first)
+    ? [`${first.slice(0, 4)}00`, `${first.slice(0, 2)}0000`, 'CN']
+    : [first];
   return larger.find((region) => others.every((code) => isWithin(code, region))) ?? '';
 }
 
@@ -70,7 +72,9 @@ export function codeOfRegion(typed: string): string {
 /** Whether a region is the other one or a part of it, as the ledger sees it. */
 export function isWithin(code: string, region: string): boolean {
   if (!code || !region) return code === region;
-  return region === 'CN' ? /^(CN|\d{6})$/.test(code) : code.startsWith(region.replace(/(00)+$/, ''));
+  return region === 'CN'
+    ? /^(CN|\d{6})$/.test(code)
+    : code.startsWith(region.replace(/(00)+$/, ''));
 }
 
 /** The largest of these regions that has the other one. A city can stand beside its districts. */

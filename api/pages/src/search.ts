@@ -1,5 +1,18 @@
 // Finds what somebody may mean by a number, an id, a digest or a name.
-import type { Activity, Block, CommandStatus, Document, Inventory, Leaf, Ledger, Member, Offer, OwnedKey, ProgrammeView, Voucher } from '../../js/src/contract.js';
+import type {
+  Activity,
+  Block,
+  CommandStatus,
+  Document,
+  Inventory,
+  Leaf,
+  Ledger,
+  Member,
+  Offer,
+  OwnedKey,
+  ProgrammeView,
+  Voucher,
+} from '../../js/src/contract.js';
 import { type Declaration, pathOf, readDeclarations, stateNames } from './declaration/records.js';
 import { entryTitle, titleOfEntry } from './entries.js';
 import { type Page, Refused, askJson } from './node.js';
@@ -36,17 +49,25 @@ const pageOf: { [type: string]: string } = {
 };
 
 const ofDeclaration = ({ id, title, owner, state }: Declaration): Found => ({
-  title: say(`声明（${stateNames()[state]}）：${title}`, `Declaration (${stateNames()[state].toLowerCase()}): ${title}`),
+  title: say(
+    `声明（${stateNames()[state]}）：${title}`,
+    `Declaration (${stateNames()[state].toLowerCase()}): ${title}`,
+  ),
   link: to('declarations', id),
   name: owner,
 });
 
 async function inDeclarations(query: { q: string } | { digest: string }): Promise<Found[]> {
-  const { data, next } = await readDeclarations(query, declarationsShown).catch((fault: Partial<Refused>) => {
-    if (fault.problem?.status !== 400) throw fault;
-    return { data: [], next: null }; // the text is too long to match
-  });
-  const more = { title: say('更多声明', 'More declarations'), link: `${to('declarations')}?${new URLSearchParams(query)}` };
+  const { data, next } = await readDeclarations(query, declarationsShown).catch(
+    (fault: Partial<Refused>) => {
+      if (fault.problem?.status !== 400) throw fault;
+      return { data: [], next: null }; // the text is too long to match
+    },
+  );
+  const more = {
+    title: say('更多声明', 'More declarations'),
+    link: `${to('declarations')}?${new URLSearchParams(query)}`,
+  };
   return [...data.map(ofDeclaration), ...(next ? [more] : [])];
 }
 
@@ -62,16 +83,24 @@ async function byId(id: string): Promise<Found[]> {
     const declaration = type === 'declaration.file' && (await maybe<Declaration>(pathOf(id)));
     if (declaration) found.push(ofDeclaration(declaration));
     if (page) found.push({ title: entryTitle(type), link: to(page, id) });
-    found.push({ title: `${say('日志条目', 'Entry')} ${leaf}: ${titleOfEntry(type, status)}`, link: to('leaf', `${leaf}`) });
+    found.push({
+      title: `${say('日志条目', 'Entry')} ${leaf}: ${titleOfEntry(type, status)}`,
+      link: to('leaf', `${leaf}`),
+    });
   }
-  if (key) found.push({ title: `${say('密钥属于', 'A key of')} ${key.owner}`, link: to('members', key.owner) });
+  if (key)
+    found.push({
+      title: `${say('密钥属于', 'A key of')} ${key.owner}`,
+      link: to('members', key.owner),
+    });
   return found;
 }
 
 async function byDigest(digest: string): Promise<Found[]> {
   const found = await inDeclarations({ digest });
   const { ledger, size, history } = await askJson<Ledger>('v1/ledger');
-  if (digest === ledger) found.push({ title: say('本账本的编号', 'The id of this ledger'), link: to('leaf', '0') });
+  if (digest === ledger)
+    found.push({ title: say('本账本的编号', 'The id of this ledger'), link: to('leaf', '0') });
   for (const kind of ['methodologies', 'factors']) {
     const { data } = await askJson<Page<Document>>(`v1/${kind}?limit=500`);
     const documents = data.filter((each) => each.digest === digest);
@@ -84,10 +113,13 @@ async function byDigest(digest: string): Promise<Found[]> {
   }
   const { data: blocks } = await askJson<Page<Block>>(`v1/blocks?limit=${searchedBack}`);
   for (const { index, hash, root } of blocks) {
-    if (hash === digest || root === digest) found.push({ title: `${say('区块', 'Block')} ${index}`, link: to('blocks', `${index}`) });
+    if (hash === digest || root === digest)
+      found.push({ title: `${say('区块', 'Block')} ${index}`, link: to('blocks', `${index}`) });
   }
   const from = Math.max(history?.leaf ?? 0, size - searchedBack);
-  const { data: leaves } = await askJson<Page<Leaf>>(`v1/leaves?from=${from}&limit=${searchedBack}`);
+  const { data: leaves } = await askJson<Page<Leaf>>(
+    `v1/leaves?from=${from}&limit=${searchedBack}`,
+  );
   for (const { leaf_index: leaf, hash, text } of leaves) {
     if (hash === digest || text.includes(digest)) {
       found.push({ title: `${say('日志条目', 'Entry')} ${leaf}`, link: to('leaf', `${leaf}`) });
@@ -117,13 +149,21 @@ interface Named {
 async function names(): Promise<Named[]> {
   const read = async <T>(path: string, named: (row: T) => Named): Promise<Named[]> =>
     (await maybe<Page<T>>(`v1/${path}?limit=500`))?.data.map(named) ?? [];
-  const document = (page: string) => (row: Document) => ({ page, name: row.ref, title: row.title as Bilingual | null });
+  const document = (page: string) => (row: Document) => ({
+    page,
+    name: row.ref,
+    title: row.title as Bilingual | null,
+  });
   const lists = await Promise.all([
     read<Member>('members', ({ member, name }) => ({ page: 'members', name: member, title: name })),
     read<Document>('methodologies', document('methodologies')),
     read<Document>('factors', document('factors')),
     read<Offer>('offers', ({ offer, title }) => ({ page: 'offers', name: offer, title })),
-    read<Inventory>('inventories', ({ id, title }) => ({ page: 'inventory', name: id, title: { zh: title, en: title } })),
+    read<Inventory>('inventories', ({ id, title }) => ({
+      page: 'inventory',
+      name: id,
+      title: { zh: title, en: title },
+    })),
     read<ProgrammeView>('programmes', ({ slug, title }) => ({ page: 'supply', name: slug, title })),
     read<{ class: string }>('classes', (row) => ({ page: 'supply', name: row.class, title: null })),
   ]);
@@ -133,7 +173,14 @@ async function names(): Promise<Named[]> {
 function byRegion(words: string): Found[] {
   const code = codeOfRegion(words);
   const name = regionName(code);
-  return code === words ? [] : [{ title: say(`${name}的减排批次`, `Batches in ${name}`), link: `${to('batches')}?region=${code}` }];
+  return code === words
+    ? []
+    : [
+        {
+          title: say(`${name}的减排批次`, `Batches in ${name}`),
+          link: `${to('batches')}?region=${code}`,
+        },
+      ];
 }
 
 async function byName(words: string): Promise<Found[]> {

@@ -32,7 +32,8 @@ export function inLanguage<T>(chosen: Language, make: () => T): T {
 }
 
 /** For a wall that everybody can read. */
-export const inOtherLanguage = (make: () => string): string => inLanguage(language === 'zh' ? 'en' : 'zh', make);
+export const inOtherLanguage = (make: () => string): string =>
+  inLanguage(language === 'zh' ? 'en' : 'zh', make);
 
 /** A name that the ledger has in both languages. */
 export const titleOf = (title: Bilingual | null | undefined, otherwise = ''): string =>
@@ -49,7 +50,9 @@ export function count(value: Amount): string {
 /** A whole number divided by a power of ten, rounded down to `shown` decimals. */
 export function decimal(value: Amount, digits: number, shown: number): string {
   const sign = String(value).startsWith('-') ? '−' : '';
-  const text = String(value).replace('-', '').padStart(digits + 1, '0');
+  const text = String(value)
+    .replace('-', '')
+    .padStart(digits + 1, '0');
   const whole = text.slice(0, text.length - digits);
   const rest = text.slice(text.length - digits, text.length - digits + shown).replace(/0+$/, '');
   return `${sign}${count(whole)}${rest ? `.${rest}` : ''}`;
@@ -95,7 +98,9 @@ export function mass(grams: Amount): [string, string] {
 /** An amount in the unit of a larger one, with as many decimals for all parts of it. */
 export function massWithin(grams: Amount, whole: Amount): string {
   const [digits, shown] = unitFor(whole);
-  const [front = '', rest = ''] = decimal(roundTo(grams, massStep(whole)), digits, shown).split('.');
+  const [front = '', rest = ''] = decimal(roundTo(grams, massStep(whole)), digits, shown).split(
+    '.',
+  );
   return shown ? `${front}.${rest.padEnd(shown, '0')}` : front;
 }
 
@@ -141,11 +146,16 @@ function dayForm(ms: number): Intl.DateTimeFormatOptions {
 export function dayNames(first: number, last: number): string {
   const [from, to] = [localTime(first), localTime(last)];
   if (from.slice(0, 10) === to.slice(0, 10)) return dayName(first);
-  if (from.slice(0, 7) !== to.slice(0, 7)) return say(`${dayName(first)}至${dayName(last)}`, `${dayName(first)} – ${dayName(last)}`);
+  if (from.slice(0, 7) !== to.slice(0, 7))
+    return say(`${dayName(first)}至${dayName(last)}`, `${dayName(first)} – ${dayName(last)}`);
   const [start, end] = [Number(from.slice(8, 10)), Number(to.slice(8, 10))];
   const [year, month] = to.split('-').map(Number);
   const isWhole = start === 1 && end === new Date(Date.UTC(year ?? 0, month ?? 0, 0)).getUTCDate();
-  if (isWhole) return say(dayName(first).replace(/1日$/, ''), formatted('en-GB', { ...dayForm(first), day: undefined }, first));
+  if (isWhole)
+    return say(
+      dayName(first).replace(/1日$/, ''),
+      formatted('en-GB', { ...dayForm(first), day: undefined }, first),
+    );
   return say(`${dayName(first)}至${end}日`, `${start}–${dayName(last)}`);
 }
 

@@ -28,4 +28,7 @@ export const languageOf = (text: string): string | null => {
 
 /** `distance_m` in a formula as `distance`. Names that are not known here stay as they are. */
 export const namedInWords = (formula: string): string =>
-  formula.replace(/[a-z][a-z0-9_]*/g, (name) => (names as Translations)[name]?.[languageNow()] ?? name);
+  formula.replace(
+    /[a-z][a-z0-9_]*/g,
+    (name) => (names as Translations)[name]?.[languageNow()] ?? name,
+  );

@@ -30,10 +30,13 @@ export function amountFrom(typed: string, unit: string): string | null {
   return whole && rest.length <= digits ? String(BigInt(whole + rest.padEnd(digits, '0'))) : null;
 }
 
-export const gramsPer = (name: string, grams: string): string => say(`每${name} ${grams} 克`, `${grams} g per ${name}`);
+export const gramsPer = (name: string, grams: string): string =>
+  say(`每${name} ${grams} 克`, `${grams} g per ${name}`);
 
 /** `46700 ug/m` as `46.7 g per km`. */
 export function rateText(value: string, unit: string): string {
   const { name, digits } = unitOf(unit.replace(/^ug\//, ''));
-  return unit.startsWith('ug/') ? gramsPer(name, decimal(value, 6 - digits, 6 - digits)) : `${count(value)} ${unit}`;
+  return unit.startsWith('ug/')
+    ? gramsPer(name, decimal(value, 6 - digits, 6 - digits))
+    : `${count(value)} ${unit}`;
 }

@@ -6,7 +6,8 @@ const minuteMs = 60_000;
 const ofChina = 480;
 const easternmost = 840;
 
-const isZone = (minutes: number): boolean => Number.isInteger(minutes) && minutes >= 0 && minutes <= easternmost;
+const isZone = (minutes: number): boolean =>
+  Number.isInteger(minutes) && minutes >= 0 && minutes <= easternmost;
 
 const kept = Number(recall('zone') ?? ofChina);
 let zone = isZone(kept) ? kept : ofChina;
@@ -39,14 +40,16 @@ export const formatted = (locale: string, form: Intl.DateTimeFormatOptions, ms: 
   formatOf(locale, form).format(ms + zone * minuteMs);
 
 /** `2026-12-20T10:42:08` */
-export const localTime = (ms: number): string => new Date(ms + zone * minuteMs).toISOString().slice(0, 19);
+export const localTime = (ms: number): string =>
+  new Date(ms + zone * minuteMs).toISOString().slice(0, 19);
 
 /** `2026-12-20T10:42:08.000+08:00`, for exports: people read the local day, and programs the exact instant. */
 export const isoTime = (ms: number): string =>
   new Date(ms + zone * minuteMs).toISOString().replace('Z', `+${localTime(0).slice(11, 16)}`);
 
 /** When a local day such as `2026-12-20` begins. */
-export const startOfDay = (date: string): number => Date.parse(`${date}T00:00:00Z`) - zone * minuteMs;
+export const startOfDay = (date: string): number =>
+  Date.parse(`${date}T00:00:00Z`) - zone * minuteMs;
 
 // What `dateStyle` and `timeStyle` give. iOS before 14.5 ignores those, and would leave out the time.
 export const mediumDate = { year: 'numeric', month: 'short', day: 'numeric' } as const;

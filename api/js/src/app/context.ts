@@ -58,17 +58,24 @@ export function modeOf(methodology: string): Mode {
 }
 
 /** For `catch`: turns refusals with these codes into null. */
-export const nullIf = (...codes: string[]) => (refusal: Refusal): null => {
-  if (!codes.includes(refusal.code)) throw refusal;
-  return null;
-};
+export const nullIf =
+  (...codes: string[]) =>
+  (refusal: Refusal): null => {
+    if (!codes.includes(refusal.code)) throw refusal;
+    return null;
+  };
 
 export function chunksOf<Item>(items: Item[], size: number): Item[][] {
-  return Array.from({ length: Math.ceil(items.length / size) }, (_, n) => items.slice(n * size, (n + 1) * size));
+  return Array.from({ length: Math.ceil(items.length / size) }, (_, n) =>
+    items.slice(n * size, (n + 1) * size),
+  );
 }
 
 /** The proven entry of this kind, or null. */
-export function entryOf<Entry = Allocation>(receipt: Proven | undefined, kind: string): Entry | null {
+export function entryOf<Entry = Allocation>(
+  receipt: Proven | undefined,
+  kind: string,
+): Entry | null {
   const text = receipt?.parts.find((part) => part.kind === kind)?.text;
   return text ? (JSON.parse(text) as Entry) : null;
 }
@@ -109,7 +116,11 @@ export function openContext(wallet: Wallet, gateway: Gateway | null) {
       if (!gateway) return null;
       const asked = ask(gateway).catch(() => null);
       void asked.then((reply) => (isGatewayDown &&= !reply));
-      const reply = await within<Reply | null | undefined>(asked, isGatewayDown ? outageTimeoutMs : gatewayTimeoutMs, undefined);
+      const reply = await within<Reply | null | undefined>(
+        asked,
+        isGatewayDown ? outageTimeoutMs : gatewayTimeoutMs,
+        undefined,
+      );
       isGatewayDown ||= reply === undefined;
       return reply ?? null;
     },
@@ -117,8 +128,10 @@ export function openContext(wallet: Wallet, gateway: Gateway | null) {
     /** All pages of a public list. */
     async list<Item>(path: string): Promise<Item[]> {
       const items: Item[] = [];
-      for (let cursor: string | null = ''; cursor !== null; ) {
-        const page: Page<Item> = await internal.call(`${path}?limit=500${cursor && `&cursor=${cursor}`}`);
+      for (let cursor: string | null = ''; cursor !== null;) {
+        const page: Page<Item> = await internal.call(
+          `${path}?limit=500${cursor && `&cursor=${cursor}`}`,
+        );
         items.push(...page.data);
         cursor = page.next;
       }
@@ -126,7 +139,10 @@ export function openContext(wallet: Wallet, gateway: Gateway | null) {
     },
 
     memberName: (member: string): Promise<Bilingual> =>
-      cached<Member>(`/v1/members/${member}`).then(({ name }) => name, () => untranslated(member)),
+      cached<Member>(`/v1/members/${member}`).then(
+        ({ name }) => name,
+        () => untranslated(member),
+      ),
 
     async loadTimeZone(): Promise<void> {
       if (stored().utcOffsetMinutes !== undefined) return;
@@ -135,7 +151,8 @@ export function openContext(wallet: Wallet, gateway: Gateway | null) {
     },
 
     /** The ledger's local day. Needs `loadTimeZone`. */
-    dayOf: (ms: number): string => new Date(ms + (stored().utcOffsetMinutes || 0) * 60_000).toISOString().slice(0, 10),
+    dayOf: (ms: number): string =>
+      new Date(ms + (stored().utcOffsetMinutes || 0) * 60_000).toISOString().slice(0, 10),
 
     /** Verifies a receipt or certificate. `mismatch` returns a reason if it proves something else than is shown. */
     prove(answer: object, mismatch: (verdict: Verdict) => string | null): Proof {

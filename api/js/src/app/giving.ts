@@ -56,7 +56,19 @@ function causeOf(inventory: Inventory, givable: number): Cause {
   const usual = new Set([500, 1000, 2000].map((grams) => Math.min(grams, missingGrams)));
   const amounts = [...usual].filter((grams) => grams <= maxGrams);
   return {
-    ...{ id, title, from, to, verifier, emittedGrams, coveredGrams, missingGrams, windowGrams, windows, maxGrams },
+    ...{
+      id,
+      title,
+      from,
+      to,
+      verifier,
+      emittedGrams,
+      coveredGrams,
+      missingGrams,
+      windowGrams,
+      windows,
+      maxGrams,
+    },
     kind: inventory.kind === 'event' ? 'event' : 'place',
     isNeutral: !missingGrams,
     lit: missingGrams ? Math.floor(coveredGrams / windowGrams) : windows,
@@ -68,7 +80,9 @@ function causeOf(inventory: Inventory, givable: number): Cause {
 function splitByClass(credits: Home['credits'], grams: number): { name: string; amount: number }[] {
   const parts = credits.map((each) => ({ name: each.class, held: Number(each.held), amount: 0 }));
   const yearOf = (name: string) => Number(name.slice(-4));
-  const single = parts.sort((a, b) => yearOf(a.name) - yearOf(b.name)).find(({ held }) => held >= grams);
+  const single = parts
+    .sort((a, b) => yearOf(a.name) - yearOf(b.name))
+    .find(({ held }) => held >= grams);
   if (single) return [{ name: single.name, amount: grams }];
   parts.sort((a, b) => b.held - a.held);
   for (const isRound of [true, false]) {
@@ -83,17 +97,33 @@ function splitByClass(credits: Home['credits'], grams: number): { name: string; 
 /** Checks the whole gift before its first part. A refused retirement would also publish its amount. */
 function checkGift(grams: number, { state, uncovered }: Inventory, home: Home): void {
   if (!Number.isSafeInteger(grams) || grams < 1) {
-    throw refuse({ code: 'bad_request', detail: 'Give a whole number of grams, at least 1', detail_zh: '请输入大于 0 的整数克数' });
+    throw refuse({
+      code: 'bad_request',
+      detail: 'Give a whole number of grams, at least 1',
+      detail_zh: '请输入大于 0 的整数克数',
+    });
   }
   if (state !== 'filed') {
-    throw refuse({ code: 'inventory_state', detail: 'It no longer accepts gifts', detail_zh: '该项目已结束募集' });
+    throw refuse({
+      code: 'inventory_state',
+      detail: 'It no longer accepts gifts',
+      detail_zh: '该项目已结束募集',
+    });
   }
   if (grams > Number(uncovered)) {
-    throw refuse({ code: 'inventory_exceeded', detail: `It needs only ${uncovered} g`, detail_zh: `该项目只差 ${uncovered} 克` });
+    throw refuse({
+      code: 'inventory_exceeded',
+      detail: `It needs only ${uncovered} g`,
+      detail_zh: `该项目只差 ${uncovered} 克`,
+    });
   }
   if (grams > Number(home.grams)) {
     const detail = `You have only ${home.grams} g to give`;
-    throw refuse({ code: 'insufficient_credits', detail, detail_zh: `可捐减排量只有 ${home.grams} 克` });
+    throw refuse({
+      code: 'insufficient_credits',
+      detail,
+      detail_zh: `可捐减排量只有 ${home.grams} 克`,
+    });
   }
 }
 
@@ -132,8 +162,14 @@ export function givingCalls({ wallet, list }: Context) {
       ({ isPending } = refusal as Refusal);
     }
     // Nothing may throw from here on, or the user would give again.
-    const expected = causeOf({ ...before, uncovered: `${Number(before.uncovered) - given}` }, Number(home.grams) - given);
-    const cause = await readBoth().then(([after, left]) => causeOf(after, Number(left.grams)), () => expected);
+    const expected = causeOf(
+      { ...before, uncovered: `${Number(before.uncovered) - given}` },
+      Number(home.grams) - given,
+    );
+    const cause = await readBoth().then(
+      ([after, left]) => causeOf(after, Number(left.grams)),
+      () => expected,
+    );
     const window = Math.max(expected.lit, causeOf(before, 0).lit + 1);
     const certificates = (await Promise.all(loading)).filter((each) => each !== null);
     return { grams: given, isPending, name, cause, window, certificates };
@@ -142,11 +178,16 @@ export function givingCalls({ wallet, list }: Context) {
   return {
     /** Open ones first, and among them the nearest to neutral. */
     async causes(): Promise<Cause[]> {
-      const [all, home] = await Promise.all([list<Inventory>('/v1/inventories'), wallet.account() ? wallet.home() : null]);
+      const [all, home] = await Promise.all([
+        list<Inventory>('/v1/inventories'),
+        wallet.account() ? wallet.home() : null,
+      ]);
       return all
         .filter(({ kind, state }) => kind !== 'company' && state !== 'replaced')
         .map((inventory) => causeOf(inventory, Number(home?.grams || 0)))
-        .sort((a, b) => Number(a.isNeutral) - Number(b.isNeutral) || a.missingGrams - b.missingGrams);
+        .sort(
+          (a, b) => Number(a.isNeutral) - Number(b.isNeutral) || a.missingGrams - b.missingGrams,
+        );
     },
 
     /** Irreversible. Throws with `isPending` while an earlier gift has no answer. */

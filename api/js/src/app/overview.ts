@@ -80,40 +80,59 @@ export interface Overview {
 
 const windowsOf = (grams: number): number => Math.floor(grams / windowGrams);
 const dayBefore = (day: string): string => new Date(Date.parse(day) - 1).toISOString().slice(0, 10);
-const monthNumber = (date: string): number => Number(date.slice(0, 4)) * 12 + Number(date.slice(5, 7)) - 1;
+const monthNumber = (date: string): number =>
+  Number(date.slice(0, 4)) * 12 + Number(date.slice(5, 7)) - 1;
 
 /** Grams that fill no window carry over to the next month. Undated ones light the first house. */
 function streetOf(months: Months, undated: number, waiting: Waiting[], today: string): Street {
-  const numbers = [today, ...Object.keys(months), ...waiting.map(({ day }) => day)].map(monthNumber);
+  const numbers = [today, ...Object.keys(months), ...waiting.map(({ day }) => day)].map(
+    monthNumber,
+  );
   const total = undated + totalOf(months);
   const houses: House[] = [];
   let [issued, expected] = [undated, total];
   for (let n = Math.min(...numbers), last = Math.max(...numbers); n <= last; n++) {
     const month = new Date(Date.UTC(Math.floor(n / 12), n % 12)).toISOString().slice(0, 7);
     const grams = months[month] || 0;
-    const coming = sum(waiting.filter(({ day }) => day.startsWith(month)).map((each) => each.grams));
+    const coming = sum(
+      waiting.filter(({ day }) => day.startsWith(month)).map((each) => each.grams),
+    );
     const lit = windowsOf(issued + grams) - (houses.length ? windowsOf(issued) : 0);
     houses.push({ month, grams, lit, hollow: windowsOf(expected + coming) - windowsOf(expected) });
     issued += grams;
     expected += coming;
   }
   const lit = windowsOf(total);
-  return { houses, lit, hollow: windowsOf(expected) - lit, nextWindowGrams: windowGrams - (total % windowGrams) };
+  return {
+    houses,
+    lit,
+    hollow: windowsOf(expected) - lit,
+    nextWindowGrams: windowGrams - (total % windowGrams),
+  };
 }
 
 /** Leaves out corrections, whose rides are in the total already. */
 const waitingOf = (home: Home): Waiting[] =>
-  (home.waiting || []).filter(({ corrects }) => !corrects).map((each) => ({
-    batch: each.batch,
-    mode: modeOf(each.methodology),
-    title: each.title || untranslated(each.methodology),
-    providerName: each.provider_name || untranslated(each.provider),
-    day: each.day,
-    rides: each.records,
-    grams: Math.max(0, gramsOf(each.ug)),
-  }));
+  (home.waiting || [])
+    .filter(({ corrects }) => !corrects)
+    .map((each) => ({
+      batch: each.batch,
+      mode: modeOf(each.methodology),
+      title: each.title || untranslated(each.methodology),
+      providerName: each.provider_name || untranslated(each.provider),
+      day: each.day,
+      rides: each.records,
+      grams: Math.max(0, gramsOf(each.ug)),
+    }));
 
-const pointsOf = ({ programme, title, available, pending, held, next_expiring: next }: Home['points'][0]): Points => ({
+const pointsOf = ({
+  programme,
+  title,
+  available,
+  pending,
+  held,
+  next_expiring: next,
+}: Home['points'][0]): Points => ({
   programme,
   title,
   available: Number(available),
@@ -156,10 +175,16 @@ export function overviewCalls(context: Context) {
     total.forget();
     const loaded = Promise.all([wallet.home(), context.loadTimeZone()]);
     if (onEarly && context.gateway && !stored().months) {
-      void Promise.all([loaded, total.peek()]).then(([[home], months]) => {
-        if (!months || !totalOf(months) || stored().months) return;
-        onEarly({ ...overviewOf(home, months), verification: { state: 'pending', provenGrams: 0, unproven: null, reason: null } });
-      }, () => null);
+      void Promise.all([loaded, total.peek()]).then(
+        ([[home], months]) => {
+          if (!months || !totalOf(months) || stored().months) return;
+          onEarly({
+            ...overviewOf(home, months),
+            verification: { state: 'pending', provenGrams: 0, unproven: null, reason: null },
+          });
+        },
+        () => null,
+      );
     }
     const refreshed = fromGateway((gateway) => gateway.me()).then((me) =>
       total.refresh(me?.account === wallet.account() ? me : null),
@@ -208,8 +233,23 @@ export function overviewCalls(context: Context) {
       total.forget();
       await save(({ me = null, months, keptGrams: before = 0, undatedGrams = 0 }) => {
         const keptGrams = me ? before + undatedGrams + totalOf(months) : 0;
-        const left = me && { ...me, lifetime_grams: keptGrams, undated_grams: 0, months: [], groups: [], ahead_of_percent: null };
-        return { me: left, keptGrams, undatedGrams: 0, months: {}, proven: {}, failure: null, shops: {} };
+        const left = me && {
+          ...me,
+          lifetime_grams: keptGrams,
+          undated_grams: 0,
+          months: [],
+          groups: [],
+          ahead_of_percent: null,
+        };
+        return {
+          me: left,
+          keptGrams,
+          undatedGrams: 0,
+          months: {},
+          proven: {},
+          failure: null,
+          shops: {},
+        };
       });
       return deadline;
     },

@@ -36,16 +36,30 @@ interface Reply extends Pick<Pooling, 'offer' | 'since'> {
 /** The ledger accepts seven days at most. */
 const validMs = (7 * 24 - 1) * 3_600_000;
 const assignmentsMax = 16;
-const notOffered: Reply = { offer: null, since: null, due: false, waiting_grams: 0, pooled_grams: 0 };
-const digestOf = ({ reward, text }: PoolingOffer): string => sha256Hex(`${reward.zh}\n${reward.en}\n${text}`);
+const notOffered: Reply = {
+  offer: null,
+  since: null,
+  due: false,
+  waiting_grams: 0,
+  pooled_grams: 0,
+};
+const digestOf = ({ reward, text }: PoolingOffer): string =>
+  sha256Hex(`${reward.zh}\n${reward.en}\n${text}`);
 
 export function poolingCalls({ wallet, gateway, stored, save }: Context) {
-  const ask = async (path = '', body?: object) => (gateway ? gateway.ask<Reply>(`/pooling${path}`, body) : notOffered);
+  const ask = async (path = '', body?: object) =>
+    gateway ? gateway.ask<Reply>(`/pooling${path}`, body) : notOffered;
   const store = (pooling: StoredConsent) => save(() => ({ pooling }));
 
   function signsHere({ offer, since }: Reply): boolean {
     const { pooling } = stored();
-    return !!offer && !!since && pooling !== 'ending' && pooling?.to === offer.to && pooling.terms === digestOf(offer);
+    return (
+      !!offer &&
+      !!since &&
+      pooling !== 'ending' &&
+      pooling?.to === offer.to &&
+      pooling.terms === digestOf(offer)
+    );
   }
 
   function shown(reply: Reply): Pooling {
@@ -66,11 +80,26 @@ export function poolingCalls({ wallet, gateway, stored, save }: Context) {
     const { offer, due } = reply;
     if (!offer || !due) return reply;
     const credits = (await wallet.home()).credits.filter(({ held }) => held !== '0');
-    const terms = { to: offer.to, purpose: 'assign', consent: digestOf(offer), consideration: offer.reward.zh };
+    const terms = {
+      to: offer.to,
+      purpose: 'assign',
+      consent: digestOf(offer),
+      consideration: offer.reward.zh,
+    };
     const assignments = [];
-    for (const each of credits.sort((a, b) => Number(b.held) - Number(a.held)).slice(0, assignmentsMax)) {
-      const body = { account: wallet.account(), class: each.class, amount: each.held, ...terms, instruction: null };
-      assignments.push({ envelope: JSON.parse(await wallet.internal.sign('credit.assign', body, validMs)) as object });
+    for (const each of credits
+      .sort((a, b) => Number(b.held) - Number(a.held))
+      .slice(0, assignmentsMax)) {
+      const body = {
+        account: wallet.account(),
+        class: each.class,
+        amount: each.held,
+        ...terms,
+        instruction: null,
+      };
+      assignments.push({
+        envelope: JSON.parse(await wallet.internal.sign('credit.assign', body, validMs)) as object,
+      });
     }
     return assignments.length && signsHere(reply) ? ask('/assignments', { assignments }) : reply;
   }

@@ -2,12 +2,30 @@
 // batch, so rides get their whole grams by the largest remainder method, and add up to what was issued.
 import { sleep } from '../client.js';
 import type {
-  AccountBatch, Activity, Bilingual, Explanation, HistoryLine, Methodology, Record, RecordResult, RecordView, Scheme,
+  AccountBatch,
+  Activity,
+  Bilingual,
+  Explanation,
+  HistoryLine,
+  Methodology,
+  Record,
+  RecordResult,
+  RecordView,
+  Scheme,
 } from '../contract.js';
 import type { Verdict } from '../proof/verify.js';
 import { refuse } from '../refusal.js';
 import type { Page } from '../types.js';
-import { type Context, type Mode, type Proof, entryOf, gramsOf, modeOf, nullIf, sum } from './context.js';
+import {
+  type Context,
+  type Mode,
+  type Proof,
+  entryOf,
+  gramsOf,
+  modeOf,
+  nullIf,
+  sum,
+} from './context.js';
 
 type Row = NonNullable<AccountBatch['records']>[0] & { record: Record };
 
@@ -66,10 +84,13 @@ const ridesPerPage = 12;
 
 function apportion(rows: Row[], issued: number): Map<Row, number> {
   const remainder = ({ ug }: Row) => Number(ug) - gramsOf(ug) * 1e6;
-  const counted = rows.filter(({ later, ug }) => !later && Number(ug)).sort((a, b) => remainder(b) - remainder(a));
+  const counted = rows
+    .filter(({ later, ug }) => !later && Number(ug))
+    .sort((a, b) => remainder(b) - remainder(a));
   const left = issued - sum(counted.map(({ ug }) => gramsOf(ug)));
   // A revocation after a correction can cost a gram. A larger difference is a carried loss, not rounding.
-  const extra = (n: number) => (Math.abs(left) > counted.length ? 0 : Math.ceil((left - n) / counted.length));
+  const extra = (n: number) =>
+    Math.abs(left) > counted.length ? 0 : Math.ceil((left - n) / counted.length);
   return new Map(counted.map((row, n) => [row, gramsOf(row.ug) + extra(n)]));
 }
 
@@ -91,7 +112,9 @@ export const joinDays = (shown: RideDay[], more: RideDay[]): RideDay[] =>
 
 /** The scheme's rate, unless it has changed since this allocation. */
 function bufferPercentOf(grams: number, reserved: number, ppm = 0): number {
-  return Math.abs((grams * ppm) / 1e6 - reserved) < 1 ? ppm / 1e4 : Math.round((1000 * reserved) / grams) / 10;
+  return Math.abs((grams * ppm) / 1e6 - reserved) < 1
+    ? ppm / 1e4
+    : Math.round((1000 * reserved) / grams) / 10;
 }
 
 export function rideCalls(context: Context) {
@@ -133,10 +156,20 @@ export function rideCalls(context: Context) {
     return { allocation, rows, rides, counted: grams.size };
   }
 
-  async function proveRide(batch: string, row: Row, shown: AccountBatch, retries = 4): Promise<Proof | null> {
-    const file = await read<object>(`/v1/records/${batch}/${row.index}/result-proof`).catch(nullIf('pruned', 'erased'));
+  async function proveRide(
+    batch: string,
+    row: Row,
+    shown: AccountBatch,
+    retries = 4,
+  ): Promise<Proof | null> {
+    const file = await read<object>(`/v1/records/${batch}/${row.index}/result-proof`).catch(
+      nullIf('pruned', 'erased'),
+    );
     const mismatch = ({ leaf, receipts: [submitted, attested] }: Verdict) => {
-      const [result, allocation] = [entryOf<RecordResult>(submitted, 'result'), entryOf(attested, 'allocation')];
+      const [result, allocation] = [
+        entryOf<RecordResult>(submitted, 'result'),
+        entryOf(attested, 'allocation'),
+      ];
       const isShown =
         leaf?.id === batch &&
         JSON.stringify(entryOf(submitted, 'record')) === JSON.stringify(row.record) &&
@@ -144,7 +177,9 @@ export function rideCalls(context: Context) {
         result.ug === row.ug &&
         submitted?.parts.every(({ n }) => n === row.index) &&
         allocation?.account === wallet.account() &&
-        (['grams', 'held', 'points'] as const).every((name) => Number(shown[name]) <= Number(allocation[name]));
+        (['grams', 'held', 'points'] as const).every(
+          (name) => Number(shown[name]) <= Number(allocation[name]),
+        );
       return isShown ? null : 'the ride does not match its proof';
     };
     const proof = file && context.prove(file, mismatch);
@@ -153,7 +188,11 @@ export function rideCalls(context: Context) {
     return proveRide(batch, row, shown, retries - 1);
   }
 
-  async function readRides(before: string, limit: number, isEnough: (rides: Ride[]) => boolean): Promise<Page<RideDay>> {
+  async function readRides(
+    before: string,
+    limit: number,
+    isEnough: (rides: Ride[]) => boolean,
+  ): Promise<Page<RideDay>> {
     const rides: Ride[] = [];
     const seen = new Set<string>();
     let next: string | null = before;
@@ -179,10 +218,14 @@ export function rideCalls(context: Context) {
 
   return {
     /** Attested rides, newest first. A corrected ride appears once, with its new values. */
-    rides: ({ before = '' } = {}) => readRides(before, linesPerRequest, ({ length }) => length >= ridesPerPage),
+    rides: ({ before = '' } = {}) =>
+      readRides(before, linesPerRequest, ({ length }) => length >= ridesPerPage),
 
     /** The first rides of `rides`: as few batches as contain one that still counts, usually one. */
-    lastRides: () => readRides('', linesPerBatch, (rides) => rides.some(({ status }) => status !== 'revoked' && status !== 'excluded')),
+    lastRides: () =>
+      readRides('', linesPerBatch, (rides) =>
+        rides.some(({ status }) => status !== 'revoked' && status !== 'excluded'),
+      ),
 
     async ride(batch: string, index: number): Promise<RideDetail> {
       const [activity, { reduction: explanation }, schemes] = await Promise.all([
@@ -195,7 +238,11 @@ export function rideCalls(context: Context) {
       const at = rows.findIndex((each) => each.index === index);
       const [row, ride] = [rows[at], rides[at]];
       if (!allocation || !row || !ride) {
-        throw refuse({ code: 'batch_state', detail: 'This ride has not been credited', detail_zh: '这次行程尚未入账' });
+        throw refuse({
+          code: 'batch_state',
+          detail: 'This ride has not been credited',
+          detail_zh: '这次行程尚未入账',
+        });
       }
       const [proof, verifierName] = await Promise.all([
         row.later ? null : proveRide(batch, row, allocation),
@@ -213,7 +260,10 @@ export function rideCalls(context: Context) {
       const metres = row.record.inputs.length === 1 && ride.metres;
       return {
         ...{ ...ride, methodology, explanation, verifierName, proof },
-        arithmetic: metres && ug ? { km: metres / 1000, gramsPerKm: Math.round(ug / metres) / 1000, grams: ug / 1e6 } : null,
+        arithmetic:
+          metres && ug
+            ? { km: metres / 1000, gramsPerKm: Math.round(ug / metres) / 1000, grams: ug / 1e6 }
+            : null,
         settlement: row.later ? null : settlement,
         submittedAt: activity.submitted_at,
         batchRides: activity.count,
@@ -226,7 +276,11 @@ export function rideCalls(context: Context) {
     async dispute({ provider, day, batch, index }: Ride): Promise<void> {
       const link = linkTo(provider);
       if (!gateway || !link) {
-        throw refuse({ code: 'not_found', detail: 'No card of this provider is linked', detail_zh: '未绑定该单位的卡' });
+        throw refuse({
+          code: 'not_found',
+          detail: 'No card of this provider is linked',
+          detail_zh: '未绑定该单位的卡',
+        });
       }
       await gateway.ask(`/links/${link.id}/dispute`, { day, batch, index });
     },

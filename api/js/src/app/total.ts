@@ -55,7 +55,8 @@ function monthsOf({ months }: Earned | Me): Months {
   return all;
 }
 
-const keptBy = (me: Me): number => me.lifetime_grams - totalOf(monthsOf(me)) - (me.undated_grams || 0);
+const keptBy = (me: Me): number =>
+  me.lifetime_grams - totalOf(monthsOf(me)) - (me.undated_grams || 0);
 
 export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
   const { mine, read } = wallet.internal;
@@ -65,26 +66,37 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
   /** The answer for the current overview. Its steps and the next `verify` of the newest month share it. */
   let shared: Promise<Listing> | null = null;
 
-  const listFrom = async (from: string): Promise<Listing> => ({ ...(await mine<Earned>(`/earned?batches_from=${from}`)), from });
+  const listFrom = async (from: string): Promise<Listing> => ({
+    ...(await mine<Earned>(`/earned?batches_from=${from}`)),
+    from,
+  });
 
   /** Without a known month it begins a month ago, so that the newest is nearly always among them. */
   function listNewest(): Promise<Listing> {
     const { me, months = me ? monthsOf(me) : {} } = stored();
-    shared ||= listFrom(Object.keys(months).sort().pop() || dayOf(wallet.now() - monthMs).slice(0, 7));
+    shared ||= listFrom(
+      Object.keys(months).sort().pop() || dayOf(wallet.now() - monthMs).slice(0, 7),
+    );
     shared.catch(() => (shared = null));
     return shared;
   }
 
   function unverifiedMonths(): string[] {
     const { months = {}, prunedThrough = '' } = stored();
-    return Object.keys(months).filter((month) => month > prunedThrough && proven()[month]?.grams !== months[month]).sort();
+    return Object.keys(months)
+      .filter((month) => month > prunedThrough && proven()[month]?.grams !== months[month])
+      .sort();
   }
 
   /** Also deletes the proofs of months that were erased. */
-  const saveMonths = (months: Months, rest: Pick<Stored, 'keptGrams' | 'undatedGrams' | 'prunedThrough'>) =>
+  const saveMonths = (
+    months: Months,
+    rest: Pick<Stored, 'keptGrams' | 'undatedGrams' | 'prunedThrough'>,
+  ) =>
     save(() => {
       const left: ProvenMonths = {};
-      for (const [month, proof] of Object.entries(proven())) if (month in months) left[month] = proof;
+      for (const [month, proof] of Object.entries(proven()))
+        if (month in months) left[month] = proof;
       return { ...rest, months, policy, proven: left };
     });
 
@@ -96,7 +108,12 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
       for (const [month, each] of Object.entries(all)) if (month <= through) old[month] = each;
       return totalOf(old) + undated === grams ? old : null;
     };
-    return matching(months) || (me && matching(monthsOf(me), me.undated_grams)) || matching(months, undatedGrams) || {};
+    return (
+      matching(months) ||
+      (me && matching(monthsOf(me), me.undated_grams)) ||
+      matching(months, undatedGrams) ||
+      {}
+    );
   }
 
   /** Takes the node's total. The gateway can add to it only after an erasure. */
@@ -123,14 +140,21 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
       .then((found) => found || receiptAt(''))
       .catch(nullIf('pruned'));
     if (!receipt) return null;
-    const { reason, verdict } = prove(receipt, ({ index }) => (index === leaf ? null : 'the proof is for another leaf'));
+    const { reason, verdict } = prove(receipt, ({ index }) =>
+      index === leaf ? null : 'the proof is for another leaf',
+    );
     must(!reason, `${reason}`);
     const allocation = entryOf(verdict.receipts[0], 'allocation');
     must(!allocation || allocation.account === wallet.account(), 'the account does not match');
     return allocation && Number(allocation.grams);
   }
 
-  async function proveMonth(month: string, grams: number, batches: Summand[], size: number): Promise<ProvenMonth> {
+  async function proveMonth(
+    month: string,
+    grams: number,
+    batches: Summand[],
+    size: number,
+  ): Promise<ProvenMonth> {
     const known = { ...proven()[month]?.issued };
     const result: ProvenMonth = { grams, provenGrams: 0, issued: {} };
     const add = async ({ leaf_index: leaf, grams: counted }: Summand) => {
@@ -140,7 +164,10 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
       result.issued[leaf] = issued;
       result.provenGrams += Number(counted);
     };
-    must(sum(batches.map((each) => Number(each.grams))) === grams, 'the total does not match its proofs');
+    must(
+      sum(batches.map((each) => Number(each.grams))) === grams,
+      'the total does not match its proofs',
+    );
     for (const chunk of chunksOf(batches, parallelReceipts)) await Promise.all(chunk.map(add));
     return result;
   }
@@ -154,18 +181,34 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
     const [oldest = dayOf(wallet.now()).slice(0, 7)] = unverifiedMonths();
     const answer = only === 'newest' ? listNewest() : listFrom(only || oldest);
     shared = null;
-    const { from, months, batches = [], as_of: { certified_size: size } } = await readNode(answer);
+    const {
+      from,
+      months,
+      batches = [],
+      as_of: { certified_size: size },
+    } = await readNode(answer);
     const wanted = only === 'newest' ? months[months.length - 1]?.month : only;
     if (wanted && wanted < from) return false; // the next pass knows the newest month
-    const chosen = months.filter(({ month }) => (only ? month === wanted : month >= from)).reverse();
+    const chosen = months
+      .filter(({ month }) => (only ? month === wanted : month >= from))
+      .reverse();
     const isChosen = (month: string) => chosen.some((each) => each.month === month);
     const own = batches.filter(({ month }) => isChosen(month));
     if (own.some(({ leaf_index }) => leaf_index >= size)) return false;
     const leaves = own.map(({ leaf_index }) => `${leaf_index}`);
-    for (const [month, { issued }] of Object.entries(proven())) if (!isChosen(month)) leaves.push(...Object.keys(issued));
+    for (const [month, { issued }] of Object.entries(proven()))
+      if (!isChosen(month)) leaves.push(...Object.keys(issued));
     must(new Set(leaves).size === leaves.length, 'the total does not match its proofs');
     for (const { month, grams } of chosen) {
-      await saveProof(month, await proveMonth(month, Number(grams), own.filter((each) => each.month === month), size));
+      await saveProof(
+        month,
+        await proveMonth(
+          month,
+          Number(grams),
+          own.filter((each) => each.month === month),
+          size,
+        ),
+      );
       onProgress();
     }
     return Boolean(only) || !unverifiedMonths().length;
@@ -199,7 +242,8 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
     async verify(onProgress: () => void, only?: string): Promise<void> {
       try {
         for (let poll = 0; poll < certificationPolls; poll++) {
-          if (await verifyPass(onProgress, stored().failure ? undefined : only)) return void (await save(() => ({ failure: null })));
+          if (await verifyPass(onProgress, stored().failure ? undefined : only))
+            return void (await save(() => ({ failure: null })));
           await sleep(100 * poll);
         }
       } catch (fault) {
@@ -213,19 +257,30 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
       const all = Object.entries(stored().months || {}).map(([month, grams]): MonthCheck => {
         const proof = proofs[month];
         const provenGrams = proof?.grams === grams ? proof.provenGrams : 0;
-        return { month, grams, provenGrams, state: pending.includes(month) ? 'pending' : provenGrams < grams ? 'partial' : 'verified' };
+        return {
+          month,
+          grams,
+          provenGrams,
+          state: pending.includes(month) ? 'pending' : provenGrams < grams ? 'partial' : 'verified',
+        };
       });
       return all.sort((a, b) => b.month.localeCompare(a.month));
     },
 
     verification(): Verification {
       const { months = {}, keptGrams, undatedGrams, failure: reason = null } = stored();
-      const current = Object.entries(proven()).filter(([month, { grams }]) => months[month] === grams);
+      const current = Object.entries(proven()).filter(
+        ([month, { grams }]) => months[month] === grams,
+      );
       const provenGrams = sum(current.map(([, each]) => each.provenGrams));
       if (reason || unverifiedMonths().length) {
         return { state: reason ? 'failed' : 'pending', provenGrams, unproven: null, reason };
       }
-      const unproven = keptGrams ? 'erased' : undatedGrams || provenGrams < totalOf(months) ? 'pruned' : null;
+      const unproven = keptGrams
+        ? 'erased'
+        : undatedGrams || provenGrams < totalOf(months)
+          ? 'pruned'
+          : null;
       return { state: unproven ? 'partial' : 'verified', provenGrams, unproven, reason };
     },
   };

@@ -51,7 +51,9 @@ export function checkRevocation(submitted: Proven, revoking: Proven, report: Rep
     const { leaf: submit, parts } = submitted;
     const { leaf } = revoking;
     must(submit && leaf, 'a receipt is not proven');
-    const isAbout = parts.some(({ kind, n }) => kind === 'record' && removes(leaf, submit.id, n as number));
+    const isAbout = parts.some(
+      ({ kind, n }) => kind === 'record' && removes(leaf, submit.id, n as number),
+    );
     must(isAbout, 'it does not revoke this record');
     must(false, `the record was revoked: ${bodyOf(leaf).reason}`);
   });

@@ -97,7 +97,9 @@ class Reader {
 }
 
 function readPolicy(section: string): Policy {
-  const reader = new Reader(Number((/^# tanji policy \d+ from size (\d+)/.exec(section) || [])[1] || 0));
+  const reader = new Reader(
+    Number((/^# tanji policy \d+ from size (\d+)/.exec(section) || [])[1] || 0),
+  );
   for (const line of section.split('\n')) {
     try {
       reader.read(line);
@@ -119,7 +121,8 @@ export function readPolicies(file: string): Policy[] {
 }
 
 /** The ledger's id, if the policy file states it. */
-export const ledgerOf = (file: string): string => (/^# ledger ([0-9a-f]{64})/m.exec(file) || [])[1] || '';
+export const ledgerOf = (file: string): string =>
+  (/^# ledger ([0-9a-f]{64})/m.exec(file) || [])[1] || '';
 
 /** Whether these witnesses, named as in the policy, are enough. */
 export function isMet(policy: Policy, signed: Set<string>): boolean {

@@ -1,6 +1,14 @@
 // Receipts: what the ledger holds, proven without asking it (docs/formats.md §7).
 import { fromBase64, fromHex, hasLength, isEqual, textOf, toHex } from '../bytes.js';
-import { commandType, commit, groupText, groupType, keyId, sha256Hex, signedBytes } from '../hash.js';
+import {
+  commandType,
+  commit,
+  groupText,
+  groupType,
+  keyId,
+  sha256Hex,
+  signedBytes,
+} from '../hash.js';
 import { type Check, Report, must } from './check.js';
 import { type Checkpoint, type VerifySignature, checkNote } from './checkpoint.js';
 import type { Policy } from './policy.js';
@@ -65,7 +73,11 @@ export interface Part {
   siblings: string[];
   of: number;
   entry: string;
-  envelope: { payloadType: string; payload: string; signatures: { keyid: string; sig: string; group?: GroupPlace }[] };
+  envelope: {
+    payloadType: string;
+    payload: string;
+    signatures: { keyid: string; sig: string; group?: GroupPlace }[];
+  };
   salt: string;
   account: string;
 }
@@ -152,23 +164,40 @@ function readLeaf(text: string, trust: Trust): Leaf {
     const isIts = command.id === leaf.id && command.type === leaf.type;
     must(isIts, 'the leaf has the command of another one');
     leaf.signers.forEach((signer, i) =>
-      isSigner(trust, signer, inGroup(leaf.payload, (leaf.groups || [])[i]) || message, leaf.signatures[i]),
+      isSigner(
+        trust,
+        signer,
+        inGroup(leaf.payload, (leaf.groups || [])[i]) || message,
+        leaf.signatures[i],
+      ),
     );
   }
   return leaf;
 }
 
 /** What the signature of the command's group signs. Nothing if it was signed alone. */
-const inGroup = (payload: string | Uint8Array, place?: GroupPlace | null): Uint8Array | null | undefined =>
+const inGroup = (
+  payload: string | Uint8Array,
+  place?: GroupPlace | null,
+): Uint8Array | null | undefined =>
   place &&
-  signedBytes(groupType, groupText(place.count, rootOf(place.index, place.count, groupLeaf(payload), hashesOf(place.path))));
+  signedBytes(
+    groupType,
+    groupText(
+      place.count,
+      rootOf(place.index, place.count, groupLeaf(payload), hashesOf(place.path)),
+    ),
+  );
 
 /** Whether a known key made the signature. Of an unknown key, nobody can say it. */
 function isSigner(trust: Trust, signer: string, message: Uint8Array, base64 = ''): boolean {
   const key = trust.keys.get(signer);
   const signature = fromBase64(base64);
   must(hasLength(signature, 64), 'a signature does not have 64 bytes');
-  must(!key || trust.verifySignature(message, signature, key), `${signer} did not sign the command`);
+  must(
+    !key || trust.verifySignature(message, signature, key),
+    `${signer} did not sign the command`,
+  );
   return Boolean(key);
 }
 
@@ -282,7 +311,10 @@ export function verifyReceipt(receipt: Receipt, trust: Trust, checks: Check[]): 
     const leaf = readLeaf(receipt.leaf, trust);
     const ledger = ledgerIn(leaf);
     proven.ledger = trust.ledger || ledger;
-    must(!ledger || ledger === (trust.ledger || (receipt.ledger || ledger)), 'it belongs to another ledger');
+    must(
+      !ledger || ledger === (trust.ledger || receipt.ledger || ledger),
+      'it belongs to another ledger',
+    );
     return leaf;
   });
   for (const part of parts) {

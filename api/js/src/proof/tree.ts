@@ -10,7 +10,8 @@ export const leafHash = (entry: string | Uint8Array): Uint8Array => sha256([0], 
 const nodeHash = (left: Uint8Array, right: Uint8Array): Uint8Array => sha256([1], left, right);
 
 /** The leaf hash of a command in the tree of its group. */
-export const groupLeaf = (payload: string | Uint8Array): Uint8Array => sha256('\0tanji/group@v1\n', payload);
+export const groupLeaf = (payload: string | Uint8Array): Uint8Array =>
+  sha256('\0tanji/group@v1\n', payload);
 
 /** The root over one or more leaf hashes. */
 export function treeRoot(hashes: Uint8Array[]): Uint8Array {

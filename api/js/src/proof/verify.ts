@@ -75,10 +75,20 @@ function readFile(text: string): Content {
   const nothingElse = { revocations: [], documents: [], retirement: null };
   if (text.startsWith('c2sp.org/')) return { receipts: [readSavedProof(text)], ...nothingElse };
   const file = JSON.parse(text) as Members;
-  const { certificate, receipt, attestation, receipts = [], revocations = [], documents = [] } = file;
+  const {
+    certificate,
+    receipt,
+    attestation,
+    receipts = [],
+    revocations = [],
+    documents = [],
+  } = file;
   must(certificate === undefined || certificate === 1, 'its version is unknown');
   const lists = [receipts, revocations, documents] as unknown as [Receipt[], Receipt[], string[]];
-  must(lists.every((list) => Array.isArray(list) && list.length <= 16), 'a list cannot be read');
+  must(
+    lists.every((list) => Array.isArray(list) && list.length <= 16),
+    'a list cannot be read',
+  );
   const [all, later, texts] = lists;
   if (!all.length) {
     // Certificates of retirements and saved answers of the API have their receipt in a member.

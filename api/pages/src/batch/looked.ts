@@ -5,7 +5,9 @@ import { count, say } from '../text.js';
 
 export type AnyVerdict = ActivityAttest | ActivityAttest2 | ActivityAttest3;
 /** The members that the proven entry has. */
-export type SignedVerdict = Partial<ActivityAttest> & Partial<ActivityAttest2> & Partial<ActivityAttest3>;
+export type SignedVerdict = Partial<ActivityAttest> &
+  Partial<ActivityAttest2> &
+  Partial<ActivityAttest3>;
 
 /** In version 1 this is a number that the verifier claims. Version 2 names the records. */
 function sampleSize({ sampled, looked, except }: SignedVerdict): number {
@@ -24,7 +26,11 @@ export function methodText(verdict: SignedVerdict): string {
     const size = count(sampleSize(verdict));
     return say(`样本为 ${size} 条记录`, `The sample had ${size} records`);
   }
-  if (method === 'program') return say('程序复算，未经人工核查', 'A program recomputed the records, and no person checked one');
+  if (method === 'program')
+    return say(
+      '程序复算，未经人工核查',
+      'A program recomputed the records, and no person checked one',
+    );
   if (verdict.verdict === 'reject') return say('由核查人员决定', 'The verifier’s staff decided');
   return method === 'all'
     ? say('人工核查了全部记录', 'People checked every record')

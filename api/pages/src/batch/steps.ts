@@ -1,5 +1,11 @@
 // The story of a batch as a sum: what was issued, and what each correction took back.
-import type { Activity, ActivityRevoke, ActivitySubmit, Counts, Figure } from '../../../js/src/contract.js';
+import type {
+  Activity,
+  ActivityRevoke,
+  ActivitySubmit,
+  Counts,
+  Figure,
+} from '../../../js/src/contract.js';
 import type { ProvenLeaf } from '../proof/leaf.js';
 import type { SignedVerdict } from './looked.js';
 
@@ -67,26 +73,40 @@ function revocation(entry: ProvenLeaf, isPrivate: boolean, hasFigures: boolean):
   const effects = effectsOf(entry);
   const { time, signers = [] } = entry.leaf;
   if (effects.replaced) {
-    return { time, signers, reason: '', replacedBy: effects.batch?.id ?? '', records: effects.replaced.records, grams: takenByFigure(effects) };
+    return {
+      time,
+      signers,
+      reason: '',
+      replacedBy: effects.batch?.id ?? '',
+      records: effects.replaced.records,
+      grams: takenByFigure(effects),
+    };
   }
   const { reason, records } = entry.body as unknown as ActivityRevoke;
   return {
     ...{ time, signers, reason },
     records: records && records.reduce((sum, [first = 0, last = 0]) => sum + last - first + 1, 0),
-    grams: hasFigures && !effects.credits && !effects.booked ? takenByFigure(effects) : takenBack(effects, isPrivate),
+    grams:
+      hasFigures && !effects.credits && !effects.booked
+        ? takenByFigure(effects)
+        : takenBack(effects, isPrivate),
   };
 }
 
 /** Entries of other batches say nothing about this one. */
 export function signedOf(leaves: ProvenLeaf[], { id, exact }: Activity): Signed {
-  const own = leaves.filter((each) => effectsOf(each).batch?.id === id && each.leaf.outcome === 'applied');
+  const own = leaves.filter(
+    (each) => effectsOf(each).batch?.id === id && each.leaf.outcome === 'applied',
+  );
   const submit = own.find(({ leaf }) => leaf.type === 'activity.submit' && leaf.id === id);
   const attest = own.find(({ leaf }) => leaf.type === 'activity.attest');
   const [reported, given] = [submit && effectsOf(submit), attest && effectsOf(attest)];
   // From rules 3 on, a submission does not say how much was counted.
   const isPrivate = reported !== undefined && reported.counted_ug === undefined;
   const replacing = leaves.filter((each) => effectsOf(each).replaced?.batch === id);
-  const changes = [...own.filter(({ leaf }) => leaf.type === 'activity.revoke'), ...replacing].sort((a, b) => a.index - b.index);
+  const changes = [...own.filter(({ leaf }) => leaf.type === 'activity.revoke'), ...replacing].sort(
+    (a, b) => a.index - b.index,
+  );
   const [newest] = [...own, ...replacing].sort((a, b) => b.index - a.index).map(effectsOf);
   const figure = given?.figures?.filter(({ basis }) => basis !== 'tonnes').pop();
   return {
@@ -109,11 +129,17 @@ export function gramsLeft({ grams, live_grams: left, corrections }: Activity): b
 }
 
 /** The grams as the node tells them and as the verdict proves them. A node may hide them only if the verdict has none. */
-export function issuedGrams({ grams }: Activity, { attest, issued, figure }: Signed, otherwise?: string): { told: unknown; proven: unknown } {
+export function issuedGrams(
+  { grams }: Activity,
+  { attest, issued, figure }: Signed,
+  otherwise?: string,
+): { told: unknown; proven: unknown } {
   const isHidden = grams === null && attest && (figure || issued.grams === undefined);
   return { told: grams, proven: isHidden ? null : (issued.grams ?? otherwise) };
 }
 
 /** Records that were not counted in full, by what became of them. */
 export const lessCounted = (counts: Counts): [keyof Counts, number][] =>
-  (Object.entries(counts) as [keyof Counts, number][]).filter(([name, number]) => name !== 'counted' && number > 0);
+  (Object.entries(counts) as [keyof Counts, number][]).filter(
+    ([name, number]) => name !== 'counted' && number > 0,
+  );

@@ -10,7 +10,15 @@ import { to } from '../route.js';
 import { type Amount, count, dayName, massText, say } from '../text.js';
 import { type View, html, useJson } from '../view.js';
 import { type Signed, gramsLeft, issuedGrams } from './steps.js';
-import { bufferText, checkedText, computedText, correctedText, issuedText, publicMass, unpublishedText } from './words.js';
+import {
+  bufferText,
+  checkedText,
+  computedText,
+  correctedText,
+  issuedText,
+  publicMass,
+  unpublishedText,
+} from './words.js';
 
 const dayMs = 86_400_000;
 
@@ -33,17 +41,20 @@ interface Step {
   children?: View;
 }
 
-const Step = ({ title, time, amount = '', is, children }: Step): View =>
-  html`<li class=${time === null ? 'coming' : ''}>
-    <h2>${title} <small>${time && dayName(time)}</small></h2>
-    <b class="amount" data-fact data-mark=${is}>${amount}</b>
-    <div>${children}</div>
-  </li>`;
+const Step = ({ title, time, amount = '', is, children }: Step): View => html`<li
+  class=${time === null ? 'coming' : ''}
+>
+  <h2>${title} <small>${time && dayName(time)}</small></h2>
+  <b class="amount" data-fact data-mark=${is}>${amount}</b>
+  <div>${children}</div>
+</li>`;
 
 function Reported({ batch, nameOf }: Shown): View {
   const [who, what] = [nameOf(batch.provider), countOf(batch.methodology, batch.count)];
   const corrects = batch.header?.corrects;
-  const link = batch.corrects ? say('查看被更正的批次', 'View the corrected batch') : say('查看被替换的批次', 'View the replaced batch');
+  const link = batch.corrects
+    ? say('查看被更正的批次', 'View the corrected batch')
+    : say('查看被替换的批次', 'View the replaced batch');
   return html`<p>
     ${say(`${who}报送 ${what}。`, `${who} reported ${what}.`)}
     ${corrects && html` <a href=${to('batches', corrects)}>${link}</a>`}
@@ -53,7 +64,9 @@ function Reported({ batch, nameOf }: Shown): View {
 /** Who has which key. */
 function useOwners(): Map<string, string> {
   const { value } = useJson<Page<Member>>('v1/members?limit=500');
-  return new Map(value?.data.flatMap(({ member, keys }) => keys.map(({ keyid }) => [keyid, member])));
+  return new Map(
+    value?.data.flatMap(({ member, keys }) => keys.map(({ keyid }) => [keyid, member])),
+  );
 }
 
 function Corrections({ batch, signed, nameOf, whole }: Shown & { whole: Standing }): View {
@@ -62,20 +75,41 @@ function Corrections({ batch, signed, nameOf, whole }: Shown & { whole: Standing
   const hasFigures = batch.exact !== undefined;
   let left = BigInt(batch.grams ?? 0);
   const later = hasFigures
-    ? say('减排量的变化不单独公布，和其他批次合并公布。', 'The change in grams is published only together with other batches.')
-    : say('收回的数量将与其他更正合并公布。', 'The amount will be published together with other corrections.');
+    ? say(
+        '减排量的变化不单独公布，和其他批次合并公布。',
+        'The change in grams is published only together with other batches.',
+      )
+    : say(
+        '收回的数量将与其他更正合并公布。',
+        'The amount will be published together with other corrections.',
+      );
   return revocations.map((each, i) => {
     const before = left;
     // What could not be taken back from anybody is owed by the provider, and counts no more either.
-    left = i === revocations.length - 1 && !hasFigures ? (gramsLeft(batch) ?? 0n) : before - (each.grams ?? 0n);
+    left =
+      i === revocations.length - 1 && !hasFigures
+        ? (gramsLeft(batch) ?? 0n)
+        : before - (each.grams ?? 0n);
     const taken = before - left;
     const who = nameOf(owners.get(each.signers[0] ?? '') ?? batch.provider);
-    const amount = taken ? `−${gramsText(taken)}` : each.grams === null ? '–' : say('无变化', 'no change');
+    const amount = taken
+      ? `−${gramsText(taken)}`
+      : each.grams === null
+        ? '–'
+        : say('无变化', 'no change');
     const is = taken === each.grams ? 'checked' : whole;
-    return html`<${Step} title=${say('更正', 'Corrected')} time=${each.time} amount=${amount} is=${is}>
+    return html`<${Step}
+      title=${say('更正', 'Corrected')}
+      time=${each.time}
+      amount=${amount}
+      is=${is}
+    >
       <p>
         ${correctedText(batch, each, who)}
-        ${each.replacedBy && html` <a href=${to('batches', each.replacedBy)}>${say('查看更正', 'Show the correction')}</a>`}
+        ${each.replacedBy && html` <a href=${to('batches', each.replacedBy)}>
+            ${say('查看更正', 'Show the correction')}
+          </a>
+        `}
       </p>
       ${!taken && each.grams === null && html`<p>${later}</p>`}
     <//>`;
@@ -89,12 +123,14 @@ const dueAt = ({ submitted_at: at }: Activity, method: Methodology | null): numb
 function Waits({ batch, method }: Shown): View {
   const due = dueAt(batch, method);
   const day = due ? dayName(due) : '';
-  return html`<${Step} title=${say('核查', 'Verified')} time=${null} amount="–" is="told">
+  return html`
+    <${Step} title=${say('核查', 'Verified')} time=${null} amount="–" is="told">
       <p>${day && say(`待核查，截止 ${day}。`, `Pending, due by ${day}.`)}</p>
     <//>
     <${Step} title=${say('发放', 'Issued')} time=${null} amount="–" is="told">
       <p>${say('核查通过后发放。', 'Credits are issued after verification.')}</p>
-    <//>`;
+    <//>
+  `;
 }
 
 /** All steps below each other. Steps that have not happened are grey, with their last day. */
@@ -103,12 +139,15 @@ export function Sum({ proof, whole, ...shown }: Shown & { proof: Proof; whole: S
   const isIssued = batch.grams !== '0';
   const reported = standingOf({ told: batch.count, proven: signed.header.count }, proof);
   const issued = standingOf(issuedGrams(batch, signed, isIssued ? undefined : '0'), proof);
-  const counts = reported === 'checked' && issued === 'checked' ? whole : proof.isDone ? 'told' : 'waiting';
+  const counts =
+    reported === 'checked' && issued === 'checked' ? whole : proof.isDone ? 'told' : 'waiting';
   const left = gramsLeft(batch);
   // With corrections the column is a subtraction, which rounded figures could break.
   const amountText = signed.revocations.length ? gramsText : massText;
   return html`<ol class="tally">
-    <${Step} title=${say('报送', 'Reported')} time=${batch.submitted_at} is=${reported}><${Reported} ...${shown} /><//>
+    <${Step} title=${say('报送', 'Reported')} time=${batch.submitted_at} is=${reported}>
+      <${Reported} ...${shown} />
+    <//>
     <${Step} title=${say('计算', 'Calculated')} time=${batch.submitted_at} is=${reported}>
       <p>${computedText(batch)}</p>
     <//>
@@ -121,17 +160,30 @@ export function Sum({ proof, whole, ...shown }: Shown & { proof: Proof; whole: S
         >
           <p>${checkedText(batch, signed, nameOf(batch.verifier))}</p>
         <//>`}
-    ${isIssued &&
-    html`<${Step} title=${say('发放', 'Issued')} time=${batch.issued_at} amount=${batch.grams === null ? '–' : amountText(batch.grams)} is=${issued}>
+    ${isIssued && html`
+      <${Step}
+        title=${say('发放', 'Issued')}
+        time=${batch.issued_at}
+        amount=${batch.grams === null ? '–' : amountText(batch.grams)}
+        is=${issued}
+      >
         <p>${issuedText(signed)} ${bufferText(batch)}</p>
         ${batch.grams === null && html`<p>${unpublishedText(signed)}</p>`}
       <//>
-      ${signed.revocations.length > 0 && html`<${Corrections} ...${shown} whole=${whole} />`}`}
+      ${signed.revocations.length > 0 && html`<${Corrections} ...${shown} whole=${whole} />`}
+    `}
     <li class="total">
       <h2>${say('当前有效', 'Currently valid')}</h2>
-      <b class="amount" data-fact data-mark=${counts}>${left === null ? publicMass(left) : amountText(left)}</b>
+      <b class="amount" data-fact data-mark=${counts}>
+        ${left === null ? publicMass(left) : amountText(left)}
+      </b>
       <div>
-        ${batch.corrections && isIssued && html`<p>${say(`${countOf(batch.methodology, batch.corrections.live)}。`, `${countOf(batch.methodology, batch.corrections.live)}.`)}</p>`}
+        ${batch.corrections && isIssued && html`<p>
+          ${say(
+            `${countOf(batch.methodology, batch.corrections.live)}。`,
+            `${countOf(batch.methodology, batch.corrections.live)}.`,
+          )}
+        </p>`}
         <p><${Mark} is=${counts} full /></p>
       </div>
     </li>

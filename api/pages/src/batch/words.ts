@@ -29,15 +29,30 @@ export function computedText({ methodology, counts }: Activity): string {
     return say(`其中 ${which}${zh}`, `${which} ${en}`);
   });
   if (less.length) return joined(less);
-  return say('账本已按公开的方法学逐条计算。', 'The ledger calculated each record with the published methodology.');
+  return say(
+    '账本已按公开的方法学逐条计算。',
+    'The ledger calculated each record with the published methodology.',
+  );
 }
 
-export function checkedText({ state, methodology }: Activity, { verdict }: Signed, verifier: string): string {
-  if (state === 'lapsed') return say('逾期未核查，不予发放。', 'It was not verified in time, so no credits were issued.');
-  if (state === 'rejected') return say(`未通过${verifier}的核查，不予发放。`, `${verifier} rejected it, so no credits were issued.`);
+export function checkedText(
+  { state, methodology }: Activity,
+  { verdict }: Signed,
+  verifier: string,
+): string {
+  if (state === 'lapsed')
+    return say('逾期未核查，不予发放。', 'It was not verified in time, so no credits were issued.');
+  if (state === 'rejected')
+    return say(
+      `未通过${verifier}的核查，不予发放。`,
+      `${verifier} rejected it, so no credits were issued.`,
+    );
   const excluded = (verdict.except ?? []).reduce((sum, [first, last]) => sum + last - first + 1, 0);
   const found = excluded
-    ? say(`${verifier}剔除了 ${countOf(methodology, excluded)}。`, `${verifier} excluded ${countOf(methodology, excluded)}.`)
+    ? say(
+        `${verifier}剔除了 ${countOf(methodology, excluded)}。`,
+        `${verifier} excluded ${countOf(methodology, excluded)}.`,
+      )
     : say(`${verifier}核查无误。`, `${verifier} found no errors.`);
   return verdict.verdict ? joined([found, methodText(verdict) + say('。', '.')]) : found;
 }
@@ -55,7 +70,10 @@ export function issuedText({ people }: Signed): string {
 export function bufferText({ grams, reserved }: Activity): string {
   if (reserved === '0') return '';
   if (grams === null || reserved === null) {
-    return say('如设有缓冲储备，将先按比例留存，用于日后更正。', 'Any buffer for later corrections is set aside first.');
+    return say(
+      '如设有缓冲储备，将先按比例留存，用于日后更正。',
+      'Any buffer for later corrections is set aside first.',
+    );
   }
   const [buffer, net] = [count(reserved), count(BigInt(grams) - BigInt(reserved))];
   return say(
@@ -67,12 +85,19 @@ export function bufferText({ grams, reserved }: Activity): string {
 /** Why a batch shows no amount. */
 export function unpublishedText({ figure }: Signed): string {
   return figure
-    ? say(`核查时公布了该区该月的 ${massText(figure.grams)}，其中可能含此前批次的数量。`, `The verdict published ${massText(figure.grams)} for its district and month, which can include earlier batches.`)
-    : say('为保护个人隐私，这一批的减排量不单独公布，人数足够时再合并公布。', 'For privacy, its amount is published only together with other batches, once they cover enough people.');
+    ? say(
+        `核查时公布了该区该月的 ${massText(figure.grams)}，其中可能含此前批次的数量。`,
+        `The verdict published ${massText(figure.grams)} for its district and month, which can include earlier batches.`,
+      )
+    : say(
+        '为保护个人隐私，这一批的减排量不单独公布，人数足够时再合并公布。',
+        'For privacy, its amount is published only together with other batches, once they cover enough people.',
+      );
 }
 
 /** An amount, or that it is not public. */
-export const publicMass = (grams: bigint | string | null): string => (grams === null ? say('不单独公布', 'not public') : massText(grams));
+export const publicMass = (grams: bigint | string | null): string =>
+  grams === null ? say('不单独公布', 'not public') : massText(grams);
 
 const causes: { [reason: string]: [string, string] } = {
   false_data: ['数据有误', 'the data was wrong'],
@@ -82,12 +107,20 @@ const causes: { [reason: string]: [string, string] } = {
   other: ['其他原因', 'for another reason'],
 };
 
-export function correctedText({ methodology }: Activity, { records, reason, replacedBy }: Revocation, who: string): string {
+export function correctedText(
+  { methodology }: Activity,
+  { records, reason, replacedBy }: Revocation,
+  who: string,
+): string {
   if (replacedBy) {
     const replaced = countOf(methodology, records ?? 0);
-    return say(`一批更正通过了核查，替换了 ${replaced}。`, `A verified correction replaced ${replaced}.`);
+    return say(
+      `一批更正通过了核查，替换了 ${replaced}。`,
+      `A verified correction replaced ${replaced}.`,
+    );
   }
   const [zh, en] = causes[reason] ?? [reason, reason];
-  const what = records === null ? say('全部剩余记录', 'all remaining records') : countOf(methodology, records);
+  const what =
+    records === null ? say('全部剩余记录', 'all remaining records') : countOf(methodology, records);
   return say(`${who}收回了${what}：${zh}。`, `${who} revoked ${what}: ${en}.`);
 }

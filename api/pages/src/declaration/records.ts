@@ -23,7 +23,9 @@ export async function readDeclarations(query: Query, most: number): Promise<Page
   try {
     do {
       const limit = Math.min(most - found.data.length, pageRowsMax);
-      const page = await askJson<Page<Declaration>>(listPath('v1/declarations', { ...query, limit, cursor: found.next }));
+      const page = await askJson<Page<Declaration>>(
+        listPath('v1/declarations', { ...query, limit, cursor: found.next }),
+      );
       found.data.push(...page.data);
       found.next = page.next;
     } while (found.next && found.data.length < most);
@@ -39,7 +41,12 @@ export async function readAll(query: Query): Promise<Declaration[]> {
   const { data, next } = await readDeclarations(query, rowsMax);
   if (!next) return data;
   const most = count(rowsMax);
-  throw new Refused({ status: 413, code: 'too_many', detail: `more than ${most} declarations match`, detail_zh: `符合条件的声明超过 ${most} 条` });
+  throw new Refused({
+    status: 413,
+    code: 'too_many',
+    detail: `more than ${most} declarations match`,
+    detail_zh: `符合条件的声明超过 ${most} 条`,
+  });
 }
 
 export const useDeclarations = (query: Query, version = 0): Answer<Declaration[]> =>
@@ -66,7 +73,9 @@ export const stateNames = (): Record<State, string> => ({
 
 export function validity({ from, until }: Pick<Body, 'from' | 'until'>): string {
   const first = day(startOfDay(from));
-  return until ? `${first} – ${day(startOfDay(until))}` : say(`${first}起长期有效`, `from ${first}, no expiry`);
+  return until
+    ? `${first} – ${day(startOfDay(until))}`
+    : say(`${first}起长期有效`, `from ${first}, no expiry`);
 }
 
 /** `-1,234.5678`, with every digit. */

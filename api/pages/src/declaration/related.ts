@@ -6,14 +6,25 @@ import { Entry } from '../parts/tables.js';
 import { to } from '../route.js';
 import { day, say, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
-import { type Declaration, figureOf, grouped, isCurrent, stateNames, useDeclarations, validity } from './records.js';
+import {
+  type Declaration,
+  figureOf,
+  grouped,
+  isCurrent,
+  stateNames,
+  useDeclarations,
+  validity,
+} from './records.js';
 
-const isOpenObjection = ({ kind, state }: Declaration): boolean => kind === 'objection' && isCurrent(state);
+const isOpenObjection = ({ kind, state }: Declaration): boolean =>
+  kind === 'objection' && isCurrent(state);
 
 /** Oldest first. */
 function Thread({ rows }: { rows: Declaration[] }): View {
   const members = useMembers();
-  const answered = new Set(rows.filter(({ kind }) => kind === 'answer').map(({ replaces }) => replaces));
+  const answered = new Set(
+    rows.filter(({ kind }) => kind === 'answer').map(({ replaces }) => replaces),
+  );
   const tagOf = (row: Declaration): string => {
     if (isOpenObjection(row)) return say('待处理', 'Open');
     if (row.kind === 'objection' && answered.has(row.id)) return say('已答复', 'Answered');
@@ -22,10 +33,24 @@ function Thread({ rows }: { rows: Declaration[] }): View {
   const item = (row: Declaration): View => {
     const who = titleOf(members.get(row.owner), row.owner);
     return html`<li class="card" key=${row.id}>
-      <a href=${to('declarations', row.id)}>${row.kind === 'answer' ? say(`${who}的答复`, `Answer by ${who}`) : say(`${who}的异议`, `Objection by ${who}`)}</a>
-      ${' '}<small>${day(row.time)}</small> ${tagOf(row) && html`<span class="tag ${isOpenObjection(row) ? 'bad' : ''}">${tagOf(row)}</span>`}
+      <a href=${to('declarations', row.id)}>
+        ${row.kind === 'answer'
+          ? say(`${who}的答复`, `Answer by ${who}`)
+          : say(`${who}的异议`, `Objection by ${who}`)}
+      </a>
+      ${' '}
+      <small>${day(row.time)}</small> ${tagOf(row) && html`<span
+        class="tag ${isOpenObjection(row) ? 'bad' : ''}"
+      >
+        ${tagOf(row)}
+      </span>`}
       <p><bdi>${row.note ?? row.title}</bdi></p>
-      ${isOpenObjection(row) && html`<a class="button quiet noprint" href=${to('declarations', 'new', 'answer', row.id)}>${say('答复', 'Answer')}</a>`}
+      ${isOpenObjection(row) && html`<a
+        class="button quiet noprint"
+        href=${to('declarations', 'new', 'answer', row.id)}
+      >
+        ${say('答复', 'Answer')}
+      </a>`}
     </li>`;
   };
   return html`<ol class="works">${[...rows].reverse().map(item)}</ol>`;
@@ -33,14 +58,20 @@ function Thread({ rows }: { rows: Declaration[] }): View {
 
 export function Objections({ batch }: { batch: Activity }): View {
   const { value, check, problem } = useDeclarations({ about: batch.leaves[0] ?? 0 });
-  if (check || problem) return html`<p class="note">${say('异议信息加载失败，请刷新重试。', 'Objections could not be loaded. Reload the page.')}</p>`;
+  if (check || problem)
+    return html`<p class="note">
+      ${say('异议信息加载失败，请刷新重试。', 'Objections could not be loaded. Reload the page.')}
+    </p>`;
   const rows = value?.filter(({ kind }) => kind === 'objection' || kind === 'answer') ?? [];
   if (!rows.length) return null;
   const open = rows.filter(isOpenObjection).length;
   return html`<section class="declared" data-objections=${open}>
     <h2>${say('异议与答复', 'Objections and answers')}</h2>
     ${open > 0 && batch.state === 'submitted' && html`<p class="alarm">
-      ${say('本批次有待处理的异议，自动核查已暂停。核查机构仍可人工出具结论。', 'An objection is open, so automatic attestation skips this batch. A verifier can still sign a verdict.')}
+      ${say(
+        '本批次有待处理的异议，自动核查已暂停。核查机构仍可人工出具结论。',
+        'An objection is open, so automatic attestation skips this batch. A verifier can still sign a verdict.',
+      )}
     </p>`}
     <${Thread} rows=${rows} />
   </section>`;
@@ -54,7 +85,13 @@ export function useLowCarbonLabels(): Map<string, string> {
 }
 
 export const LowCarbonLabel = ({ id }: { id: string | undefined }): View =>
-  id ? html`<p><a class="tag low-carbon" href=${to('declarations', id)}>${say('低碳场所', 'Low-carbon place')}</a></p>` : null;
+  id
+    ? html`<p>
+        <a class="tag low-carbon" href=${to('declarations', id)}>
+          ${say('低碳场所', 'Low-carbon place')}
+        </a>
+      </p>`
+    : null;
 
 export function Targets({ owner }: { owner: string }): View {
   const { value } = useDeclarations({ kind: 'target', owner, state: 'current' });
@@ -69,5 +106,8 @@ export function Targets({ owner }: { owner: string }): View {
       below=${`${say('目标年份', 'Target year')} ${year} · ${target.state === 'valid' ? validity(target) : stateNames()[target.state]}`}
     />`;
   };
-  return html`<section class="declared" data-targets><h2>${say('排放目标', 'Emissions targets')}</h2><ol class="entries">${value.map(item)}</ol></section>`;
+  return html`<section class="declared" data-targets>
+    <h2>${say('排放目标', 'Emissions targets')}</h2>
+    <ol class="entries">${value.map(item)}</ol>
+  </section>`;
 }

@@ -21,7 +21,11 @@ function shortMass(grams: bigint, most: bigint): { figure: string; unit: string 
   const { length } = String(most);
   const [digits, unit] = units().find(([each]) => length > each) ?? [0, ''];
   const shown = digits ? Math.max(0, 3 - (length - digits)) : 0;
-  const [front = '', rest = ''] = decimal(roundTo(grams, 10n ** BigInt(digits - shown)), digits, shown).split('.');
+  const [front = '', rest = ''] = decimal(
+    roundTo(grams, 10n ** BigInt(digits - shown)),
+    digits,
+    shown,
+  ).split('.');
   return { figure: shown ? `${front}.${rest.padEnd(shown, '0')}` : front, unit };
 }
 
@@ -35,10 +39,21 @@ interface Shown {
   steepness?: number;
 }
 
-function OneMonth({ month, isFirst, story, most, scale, steepness }: Shown & { month: Month; isFirst: boolean }): View {
+function OneMonth({
+  month,
+  isFirst,
+  story,
+  most,
+  scale,
+  steepness,
+}: Shown & { month: Month; isFirst: boolean }): View {
   const isChosen = month.name === story.month?.name;
   const { figure, unit } = shortMass(month.grams, most);
-  return html`<li class=${isChosen && story.is === 'checked' ? 'lit' : ''} data-fact data-mark=${story.is}>
+  return html`<li
+    class=${isChosen && story.is === 'checked' ? 'lit' : ''}
+    data-fact
+    data-mark=${story.is}
+  >
     <a href=${linkTo(month)} aria-current=${isChosen ? 'true' : null}>
       <span>${figure}<span class=${isChosen ? '' : 'unseen'}> ${unit}</span></span>
       <${House} lit=${windowsOf(month.grams, scale)} wide=${widthFor(most, scale, steepness)} />
@@ -56,10 +71,18 @@ export function Months(shown: Shown): View {
   const [earlier, later] = [months[begin - 1], months[end]];
   return html`<div>
     <ol class="months">
-      ${months.slice(begin, end).map((each, i) => html`<${OneMonth} key=${each.name} ...${shown} month=${each} isFirst=${i === 0} />`)}
+      ${months
+        .slice(begin, end)
+        .map(
+          (each, i) => html`<${OneMonth}
+            key=${each.name}
+            ...${shown}
+            month=${each}
+            isFirst=${i === 0}
+          />`,
+        )}
     </ol>
-    ${(earlier ?? later) &&
-    html`<p class="others">
+    ${(earlier ?? later) && html`<p class="others">
       ${earlier && html`<a href=${linkTo(earlier)}>${say('更早', 'Earlier')}</a>`}
       ${later && html`<a href=${linkTo(later)}>${say('更近', 'Later')}</a>`}
     </p>`}
@@ -73,9 +96,17 @@ export function Total({ story, most, scale }: Shown): View {
   const best = months.find(({ grams }) => grams === most);
   const windows = html`<small>${basisText(story)}<br />${windowText(scale)}</small>`;
   if (!first || !best || months.length < 2) return html`<p>${windows}</p>`;
-  const [total, since, record] = [massText(sum(months.map(({ grams }) => grams))), monthWords(first.name, now), monthWords(best.name, now)];
+  const [total, since, record] = [
+    massText(sum(months.map(({ grams }) => grams))),
+    monthWords(first.name, now),
+    monthWords(best.name, now),
+  ];
   return html`<p data-fact data-mark=${is}>
-    ${say(`${since}以来一共 ${total}，${record}最多。`, `${total} since ${since}. ${record} had the most.`)}<br />
+    ${say(
+      `${since}以来一共 ${total}，${record}最多。`,
+      `${total} since ${since}. ${record} had the most.`,
+    )}
+    <br />
     ${windows}
   </p>`;
 }

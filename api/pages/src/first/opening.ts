@@ -11,11 +11,19 @@ export function Opening(): View {
   const name = place && place !== 'CN' ? regionName(place) : '';
   return html`<div>
     <h1 class="finding">
-      <span>${say(`${name}${name && '的'}碳账本开张了，`, `${name ? `${name} has` : 'This is'} a new ledger for CO₂.`)}</span>${' '}
+      <span>
+        ${say(
+          `${name}${name && '的'}碳账本开张了，`,
+          `${name ? `${name} has` : 'This is'} a new ledger for CO₂.`,
+        )}
+      </span>
+      ${' '}
       <span>${say('第一盏灯还没有亮。', 'Its first lamp is still dark.')}</span>
     </h1>
     <p class="big">
-      ${say('第一批绿色出行核实并公布以后，', 'It goes on when the first rides ')}<wbr />${say('它就会亮起来。', 'have been verified and published.')}
+      ${say('第一批绿色出行核实并公布以后，', 'It goes on when the first rides ')}
+      <wbr />
+      ${say('它就会亮起来。', 'have been verified and published.')}
     </p>
   </div>`;
 }

@@ -45,15 +45,20 @@ async function read(document: Document, digestOf: DigestOf): Promise<Ride | null
   const { json: method } = await readDocument<Methodology>('methodologies', ref, digest);
   const factors = method.inputs[0]?.unit === 'm' ? await newestFactors(method, digestOf) : null;
   const perKm = factors && microgramsPerUnit(method, factors.set);
-  return factors && perKm ? { method, factors, perKm, isProven: Boolean(digest) && factors.isProven } : null;
+  return factors && perKm
+    ? { method, factors, perKm, isProven: Boolean(digest) && factors.isProven }
+    : null;
 }
 
 /** The methodology with which the most was saved of those that count kilometres. */
 async function find(ways: string[], documents: Documents): Promise<{ ride: Ride | null }> {
   const digestOf: DigestOf = documents ? async ({ ref }) => documents[ref] ?? '' : provenDigest;
   const { data } = await askJson<Page<Document>>('v1/methodologies?limit=500');
-  const placeOf = ({ ref }: Document): number => (ways.includes(ref) ? ways.indexOf(ref) : ways.length);
-  const current = data.filter(({ superseded }) => !superseded).sort((a, b) => placeOf(a) - placeOf(b));
+  const placeOf = ({ ref }: Document): number =>
+    ways.includes(ref) ? ways.indexOf(ref) : ways.length;
+  const current = data
+    .filter(({ superseded }) => !superseded)
+    .sort((a, b) => placeOf(a) - placeOf(b));
   for (const each of current) {
     const ride = await read(each, digestOf);
     if (ride) return { ride };
@@ -71,19 +76,30 @@ function Result({ ride, km, power }: { ride: Ride; km: string; power: Power | nu
   const metres = amountFrom(km.normalize('NFKC').replace(',', '.'), 'm');
   const limit = Math.min(kmMost, Number(ride.method.inputs[0]?.max) / 1000);
   if (metres === null || Number(metres) < 1 || Number(metres) > limit * 1000) {
-    return html`<p>${say(`请输入 ${limit} 以内的公里数。`, `Enter a number of kilometres, up to ${limit}.`)}</p>`;
+    return html`<p>
+      ${say(`请输入 ${limit} 以内的公里数。`, `Enter a number of kilometres, up to ${limit}.`)}
+    </p>`;
   }
   const grams = savedBy(ride, metres) / 1_000_000n;
   const yearly = grams * ridesPerYear;
   const scale = power && yearScale(power);
   const lamps = scale ? windowsOf(yearly, scale) : 0;
-  return html`<p>
-      ${say('一次少排', 'One ride saves')} <b>${count(grams)} ${say('克', 'g')}</b>${linked(power ? oneLampText(grams, power) : '')}
+  return html`
+    <p>
+      ${say('一次少排', 'One ride saves')} <b>${count(grams)} ${say('克', 'g')}</b>
+      ${linked(power ? oneLampText(grams, power) : '')}
     </p>
     <p>
-      ${say(`每周五天来回，一年 ${massText(yearly)}`, `There and back on five days a week, that is ${massText(yearly)} a year`)}${linked(scale ? lampsText(yearly, scale) : '')}
+      ${say(
+        `每周五天来回，一年 ${massText(yearly)}`,
+        `There and back on five days a week, that is ${massText(yearly)} a year`,
+      )}
+      ${linked(scale ? lampsText(yearly, scale) : '')}
     </p>
-    ${lamps > 0 && html`<div class="lit"><${Strip} lit=${lamps} longest=${Math.max(lamps, stripMost)} /></div>`}`;
+    ${lamps > 0 && html`<div class="lit">
+      <${Strip} lit=${lamps} longest=${Math.max(lamps, stripMost)} />
+    </div>`}
+  `;
 }
 
 interface Shown {
@@ -101,17 +117,30 @@ export function OwnRide({ ways, power, documents }: Shown): View {
   const { ride } = value;
   const { methodology, title } = ride.method;
   const perKm = decimal(ride.perKm, 6, 1);
-  const how = byWay(methodology) ?? say(wayOf(methodology, title as Bilingual), `of ${wayOf(methodology, title as Bilingual)}`);
+  const how =
+    byWay(methodology) ??
+    say(wayOf(methodology, title as Bilingual), `of ${wayOf(methodology, title as Bilingual)}`);
   const change = (event: Event): void => setKm((event.currentTarget as HTMLInputElement).value);
   return html`<section class="own-ride">
     <h2 data-fact data-mark=${ride.isProven ? 'checked' : 'told'}>
-      ${say(`${how}一公里`, `A kilometre ${how} `)}<wbr />${say(`少排 ${perKm} 克`, `saves ${perKm} g`)}
+      ${say(`${how}一公里`, `A kilometre ${how} `)}
+      <wbr />
+      ${say(`少排 ${perKm} 克`, `saves ${perKm} g`)}
     </h2>
     <label>
       ${say('您的路程', 'Your trip')}
-      <input inputmode="decimal" autocomplete="off" maxlength="6" value=${km} onInput=${change} /> ${say('公里', 'km')}
+      <input
+        inputmode="decimal"
+        autocomplete="off"
+        maxlength="6"
+        value=${km}
+        onInput=${change}
+      /> ${say('公里', 'km')}
     </label>
     <div role="status"><${Result} ride=${ride} km=${km} power=${power} /></div>
-    <small>${say('方法学：', 'Methodology: ')}<a href=${to('methodologies', methodology)}>${say(title.zh, title.en)}</a></small>
+    <small>
+      ${say('方法学：', 'Methodology: ')}
+      <a href=${to('methodologies', methodology)}>${say(title.zh, title.en)}</a>
+    </small>
   </section>`;
 }

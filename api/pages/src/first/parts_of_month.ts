@@ -19,11 +19,16 @@ interface Figure extends Shown {
 
 const isLit = ({ is }: Story): string => (is === 'checked' ? 'lit' : '');
 
-const withUnit = (grams: bigint, whole: bigint): string => `${massWithin(grams, whole)} ${mass(whole)[1]}`;
+const withUnit = (grams: bigint, whole: bigint): string =>
+  `${massWithin(grams, whole)} ${mass(whole)[1]}`;
 
 /** `地铁减排最多：2.71 吨`. One unit for all parts of a figure. */
 function Largest({ name, grams, whole }: { name: string; grams: bigint; whole: bigint }): View {
-  return html`<h2>${say(`${name}减排最多：`, `${name} saved\u00a0most: `)}<wbr />${withUnit(grams, whole)}</h2>`;
+  return html`<h2>
+    ${say(`${name}减排最多：`, `${name} saved\u00a0most: `)}
+    <wbr />
+    ${withUnit(grams, whole)}
+  </h2>`;
 }
 
 interface Bar {
@@ -35,12 +40,17 @@ interface Bar {
 /** Amounts below each other, as long as they are large. */
 function Bars({ bars, rounded, story, scale }: Figure & { bars: Bar[] }): View {
   const whole = story.month?.grams ?? 0n;
-  const lit = shareWindows(bars.map(({ grams }) => grams), scale);
+  const lit = shareWindows(
+    bars.map(({ grams }) => grams),
+    scale,
+  );
   const longest = Math.max(...lit);
   return html`<ul class="ways ${isLit(story)}">
     ${bars.map(
       ({ name, link }, i) => html`<li data-fact data-mark=${story.is}>
-        <span>${link ? html`<a href=${link}>${name}</a>` : name}</span> <b>${massWithin(rounded[i] ?? 0n, whole)}</b>
+        <span>${link ? html`<a href=${link}>${name}</a>` : name}</span> <b>
+          ${massWithin(rounded[i] ?? 0n, whole)}
+        </b>
         <${Strip} lit=${lit[i]} longest=${longest} />
       </li>`,
     )}
@@ -51,9 +61,17 @@ export function Ways({ story, scale }: Shown): View {
   const { ways, month, titles } = story;
   const [largest] = ways;
   if (!month || !largest || ways.length < 2 || largest[1] <= 0n) return null;
-  const nameOf = (way: string): string => (way ? wayOf(way, titles[way]) : say('更正', 'Corrections'));
-  const rounded = roundParts(ways.map(([, grams]) => grams), massStep(month.grams));
-  const bars = ways.map(([way, grams]) => ({ name: nameOf(way), grams, ...(way && { link: to('methodologies', way) }) }));
+  const nameOf = (way: string): string =>
+    way ? wayOf(way, titles[way]) : say('更正', 'Corrections');
+  const rounded = roundParts(
+    ways.map(([, grams]) => grams),
+    massStep(month.grams),
+  );
+  const bars = ways.map(([way, grams]) => ({
+    name: nameOf(way),
+    grams,
+    ...(way && { link: to('methodologies', way) }),
+  }));
   return html`<section>
     <${Largest} name=${nameOf(largest[0])} grams=${rounded[0]} whole=${month.grams} />
     <${Bars} bars=${bars} rounded=${rounded} story=${story} scale=${scale} />
@@ -61,16 +79,27 @@ export function Ways({ story, scale }: Shown): View {
 }
 
 /** Districts as they lie on a map. */
-function Districts({ map, parts, rounded, story, scale }: Figure & { map: string[]; parts: Part[] }): View {
+function Districts({
+  map,
+  parts,
+  rounded,
+  story,
+  scale,
+}: Figure & { map: string[]; parts: Part[] }): View {
   const whole = story.month?.grams ?? 0n;
   const places = map.map((code) => parts.find(([each]) => each === code) ?? ([code, 0n] as Part));
-  const lit = shareWindows(places.map(([, grams]) => grams), scale);
+  const lit = shareWindows(
+    places.map(([, grams]) => grams),
+    scale,
+  );
   const largest = parts.reduce((most, [, grams]) => (grams > most ? grams : most), 0n);
   return html`<ul class="places ${isLit(story)}">
     ${places.map(([code], i) =>
       code
         ? html`<li data-fact data-mark=${story.is}>
-            <${House} lit=${lit[i]} wide=${widthFor(largest, scale)} /> ${regionName(code)} <b>${massWithin(rounded[parts.findIndex(([each]) => each === code)] ?? 0n, whole)}</b>
+            <${House} lit=${lit[i]} wide=${widthFor(largest, scale)} /> ${regionName(code)} <b>
+              ${massWithin(rounded[parts.findIndex(([each]) => each === code)] ?? 0n, whole)}
+            </b>
           </li>`
         : html`<li aria-hidden="true"></li>`,
     )}
@@ -90,23 +119,33 @@ function withoutParts(regions: Part[]): Part[] {
 
 export function Places({ story, scale }: Shown): View {
   const { regions, place, month } = story;
-  const parts = withoutParts(regions.filter(([code]) => code && code !== place && isWithin(code, place)));
+  const parts = withoutParts(
+    regions.filter(([code]) => code && code !== place && isWithin(code, place)),
+  );
   const [largest] = parts;
   if (!month || !largest || largest[1] <= 0n) return null;
   const map = mapOf(place);
   const isOnMap = map !== null && parts.every(([code]) => map.includes(code));
   if (!isOnMap && parts.length < 2) return null;
   const elsewhere = month.grams - parts.reduce((total, [, grams]) => total + grams, 0n);
-  const rounded = roundParts([...parts.map(([, grams]) => grams), elsewhere], massStep(month.grams));
+  const rounded = roundParts(
+    [...parts.map(([, grams]) => grams), elsewhere],
+    massStep(month.grams),
+  );
   const rest = massText(rounded.at(-1) || elsewhere);
   const bars = parts.map(([code, grams]) => ({ name: regionName(code), grams }));
   return html`<section>
     <${Largest} name=${regionName(largest[0])} grams=${rounded[0]} whole=${month.grams} />
     ${isOnMap
-      ? html`<${Districts} map=${map} parts=${parts} rounded=${rounded} story=${story} scale=${scale} />`
+      ? html`<${Districts}
+          map=${map}
+          parts=${parts}
+          rounded=${rounded}
+          story=${story}
+          scale=${scale}
+        />`
       : html`<${Bars} bars=${bars} rounded=${rounded} story=${story} scale=${scale} />`}
-    ${elsewhere !== 0n &&
-    html`<p data-fact data-mark=${story.is}>
+    ${elsewhere !== 0n && html`<p data-fact data-mark=${story.is}>
       <small>${say(`另有 ${rest} 未划分到区。`, `Another ${rest} has no district.`)}</small>
     </p>`}
   </section>`;

@@ -51,7 +51,9 @@ export function savedAsSigned({ ledger, size, methodologies, parts }: SignedSums
   return {
     ...{ ledger, size },
     ways: Object.fromEntries(methodologies.map(({ methodology, grams }) => [methodology, grams])),
-    days: isFirstDay ? {} : Object.fromEntries((parts?.days ?? []).map(({ day, grams }) => [day, grams])),
+    days: isFirstDay
+      ? {}
+      : Object.fromEntries((parts?.days ?? []).map(({ day, grams }) => [day, grams])),
     titles: Object.fromEntries(methodologies.map(({ methodology, title }) => [methodology, title])),
   };
 }
@@ -72,7 +74,10 @@ function lastVisit(saved: Saved): Visit | null {
 
 /** What changed since then, by methodology. */
 function changes(now: Visit, last: Visit): [string, bigint][] {
-  const all = Object.entries(now.ways).map(([way, grams]): [string, bigint] => [way, BigInt(grams) - BigInt(last.ways[way] ?? 0)]);
+  const all = Object.entries(now.ways).map(([way, grams]): [string, bigint] => [
+    way,
+    BigInt(grams) - BigInt(last.ways[way] ?? 0),
+  ]);
   return all.filter(([, grams]) => grams !== 0n);
 }
 
@@ -83,10 +88,21 @@ const checkedWithinMs = 60 * dayMs;
 function New({ title, from, children }: { title: string; from: number; children?: unknown }): View {
   const [isOpen, setOpen] = useState(false);
   const isNew = ({ issued_at: at }: Activity): boolean => (at ?? 0) >= from;
-  return html`<details class="opens since" onToggle=${(event: Event) => setOpen((event.currentTarget as HTMLDetailsElement).open)}>
-    <summary data-fact data-mark="checked"><b aria-hidden="true">+</b> <span>${title}</span></summary>
+  return html`<details
+    class="opens since"
+    onToggle=${(event: Event) => setOpen((event.currentTarget as HTMLDetailsElement).open)}
+  >
+    <summary data-fact data-mark="checked">
+      <b aria-hidden="true">+</b> <span>${title}</span>
+    </summary>
     <div>
-      ${isOpen && html`<${BatchList} filters=${{ state: 'issued' }} from=${from - checkedWithinMs} keep=${isNew} least=${3} isPart />`}
+      ${isOpen && html`<${BatchList}
+        filters=${{ state: 'issued' }}
+        from=${from - checkedWithinMs}
+        keep=${isNew}
+        least=${3}
+        isPart
+      />`}
       ${children}
     </div>
   </details>`;
@@ -100,25 +116,52 @@ function SinceVisit({ saved, last }: { saved: Saved; last: Visit }): View {
   const [when, added] = [dayName(last.at), saved.size - last.size];
   const title =
     more > 0n
-      ? say(`自您${when}访问以来，新增 ${massText(more)}`, `${massText(more)} more since your visit on ${when}`)
+      ? say(
+          `自您${when}访问以来，新增 ${massText(more)}`,
+          `${massText(more)} more since your visit on ${when}`,
+        )
       : more < 0n
-        ? say(`自您${when}访问以来，更正收回 ${massText(-more)}`, `${massText(-more)} revoked since your visit on ${when}`)
-        : say(`自您${when}访问以来，暂无新公布的减排量`, `No new savings were published since your visit on ${when}`);
+        ? say(
+            `自您${when}访问以来，更正收回 ${massText(-more)}`,
+            `${massText(-more)} revoked since your visit on ${when}`,
+          )
+        : say(
+            `自您${when}访问以来，暂无新公布的减排量`,
+            `No new savings were published since your visit on ${when}`,
+          );
   return html`<${New} title=${title} from=${last.at}>
-    ${parts.length > 0 &&
-    html`<p>${parts.map(([way, grams]) => `${way ? wayOf(way, saved.titles[way]) : say('更正', 'Corrections')} ${signed(grams)}`).join(say('，', ', '))}${say('。', '.')}</p>`}
+    ${parts.length > 0 && html`<p>
+      ${parts
+        .map(
+          ([way, grams]) =>
+            `${way ? wayOf(way, saved.titles[way]) : say('更正', 'Corrections')} ${signed(grams)}`,
+        )
+        .join(say('，', ', '))}
+      ${say('。', '.')}
+    </p>`}
     <p>
-      ${say(`您上次看到的 ${count(last.size)} 条记录，一条也没有改。`, `The ${count(last.size)} entries that you saw then are unchanged.`)}
-      ${added > 0 && html` <a href="${to('log')}?from=${last.size}">${say(`新增 ${count(added)} 条`, `${count(added)} are new`)}</a>`}
+      ${say(
+        `您上次看到的 ${count(last.size)} 条记录，一条也没有改。`,
+        `The ${count(last.size)} entries that you saw then are unchanged.`,
+      )}
+      ${added > 0 && html` <a href="${to('log')}?from=${last.size}">
+          ${say(`新增 ${count(added)} 条`, `${count(added)} are new`)}
+        </a>
+      `}
     </p>
   <//>`;
 }
 
 function SinceYesterday({ saved }: { saved: Saved }): View {
-  const [today = '', yesterday = ''] = [0, 1].map((daysAgo) => localTime(Date.now() - daysAgo * dayMs).slice(0, 10));
+  const [today = '', yesterday = ''] = [0, 1].map((daysAgo) =>
+    localTime(Date.now() - daysAgo * dayMs).slice(0, 10),
+  );
   const more = BigInt(saved.days[today] ?? 0) + BigInt(saved.days[yesterday] ?? 0);
   if (more <= 0n) return null;
-  const title = say(`从昨天到现在，新公布 ${massText(more)}`, `${massText(more)} published since yesterday`);
+  const title = say(
+    `从昨天到现在，新公布 ${massText(more)}`,
+    `${massText(more)} published since yesterday`,
+  );
   return html`<${New} title=${title} from=${startOfDay(yesterday)}><//>`;
 }
 
@@ -127,5 +170,7 @@ export function Since({ saved }: { saved: Saved }): View {
   useEffect(() => {
     remember(memoryName(saved), JSON.stringify({ now: visitOf(saved), last } satisfies Visits));
   }, [saved.size]);
-  return last ? html`<${SinceVisit} saved=${saved} last=${last} />` : html`<${SinceYesterday} saved=${saved} />`;
+  return last
+    ? html`<${SinceVisit} saved=${saved} last=${last} />`
+    : html`<${SinceYesterday} saved=${saved} />`;
 }

@@ -8,7 +8,15 @@ import type { Standing } from '../parts/marks.js';
 import { type Sums, useSums } from '../parts/sums.js';
 import { regionOver } from '../regions.js';
 import { type Books, cellsOf } from '../proof/books.js';
-import { type Cell, type Cells, type SignedCells, type SignedSums, signedCells, signedSums, unverifiedCells } from '../proof/savings.js';
+import {
+  type Cell,
+  type Cells,
+  type SignedCells,
+  type SignedSums,
+  signedCells,
+  signedSums,
+  unverifiedCells,
+} from '../proof/savings.js';
 import { trust } from '../proof/trust.js';
 import { type Bilingual, sum } from '../text.js';
 import { useAnswer, useLast } from '../view.js';
@@ -62,14 +70,21 @@ const monthsMost = 1200;
 function withoutGaps(months: Month[]): Month[] {
   const [first, last] = [months[0], months.at(-1)];
   const all: Month[] = [];
-  for (let name = first?.name ?? ''; last && name <= last.name && all.length < monthsMost; name = after(name)) {
+  for (
+    let name = first?.name ?? '';
+    last && name <= last.name && all.length < monthsMost;
+    name = after(name)
+  ) {
     all.push(months.find((each) => each.name === name) ?? { name, grams: 0n });
   }
   return all;
 }
 
 /** The sums by name, the largest first. */
-function sumsBy<T extends { grams: string }>(rows: T[], nameOf: (row: T) => string | null | undefined): Part[] {
+function sumsBy<T extends { grams: string }>(
+  rows: T[],
+  nameOf: (row: T) => string | null | undefined,
+): Part[] {
   const sums = new Map<string, bigint>();
   for (const row of rows) {
     const name = nameOf(row) ?? '';
@@ -79,7 +94,10 @@ function sumsBy<T extends { grams: string }>(rows: T[], nameOf: (row: T) => stri
 }
 
 const monthsOf = (rows: Pick<Cell, 'month' | 'grams'>[]): Month[] =>
-  sumsBy(rows.filter(({ month }) => month), ({ month }) => month)
+  sumsBy(
+    rows.filter(({ month }) => month),
+    ({ month }) => month,
+  )
     .map(([name, grams]) => ({ name, grams }))
     .sort((a, b) => (a.name < b.name ? -1 : 1));
 
@@ -93,36 +111,60 @@ function cellOf(month: string, unit: string, grams: string): Cell {
 
 /** The browser's sums by month of publication. */
 export const publishedCells = ({ months }: Books): Cell[] =>
-  Object.entries(months).flatMap(([month, classes]) => Object.entries(classes).map(([unit, grams]) => cellOf(month, unit, grams)));
+  Object.entries(months).flatMap(([month, classes]) =>
+    Object.entries(classes).map(([unit, grams]) => cellOf(month, unit, grams)),
+  );
 
-function fromCells(basis: Story['basis'], cells: Cell[], titles: Story['titles'], months = monthsOf(cells)): Source {
+function fromCells(
+  basis: Story['basis'],
+  cells: Cell[],
+  titles: Story['titles'],
+  months = monthsOf(cells),
+): Source {
   const of = (name: string | null): Cell[] => cells.filter(({ month }) => month === name);
   return {
     ...{ basis, titles, months, signed: null },
     undated: sum(of(null).map(({ grams }) => grams)),
-    parts: (name) => ({ ways: sumsBy(of(name), (cell) => cell.methodology), regions: sumsBy(of(name), (cell) => cell.region) }),
+    parts: (name) => ({
+      ways: sumsBy(of(name), (cell) => cell.methodology),
+      regions: sumsBy(of(name), (cell) => cell.region),
+    }),
   };
 }
 
 function fromBooks(books: Books): Source {
   const source = fromCells('activity', cellsOf(books), books.titles);
-  return source.months.length ? source : fromCells('publication', publishedCells(books), books.titles);
+  return source.months.length
+    ? source
+    : fromCells('publication', publishedCells(books), books.titles);
 }
 
-const fromVersion2 = (sums: Cells): Source => fromCells('activity', sums.cells, titlesOf(sums), monthsOf(sums.months));
+const fromVersion2 = (sums: Cells): Source =>
+  fromCells('activity', sums.cells, titlesOf(sums), monthsOf(sums.months));
 
 const fromVersion1 = (signed: SignedSums): Source => ({
-  ...{ basis: 'publication', undated: 0n, titles: titlesOf(signed), months: monthsOf(signed.months), signed },
+  ...{
+    basis: 'publication',
+    undated: 0n,
+    titles: titlesOf(signed),
+    months: monthsOf(signed.months),
+    signed,
+  },
   parts(name) {
     const { methodologies = [], regions = [] } = signed.parts?.month === name ? signed.parts : {};
-    return { ways: sumsBy(methodologies, (part) => part.methodology), regions: sumsBy(regions, (part) => part.region) };
+    return {
+      ways: sumsBy(methodologies, (part) => part.methodology),
+      regions: sumsBy(regions, (part) => part.region),
+    };
   },
 });
 
 function fromNode(answer: Cells | Savings): Source {
   if ('cells' in answer) return fromVersion2(answer);
   const cells = answer.data.map((each) => cellOf(answer.month, each.class, each.grams));
-  const titles = Object.fromEntries(answer.data.map((each) => [each.class.split(':')[1] ?? '', each.title]));
+  const titles = Object.fromEntries(
+    answer.data.map((each) => [each.class.split(':')[1] ?? '', each.title]),
+  );
   return fromCells('publication', cells, titles, monthsOf(answer.months));
 }
 
@@ -150,15 +192,31 @@ async function askMembers(wanted: string | null): Promise<[SignedSums | null, Si
 /** The sums that the members have signed, if the log is too long to be added up at once. */
 function useSigned({ left, books }: Sums, wanted: string | null, version: number): Members {
   const isLong = useLast('long', left > 0 || null) !== null && !books;
-  const { value, check, problem } = useAnswer(`signed ${isLong} ${wanted}`, async () => (isLong ? askMembers(wanted) : null), version);
+  const { value, check, problem } = useAnswer(
+    `signed ${isLong} ${wanted}`,
+    async () => (isLong ? askMembers(wanted) : null),
+    version,
+  );
   const [published = null, cells] = value ?? [];
-  const source = cells?.isSigned && cells.months.length ? { ...fromVersion2(cells), signed: cells } : published && fromVersion1(published);
+  const source =
+    cells?.isSigned && cells.months.length
+      ? { ...fromVersion2(cells), signed: cells }
+      : published && fromVersion1(published);
   // What was proven stays so while the node gives no answer.
   const newest = useLast(`signed ${wanted}`, source && { source, published });
-  return { source: null, published: null, ...(isLong && !check && newest), failed: check, isAsking: isLong && !value && !problem };
+  return {
+    source: null,
+    published: null,
+    ...(isLong && !check && newest),
+    failed: check,
+    isAsking: isLong && !value && !problem,
+  };
 }
 
-function standingOf({ books, failed, problem, left }: Sums, { source, isAsking }: Members): Standing {
+function standingOf(
+  { books, failed, problem, left }: Sums,
+  { source, isAsking }: Members,
+): Standing {
   if (failed) return 'wrong';
   if (books || source) return 'checked';
   return problem || (left && !isAsking) ? 'told' : 'waiting';
@@ -183,14 +241,25 @@ export function useStory(asked: string | null, version: number): Told {
   const sums = { ...own, failed: own.failed ?? members.failed };
   const { value: answer, problem } = useAnswer(`savings ${wanted}`, () => askNode(wanted), version);
   const told = { sums, published: members.published, answer };
-  const source = sums.books ? fromBooks(sums.books) : (members.source ?? (answer && fromNode(answer)));
+  const source = sums.books
+    ? fromBooks(sums.books)
+    : (members.source ?? (answer && fromNode(answer)));
   // Earlier releases do not know these paths, but their entries can be added up.
-  if (!source) return { ...told, story: null, problem: problem?.status === 404 && !sums.problem ? null : problem };
+  if (!source)
+    return {
+      ...told,
+      story: null,
+      problem: problem?.status === 404 && !sums.problem ? null : problem,
+    };
   const months = withoutGaps(source.months);
   const month = months.find(({ name }) => name === wanted) ?? months.at(-1) ?? null;
   const parts = source.parts(month?.name ?? '');
   const place = regionOver(parts.regions.map(([code]) => code));
   // By the clock of this device, because a node could name any month.
   const now = localTime(Date.now()).slice(0, 7);
-  return { ...told, story: { ...source, ...parts, is: standingOf(sums, members), months, month, now, place }, problem: null };
+  return {
+    ...told,
+    story: { ...source, ...parts, is: standingOf(sums, members), months, month, now, place },
+    problem: null,
+  };
 }

@@ -5,14 +5,19 @@ import { mass, massText, say } from '../text.js';
 import type { Month, Part, Story } from './story.js';
 
 const english =
-  'January,February,March,April,May,June,July,August,September,October,November,December'.split(',');
+  'January,February,March,April,May,June,July,August,September,October,November,December'.split(
+    ',',
+  );
 
 /** `12 月` or `December`. With the year if it is not this one. */
 export function monthWords(month: string, now: string): string {
   const [year = '', number = '1'] = month.split('-');
   const isThisYear = now.startsWith(year);
   const name = english[Number(number) - 1] ?? '';
-  return say(`${isThisYear ? '' : `${year} 年 `}${Number(number)} 月`, `${name}${isThisYear ? '' : ` ${year}`}`);
+  return say(
+    `${isThisYear ? '' : `${year} 年 `}${Number(number)} 月`,
+    `${name}${isThisYear ? '' : ` ${year}`}`,
+  );
 }
 
 /** Below a house. A year stands where it begins. */
@@ -37,7 +42,9 @@ function byWhat(ways: Part[]): string {
 
 const people = (place: string): string => {
   const name = place && regionName(place);
-  return name ? say(place === 'CN' ? '全国' : `${name}人`, `people in ${name}`) : say('大家', 'people');
+  return name
+    ? say(place === 'CN' ? '全国' : `${name}人`, `people in ${name}`)
+    : say('大家', 'people');
 };
 
 export interface Finding {
@@ -62,7 +69,10 @@ export function findingOf({ basis, place, ways, now }: Story, { name, grams }: M
   const isNow = name === now;
   const month = monthWords(name, now);
   if (grams < 0n) {
-    const before = say(`${month}，更正收回的比新省下的多`, `In ${month}, corrections revoked more than was saved:`);
+    const before = say(
+      `${month}，更正收回的比新省下的多`,
+      `In ${month}, corrections revoked more than was saved:`,
+    );
     return { before, figure, unit, after: say('二氧化碳', 'of CO₂'), how: '' };
   }
   const how = byWhat(ways);
@@ -80,7 +90,16 @@ export function findingOf({ basis, place, ways, now }: Story, { name, grams }: M
 
 /** How the months are counted, and what is in none of them. */
 export function basisText({ basis, undated }: Story): string {
-  if (basis === 'publication') return say('按公布月份统计，含此前发生的行为。', 'By month of publication, including earlier activities.');
-  const rest = undated ? say(`另有 ${massText(undated)}未划分到月。`, ` Another ${massText(undated)} has no month.`) : '';
-  return say('按行为发生月份统计，仅含已公布的部分。', 'By month of activity, as far as published.') + rest;
+  if (basis === 'publication')
+    return say(
+      '按公布月份统计，含此前发生的行为。',
+      'By month of publication, including earlier activities.',
+    );
+  const rest = undated
+    ? say(`另有 ${massText(undated)}未划分到月。`, ` Another ${massText(undated)} has no month.`)
+    : '';
+  return (
+    say('按行为发生月份统计，仅含已公布的部分。', 'By month of activity, as far as published.') +
+    rest
+  );
 }

@@ -19,11 +19,13 @@ export class Refusal extends Error {
 const chinese = new Map<string, string>();
 
 /** A sentence of the program in the language of the reader. */
-export const told = (sentence: string): string => (languageNow() === 'zh' && chinese.get(sentence)) || sentence;
+export const told = (sentence: string): string =>
+  (languageNow() === 'zh' && chinese.get(sentence)) || sentence;
 
 /** Keeps other windows out. A page that is loaded again is still this window. */
 function windowName(): string {
-  const name = sessionStorage.getItem('window') ?? toHex(crypto.getRandomValues(new Uint8Array(16)));
+  const name =
+    sessionStorage.getItem('window') ?? toHex(crypto.getRandomValues(new Uint8Array(16)));
   sessionStorage.setItem('window', name);
   return name;
 }
@@ -38,7 +40,8 @@ const hasEnded = (): Refusal =>
 /** The file was saved again while it was read, or the program has ended. */
 const notRead = (): Refusal =>
   new Refusal({
-    sentence: 'The file was not read to its end. Choose it again. If that does not help, start the program again: tanji import --page',
+    sentence:
+      'The file was not read to its end. Choose it again. If that does not help, start the program again: tanji import --page',
     chinese: '文件没有读完，请重新选择。如果还是不行，请重新运行 tanji import --page',
   });
 
@@ -56,13 +59,21 @@ function refusedWith(status: number, text: string): Refusal {
 }
 
 export async function ask<T>(question: string, asked: object = {}): Promise<T> {
-  const reply = await fetch(question, { method: 'POST', headers, body: JSON.stringify(asked) }).catch(() => null);
+  const reply = await fetch(question, {
+    method: 'POST',
+    headers,
+    body: JSON.stringify(asked),
+  }).catch(() => null);
   if (!reply) throw hasEnded();
   const text = await reply.text();
   if (!reply.headers.get('Content-Type')?.includes('json')) throw refusedWith(reply.status, text);
-  const { answer, chinese: more = {} } = JSON.parse(text) as { answer: T & Fault; chinese?: { [sentence: string]: string } };
+  const { answer, chinese: more = {} } = JSON.parse(text) as {
+    answer: T & Fault;
+    chinese?: { [sentence: string]: string };
+  };
   Object.entries(more).forEach(([english, translated]) => chinese.set(english, translated));
-  if (!reply.ok) throw new Refusal({ ...answer, chinese: answer.chinese || (more[answer.sentence] ?? '') });
+  if (!reply.ok)
+    throw new Refusal({ ...answer, chinese: answer.chinese || (more[answer.sentence] ?? '') });
   return answer;
 }
 
@@ -80,7 +91,8 @@ export function upload(file: File, show: (part: number) => void): Promise<void> 
     request.open('PUT', `file/${encodeURIComponent(file.name)}`);
     Object.entries(headers).forEach(([name, value]) => request.setRequestHeader(name, value));
     request.upload.onprogress = ({ loaded, total }) => show(loaded / Math.max(total, 1));
-    request.onload = () => (request.status === 200 ? done() : fail(refusedWith(request.status, request.responseText)));
+    request.onload = () =>
+      request.status === 200 ? done() : fail(refusedWith(request.status, request.responseText));
     request.onerror = () => fail(notRead());
     request.send(file);
   });
@@ -93,4 +105,5 @@ export async function stayOpen(): Promise<void> {
   while (reader && !(await reader.read().catch(() => ({ done: true }))).done);
 }
 
-export const textOf = ({ sentence, chinese: own }: Fault): string => say(own || told(sentence), sentence);
+export const textOf = ({ sentence, chinese: own }: Fault): string =>
+  say(own || told(sentence), sentence);

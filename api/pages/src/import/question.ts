@@ -4,7 +4,16 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { codeOfRegion, regionName } from '../regions.js';
 import { say } from '../text.js';
-import { type Line, hintFor, insteadOf, isFilter, mostColumns, questionFor, suggestionsFor, valueText } from './answers.js';
+import {
+  type Line,
+  hintFor,
+  insteadOf,
+  isFilter,
+  mostColumns,
+  questionFor,
+  suggestionsFor,
+  valueText,
+} from './answers.js';
 import { ask, told, upload } from './program.js';
 
 interface Answering {
@@ -31,14 +40,27 @@ function Columns({ line, columns, rows, done }: Answering): VNode {
     <div class="choices">
       ${columns.map((name, i) => {
         const example = rows.map((row) => row[i]).find(Boolean);
-        return html`<button class="choice" aria-pressed=${chosen.includes(name)} onClick=${() => choose(name)}>
-          ${name}${example && html`<small>${example.slice(0, 40)}</small>`}
+        return html`<button
+          class="choice"
+          aria-pressed=${chosen.includes(name)}
+          onClick=${() => choose(name)}
+        >
+          ${name}
+          ${example && html`<small>${example.slice(0, 40)}</small>`}
         </button>`;
       })}
     </div>
     <div class="below">
-      ${!isOne && html`<button data-act="done" disabled=${!chosen.length} onClick=${() => done({ ...line, values: chosen })}>${say('确定', 'Done')}</button>`}
-      ${instead && html`<button class="plain" onClick=${() => done(instead.line)}>${instead.text}</button>`}
+      ${!isOne && html`<button
+        data-act="done"
+        disabled=${!chosen.length}
+        onClick=${() => done({ ...line, values: chosen })}
+      >
+        ${say('确定', 'Done')}
+      </button>`}
+      ${instead && html`<button class="plain" onClick=${() => done(instead.line)}>
+        ${instead.text}
+      </button>`}
     </div>
   </div>` as VNode;
 }
@@ -46,7 +68,13 @@ function Columns({ line, columns, rows, done }: Answering): VNode {
 function Words({ line, done }: Answering): VNode {
   return html`<div class="choices">
     ${line.words.map(
-      (word) => html`<button class="choice" aria-pressed=${line.values.includes(word)} onClick=${() => done({ ...line, values: [word] })}>${valueText(line, word)}</button>`,
+      (word) => html`<button
+        class="choice"
+        aria-pressed=${line.values.includes(word)}
+        onClick=${() => done({ ...line, values: [word] })}
+      >
+        ${valueText(line, word)}
+      </button>`,
     )}
   </div>` as VNode;
 }
@@ -57,12 +85,26 @@ function Statuses({ line, done }: Answering): VNode {
   return html`<div>
     <div class="choices">
       ${line.words.map(
-        (word) => html`<button class="choice" aria-pressed=${chosen.includes(word)} onClick=${() => setChosen(more(chosen, word))}>${valueText(line, word)}</button>`,
+        (word) => html`<button
+          class="choice"
+          aria-pressed=${chosen.includes(word)}
+          onClick=${() => setChosen(more(chosen, word))}
+        >
+          ${valueText(line, word)}
+        </button>`,
       )}
     </div>
     <div class="below">
-      <button data-act="done" disabled=${!chosen.length} onClick=${() => done({ ...line, values: chosen })}>${say('确定', 'Done')}</button>
-      <button class="plain" onClick=${() => done({ ...line, section: 'except', values: [] })}>${say('忽略此列', 'Ignore this column')}</button>
+      <button
+        data-act="done"
+        disabled=${!chosen.length}
+        onClick=${() => done({ ...line, values: chosen })}
+      >
+        ${say('确定', 'Done')}
+      </button>
+      <button class="plain" onClick=${() => done({ ...line, section: 'except', values: [] })}>
+        ${say('忽略此列', 'Ignore this column')}
+      </button>
     </div>
   </div>` as VNode;
 }
@@ -82,12 +124,16 @@ function OtherFile({ line, done }: Answering): VNode {
 }
 
 function Typed({ line, done }: Answering): VNode {
-  const [text, setText] = useState(line.key === 'region' ? regionName(line.values[0] ?? '') : (line.values[0] ?? line.usual ?? ''));
+  const [text, setText] = useState(
+    line.key === 'region' ? regionName(line.values[0] ?? '') : (line.values[0] ?? line.usual ?? ''),
+  );
   const [wrong, setWrong] = useState('');
   const answer = async (typed: string): Promise<void> => {
     const value = line.key === 'region' ? codeOfRegion(typed.trim()) : typed.trim();
     const answered = { ...line, values: [value] };
-    const { is_good: isGood, why = '' } = await ask<{ is_good: boolean; why?: string }>('check', { lines: [answered] });
+    const { is_good: isGood, why = '' } = await ask<{ is_good: boolean; why?: string }>('check', {
+      lines: [answered],
+    });
     setWrong(why);
     if (isGood) done(answered);
   };
@@ -98,7 +144,11 @@ function Typed({ line, done }: Answering): VNode {
   const change = (event: Event): void => setText((event.currentTarget as HTMLInputElement).value);
   return html`<form onSubmit=${submit}>
     <div class="choices">
-      ${suggestionsFor(line).map((value) => html`<button type="button" class="choice" onClick=${() => answer(value)}>${valueText(line, value)}</button>`)}
+      ${suggestionsFor(line).map(
+        (value) => html`<button type="button" class="choice" onClick=${() => answer(value)}>
+          ${valueText(line, value)}
+        </button>`,
+      )}
     </div>
     <div class="below">
       <input name="answer" aria-label=${questionFor(line)} value=${text} onInput=${change} />
@@ -111,7 +161,14 @@ function Typed({ line, done }: Answering): VNode {
 export function Question(answering: Answering): VNode {
   const { line } = answering;
   const Choice = isFilter(line) ? Statuses : Words;
-  const Way = line.answer === 'column' ? Columns : line.answer === 'word' ? Choice : line.key === 'table' ? OtherFile : Typed;
+  const Way =
+    line.answer === 'column'
+      ? Columns
+      : line.answer === 'word'
+        ? Choice
+        : line.key === 'table'
+          ? OtherFile
+          : Typed;
   const hint = hintFor(line);
   return html`<section class="question" data-question=${line.key}>
     <h1 tabindex="-1">${questionFor(line)}</h1>

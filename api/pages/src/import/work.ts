@@ -56,7 +56,15 @@ export interface Import {
   stop: (fault: Fault) => void;
 }
 
-const nothingSeen: Look = { found: '', columns: [], rows: [], maps: [], kind: '', is_published: false, methodologies: [] };
+const nothingSeen: Look = {
+  found: '',
+  columns: [],
+  rows: [],
+  maps: [],
+  kind: '',
+  is_published: false,
+  methodologies: [],
+};
 
 const askedOf = ({ file, look, lines, map, settings, sender }: Work): object => ({
   file,
@@ -78,9 +86,11 @@ export function useImport(): Import {
   const [work, setWork] = useState<Work | null>(null);
   const [scene, setScene] = useState<Scene>({ kind: 'drop' });
 
-  const busy = (text: string, isCounting = false): void => setScene({ kind: 'busy', text, isCounting });
+  const busy = (text: string, isCounting = false): void =>
+    setScene({ kind: 'busy', text, isCounting });
   const stop = (fault: Fault): void => setScene({ kind: 'fault', fault });
-  const attempt = (act: () => Promise<void>): void => void act().catch((error: unknown) => stop(faultOf(error)));
+  const attempt = (act: () => Promise<void>): void =>
+    void act().catch((error: unknown) => stop(faultOf(error)));
 
   const goOn = (next: Work): void =>
     attempt(async () => {
@@ -110,7 +120,8 @@ export function useImport(): Import {
     attempt(async () => {
       if (scene.kind === 'busy') return;
       setWork(null);
-      const show = (part: number): void => busy(say(`正在读取 ${Math.floor(part * 100)}%`, `Reading ${Math.floor(part * 100)}%`));
+      const show = (part: number): void =>
+        busy(say(`正在读取 ${Math.floor(part * 100)}%`, `Reading ${Math.floor(part * 100)}%`));
       show(0);
       await upload(file, show);
       lookAt(file.name);
@@ -124,7 +135,12 @@ export function useImport(): Import {
     attempt(async () => {
       if (!work) return;
       busy(say('正在查找密钥文件…', 'Looking for key files…'));
-      const keys = await ask<Keys>('keys', { file: work.file, map: work.map, methodology: methodologyOf(work), ...more });
+      const keys = await ask<Keys>('keys', {
+        file: work.file,
+        map: work.map,
+        methodology: methodologyOf(work),
+        ...more,
+      });
       const [company, ...others] = keys.keys;
       const [salt, ...salts] = keys.salts;
       const isClear = company && salt && keys.event_keys.length && !others.length && !salts.length;
@@ -136,9 +152,17 @@ export function useImport(): Import {
     attempt(async () => {
       if (!work) return;
       busy(say('正在签名并发送…', 'Signing and sending…'), true);
-      const { report, ...sent } = await ask<{ report: Report | null; preview: Preview; node: string }>('send', askedOf(work));
+      const { report, ...sent } = await ask<{
+        report: Report | null;
+        preview: Preview;
+        node: string;
+      }>('send', askedOf(work));
       // Another run may have sent everything meanwhile.
-      setScene(report ? { kind: 'sent', report, node: sent.node } : { kind: 'result', preview: sent.preview });
+      setScene(
+        report
+          ? { kind: 'sent', report, node: sent.node }
+          : { kind: 'result', preview: sent.preview },
+      );
     });
 
   const retry = (): void => {

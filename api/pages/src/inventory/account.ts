@@ -19,5 +19,14 @@ export const verifierOptions = (members: Member[]): Option[] =>
     const title = titleOf(name, member);
     return scopes.some((scope) => scope.includes('inventory'))
       ? [[member, title]]
-      : [[member, say(`${title}（没有核查清单的角色 verifier:inventory）`, `${title} (lacks the role verifier:inventory)`), true]];
+      : [
+          [
+            member,
+            say(
+              `${title}（没有核查清单的角色 verifier:inventory）`,
+              `${title} (lacks the role verifier:inventory)`,
+            ),
+            true,
+          ],
+        ];
   });

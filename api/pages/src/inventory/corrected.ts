@@ -5,11 +5,15 @@ import { to } from '../route.js';
 import { say } from '../text.js';
 import { type View, html, useJson } from '../view.js';
 
-export const CorrectedBy = ({ id }: { id: string }): View =>
-  html`<p class="note" role="status" data-corrected>
-    ${say('此清单有误，已被更正。', 'This inventory was wrong and has been corrected.')}${' '}
-    <a href=${to('inventory', id)}>${say('查看更正后的清单', 'View the corrected inventory')}</a>
-  </p>`;
+export const CorrectedBy = ({ id }: { id: string }): View => html`<p
+  class="note"
+  role="status"
+  data-corrected
+>
+  ${say('此清单有误，已被更正。', 'This inventory was wrong and has been corrected.')}
+  ${' '}
+  <a href=${to('inventory', id)}>${say('查看更正后的清单', 'View the corrected inventory')}</a>
+</p>`;
 
 /** For the sheet, whose page asks the node about this inventory anyway. */
 export function Correction({ id }: { id: string }): View {
@@ -21,7 +25,11 @@ export function Correction({ id }: { id: string }): View {
 export const Today = ({ id }: { id: string }): View =>
   nodeAddress()
     ? html`<p>
-        ${say('本证明打印后，清单可能已更正。', 'It may have been corrected since the sheet was printed.')}${' '}
+        ${say(
+          '本证明打印后，清单可能已更正。',
+          'It may have been corrected since the sheet was printed.',
+        )}
+        ${' '}
         <a href=${to('inventory', id)}>${say('查看最新状态', 'View current status')}</a>
       </p>`
     : null;

@@ -14,7 +14,11 @@ export const correctionOf = (id: string, filed: InventoryFile): Draft => ({
   people: filed.people === null ? '' : `${filed.people}`,
   boundary: filed.boundary,
   left_out: filed.left_out ?? '',
-  lines: filed.lines.map((line) => ({ ...line, amount: typed(line.amount, unitOf(line.unit).digits), factor: kilosFor(line.factor, line.unit) })),
+  lines: filed.lines.map((line) => ({
+    ...line,
+    amount: typed(line.amount, unitOf(line.unit).digits),
+    factor: kilosFor(line.factor, line.unit),
+  })),
   cuts: filed.cuts.map(({ what, grams }) => ({ what, kilos: typed(grams, gramsPerKilo) })),
   verifier: filed.verifier ?? '',
   report: '',

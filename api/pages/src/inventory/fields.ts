@@ -20,19 +20,51 @@ interface Field extends Form {
   options?: [value: string, name: string, isOff?: boolean][];
 }
 
-export const Fault = ({ name, value, faults, isTried }: Form & { name: string; value: string }): View => {
+export const Fault = ({
+  name,
+  value,
+  faults,
+  isTried,
+}: Form & { name: string; value: string }): View => {
   const fault = value || isTried ? faults.get(name) : undefined;
-  return fault ? html`<small class="wrong" id="fault-${name}" data-fault=${name}>${fault}</small>` : null;
+  return fault
+    ? html`<small class="wrong" id="fault-${name}" data-fault=${name}>${fault}</small>`
+    : null;
 };
 
-export function Field({ name, label, value, take, hint, as, options, faults, isTried }: Field): View {
+export function Field({
+  name,
+  label,
+  value,
+  take,
+  hint,
+  as,
+  options,
+  faults,
+  isTried,
+}: Field): View {
   const isWrong = (value || isTried) && faults.has(name);
   const read = (event: Event): void => take((event.currentTarget as HTMLInputElement).value);
-  const more = { ...as, name, 'aria-invalid': isWrong ? 'true' : null, 'aria-describedby': isWrong ? `fault-${name}` : null };
+  const more = {
+    ...as,
+    name,
+    'aria-invalid': isWrong ? 'true' : null,
+    'aria-describedby': isWrong ? `fault-${name}` : null,
+  };
   return html`<label>
     <span>${label}</span>
     ${options
-      ? html`<select ...${more} value=${value} onChange=${read}>${options.map(([each, text, isOff]) => html`<option value=${each} selected=${each === value} disabled=${isOff}>${text}</option>`)}</select>`
+      ? html`<select ...${more} value=${value} onChange=${read}>
+          ${options.map(
+            ([each, text, isOff]) => html`<option
+              value=${each}
+              selected=${each === value}
+              disabled=${isOff}
+            >
+              ${text}
+            </option>`,
+          )}
+        </select>`
       : html`<input ...${more} value=${value} onInput=${read} />`}
     ${hint && html`<small>${hint}</small>`}
     <${Fault} name=${name} value=${value} faults=${faults} isTried=${isTried} />
@@ -40,9 +72,11 @@ export function Field({ name, label, value, take, hint, as, options, faults, isT
 }
 
 /** Handles the choice of a file. The same file can be chosen again. */
-export const chosen = (take: (file: File) => void) => (event: Event): void => {
-  const input = event.currentTarget as HTMLInputElement;
-  const [file] = input.files ?? [];
-  if (file) take(file);
-  input.value = '';
-};
+export const chosen =
+  (take: (file: File) => void) =>
+  (event: Event): void => {
+    const input = event.currentTarget as HTMLInputElement;
+    const [file] = input.files ?? [];
+    if (file) take(file);
+    input.value = '';
+  };

@@ -3,7 +3,10 @@
 /** `before` has up to two characters that precede the match, and `rest` begins with the match. */
 export type Start = (before: string, rest: string) => boolean;
 
-export const notAfter = (ending: RegExp): Start => (before) => !ending.test(before);
+export const notAfter =
+  (ending: RegExp): Start =>
+  (before) =>
+    !ending.test(before);
 
 /** `pattern` must be global, and match no empty text. */
 export function matchesIn(text: string, pattern: RegExp, canStart: Start): RegExpExecArray[] {
@@ -17,7 +20,12 @@ export function matchesIn(text: string, pattern: RegExp, canStart: Start): RegEx
   return found;
 }
 
-export function replaceIn(text: string, pattern: RegExp, canStart: Start, replace: (match: RegExpExecArray) => string): string {
+export function replaceIn(
+  text: string,
+  pattern: RegExp,
+  canStart: Start,
+  replace: (match: RegExpExecArray) => string,
+): string {
   let [result, end] = ['', 0];
   for (const match of matchesIn(text, pattern, canStart)) {
     result += text.slice(end, match.index) + replace(match);

@@ -3,13 +3,24 @@
 import type { CompactVerdict } from '../../../js/src/compact.js';
 import type { Inventory, InventoryFile } from '../../../js/src/contract.js';
 import { SyntheticLabel } from '../parts/synthetic.js';
-import { type Bilingual, type Language, count, inLanguage, languageNow, say, titleOf } from '../text.js';
+import {
+  type Bilingual,
+  type Language,
+  count,
+  inLanguage,
+  languageNow,
+  say,
+  titleOf,
+} from '../text.js';
 import { type View, html } from '../view.js';
 import { formatted, longDate } from '../zone.js';
 import { tonnesText } from './sums.js';
 import { coveredText, periodName } from './words.js';
 
-export interface Shown extends Pick<Inventory, 'id' | 'title' | 'from' | 'to' | 'emitted' | 'green' | 'retired'> {
+export interface Shown extends Pick<
+  Inventory,
+  'id' | 'title' | 'from' | 'to' | 'emitted' | 'green' | 'retired'
+> {
   state: 'filed' | 'neutral';
   verifier?: string;
   /** Grams that credits of other registries cover. */
@@ -28,7 +39,8 @@ export function inventoryIn({ leaf, cosigners }: CompactVerdict): Shown | null {
   return leaf && inventory ? { ...inventory, time: leaf.time, signers: cosigners } : null;
 }
 
-const coveredOf = (shown: Shown): string => (shown.state === 'neutral' ? say('已全部抵消', 'fully offset') : coveredText(shown));
+const coveredOf = (shown: Shown): string =>
+  shown.state === 'neutral' ? say('已全部抵消', 'fully offset') : coveredText(shown);
 
 /** `38.52 t of CO₂ emitted, fully offset` */
 function emittedOf(shown: Shown): string {
@@ -41,9 +53,15 @@ const dayOf = (ms: number): string => formatted(say('zh-CN', 'en-GB'), longDate,
 /** `绿证 6,469 克，减排量 1,000 克`. What is zero is left out, if the other is not. */
 function coversOf({ green, outside, retired }: Shown): string {
   const parts = [
-    ...(green === '0' ? [] : [say(`绿证 ${count(green)} 克`, `green certificates ${count(green)} g`)]),
-    ...(outside ? [say(`外部碳信用 ${count(outside)} 克`, `external credits ${count(outside)} g`)] : []),
-    ...(retired === '0' && (green !== '0' || outside) ? [] : [say(`减排量 ${count(retired)} 克`, `retired ${count(retired)} g`)]),
+    ...(green === '0'
+      ? []
+      : [say(`绿证 ${count(green)} 克`, `green certificates ${count(green)} g`)]),
+    ...(outside
+      ? [say(`外部碳信用 ${count(outside)} 克`, `external credits ${count(outside)} g`)]
+      : []),
+    ...(retired === '0' && (green !== '0' || outside)
+      ? []
+      : [say(`减排量 ${count(retired)} 克`, `retired ${count(retired)} g`)]),
   ];
   return parts.join(say('，', ', '));
 }
@@ -80,13 +98,19 @@ export function DoorSheet({ of, names, onPaper, isSynthetic, children }: Paper):
     return [nameOf(of.verifier), ...(of.filed ? [dayOf(of.filed)] : [])].join(say('，', ', '));
   };
   const isNeutral = of.state === 'neutral';
-  const saidOf = (text?: string | null): unknown => (text ? html`<bdi>${startOf(text)}</bdi>` : each(() => say('未说明', 'Not stated')));
+  const saidOf = (text?: string | null): unknown =>
+    text ? html`<bdi>${startOf(text)}</bdi>` : each(() => say('未说明', 'Not stated'));
   const inInventory = each(() => say('详见排放清单', 'See the inventory'));
   const rows: [View[], unknown][] = [
     [label('核算边界', 'Boundary'), of.said ? saidOf(of.said.boundary) : inInventory],
-    ...(of.said ? [[label('排除项', 'Exclusions'), saidOf(of.said.left_out)] as [View[], unknown]] : []),
+    ...(of.said
+      ? [[label('排除项', 'Exclusions'), saidOf(of.said.left_out)] as [View[], unknown]]
+      : []),
     [label('核查', 'Verified by'), each(verifier)],
-    [label(isNeutral ? '完成抵消' : '截至', isNeutral ? 'Fully offset on' : 'As of'), each(() => dayOf(of.time))],
+    [
+      label(isNeutral ? '完成抵消' : '截至', isNeutral ? 'Fully offset on' : 'As of'),
+      each(() => dayOf(of.time)),
+    ],
     [label('抵消方式', 'Offset by'), each(() => coversOf(of))],
     // On paper it stands below the code.
     ...(onPaper ? [] : [[label('编号', 'ID'), html`<code>${of.id}</code>`] as [View[], unknown]]),
@@ -97,11 +121,20 @@ export function DoorSheet({ of, names, onPaper, isSynthetic, children }: Paper):
       ${isSynthetic && html`<${SyntheticLabel} />`}
       <h1 class=${startOf(of.title) === of.title ? null : 'long'}><bdi>${of.title}</bdi></h1>
       <p>${each(() => periodName(of.from, of.to))}</p>
-      <p class="claim">${isNeutral ? label('碳中和', 'Carbon neutral') : label('碳排放公示', 'Emissions statement')}</p>
+      <p class="claim">
+        ${isNeutral
+          ? label('碳中和', 'Carbon neutral')
+          : label('碳排放公示', 'Emissions statement')}
+      </p>
       <p>${each(() => emittedOf(of))}</p>
     </div>
     <dl class="facts">
-      ${rows.map(([name, shown]) => html`<div data-fact data-mark="checked"><dt>${name}</dt><dd><span>${shown}</span></dd></div>`)}
+      ${rows.map(
+        ([name, shown]) => html`<div data-fact data-mark="checked">
+          <dt>${name}</dt>
+          <dd><span>${shown}</span></dd>
+        </div>`,
+      )}
     </dl>
     ${children}
   </section>`;

@@ -8,12 +8,23 @@ export const entriesOf = (all: InventoryView[]): number[] => [
   ...new Set(all.flatMap(({ leaf_index: filed, shown_index: shown }) => [filed, shown])),
 ];
 
-export function factsOf(inventory: InventoryView, leaves: ProvenLeaf[]): [filed: Fact, covered: Fact] {
+export function factsOf(
+  inventory: InventoryView,
+  leaves: ProvenLeaf[],
+): [filed: Fact, covered: Fact] {
   const { id, emitted, green, outside, retired, filed } = inventory;
-  const entry = (index: number): ProvenLeaf | undefined => leaves.find((each) => each.index === index);
-  const { inventory: shown } = (entry(inventory.shown_index)?.leaf.effects ?? {}) as { inventory?: Partial<InventoryView> };
+  const entry = (index: number): ProvenLeaf | undefined =>
+    leaves.find((each) => each.index === index);
+  const { inventory: shown } = (entry(inventory.shown_index)?.leaf.effects ?? {}) as {
+    inventory?: Partial<InventoryView>;
+  };
   return [
-    { name: say('清单', 'Inventory'), shown: '', told: filed, proven: entry(inventory.leaf_index)?.body },
+    {
+      name: say('清单', 'Inventory'),
+      shown: '',
+      told: filed,
+      proven: entry(inventory.leaf_index)?.body,
+    },
     {
       name: say('抵消', 'Offsets'),
       shown: '',

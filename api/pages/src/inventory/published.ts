@@ -13,4 +13,5 @@ function Publication({ from }: { from: string }): View {
   return html`<a href=${to('factors', ref)} title=${from}>${title ? translated(title) : from}</a>`;
 }
 
-export const FactorFrom = ({ from }: { from: string }): View => (isRow(from) ? html`<${Publication} from=${from} />` : html`<bdi>${from}</bdi>`);
+export const FactorFrom = ({ from }: { from: string }): View =>
+  isRow(from) ? html`<${Publication} from=${from} />` : html`<bdi>${from}</bdi>`;

@@ -44,21 +44,58 @@ export function SignSecond(): View {
   const [handed, setHanded] = useState<Handed | null>(null);
   const [signer, setSigner] = useState<Signer | null>(null);
   const open = (file: File): void => run(async () => setHanded(await readHanded(file)));
-  const unlock = (file: File): void => run(async () => setSigner(await signerIn(file, handed?.body.verifier ?? '')));
+  const unlock = (file: File): void =>
+    run(async () => setSigner(await signerIn(file, handed?.body.verifier ?? '')));
   return html`<article class="inventory making">
     <h1>${say('核查并签署排放清单', 'Sign an inventory as its verifier')}</h1>
-    <p class="soft">${say('请选择清单的提交方发给您的文件，先核对，再签署。', 'Choose the file from the reporting organisation, review it, then sign.')}</p>
-    ${!signer && html`<p><label class="file"><span class="button ${handed ? 'quiet' : ''}">${say('选择清单文件', 'Choose the file')}</span><input type="file" name="handed" accept=".json" disabled=${isBusy} onChange=${chosen(open)} /></label></p>`}
+    <p class="soft">
+      ${say(
+        '请选择清单的提交方发给您的文件，先核对，再签署。',
+        'Choose the file from the reporting organisation, review it, then sign.',
+      )}
+    </p>
+    ${!signer && html`<p>
+      <label class="file">
+        <span class="button ${handed ? 'quiet' : ''}">
+          ${say('选择清单文件', 'Choose the file')}
+        </span>
+        <input
+          type="file"
+          name="handed"
+          accept=".json"
+          disabled=${isBusy}
+          onChange=${chosen(open)}
+        />
+      </label>
+    </p>`}
     ${handed && html`<section>
       <h2><bdi>${handed.body.title}</bdi></h2>
       <p>${saysOf(handed.body)[0]}</p>
       <${SourceBars} sources=${bySource(handed.body.lines)} />
       <p>${say('提交方：', 'Holder: ')}<bdi>${handed.body.account}</bdi></p>
-      ${handed.body.replaces && html`<p><a href=${to('inventory', handed.body.replaces)} target="_blank">${say('本清单更正此前的清单', 'It corrects an earlier inventory')}</a></p>`}
+      ${handed.body.replaces && html`<p>
+        <a href=${to('inventory', handed.body.replaces)} target="_blank">
+          ${say('本清单更正此前的清单', 'It corrects an earlier inventory')}
+        </a>
+      </p>`}
       <p>${say('核算边界：', 'Boundary: ')}<bdi>${handed.body.boundary}</bdi></p>
-      <p>${say('排除项：', 'Exclusions: ')}<bdi>${handed.body.left_out ?? say('未说明', 'Not stated')}</bdi></p>
+      <p>
+        ${say('排除项：', 'Exclusions: ')}
+        <bdi>${handed.body.left_out ?? say('未说明', 'Not stated')}</bdi>
+      </p>
     </section>`}
-    ${handed && !signer && html`<p><label class="file"><span class="button">${say('选择密钥文件', 'Choose your key file')}</span><input type="file" name="key" accept=".key,.pem" disabled=${isBusy} onChange=${chosen(unlock)} /></label></p>`}
+    ${handed && !signer && html`<p>
+      <label class="file">
+        <span class="button">${say('选择密钥文件', 'Choose your key file')}</span>
+        <input
+          type="file"
+          name="key"
+          accept=".key,.pem"
+          disabled=${isBusy}
+          onChange=${chosen(unlock)}
+        />
+      </label>
+    </p>`}
     ${handed && signer && html`<${Signing}
       says=${saysOf(handed.body)}
       text=${handed.text}

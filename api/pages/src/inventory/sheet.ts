@@ -49,32 +49,44 @@ async function read(id: string): Promise<Printable | 'no_code'> {
   const { leaf: first, body } = await proveLeaf(index);
   if (first.id !== id) fail('leaf', 'another entry has filed this inventory');
   const place = `${verdict.receipts[0]?.checkpoint?.origin} ${verdict.index}`;
-  return { text, shown: { ...shown, filed: first.time, said: body as unknown as InventoryFile }, pages: await pagesOf(verdict), place };
+  return {
+    text,
+    shown: { ...shown, filed: first.time, said: body as unknown as InventoryFile },
+    pages: await pagesOf(verdict),
+    place,
+  };
 }
 
-const Check = ({ text, pages, place, shown }: Printable): View =>
-  html`<figure>
-    <${Code} text=${textForCode(text, pages)} title=${say('证明的二维码', 'QR code of this sheet')} />
-    <figcaption>
-      ${pages
-        ? html`<span lang="zh">手机扫码验真，离线也可验证。</span> <span lang="en">Scan it to see whether this is genuine, even without a network.</span>`
-        : html`<span lang="zh">在任一记账单位网站的“证书验真”页面扫码，离线也可验证。</span>
-            <span lang="en">Scan it on the page “Verify a certificate” of any member, even without a network.</span>`}
-      ${' '}<code>${place} ${shown.id}</code>
-    </figcaption>
-  </figure>`;
+const Check = ({ text, pages, place, shown }: Printable): View => html`<figure>
+  <${Code} text=${textForCode(text, pages)} title=${say('证明的二维码', 'QR code of this sheet')} />
+  <figcaption>
+    ${pages
+      ? html`
+          <span lang="zh">手机扫码验真，离线也可验证。</span> <span lang="en">
+            Scan it to see whether this is genuine, even without a network.
+          </span>
+        `
+      : html`
+          <span lang="zh">在任一记账单位网站的“证书验真”页面扫码，离线也可验证。</span>
+          <span lang="en">
+            Scan it on the page “Verify a certificate” of any member, even without a network.
+          </span>
+        `}
+    ${' '}
+    <code>${place} ${shown.id}</code>
+  </figcaption>
+</figure>`;
 
-const NoCode = ({ id }: { id: string }): View =>
-  html`<div class="note" role="status">
-    <p><b>${say('暂无可打印的证明', 'There is no sheet to print yet')}</b></p>
-    <p>
-      ${say(
-        '最近一条抵消记录超出二维码容量（如一次提交了大量绿证）。再注销一笔减排量后即可打印。',
-        'The latest offset entry is too large for a QR code, for example because it lists many green certificates. The sheet becomes available after the next retirement.',
-      )}
-    </p>
-    <p><a href=${to('inventory', id)}>${say('查看清单', 'View the inventory')}</a></p>
-  </div>`;
+const NoCode = ({ id }: { id: string }): View => html`<div class="note" role="status">
+  <p><b>${say('暂无可打印的证明', 'There is no sheet to print yet')}</b></p>
+  <p>
+    ${say(
+      '最近一条抵消记录超出二维码容量（如一次提交了大量绿证）。再注销一笔减排量后即可打印。',
+      'The latest offset entry is too large for a QR code, for example because it lists many green certificates. The sheet becomes available after the next retirement.',
+    )}
+  </p>
+  <p><a href=${to('inventory', id)}>${say('查看清单', 'View the inventory')}</a></p>
+</div>`;
 
 export function PrintedSheet({ id }: { id: string }): View {
   const names = useFounders();
@@ -85,7 +97,14 @@ export function PrintedSheet({ id }: { id: string }): View {
   return html`<article>
     ${check && html`<${FailedCheck} check=${check} />`}
     ${problem && html`<${Problems} problem=${problem} />`}
-    ${value && html`<${Correction} id=${id} /><${DoorSheet} of=${value.shown} names=${names} isSynthetic=${isSynthetic} onPaper><${Check} ...${value} /><//>`}
-    ${value && html`<p class="below"><button onClick=${() => print()}>${say('打印', 'Print')}</button></p>`}
+    ${value && html`
+      <${Correction} id=${id} />
+      <${DoorSheet} of=${value.shown} names=${names} isSynthetic=${isSynthetic} onPaper>
+        <${Check} ...${value} />
+      <//>
+    `}
+    ${value && html`<p class="below">
+      <button onClick=${() => print()}>${say('打印', 'Print')}</button>
+    </p>`}
   </article>`;
 }

@@ -43,18 +43,22 @@ const [perKilo, perCent, perTonne] = [1000n, 10_000n, 1_000_000n];
 /** The figure and its unit. Less than a tonne is in kilograms, and so are its parts. */
 export function massParts(grams: Amount, whole: Amount = grams): [figure: string, unit: string] {
   const exact = BigInt(grams);
-  if (BigInt(whole) >= perTonne && (exact === 0n || exact >= perCent)) return [tonnes(grams), say('吨', 't')];
+  if (BigInt(whole) >= perTonne && (exact === 0n || exact >= perCent))
+    return [tonnes(grams), say('吨', 't')];
   return exact < perKilo ? [`${exact}`, say('克', 'g')] : [rounded(grams, 3), say('公斤', 'kg')];
 }
 
-export const tonnesText = (grams: Amount, whole?: Amount): string => massParts(grams, whole).join(' ');
+export const tonnesText = (grams: Amount, whole?: Amount): string =>
+  massParts(grams, whole).join(' ');
 
 /** The texts of all parts of a total, rounded so that they add up. A part that needs a smaller unit keeps its own digits. */
 export function partTexts(parts: Amount[]): string[] {
   const whole = sum(parts);
   const [step, least] = whole >= perTonne ? [perCent, perCent] : [10n, perKilo];
   const shown = roundParts(parts, step);
-  return parts.map((part, i) => tonnesText(BigInt(part) < least ? part : (shown[i] ?? part), whole));
+  return parts.map((part, i) =>
+    tonnesText(BigInt(part) < least ? part : (shown[i] ?? part), whole),
+  );
 }
 
 /** Whole percents, rounded down: 100 means all of it. */

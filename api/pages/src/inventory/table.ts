@@ -3,7 +3,19 @@ import { count, say } from '../text.js';
 import { sheetsOf } from '../verifier/table_file.js';
 import { type TableRow, dateText } from '../verifier/workbook.js';
 import { sourcesIn } from './named.js';
-import { type DecimalMark, type Span, type Unit, decimals, doubtful, hull, isUnit, one, quantityIn, spanIn, unitsIn } from './quantities.js';
+import {
+  type DecimalMark,
+  type Span,
+  type Unit,
+  decimals,
+  doubtful,
+  hull,
+  isUnit,
+  one,
+  quantityIn,
+  spanIn,
+  unitsIn,
+} from './quantities.js';
 import { typed } from './units.js';
 
 /** A row or a column. */
@@ -15,38 +27,73 @@ export interface Part {
 }
 export type Row = Part & TableRow;
 /** `opening` is a meter's reading at the start of a row's period. */
-export type Column = Part & { at: number; role: 'text' | 'aside' | 'opening' | 'reading' | 'amount' | 'computed' };
+export type Column = Part & {
+  at: number;
+  role: 'text' | 'aside' | 'opening' | 'reading' | 'amount' | 'computed';
+};
 /** By `row LINE`, `column AT`, `role AT`, `cell LINE AT`, `source ITEM`, `unit ITEM` and `mark`. A tick is `on` or `off`. */
 export type Choices = { [what: string]: string | undefined };
 export type Bill = { name: string; rows: TableRow[] };
 /** `unclear` is a number whose decimal mark the table leaves open. */
 export type Table = { title: Part; columns: Column[]; rows: Row[]; unclear?: string };
 
-const most = { megabytes: 20, unpacked: 50e6, sheets: 40, rows: 100_000, columns: 200, cells: 2_000_000 };
+const most = {
+  megabytes: 20,
+  unpacked: 50e6,
+  sheets: 40,
+  rows: 100_000,
+  columns: 200,
+  cells: 2_000_000,
+};
 
 function normalized(cell: string): string {
-  const text = cell.slice(0, 200).normalize('NFKC').replace(/\p{Cf}/gu, '').replace(/\s+/g, ' ')
-    .replace('−', '-').replace(/(\d)。(?=\d)/, '$1.').trim();
+  const text = cell
+    .slice(0, 200)
+    .normalize('NFKC')
+    .replace(/\p{Cf}/gu, '')
+    .replace(/\s+/g, ' ')
+    .replace('−', '-')
+    .replace(/(\d)。(?=\d)/, '$1.')
+    .trim();
   return /^(\p{sc=Han} )+\p{sc=Han}$/u.test(text) ? text.replaceAll(' ', '') : text; // 表 号 is one word
 }
 
 /** Reads a CSV file, a workbook, or what was copied from one. */
 export async function readBills(file: Blob): Promise<Bill[]> {
   const refuse = (limit: number, zh: string, en: string): never => {
-    throw new Error(say(`最多 ${count(limit)} ${zh}，请分成几个文件。`, `A file can have ${count(limit)} ${en} at most: split it into several.`));
+    throw new Error(
+      say(
+        `最多 ${count(limit)} ${zh}，请分成几个文件。`,
+        `A file can have ${count(limit)} ${en} at most: split it into several.`,
+      ),
+    );
   };
   if (file.size > most.megabytes * 1e6) refuse(most.megabytes, 'MB', 'MB');
   // PDF, HTML, PNG, JPEG, and the container of XLS and of encrypted workbooks.
-  if (/^(%PDF|<|\x89PNG|\xff\xd8|\xd0\xcf.\xe0)/.test(String.fromCharCode(...new Uint8Array(await file.slice(0, 4).arrayBuffer())))) {
-    throw new Error(say('无法读取 PDF、图片、网页、XLS 和加密文件。请另存为 XLSX 或 CSV，或复制后粘贴。', 'PDF, pictures, HTML, XLS and encrypted files cannot be read. Save the table as XLSX or CSV, or paste it.'));
+  if (
+    /^(%PDF|<|\x89PNG|\xff\xd8|\xd0\xcf.\xe0)/.test(
+      String.fromCharCode(...new Uint8Array(await file.slice(0, 4).arrayBuffer())),
+    )
+  ) {
+    throw new Error(
+      say(
+        '无法读取 PDF、图片、网页、XLS 和加密文件。请另存为 XLSX 或 CSV，或复制后粘贴。',
+        'PDF, pictures, HTML, XLS and encrypted files cannot be read. Save the table as XLSX or CSV, or paste it.',
+      ),
+    );
   }
   const sheets = await sheetsOf(file, most.unpacked);
   if (sheets.length > most.sheets) refuse(most.sheets, '个工作表', 'sheets');
   const bills: Bill[] = [];
   let [rowsSeen, rowsRead, cellsSeen, cellsRead] = [0, 0, 0, 0];
-  for (const sheet of sheets) if ((rowsSeen += await sheet.estimateRows(most.rows)) > most.rows) refuse(most.rows, '行', 'rows');
+  for (const sheet of sheets)
+    if ((rowsSeen += await sheet.estimateRows(most.rows)) > most.rows)
+      refuse(most.rows, '行', 'rows');
   const isWithin = (_: number, text: string): boolean =>
-    ++rowsRead > most.rows ? refuse(most.rows, '行', 'rows') : (cellsSeen += text.split('<c').length) <= most.cells || refuse(most.cells, '个单元格', 'cells');
+    ++rowsRead > most.rows
+      ? refuse(most.rows, '行', 'rows')
+      : (cellsSeen += text.split('<c').length) <= most.cells ||
+        refuse(most.cells, '个单元格', 'cells');
   for (const sheet of sheets) {
     const rows: TableRow[] = [];
     for await (const { line, cells } of sheet.rows(isWithin)) {
@@ -54,43 +101,75 @@ export async function readBills(file: Blob): Promise<Bill[]> {
       if ((cellsRead += cells.length) > most.cells) refuse(most.cells, '个单元格', 'cells');
       rows.push({ line, cells: cells.slice(0, most.columns).map(normalized) });
     }
-    if (rows.some(({ cells }) => cells.some((cell) => /\d/.test(cell)))) bills.push({ name: sheet.name, rows: rows.filter(({ cells }) => filled(cells)) });
+    if (rows.some(({ cells }) => cells.some((cell) => /\d/.test(cell))))
+      bills.push({ name: sheet.name, rows: rows.filter(({ cells }) => filled(cells)) });
   }
-  if (!bills.length) throw new Error(say('表里没有数字。每一项请写明内容、用量和单位，例如“外购电 310 度”。', 'The table has no numbers. Each item needs its name, amount and unit, such as “Electricity 310 kWh”.'));
+  if (!bills.length)
+    throw new Error(
+      say(
+        '表里没有数字。每一项请写明内容、用量和单位，例如“外购电 310 度”。',
+        'The table has no numbers. Each item needs its name, amount and unit, such as “Electricity 310 kWh”.',
+      ),
+    );
   return bills;
 }
 
 export const amountName = /用量|数量|消耗|消费量|电量|气量|amount|usage|quantity|consum|\bused\b/i;
-const dates = /^(年|月|日|年度|年份|月份|年月|期间|账期|year|month|day|period)$|(日期|时间|年月|月份|周期)$|\b(date|time)$/i;
+const dates =
+  /^(年|月|日|年度|年份|月份|年月|期间|账期|year|month|day|period)$|(日期|时间|年月|月份|周期)$|\b(date|time)$/i;
 const meter = /^([电水气]表|meter)$|[表户房铺室]号|表计|示数类型|\bmeter (no\.?|number|id|name)/i;
 const multiplier = /倍率|multipl/i;
 const unitColumn = /^(计量)?单位$|^units?$/i;
 const remark = /备注|说明|\b(notes?|remarks?|comments?)\b/i;
-const aside = /^(序号|no\.?|#|id)$|编号|电话|手机|phone|人数|面积|天数|[率比%]\)?$|因[数子]|\b(people|area|days|factor)\b/i;
+const aside =
+  /^(序号|no\.?|#|id)$|编号|电话|手机|phone|人数|面积|天数|[率比%]\)?$|因[数子]|\b(people|area|days|factor)\b/i;
 export const reading = /读数|示数|表底|抄表(?!电量)|止码|起码|reading/i;
 export const opening = /上[期月次]|起|期初|previous|start|last|opening/i;
-export const money = /(^|[^消耗])费用?(合计|总计)?($| ?\()|[价款额税]($| ?\()|[元¥$£€]\/|支出|成本|\b(cost|price|charge|tax|paid)/i;
+export const money =
+  /(^|[^消耗])费用?(合计|总计)?($| ?\()|[价款额税]($| ?\()|[元¥$£€]\/|支出|成本|\b(cost|price|charge|tax|paid)/i;
 
 export const isBlank = (cell = ''): boolean => /^([-–—/]*|无|n\/?a)$/i.test(cell);
-export const isNumber = (cell = ''): boolean => Boolean(quantityIn(cell, '.') ?? quantityIn(cell, ','));
+export const isNumber = (cell = ''): boolean =>
+  Boolean(quantityIn(cell, '.') ?? quantityIn(cell, ','));
 const filled = (cells: string[] = []): number => cells.filter(Boolean).length;
 
 /** A heading has no numbers, except a run of years or months. */
 function isWords(cells: string[]): boolean {
   const numbers = cells.filter(isNumber).map(Number);
   const isRun = numbers.every((each, n) => !n || Math.abs(each - (numbers[n - 1] ?? 0)) === 1);
-  const areYears = numbers.every((each) => each > 2000 && each < 2100) && (numbers.length > 1 || cells.some((cell) => unitColumn.test(cell)));
+  const areYears =
+    numbers.every((each) => each > 2000 && each < 2100) &&
+    (numbers.length > 1 || cells.some((cell) => unitColumn.test(cell)));
   return !numbers.length || (isRun && (areYears || numbers.length > 5) && !cells.some(isUnit));
 }
 
 /** The rows `[from, to)` of the heading: the widest row of words above the amounts, and rows that continue it. */
 function headingIn(rows: string[][]): [from: number, to: number] {
   const widest = Math.max(0, ...rows.filter((cells) => !isWords(cells)).map(filled));
-  const first = rows.findIndex((cells) => !isWords(cells) && (filled(cells) > 2 || !/([户编账表]号|\b(no\.?|number|id)|:)$/i.test(cells[0] ?? '')));
-  const widths = rows.slice(0, Math.max(first, 0)).map((cells) => (isWords(cells) && !cells.some((cell) => /^[^(]*:|^n\/?a$/i.test(cell)) ? filled(cells) + Number(amountName.test(cells.join())) / 2 : 0));
+  const first = rows.findIndex(
+    (cells) =>
+      !isWords(cells) &&
+      (filled(cells) > 2 || !/([户编账表]号|\b(no\.?|number|id)|:)$/i.test(cells[0] ?? '')),
+  );
+  const widths = rows
+    .slice(0, Math.max(first, 0))
+    .map((cells) =>
+      isWords(cells) && !cells.some((cell) => /^[^(]*:|^n\/?a$/i.test(cell))
+        ? filled(cells) + Number(amountName.test(cells.join())) / 2
+        : 0,
+    );
   const width = Math.max(0, ...widths);
   if (width < Math.min(widest, 2) || !width) return [0, 0];
-  const continues = (n: number): boolean => n < first && (widths[n - 1] ?? 0) >= 2 && (rows[n] ?? []).every((cell, at) => at > (rows[n - 1] ?? []).findIndex(Boolean) || !cell || cell === rows[n - 1]?.[at] || unitColumn.test(cell));
+  const continues = (n: number): boolean =>
+    n < first &&
+    (widths[n - 1] ?? 0) >= 2 &&
+    (rows[n] ?? []).every(
+      (cell, at) =>
+        at > (rows[n - 1] ?? []).findIndex(Boolean) ||
+        !cell ||
+        cell === rows[n - 1]?.[at] ||
+        unitColumn.test(cell),
+    );
   let [from, to] = [widths.indexOf(width), widths.indexOf(width) + 1];
   while (continues(from)) from -= 1;
   while (continues(to)) to += 1;
@@ -100,69 +179,187 @@ function headingIn(rows: string[][]): [from: number, to: number] {
 export function tableIn(bill: Bill, period: Span, choices: Choices): Table {
   const mark = (choices.mark ?? '.') as DecimalMark;
   // One cell with spaces in it was typed: `外购电 310 度`.
-  const all = bill.rows.every(({ cells }) => filled(cells) < 2) ? bill.rows.map(({ line, cells }) => ({ line, cells: cells.join('').split(' ') })) : bill.rows;
+  const all = bill.rows.every(({ cells }) => filled(cells) < 2)
+    ? bill.rows.map(({ line, cells }) => ({ line, cells: cells.join('').split(' ') }))
+    : bill.rows;
   const [from, to] = headingIn(all.slice(0, 100).map(({ cells }) => cells));
   const heading = all.slice(from, to).map(({ cells }) => cells);
-  const body = all.slice(to).filter(({ cells }) => !heading.some((names) => names.join() === cells.join()));
+  const body = all
+    .slice(to)
+    .filter(({ cells }) => !heading.some((names) => names.join() === cells.join()));
   const yearAt = (day: number): number => new Date(day * 86_400_000).getUTCFullYear();
   /** The year that the table named last. It holds for the months below it. */
   let year = 0;
-  const spanOf = (text: string): Span | null => spanIn(text, (month) => year || yearAt(period[month > new Date(period[0] * 86_400_000).getUTCMonth() ? 0 : 1]));
-  const partOf = (name: string): Part => ({ name, sources: sourcesIn(name), units: unitsIn(name), span: spanOf(name.replace(/^(1[0-2]|\d)$/, '$1月')) });
-  const title = partOf([bill.name, ...all.slice(0, from).flatMap(({ cells }) => cells)].filter(Boolean).join(' '));
-  if (title.span?.[0] === title.span?.[1]) title.span = null; // a single day is that of the export
-  if (title.span && yearAt(title.span[0]) === yearAt(title.span[1]) && /20\d\d(年|\b(?![-/.]))/.test(title.name)) year = yearAt(title.span[0]);
-  const columns = Array.from({ length: body.reduce((width, { cells }) => Math.max(width, cells.findLastIndex(Boolean) + 1), heading[0]?.length ?? 0) }, (_, at): Column => {
-    // A merged cell has its text in its first column.
-    const part = partOf([...new Set(heading.map((names, n) => names[at] || (heading[n + 1]?.[at] && names.slice(0, at).findLast(Boolean))))].filter(Boolean).join(' '));
-    const isId = body.length > 2 && /^\d{8,}$/.test(body[0]?.cells[at] ?? '') && body.every(({ cells }) => cells[at] === body[0]?.cells[at]);
-    const isAside = isId || [dates, meter, multiplier, aside, money].some((each) => each.test(part.name)) || part.units[0]?.kind === 'money';
-    const isText = !body.some(({ cells }) => isNumber(cells[at])) && (isAside || !(amountName.test(part.name) || part.units.length) || !body.some(({ cells }) => /\d/.test(cells[at] ?? '')));
-    const role = isText ? 'text' : isAside ? 'aside' : !reading.test(part.name) ? 'amount' : opening.test(part.name) ? 'opening' : 'reading';
-    return { ...part, at, role: (choices[`role ${at}`] ?? role) as Column['role'] };
+  const spanOf = (text: string): Span | null =>
+    spanIn(
+      text,
+      (month) =>
+        year || yearAt(period[month > new Date(period[0] * 86_400_000).getUTCMonth() ? 0 : 1]),
+    );
+  const partOf = (name: string): Part => ({
+    name,
+    sources: sourcesIn(name),
+    units: unitsIn(name),
+    span: spanOf(name.replace(/^(1[0-2]|\d)$/, '$1月')),
   });
+  const title = partOf(
+    [bill.name, ...all.slice(0, from).flatMap(({ cells }) => cells)].filter(Boolean).join(' '),
+  );
+  if (title.span?.[0] === title.span?.[1]) title.span = null; // a single day is that of the export
+  if (
+    title.span &&
+    yearAt(title.span[0]) === yearAt(title.span[1]) &&
+    /20\d\d(年|\b(?![-/.]))/.test(title.name)
+  )
+    year = yearAt(title.span[0]);
+  const columns = Array.from(
+    {
+      length: body.reduce(
+        (width, { cells }) => Math.max(width, cells.findLastIndex(Boolean) + 1),
+        heading[0]?.length ?? 0,
+      ),
+    },
+    (_, at): Column => {
+      // A merged cell has its text in its first column.
+      const part = partOf(
+        [
+          ...new Set(
+            heading.map(
+              (names, n) =>
+                names[at] || (heading[n + 1]?.[at] && names.slice(0, at).findLast(Boolean)),
+            ),
+          ),
+        ]
+          .filter(Boolean)
+          .join(' '),
+      );
+      const isId =
+        body.length > 2 &&
+        /^\d{8,}$/.test(body[0]?.cells[at] ?? '') &&
+        body.every(({ cells }) => cells[at] === body[0]?.cells[at]);
+      const isAside =
+        isId ||
+        [dates, meter, multiplier, aside, money].some((each) => each.test(part.name)) ||
+        part.units[0]?.kind === 'money';
+      const isText =
+        !body.some(({ cells }) => isNumber(cells[at])) &&
+        (isAside ||
+          !(amountName.test(part.name) || part.units.length) ||
+          !body.some(({ cells }) => /\d/.test(cells[at] ?? '')));
+      const role = isText
+        ? 'text'
+        : isAside
+          ? 'aside'
+          : !reading.test(part.name)
+            ? 'amount'
+            : opening.test(part.name)
+              ? 'opening'
+              : 'reading';
+      return { ...part, at, role: (choices[`role ${at}`] ?? role) as Column['role'] };
+    },
+  );
   const named = (pattern: RegExp): Column[] => columns.filter(({ name }) => pattern.test(name));
-  const [dated, [unitAt], remarks] = [named(dates), named(unitColumn), named(remark).map(({ at }) => at)];
+  const [dated, [unitAt], remarks] = [
+    named(dates),
+    named(unitColumn),
+    named(remark).map(({ at }) => at),
+  ];
   const rows = body.map(({ line, cells }): Row => {
-    const words = cells.filter((cell, at) => cell && !isNumber(cell) && at !== unitAt?.at && (!remarks.includes(at) || /^([合总小]计|(sub)?total)$/i.test(cell)));
-    const written = dated.map(({ at, name }) => (cells[at] ?? '').replace(/^4\d{4}$/, (days) => dateText(Number(days))).replace(/^\d\d?$/, /月|month/i.test(name) ? '$&月' : ''));
+    const words = cells.filter(
+      (cell, at) =>
+        cell &&
+        !isNumber(cell) &&
+        at !== unitAt?.at &&
+        (!remarks.includes(at) || /^([合总小]计|(sub)?total)$/i.test(cell)),
+    );
+    const written = dated.map(({ at, name }) =>
+      (cells[at] ?? '')
+        .replace(/^4\d{4}$/, (days) => dateText(Number(days)))
+        .replace(/^\d\d?$/, /月|month/i.test(name) ? '$&月' : ''),
+    );
     const texts = dated.length ? written : words;
     year = Number(/^20\d\d(?=年|$)/.exec(texts.find(Boolean) ?? '')?.[0] ?? year);
     const spans = texts.flatMap((text) => [spanOf(text)].filter((span) => span !== null));
     const [name, unit] = [words.join(' '), cells[unitAt?.at ?? -1] ?? ''];
-    const units = [...unitsIn(name.replace(/(^| )M3\b/, '')), ...(isBlank(unit) ? [] : isUnit(unit) ? unitsIn(unit) : [doubtful(unit)])]; // M3 names a meter
-    return { line, cells: [...cells], name, sources: sourcesIn(name), units, span: spans.find(([first, last]) => last - first > 26 && last - first < 32) ?? hull(spans) };
+    const units = [
+      ...unitsIn(name.replace(/(^| )M3\b/, '')),
+      ...(isBlank(unit) ? [] : isUnit(unit) ? unitsIn(unit) : [doubtful(unit)]),
+    ]; // M3 names a meter
+    return {
+      line,
+      cells: [...cells],
+      name,
+      sources: sourcesIn(name),
+      units,
+      span: spans.find(([first, last]) => last - first > 26 && last - first < 32) ?? hull(spans),
+    };
   });
-  const numbers = rows.flatMap(({ cells }) => columns.flatMap(({ at, role }) => (/[.,]/.test(cells[at] ?? '') && /amount|opening|reading/.test(role) ? (cells[at] ?? '') : [])));
-  const onlyWith = (it: DecimalMark, other: DecimalMark): string | undefined => numbers.find((cell) => quantityIn(cell, it) && !quantityIn(cell, other));
+  const numbers = rows.flatMap(({ cells }) =>
+    columns.flatMap(({ at, role }) =>
+      /[.,]/.test(cells[at] ?? '') && /amount|opening|reading/.test(role) ? (cells[at] ?? '') : [],
+    ),
+  );
+  const onlyWith = (it: DecimalMark, other: DecimalMark): string | undefined =>
+    numbers.find((cell) => quantityIn(cell, it) && !quantityIn(cell, other));
   const ambiguous = numbers.find((cell) => quantityIn(cell, '.') && quantityIn(cell, ','));
   const comma = onlyWith(',', '.');
   const unclear = comma || !onlyWith('.', ',') ? (ambiguous ?? comma) : undefined;
   // `1,200` without quotes in a file with commas is two cells.
-  const isLong = ({ cells }: Row): boolean => heading.length > 0 && heading.every((names) => filled(cells.slice(names.length)) > 0) && /(^|\t)\d{1,3}\t\d+(\.\d+)?(\t|$)/.test(cells.join('\t'));
-  for (const row of rows.filter(isLong)) row.cells = row.cells.map((cell, at) => (columns[at]?.role === 'amount' ? `${row.cells.slice(at).join()} ?` : cell));
+  const isLong = ({ cells }: Row): boolean =>
+    heading.length > 0 &&
+    heading.every((names) => filled(cells.slice(names.length)) > 0) &&
+    /(^|\t)\d{1,3}\t\d+(\.\d+)?(\t|$)/.test(cells.join('\t'));
+  for (const row of rows.filter(isLong))
+    row.cells = row.cells.map((cell, at) =>
+      columns[at]?.role === 'amount' ? `${row.cells.slice(at).join()} ?` : cell,
+    );
   addUsed({ title, columns, rows }, named(meter), named(multiplier), mark);
   return { title, columns, rows, unclear };
 }
 
 /** Adds a column with what was used between readings: those in one row, or a meter's reading and its last one. */
-function addUsed({ columns, rows }: Table, meters: Column[], multipliers: Column[], mark: DecimalMark): void {
-  const [width, starts, readings] = [columns.length, columns.filter(({ role }) => role === 'opening'), columns.filter(({ role }) => role === 'reading')];
-  const inOrder = rows.every(({ span }) => span) ? [...rows].sort((a, b) => (a.span?.[1] ?? 0) - (b.span?.[1] ?? 0)) : rows;
+function addUsed(
+  { columns, rows }: Table,
+  meters: Column[],
+  multipliers: Column[],
+  mark: DecimalMark,
+): void {
+  const [width, starts, readings] = [
+    columns.length,
+    columns.filter(({ role }) => role === 'opening'),
+    columns.filter(({ role }) => role === 'reading'),
+  ];
+  const inOrder = rows.every(({ span }) => span)
+    ? [...rows].sort((a, b) => (a.span?.[1] ?? 0) - (b.span?.[1] ?? 0))
+    : rows;
   const ends = new Map(rows.map((row) => [row, row.span?.[1]]));
   for (const [n, end] of readings.entries()) {
-    const own = (all: Column[]): Column | undefined => (all.length === readings.length ? all[n] : (all.findLast(({ at }) => at < end.at) ?? all[0]));
+    const own = (all: Column[]): Column | undefined =>
+      all.length === readings.length ? all[n] : (all.findLast(({ at }) => at < end.at) ?? all[0]);
     const [start, times, at] = [own(starts), own(multipliers), width + end.at];
-    columns.push({ ...end, at, role: 'computed', name: say(`${end.name}之差`, `Difference of ${end.name}`) });
+    columns.push({
+      ...end,
+      at,
+      role: 'computed',
+      name: say(`${end.name}之差`, `Difference of ${end.name}`),
+    });
     const last = new Map<string, Row>();
     for (const row of inOrder.filter(({ cells }) => !isBlank(cells[end.at]))) {
       const key = [row.sources, ...meters.map((each) => row.cells[each.at])].join();
       const before = start ? row : last.get(key);
       last.set(key, row);
-      const texts = [before?.cells[(start ?? end).at] ?? '', row.cells[end.at] ?? '', times ? (row.cells[times.at] ?? '') : '1'];
+      const texts = [
+        before?.cells[(start ?? end).at] ?? '',
+        row.cells[end.at] ?? '',
+        times ? (row.cells[times.at] ?? '') : '1',
+      ];
       const [first, second, factor] = texts.map((text) => quantityIn(text, mark)?.value);
       const isClear = first !== undefined && second !== undefined && factor && second >= first;
-      row.cells[at] = !before ? '0' : isClear ? typed(((second - first) * factor) / one, decimals).replace('.', mark) : `${texts[0]} → ${texts[1]}${times ? ` × ${texts[2]}` : ''}`;
+      row.cells[at] = !before
+        ? '0'
+        : isClear
+          ? typed(((second - first) * factor) / one, decimals).replace('.', mark)
+          : `${texts[0]} → ${texts[1]}${times ? ` × ${texts[2]}` : ''}`;
       if (!start && before && row.span) row.span = [ends.get(before) ?? row.span[0], row.span[1]];
     }
   }

@@ -25,7 +25,18 @@ export function unitOf(unit: string): Unit {
   return Object.hasOwn(known, unit) ? (known[unit] as Unit) : { name: unit, digits: 0 };
 }
 
-export const unitsKnown = ['Wh', 'L', 'mL', 'g', 'm', 'passenger-m', 'vehicle-m', 'kJ', 'room-night', 'piece'];
+export const unitsKnown = [
+  'Wh',
+  'L',
+  'mL',
+  'g',
+  'm',
+  'passenger-m',
+  'vehicle-m',
+  'kJ',
+  'room-night',
+  'piece',
+];
 
 const microPerKilo = 9;
 
@@ -36,10 +47,12 @@ export function amountShown(amount: Amount, unit: string): string {
 }
 
 /** A whole number divided by a power of ten, as people type it. */
-export const typed = (amount: Amount, digits: number): string => decimal(amount, digits, digits).replace(/,/g, '').replace('−', '-');
+export const typed = (amount: Amount, digits: number): string =>
+  decimal(amount, digits, digits).replace(/,/g, '').replace('−', '-');
 
 /** `530600` micrograms for a watt hour as `0.5306`: kilograms for a kilowatt hour. */
-export const kilosFor = (factor: Amount, unit: string): string => typed(factor, microPerKilo - unitOf(unit).digits);
+export const kilosFor = (factor: Amount, unit: string): string =>
+  typed(factor, microPerKilo - unitOf(unit).digits);
 
 export function factorShown(factor: Amount, unit: string): string {
   const { name, one = name } = unitOf(unit);
@@ -49,7 +62,10 @@ export function factorShown(factor: Amount, unit: string): string {
 /** A decimal number that somebody has typed, times a power of ten. Null if it is none, or has more digits than that. */
 export function scaled(text: string, digits: number): string | null {
   // `0,500` is no thousands: a comma there is a decimal point.
-  const plain = text.normalize('NFKC').replace('。', '.').trim()
+  const plain = text
+    .normalize('NFKC')
+    .replace('。', '.')
+    .trim()
     .replace(/[1-9]\d*(?:,\d{3}(?!\d))*/g, (number) => number.replaceAll(',', ''));
   const [, whole = '', rest = ''] = /^(\d*)(?:\.(\d*))?$/.exec(plain) ?? [];
   const kept = rest.replace(/0+$/, '');
@@ -58,5 +74,7 @@ export function scaled(text: string, digits: number): string | null {
   return kept.length <= digits && value < 10n ** 18n ? `${value}` : null;
 }
 
-export const amountTyped = (text: string, unit: string): string | null => scaled(text, unitOf(unit).digits);
-export const factorTyped = (text: string, unit: string): string | null => scaled(text, microPerKilo - unitOf(unit).digits);
+export const amountTyped = (text: string, unit: string): string | null =>
+  scaled(text, unitOf(unit).digits);
+export const factorTyped = (text: string, unit: string): string | null =>
+  scaled(text, microPerKilo - unitOf(unit).digits);

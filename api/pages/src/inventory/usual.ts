@@ -34,7 +34,13 @@ export interface GridFactor {
 const gridsIn = (ref: string, rows: FactorRow[]): GridFactor[] =>
   rows
     .filter(({ quantity, unit }) => quantity === 'grid.electricity' && unit === 'ug/Wh')
-    .map(({ row, value, year, where, published }) => ({ from: `${ref}/${row}`, factor: value, year: year ?? 0, region: where.region ?? '', published }));
+    .map(({ row, value, year, where, published }) => ({
+      from: `${ref}/${row}`,
+      factor: value,
+      year: year ?? 0,
+      region: where.region ?? '',
+      published,
+    }));
 
 /** Factors for power in the newest version of each published set. */
 export async function readGrids(): Promise<GridFactor[]> {
@@ -44,7 +50,11 @@ export async function readGrids(): Promise<GridFactor[]> {
     const [slug = '', version = ''] = ref.split('@');
     if (Number(version) > (newest.get(slug)?.[0] ?? 0)) newest.set(slug, [Number(version), ref]);
   }
-  const sets = await Promise.all([...newest.values()].map(([, ref]) => askJson<FactorSet>(`v1/factors/${encodeURIComponent(ref)}`)));
+  const sets = await Promise.all(
+    [...newest.values()].map(([, ref]) =>
+      askJson<FactorSet>(`v1/factors/${encodeURIComponent(ref)}`),
+    ),
+  );
   return sets.flatMap(({ set, rows }) => gridsIn(set, rows));
 }
 
@@ -59,17 +69,32 @@ export function usualLine(row: string, grid: GridFactor | null, amount = ''): Dr
   const found = usualSources.find((each) => each.row === row) ?? (usualSources[0] as Usual);
   const { source, what, unit } = found;
   const factor = found.factor ?? (source === 'power' ? grid?.factor : null);
-  const from = found.from ? titleOf(titles.get(found.from)) : source === 'power' ? (grid?.from ?? '') : '';
-  return { source, what: titleOf(what), unit, amount, factor: factor ? kilosFor(factor, unit) : '', from };
+  const from = found.from
+    ? titleOf(titles.get(found.from))
+    : source === 'power'
+      ? (grid?.from ?? '')
+      : '';
+  return {
+    source,
+    what: titleOf(what),
+    unit,
+    amount,
+    factor: factor ? kilosFor(factor, unit) : '',
+    from,
+  };
 }
 
 /** A row of a factor set in the ledger. */
 export const isRow = (from: string): boolean => /^[a-z][a-z0-9-]*@\d+\//.test(from);
 
-const isPublished = (from: string): boolean => isRow(from) || [...titles.values()].some(({ zh, en }) => from === zh || from === en);
+const isPublished = (from: string): boolean =>
+  isRow(from) || [...titles.values()].some(({ zh, en }) => from === zh || from === en);
 
 /** A publication stands only beside its own number: another factor needs another source. */
-export function withFactor({ unit, factor: before, from }: DraftLine, factor: string): Partial<DraftLine> {
+export function withFactor(
+  { unit, factor: before, from }: DraftLine,
+  factor: string,
+): Partial<DraftLine> {
   const isSame = factorTyped(factor, unit) === factorTyped(before, unit);
   return isPublished(from) && !isSame ? { factor, from: '' } : { factor };
 }

@@ -23,7 +23,10 @@ export interface Year {
  * The inventories that make up a year: those of the whole company, if there are any. They have its places and events
  * in them already.
  */
-export function countedIn<T extends Pick<Inventory, 'kind' | 'state' | 'to'>>(all: T[], year: string): T[] {
+export function countedIn<T extends Pick<Inventory, 'kind' | 'state' | 'to'>>(
+  all: T[],
+  year: string,
+): T[] {
   const valid = all.filter(({ state, to }) => state !== 'replaced' && to.startsWith(year));
   const whole = valid.filter(({ kind }) => kind === 'company');
   return whole.length ? whole : valid;
@@ -40,7 +43,10 @@ export function addUp(inventories: InventoryView[]): Year {
     outside: sum(inventories.map(({ outside }) => outside)),
     retired: sum(inventories.map(({ retired }) => retired)),
     sources: bySource(lines),
-    people: people.every((each) => each !== null) && people.length ? people.reduce((total, each) => total + each, 0) : null,
+    people:
+      people.every((each) => each !== null) && people.length
+        ? people.reduce((total, each) => total + each, 0)
+        : null,
     powerWh: sum(lines.filter(({ source }) => source === 'power').map(({ amount }) => amount)),
     certificates: inventories.reduce((total, each) => total + each.certificates, 0),
     // The same people may have given in several periods, so they are not added up.
@@ -58,14 +64,20 @@ export function repeatedIn(inventories: InventoryView[]): { line: Line; titles: 
       if (!of.includes(each)) seen.set(key, { line, of: [...of, each] });
     }
   }
-  const overlap = (of: InventoryView[]): boolean => of.some((a, n) => of.slice(n + 1).some((b) => a.from <= b.to && b.from <= a.to));
-  return [...seen.values()].filter(({ of }) => overlap(of)).map(({ line, of }) => ({ line, titles: of.map(({ title }) => title) }));
+  const overlap = (of: InventoryView[]): boolean =>
+    of.some((a, n) => of.slice(n + 1).some((b) => a.from <= b.to && b.from <= a.to));
+  return [...seen.values()]
+    .filter(({ of }) => overlap(of))
+    .map(({ line, of }) => ({ line, titles: of.map(({ title }) => title) }));
 }
 
 export const whPerCertificate = 1_000_000n;
 
 /** What part of the power was green, in percent with one decimal. Null without power. */
-export const greenShare = ({ powerWh, certificates }: Pick<Year, 'powerWh' | 'certificates'>): number | null =>
+export const greenShare = ({
+  powerWh,
+  certificates,
+}: Pick<Year, 'powerWh' | 'certificates'>): number | null =>
   powerWh > 0n ? Number((BigInt(certificates) * whPerCertificate * 1000n) / powerWh) / 10 : null;
 
 /** Grams for each person, rounded to whole ones. Null if nobody knows how many they are. */
@@ -78,7 +90,7 @@ export const change = (now: bigint, before: bigint): number | null =>
 
 async function readAll<T>(path: string, filters = {}): Promise<T[]> {
   const all: T[] = [];
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const page: Page<T> = await askJson(listPath(path, { ...filters, limit: 500, cursor }));
     all.push(...page.data);
     cursor = page.next;
@@ -108,11 +120,18 @@ export interface CompanyYear {
 export async function readYear(account: string, year: string): Promise<CompanyYear> {
   const all = await readAll<Inventory>('v1/inventories', { account });
   const read = async (wanted: string): Promise<Year> =>
-    addUp(await eachOf(countedIn(all, wanted), ({ id }) => askJson<InventoryView>(`v1/inventories/${id}`)));
+    addUp(
+      await eachOf(countedIn(all, wanted), ({ id }) =>
+        askJson<InventoryView>(`v1/inventories/${id}`),
+      ),
+    );
   const now = await read(year);
   const before = await read(`${Number(year) - 1}`);
   const retirements = await eachOf(now.inventories, async ({ id, title }) =>
-    (await readAll<Retirement>(`v1/inventories/${id}/retirements`)).map((retirement) => ({ inventory: title, retirement })),
+    (await readAll<Retirement>(`v1/inventories/${id}/retirements`)).map((retirement) => ({
+      inventory: title,
+      retirement,
+    })),
   );
   const years = [...new Set(all.map(({ to }) => to.slice(0, 4)))].sort().reverse();
   return { now, before, retirements: retirements.flat(), years };

@@ -13,8 +13,14 @@ function summary(name: string, year: string, { now, before }: CompanyYear): Cell
     [name, year],
     [say('排放（克）', 'Emitted (g)'), now.emitted],
     [say('排放（吨）', 'Emitted (t)'), inTonnes(now.emitted)],
-    [say('上一年排放（克）', 'Emitted the year before (g)'), before.inventories.length ? before.emitted : null],
-    [say('比上一年（%）', 'Change from the year before (%)'), before.inventories.length ? change(now.emitted, before.emitted) : null],
+    [
+      say('上一年排放（克）', 'Emitted the year before (g)'),
+      before.inventories.length ? before.emitted : null,
+    ],
+    [
+      say('比上一年（%）', 'Change from the year before (%)'),
+      before.inventories.length ? change(now.emitted, before.emitted) : null,
+    ],
     [say('人数', 'People'), now.people === null ? null : BigInt(now.people)],
     [say('人均排放（克）', 'Emitted for each person (g)'), each],
     [say('用电（瓦时）', 'Power (Wh)'), now.powerWh],
@@ -22,8 +28,12 @@ function summary(name: string, year: string, { now, before }: CompanyYear): Cell
     [say('绿证（张）', 'Green certificates'), BigInt(now.certificates)],
     [say('绿证抵消（克）', 'Covered by green certificates (g)'), now.green],
     [say('注销抵消（克）', 'Covered by retirements (g)'), now.retired],
-    ...(now.outside === 0n ? [] : [[say('外部碳信用抵消（克）', 'Offset by external credits (g)'), now.outside]]),
-    ...(now.givers === null ? [] : [[say('捐赠减排量的人数', 'People who gave grams'), BigInt(now.givers)]]),
+    ...(now.outside === 0n
+      ? []
+      : [[say('外部碳信用抵消（克）', 'Offset by external credits (g)'), now.outside]]),
+    ...(now.givers === null
+      ? []
+      : [[say('捐赠减排量的人数', 'People who gave grams'), BigInt(now.givers)]]),
   ];
 }
 
@@ -31,29 +41,93 @@ function summary(name: string, year: string, { now, before }: CompanyYear): Cell
 export function yearSheets(name: string, year: string, all: CompanyYear): Sheet[] {
   const { inventories } = all.now;
   const lines = inventories.flatMap(({ id, title, filed }) =>
-    filed.lines.map((line): Cell[] => [title, sourceName(line.source), line.what, BigInt(line.amount), line.unit, BigInt(line.factor), gramsOf(line), line.from, id]),
+    filed.lines.map((line): Cell[] => [
+      title,
+      sourceName(line.source),
+      line.what,
+      BigInt(line.amount),
+      line.unit,
+      BigInt(line.factor),
+      gramsOf(line),
+      line.from,
+      id,
+    ]),
   );
   return [
     { name: say('汇总', 'Summary'), rows: summary(name, year, all) },
     {
       name: say('排放', 'Emissions'),
       rows: [
-        [say('清单', 'Inventory'), say('来源', 'Source'), say('内容', 'What'), say('用量', 'Amount'), say('单位', 'Unit'), say('因子（微克/单位）', 'Factor (µg for a unit)'), say('克', 'Grams'), say('因子出处', 'Where the factor is from'), say('清单编号', 'Id')],
+        [
+          say('清单', 'Inventory'),
+          say('来源', 'Source'),
+          say('内容', 'What'),
+          say('用量', 'Amount'),
+          say('单位', 'Unit'),
+          say('因子（微克/单位）', 'Factor (µg for a unit)'),
+          say('克', 'Grams'),
+          say('因子出处', 'Where the factor is from'),
+          say('清单编号', 'Id'),
+        ],
         ...lines,
       ],
     },
     {
       name: say('清单', 'Inventories'),
       rows: [
-        [say('编号', 'Id'), say('名称', 'Title'), say('从', 'From'), say('到', 'To'), say('核查', 'Verified by'), say('排放（克）', 'Emitted (g)'), say('绿证抵消（克）', 'Green (g)'), say('注销抵消（克）', 'Retired (g)'), say('绿证（张）', 'Certificates'), say('状态', 'State'), say('范围', 'It is about'), say('没有算的', 'Left out'), say('外部碳信用抵消（克）', 'External credits (g)')],
-        ...inventories.map((each): Cell[] => [each.id, each.title, each.from, each.to, each.verifier, BigInt(each.emitted), BigInt(each.green), BigInt(each.retired), BigInt(each.certificates), each.state, each.filed.boundary, each.filed.left_out, BigInt(each.outside)]),
+        [
+          say('编号', 'Id'),
+          say('名称', 'Title'),
+          say('从', 'From'),
+          say('到', 'To'),
+          say('核查', 'Verified by'),
+          say('排放（克）', 'Emitted (g)'),
+          say('绿证抵消（克）', 'Green (g)'),
+          say('注销抵消（克）', 'Retired (g)'),
+          say('绿证（张）', 'Certificates'),
+          say('状态', 'State'),
+          say('范围', 'It is about'),
+          say('没有算的', 'Left out'),
+          say('外部碳信用抵消（克）', 'External credits (g)'),
+        ],
+        ...inventories.map((each): Cell[] => [
+          each.id,
+          each.title,
+          each.from,
+          each.to,
+          each.verifier,
+          BigInt(each.emitted),
+          BigInt(each.green),
+          BigInt(each.retired),
+          BigInt(each.certificates),
+          each.state,
+          each.filed.boundary,
+          each.filed.left_out,
+          BigInt(each.outside),
+        ]),
       ],
     },
     {
       name: say('注销证书', 'Retirements'),
       rows: [
-        [say('证书编号', 'Certificate'), say('清单', 'Inventory'), say('类别', 'Class'), say('克', 'Grams'), say('首个序号', 'First serial'), say('末个序号', 'Last serial')],
-        ...all.retirements.map(({ inventory, retirement: { id, class: unit, grams, first, last } }): Cell[] => [id, inventory, unit, BigInt(grams), first, last]),
+        [
+          say('证书编号', 'Certificate'),
+          say('清单', 'Inventory'),
+          say('类别', 'Class'),
+          say('克', 'Grams'),
+          say('首个序号', 'First serial'),
+          say('末个序号', 'Last serial'),
+        ],
+        ...all.retirements.map(
+          ({ inventory, retirement: { id, class: unit, grams, first, last } }): Cell[] => [
+            id,
+            inventory,
+            unit,
+            BigInt(grams),
+            first,
+            last,
+          ],
+        ),
       ],
     },
   ];

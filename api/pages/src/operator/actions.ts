@@ -27,7 +27,9 @@ async function send(path: string, body: object): Promise<{ member?: string }> {
 
 function transferTo(status: Status, to: string): Question {
   const own = nameOf(status, status.node);
-  const next = to ? nameOf(status, Number(to)) : say('区块最全的节点', 'the node with the most blocks');
+  const next = to
+    ? nameOf(status, Number(to))
+    : say('区块最全的节点', 'the node with the most blocks');
   return {
     title: say('让另一个节点担任主节点？', 'Let another node lead?'),
     text: say(
@@ -70,25 +72,38 @@ const logWith = (level: string): Question => ({
 
 function Transfer({ status, ask }: { status: Status; ask: (question: Question) => void }): View {
   const [to, setTo] = useState('');
-  const able = status.nodes.filter(({ node, voter, connected }) => node !== status.node && voter && connected);
+  const able = status.nodes.filter(
+    ({ node, voter, connected }) => node !== status.node && voter && connected,
+  );
   if (status.leader !== status.node) {
     const leader = status.leader ? nameOf(status, status.leader) : null;
     return html`<p>
       ${leader
-        ? say(`主节点是 ${leader}，只能在它的页面上移交。`, `${leader} is the leader. Transfer leadership from that node's page.`)
+        ? say(
+            `主节点是 ${leader}，只能在它的页面上移交。`,
+            `${leader} is the leader. Transfer leadership from that node's page.`,
+          )
         : say('目前没有主节点。', 'There is no leader at the moment.')}
     </p>`;
   }
-  if (!able.length) return html`<p>${say('没有其他节点可以接替。', 'No other node can take over.')}</p>`;
+  if (!able.length)
+    return html`<p>${say('没有其他节点可以接替。', 'No other node can take over.')}</p>`;
   return html`<p class="act">
     <label>
-      ${say('接替者', 'Who takes over')}${' '}
-      <select name="to" value=${to} onChange=${(event: Event) => setTo((event.target as HTMLSelectElement).value)}>
+      ${say('接替者', 'Who takes over')}
+      ${' '}
+      <select
+        name="to"
+        value=${to}
+        onChange=${(event: Event) => setTo((event.target as HTMLSelectElement).value)}
+      >
         <option value="">${say('区块最全的节点', 'the one with the most blocks')}</option>
         ${able.map(({ node }) => html`<option value=${node}>${nameOf(status, node)}</option>`)}
       </select>
     </label>
-    <button data-act="transfer" onClick=${() => ask(transferTo(status, to))}>${say('移交主节点…', 'Hand over leadership…')}</button>
+    <button data-act="transfer" onClick=${() => ask(transferTo(status, to))}>
+      ${say('移交主节点…', 'Hand over leadership…')}
+    </button>
   </p>`;
 }
 
@@ -96,8 +111,13 @@ function LogLevel({ ask }: { ask: (question: Question) => void }): View {
   const [level, setLevel] = useState('info');
   return html`<p class="act">
     <label>
-      ${say('级别', 'Level')}${' '}
-      <select name="level" value=${level} onChange=${(event: Event) => setLevel((event.target as HTMLSelectElement).value)}>
+      ${say('级别', 'Level')}
+      ${' '}
+      <select
+        name="level"
+        value=${level}
+        onChange=${(event: Event) => setLevel((event.target as HTMLSelectElement).value)}
+      >
         ${levels.map((each) => html`<option>${each}</option>`)}
       </select>
     </label>
@@ -129,7 +149,11 @@ export function Actions({ status, askAgain }: Shown): View {
       </div>
       <div>
         <h3>${say('停止或重启', 'Stop or restart')}</h3>
-        <p class="act"><button data-act="drain" onClick=${() => ask(drain())}>${say('准备停止…', 'Prepare a stop…')}</button></p>
+        <p class="act">
+          <button data-act="drain" onClick=${() => ask(drain())}>
+            ${say('准备停止…', 'Prepare a stop…')}
+          </button>
+        </p>
         <${Command} text="systemctl restart tanjid" />
       </div>
       <div>

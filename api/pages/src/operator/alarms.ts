@@ -34,7 +34,9 @@ export const nameOf = (status: Status, node: number): string => {
 
 /** The one reason why nobody talks to this node. Null if it lies with the others. */
 function ownFault(others: NodeRow[]): Code | null {
-  const causes = new Set(others.map(({ cause }) => cause).filter((cause) => cause !== 'silent' && cause !== 'hangs'));
+  const causes = new Set(
+    others.map(({ cause }) => cause).filter((cause) => cause !== 'silent' && cause !== 'hangs'),
+  );
   const [cause] = causes;
   const isOwn = causes.size === 1 && cause && cause !== 'other';
   return isOwn && isCode(cause) ? cause : null;
@@ -45,7 +47,8 @@ const others = ({ nodes, node }: Status): NodeRow[] => nodes.filter((each) => ea
 function withoutLeader(status: Status, detail: string): Alarm {
   const away = others(status).filter(({ voter, connected }) => voter && !connected).length;
   const voters = status.nodes.filter(({ voter }) => voter).length;
-  const code = ownFault(others(status)) ?? (voters - away <= voters / 2 ? 'majority' : 'leader_known');
+  const code =
+    ownFault(others(status)) ?? (voters - away <= voters / 2 ? 'majority' : 'leader_known');
   return { code, isDown: true, detail };
 }
 
@@ -69,15 +72,24 @@ const away = ({ status, answered }: Seen): Alarm[] =>
   others(status)
     .filter(({ connected, heard }) => !connected && answered - (heard ?? 0) > restartMs)
     .map(({ node, cause, why, heard }) => ({
-      code: cause === 'hangs' ? 'hangs' : cause === 'silent' || cause === null ? 'silent' : 'refused',
+      code:
+        cause === 'hangs' ? 'hangs' : cause === 'silent' || cause === null ? 'silent' : 'refused',
       about: nameOf(status, node),
       detail: cause === 'hangs' ? null : why, // the title says it
       since: heard,
     }));
 
 /** Measurements that deserve attention before anything fails. */
-function warnings({ status, metrics, history, uncertifiedSince, overdueSince, answered }: Seen): Alarm[] {
-  const lasted = (start: number | null, ms: number): boolean => start !== null && answered - start >= ms;
+function warnings({
+  status,
+  metrics,
+  history,
+  uncertifiedSince,
+  overdueSince,
+  answered,
+}: Seen): Alarm[] {
+  const lasted = (start: number | null, ms: number): boolean =>
+    start !== null && answered - start >= ms;
   const { free_bytes: free, low_bytes: low } = status.disk;
   const days = daysLeft(history, low);
   const isFilling = free >= low && (free < low * 1.25 || (days !== null && days < daysOfDisk));

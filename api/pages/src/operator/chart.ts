@@ -19,7 +19,11 @@ const minuteMs = 60_000;
 /** The texts below the line: times with seconds at first, days after a while. */
 function moments(history: Moment[]): (seconds: number) => string {
   const lasts = (history.at(-1)?.time ?? 0) - (history[0]?.time ?? 0);
-  const clock: Intl.DateTimeFormatOptions = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' };
+  const clock: Intl.DateTimeFormatOptions = {
+    hour: '2-digit',
+    minute: '2-digit',
+    hourCycle: 'h23',
+  };
   let fields = clock;
   if (lasts < 10 * minuteMs) fields = { ...clock, second: '2-digit' };
   else if (lasts > 36 * 60 * minuteMs) fields = { month: 'short', day: 'numeric' };
@@ -28,8 +32,14 @@ function moments(history: Moment[]): (seconds: number) => string {
 
 function draw(place: HTMLElement, { title, history, value, text }: Shown): uPlot {
   const moment = moments(history);
-  const [soft, strong] = ['.soft', '.strong'].map((name) => getComputedStyle(place.querySelector(name) ?? place).color);
-  const axis = { stroke: soft ?? '', grid: { stroke: soft ?? '', width: 0.2 }, ticks: { show: false } };
+  const [soft, strong] = ['.soft', '.strong'].map(
+    (name) => getComputedStyle(place.querySelector(name) ?? place).color,
+  );
+  const axis = {
+    stroke: soft ?? '',
+    grid: { stroke: soft ?? '', width: 0.2 },
+    ticks: { show: false },
+  };
   return new uPlot(
     {
       width: place.clientWidth,
@@ -41,8 +51,16 @@ function draw(place: HTMLElement, { title, history, value, text }: Shown): uPlot
         { ...axis, size: 76, values: (_, all) => all.map(text) },
       ],
       series: [
-        { label: say('时间', 'Time'), value: (_, seconds) => (seconds === null ? '' : time(seconds * 1_000)) },
-        { label: title, value: (_, each) => (each === null ? '' : text(each)), stroke: strong ?? '', width: 2 },
+        {
+          label: say('时间', 'Time'),
+          value: (_, seconds) => (seconds === null ? '' : time(seconds * 1_000)),
+        },
+        {
+          label: title,
+          value: (_, each) => (each === null ? '' : text(each)),
+          stroke: strong ?? '',
+          width: 2,
+        },
       ],
     },
     [history.map((each) => each.time / 1_000), history.map(value)],
@@ -72,7 +90,11 @@ export function Chart(shown: Shown): View {
     <div ref=${place} aria-hidden="true"><i class="soft"></i><i class="strong"></i></div>
     <table class="unseen">
       <caption>${title}</caption>
-      <tbody>${rows.map((moment) => html`<tr><th>${time(moment.time)}</th><td>${text(value(moment))}</td></tr>`)}</tbody>
+      <tbody>
+        ${rows.map(
+          (moment) => html`<tr><th>${time(moment.time)}</th><td>${text(value(moment))}</td></tr>`,
+        )}
+      </tbody>
     </table>
   </figure>`;
 }

@@ -11,6 +11,8 @@ export function Command({ text }: { text: string }): View {
     );
   return html`<div class="command">
     <pre><code>${text}</code></pre>
-    <button class="quiet" onClick=${copy}>${isCopied ? say('已复制', 'Copied') : say('复制', 'Copy')}</button>
+    <button class="quiet" onClick=${copy}>
+      ${isCopied ? say('已复制', 'Copied') : say('复制', 'Copy')}
+    </button>
   </div>`;
 }

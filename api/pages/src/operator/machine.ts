@@ -9,8 +9,9 @@ import { sizeText, spanText } from './words.js';
 
 type Fact = [string, unknown];
 
-const Facts = ({ facts }: { facts: Fact[] }): View =>
-  html`<dl class="facts">${facts.map(([name, shown]) => html`<div><dt>${name}</dt><dd><span>${shown}</span></dd></div>`)}</dl>`;
+const Facts = ({ facts }: { facts: Fact[] }): View => html`<dl class="facts">
+  ${facts.map(([name, shown]) => html`<div><dt>${name}</dt><dd><span>${shown}</span></dd></div>`)}
+</dl>`;
 
 function lasting({ history, status }: Seen): string {
   const used = bytesADay(history);
@@ -23,7 +24,8 @@ export function Disk({ seen }: { seen: Seen }): View {
   const { free_bytes: free, low_bytes: low, full_bytes: full } = seen.status.disk;
   const used = bytesADay(seen.history);
   const sizes = seen.metrics.filter(({ name }) => name === 'tanji_rocksdb_bytes');
-  const sizeOf = (db: string): string => sizeText(sizes.find(({ labels }) => labels.db === db)?.value ?? 0);
+  const sizeOf = (db: string): string =>
+    sizeText(sizes.find(({ labels }) => labels.db === db)?.value ?? 0);
   return html`<section>
     <h2>${say('磁盘', 'Disk')}</h2>
     <${Facts}
@@ -47,7 +49,8 @@ export function Disk({ seen }: { seen: Seen }): View {
 function certificateText(seen: Seen): unknown {
   const days = certificateDaysLeft(seen);
   if (days === null) return say('无，API 未使用 TLS', 'none: the API runs without TLS');
-  const text = days < 0 ? say('已过期', 'has expired') : say(`还有 ${days} 天`, `${days} days left`);
+  const text =
+    days < 0 ? say('已过期', 'has expired') : say(`还有 ${days} 天`, `${days} days left`);
   return html`<span class="tag ${isEnding(days) ? 'bad' : 'good'}">${text}</span>`;
 }
 
@@ -68,7 +71,12 @@ export function Keeping({ seen }: { seen: Seen }): View {
         [say('API 的 TLS 证书', 'TLS certificate of the API'), certificateText(seen)],
         [say('成员联署', 'Certificate of the ledger'), certifiedText(status)],
         [say('节点之间的密钥', 'Keys between nodes'), say('不会过期', 'do not expire')],
-        [say('最新快照', 'Newest snapshot'), snapshot ? say(`区块 ${count(snapshot)}`, `block ${count(snapshot)}`) : say('还没有', 'none yet')],
+        [
+          say('最新快照', 'Newest snapshot'),
+          snapshot
+            ? say(`区块 ${count(snapshot)}`, `block ${count(snapshot)}`)
+            : say('还没有', 'none yet'),
+        ],
         [say('保留的区块', 'Blocks kept'), `${count(first)} – ${count(status.last_index)}`],
         [say('启动时间', 'Running since'), time(status.started)],
       ]}
@@ -84,11 +92,22 @@ const kinds = (): { [kind: string]: string } => ({
 
 function Anchor({ labels, metrics }: { labels: Metric['labels']; metrics: Metric[] }): View {
   const of = (name: string): number =>
-    metrics.find((each) => each.name === name && each.labels.source === labels.source && each.labels.kind === labels.kind)?.value ?? 0;
+    metrics.find(
+      (each) =>
+        each.name === name &&
+        each.labels.source === labels.source &&
+        each.labels.kind === labels.kind,
+    )?.value ?? 0;
   const at = of('tanji_anchor_timestamp_seconds') * 1000;
-  const isGood = !['tanji_anchor_late', 'tanji_anchor_failed', 'tanji_anchor_contradicts', 'tanji_anchor_missing_leaves'].some(of);
+  const isGood = ![
+    'tanji_anchor_late',
+    'tanji_anchor_failed',
+    'tanji_anchor_contradicts',
+    'tanji_anchor_missing_leaves',
+  ].some(of);
   return html`<li>
-    <strong>${kinds()[labels.kind ?? ''] ?? labels.kind}</strong> ${labels.source}${' '}
+    <strong>${kinds()[labels.kind ?? ''] ?? labels.kind}</strong> ${labels.source}
+    ${' '}
     <span class="tag ${isGood ? 'good' : 'bad'}">${at ? time(at) : say('还没有', 'none yet')}</span>
   </li>`;
 }
@@ -98,7 +117,9 @@ export function Anchors({ metrics }: { metrics: Metric[] }): View {
   return html`<section>
     <h2>${say('外部锚定', 'External anchors')}</h2>
     ${sources.length
-      ? html`<ul class="plain">${sources.map(({ labels }) => html`<${Anchor} labels=${labels} metrics=${metrics} />`)}</ul>`
+      ? html`<ul class="plain">
+          ${sources.map(({ labels }) => html`<${Anchor} labels=${labels} metrics=${metrics} />`)}
+        </ul>`
       : html`<p>
           ${say(
             '未配置。见证方、时间戳或区块链可向第三方证明账本历史未被篡改。',

@@ -22,7 +22,8 @@ export function Manual({ file, chapter }: { file: string; chapter: string }): Vi
   }, [value, file, chapter]);
   return html`<section lang="en">
     <p lang=${document.documentElement.lang}>
-      <a href="#">${say('← 节点状态', '← Node status')}</a>${' · '}
+      <a href="#">${say('← 节点状态', '← Node status')}</a>
+      ${' · '}
       <a href=${firstPage}>${say('手册目录（英文）', 'Contents of the manual')}</a>
     </p>
     ${problem && html`<${Problems} problem=${problem} />`}

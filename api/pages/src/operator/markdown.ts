@@ -5,7 +5,10 @@ import { Command } from './command.js';
 
 /** The name of a heading in a link, as in docs/. */
 export const anchorOf = (title: string): string =>
-  title.toLowerCase().replace(/[^\p{L}\p{N} _-]/gu, '').replaceAll(' ', '-');
+  title
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N} _-]/gu, '')
+    .replaceAll(' ', '-');
 
 /**
  * Links between pages of the manual become addresses of this page. Others lead nowhere from here, because the node has
@@ -14,8 +17,11 @@ export const anchorOf = (title: string): string =>
 function placeOf(href: string, page: string): string | null {
   if (/^https?:/.test(href)) return href;
   const [file = '', anchor] = href.split('#');
-  const isHere = !file || (page === 'operating.md' ? /^operating\/[\w-]+\.md$/ : /^[\w-]+\.md$/).test(file);
-  return isHere ? `#manual/${(file || page).replace(/^operating\//, '')}${anchor ? `/${anchor}` : ''}` : null;
+  const isHere =
+    !file || (page === 'operating.md' ? /^operating\/[\w-]+\.md$/ : /^[\w-]+\.md$/).test(file);
+  return isHere
+    ? `#manual/${(file || page).replace(/^operating\//, '')}${anchor ? `/${anchor}` : ''}`
+    : null;
 }
 
 function Link({ link, page }: { link: Tokens.Link; page: string }): View {
@@ -25,14 +31,19 @@ function Link({ link, page }: { link: Tokens.Link; page: string }): View {
 }
 
 function Table({ table, page }: { table: Tokens.Table; page: string }): View {
-  const cell = ({ tokens }: Tokens.TableCell): unknown[] => tokens.map((token) => shown(token, page));
+  const cell = ({ tokens }: Tokens.TableCell): unknown[] =>
+    tokens.map((token) => shown(token, page));
   const heading = (each: Tokens.TableCell): View =>
     each.text ? html`<th scope="col">${cell(each)}</th>` : html`<td></td>`;
   const nameOf = (i: number): string => table.header[i]?.text.replaceAll('`', '') ?? '';
   return html`<table class="cards">
     <thead><tr>${table.header.map(heading)}</tr></thead>
     <tbody>
-      ${table.rows.map((row) => html`<tr>${row.map((each, i) => html`<td data-name=${nameOf(i)}><span>${cell(each)}</span></td>`)}</tr>`)}
+      ${table.rows.map(
+        (row) => html`<tr>
+          ${row.map((each, i) => html`<td data-name=${nameOf(i)}><span>${cell(each)}</span></td>`)}
+        </tr>`,
+      )}
     </tbody>
   </table>`;
 }
@@ -41,7 +52,9 @@ function Heading({ heading, page }: { heading: Tokens.Heading; page: string }): 
   const title = heading.tokens.map((token) => shown(token, page));
   const id = anchorOf(heading.text.replaceAll('`', ''));
   if (heading.depth === 1) return html`<h1>${title}</h1>`;
-  return heading.depth === 2 ? html`<h2 id=${id} tabindex="-1">${title}</h2>` : html`<h3 id=${id} tabindex="-1">${title}</h3>`;
+  return heading.depth === 2
+    ? html`<h2 id=${id} tabindex="-1">${title}</h2>`
+    : html`<h3 id=${id} tabindex="-1">${title}</h3>`;
 }
 
 function shown(given: Token, page: string): unknown {
@@ -82,9 +95,13 @@ function shown(given: Token, page: string): unknown {
 }
 
 /** A whole page of the manual. Links in it are relative to `page`. */
-export const Markdown = ({ text, page }: { text: string; page: string }): View =>
-  html`<div class="manual">${new Lexer().lex(text).map((token) => shown(token, page))}</div>`;
+export const Markdown = ({ text, page }: { text: string; page: string }): View => html`<div
+  class="manual"
+>
+  ${new Lexer().lex(text).map((token) => shown(token, page))}
+</div>`;
 
 /** One sentence. */
-export const Sentence = ({ text }: { text: string }): View =>
-  html`<span>${Lexer.lexInline(text).map((token) => shown(token, 'alarms.md'))}</span>`;
+export const Sentence = ({ text }: { text: string }): View => html`<span>
+  ${Lexer.lexInline(text).map((token) => shown(token, 'alarms.md'))}
+</span>`;

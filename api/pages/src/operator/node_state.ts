@@ -77,7 +77,10 @@ const everyMs = 2000;
 const patienceMs = 6000;
 
 async function read(path: string): Promise<Response> {
-  const response = await fetch(path, { cache: 'no-store', signal: AbortSignal.timeout(patienceMs) });
+  const response = await fetch(path, {
+    cache: 'no-store',
+    signal: AbortSignal.timeout(patienceMs),
+  });
   setZone(response.headers.get('Tanji-Utc-Offset'));
   if (!response.ok) throw new Error(`HTTP ${response.status}`);
   return response;
@@ -100,10 +103,16 @@ async function look(before: Seen | null, isFull: boolean): Promise<Seen> {
           readList<Proposal>('admin/proposals'),
         ]);
   const answered = Date.now();
-  const isOverdue = metrics.some(({ name, value }) => name === 'tanji_commands_overdue' && value > 0);
+  const isOverdue = metrics.some(
+    ({ name, value }) => name === 'tanji_commands_overdue' && value > 0,
+  );
   return {
     ...{ status, metrics, history, proposals, answered },
-    uncertifiedSince: since(status.certified_size < status.size, before?.uncertifiedSince, answered),
+    uncertifiedSince: since(
+      status.certified_size < status.size,
+      before?.uncertifiedSince,
+      answered,
+    ),
     overdueSince: since(isOverdue, before?.overdueSince, answered),
   };
 }

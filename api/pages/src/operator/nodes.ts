@@ -13,7 +13,8 @@ function Connection({ row, isSelf }: { row: NodeRow; isSelf: boolean }): View {
   if (isSelf) return html`<span class="tag good">${say('本节点', 'this node')}</span>`;
   if (row.connected) return html`<span class="tag good">${say('已连接', 'connected')}</span>`;
   return html`<span>
-    <span class="tag bad">${say('未连接', 'disconnected')}</span>${' '}
+    <span class="tag bad">${say('未连接', 'disconnected')}</span>
+    ${' '}
     <small>
       ${row.heard
         ? say(`最后连接：${ago(row.heard)}`, `last heard ${ago(row.heard)}`)
@@ -35,7 +36,9 @@ function cells(row: NodeRow, status: Status): [name: string, shown: unknown, isN
   return [
     [say('角色', 'Role'), row.leader ? html`<strong>${roleOf(row)}</strong>` : roleOf(row)],
     [say('连接', 'Connection'), html`<${Connection} row=${row} isSelf=${isSelf} />`],
-    ...(status.nodes.some(({ why }) => why) ? [[say('原因', 'Reason'), html`<span lang="en">${row.why}</span>`] as [string, unknown]] : []),
+    ...(status.nodes.some(({ why }) => why)
+      ? [[say('原因', 'Reason'), html`<span lang="en">${row.why}</span>`] as [string, unknown]]
+      : []),
     [say('落后区块', 'Blocks behind'), lagText(row, status), true],
     [say('时钟差', 'Clock'), offset === null ? '–' : `${offset} ms`, true],
     [say('已联署条目', 'Cosigned'), count(row.cosigned_size), true],
@@ -54,21 +57,36 @@ export function Nodes({ status }: { status: Status }): View {
       <thead>
         <tr>
           <th scope="col">${say('节点', 'Node')}</th>
-          ${columns.map(([name, , isNumber]) => html`<th scope="col" class=${isNumber ? 'number' : ''}>${name}</th>`)}
+          ${columns.map(
+            ([name, , isNumber]) => html`<th scope="col" class=${isNumber ? 'number' : ''}>
+              ${name}
+            </th>`,
+          )}
         </tr>
       </thead>
       <tbody>
         ${status.nodes.map(
           (row) => html`<tr key=${row.node} data-node=${row.member} data-leads=${row.leader}>
             <th scope="row">${row.member} <small>${row.node}</small></th>
-            ${cells(row, status).map(([name, shown, isNumber]) => html`<td class=${isNumber ? 'number' : ''} data-name=${name}>${shown}</td>`)}
+            ${cells(row, status).map(
+              ([name, shown, isNumber]) => html`<td
+                class=${isNumber ? 'number' : ''}
+                data-name=${name}
+              >
+                ${shown}
+              </td>`,
+            )}
           </tr>`,
         )}
       </tbody>
     </table>
     <p class="soft">
       ${say(`账本使用规则 ${status.rules}。`, `The ledger runs under rules ${status.rules}.`)}
-      ${!isLeader && say('只有主节点知道其他节点落后多少。', ' Only the leader knows how far the others are behind.')}
+      ${!isLeader &&
+        say(
+          '只有主节点知道其他节点落后多少。',
+          ' Only the leader knows how far the others are behind.',
+        )}
     </p>
   </section>`;
 }

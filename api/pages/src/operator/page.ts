@@ -22,7 +22,12 @@ function Head({ seen, redraw }: { seen: Seen | null; redraw: () => void }): View
     nextTheme();
     redraw();
   };
-  const own = seen && say(`${seen.status.member} 的节点 ${seen.status.node}`, `Node ${seen.status.node} of ${seen.status.member}`);
+  const own =
+    seen &&
+    say(
+      `${seen.status.member} 的节点 ${seen.status.node}`,
+      `Node ${seen.status.node} of ${seen.status.member}`,
+    );
   return html`<header>
     <a class="brand" href="#">${own ?? '碳迹 Tanji'}</a>
     ${seen && html`<a href=${seen.status.pages}>${say('公开页面', 'Public pages')}</a>`}
@@ -39,8 +44,18 @@ function Trends({ seen }: { seen: Seen }): View {
   return html`<section>
     <h2>${say('走势', 'Trends')}</h2>
     <div class="columns">
-      <${Chart} title=${say('可用磁盘空间', 'Free disk space')} history=${history} value=${(at: Moment) => at.free_bytes} text=${sizeText} />
-      <${Chart} title=${say('账本条目', 'Entries of the ledger')} history=${history} value=${(at: Moment) => at.size} text=${count} />
+      <${Chart}
+        title=${say('可用磁盘空间', 'Free disk space')}
+        history=${history}
+        value=${(at: Moment) => at.free_bytes}
+        text=${sizeText}
+      />
+      <${Chart}
+        title=${say('账本条目', 'Entries of the ledger')}
+        history=${history}
+        value=${(at: Moment) => at.size}
+        text=${count}
+      />
     </div>
   </section>`;
 }
@@ -48,8 +63,12 @@ function Trends({ seen }: { seen: Seen }): View {
 function Body({ watch, seen }: { watch: Watch; seen: Seen }): View {
   const { status } = seen;
   return html`<div>
-    ${!watch.isAnswering &&
-    html`<p class="note">${say(`以下内容截至 ${time(seen.answered)}。`, `What follows is as of ${time(seen.answered)}.`)}</p>`}
+    ${!watch.isAnswering && html`<p class="note">
+      ${say(
+        `以下内容截至 ${time(seen.answered)}。`,
+        `What follows is as of ${time(seen.answered)}.`,
+      )}
+    </p>`}
     <${Votes} proposals=${seen.proposals} status=${status} />
     <${Nodes} status=${status} />
     <div class="columns">
@@ -89,13 +108,23 @@ export function OperatorPage(): View {
     <${Head} seen=${seen} redraw=${() => setDrawn((n) => n + 1)} />
     <main id="page" tabindex="-1">
       ${manual && html`<${Manual} ...${manual} />`}
-      ${!manual && isWaiting && html`<p class="waiting" role="status">${say('正在获取节点状态…', 'Loading node status…')}</p>`}
+      ${!manual && isWaiting && html`<p class="waiting" role="status">
+        ${say('正在获取节点状态…', 'Loading node status…')}
+      </p>`}
       ${!manual && !isWaiting && html`<${Verdict} watch=${watch} alarms=${alarms} />`}
       ${!manual && seen && html`<${Body} watch=${watch} seen=${seen} />`}
     </main>
     <footer>
-      ${say('本页来自此节点，每两秒更新一次。', 'This page is served by the node and refreshes every two seconds.')}${' '}
-      <a href=${firstPage}>${say('手册', 'Manual')}</a>${' · '}<a href="metrics">${say('指标', 'Metrics')}</a>${' · '}<a href="admin/status">JSON</a>
+      ${say(
+        '本页来自此节点，每两秒更新一次。',
+        'This page is served by the node and refreshes every two seconds.',
+      )}
+      ${' '}
+      <a href=${firstPage}>${say('手册', 'Manual')}</a>
+      ${' · '}
+      <a href="metrics">${say('指标', 'Metrics')}</a>
+      ${' · '}
+      <a href="admin/status">JSON</a>
       ${seen && ` · Tanji ${seen.status.version}`}
     </footer>
   </div>`;

@@ -13,16 +13,27 @@ type Standing = 'well' | 'attention' | 'down';
 /** A window for each node. It is lit as long as this node is connected to it. */
 function Windows({ nodes }: { nodes: NodeRow[] }): View {
   const draw = (isLit: boolean): string =>
-    nodes.map(({ connected }, i) => (connected === isLit ? `M${i * 8 + 2} 2h6v6h-6z` : '')).join('');
+    nodes
+      .map(({ connected }, i) => (connected === isLit ? `M${i * 8 + 2} 2h6v6h-6z` : ''))
+      .join('');
   const width = nodes.length * 8 + 2;
-  return html`<svg class="house" viewBox="0 0 ${width} 10" style=${{ maxWidth: `${width / 4}rem` }} aria-hidden="true">
-    <path class="front" d="M0 0h${width}v10H0z" /><path d=${draw(false)} /><path class="lamps" d=${draw(true)} />
+  return html`<svg
+    class="house"
+    viewBox="0 0 ${width} 10"
+    style=${{ maxWidth: `${width / 4}rem` }}
+    aria-hidden="true"
+  >
+    <path class="front" d="M0 0h${width}v10H0z" />
+    <path d=${draw(false)} />
+    <path class="lamps" d=${draw(true)} />
   </svg>`;
 }
 
 const words = (standing: Standing): string => {
   if (standing === 'well') return say('一切正常', 'All is well');
-  return standing === 'down' ? say('不能提供服务', 'Not serving') : say('需要处理', 'Needs attention');
+  return standing === 'down'
+    ? say('不能提供服务', 'Not serving')
+    : say('需要处理', 'Needs attention');
 };
 
 /** What the operator wants to know even if nothing is wrong. */
@@ -39,7 +50,9 @@ function summary({ status }: Seen): string {
 
 /** The commands in an advice, which an operator wants to copy. */
 const commandsIn = (text: string): string[] =>
-  [...text.matchAll(/`((?:systemctl|journalctl|tanjid) [^`]+)`/g)].map(([, command = '']) => command);
+  [...text.matchAll(/`((?:systemctl|journalctl|tanjid) [^`]+)`/g)].map(
+    ([, command = '']) => command,
+  );
 
 function OneAlarm({ code, about, detail, since }: Alarm): View {
   const { title_zh, title_en, do_zh, do_en } = advice[code];
@@ -47,14 +60,22 @@ function OneAlarm({ code, about, detail, since }: Alarm): View {
   return html`<li data-alarm=${code}>
     <h2>${about ? `${about} ${title}` : title}</h2>
     <p class="advice"><${Sentence} text=${say(do_zh, do_en)} /></p>
-    ${[...new Set(commandsIn(`${do_en} ${detail ?? ''}`))].map((text) => html`<${Command} text=${text} />`)}
+    ${[...new Set(commandsIn(`${do_en} ${detail ?? ''}`))].map(
+      (text) => html`<${Command} text=${text} />`,
+    )}
     ${detail && html`<p class="soft" lang="en"><${Sentence} text=${detail} /></p>`}
-    ${since && html`<p class="soft">${say(`自 ${time(since)} 起（${ago(since)}）`, `Since ${time(since)}, ${ago(since)}`)}</p>`}
+    ${since && html`<p class="soft">
+      ${say(`自 ${time(since)} 起（${ago(since)}）`, `Since ${time(since)}, ${ago(since)}`)}
+    </p>`}
   </li>`;
 }
 
 export function Verdict({ watch, alarms }: { watch: Watch; alarms: Alarm[] }): View {
-  const standing: Standing = alarms.some(({ isDown }) => isDown) ? 'down' : alarms.length ? 'attention' : 'well';
+  const standing: Standing = alarms.some(({ isDown }) => isDown)
+    ? 'down'
+    : alarms.length
+      ? 'attention'
+      : 'well';
   const seen = watch.isAnswering ? watch.seen : null;
   return html`<section class="verdict ${standing}" data-standing=${standing}>
     <div role="status">

@@ -25,11 +25,19 @@ function Waiting({ proposal, status }: { proposal: Proposal; status: Status }): 
       ${say(
         `${opener} 提出，${yes} / ${needed} 票赞成，截止 ${time(end)}。`,
         `Proposed by ${opener}. ${yes} of ${needed} votes in favour, open until ${time(end)}.`,
-      )}${' '}
-      <a href="${status.pages}#/proposals/${id}">${say('在公开页面查看', 'See it on the public page')}</a>
+      )}
+      ${' '}
+      <a href="${status.pages}#/proposals/${id}">
+        ${say('在公开页面查看', 'See it on the public page')}
+      </a>
     </p>
     <dl class="facts">
-      ${changes(proposal).map(([field, value]) => html`<div><dt><code>${field}</code></dt><dd><pre>${value}</pre></dd></div>`)}
+      ${changes(proposal).map(
+        ([field, value]) => html`<div>
+          <dt><code>${field}</code></dt>
+          <dd><pre>${value}</pre></dd>
+        </div>`,
+      )}
     </dl>
     <p>${say('与现状比较，然后投票：', 'Compare it with the current state, then vote:')}</p>
     <${Command} text="tanji proposal show ${id}${node}" />
@@ -55,7 +63,9 @@ export function Votes({ proposals, status }: { proposals: Proposal[]; status: St
       )}
     </p>
     <ul class="plain">
-      ${proposals.map((proposal) => html`<${Waiting} key=${proposal.id} proposal=${proposal} status=${status} />`)}
+      ${proposals.map(
+        (proposal) => html`<${Waiting} key=${proposal.id} proposal=${proposal} status=${status} />`,
+      )}
     </ul>
   </section>`;
 }

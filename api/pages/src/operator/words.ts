@@ -10,7 +10,8 @@ export function sizeText(bytes: number): string {
 }
 
 /** `0.2.0 (0b994df5)` for a build between two releases, which has its time in the middle. */
-export const shortVersion = (version: string): string => version.replace(/~git[\d.]*\.(\w+)$/, ' ($1)');
+export const shortVersion = (version: string): string =>
+  version.replace(/~git[\d.]*\.(\w+)$/, ' ($1)');
 
 const steps: [Intl.RelativeTimeFormatUnit, number][] = [
   ['day', 86_400],
@@ -23,13 +24,18 @@ const steps: [Intl.RelativeTimeFormatUnit, number][] = [
 export function ago(ms: number): string {
   const seconds = Math.max(0, Math.round((Date.now() - ms) / 1000));
   const [unit, length] = steps.find(([, each]) => seconds >= each) ?? ['second', 1];
-  return new Intl.RelativeTimeFormat(languageNow(), { numeric: 'auto' }).format(-Math.floor(seconds / length), unit);
+  return new Intl.RelativeTimeFormat(languageNow(), { numeric: 'auto' }).format(
+    -Math.floor(seconds / length),
+    unit,
+  );
 }
 
 /** `3 weeks`, rounded down. */
 export function spanText(days: number): string {
   if (days > 3650) return say('十年以上', 'more than ten years');
-  if (days > 730) return say(`约 ${Math.floor(days / 365)} 年`, `about ${Math.floor(days / 365)} years`);
-  if (days > 60) return say(`约 ${Math.floor(days / 30)} 个月`, `about ${Math.floor(days / 30)} months`);
+  if (days > 730)
+    return say(`约 ${Math.floor(days / 365)} 年`, `about ${Math.floor(days / 365)} years`);
+  if (days > 60)
+    return say(`约 ${Math.floor(days / 30)} 个月`, `about ${Math.floor(days / 30)} months`);
   return say(`约 ${Math.floor(days)} 天`, `about ${Math.floor(days)} days`);
 }

@@ -8,7 +8,15 @@ import { daysOf, peopleText } from '../batch/words.js';
 import { Objections } from '../declaration/related.js';
 import type { FactorSet, Methodology } from '../formula.js';
 import { Formula, useDocument } from '../parts/documents.js';
-import { Contradiction, FactList, type Proof, Sources, doubted, standingOf, useProof } from '../parts/facts.js';
+import {
+  Contradiction,
+  FactList,
+  type Proof,
+  Sources,
+  doubted,
+  standingOf,
+  useProof,
+} from '../parts/facts.js';
 import { Lamps } from '../parts/lamps.js';
 import { FailedCheck, Instead, type Standing } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
@@ -35,19 +43,27 @@ function Finding({ batch, way, people, is }: Told): View {
   if (batch.state === 'submitted') {
     const what = people ? peopleText(people) : countOf(batch.methodology, batch.count);
     return html`<h1 data-fact data-mark=${is}>
-      ${say(`${where}：`, `${where}: `)}<wbr />${say(`${what}，待核查。`, `${what}. Awaiting verification.`)}
+      ${say(`${where}：`, `${where}: `)}
+      <wbr />
+      ${say(`${what}，待核查。`, `${what}. Awaiting verification.`)}
     </h1>`;
   }
   const left = gramsLeft(batch);
   if (left === null) {
     const what = people ? peopleText(people) : countOf(batch.methodology, batch.count);
     return html`<h1 data-fact data-mark=${is}>
-      ${say(`${where}：`, `${where}: `)}<wbr />${say(`${what}，已核查并入账。`, `${what}, verified and credited.`)}
+      ${say(`${where}：`, `${where}: `)}
+      <wbr />
+      ${say(`${what}，已核查并入账。`, `${what}, verified and credited.`)}
     </h1>`;
   }
   if (!left && batch.corrected_by?.length) {
     return html`<h1 data-fact data-mark=${is}>
-      ${say(`${where}：`, `${where}. `)}${say('这一批已被更正，请以更正后的记录为准。', 'It was corrected, and the new records count in its place.')}
+      ${say(`${where}：`, `${where}. `)}
+      ${say(
+        '这一批已被更正，请以更正后的记录为准。',
+        'It was corrected, and the new records count in its place.',
+      )}
     </h1>`;
   }
   if (!left) {
@@ -57,19 +73,27 @@ function Finding({ batch, way, people, is }: Told): View {
       lapsed: say('逾期未核查。', 'It was not verified in time.'),
     };
     return html`<h1 data-fact data-mark=${is}>
-      ${say(`${where}：`, `${where}. `)}${causes[batch.state]} ${say('当前无有效减排量。', 'It has no valid credits.')}
+      ${say(`${where}：`, `${where}. `)}
+      ${causes[batch.state]} ${say('当前无有效减排量。', 'It has no valid credits.')}
     </h1>`;
   }
   const [figure, unit] = mass(left);
   const who = people ? peopleText(people) : '';
   return html`<h1 class="finding" data-fact data-mark=${is}>
-    ${say(`${where}：`, `${where}: `)}<wbr />${say(`${who}少排了`, `${who} saved`)}<br />
+    ${say(`${where}：`, `${where}: `)}
+    <wbr />
+    ${say(`${who}少排了`, `${who} saved`)}
+    <br />
     <b>${figure}<span>${unit}</span></b> ${say('二氧化碳', 'of CO₂')}
   </h1>`;
 }
 
 /** Whether it is all that is left. A node could hide a later correction, so only the whole log shows that. */
-function wholeOf({ books, left: unread, failed, problem }: Sums, batch: Activity, { revocations, state }: Signed): Standing {
+function wholeOf(
+  { books, left: unread, failed, problem }: Sums,
+  batch: Activity,
+  { revocations, state }: Signed,
+): Standing {
   if (!books) return unread || failed || problem ? 'told' : 'waiting';
   const taken = BigInt(books.taken[batch.id] ?? 0);
   const isChanged = batch.id in books.taken;
@@ -79,7 +103,12 @@ function wholeOf({ books, left: unread, failed, problem }: Sums, batch: Activity
   return batch.state === state && gramsLeft(batch) === left ? 'checked' : 'told';
 }
 
-const hidden = { kind: 'revocation', name: '', ok: false, why: 'the node hides that something of this batch was taken back' };
+const hidden = {
+  kind: 'revocation',
+  name: '',
+  ok: false,
+  why: 'the node hides that something of this batch was taken back',
+};
 
 function Story({ batch, proof }: { batch: Activity; proof: Proof }): View {
   const members = useMembers();
@@ -97,7 +126,11 @@ function Story({ batch, proof }: { batch: Activity; proof: Proof }): View {
   };
   const believed = failed ? { ...proof, leaves: [] } : doubted(facts, proof);
   const left = gramsLeft(batch);
-  const whole = proof.leaves.length ? wholeOf(sums, batch, signed) : proof.isDone ? 'told' : 'waiting';
+  const whole = proof.leaves.length
+    ? wholeOf(sums, batch, signed)
+    : proof.isDone
+      ? 'told'
+      : 'waiting';
   const issued = standingOf(issuedGrams(batch, signed, signed.attest && '0'), believed);
   const is = issued === 'checked' ? whole : issued;
   return html`<article>
@@ -107,19 +140,31 @@ function Story({ batch, proof }: { batch: Activity; proof: Proof }): View {
     ${whole === 'wrong' && html`<${FailedCheck} check=${hidden} />`}
     <div class="story">
       <div>
-        <${Finding} batch=${batch} way=${wayOf(batch.methodology, shown.method?.title as Bilingual)} people=${signed.people} is=${is} />
-        ${left !== null && left > 0n && html`<${Lamps} grams=${left} region=${batch.header?.region ?? ''} is=${is} />`}
+        <${Finding}
+          batch=${batch}
+          way=${wayOf(batch.methodology, shown.method?.title as Bilingual)}
+          people=${signed.people}
+          is=${is}
+        />
+        ${left !== null && left > 0n && html`<${Lamps}
+          grams=${left}
+          region=${batch.header?.region ?? ''}
+          is=${is}
+        />`}
       </div>
       <${Sum} ...${shown} proof=${believed} whole=${whole} />
     </div>
     ${sums.hint}
     <${Objections} batch=${batch} />
     <section>
-      ${shown.method &&
-      html`<details class="opens">
+      ${shown.method && html`<details class="opens">
         <summary>${say('计算方法', 'How it is calculated')}</summary>
         <${Formula} method=${shown.method} factors=${factors.value?.json ?? null} />
-        <p><a href=${to('methodologies', batch.methodology)}>${say('方法学全文及算例', 'Full methodology and examples')}</a></p>
+        <p>
+          <a href=${to('methodologies', batch.methodology)}>
+            ${say('方法学全文及算例', 'Full methodology and examples')}
+          </a>
+        </p>
       </details>`}
       <details class="opens">
         <summary>${say('详细数据', 'All figures')}</summary>
@@ -131,15 +176,23 @@ function Story({ batch, proof }: { batch: Activity; proof: Proof }): View {
       </details>
       <p class="soft">${say('编号', 'ID')} <code>${batch.id}</code></p>
       ${batch.state === 'submitted' && html`<p class="below">
-        <a href=${to('verifier', batch.id)}>${say('核查机构：开始核查', 'For verifiers: review this batch')}</a>
-        <a href=${to('declarations', 'new', 'objection', batch.id)}>${say('提出异议', 'File an objection')}</a>
+        <a href=${to('verifier', batch.id)}>
+          ${say('核查机构：开始核查', 'For verifiers: review this batch')}
+        </a>
+        <a href=${to('declarations', 'new', 'objection', batch.id)}>
+          ${say('提出异议', 'File an objection')}
+        </a>
       </p>`}
     </section>
   </article>`;
 }
 
 export function Batch({ id }: { id: string }): View {
-  const { value: batch, check, problem } = useJson<Activity>(`v1/activities/${encodeURIComponent(id)}`);
+  const {
+    value: batch,
+    check,
+    problem,
+  } = useJson<Activity>(`v1/activities/${encodeURIComponent(id)}`);
   const proof = useProof(batch?.leaves.slice(0, entriesShown) ?? []);
   return batch ? html`<${Story} batch=${batch} proof=${proof} />` : Instead({ check, problem });
 }

@@ -14,7 +14,8 @@ import { startOfDay } from '../zone.js';
 import { Batch } from './batch.js';
 
 /** The page with all batches from which grams of a class were issued. */
-export const batchesOf = (unit: string): string => `${to('batches')}?class=${encodeURIComponent(unit)}`;
+export const batchesOf = (unit: string): string =>
+  `${to('batches')}?class=${encodeURIComponent(unit)}`;
 
 function OfClass({ unit }: { unit: string }): View {
   const [, methodology = '', region = '', year = ''] = unit.split(':');
@@ -30,19 +31,37 @@ const dayMs = 86_400_000;
 /** Offers the months and districts that have published reductions, and those in the address. */
 function usePlaceFilters(month: string, region: string): Filter[] {
   const cells = useAnswer('cells', readSums).value?.cells ?? [];
-  const distinct = (all: (string | null)[]): string[] => [...new Set(all)].flatMap((each) => each || []).sort();
-  const months = distinct([month, thisMonth(), addMonths(thisMonth(), -1), ...cells.map((cell) => cell.month)]).reverse();
+  const distinct = (all: (string | null)[]): string[] =>
+    [...new Set(all)].flatMap((each) => each || []).sort();
+  const months = distinct([
+    month,
+    thisMonth(),
+    addMonths(thisMonth(), -1),
+    ...cells.map((cell) => cell.month),
+  ]).reverse();
   const regions = distinct([region, ...cells.map((cell) => cell.region)]);
   return [
-    { name: 'month', title: say('行为发生月份', 'Month of activity'), options: months.map((each) => [each, monthName(each)]) },
-    { name: 'region', title: say('行政区', 'District'), options: regions.map((each) => [each, regionName(each)]) },
+    {
+      name: 'month',
+      title: say('行为发生月份', 'Month of activity'),
+      options: months.map((each) => [each, monthName(each)]),
+    },
+    {
+      name: 'region',
+      title: say('行政区', 'District'),
+      options: regions.map((each) => [each, regionName(each)]),
+    },
   ];
 }
 
 function Batches({ query }: Place): View {
   const filters = [
     { name: 'provider', title: say('报送单位', 'Reported by'), options: options(useMembers()) },
-    { name: 'methodology', title: say('减排场景', 'Activity'), options: options(useMethodologies()) },
+    {
+      name: 'methodology',
+      title: say('减排场景', 'Activity'),
+      options: options(useMethodologies()),
+    },
     { name: 'state', title: say('状态', 'State'), options: batchStates() },
   ];
   const wanted = Object.fromEntries(filters.map(({ name }) => [name, query.get(name)]));
@@ -51,14 +70,20 @@ function Batches({ query }: Place): View {
   const places = usePlaceFilters(month, region);
   const keep = (batch: Activity): boolean => {
     const [first, last] = activityDays(batch);
-    return (!month || (first.slice(0, 7) <= month && month <= last)) && (!region || isWithin(batch.header?.region ?? '', region));
+    return (
+      (!month || (first.slice(0, 7) <= month && month <= last)) &&
+      (!region || isWithin(batch.header?.region ?? '', region))
+    );
   };
   // A batch is submitted after its activity. The extra day allows for clock skew.
   const from = month ? startOfDay(`${month}-01`) - dayMs : 0;
   return html`<article>
     <h1>${say('减排批次', 'Batches')}</h1>
     <p class="soft">
-      ${say('每个批次由一家单位报送，经另一家机构核查后生效。', 'One organisation submits each batch, and another verifies it before credits are issued.')}
+      ${say(
+        '每个批次由一家单位报送，经另一家机构核查后生效。',
+        'One organisation submits each batch, and another verifies it before credits are issued.',
+      )}
     </p>
     <${Filters} filters=${[...places, ...filters]} query=${query} />
     <${BatchList} key=${`${query}`} filters=${wanted} from=${from} keep=${keep} />

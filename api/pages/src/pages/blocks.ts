@@ -27,7 +27,12 @@ function Blocks(): View {
   });
   return html`<article>
     <h1>${say('区块', 'Blocks')}</h1>
-    <p class="soft">${say('账本按区块写入，每个区块都包含前一区块的哈希。', 'The ledger is written in blocks. Each has the digest of the one before.')}</p>
+    <p class="soft">
+      ${say(
+        '账本按区块写入，每个区块都包含前一区块的哈希。',
+        'The ledger is written in blocks. Each has the digest of the one before.',
+      )}
+    </p>
     <${List} name=${say('区块', 'blocks')} fields=${fields()} list=${list} row=${row} />
   </article>`;
 }
@@ -38,10 +43,19 @@ function OneBlock({ id }: { id: string }): View {
   const leaves = Array.from({ length: Math.min(block.count, 100) }, (_, i) => block.first_leaf + i);
   const facts = [
     { name: say('时间', 'Time'), shown: moment(block.time) },
-    { name: say('记录', 'Entries'), shown: leaves.map((leaf) => html`<a href=${to('leaf', `${leaf}`)}>${leaf}</a> `) },
+    {
+      name: say('记录', 'Entries'),
+      shown: leaves.map((leaf) => html`<a href=${to('leaf', `${leaf}`)}>${leaf}</a> `),
+    },
     { name: say('哈希', 'Digest'), shown: html`<code>${block.hash}</code>` },
-    { name: say('写入后的账本根哈希', 'Ledger root after this block'), shown: html`<code>${block.root}</code>` },
-    { name: say('前一区块哈希', "Previous block's digest"), shown: html`<code>${block.header?.previous ?? '–'}</code>` },
+    {
+      name: say('写入后的账本根哈希', 'Ledger root after this block'),
+      shown: html`<code>${block.root}</code>`,
+    },
+    {
+      name: say('前一区块哈希', "Previous block's digest"),
+      shown: html`<code>${block.header?.previous ?? '–'}</code>`,
+    },
   ];
   return html`<article>
     <h1>${say(`第 ${count(block.index)} 个区块`, `Block ${count(block.index)}`)}</h1>

@@ -26,7 +26,10 @@ interface Printable {
 async function read(id: string, name: string, salt: string): Promise<Printable> {
   const { policy } = await trust();
   const path = `v1/retirements/${encodeURIComponent(id)}/certificate`;
-  const [answer, { verify }] = await Promise.all([ask(path, 'text/plain'), askJson<RetirementCertificate>(path)]);
+  const [answer, { verify }] = await Promise.all([
+    ask(path, 'text/plain'),
+    askJson<RetirementCertificate>(path),
+  ]);
   const plain = (await answer.text()).trim();
   let text = plain;
   try {
@@ -44,14 +47,19 @@ function AddName({ id, salt }: { id: string; salt: string }): View {
   const add = (event: SubmitEvent): void => {
     event.preventDefault();
     const given = new FormData(event.currentTarget as HTMLFormElement);
-    const query = new URLSearchParams({ name: `${given.get('name')}`, salt: `${given.get('salt')}` });
+    const query = new URLSearchParams({
+      name: `${given.get('name')}`,
+      salt: `${given.get('salt')}`,
+    });
     location.hash = `${to('certificate', id)}?${query}`;
   };
   return html`<details class="opens noprint">
     <summary>${say('在证书上显示姓名', 'Show a name on the certificate')}</summary>
     <form class="filters" onSubmit=${add}>
       <label>${say('姓名', 'Name')} <input name="name" required maxlength="80" /></label>
-      <label>${say('盐值', 'Salt')} <input name="salt" required pattern="[0-9a-f]{32}" value=${salt} /></label>
+      <label>
+        ${say('盐值', 'Salt')} <input name="salt" required pattern="[0-9a-f]{32}" value=${salt} />
+      </label>
       <button>${say('显示', 'Show')}</button>
     </form>
     <p class="soft">
@@ -64,39 +72,62 @@ function AddName({ id, salt }: { id: string; salt: string }): View {
 }
 
 /** The code, and where it leads to. */
-const Check = ({ text, verdict, pages }: Printable): View =>
-  html`<figure>
-    <${Code} text=${pages ? addressOfCode(text, pages) : text} title=${say('证书的二维码', 'QR code of the certificate')} />
-    <figcaption>
-      ${pages
-        ? html`<p lang="zh">手机扫码即可验真，也可在 <b>${pages}</b> 的“证书验真”页面扫码。</p>
-            <p lang="en">Scan it with any phone to see whether this certificate is genuine, or scan it on the page “Verify a certificate” of <b>${pages}</b>.</p>`
-        : html`<p lang="zh">在任一记账单位网站的“证书验真”页面扫码，离线也可验证。</p>
-            <p lang="en">Scan this code on the page “Verify a certificate” of any member. It works without a network.</p>`}
-      <p><code>${verdict.receipts[0]?.checkpoint?.origin} ${verdict.index}</code></p>
-    </figcaption>
-  </figure>`;
+const Check = ({ text, verdict, pages }: Printable): View => html`<figure>
+  <${Code}
+    text=${pages ? addressOfCode(text, pages) : text}
+    title=${say('证书的二维码', 'QR code of the certificate')}
+  />
+  <figcaption>
+    ${pages
+      ? html`
+          <p lang="zh">手机扫码即可验真，也可在 <b>${pages}</b> 的“证书验真”页面扫码。</p>
+          <p lang="en">
+            Scan it with any phone to see whether this certificate is genuine, or scan it on the page “Verify a certificate” of <b>
+              ${pages}
+            </b>.
+          </p>
+        `
+      : html`
+          <p lang="zh">在任一记账单位网站的“证书验真”页面扫码，离线也可验证。</p>
+          <p lang="en">
+            Scan this code on the page “Verify a certificate” of any member. It works without a network.
+          </p>
+        `}
+    <p><code>${verdict.receipts[0]?.checkpoint?.origin} ${verdict.index}</code></p>
+  </figcaption>
+</figure>`;
 
-const Hint = (): View =>
-  html`<p class="note noprint">
-    ${say('这个网页只有本机能打开，所以二维码里没有网址。运营方设置 ', 'Only this machine can open these pages, so the code has no address. Once the operator has set ')}
-    <code>api.public_url</code>
-    ${say(' 以后，普通手机扫码就能打开。', ', any phone that scans it opens the page that checks it.')}
-  </p>`;
+const Hint = (): View => html`<p class="note noprint">
+  ${say(
+    '这个网页只有本机能打开，所以二维码里没有网址。运营方设置 ',
+    'Only this machine can open these pages, so the code has no address. Once the operator has set ',
+  )}
+  <code>api.public_url</code>
+  ${say(
+    ' 以后，普通手机扫码就能打开。',
+    ', any phone that scans it opens the page that checks it.',
+  )}
+</p>`;
 
 export default function Certificate({ rest: [given = ''], query }: Place): View {
   const names = useFounders();
   const isSynthetic = useSynthetic();
   const id = given.toLowerCase();
   const [name, salt] = [query.get('name') ?? '', query.get('salt') ?? ''];
-  const { value, check, problem } = useAnswer(`print ${id} ${name} ${salt}`, () => read(id, name, salt));
+  const { value, check, problem } = useAnswer(`print ${id} ${name} ${salt}`, () =>
+    read(id, name, salt),
+  );
   if (!value && !check && !problem) return Waiting();
   const certified = value && certifiedBy(value.verdict);
   return html`<article>
     ${check && html`<${FailedCheck} check=${check} />`}
     ${problem && html`<${Problems} problem=${problem} />`}
-    ${certified && html`<${Sheet} of=${certified} names=${names} isSynthetic=${isSynthetic} onPaper><${Check} ...${value} /><//>`}
-    ${value && html`<p class="below"><button onClick=${() => print()}>${say('打印', 'Print')}</button></p>`}
+    ${certified && html`<${Sheet} of=${certified} names=${names} isSynthetic=${isSynthetic} onPaper>
+      <${Check} ...${value} />
+    <//>`}
+    ${value && html`<p class="below">
+      <button onClick=${() => print()}>${say('打印', 'Print')}</button>
+    </p>`}
     ${value && !value.pages && html`<${Hint} />`}
     <${AddName} id=${id} salt=${salt} />
   </article>`;

@@ -14,14 +14,20 @@ import { fieldsOf } from '../wallet/work.js';
 
 const pageRows = 30;
 
-const columns = (['id', 'kind', 'owner', 'subject', 'title', 'note', 'from', 'until', 'state', 'digest'] as const).map(
-  (name): Field<Declaration> => ({ name, plain: (row) => row[name] }),
-);
+const columns = (
+  ['id', 'kind', 'owner', 'subject', 'title', 'note', 'from', 'until', 'state', 'digest'] as const
+).map((name): Field<Declaration> => ({ name, plain: (row) => row[name] }));
 
 function useRows(query: URLSearchParams): Rows<Declaration> {
-  const filters = Object.fromEntries(['q', 'kind', 'owner', 'state', 'digest'].map((name) => [name, query.get(name)]));
+  const filters = Object.fromEntries(
+    ['q', 'kind', 'owner', 'state', 'digest'].map((name) => [name, query.get(name)]),
+  );
   const [most, setMost] = useState(pageRows);
-  const { value, check, problem } = useAnswer(`declarations ${query}`, () => readDeclarations(filters, most), most);
+  const { value, check, problem } = useAnswer(
+    `declarations ${query}`,
+    () => readDeclarations(filters, most),
+    most,
+  );
   return {
     rows: value?.data ?? [],
     isDone: value !== null,
@@ -36,7 +42,11 @@ function Declarations({ query }: Place): View {
   const kinds = useKinds();
   const list = useRows(query);
   const filters = [
-    { name: 'kind', title: say('类型', 'Kind'), options: [...kinds].map(([name, { label }]) => [name, titleOf(label)]) },
+    {
+      name: 'kind',
+      title: say('类型', 'Kind'),
+      options: [...kinds].map(([name, { label }]) => [name, titleOf(label)]),
+    },
     { name: 'owner', title: say('声明方', 'Declared by'), options: options(members) },
     { name: 'state', title: say('状态', 'State'), options: Object.entries(stateNames()) },
   ];
@@ -66,21 +76,36 @@ function Declarations({ query }: Place): View {
       )}
     </p>
     <form class="search" role="search" aria-label=${label} onSubmit=${find}>
-      <input key=${query.get('q')} name="q" type="search" aria-label=${label} defaultValue=${query.get('q') ?? ''} placeholder=${say('名称、产品、场所…', 'Title, product, place…')} />
+      <input
+        key=${query.get('q')}
+        name="q"
+        type="search"
+        aria-label=${label}
+        defaultValue=${query.get('q') ?? ''}
+        placeholder=${say('名称、产品、场所…', 'Title, product, place…')}
+      />
       <button>${say('搜索', 'Search')}</button>
     </form>
     <${Filters} filters=${filters} query=${query} />
     <${List} name="declarations" fields=${columns} list=${list} row=${row} />
     <p class="below">
-      <a class="button quiet" href=${to('declarations', 'new', 'target')}>${say('发布排放目标', 'Declare a target')}</a>
-      <a class="button quiet" href=${to('declarations', 'new', 'monthly-report')}>${say('发布月报', 'Declare a monthly report')}</a>
+      <a class="button quiet" href=${to('declarations', 'new', 'target')}>
+        ${say('发布排放目标', 'Declare a target')}
+      </a>
+      <a class="button quiet" href=${to('declarations', 'new', 'monthly-report')}>
+        ${say('发布月报', 'Declare a monthly report')}
+      </a>
     </p>
   </article>`;
 }
 
 export default function Page(place: Place): View {
   const [first, second, third] = place.rest;
-  if (first === 'new' && second) return html`<${DeclarationForm} action=${second} target=${third} />`;
-  if (first === 'withdraw' && second) return html`<${DeclarationForm} action="withdraw" target=${second} />`;
-  return first ? html`<${OneDeclaration} id=${first.toLowerCase()} />` : html`<${Declarations} ...${place} />`;
+  if (first === 'new' && second)
+    return html`<${DeclarationForm} action=${second} target=${third} />`;
+  if (first === 'withdraw' && second)
+    return html`<${DeclarationForm} action="withdraw" target=${second} />`;
+  return first
+    ? html`<${OneDeclaration} id=${first.toLowerCase()} />`
+    : html`<${Declarations} ...${place} />`;
 }

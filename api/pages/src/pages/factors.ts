@@ -15,14 +15,18 @@ export default function Factors({ rest: [ref = ''] }: Place): View {
   if (!value) return Instead({ check, problem });
   const { title, rows, sources } = value.json;
   const is = digest ? 'checked' : 'told';
-  const sourceOf = (name: string): string => sources.find(({ source }) => source === name)?.title ?? name;
+  const sourceOf = (name: string): string =>
+    sources.find(({ source }) => source === name)?.title ?? name;
   return html`<article data-fact data-mark=${is}>
     <h1>${titleOf(title)}</h1>
     <p class="soft"><code>${ref}</code> <${Mark} is=${is} full /></p>
     <ol class="entries">
       ${rows.map(
         (each) => html`<li>
-          <span><${Text} of=${each.published} />${each.year && say(`（${each.year} 年）`, ` (${each.year})`)}</span>
+          <span>
+            <${Text} of=${each.published} />
+            ${each.year && say(`（${each.year} 年）`, ` (${each.year})`)}
+          </span>
           <b class="amount">${rateText(each.value, each.unit)}</b>
           <p><${Text} of=${sourceOf(each.source)} /> · ${statusName(each.status)}</p>
         </li>`,

@@ -22,13 +22,22 @@ interface Table {
 async function signedTable(): Promise<Table | null> {
   const sums = await signedCells(await trust(), '2000-01', null);
   if (!sums?.isSigned) return null;
-  return { cells: sums.cells, titles: Object.fromEntries(sums.methodologies.map(({ methodology, title }) => [methodology, title])) };
+  return {
+    cells: sums.cells,
+    titles: Object.fromEntries(
+      sums.methodologies.map(({ methodology, title }) => [methodology, title]),
+    ),
+  };
 }
 
 const fields = (monthName: string, titles: Table['titles']): Field<Cell>[] => [
   { name: monthName, plain: ({ month }) => month ?? '' },
   { name: say('方法学', 'Methodology'), plain: ({ methodology }) => methodology },
-  { name: say('方式', 'How'), plain: ({ methodology }) => (methodology ? titleOf(titles[methodology], methodology) : say('更正', 'Corrections')) },
+  {
+    name: say('方式', 'How'),
+    plain: ({ methodology }) =>
+      methodology ? titleOf(titles[methodology], methodology) : say('更正', 'Corrections'),
+  },
   { name: say('地区代码', 'Region code'), plain: ({ region }) => region ?? '' },
   { name: say('地区', 'Region'), plain: ({ region }) => (region ? regionName(region) : '') },
   { name: say('减排年份', 'Year of the activity'), plain: ({ year }) => year },
@@ -40,7 +49,11 @@ function Months({ cells, titles }: Table): View {
   const names = [...new Set(cells.map(({ month }) => month ?? ''))].sort().reverse();
   const months = names.map((name) => {
     const own = cells.filter(({ month }) => (month ?? '') === name);
-    return { name, grams: sum(own.map(({ grams }) => grams)), ways: [...new Set(own.map(({ methodology }) => methodology))] };
+    return {
+      name,
+      grams: sum(own.map(({ grams }) => grams)),
+      ways: [...new Set(own.map(({ methodology }) => methodology))],
+    };
   });
   const most = months.reduce((largest, { grams }) => (grams > largest ? grams : largest), 0n);
   return html`<ol class="tally">
@@ -56,7 +69,9 @@ function Months({ cells, titles }: Table): View {
 
 export default function Figures(): View {
   const { books, hint, failed, left } = useSums();
-  const { value: signed, check } = useAnswer(`signed ${left > 0}`, async () => (left > 0 ? signedTable() : null));
+  const { value: signed, check } = useAnswer(`signed ${left > 0}`, async () =>
+    left > 0 ? signedTable() : null,
+  );
   const table = books ? { cells: cellsOf(books), titles: books.titles } : signed;
   return html`<article>
     <section>
@@ -69,17 +84,28 @@ export default function Figures(): View {
       </p>
       ${check ? html`<${FailedCheck} check=${check} />` : hint}
       ${!books && !failed && !hint && Waiting()}
-      ${table &&
-      html`<p>
-          <button onClick=${() => saveCsv('tanji-by-activity', fields(say('行为发生月份', 'Month of activity'), table.titles), table.cells)}>
+      ${table && html`
+        <p>
+          <button
+            onClick=${() =>
+              saveCsv(
+                'tanji-by-activity',
+                fields(say('行为发生月份', 'Month of activity'), table.titles),
+                table.cells,
+              )}
+          >
             ${say('下载 CSV', 'Download CSV')}
           </button>
-          ${' '}<${Mark} is="checked" full />
+          ${' '}
+          <${Mark} is="checked" full />
         </p>
-        <${Months} ...${table} />`}
-      ${books &&
-      html`<p>
-        <button onClick=${() => saveCsv('tanji', fields(say('月份', 'Month'), books.titles), publishedCells(books))}>
+        <${Months} ...${table} />
+      `}
+      ${books && html`<p>
+        <button
+          onClick=${() =>
+            saveCsv('tanji', fields(say('月份', 'Month'), books.titles), publishedCells(books))}
+        >
           ${say('按公布月份导出', 'Export by month of publication')}
         </button>
       </p>`}
@@ -87,11 +113,17 @@ export default function Figures(): View {
     <section>
       <h2>${say('数据接口', 'API')}</h2>
       <p>
-        ${say('JSON 格式：', 'The same figures as JSON: ')}<a href="${nodeAddress()}log/savings/2?from=2000-01">log/savings/2</a>${say('。', '. ')}
-        ${say('按公布月份统计：', 'By month of publication: ')}<a href="${nodeAddress()}v1/savings">v1/savings</a>${say('。', '. ')}
+        ${say('JSON 格式：', 'The same figures as JSON: ')}
+        <a href="${nodeAddress()}log/savings/2?from=2000-01">log/savings/2</a>
+        ${say('。', '. ')}
+        ${say('按公布月份统计：', 'By month of publication: ')}
+        <a href="${nodeAddress()}v1/savings">v1/savings</a>
+        ${say('。', '. ')}
         ${say('规则 4 起的公布数：', 'Only the figures of rules 4: ')}
-        <a href="${nodeAddress()}v1/figures">v1/figures</a>${say('。所有接口见 ', '. All others are in ')}
-        <a href="${nodeAddress()}v1/openapi.json"><code>openapi.json</code></a>${say('。', '.')}
+        <a href="${nodeAddress()}v1/figures">v1/figures</a>
+        ${say('。所有接口见 ', '. All others are in ')}
+        <a href="${nodeAddress()}v1/openapi.json"><code>openapi.json</code></a>
+        ${say('。', '.')}
       </p>
     </section>
   </article>`;

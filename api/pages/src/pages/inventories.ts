@@ -17,12 +17,18 @@ const fields = (): Field<Inventory>[] => [
   { name: say('名称', 'Title'), plain: ({ title }) => title },
   { name: say('从', 'From'), plain: ({ from }) => from },
   { name: say('到', 'To'), plain: ({ to: last }) => last },
-  { name: say('排放（吨）', 'Emitted (t)'), plain: ({ emitted }) => decimal(emitted, 6, 6).replaceAll(',', '') },
+  {
+    name: say('排放（吨）', 'Emitted (t)'),
+    plain: ({ emitted }) => decimal(emitted, 6, 6).replaceAll(',', ''),
+  },
   { name: say('绿证抵消（克）', 'Covered by green certificates (g)'), plain: ({ green }) => green },
   { name: say('注销抵消（克）', 'Covered by retirements (g)'), plain: ({ retired }) => retired },
   { name: say('核查', 'Verified by'), plain: ({ verifier }) => verifier },
   { name: say('状态', 'State'), plain: ({ state }) => state },
-  { name: say('外部碳信用抵消（克）', 'Offset by external credits (g)'), plain: ({ outside }) => outside },
+  {
+    name: say('外部碳信用抵消（克）', 'Offset by external credits (g)'),
+    plain: ({ outside }) => outside,
+  },
 ];
 
 function Inventories({ query }: Place): View {
@@ -33,11 +39,15 @@ function Inventories({ query }: Place): View {
     link: to('inventory', each.id),
     title: html`<bdi>${each.title}</bdi>`,
     amount: tonnesText(each.emitted),
-    below: [periodName(each.from, each.to), standing(each), verifiedBy(each.verifier, names)].join(' · '),
+    below: [periodName(each.from, each.to), standing(each), verifiedBy(each.verifier, names)].join(
+      ' · ',
+    ),
     isOff: each.state === 'replaced',
   });
   return html`<article>
-    <h1>${account ? titleOf(names.get(account), account) : say('碳中和公示', 'Carbon neutrality')}</h1>
+    <h1>
+      ${account ? titleOf(names.get(account), account) : say('碳中和公示', 'Carbon neutrality')}
+    </h1>
     <p class="soft">
       ${say(
         '场所、活动和企业在此公开排放清单，并用绿证和减排量抵消。全部抵消即实现碳中和。',
@@ -46,7 +56,11 @@ function Inventories({ query }: Place): View {
     </p>
     ${account && html`<${Targets} owner=${account} />`}
     <${List} name=${say('排放清单', 'inventories')} fields=${fields()} list=${list} row=${row} />
-    <p class="below"><a class="button" href=${to('inventories', 'new')}>${say('填写排放清单', 'Create an inventory')}</a> <a href=${to('inventories', 'sign')}>${say('核查机构签署', 'Sign as a verifier')}</a></p>
+    <p class="below">
+      <a class="button" href=${to('inventories', 'new')}>
+        ${say('填写排放清单', 'Create an inventory')}
+      </a> <a href=${to('inventories', 'sign')}>${say('核查机构签署', 'Sign as a verifier')}</a>
+    </p>
   </article>`;
 }
 

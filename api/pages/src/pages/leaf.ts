@@ -21,39 +21,74 @@ interface Content {
   effects: Effects;
 }
 
-const moves = (of: Effects['credits'], isPoints: boolean): View =>
-  html`<div>
-    ${of?.map(({ unit, from, to: end, amount }) => {
-      const what = isPoints ? say(`${count(amount)} 积分`, `${count(amount)} points`) : `${massText(amount)} (${wayOf(unit.split(':')[1] ?? '')})`;
-      return html`<div>${what}${say('：', ': ')}${placeName(from, isPoints)} → ${placeName(end, isPoints)}</div>`;
-    })}
-  </div>`;
+const moves = (of: Effects['credits'], isPoints: boolean): View => html`<div>
+  ${of?.map(({ unit, from, to: end, amount }) => {
+    const what = isPoints
+      ? say(`${count(amount)} 积分`, `${count(amount)} points`)
+      : `${massText(amount)} (${wayOf(unit.split(':')[1] ?? '')})`;
+    return html`<div>
+      ${what}
+      ${say('：', ': ')}
+      ${placeName(from, isPoints)} → ${placeName(end, isPoints)}
+    </div>`;
+  })}
+</div>`;
 
 function figureText({ class: unit, region, month, grams, basis }: Figure): string {
   const reasons = {
-    crowd: say('人数已足够，含此前未公布的部分', 'it covers enough people, and includes what was not published before'),
-    tonnes: say('尚未分区公布的部分，按整吨计', 'whole tonnes of what is not yet published by district'),
+    crowd: say(
+      '人数已足够，含此前未公布的部分',
+      'it covers enough people, and includes what was not published before',
+    ),
+    tonnes: say(
+      '尚未分区公布的部分，按整吨计',
+      'whole tonnes of what is not yet published by district',
+    ),
     venues: say('只涉及场所，不涉及个人', 'it concerns only venues'),
     whole: say('整批收回', 'a whole batch was revoked'),
   };
-  const cell = [wayOf(unit.split(':')[1] ?? ''), region && regionName(region), month && monthWords(month, '')];
+  const cell = [
+    wayOf(unit.split(':')[1] ?? ''),
+    region && regionName(region),
+    month && monthWords(month, ''),
+  ];
   const where = cell.filter(Boolean).join(say('，', ', '));
-  return say(`${massText(grams)}（${where}）：${reasons[basis]}`, `${massText(grams)} (${where}): ${reasons[basis]}`);
+  return say(
+    `${massText(grams)}（${where}）：${reasons[basis]}`,
+    `${massText(grams)} (${where}): ${reasons[basis]}`,
+  );
 }
 
 // Anybody can write anything into a command that the ledger refuses.
 const notShown = (): string =>
-  say('被拒绝的指令不在此显示内容，全文见回执。', 'The content of a rejected command is only in its receipt.');
+  say(
+    '被拒绝的指令不在此显示内容，全文见回执。',
+    'The content of a rejected command is only in its receipt.',
+  );
 
 /** What happened, for everybody. */
 function plainFacts({ leaf }: ProvenLeaf): Fact[] {
   const { effects } = leaf as unknown as Content;
   const facts: Fact[] = [];
-  if (leaf.outcome !== 'applied') facts.push({ name: say('结果', 'Outcome'), shown: say('已拒绝，未产生变更', 'refused, so nothing has changed') });
-  if (effects?.figures) facts.push({ name: say('公布的减排量', 'Published'), shown: effects.figures.map((each) => html`<div>${figureText(each)}</div>`) });
-  if (effects?.replaced) facts.push({ name: say('替换的记录', 'Records replaced'), shown: count(effects.replaced.records) });
-  if (effects?.credits) facts.push({ name: say('减排量', 'Grams'), shown: moves(effects.credits, false) });
-  if (effects?.points) facts.push({ name: say('积分', 'Points'), shown: moves(effects.points, true) });
+  if (leaf.outcome !== 'applied')
+    facts.push({
+      name: say('结果', 'Outcome'),
+      shown: say('已拒绝，未产生变更', 'refused, so nothing has changed'),
+    });
+  if (effects?.figures)
+    facts.push({
+      name: say('公布的减排量', 'Published'),
+      shown: effects.figures.map((each) => html`<div>${figureText(each)}</div>`),
+    });
+  if (effects?.replaced)
+    facts.push({
+      name: say('替换的记录', 'Records replaced'),
+      shown: count(effects.replaced.records),
+    });
+  if (effects?.credits)
+    facts.push({ name: say('减排量', 'Grams'), shown: moves(effects.credits, false) });
+  if (effects?.points)
+    facts.push({ name: say('积分', 'Points'), shown: moves(effects.points, true) });
   return facts.map((fact) => ({ ...fact, ...fromEntry }));
 }
 
@@ -64,11 +99,21 @@ function exactFacts({ leaf, body }: ProvenLeaf): Fact[] {
   const isApplied = leaf.outcome === 'applied';
   return [
     { name: say('类型', 'Type'), shown: html`<code>${leaf.type}</code>` },
-    ...(isApplied ? [] : [{ name: say('拒绝原因', 'Reason'), shown: html`<code>${code} ${reason}</code>` }]),
+    ...(isApplied
+      ? []
+      : [{ name: say('拒绝原因', 'Reason'), shown: html`<code>${code} ${reason}</code>` }]),
     { name: say('区块', 'Block'), shown: html`<a href=${to('blocks', `${block}`)}>${block}</a>` },
-    ...(leaf.id ? [{ name: say('指令编号', 'Command'), shown: html`<code>${leaf.id}</code>` }] : []),
-    { name: say('公开内容', 'Public data'), shown: isApplied ? html`<pre>${JSON.stringify(what, null, 1)}</pre>` : notShown() },
-    { name: say('签名密钥', 'Signed with'), shown: leaf.signers?.map((key) => html`<div><code>${key}</code></div>`) ?? '–' },
+    ...(leaf.id
+      ? [{ name: say('指令编号', 'Command'), shown: html`<code>${leaf.id}</code>` }]
+      : []),
+    {
+      name: say('公开内容', 'Public data'),
+      shown: isApplied ? html`<pre>${JSON.stringify(what, null, 1)}</pre>` : notShown(),
+    },
+    {
+      name: say('签名密钥', 'Signed with'),
+      shown: leaf.signers?.map((key) => html`<div><code>${key}</code></div>`) ?? '–',
+    },
   ].map((fact) => ({ ...fact, ...fromEntry }));
 }
 
@@ -78,7 +123,9 @@ async function saveReceipt(index: number): Promise<void> {
 
 export default function Entry({ rest: [text = ''] }: Place): View {
   const index = Number(text);
-  const { value, check, problem } = useJson<{ value: { type: string; outcome: string; time: number } | null }>(`v1/leaves/${encodeURIComponent(text)}`);
+  const { value, check, problem } = useJson<{
+    value: { type: string; outcome: string; time: number } | null;
+  }>(`v1/leaves/${encodeURIComponent(text)}`);
   const proof = useProof(value ? [index] : []);
   if (!value) return Instead({ check, problem });
   const [proven] = proof.leaves;
@@ -86,23 +133,31 @@ export default function Entry({ rest: [text = ''] }: Place): View {
   const isApplied = proven?.leaf.outcome === 'applied';
   const links = proven && isApplied ? subjects(type, proven.leaf.effects as Effects) : [];
   if (isApplied && type === 'declaration.file') {
-    links.push([say('声明详情', 'The declaration'), to('declarations', `${proven.body.withdrawn ? proven.body.replaces : proven.leaf.id}`)]);
+    links.push([
+      say('声明详情', 'The declaration'),
+      to('declarations', `${proven.body.withdrawn ? proven.body.replaces : proven.leaf.id}`),
+    ]);
   }
   const at = proven?.leaf.time ?? value.value?.time ?? 0;
   return html`<article>
     <h1>${titleOfEntry(type, proven?.leaf.outcome ?? value.value?.outcome)}</h1>
-    <p class="soft" data-fact data-mark=${proven ? 'checked' : 'told'}>${say(`第 ${count(index)} 条 · ${moment(at)}`, `No. ${count(index)} · ${moment(at)}`)}</p>
+    <p class="soft" data-fact data-mark=${proven ? 'checked' : 'told'}>
+      ${say(`第 ${count(index)} 条 · ${moment(at)}`, `No. ${count(index)} · ${moment(at)}`)}
+    </p>
     ${links.map(([title, link]) => html`<p><a href=${link}>${title}</a></p>`)}
     ${proven && html`<${FactList} facts=${plainFacts(proven)} proof=${proof} />`}
-    ${proven &&
-    html`<details class="opens">
+    ${proven && html`<details class="opens">
       <summary>${say('查看原文', 'Raw entry')}</summary>
       <${FactList} facts=${exactFacts(proven)} proof=${proof} />
     </details>`}
     <${Sources} proof=${proof} indexes=${[index]} />
     <p class="below">
-      <button class="quiet" onClick=${() => saveReceipt(index)}>${say('保存回执', 'Save the receipt')}</button>
-      ${index > 0 && html`<a class="button quiet" href=${to('leaf', `${index - 1}`)}>${say('上一条', 'Previous')}</a>`}
+      <button class="quiet" onClick=${() => saveReceipt(index)}>
+        ${say('保存回执', 'Save the receipt')}
+      </button>
+      ${index > 0 && html`<a class="button quiet" href=${to('leaf', `${index - 1}`)}>
+        ${say('上一条', 'Previous')}
+      </a>`}
       <a class="button quiet" href=${to('leaf', `${index + 1}`)}>${say('下一条', 'Next')}</a>
     </p>
   </article>`;

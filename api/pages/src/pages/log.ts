@@ -18,7 +18,8 @@ interface Part {
 
 async function read(wanted: string | null): Promise<Part> {
   const { size, history } = await askJson<Ledger>('v1/ledger');
-  const from = wanted && /^\d+$/.test(wanted) ? Number(wanted) : Math.max(history?.leaf ?? 0, size - shown);
+  const from =
+    wanted && /^\d+$/.test(wanted) ? Number(wanted) : Math.max(history?.leaf ?? 0, size - shown);
   if (from >= size) return { from: size, size, leaves: [] };
   const { data } = await askJson<{ data: Leaf[] }>(`v1/leaves?from=${from}&limit=${shown}`);
   return { from, size, leaves: data.reverse() };
@@ -35,7 +36,8 @@ interface Content {
 function amountOf({ batch, figures, credits, points }: Effects): string {
   if (figures) return massText(figures.reduce((sum, { grams }) => sum + BigInt(grams), 0n));
   if (batch?.grams) return massText(batch.grams);
-  if (credits?.length) return massText(credits.reduce((sum, { amount }) => sum + BigInt(amount), 0n));
+  if (credits?.length)
+    return massText(credits.reduce((sum, { amount }) => sum + BigInt(amount), 0n));
   const [first] = points ?? [];
   return first ? say(`${count(first.amount)} 积分`, `${count(first.amount)} points`) : '';
 }
@@ -47,7 +49,10 @@ function Row({ leaf }: { leaf: Leaf }): View {
     link=${to('leaf', `${leaf.leaf_index}`)}
     title=${titleOfEntry(type, outcome)}
     amount=${isRefused ? '' : amountOf(effects ?? {})}
-    below=${say(`第 ${count(leaf.leaf_index)} 条 · ${moment(at)}`, `No. ${count(leaf.leaf_index)} · ${moment(at)}`)}
+    below=${say(
+      `第 ${count(leaf.leaf_index)} 条 · ${moment(at)}`,
+      `No. ${count(leaf.leaf_index)} · ${moment(at)}`,
+    )}
     isOff=${isRefused}
   />`;
 }
@@ -61,12 +66,19 @@ export default function Log({ query }: Place): View {
   return html`<article>
     <h1>${say('账本记录', 'Ledger entries')}</h1>
     <p class="soft">
-      ${say(`共 ${count(size)} 条。记录只能追加，不可修改。`, `${count(size)} entries. The ledger is append-only: existing entries cannot be changed.`)}
+      ${say(
+        `共 ${count(size)} 条。记录只能追加，不可修改。`,
+        `${count(size)} entries. The ledger is append-only: existing entries cannot be changed.`,
+      )}
     </p>
     <ol class="entries">${leaves.map((leaf) => html`<${Row} leaf=${leaf} />`)}</ol>
     <p class="below">
-      ${from > 0 && html`<a class="button quiet" href=${at(from - shown)}>${say('更早', 'Earlier')}</a>`}
-      ${from + shown < size && html`<a class="button quiet" href=${at(from + shown)}>${say('更近', 'Later')}</a>`}
+      ${from > 0 && html`<a class="button quiet" href=${at(from - shown)}>
+        ${say('更早', 'Earlier')}
+      </a>`}
+      ${from + shown < size && html`<a class="button quiet" href=${at(from + shown)}>
+        ${say('更近', 'Later')}
+      </a>`}
       <a class="button quiet" href=${to('blocks')}>${say('区块', 'Blocks')}</a>
     </p>
   </article>`;

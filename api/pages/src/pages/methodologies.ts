@@ -53,11 +53,17 @@ function rateIn(method: Methodology, set: FactorSet): string | null {
 }
 
 function Listed({ documents }: { documents: Document[] }): View {
-  const { value: rates } = useAnswer(`rates ${documents.map(({ ref }) => ref)}`, () => readRates(documents));
+  const { value: rates } = useAnswer(`rates ${documents.map(({ ref }) => ref)}`, () =>
+    readRates(documents),
+  );
   return html`<ol class="entries">
     ${documents.map(({ ref, title, status, superseded }) => {
       const name = title as Bilingual | null;
-      const notes = [titleOf(name, ref), statusName(status), ...(superseded ? [say('已有新版本', 'replaced')] : [])];
+      const notes = [
+        titleOf(name, ref),
+        statusName(status),
+        ...(superseded ? [say('已有新版本', 'replaced')] : []),
+      ];
       return html`<${Entry}
         link=${to('methodologies', ref)}
         title=${wayOf(ref, name)}
@@ -75,7 +81,10 @@ function Methodologies(): View {
   return html`<article>
     <h1>${say('减排量核算方法', 'How savings are calculated')}</h1>
     <p class="soft">
-      ${say('每种低碳行为都有公开的方法学，发布后不可修改。点击可试算您的减排量。', 'Each activity has a public methodology, which cannot change once published. Open one to calculate your own savings.')}
+      ${say(
+        '每种低碳行为都有公开的方法学，发布后不可修改。点击可试算您的减排量。',
+        'Each activity has a public methodology, which cannot change once published. Open one to calculate your own savings.',
+      )}
     </p>
     ${value.data.length ? html`<${Listed} documents=${value.data} />` : html`<${Nothing} />`}
   </article>`;
@@ -83,18 +92,34 @@ function Methodologies(): View {
 
 function about(method: Methodology, row: Document | null, isProven: boolean): Fact[] {
   const caps = method.caps.map(({ per, window, records, micrograms }) => {
-    const who = per === 'account' ? say('每个账户', 'per account') : say('每个人或每台设备', 'per person or device');
+    const who =
+      per === 'account'
+        ? say('每个账户', 'per account')
+        : say('每个人或每台设备', 'per person or device');
     const when = window === 'day' ? say('每天', 'a day') : say('每月', 'a month');
-    const most = records === null ? `${decimal(micrograms ?? 0, 6, 0)} ${say('克', 'g')}` : `${records} ${say('次', 'times')}`;
+    const most =
+      records === null
+        ? `${decimal(micrograms ?? 0, 6, 0)} ${say('克', 'g')}`
+        : `${records} ${say('次', 'times')}`;
     return html`<div>${say(`${who}${when}最多 ${most}`, `at most ${most} ${when} ${who}`)}</div>`;
   });
   const proven = isProven ? fromEntry : {};
   return [
-    { name: say('适用地区', 'Applies in'), shown: method.regions.map(regionName).join(say('、', ', ')), ...proven },
+    {
+      name: say('适用地区', 'Applies in'),
+      shown: method.regions.map(regionName).join(say('、', ', ')),
+      ...proven,
+    },
     { name: say('上限', 'Caps'), shown: caps.length ? caps : say('无', 'none'), ...proven },
     {
       name: say('依据', 'Based on'),
-      shown: method.sources.map(({ title, locator }) => html`<div><${Text} of=${title} />${say('，', ', ')}<${Text} of=${locator} /></div>`),
+      shown: method.sources.map(
+        ({ title, locator }) => html`<div>
+          <${Text} of=${title} />
+          ${say('，', ', ')}
+          <${Text} of=${locator} />
+        </div>`,
+      ),
       ...proven,
     },
     { name: say('说明', 'Notes'), shown: html`<${Text} of=${method.note} />`, ...proven },
@@ -119,21 +144,32 @@ function measured({ inputs: units }: Methodology, { inputs }: VectorRecord): str
 function sentence(method: Methodology, records: VectorRecord[], grams: string): string {
   const each = records.map((record) => measured(method, record));
   const isSame = each.length > 1 && new Set(each).size === 1;
-  const what = isSame ? say(`${each.length} 次 ${each[0]}`, `${each.length} times ${each[0]}`) : each.join(say('，加上 ', ' and '));
-  return say(`${what}，得 ${count(grams)} 克`, `${what} ${each.length > 1 ? 'give' : 'gives'} ${count(grams)} g`);
+  const what = isSame
+    ? say(`${each.length} 次 ${each[0]}`, `${each.length} times ${each[0]}`)
+    : each.join(say('，加上 ', ' and '));
+  return say(
+    `${what}，得 ${count(grams)} 克`,
+    `${what} ${each.length > 1 ? 'give' : 'gives'} ${count(grams)} g`,
+  );
 }
 
-const Examples = (method: Methodology): View =>
-  html`<ul>
-    ${method.vectors.map(
-      ({ vector, records, grams }) => html`<li>
-        <${Text} of=${vector} />${say('：', ': ')}
-        ${Object.entries(grams)
-          .map(([who, amount]) => sentence(method, records.filter(({ account }) => account === who), amount))
-          .join(say('；', '; '))}
-      </li>`,
-    )}
-  </ul>`;
+const Examples = (method: Methodology): View => html`<ul>
+  ${method.vectors.map(
+    ({ vector, records, grams }) => html`<li>
+      <${Text} of=${vector} />
+      ${say('：', ': ')}
+      ${Object.entries(grams)
+        .map(([who, amount]) =>
+          sentence(
+            method,
+            records.filter(({ account }) => account === who),
+            amount,
+          ),
+        )
+        .join(say('；', '; '))}
+    </li>`,
+  )}
+</ul>`;
 
 function Method({ id }: { id: string }): View {
   const { row, proof, digest } = usePublication('methodologies', id);

@@ -18,7 +18,9 @@ function useProgrammes(): Map<string, ProgrammeView> {
 }
 
 const stockOf = ({ stock }: Offer): string =>
-  stock ? say(`还有 ${count(stock.remaining)} 份`, `${count(stock.remaining)} left`) : say('不限量', 'no limit');
+  stock
+    ? say(`还有 ${count(stock.remaining)} 份`, `${count(stock.remaining)} left`)
+    : say('不限量', 'no limit');
 
 const isSoldOut = ({ stock }: Offer): boolean => stock?.remaining === '0';
 
@@ -41,7 +43,17 @@ function savedFor({ price }: Offer, programme: ProgrammeView | undefined): strin
 
 const pictureOf = ({ offer, title }: Offer): string => `${offer} ${title.zh} ${title.en}`;
 
-function Card({ offer, programme, where, label }: { offer: Offer; programme: ProgrammeView | undefined; where: string; label?: string }): View {
+function Card({
+  offer,
+  programme,
+  where,
+  label,
+}: {
+  offer: Offer;
+  programme: ProgrammeView | undefined;
+  where: string;
+  label?: string;
+}): View {
   const closed = closedText(offer);
   return html`<li class=${closed ? 'off' : 'lit'}>
     <${Picture} of=${pictureOf(offer)} />
@@ -62,25 +74,45 @@ function Offers({ query }: Place): View {
   const filters = [
     { name: 'programme', title: say('积分类型', 'Points'), options: options(titlesOf(programmes)) },
     { name: 'merchant', title: say('商户', 'Merchant'), options: options(members) },
-    { name: 'open', title: say('状态', 'State'), options: [['true', say('现在能换', 'open now')]] as [string, string][] },
+    {
+      name: 'open',
+      title: say('状态', 'State'),
+      options: [['true', say('现在能换', 'open now')]] as [string, string][],
+    },
   ];
   const wanted = Object.fromEntries(filters.map(({ name }) => [name, query.get(name)]));
   const list = useList<Offer>(listPath('v1/offers', wanted));
   // What can be had stands first, the cheapest on top.
   const rows = [...list.rows].sort(
-    (a, b) => Number(Boolean(closedText(a))) - Number(Boolean(closedText(b))) || Number(a.price) - Number(b.price),
+    (a, b) =>
+      Number(Boolean(closedText(a))) - Number(Boolean(closedText(b))) ||
+      Number(a.price) - Number(b.price),
   );
   return html`<article>
     <h1>${say('积分能换什么', 'What points buy')}</h1>
-    <p class="soft">${say('减排就有积分。在碳账户中兑换，到店出示取货码即可领取。', 'Saving CO₂ gives points. Choose something in your wallet, and show its code in the shop.')}</p>
+    <p class="soft">
+      ${say(
+        '减排就有积分。在碳账户中兑换，到店出示取货码即可领取。',
+        'Saving CO₂ gives points. Choose something in your wallet, and show its code in the shop.',
+      )}
+    </p>
     <${Filters} filters=${filters} query=${query} />
     ${list.problem}
     ${!list.isDone && !list.problem && html`<${Waiting} />`}
     ${list.isDone && !rows.length && html`<${Nothing} />`}
     <ul class="shelf">
-      ${rows.map((offer) => html`<${Card} offer=${offer} programme=${programmes.get(offer.programme)} where=${titleOf(members.get(offer.merchant), offer.merchant)} label=${labels.get(offer.merchant)} />`)}
+      ${rows.map(
+        (offer) => html`<${Card}
+          offer=${offer}
+          programme=${programmes.get(offer.programme)}
+          where=${titleOf(members.get(offer.merchant), offer.merchant)}
+          label=${labels.get(offer.merchant)}
+        />`,
+      )}
     </ul>
-    ${list.more && html`<p><button class="quiet" onClick=${list.more}>${say('更多', 'More')}</button></p>`}
+    ${list.more && html`<p>
+      <button class="quiet" onClick=${list.more}>${say('更多', 'More')}</button>
+    </p>`}
   </article>`;
 }
 
@@ -92,12 +124,37 @@ function refundOf({ refund_days: days }: Offer): string {
 /** The last entry about an offer has its price only if it published or revised it. */
 function factsOf(offer: Offer, body: { [name: string]: unknown }): Fact[] {
   return [
-    { name: say('价格', 'Price'), shown: `${count(offer.price)} ${say('积分', 'points')}`, told: offer.price, proven: body.price },
+    {
+      name: say('价格', 'Price'),
+      shown: `${count(offer.price)} ${say('积分', 'points')}`,
+      told: offer.price,
+      proven: body.price,
+    },
     { name: say('库存', 'Stock'), shown: stockOf(offer) },
-    { name: say('每单限兑', 'Limit per order'), shown: offer.quantity_max, told: offer.quantity_max, proven: body.quantity_max },
-    { name: say('兑换时间', 'Available'), shown: `${time(offer.opens_at)} – ${time(offer.closes_at)}`, told: [offer.opens_at, offer.closes_at], proven: body.opens_at && [body.opens_at, body.closes_at] },
-    { name: say('退换', 'Refund'), shown: refundOf(offer), told: offer.refund_days, proven: body.refund_days },
-    { name: say('取货码', 'Pickup code'), shown: offer.pickup ? say('领取时须出示', 'required') : say('出示取货码或订单号均可', 'the code or the order number') },
+    {
+      name: say('每单限兑', 'Limit per order'),
+      shown: offer.quantity_max,
+      told: offer.quantity_max,
+      proven: body.quantity_max,
+    },
+    {
+      name: say('兑换时间', 'Available'),
+      shown: `${time(offer.opens_at)} – ${time(offer.closes_at)}`,
+      told: [offer.opens_at, offer.closes_at],
+      proven: body.opens_at && [body.opens_at, body.closes_at],
+    },
+    {
+      name: say('退换', 'Refund'),
+      shown: refundOf(offer),
+      told: offer.refund_days,
+      proven: body.refund_days,
+    },
+    {
+      name: say('取货码', 'Pickup code'),
+      shown: offer.pickup
+        ? say('领取时须出示', 'required')
+        : say('出示取货码或订单号均可', 'the code or the order number'),
+    },
     { name: say('编号', 'Id'), shown: html`<code>${offer.offer}</code>` },
   ];
 }
@@ -120,9 +177,17 @@ function OneOffer({ id }: { id: string }): View {
       <div>
         <h1>${titleOf(offer.title, offer.offer)}</h1>
         <p class="big">${count(offer.price)} ${titleOf(programme?.title, offer.programme)}</p>
-        <p>${linkTo('members', offer.merchant, members)}${say('，', ', ')}${closed || savedFor(offer, programme)}</p>
+        <p>
+          ${linkTo('members', offer.merchant, members)}
+          ${say('，', ', ')}
+          ${closed || savedFor(offer, programme)}
+        </p>
         <${LowCarbonLabel} id=${labels.get(offer.merchant)} />
-        ${!closed && html`<p><a class="button" href=${to('wallet', 'rewards', offer.offer)}>${say('去兑换', 'Redeem')}</a></p>`}
+        ${!closed && html`<p>
+          <a class="button" href=${to('wallet', 'rewards', offer.offer)}>
+            ${say('去兑换', 'Redeem')}
+          </a>
+        </p>`}
       </div>
     </div>
     <section>

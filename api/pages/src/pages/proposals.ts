@@ -20,7 +20,8 @@ const states = (): [string, string][] => [
   ['withdrawn', say('已撤回', 'withdrawn')],
   ['expired', say('已过期', 'expired')],
 ];
-const stateText = (state: string): string => states().find(([name]) => name === state)?.[1] ?? state;
+const stateText = (state: string): string =>
+  states().find(([name]) => name === state)?.[1] ?? state;
 
 const agreed = ({ votes }: Proposal): number => votes.filter(({ approve }) => approve).length;
 
@@ -63,23 +64,44 @@ function Proposals({ query }: Place): View {
     const { id, state, opener, opened_at: at, needed } = proposal;
     const who = titleOf(members.get(opener), opener);
     return {
-      ...{ link: to('proposals', id), title: titleText(proposal), isOff: !['open', 'executed'].includes(state) },
+      ...{
+        link: to('proposals', id),
+        title: titleText(proposal),
+        isOff: !['open', 'executed'].includes(state),
+      },
       amount: needed === null ? '' : `${agreed(proposal)} / ${needed}`,
-      below: say(`${stateText(state)} · ${who}，${dayName(at)}`, `${stateText(state)} · ${who}, ${dayName(at)}`),
+      below: say(
+        `${stateText(state)} · ${who}，${dayName(at)}`,
+        `${stateText(state)} · ${who}, ${dayName(at)}`,
+      ),
     };
   };
   return html`<article>
     <h1>${say('联盟决议', 'Consortium decisions')}</h1>
-    <p class="soft">${say('新增成员、方法学和规则均须经成员表决。', 'Members vote on new members, methodologies and rules.')}</p>
-    <${Filters} filters=${[{ name: 'state', title: say('状态', 'State'), options: states() }]} query=${query} />
+    <p class="soft">
+      ${say(
+        '新增成员、方法学和规则均须经成员表决。',
+        'Members vote on new members, methodologies and rules.',
+      )}
+    </p>
+    <${Filters}
+      filters=${[{ name: 'state', title: say('状态', 'State'), options: states() }]}
+      query=${query}
+    />
     <${List} name=${say('提案', 'proposals')} fields=${fields()} list=${list} row=${row} />
   </article>`;
 }
 
 function OneProposal({ id }: { id: string }): View {
   const members = useMembers();
-  const { value: proposal, check, problem } = useJson<Proposal>(`v1/proposals/${encodeURIComponent(id)}`);
-  const { value: opened } = useJson<{ leaf_index?: number }>(`v1/commands/${encodeURIComponent(id)}`);
+  const {
+    value: proposal,
+    check,
+    problem,
+  } = useJson<Proposal>(`v1/proposals/${encodeURIComponent(id)}`);
+  const { value: opened } = useJson<{ leaf_index?: number }>(
+    `v1/commands/${encodeURIComponent(id)}`,
+  );
   const indexes = opened?.leaf_index === undefined ? [] : [opened.leaf_index];
   const proof = useProof(indexes);
   if (!proposal) return Instead({ check, problem });
@@ -89,11 +111,19 @@ function OneProposal({ id }: { id: string }): View {
   const voted = (approve: boolean): View[] =>
     proposal.votes.filter((vote) => vote.approve === approve).map(({ member }) => link(member));
   const exact = [
-    { name: say('原文', 'In full'), shown: html`<pre>${JSON.stringify(proposal.action.body, null, 1)}</pre>`, told: proposal.action, proven: action },
+    {
+      name: say('原文', 'In full'),
+      shown: html`<pre>${JSON.stringify(proposal.action.body, null, 1)}</pre>`,
+      told: proposal.action,
+      proven: action,
+    },
   ];
   const facts = [
     { name: say('发起方', 'Proposer'), shown: link(proposal.opener) },
-    { name: say(`赞成 ${count(agreed(proposal))} 家`, `${count(agreed(proposal))} in favour`), shown: voted(true) },
+    {
+      name: say(`赞成 ${count(agreed(proposal))} 家`, `${count(agreed(proposal))} in favour`),
+      shown: voted(true),
+    },
     { name: say('反对', 'Against'), shown: voted(false) },
     { name: say('未投票', 'Have not voted'), shown: proposal.missing.map(link) },
     { name: say('截止', 'Deadline'), shown: time(proposal.expires_at) },
@@ -103,8 +133,14 @@ function OneProposal({ id }: { id: string }): View {
     <h1>${titleText(proposal)}</h1>
     <p class="big">${stateText(proposal.state)}</p>
     <${FactList} facts=${facts} proof=${proof} />
-    <details class="opens"><summary>${say('提案原文', 'The proposal in full')}</summary><${FactList} facts=${exact} proof=${proof} /></details>
-    <details class="opens"><summary>${say('签名信息', 'Signatures')}</summary><${Sources} proof=${proof} indexes=${indexes} /></details>
+    <details class="opens">
+      <summary>${say('提案原文', 'The proposal in full')}</summary>
+      <${FactList} facts=${exact} proof=${proof} />
+    </details>
+    <details class="opens">
+      <summary>${say('签名信息', 'Signatures')}</summary>
+      <${Sources} proof=${proof} indexes=${indexes} />
+    </details>
   </article>`;
 }
 

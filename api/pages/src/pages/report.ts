@@ -12,7 +12,16 @@ import type { SignedCells } from '../proof/savings.js';
 import { regionName } from '../regions.js';
 import { type Model, modelOf } from '../report/model.js';
 import { Operations } from '../report/operations.js';
-import { addMonths, isPeriod, monthsBetween, monthsOf, periodName, periodWith, previousPeriod, thisMonth } from '../report/period.js';
+import {
+  addMonths,
+  isPeriod,
+  monthsBetween,
+  monthsOf,
+  periodName,
+  periodWith,
+  previousPeriod,
+  thisMonth,
+} from '../report/period.js';
 import { Reductions } from '../report/reductions.js';
 import { readReport, readSums } from '../report/sources.js';
 import { sheetsOf } from '../report/workbook.js';
@@ -28,7 +37,11 @@ const tokenFileMax = 10_000;
 let sessionToken = '';
 
 /** Like `useAnswer`, and asks again while the answer is incomplete. */
-function usePolled<T>(key: string, get: () => Promise<T>, isIncomplete: (value: T) => boolean): ReturnType<typeof useAnswer<T>> {
+function usePolled<T>(
+  key: string,
+  get: () => Promise<T>,
+  isIncomplete: (value: T) => boolean,
+): ReturnType<typeof useAnswer<T>> {
   const [version, setVersion] = useState(0);
   const answer = useAnswer(key, get, version);
   useEffect(() => {
@@ -47,46 +60,119 @@ function SignIn({ open }: { open: (token: string) => Promise<void> }): View {
     run(async () => {
       const text = `${form.get('token') as string} ${await (form.get('file') as File).slice(0, tokenFileMax).text()}`;
       const [token] = /\btm1\.[\w-]+\.[\w-]+/.exec(text) ?? [];
-      if (!token) throw new Error(say('未找到令牌。令牌以 tm1. 开头。', 'No token found. A token begins with tm1.'));
+      if (!token)
+        throw new Error(
+          say('未找到令牌。令牌以 tm1. 开头。', 'No token found. A token begins with tm1.'),
+        );
       await open(token).catch((refusal: Partial<Refused>) => {
         const status = refusal.problem?.status;
-        if (status === 401) throw new Error(say('令牌无效或已过期，请联系本节点的运营方。', 'This token is unknown or has expired. Ask the operator of this node.'));
-        if (status === 403) throw new Error(say('该令牌不属于所选体系的登记机构。', "This token does not belong to the selected scheme's registrar."));
+        if (status === 401)
+          throw new Error(
+            say(
+              '令牌无效或已过期，请联系本节点的运营方。',
+              'This token is unknown or has expired. Ask the operator of this node.',
+            ),
+          );
+        if (status === 403)
+          throw new Error(
+            say(
+              '该令牌不属于所选体系的登记机构。',
+              "This token does not belong to the selected scheme's registrar.",
+            ),
+          );
         throw refusal as Error;
       });
     });
   };
   return html`<details class="r-access noprint">
-    <summary>${say('当前为公开版，登记机构可登录查看完整报告', 'Public edition. Registrars sign in for the full report')}</summary>
+    <summary>
+      ${say(
+        '当前为公开版，登记机构可登录查看完整报告',
+        'Public edition. Registrars sign in for the full report',
+      )}
+    </summary>
     <form class="fields" onSubmit=${submit}>
-      <label>${say('报告令牌（向本节点的运营方索取）', 'Report token, from the operator of this node')}<input name="token" type="password" autocomplete="current-password" /></label>
-      <label>${say('或选择令牌文件', 'Or choose the token file')}<input name="file" type="file" /></label>
-      <button disabled=${isBusy}>${say('登录', 'Sign in')}</button>${fault}
+      <label>
+        ${say('报告令牌（向本节点的运营方索取）', 'Report token, from the operator of this node')}
+        <input name="token" type="password" autocomplete="current-password" />
+      </label>
+      <label>
+        ${say('或选择令牌文件', 'Or choose the token file')}
+        <input name="file" type="file" />
+      </label>
+      <button disabled=${isBusy}>${say('登录', 'Sign in')}</button>
+      ${fault}
     </form>
   </details>`;
 }
 
-const select = (name: string, label: string, chosen: string, options: string[][]): View =>
-  html`<select name=${name} aria-label=${label} value=${chosen} onChange=${(event: Event) => (location.hash = withFilter(name, (event.currentTarget as HTMLSelectElement).value))}>
-    ${options.map(([value, text]) => html`<option key=${value} value=${value}>${text}</option>`)}
-  </select>`;
+const select = (
+  name: string,
+  label: string,
+  chosen: string,
+  options: string[][],
+): View => html`<select
+  name=${name}
+  aria-label=${label}
+  value=${chosen}
+  onChange=${(event: Event) =>
+    (location.hash = withFilter(name, (event.currentTarget as HTMLSelectElement).value))}
+>
+  ${options.map(([value, text]) => html`<option key=${value} value=${value}>${text}</option>`)}
+</select>`;
 
 /** `latest` is the last finished month with data, or else this month. */
 function periodPicker(period: string, first: string, latest: string): View {
   const months = monthsOf(period);
   const anchor = months.filter((month) => month <= latest).at(-1) ?? months[0] ?? latest;
-  const periods = new Set([period, ...monthsBetween(first, thisMonth()).map((month) => periodWith(month, months.length))]);
-  const kinds: [number, string][] = [[1, say('月', 'Month')], [3, say('季', 'Quarter')], [12, say('年', 'Year')]];
-  return html`<div class="r-kinds" role="group" aria-label=${say('统计周期', 'Length of the period')}>
-      ${kinds.map(([length, name]) => html`<a href=${withFilter('period', periodWith(anchor, length))} aria-current=${length === months.length ? 'true' : null}>${name}</a>`)}
+  const periods = new Set([
+    period,
+    ...monthsBetween(first, thisMonth()).map((month) => periodWith(month, months.length)),
+  ]);
+  const kinds: [number, string][] = [
+    [1, say('月', 'Month')],
+    [3, say('季', 'Quarter')],
+    [12, say('年', 'Year')],
+  ];
+  return html`
+    <div class="r-kinds" role="group" aria-label=${say('统计周期', 'Length of the period')}>
+      ${kinds.map(
+        ([length, name]) => html`<a
+          href=${withFilter('period', periodWith(anchor, length))}
+          aria-current=${length === months.length ? 'true' : null}
+        >
+          ${name}
+        </a>`,
+      )}
     </div>
-    ${select('period', say('报告期', 'Period'), period, [...periods].sort().reverse().map((each) => [each, periodName(each)]))}`;
+    ${select(
+      'period',
+      say('报告期', 'Period'),
+      period,
+      [...periods]
+        .sort()
+        .reverse()
+        .map((each) => [each, periodName(each)]),
+    )}
+  `;
 }
 
 /** Whether two pages need smaller type: for many rows or columns, or for long names that wrap. */
-function isDense({ districts, activities, sums, report: { points, debts, deliveries } }: Model): boolean {
-  const names = [...points.map(({ title }) => title), ...(debts ?? []).map((each) => each.creditor_name), ...deliveries.map((each) => each.provider_name)];
-  const lines = names.length + names.filter((name) => utf8(titleOf(name)).length > 24).length + sums.signers.length / 2;
+function isDense({
+  districts,
+  activities,
+  sums,
+  report: { points, debts, deliveries },
+}: Model): boolean {
+  const names = [
+    ...points.map(({ title }) => title),
+    ...(debts ?? []).map((each) => each.creditor_name),
+    ...deliveries.map((each) => each.provider_name),
+  ];
+  const lines =
+    names.length +
+    names.filter((name) => utf8(titleOf(name)).length > 24).length +
+    sums.signers.length / 2;
   return lines > 16 || districts.length > 11 || activities.length > 4;
 }
 
@@ -95,59 +181,140 @@ function Report({ sums, query }: { sums: SignedCells; query: URLSearchParams }):
   const latest = addMonths(thisMonth(), first < thisMonth() ? -1 : 0);
   const [period, scheme] = [query.get('period') ?? latest, query.get('scheme')];
   const [token, setToken] = useState(sessionToken);
-  const answer = usePolled(`${period} ${scheme} ${token}`, () => readReport(period, scheme, token), ({ refreshing }) => refreshing);
-  const previous = useAnswer(`${period} ${scheme}`, () => readReport(previousPeriod(period), scheme)).value;
-  const schemes = (useJson<Page<Scheme>>('v1/schemes?limit=500').value?.data ?? []).map((each) => [each.scheme, titleOf(each.title, each.scheme)]);
+  const answer = usePolled(
+    `${period} ${scheme} ${token}`,
+    () => readReport(period, scheme, token),
+    ({ refreshing }) => refreshing,
+  );
+  const previous = useAnswer(`${period} ${scheme}`, () =>
+    readReport(previousPeriod(period), scheme),
+  ).value;
+  const schemes = (useJson<Page<Scheme>>('v1/schemes?limit=500').value?.data ?? []).map((each) => [
+    each.scheme,
+    titleOf(each.title, each.scheme),
+  ]);
   const [known, founders, exporting] = [useTrust().value, useFounders(), useWork()];
   const model = answer.value && modelOf(answer.value, sums);
 
   // Municipalities such as Beijing have only a province's name.
-  const city = regionName((useLast('city', model?.city ?? null) ?? '').replace(/^(11|12|31|50)\d{4}$/, (code) => `${code.slice(0, 2)}0000`));
-  const title = say(`${city}碳普惠运行报告`, city ? `${city} carbon-inclusion report` : 'Carbon-inclusion report');
-  const ledger = [titleOf(known?.genesis.name), schemes.find(([slug]) => slug === scheme)?.[1]].filter(Boolean).join(' · ');
-  const signers = sums.signers.map((member) => titleOf(founders.get(member), member)).join(say('、', ', '));
-  const tag = isSyntheticName(known?.genesis.name) && html`<span class="tag">${say('合成数据', 'Synthetic data')}</span>`;
+  const city = regionName(
+    (useLast('city', model?.city ?? null) ?? '').replace(
+      /^(11|12|31|50)\d{4}$/,
+      (code) => `${code.slice(0, 2)}0000`,
+    ),
+  );
+  const title = say(
+    `${city}碳普惠运行报告`,
+    city ? `${city} carbon-inclusion report` : 'Carbon-inclusion report',
+  );
+  const ledger = [titleOf(known?.genesis.name), schemes.find(([slug]) => slug === scheme)?.[1]]
+    .filter(Boolean)
+    .join(' · ');
+  const signers = sums.signers
+    .map((member) => titleOf(founders.get(member), member))
+    .join(say('、', ', '));
+  const tag =
+    isSyntheticName(known?.genesis.name) &&
+    html`<span class="tag">${say('合成数据', 'Synthetic data')}</span>`;
   const keep = (next: string): void => setToken((sessionToken = next));
-  const save = (): void => exporting.run(async () => model && saveXlsx(`${title} ${period}`, sheetsOf(model, ledger, signers)));
+  const save = (): void =>
+    exporting.run(
+      async () => model && saveXlsx(`${title} ${period}`, sheetsOf(model, ledger, signers)),
+    );
   const foot = (page: number): View => html`<p class="r-foot ${page === 1 ? 'r-paper' : ''}">
-    <span>${say('减排量截至', 'Reductions as of')} ${time(sums.time)} (${zoneName()}) · ${ledger} · ${say(`共 ${count(sums.size)} 条`, `${count(sums.size)} entries`)}</span>
+    <span>
+      ${say('减排量截至', 'Reductions as of')} ${time(
+        sums.time,
+      )} (${zoneName()}) · ${ledger} · ${say(
+        `共 ${count(sums.size)} 条`,
+        `${count(sums.size)} entries`,
+      )}
+    </span>
     <span class="r-paper">${say(`第 ${page} 页，共 2 页`, `Page ${page} of 2`)}</span>
   </p>`;
-  return html`<article class="r-report ${model && isDense(model) ? 'r-dense' : ''}" data-period=${model?.report.period} data-access=${model?.report.access}>
+  return html`<article
+    class="r-report ${model && isDense(model) ? 'r-dense' : ''}"
+    data-period=${model?.report.period}
+    data-access=${model?.report.access}
+  >
     <div class="r-page">
       <div class="r-head">
-        <h1>${title}</h1>${tag}<b class="r-paper">${periodName(period)}</b>
+        <h1>${title}</h1>
+        ${tag}
+        <b class="r-paper">${periodName(period)}</b>
         <div class="r-tools noprint">
           ${periodPicker(period, first, latest)}
-          ${schemes.length > 1 && select('scheme', say('碳普惠体系', 'Scheme'), scheme ?? '', [['', say('全部体系', 'All schemes')], ...schemes])}
-          <button class="quiet" data-xlsx disabled=${!model || exporting.isBusy} onClick=${save}>${say('导出 Excel', 'Export XLSX')}</button>
-          <button class="quiet" disabled=${!model} onClick=${() => print()}>${say('打印', 'Print')}</button>
+          ${schemes.length > 1 &&
+            select('scheme', say('碳普惠体系', 'Scheme'), scheme ?? '', [
+              ['', say('全部体系', 'All schemes')],
+              ...schemes,
+            ])}
+          <button class="quiet" data-xlsx disabled=${!model || exporting.isBusy} onClick=${save}>
+            ${say('导出 Excel', 'Export XLSX')}
+          </button>
+          <button class="quiet" disabled=${!model} onClick=${() => print()}>
+            ${say('打印', 'Print')}
+          </button>
         </div>
       </div>
       ${token
-        ? html`<p class="r-access noprint">${say('完整版，含不公开的数据。', 'Full edition, with figures that are not public. ')}<button class="plain" onClick=${() => keep('')}>${say('退出登录', 'Sign out')}</button></p>`
-        : html`<${SignIn} open=${(next: string) => readReport(period, scheme, next).then(() => keep(next))} />`}
+        ? html`<p class="r-access noprint">
+            ${say('完整版，含不公开的数据。', 'Full edition, with figures that are not public. ')}
+            <button class="plain" onClick=${() => keep('')}>${say('退出登录', 'Sign out')}</button>
+          </p>`
+        : html`<${SignIn}
+            open=${(next: string) => readReport(period, scheme, next).then(() => keep(next))}
+          />`}
       ${exporting.fault}
       ${model ? [Reductions(model, previous), foot(1)] : (troubleOf(answer) ?? Waiting())}
     </div>
-    ${model &&
-    html`<div class="r-page">
-      <div class="r-head"><h2>${say('运行现状', 'Operations')}</h2>${tag}<span class="soft">${say('截至', 'As of')} ${day(startOfDay(model.report.today))}</span></div>
+    ${model && html`<div class="r-page">
+      <div class="r-head">
+        <h2>${say('运行现状', 'Operations')}</h2>
+        ${tag}
+        <span class="soft">${say('截至', 'As of')} ${day(startOfDay(model.report.today))}</span>
+      </div>
       ${Operations(model, signers)}
-      <p class="r-sign r-paper">${[say('制表', 'Prepared'), say('审核', 'Reviewed'), say('签发', 'Approved'), say('日期', 'Date')].map((name) => html`<span>${name}</span>`)}</p>
+      <p class="r-sign r-paper">
+        ${[
+          say('制表', 'Prepared'),
+          say('审核', 'Reviewed'),
+          say('签发', 'Approved'),
+          say('日期', 'Date'),
+        ].map((name) => html`<span>${name}</span>`)}
+      </p>
       ${foot(2)}
     </div>`}
   </article>`;
 }
 
 export default function ReportPage({ query }: Place): View {
-  const answer = usePolled('sums', async () => ({ sums: await readSums() }), ({ sums }) => !sums);
+  const answer = usePolled(
+    'sums',
+    async () => ({ sums: await readSums() }),
+    ({ sums }) => !sums,
+  );
   if (!isPeriod(query.get('period') ?? thisMonth())) {
-    return html`<h1>${say('报告期无效', 'Invalid period')}</h1>
-      <p>${say('报告期应写作 2026-11、2026-Q4 或 2026。', 'Write a period as 2026-11, 2026-Q4 or 2026. ')}<a href=${to('report')}>${say('查看最新报告', 'Open the latest report')}</a></p>`;
+    return html`
+      <h1>${say('报告期无效', 'Invalid period')}</h1>
+      <p>
+        ${say(
+          '报告期应写作 2026-11、2026-Q4 或 2026。',
+          'Write a period as 2026-11, 2026-Q4 or 2026. ',
+        )}
+        <a href=${to('report')}>${say('查看最新报告', 'Open the latest report')}</a>
+      </p>
+    `;
   }
   if (!answer.value) return Instead(answer);
   if (answer.value.sums) return html`<${Report} sums=${answer.value.sums} query=${query} />`;
-  return html`<h1>${say('运行报告', 'Scheme report')}</h1>
-    <p role="status">${say('节点正在汇总数据，完成后将自动显示。', 'The node is still adding up the ledger. The report will appear here.')}</p>`;
+  return html`
+    <h1>${say('运行报告', 'Scheme report')}</h1>
+    <p role="status">
+      ${say(
+        '节点正在汇总数据，完成后将自动显示。',
+        'The node is still adding up the ledger. The report will appear here.',
+      )}
+    </p>
+  `;
 }

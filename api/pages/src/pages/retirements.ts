@@ -33,9 +33,12 @@ const pagesSearched = 10;
 /** For whom members and venues retired, by the id of the retirement. */
 async function openBeneficiaries(events: Retired[]): Promise<Map<string, string | null>> {
   const names = new Map<string, string | null>();
-  const isMissing = (): boolean => events.some(({ command, public: stated }) => !stated && !names.has(command));
-  for (let cursor: string | null = ''; cursor !== null && isMissing(); ) {
-    const page: ListPage<Retirement> = await askJson(listPath('v1/retirements', { cursor, limit: 500 }));
+  const isMissing = (): boolean =>
+    events.some(({ command, public: stated }) => !stated && !names.has(command));
+  for (let cursor: string | null = ''; cursor !== null && isMissing();) {
+    const page: ListPage<Retirement> = await askJson(
+      listPath('v1/retirements', { cursor, limit: 500 }),
+    );
     for (const { id, beneficiary } of page.data) names.set(id, beneficiary);
     cursor = page.next;
   }
@@ -50,7 +53,9 @@ interface Newest {
 
 /** The newest ones. The node has no list with those of users, but each is public as an event. */
 async function newest(): Promise<Newest> {
-  const { size, history } = await askJson<{ size: number; history?: { leaf: number } }>('v1/ledger');
+  const { size, history } = await askJson<{ size: number; history?: { leaf: number } }>(
+    'v1/ledger',
+  );
   const oldest = Math.max(0, (history?.leaf ?? 0) - 1);
   const events: Retired[] = [];
   let from = size;
@@ -59,7 +64,9 @@ async function newest(): Promise<Newest> {
     const path = `v1/events?after=${from}.0&types=credit.retire&limit=${leavesOfPage}`;
     const page = await askJson<{ events: Retired[] }>(path);
     const known = new Set(events.map(({ id }) => id));
-    const happened = page.events.filter(({ id, outcome }) => !known.has(id) && outcome === 'applied');
+    const happened = page.events.filter(
+      ({ id, outcome }) => !known.has(id) && outcome === 'applied',
+    );
     events.push(...happened.reverse());
   }
   return { events, open: await openBeneficiaries(events), isAll: from === 0 };
@@ -71,7 +78,10 @@ function Retirements(): View {
   return html`<article>
     <h1>${say('抵消记录', 'Retirements')}</h1>
     <p class="soft">
-      ${say('用于抵消排放的减排量将被注销，不可再次使用。每笔抵消均有证书。', 'Credits that offset emissions are retired and cannot be used again. Each retirement has a certificate.')}
+      ${say(
+        '用于抵消排放的减排量将被注销，不可再次使用。每笔抵消均有证书。',
+        'Credits that offset emissions are retired and cannot be used again. Each retirement has a certificate.',
+      )}
     </p>
     <ol class="entries">
       ${value.events.map(({ command, time: at, public: stated, effects }) => {
@@ -85,9 +95,17 @@ function Retirements(): View {
         />`;
       })}
     </ol>
-    ${!value.events.length && html`<${Nothing}>${value.isAll ? say('暂无抵消记录。', 'No retirements yet.') : say('近期没有抵消记录。', 'No recent retirements.')}<//>`}
-    ${!value.isAll &&
-    html`<p class="soft">${say('仅显示最近的记录，更早的记录可按编号搜索。', 'Only recent ones are listed. Search for the id of an earlier one.')}</p>`}
+    ${!value.events.length && html`<${Nothing}>
+      ${value.isAll
+        ? say('暂无抵消记录。', 'No retirements yet.')
+        : say('近期没有抵消记录。', 'No recent retirements.')}
+    <//>`}
+    ${!value.isAll && html`<p class="soft">
+      ${say(
+        '仅显示最近的记录，更早的记录可按编号搜索。',
+        'Only recent ones are listed. Search for the id of an earlier one.',
+      )}
+    </p>`}
   </article>`;
 }
 
@@ -108,15 +126,31 @@ async function readCertificate(id: string): Promise<Certificated> {
 export const standingIn =
   (checks: Check[]) =>
   (figure: string): Standing =>
-    checks.some(({ kind, name, ok }) => kind === 'figure' && name === `/${figure}` && ok) ? 'checked' : 'told';
+    checks.some(({ kind, name, ok }) => kind === 'figure' && name === `/${figure}` && ok)
+      ? 'checked'
+      : 'told';
 
 /** What the file says. Its checks say what is proven. */
 export function certifiedIn(file: RetirementCertificate, signers: string[]): Certified {
   const { figure, name } = nameOn(file);
   const isHidden = figure === 'beneficiary' && file.beneficiary === null;
   return {
-    ...{ holder: file.account, class: file.class, grams: file.grams, beneficiary: isHidden ? null : name, namedBy: figure },
-    ...{ purpose: file.purpose, statement: file.statement, time: file.time, first: file.first, last: file.last, id: file.id, signers },
+    ...{
+      holder: file.account,
+      class: file.class,
+      grams: file.grams,
+      beneficiary: isHidden ? null : name,
+      namedBy: figure,
+    },
+    ...{
+      purpose: file.purpose,
+      statement: file.statement,
+      time: file.time,
+      first: file.first,
+      last: file.last,
+      id: file.id,
+      signers,
+    },
   };
 }
 
@@ -130,9 +164,16 @@ function Certificate({ id }: { id: string }): View {
   const checks = verdict.ok && file.id === id ? verdict.checks : [];
   return html`<article>
     ${failed && html`<${FailedCheck} check=${failed} />`}
-    <${Sheet} of=${certifiedIn(file, verdict.cosigners)} names=${names} isSynthetic=${isSynthetic} standing=${standingIn(checks)} />
+    <${Sheet}
+      of=${certifiedIn(file, verdict.cosigners)}
+      names=${names}
+      isSynthetic=${isSynthetic}
+      standing=${standingIn(checks)}
+    />
     <p class="below">
-      <a class="button" href=${to('certificate', id)}>${say('打印证书（含二维码）', 'Print with a QR code')}</a>
+      <a class="button" href=${to('certificate', id)}>
+        ${say('打印证书（含二维码）', 'Print with a QR code')}
+      </a>
       <button class="quiet" onClick=${() => save(`${id}.json`, 'application/json', text)}>
         ${say('保存证书文件', 'Save the certificate')}
       </button>

@@ -32,7 +32,14 @@ function Rooms({ till, open }: { till: Till; open: string }): View {
   if (!till.seesAll) return null;
   const shown = rooms().filter(([name]) => till.mayManage || ['', 'sales', 'month'].includes(name));
   return html`<p class="rooms">
-    ${shown.map(([name, title]) => html`<a href=${name ? to('shop', name) : to('shop')} aria-current=${name === open ? 'page' : null}>${title}</a>`)}
+    ${shown.map(
+      ([name, title]) => html`<a
+        href=${name ? to('shop', name) : to('shop')}
+        aria-current=${name === open ? 'page' : null}
+      >
+        ${title}
+      </a>`,
+    )}
   </p>`;
 }
 
@@ -41,12 +48,14 @@ interface Closed {
   close: () => void;
 }
 
-const ClosedTill = ({ detail, close }: Closed): View =>
-  html`<${Screen} look="bad" word=${say('已停用', 'OFF')}>
-    <p>${detail}</p>
-    <${Unsold} />
-    <button class="key" onClick=${close}>${say('移除本机密钥', 'Remove this key')}</button>
-  <//>`;
+const ClosedTill = ({ detail, close }: Closed): View => html`<${Screen}
+  look="bad"
+  word=${say('已停用', 'OFF')}
+>
+  <p>${detail}</p>
+  <${Unsold} />
+  <button class="key" onClick=${close}>${say('移除本机密钥', 'Remove this key')}</button>
+<//>`;
 
 const lookAgainMs = 30_000;
 
@@ -89,7 +98,9 @@ function Desk({ till, kept, room, close }: Open): View {
         <${Today} till=${till} version=${version} sent=${sent} />
         <${OnTrust} till=${till} />
         ${!till.mayManage && html`<${Offers} till=${till} version=${version} done=${null} />`}
-        <button class="quiet" onClick=${close}>${say('退出并移除本机密钥', 'Sign out and remove the key')}</button>
+        <button class="quiet" onClick=${close}>
+          ${say('退出并移除本机密钥', 'Sign out and remove the key')}
+        </button>
       </div>`}
     <//>`}
   </div>`;
@@ -121,18 +132,25 @@ export default function Page(place: Place): View {
   const joined = (): void => {
     location.hash = to('shop');
   };
-  if (room === 'join' && shop) return html`<div class="desk"><${Join} shop=${shop} opened=${joined} /></div>`;
+  if (room === 'join' && shop)
+    return html`<div class="desk"><${Join} shop=${shop} opened=${joined} /></div>`;
   if (value?.till) {
     const known = rooms().some(([name]) => name === room) ? room : '';
-    return html`<div class="desk"><${Desk} till=${value.till} kept=${kept} room=${known} close=${close} /></div>`;
+    return html`<div class="desk">
+      <${Desk} till=${value.till} kept=${kept} room=${known} close=${close} />
+    </div>`;
   }
-  if (problem?.code === 'closed') return html`<div class="desk"><${ClosedTill} detail=${problem.detail} close=${close} /></div>`;
+  if (problem?.code === 'closed')
+    return html`<div class="desk"><${ClosedTill} detail=${problem.detail} close=${close} /></div>`;
   return html`<div class="desk">
     <h1>${say('商户收银台', 'Merchant till')}</h1>
     <${Counter} till=${null} kept=${kept} />
     ${(value ?? problem) && html`<${Unsold} />`}
     ${value && html`<${AskForKey} opened=${again} />`}
-    ${problem && html`<${Problems} problem=${problem} /><button onClick=${again}>${say('重试', 'Try again')}</button>`}
+    ${problem && html`
+      <${Problems} problem=${problem} />
+      <button onClick=${again}>${say('重试', 'Try again')}</button>
+    `}
     ${!value && !problem && Waiting()}
   </div>`;
 }

@@ -32,10 +32,17 @@ function Sum({ begin, places, told, own }: Shown): View {
   const is: Standing = own ? 'checked' : 'told';
   return html`<div data-fact data-mark=${is}>
     <dl class="parts">
-      ${parts.filter(({ amount }) => amount !== '0').map(({ title, amount }) => html`<div><dt>${title}</dt><dd>${count(amount)}</dd></div>`)}
-      <div class="total"><dt>${say('合计', 'Total')} <${Mark} is=${is} /></dt><dd>${count(whole)}</dd></div>
+      ${parts
+        .filter(({ amount }) => amount !== '0')
+        .map(({ title, amount }) => html`<div><dt>${title}</dt><dd>${count(amount)}</dd></div>`)}
+      <div class="total">
+        <dt>${say('合计', 'Total')} <${Mark} is=${is} /></dt>
+        <dd>${count(whole)}</dd>
+      </div>
     </dl>
-    ${!holds && html`<p class="alarm" role="alert"><strong>${say('各部分加起来不等于总数。', 'The parts do not add up to the total.')}</strong></p>`}
+    ${!holds && html`<p class="alarm" role="alert">
+      <strong>${say('各部分加起来不等于总数。', 'The parts do not add up to the total.')}</strong>
+    </p>`}
   </div>`;
 }
 
@@ -43,7 +50,12 @@ function Sum({ begin, places, told, own }: Shown): View {
 function Amounts({ amounts, isOwn }: { amounts: [string, bigint][]; isOwn: boolean }): View {
   const is: Standing = isOwn ? 'checked' : 'told';
   return html`<dl class="parts" data-fact data-mark=${is}>
-    ${amounts.map(([title, amount], i) => html`<div><dt>${title} ${i === 0 && html`<${Mark} is=${is} />`}</dt><dd>${count(amount)}</dd></div>`)}
+    ${amounts.map(
+      ([title, amount], i) => html`<div>
+        <dt>${title} ${i === 0 && html`<${Mark} is=${is} />`}</dt>
+        <dd>${count(amount)}</dd>
+      </div>`,
+    )}
   </dl>`;
 }
 
@@ -66,23 +78,45 @@ function SpentPoints({ row, books }: { row: ProgrammeView; books: Sums['books'] 
 }
 
 const placesOf = (row: CreditClass): Places =>
-  Object.fromEntries(['issued', ...gramPlaces().map(([name]) => name)].map((name) => [name, String(row[name as keyof CreditClass] ?? 0)]));
+  Object.fromEntries(
+    ['issued', ...gramPlaces().map(([name]) => name)].map((name) => [
+      name,
+      String(row[name as keyof CreditClass] ?? 0),
+    ]),
+  );
 
 /** The places of several classes together. */
 function together(all: Places[]): Places {
   const names = new Set(all.flatMap((each) => Object.keys(each)));
-  return Object.fromEntries([...names].map((name) => [name, String(sum(all.map((each) => each[name] ?? 0)))]));
+  return Object.fromEntries(
+    [...names].map((name) => [name, String(sum(all.map((each) => each[name] ?? 0)))]),
+  );
 }
 
 const methodOf = (creditClass: string): string => creditClass.split(':')[1] ?? '';
 
 /** The sum of the wanted classes in this browser's books. The node's list chooses none, because it could leave one out. */
-function ownSum(books: Sums['books'], isWanted: (creditClass: string) => boolean): Places | undefined {
-  const found = Object.entries(books?.credits ?? {}).filter(([creditClass]) => isWanted(creditClass));
+function ownSum(
+  books: Sums['books'],
+  isWanted: (creditClass: string) => boolean,
+): Places | undefined {
+  const found = Object.entries(books?.credits ?? {}).filter(([creditClass]) =>
+    isWanted(creditClass),
+  );
   return found.length ? together(found.map(([, places]) => places)) : undefined;
 }
 
-function Classes({ title, rows, own, link }: { title: string; rows: CreditClass[]; own: Places | undefined; link: string }): View {
+function Classes({
+  title,
+  rows,
+  own,
+  link,
+}: {
+  title: string;
+  rows: CreditClass[];
+  own: Places | undefined;
+  link: string;
+}): View {
   const told = together(rows.map(placesOf));
   return html`<section>
     <h2>${title}</h2>
@@ -97,19 +131,26 @@ function Classes({ title, rows, own, link }: { title: string; rows: CreditClass[
 function Ways({ rows, books }: { rows: CreditClass[]; books: Sums['books'] }): View {
   const refs = [...new Set(rows.map((row) => methodOf(row.class)))];
   return html`<div class="columns">
-    ${refs.map((ref) => html`<${Classes}
-      title=${wayOf(ref)}
-      rows=${rows.filter((row) => methodOf(row.class) === ref)}
-      own=${ownSum(books, (creditClass) => methodOf(creditClass) === ref)}
-      link="${to('batches')}?methodology=${encodeURIComponent(ref)}"
-    />`)}
+    ${refs.map(
+      (ref) => html`<${Classes}
+        title=${wayOf(ref)}
+        rows=${rows.filter((row) => methodOf(row.class) === ref)}
+        own=${ownSum(books, (creditClass) => methodOf(creditClass) === ref)}
+        link="${to('batches')}?methodology=${encodeURIComponent(ref)}"
+      />`,
+    )}
   </div>`;
 }
 
 function OneClass({ row, books }: { row: CreditClass; books: Sums['books'] }): View {
   const [, method = '', region = '', year = ''] = row.class.split(':');
   const title = [wayOf(method), regionName(region), year].join(say('，', ', '));
-  return html`<${Classes} title=${title} rows=${[row]} own=${books?.credits[row.class]} link=${batchesOf(row.class)} />`;
+  return html`<${Classes}
+    title=${title}
+    rows=${[row]}
+    own=${books?.credits[row.class]}
+    link=${batchesOf(row.class)}
+  />`;
 }
 
 function Programme({ row, books }: { row: ProgrammeView; books: Sums['books'] }): View {
@@ -117,18 +158,29 @@ function Programme({ row, books }: { row: ProgrammeView; books: Sums['books'] })
   return html`<section>
     <h2>${titleOf(title, slug)}</h2>
     <p class="soft">
-      ${say(`每减排 ${count(rate.grams)} 克得 ${count(rate.points)} 积分。`, `${count(rate.points)} ${rate.points === '1' ? 'point' : 'points'} per ${count(rate.grams)} g saved.`)}
+      ${say(
+        `每减排 ${count(rate.grams)} 克得 ${count(rate.points)} 积分。`,
+        `${count(rate.points)} ${rate.points === '1' ? 'point' : 'points'} per ${count(rate.grams)} g saved.`,
+      )}
     </p>
     ${supply.awarded === null
       ? html`<${SpentPoints} row=${row} books=${books} />`
-      : html`<${Sum} begin="awarded" places=${pointPlaces()} told=${supply} own=${books?.points[slug]} />`}
+      : html`<${Sum}
+          begin="awarded"
+          places=${pointPlaces()}
+          told=${supply}
+          own=${books?.points[slug]}
+        />`}
     <p><a href="${to('offers')}?programme=${slug}">${say('查看可兑换权益', 'View rewards')}</a></p>
   </section>`;
 }
 
 const exactWords = () => ({
   grams: say('减排量去向', 'Credit supply'),
-  note: say('单位：克。各项之和等于累计发放量。', 'In grams. The parts add up to the total issued.'),
+  note: say(
+    '单位：克。各项之和等于累计发放量。',
+    'In grams. The parts add up to the total issued.',
+  ),
   points: say('积分去向', 'Points supply'),
 });
 
@@ -156,9 +208,14 @@ export default function Supply({ rest: [wanted] }: Place): View {
     <p class="soft">${words.note}</p>
     ${hint}
     ${!rows.length && html`<${Nothing} />`}
-    ${wanted ? rows.map((row) => html`<${OneClass} row=${row} books=${books} />`) : html`<${Ways} rows=${rows} books=${books} />`}
-    ${!wanted &&
-    html`<h1>${words.points}</h1>
-      <div class="columns">${programmes.value.data.map((row) => html`<${Programme} row=${row} books=${books} />`)}</div>`}
+    ${wanted
+      ? rows.map((row) => html`<${OneClass} row=${row} books=${books} />`)
+      : html`<${Ways} rows=${rows} books=${books} />`}
+    ${!wanted && html`
+      <h1>${words.points}</h1>
+      <div class="columns">
+        ${programmes.value.data.map((row) => html`<${Programme} row=${row} books=${books} />`)}
+      </div>
+    `}
   </article>`;
 }

@@ -22,7 +22,9 @@ function Home({ verifier, close }: { verifier: Verifier; close: () => void }): V
     <${OpenHanded} verifier=${verifier} />
     <${FindBatch} verifier=${verifier} />
     <${Signed} verifier=${verifier} version=${version} />
-    <button class="quiet" onClick=${close}>${say('退出并清除密钥和令牌', 'Sign out and remove the key and token')}</button>
+    <button class="quiet" onClick=${close}>
+      ${say('退出并清除密钥和令牌', 'Sign out and remove the key and token')}
+    </button>
   </div>`;
 }
 
@@ -37,12 +39,21 @@ export default function Page({ rest: [id, month] }: Place): View {
   const verifier = value?.verifier;
   return html`<div class="verifier">
     ${verifier && id === 'samples' && html`<${MonthlySample} verifier=${verifier} name=${month} />`}
-    ${verifier && id !== 'samples' && (id ? html`<${VerifierBatch} verifier=${verifier} id=${id} />` : html`<${Home} verifier=${verifier} close=${close} />`)}
+    ${verifier &&
+      id !== 'samples' &&
+      (id
+        ? html`<${VerifierBatch} verifier=${verifier} id=${id} />`
+        : html`<${Home} verifier=${verifier} close=${close} />`)}
     ${value && !verifier && html`<${Open} opened=${again} />`}
-    ${problem && html`<${Problems} problem=${problem} /><p class="buttons">
-      <button onClick=${again}>${say('重试', 'Try again')}</button>
-      <button class="quiet" onClick=${close}>${say('退出并清除密钥和令牌', 'Sign out and remove the key and token')}</button>
-    </p>`}
+    ${problem && html`
+      <${Problems} problem=${problem} />
+      <p class="buttons">
+        <button onClick=${again}>${say('重试', 'Try again')}</button>
+        <button class="quiet" onClick=${close}>
+          ${say('退出并清除密钥和令牌', 'Sign out and remove the key and token')}
+        </button>
+      </p>
+    `}
     ${!value && !problem && Waiting()}
   </div>`;
 }

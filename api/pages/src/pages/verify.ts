@@ -54,15 +54,26 @@ const isDeclaration = ({ ok, leaf }: Verdict): boolean => ok && leaf?.type === '
 
 function heading(verdict: Verdict): string {
   if (verdict.standing === 'invalid') return wrongness(verdict);
-  return verdict.ok ? say('验证通过', 'Genuine') : say('签名单位数量不足', 'Too few members have signed it yet');
+  return verdict.ok
+    ? say('验证通过', 'Genuine')
+    : say('签名单位数量不足', 'Too few members have signed it yet');
 }
 
 /** The figures of a certificate or declaration, if that is what was checked. A wrong one shows none. */
-function Content({ verdict, retirement, ...named }: Omit<Checked, 'name'> & Pick<Parameters<typeof Sheet>[0], 'names' | 'isSynthetic'>): View {
-  if (isDeclaration(verdict)) return html`<${ScannedDeclaration} leaf=${verdict.leaf} index=${verdict.index} ...${named} />`;
+function Content({
+  verdict,
+  retirement,
+  ...named
+}: Omit<Checked, 'name'> & Pick<Parameters<typeof Sheet>[0], 'names' | 'isSynthetic'>): View {
+  if (isDeclaration(verdict))
+    return html`<${ScannedDeclaration} leaf=${verdict.leaf} index=${verdict.index} ...${named} />`;
   if (isOfCode(verdict)) {
     const inventory = inventoryIn(verdict);
-    if (inventory) return html`<div><${DoorSheet} of=${inventory} ...${named} /><${Today} id=${inventory.id} /></div>`;
+    if (inventory)
+      return html`<div>
+        <${DoorSheet} of=${inventory} ...${named} />
+        <${Today} id=${inventory.id} />
+      </div>`;
     const certified = certifiedBy(verdict);
     return certified && html`<${Sheet} of=${certified} ...${named} />`;
   }
@@ -75,7 +86,9 @@ function Content({ verdict, retirement, ...named }: Omit<Checked, 'name'> & Pick
 function NamedContent(shown: Omit<Checked, 'name'>): View {
   const genesis = useTrust().value?.genesis;
   // With a genesis file of the reader's own, the certificate can belong to another ledger.
-  const isSynthetic = isSyntheticName(genesis?.name) && shown.verdict.receipts[0]?.checkpoint?.origin === genesis?.origin;
+  const isSynthetic =
+    isSyntheticName(genesis?.name) &&
+    shown.verdict.receipts[0]?.checkpoint?.origin === genesis?.origin;
   return html`<${Content} ...${shown} names=${useFounders()} isSynthetic=${isSynthetic} />`;
 }
 
@@ -84,10 +97,22 @@ function Entry({ verdict }: { verdict: Verdict }): View {
   if (!leaf) return null;
   const parts = verdict.receipts.flatMap((receipt) => receipt.parts);
   const facts = [
-    { name: say('内容', 'Description'), shown: titleOfEntry(leaf.type, leaf.outcome), ...fromEntry },
+    {
+      name: say('内容', 'Description'),
+      shown: titleOfEntry(leaf.type, leaf.outcome),
+      ...fromEntry,
+    },
     { name: say('时间', 'Time'), shown: time(leaf.time), ...fromEntry },
-    { name: say('公开内容', 'Public data'), shown: html`<pre>${JSON.stringify(leaf.effects, null, 1)}</pre>`, ...fromEntry },
-    ...parts.map(({ kind, text }) => ({ name: kind, shown: html`<pre>${text}</pre>`, ...fromEntry })),
+    {
+      name: say('公开内容', 'Public data'),
+      shown: html`<pre>${JSON.stringify(leaf.effects, null, 1)}</pre>`,
+      ...fromEntry,
+    },
+    ...parts.map(({ kind, text }) => ({
+      name: kind,
+      shown: html`<pre>${text}</pre>`,
+      ...fromEntry,
+    })),
   ];
   return html`<${Facts} facts=${facts} proof=${{ leaves: [leaf], isDone: true, failed: null }} />`;
 }
@@ -95,34 +120,62 @@ function Entry({ verdict }: { verdict: Verdict }): View {
 function Result({ name, verdict, retirement }: Checked): View {
   const { ok, checks, cosigners } = verdict;
   // A code can hold any short entry, also one that retired nothing.
-  const isCertificate = isOfCode(verdict) && Boolean(verdict.leaf?.effects?.retirement ?? verdict.leaf?.effects?.inventory);
+  const isCertificate =
+    isOfCode(verdict) &&
+    Boolean(verdict.leaf?.effects?.retirement ?? verdict.leaf?.effects?.inventory);
   const hasSheet = retirement !== null || isCertificate || isDeclaration(verdict);
   const Shown = nodeAddress() ? NamedContent : Content;
   return html`<section role="status" data-verdict=${verdict.standing}>
-    ${!isDeclaration(verdict) && html`<h2><${Mark} is=${ok ? 'checked' : 'wrong'} /> ${heading(verdict)}</h2>`}
+    ${!isDeclaration(verdict) && html`<h2>
+      <${Mark} is=${ok ? 'checked' : 'wrong'} /> ${heading(verdict)}
+    </h2>`}
     <p class="soft">${name}</p>
     ${!ok && html`<${Reasons} verdict=${verdict} />`}
-    ${ok && (hasSheet ? html`<${Shown} verdict=${verdict} retirement=${retirement} />` : html`<${Entry} verdict=${verdict} />`)}
-    ${ok && html`<p class="soft">${say(`截至 ${time(Date.parse(verdict.time))}，签名单位：${cosigners.join('、')}`, `As of ${time(Date.parse(verdict.time))}, signed by ${cosigners.join(', ')}`)}</p>`}
+    ${ok &&
+      (hasSheet
+        ? html`<${Shown} verdict=${verdict} retirement=${retirement} />`
+        : html`<${Entry} verdict=${verdict} />`)}
+    ${ok && html`<p class="soft">
+      ${say(
+        `截至 ${time(Date.parse(verdict.time))}，签名单位：${cosigners.join('、')}`,
+        `As of ${time(Date.parse(verdict.time))}, signed by ${cosigners.join(', ')}`,
+      )}
+    </p>`}
     <details class="opens">
       <summary>${say('验证步骤', 'Verification steps')} (${count(checks.length)})</summary>
-      <${CheckList} checks=${[...checks.filter((each) => !each.ok), ...checks.filter((each) => each.ok)]} />
+      <${CheckList}
+        checks=${[...checks.filter((each) => !each.ok), ...checks.filter((each) => each.ok)]}
+      />
     </details>
   </section>`;
 }
 
 /** Among the files of a whole folder, nobody should have to look for a false one. */
 function Together({ checked }: { checked: Checked[] }): View {
-  const wrong = checked.filter(({ verdict }) => !verdict.ok || (isDeclaration(verdict) && verdict.leaf?.outcome !== 'applied')).length;
+  const wrong = checked.filter(
+    ({ verdict }) => !verdict.ok || (isDeclaration(verdict) && verdict.leaf?.outcome !== 'applied'),
+  ).length;
   return html`<p class="big" role="status" data-together>
-    <${Mark} is=${wrong ? 'wrong' : 'checked'} />${' '}
+    <${Mark} is=${wrong ? 'wrong' : 'checked'} />
+    ${' '}
     ${wrong
-      ? say(`${checked.length} 份文件里，有 ${wrong} 份没有通过`, `${wrong} of ${checked.length} files did not pass`)
+      ? say(
+          `${checked.length} 份文件里，有 ${wrong} 份没有通过`,
+          `${wrong} of ${checked.length} files did not pass`,
+        )
       : say(`${checked.length} 份文件全部验证通过`, `All ${checked.length} files are genuine`)}
   </p>`;
 }
 
-function Trusted({ isPinned, ledger, forget }: { isPinned: boolean; ledger: string; forget: () => void }): View {
+function Trusted({
+  isPinned,
+  ledger,
+  forget,
+}: {
+  isPinned: boolean;
+  ledger: string;
+  forget: () => void;
+}): View {
   if (!isPinned) {
     return html`<p class="soft">
       ${say(
@@ -133,13 +186,19 @@ function Trusted({ isPinned, ledger, forget }: { isPinned: boolean; ledger: stri
   }
   return html`<p>
     ${ledger
-      ? html`${say('按您放入的创始文件核对。请向一家成员单位核对账本编号：', 'Checked against the genesis file that you gave. Compare the id of this ledger with one of its members: ')}
-          <code data-ledger>${ledger.replace(/.{8}(?!$)/g, '$& ')}</code>`
+      ? html`
+          ${say(
+            '按您放入的创始文件核对。请向一家成员单位核对账本编号：',
+            'Checked against the genesis file that you gave. Compare the id of this ledger with one of its members: ',
+          )}
+          <code data-ledger>${ledger.replace(/.{8}(?!$)/g, '$& ')}</code>
+        `
       : say(
           '已按您提供的签名规则验证。请用 tanji verify 确认该规则属于本账本。',
           'Checked against the policy that you provided. Use tanji verify to confirm that it belongs to the ledger.',
         )}
-    ${' '}<button class="plain" onClick=${forget}>${say('不再使用', 'Remove')}</button>
+    ${' '}
+    <button class="plain" onClick=${forget}>${say('不再使用', 'Remove')}</button>
   </p>`;
 }
 
@@ -157,7 +216,13 @@ export default function Verify({ rest = [] }: Partial<Place>): View {
   useEffect(() => {
     if (hasCode(scanned)) void check(say('扫描的证书', 'Scanned certificate'), scanned);
   }, [scanned]);
-  useEffect(() => document.querySelector('[data-together], [data-verdict]')?.scrollIntoView({ block: 'nearest' }), [checked, together]);
+  useEffect(
+    () =>
+      document
+        .querySelector('[data-together], [data-verdict]')
+        ?.scrollIntoView({ block: 'nearest' }),
+    [checked, together],
+  );
 
   async function check(name: string, text: string): Promise<boolean> {
     setTogether(0);
@@ -173,13 +238,20 @@ export default function Verify({ rest = [] }: Partial<Place>): View {
   async function take(files: Iterable<File>): Promise<void> {
     setHint('');
     const chosen = [...files].sort((a, b) => (a.name < b.name ? -1 : 1));
-    const read = await Promise.all(chosen.map(async (file) => ({ name: file.name, text: await textIn(file) })));
+    const read = await Promise.all(
+      chosen.map(async (file) => ({ name: file.name, text: await textIn(file) })),
+    );
     // First what says whose signatures count: a whole folder may be chosen at once.
     const others = read.filter(({ text }) => text === null || !pin(text));
     if (others.length < read.length) setPins((n) => n + 1);
     for (const { name, text } of others) {
       if (text === null) {
-        setHint(say('未识别到二维码，请靠近后重拍。', 'No QR code was found in this photo. Try a closer shot.'));
+        setHint(
+          say(
+            '未识别到二维码，请靠近后重拍。',
+            'No QR code was found in this photo. Try a closer shot.',
+          ),
+        );
       } else if (!(await check(name, codeIn(text)))) {
         return;
       }
@@ -204,17 +276,26 @@ export default function Verify({ rest = [] }: Partial<Place>): View {
     ${together > 1 && html`<${Together} checked=${checked.slice(0, together)} />`}
     ${checked.map((each, i) => html`<${Result} key=${checked.length - i} ...${each} />`)}
     <section>
-      <div class="drop ${isOver ? 'over' : ''}" onDrop=${drop} onDragOver=${over} onDragLeave=${() => setOver(false)}>
+      <div
+        class="drop ${isOver ? 'over' : ''}"
+        onDrop=${drop}
+        onDragOver=${over}
+        onDragLeave=${() => setOver(false)}
+      >
         <label>
           <span class="button">${say('选择照片或文件', 'Choose a photo or a file')}</span>
           <input
             type="file"
             multiple
-            onChange=${(event: Event) => void take((event.currentTarget as HTMLInputElement).files ?? [])}
+            onChange=${(event: Event) =>
+              void take((event.currentTarget as HTMLInputElement).files ?? [])}
           />
         </label>
         <p class="soft">
-          ${say('拍摄证书上的二维码即可验证。照片不会上传，离线也可使用。', 'A photo of its code is enough. It does not leave this device, and no network is needed.')}
+          ${say(
+            '拍摄证书上的二维码即可验证。照片不会上传，离线也可使用。',
+            'A photo of its code is enough. It does not leave this device, and no network is needed.',
+          )}
         </p>
       </div>
       <${CodeReader} take=${(text: string) => void check(say('证书', 'Certificate'), text)} />

@@ -39,7 +39,13 @@ function useAnsweredAt(answer: unknown): number {
 
 function sentence(story: Story, month: Month, scale: Scale): string {
   const { before, figure, unit, after, how } = findingOf(story, month);
-  return [`${before} ${figure} ${unit} ${after}${say('。', '.')}`, how, lampsText(month.grams, scale)].join(say('', ' ')).trim();
+  return [
+    `${before} ${figure} ${unit} ${after}${say('。', '.')}`,
+    how,
+    lampsText(month.grams, scale),
+  ]
+    .join(say('', ' '))
+    .trim();
 }
 
 interface Shown {
@@ -54,7 +60,9 @@ interface Shown {
 function Head({ version, answeredAt }: { version: number; answeredAt: number }): View {
   const name = useLast('name', useTrust(version).value)?.genesis.name;
   return html`<div class="head">
-    <p class="soft">${[titleOf(name), answeredAt && day(answeredAt)].filter(Boolean).join(' · ')}</p>
+    <p class="soft">
+      ${[titleOf(name), answeredAt && day(answeredAt)].filter(Boolean).join(' · ')}
+    </p>
     ${isSyntheticName(name) && html`<${SyntheticLabel} />`}
   </div>`;
 }
@@ -62,59 +70,87 @@ function Head({ version, answeredAt }: { version: number; answeredAt: number }):
 function Figures({ story, month, most, scale }: Shown): View {
   const finding = findingOf(story, month);
   const { before, figure, unit, after, how } = finding;
-  return html`<div class="told">
+  return html`
+    <div class="told">
       <h1 class="finding" data-fact data-mark=${story.is}>
-        ${before}<br />
+        ${before}
+        <br />
         <b style=${{ '--em': widthOf(finding) }}>${figure}<span>${unit}</span></b> ${after}
       </h1>
       <p class="big">${lampsText(month.grams, scale)}</p>
       ${how && html`<p>${how}</p>`}
     </div>
-    <${Months} story=${story} most=${most} scale=${scale} steepness=${4} />`;
+    <${Months} story=${story} most=${most} scale=${scale} steepness=${4} />
+  `;
 }
 
 /** What was checked, or why nobody should believe the figures now. */
-function Standing({ shown, is, answeredAt }: { shown: Shown | null; is: string; answeredAt: number }): View {
+function Standing({
+  shown,
+  is,
+  answeredAt,
+}: {
+  shown: Shown | null;
+  is: string;
+  answeredAt: number;
+}): View {
   const { value: known } = useTrust(shown?.version);
   const signed = shown?.story.signed;
   const signers = (signed?.signers ?? known?.checkpoint.cosigners ?? []).length;
   if (is === 'wrong') {
-    return html`<p class="fault" role="alert">✗ ${say('核对没有通过，请不要相信这些数字。', 'The check failed. Do not rely on these figures.')}</p>`;
+    return html`<p class="fault" role="alert">
+      ✗ ${say(
+        '核对没有通过，请不要相信这些数字。',
+        'The check failed. Do not rely on these figures.',
+      )}
+    </p>`;
   }
   const isOld = answeredAt > 0 && Date.now() - answeredAt > oldAfterMs;
   return html`<div role="status">
     ${shown && html`<p><small>${basisText(shown.story)} ${windowText(shown.scale)}</small></p>`}
-    ${is === 'checked' &&
-    html`<p>
+    ${is === 'checked' && html`<p>
       <b>✓</b> ${signers > 1
-        ? say(`${signers} 家单位已独立复算并签名。`, `${signers} organisations independently recomputed and signed the ledger.`)
+        ? say(
+            `${signers} 家单位已独立复算并签名。`,
+            `${signers} organisations independently recomputed and signed the ledger.`,
+          )
         : signed
           ? say('仅一家单位复算并签名。', 'Only one organisation recomputed and signed the ledger.')
           : say('本设备已核对全部账本记录。', 'This screen has checked the whole ledger itself.')}
     </p>`}
-    ${shown &&
-    html`<p class="soft" lang=${languageNow() === 'zh' ? 'en' : 'zh'}>
+    ${shown && html`<p class="soft" lang=${languageNow() === 'zh' ? 'en' : 'zh'}>
       ${inOtherLanguage(() => sentence(shown.story, shown.month, shown.scale))}
     </p>`}
-    ${isOld && html`<p data-old>${say(`网络已断开，数据截至 ${time(answeredAt)}。`, `Offline. These figures are from ${time(answeredAt)}.`)}</p>`}
+    ${isOld && html`<p data-old>
+      ${say(
+        `网络已断开，数据截至 ${time(answeredAt)}。`,
+        `Offline. These figures are from ${time(answeredAt)}.`,
+      )}
+    </p>`}
   </div>`;
 }
 
 /** In place of figures that have not come. Nobody is there who could try again. */
-const NoAnswer = (): View =>
-  html`<div class="told" role="status" data-unanswered>
-    <h1 class="big">${say('暂时无法读取账本', 'The ledger is unavailable')}</h1>
-    <p>${say('每分钟自动重试。', 'This screen tries again every minute.')}</p>
-  </div>`;
+const NoAnswer = (): View => html`<div class="told" role="status" data-unanswered>
+  <h1 class="big">${say('暂时无法读取账本', 'The ledger is unavailable')}</h1>
+  <p>${say('每分钟自动重试。', 'This screen tries again every minute.')}</p>
+</div>`;
 
 function Screen({ version }: { version: number }): View {
   const { story, sums, answer, problem } = useStory(null, version);
   const answeredAt = useAnsweredAt(answer);
   const address = nodeAddress();
-  const power = usePower(story?.place || 'CN', { version, documents: sums.books?.documents ?? null });
-  const most = story?.months.reduce((largest, { grams }) => (grams > largest ? grams : largest), 0n) ?? 0n;
+  const power = usePower(story?.place || 'CN', {
+    version,
+    documents: sums.books?.documents ?? null,
+  });
+  const most =
+    story?.months.reduce((largest, { grams }) => (grams > largest ? grams : largest), 0n) ?? 0n;
   const scale = scaleFor(most, power && power.is !== 'wrong' ? power : null);
-  const shown = story?.month && power !== undefined ? { version, story, month: story.month, most, scale } : null;
+  const shown =
+    story?.month && power !== undefined
+      ? { version, story, month: story.month, most, scale }
+      : null;
   useEffect(() => {
     document.documentElement.lang = languageNow();
     if (sums.left) sums.begin(); // nobody is there who could be asked
@@ -126,9 +162,14 @@ function Screen({ version }: { version: number }): View {
     ${story?.month && !shown && Waiting()}
     ${!story && (problem || sums.failed ? html`<${NoAnswer} />` : Waiting())}
     <div class="foot">
-      <${Standing} shown=${shown} is=${story?.is ?? (sums.failed ? 'wrong' : 'waiting')} answeredAt=${answeredAt} />
+      <${Standing}
+        shown=${shown}
+        is=${story?.is ?? (sums.failed ? 'wrong' : 'waiting')}
+        answeredAt=${answeredAt}
+      />
       <p>
-        ${say('手机扫码验证', 'Scan to verify')}<br />
+        ${say('手机扫码验证', 'Scan to verify')}
+        <br />
         <small>${address.replace(/^https?:\/\/|\/$/g, '')}</small>
       </p>
       <${Code} text=${address} title=${address} />
@@ -141,5 +182,7 @@ export default function Wall(): View {
   const version = usePulse();
   const [error, tryAgain] = useErrorBoundary() as [unknown, () => void];
   useEffect(() => tryAgain(), [version]);
-  return error ? html`<main class="townhall" id="page" tabindex="-1"><${NoAnswer} /></main>` : html`<${Screen} version=${version} />`;
+  return error
+    ? html`<main class="townhall" id="page" tabindex="-1"><${NoAnswer} /></main>`
+    : html`<${Screen} version=${version} />`;
 }

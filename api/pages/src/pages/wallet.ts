@@ -12,7 +12,15 @@ import { say } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { Home } from '../wallet/home.js';
 import { Screen, Tabs, useInterval } from '../wallet/layout.js';
-import { type Visit, begin, isKept, lastSite, onSignOut, readSite, sessionAt } from '../wallet/session.js';
+import {
+  type Visit,
+  begin,
+  isKept,
+  lastSite,
+  onSignOut,
+  readSite,
+  sessionAt,
+} from '../wallet/session.js';
 import { Warnings } from '../wallet/warnings.js';
 import { Welcome } from '../wallet/welcome.js';
 import { told } from '../wallet/work.js';
@@ -23,15 +31,23 @@ type Routed = Visit & { screen: string };
 let screens: Screens | undefined;
 const loadScreens = async (): Promise<Screens> => (screens = await import('../wallet/screens.js'));
 
-const Unavailable = ({ children }: { children: View }): View => html`<${Screen} heading=${say('碳账户', 'Carbon account')}>
+const Unavailable = ({ children }: { children: View }): View => html`<${Screen}
+  heading=${say('碳账户', 'Carbon account')}
+>
   ${children}
-  <div class="w-actions"><button class="quiet" onClick=${() => location.reload()}>${say('重新加载', 'Reload')}</button></div>
+  <div class="w-actions">
+    <button class="quiet" onClick=${() => location.reload()}>${say('重新加载', 'Reload')}</button>
+  </div>
 <//>`;
 
 function Later({ pick, props }: { pick: (all: Screens) => unknown; props: Visit }): View {
   const { check } = useAnswer('screens', loadScreens);
   if (screens) return html`<${pick(screens)} ...${props} />`;
-  return check ? html`<${Unavailable}><p>${say('页面加载失败，请检查网络。', 'The page did not load. Check your network.')}</p><//>` : Waiting();
+  return check
+    ? html`<${Unavailable}>
+        <p>${say('页面加载失败，请检查网络。', 'The page did not load. Check your network.')}</p>
+      <//>`
+    : Waiting();
 }
 
 /** Key changes and the gateway's data cause no account events, so the wallet also polls. */
@@ -43,17 +59,25 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
   const [version, setVersion] = useState(0);
   const refresh = (): void => setVersion((now) => now + 1);
   const [early, setEarly] = useState<Overview>();
-  const answer = useAnswer('overview', () => told(app.overview(screen ? undefined : setEarly)), version);
+  const answer = useAnswer(
+    'overview',
+    () => told(app.overview(screen ? undefined : setEarly)),
+    version,
+  );
   const [verified, setVerified] = useState<{ of: Overview; overview: Overview } | null>(null);
   const { value, problem } = answer;
   const isLocked = /^(grant_invalid|account_unknown)$/.test(problem?.code ?? '');
-  useEffect(() => (isLocked ? undefined : wallet.follow(refresh, { checkpoints: false })), [isLocked]);
+  useEffect(
+    () => (isLocked ? undefined : wallet.follow(refresh, { checkpoints: false })),
+    [isLocked],
+  );
   useInterval(() => !isLocked && refresh(), pollMs);
   useEffect(() => void (value && app.signPooling().catch(() => null)), [value?.home.grams]);
   useEffect(() => {
     if (!value || !isTrusted) return undefined;
     let isWanted = true;
-    const show = (overview: Overview): void => void (isWanted && setVerified({ of: value, overview }));
+    const show = (overview: Overview): void =>
+      void (isWanted && setVerified({ of: value, overview }));
     if (isKept()) remember('recovery', null); // the account accepts this key
     loadScreens().catch(() => null); // so that pickup codes open offline
     app.verifyMonth().then(show, () => null); // the total stays unverified until the next refresh
@@ -62,9 +86,17 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
     };
   }, [value, isTrusted]);
 
-  if (isLocked) return html`<${Later} pick=${(all: Screens) => (screen === 'login' ? all.Login : all.Locked)} props=${{ ...visit, refresh }} />`;
-  const overview = (verified?.of === value ? verified.overview : value) ?? app.last() ?? (screen ? undefined : early);
-  if (!overview) return troubleOf(answer) ? html`<${Unavailable}>${troubleOf(answer)}<//>` : Waiting();
+  if (isLocked)
+    return html`<${Later}
+      pick=${(all: Screens) => (screen === 'login' ? all.Login : all.Locked)}
+      props=${{ ...visit, refresh }}
+    />`;
+  const overview =
+    (verified?.of === value ? verified.overview : value) ??
+    app.last() ??
+    (screen ? undefined : early);
+  if (!overview)
+    return troubleOf(answer) ? html`<${Unavailable}>${troubleOf(answer)}<//>` : Waiting();
   const verifyMonth = async (month: string): Promise<Overview> => {
     if (!value || !isTrusted) return overview;
     const after = await app.verifyMonth(month);
@@ -73,11 +105,17 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
   };
   const shown = { ...visit, overview, version, refresh, verifyMonth };
   return html`
-    ${(troubleOf(answer) || !navigator.onLine) &&
-    html`<p class="w-offline" role="status">${say('暂时无法连接，显示的是上次的数据', 'No connection. These are your last figures')}</p>`}
+    ${(troubleOf(answer) || !navigator.onLine) && html`<p class="w-offline" role="status">
+      ${say('暂时无法连接，显示的是上次的数据', 'No connection. These are your last figures')}
+    </p>`}
     <${Warnings} wallet=${wallet} home=${overview.home} done=${refresh} />
     <${Guarded} key=${screen === 'rewards' ? screen : [screen, ...rest].join('/')}>
-      ${screen ? html`<${Later} pick=${(all: Screens) => all.ofAccount.get(screen) ?? Home} props=${shown} />` : html`<${Home} ...${shown} />`}
+      ${screen
+        ? html`<${Later}
+            pick=${(all: Screens) => all.ofAccount.get(screen) ?? Home}
+            props=${shown}
+          />`
+        : html`<${Home} ...${shown} />`}
     <//>
     <${Tabs} screen=${screen} />
   `;
@@ -85,7 +123,10 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
 
 const Visitor = (visit: Routed): View =>
   visit.screen
-    ? html`<${Later} pick=${(all: Screens) => all.ofVisitor.get(visit.screen) ?? Welcome} props=${visit} />`
+    ? html`<${Later}
+        pick=${(all: Screens) => all.ofVisitor.get(visit.screen) ?? Welcome}
+        props=${visit}
+      />`
     : html`<${Welcome} ...${visit} />`;
 
 function Content(place: Place): View {
@@ -115,7 +156,13 @@ function Content(place: Place): View {
   }
   const redraw = (): void => setDrawn((now) => now + 1);
   const visit = { ...session, screen, rest, query: place.query, reopen, redraw };
-  return html`<${session.hasAccount ? Account : Visitor} key=${key} ...${visit} isTrusted=${current.value !== null} />`;
+  return html`<${session.hasAccount ? Account : Visitor}
+    key=${key}
+    ...${visit}
+    isTrusted=${current.value !== null}
+  />`;
 }
 
-export default (place: Place): View => html`<main id="page" class="wallet" tabindex="-1"><${Content} ...${place} /></main>`;
+export default (place: Place): View => html`<main id="page" class="wallet" tabindex="-1">
+  <${Content} ...${place} />
+</main>`;

@@ -26,7 +26,8 @@ export function AskForNode(): View {
       </label>
       <button>${say('打开', 'Open')}</button>
     </form>
-    ${isWrong &&
-    html`<p role="alert">${say('请输入有效的网址。', 'Enter an address such as https://node.example.')}</p>`}
+    ${isWrong && html`<p role="alert">
+      ${say('请输入有效的网址。', 'Enter an address such as https://node.example.')}
+    </p>`}
   </section>`;
 }

@@ -34,13 +34,20 @@ interface Newest {
   isAll: boolean;
 }
 
-const newestFirst = (a: Activity, b: Activity): number => (b.submitted_at ?? 0) - (a.submitted_at ?? 0);
+const newestFirst = (a: Activity, b: Activity): number =>
+  (b.submitted_at ?? 0) - (a.submitted_at ?? 0);
 
 /** All batches that were submitted in a time, in the order of the node. */
 async function readAll(filters: Filters, from: number, until: number): Promise<Activity[]> {
   const rows: Activity[] = [];
-  for (let cursor: string | null = ''; cursor !== null; ) {
-    const path = listPath('v1/activities', { ...filters, from, to: until, cursor, limit: requestRows });
+  for (let cursor: string | null = ''; cursor !== null;) {
+    const path = listPath('v1/activities', {
+      ...filters,
+      from,
+      to: until,
+      cursor,
+      limit: requestRows,
+    });
     const page: Page<Activity> = await askJson(path);
     rows.push(...page.data);
     cursor = page.next;
@@ -49,9 +56,16 @@ async function readAll(filters: Filters, from: number, until: number): Promise<A
 }
 
 /** The node lists batches by their ids, so longer and longer times are read until there are enough. */
-async function readNewest(filters: Filters, begin: number, keep: (row: Activity) => boolean, wanted: number): Promise<Newest> {
+async function readNewest(
+  filters: Filters,
+  begin: number,
+  keep: (row: Activity) => boolean,
+  wanted: number,
+): Promise<Newest> {
   const byTime = (rows: Activity[]): Activity[] => rows.filter(keep).sort(newestFirst);
-  const first = await askJson<Page<Activity>>(listPath('v1/activities', { ...filters, from: begin || null, limit: requestRows }));
+  const first = await askJson<Page<Activity>>(
+    listPath('v1/activities', { ...filters, from: begin || null, limit: requestRows }),
+  );
   if (first.next === null) return { rows: byTime(first.data), isAll: true };
   const rows: Activity[] = [];
   let until = Date.now() + dayMs;
@@ -102,27 +116,55 @@ interface Listed {
   isPart?: boolean;
 }
 
-export function BatchList({ filters = {}, from = 0, keep = () => true, least = 30, isPart }: Listed): View {
+export function BatchList({
+  filters = {},
+  from = 0,
+  keep = () => true,
+  least = 30,
+  isPart,
+}: Listed): View {
   const members = useMembers();
   const [wanted, setWanted] = useState(least);
   const key = `newest ${JSON.stringify(filters)}`;
-  const { value, check, problem } = useAnswer(key, () => readNewest(filters, from, keep, wanted), wanted);
+  const { value, check, problem } = useAnswer(
+    key,
+    () => readNewest(filters, from, keep, wanted),
+    wanted,
+  );
   const row = (batch: Activity): Row => {
     const who = titleOf(members.get(batch.provider), batch.provider);
     const where = regionName(batch.header?.region ?? '');
     const state = batch.state === 'issued' ? '' : stateName(batch.state);
     return {
       link: to('batches', batch.id),
-      title: say(`${daysOf(batch)}，${countOf(batch.methodology, batch.count)}`, `${daysOf(batch)}: ${countOf(batch.methodology, batch.count)}`),
-      ...{ amount: amountOf(batch), below: [where, who, state].filter(Boolean).join(' · '), isOff: batch.state !== 'issued' },
+      title: say(
+        `${daysOf(batch)}，${countOf(batch.methodology, batch.count)}`,
+        `${daysOf(batch)}: ${countOf(batch.methodology, batch.count)}`,
+      ),
+      ...{
+        amount: amountOf(batch),
+        below: [where, who, state].filter(Boolean).join(' · '),
+        isOff: batch.state !== 'issued',
+      },
     };
   };
   const list = {
     rows: value?.rows.slice(0, wanted) ?? [],
     isDone: value !== null,
-    more: value && (!value.isAll || value.rows.length > wanted) ? () => setWanted(wanted + least) : null,
-    all: async () => (await readForExport(listPath('v1/activities', { ...filters, from: from || null }), keep)).sort(newestFirst),
+    more:
+      value && (!value.isAll || value.rows.length > wanted)
+        ? () => setWanted(wanted + least)
+        : null,
+    all: async () =>
+      (
+        await readForExport(listPath('v1/activities', { ...filters, from: from || null }), keep)
+      ).sort(newestFirst),
     problem: troubleOf({ check, problem }),
   };
-  return html`<${List} name=${isPart ? '' : say('减排批次', 'batches')} fields=${fields()} list=${list} row=${row} />`;
+  return html`<${List}
+    name=${isPart ? '' : say('减排批次', 'batches')}
+    fields=${fields()}
+    list=${list}
+    row=${row}
+  />`;
 }

@@ -26,18 +26,25 @@ export function Camera({ take, fail, accepts }: Looking): View {
     };
     const video = { facingMode: 'environment', width: { ideal: 1920 }, height: { ideal: 1080 } };
     const opened = navigator.mediaDevices?.getUserMedia({ video }) ?? Promise.reject(new Error());
-    opened.then(async (made) => {
-      stream = made;
-      player.srcObject = made;
-      await player.play();
-      if (isOpen) look();
-      else made.getTracks().forEach((track) => track.stop());
-    }).catch(() => isOpen && fail());
+    opened
+      .then(async (made) => {
+        stream = made;
+        player.srcObject = made;
+        await player.play();
+        if (isOpen) look();
+        else made.getTracks().forEach((track) => track.stop());
+      })
+      .catch(() => isOpen && fail());
     return () => {
       isOpen = false;
       clearTimeout(timer);
       stream?.getTracks().forEach((track) => track.stop());
     };
   }, [player]);
-  return html`<video ref=${setPlayer} muted playsinline aria-label=${say('相机', 'Camera')}></video>`;
+  return html`<video
+    ref=${setPlayer}
+    muted
+    playsinline
+    aria-label=${say('相机', 'Camera')}
+  ></video>`;
 }

@@ -7,16 +7,28 @@ import { type View, html } from '../view.js';
 export function Code({ text, title }: { text: string; title: string }): View {
   // The lowest level of correction gives the largest squares.
   const rows = encodeQR(text, 'raw', { ecc: 'low', border: 4 });
-  const squares = rows.map((row, y) => row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : '')).join(''));
-  return html`<svg class="code" viewBox="0 0 ${rows.length} ${rows.length}" role="img" aria-label=${title}>
-    <path class="paper" d="M0 0h${rows.length}v${rows.length}H0z" /><path d=${squares.join('')} />
+  const squares = rows.map((row, y) =>
+    row.map((dark, x) => (dark ? `M${x} ${y}h1v1h-1z` : '')).join(''),
+  );
+  return html`<svg
+    class="code"
+    viewBox="0 0 ${rows.length} ${rows.length}"
+    role="img"
+    aria-label=${title}
+  >
+    <path class="paper" d="M0 0h${rows.length}v${rows.length}H0z" />
+    <path d=${squares.join('')} />
   </svg>`;
 }
 
 const sidesTried = [1600, 2600, 900];
 
 /** The text of the code in a picture. Null if there is none that can be read. */
-export function readPicture(picture: CanvasImageSource, width: number, height: number): string | null {
+export function readPicture(
+  picture: CanvasImageSource,
+  width: number,
+  height: number,
+): string | null {
   const canvas = document.createElement('canvas');
   const context = canvas.getContext('2d', { willReadFrequently: true });
   const greatest = Math.max(width, height);
@@ -42,7 +54,10 @@ export async function readPhoto(file: Blob): Promise<string | null> {
     const width = file.type === 'image/svg+xml' ? 1600 : image.width;
     return readPicture(image, width, (width * image.height) / image.width);
   };
-  const text = await image.decode().then(read).catch(() => null);
+  const text = await image
+    .decode()
+    .then(read)
+    .catch(() => null);
   URL.revokeObjectURL(image.src);
   return text;
 }

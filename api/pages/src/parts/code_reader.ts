@@ -35,7 +35,13 @@ export function CodeReader({ take }: Taking): View {
     <details class="opens">
       <summary>${say('粘贴二维码里的文字', 'Paste the text of its code')}</summary>
       <form onSubmit=${read}>
-        <textarea name="text" rows="3" spellcheck=${false} aria-label=${say('二维码里的文字', 'Text of the code')} placeholder="TJC1:…"></textarea>
+        <textarea
+          name="text"
+          rows="3"
+          spellcheck=${false}
+          aria-label=${say('二维码里的文字', 'Text of the code')}
+          placeholder="TJC1:…"
+        ></textarea>
         <button class="quiet">${say('核对', 'Check')}</button>
       </form>
     </details>

@@ -16,7 +16,7 @@ interface Limit extends RoleLimit {
 
 async function readAll<T>(path: string, filters: { [name: string]: string }): Promise<T[]> {
   const all: T[] = [];
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const page: Page<T> = await askJson(listPath(path, { ...filters, limit: 500, cursor }));
     all.push(...page.data);
     cursor = page.next;
@@ -36,18 +36,26 @@ async function readLimits(): Promise<Limit[]> {
   const times = new Map(decisions.map(({ leaf_index: leaf, time }) => [leaf, time]));
   const signed = decisions
     .filter(({ type }) => type === 'role.limit')
-    .map(async ({ leaf_index: leaf }) => ({ leaf, ...((await proveLeaf(leaf)).body as unknown as RoleLimit) }));
+    .map(async ({ leaf_index: leaf }) => ({
+      leaf,
+      ...((await proveLeaf(leaf)).body as unknown as RoleLimit),
+    }));
   const voted = proposals
     .filter(({ action }) => action.type === 'role.limit')
     .map(({ leaf_index: leaf, action }) => ({ leaf, ...(action.body as RoleLimit) }));
   const all = [...(await Promise.all(signed)), ...voted].sort((a, b) => a.leaf - b.leaf);
-  const newest = new Map(all.map((limit) => [limit.member, { ...limit, time: times.get(limit.leaf) ?? 0 }]));
+  const newest = new Map(
+    all.map((limit) => [limit.member, { ...limit, time: times.get(limit.leaf) ?? 0 }]),
+  );
   return [...newest.values()].filter(isLimit);
 }
 
 /** `5,000 points and 20 kg`. Empty without a limit. */
 const mostText = ({ points, grams }: RoleLimit['in_all']): string =>
-  [points !== null && say(`${count(points)} 积分`, `${count(points)} points`), grams !== null && massText(grams)]
+  [
+    points !== null && say(`${count(points)} 积分`, `${count(points)} points`),
+    grams !== null && massText(grams),
+  ]
     .filter(Boolean)
     .join(say('、', ' and '));
 
@@ -58,19 +66,31 @@ function Limits({ of }: { of: string | null }): View {
   const shown = value.filter(({ member }) => !of || member === of);
   if (!shown.length) return html`<p>${say('未设置额度。', 'No limit is set.')}</p>`;
   return html`<div>
-    ${shown.map(({ member, leaf, time, per_account: one, in_all: all }) => html`<p data-custody=${member}>
-      ${!of && html`<b>${linkTo('members', member, members)}</b><br />`}
-      ${mostText(one) && html`${say('每个账户：', 'From one account: ')}${mostText(one)}<br />`}
-      ${mostText(all) && html`${say('全部账户合计：', 'From all accounts together: ')}${mostText(all)}<br />`}
-      <a class="soft" href=${to('leaf', `${leaf}`)}>${say(`${dayName(time)}决定`, `Decided on ${dayName(time)}`)}</a>
-    </p>`)}
+    ${shown.map(
+      ({ member, leaf, time, per_account: one, in_all: all }) => html`<p data-custody=${member}>
+        ${!of && html`<b>${linkTo('members', member, members)}</b><br />`}
+        ${mostText(one) && html`${say('每个账户：', 'From one account: ')}${mostText(one)}<br />`}
+        ${mostText(all) && html`
+          ${say('全部账户合计：', 'From all accounts together: ')}
+          ${mostText(all)}
+          <br />
+        `}
+        <a class="soft" href=${to('leaf', `${leaf}`)}>
+          ${say(`${dayName(time)}决定`, `Decided on ${dayName(time)}`)}
+        </a>
+      </p>`,
+    )}
   </div>`;
 }
 
 /** Opens to the limits in force: of one member, or of all. Only who opens it reads the decisions. */
 export function CustodyLimits({ of = null }: { of?: string | null }): View {
   const [isOpen, setOpen] = useState(false);
-  return html`<details class="opens" data-custody-limits onToggle=${(event: Event) => setOpen((event.currentTarget as HTMLDetailsElement).open)}>
+  return html`<details
+    class="opens"
+    data-custody-limits
+    onToggle=${(event: Event) => setOpen((event.currentTarget as HTMLDetailsElement).open)}
+  >
     <summary>${say('托管账户每日代办额度', 'Daily limits for accounts without a key')}</summary>
     <p class="soft">
       ${say(

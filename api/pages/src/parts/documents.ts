@@ -31,7 +31,9 @@ const never = new Promise<never>(() => {});
 
 /** Reads nothing as long as `ref` is null. */
 export const useDocument = <T>(kind: Kind, ref: string | null, digest?: string): Answer<Read<T>> =>
-  useAnswer(`${kind} ${ref} ${digest}`, () => (ref === null ? never : readDocument<T>(kind, ref, digest)));
+  useAnswer(`${kind} ${ref} ${digest}`, () =>
+    ref === null ? never : readDocument<T>(kind, ref, digest),
+  );
 
 /** The digest that the entry states of this document. Empty if it is about something else. */
 export function digestIn({ leaf }: ProvenLeaf, ref: string): string {
@@ -40,7 +42,10 @@ export function digestIn({ leaf }: ProvenLeaf, ref: string): string {
 }
 
 /** The entry that published a document, and the facts that it proves. */
-export function usePublication(kind: Kind, ref: string): { row: Document | null; proof: Proof; digest: string } {
+export function usePublication(
+  kind: Kind,
+  ref: string,
+): { row: Document | null; proof: Proof; digest: string } {
   const { value } = useJson<{ data: Document[] }>(`v1/${kind}?limit=500`);
   const row = value?.data.find((each) => each.ref === ref) ?? null;
   const proof = useProof(row ? [row.leaf_index] : []);
@@ -61,29 +66,43 @@ export function formulaText({ baseline, project, leakage }: Methodology): string
 }
 
 /** The formula, and what stands behind each of its names. */
-export function Formula({ method, factors }: { method: Methodology; factors: FactorSet | null }): View {
+export function Formula({
+  method,
+  factors,
+}: {
+  method: Methodology;
+  factors: FactorSet | null;
+}): View {
   return html`<div>
     <p class="formula">${say('减排量', 'saved')} = ${formulaText(method)}</p>
     <dl class="names">
       ${method.inputs.map(
-        ({ input, meaning }) => html`<div><dt>${namedInWords(input)}</dt><dd><${Text} of=${meaning} /></dd></div>`,
-      )}
-      ${method.parameters.map(
-        ({ parameter, value, unit }) => html`<div><dt>${namedInWords(parameter)}</dt><dd>${rateText(value, unit)}</dd></div>`,
-      )}
-      ${factors &&
-      method.factors.map(
-        (use) => html`<div>
-          <dt>${namedInWords(use.factor)}</dt>
-          <dd>
-            ${rowsFor(use, factors, method).map(
-              ({ value, unit, year, chosen }) => html`<div>
-                ${chosen.map((each) => `${translated(each)}${say('：', ': ')}`)}${rateText(value, unit)}${year && say(`（${year} 年）`, ` (${year})`)}
-              </div>`,
-            )}
-          </dd>
+        ({ input, meaning }) => html`<div>
+          <dt>${namedInWords(input)}</dt>
+          <dd><${Text} of=${meaning} /></dd>
         </div>`,
       )}
+      ${method.parameters.map(
+        ({ parameter, value, unit }) => html`<div>
+          <dt>${namedInWords(parameter)}</dt>
+          <dd>${rateText(value, unit)}</dd>
+        </div>`,
+      )}
+      ${factors &&
+        method.factors.map(
+          (use) => html`<div>
+            <dt>${namedInWords(use.factor)}</dt>
+            <dd>
+              ${rowsFor(use, factors, method).map(
+                ({ value, unit, year, chosen }) => html`<div>
+                  ${chosen.map((each) => `${translated(each)}${say('：', ': ')}`)}
+                  ${rateText(value, unit)}
+                  ${year && say(`（${year} 年）`, ` (${year})`)}
+                </div>`,
+              )}
+            </dd>
+          </div>`,
+        )}
     </dl>
   </div>`;
 }

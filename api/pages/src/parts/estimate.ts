@@ -14,20 +14,31 @@ export interface Factors {
 }
 
 /** One record of today. Keys without a choice have their first value. */
-export function today(method: Methodology, inputs: Given['inputs'], chosen: Given['keys'] = {}): Given {
-  const keys = Object.fromEntries(method.keys.map(({ key, values }) => [key, chosen[key] ?? values[0] ?? '']));
+export function today(
+  method: Methodology,
+  inputs: Given['inputs'],
+  chosen: Given['keys'] = {},
+): Given {
+  const keys = Object.fromEntries(
+    method.keys.map(({ key, values }) => [key, chosen[key] ?? values[0] ?? '']),
+  );
   return { inputs, keys, quality: method.quality[0]?.quality ?? '' };
 }
 
 export function micrograms(method: Methodology, given: Given, set: FactorSet): bigint {
   const day = localText(Date.now() / 1000, method).slice(0, 10);
   const rows = Object.entries(factorsFor(method, given, day, set));
-  return compute(method, given, Object.fromEntries(rows.map(([name, { value }]) => [name, value]))).micrograms;
+  return compute(method, given, Object.fromEntries(rows.map(([name, { value }]) => [name, value])))
+    .micrograms;
 }
 
 function hasFactors(method: Methodology, set: FactorSet): boolean {
   try {
-    micrograms(method, today(method, Object.fromEntries(method.inputs.map(({ input, min }) => [input, min]))), set);
+    micrograms(
+      method,
+      today(method, Object.fromEntries(method.inputs.map(({ input, min }) => [input, min]))),
+      set,
+    );
     return true;
   } catch {
     return false;
@@ -38,10 +49,14 @@ function hasFactors(method: Methodology, set: FactorSet): boolean {
 export type DigestOf = (document: Document) => Promise<string>;
 
 /** From the entry that published it. */
-export const provenDigest: DigestOf = async ({ ref, leaf_index: leaf }) => digestIn(await proveLeaf(leaf), ref);
+export const provenDigest: DigestOf = async ({ ref, leaf_index: leaf }) =>
+  digestIn(await proveLeaf(leaf), ref);
 
 /** The newest factor set with a value for each factor of the methodology. */
-export async function newestFactors(method: Methodology, digestOf = provenDigest): Promise<Factors | null> {
+export async function newestFactors(
+  method: Methodology,
+  digestOf = provenDigest,
+): Promise<Factors | null> {
   const { data } = await askJson<Page<Document>>('v1/factors?limit=500');
   for (const document of data.sort((a, b) => b.leaf_index - a.leaf_index)) {
     const { ref } = document;

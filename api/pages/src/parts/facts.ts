@@ -32,7 +32,10 @@ export function useProof(indexes: number[]): Proof {
 
 const text = (value: unknown): string => JSON.stringify(value ?? null);
 
-export function standingOf({ told, proven }: Pick<Fact, 'told' | 'proven'>, proof: Proof): Standing {
+export function standingOf(
+  { told, proven }: Pick<Fact, 'told' | 'proven'>,
+  proof: Proof,
+): Standing {
   if (!proof.isDone) return 'waiting';
   if (proven === undefined || !proof.leaves.length) return 'told';
   return text(told) === text(proven) ? 'checked' : 'wrong';
@@ -51,19 +54,22 @@ export function Contradiction({ facts, proof }: { facts: Fact[]; proof: Proof })
 }
 
 /** The facts below each other, each with its mark. Contradictions stand elsewhere on the page. */
-export const FactList = ({ facts, proof }: { facts: Fact[]; proof: Proof }): View =>
-  html`<dl class="facts">
-    ${facts.map((fact) => {
-      const is = standingOf(fact, proof);
-      return html`<div data-fact data-mark=${is}>
-        <dt>${fact.name}</dt>
-        <dd><span>${fact.shown}</span> <${Mark} is=${is} /></dd>
-      </div>`;
-    })}
-  </dl>`;
+export const FactList = ({ facts, proof }: { facts: Fact[]; proof: Proof }): View => html`<dl
+  class="facts"
+>
+  ${facts.map((fact) => {
+    const is = standingOf(fact, proof);
+    return html`<div data-fact data-mark=${is}>
+      <dt>${fact.name}</dt>
+      <dd><span>${fact.shown}</span> <${Mark} is=${is} /></dd>
+    </div>`;
+  })}
+</dl>`;
 
-export const Facts = (shown: { facts: Fact[]; proof: Proof }): View =>
-  html`<div><${Contradiction} ...${shown} /><${FactList} ...${shown} /></div>`;
+export const Facts = (shown: { facts: Fact[]; proof: Proof }): View => html`<div>
+  <${Contradiction} ...${shown} />
+  <${FactList} ...${shown} />
+</div>`;
 
 /** Where the facts come from: each entry with all steps of its proof. */
 export function Sources({ proof, indexes }: { proof: Proof; indexes: number[] }): View {

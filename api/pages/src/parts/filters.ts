@@ -12,7 +12,9 @@ export interface Filter {
 
 /** Closed until somebody wants to choose, or has chosen. */
 export function Filters({ filters, query }: { filters: Filter[]; query: URLSearchParams }): View {
-  const chosen = filters.flatMap(({ name, options }) => options.filter(([value]) => query.get(name) === value));
+  const chosen = filters.flatMap(({ name, options }) =>
+    options.filter(([value]) => query.get(name) === value),
+  );
   const all = chosen.map(([, text]) => text).join(say('，', ', '));
   return html`<details class="opens choose" open=${chosen.length > 0}>
     <summary>${all ? say(`只看：${all}`, `Only: ${all}`) : say('筛选', 'Filter')}</summary>
@@ -27,7 +29,9 @@ export function Filters({ filters, query }: { filters: Filter[]; query: URLSearc
           >
             <option value="">${say('全部', 'All')}</option>
             ${options.map(
-              ([value, text]) => html`<option value=${value} selected=${query.get(name) === value}>${text}</option>`,
+              ([value, text]) => html`<option value=${value} selected=${query.get(name) === value}>
+                ${text}
+              </option>`,
             )}
           </select>
         </label>`,

@@ -73,7 +73,9 @@ export function lampsText(grams: Amount, { lamp }: Scale): string {
   const [shown, span] = [lampsOf(lamps), lamp.span.name()];
   return say(
     `相当于 ${shown}灯\u200b亮${span}的排放。`,
-    lamps === 1 ? `Equal to the emissions of one lamp in ${span}.` : `Equal to the emissions of ${shown} lamps in ${span}.`,
+    lamps === 1
+      ? `Equal to the emissions of one lamp in ${span}.`
+      : `Equal to the emissions of ${shown} lamps in ${span}.`,
   );
 }
 
@@ -82,7 +84,10 @@ export function oneLampText(grams: Amount, { gramsPerKwh }: Pick<Power, 'gramsPe
   const hours = Math.floor(Number(grams) / (gramsPerKwh * kilowatts));
   if (hours < 1) return '';
   const days = Math.floor(hours / 24);
-  const long = days < 2 ? say(`${hours} 小时`, hours === 1 ? 'an hour' : `${hours} hours`) : say(`${count(days)} 天`, `${count(days)} days`);
+  const long =
+    days < 2
+      ? say(`${hours} 小时`, hours === 1 ? 'an hour' : `${hours} hours`)
+      : say(`${count(days)} 天`, `${count(days)} days`);
   return say(`相当于一盏灯亮 ${long}的排放。`, `Equal to the emissions of one lamp in ${long}.`);
 }
 
@@ -98,8 +103,14 @@ export function windowText({ window, lamp }: Scale): string {
   if (!lamp) return say(`每扇窗代表 ${massText(window)}。`, `One window is ${massText(window)}.`);
   const [lamps, span] = [Math.round(window / lamp.grams), lamp.span.name()];
   return lamps === 1
-    ? say(`每扇窗代表一盏 10 瓦的灯连续亮${span}。`, `One window is one 10-watt lamp left on for ${span}.`)
-    : say(`每扇窗代表 ${lampsOf(lamps)} 10 瓦的灯连续亮${span}。`, `One window is ${lampsOf(lamps)} lamps of 10 watts left on for ${span}.`);
+    ? say(
+        `每扇窗代表一盏 10 瓦的灯连续亮${span}。`,
+        `One window is one 10-watt lamp left on for ${span}.`,
+      )
+    : say(
+        `每扇窗代表 ${lampsOf(lamps)} 10 瓦的灯连续亮${span}。`,
+        `One window is ${lampsOf(lamps)} lamps of 10 watts left on for ${span}.`,
+      );
 }
 
 /** How many windows a house has beside each other, so that the largest one is about so many times as high as wide. */
@@ -123,7 +134,8 @@ export function House({ lit, wide, frame = wide }: Built): View {
     return `M${x} ${y}h6v6h-6z`;
   });
   return html`<svg class="house" viewBox="0 0 ${frame * 8 + 2} ${height}" aria-hidden="true">
-    <path class="front" d="M0 0h${width}v${height}H0z" /><path class="lamps" d=${windows.join('')} />
+    <path class="front" d="M0 0h${width}v${height}H0z" />
+    <path class="lamps" d=${windows.join('')} />
   </svg>`;
 }
 
@@ -132,10 +144,22 @@ const stripLeast = 16;
 
 /** Two floors, as long as the amount is large. */
 export const Strip = ({ lit, longest = lit }: { lit: number; longest?: number }): View =>
-  House({ lit, wide: Math.max(1, Math.ceil(lit / 2)), frame: Math.max(stripLeast, Math.ceil(longest / 2)) });
+  House({
+    lit,
+    wide: Math.max(1, Math.ceil(lit / 2)),
+    frame: Math.max(stripLeast, Math.ceil(longest / 2)),
+  });
 
 /** One amount as a sentence and a picture. Nothing if the ledger does not know what power causes there. */
-export function Lamps({ grams, region, is }: { grams: Amount; region: string; is: Standing }): View {
+export function Lamps({
+  grams,
+  region,
+  is,
+}: {
+  grams: Amount;
+  region: string;
+  is: Standing;
+}): View {
   const power = usePower(region);
   if (!power || power.is === 'wrong') return null;
   const scale = scaleFor(grams, power);

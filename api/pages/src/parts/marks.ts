@@ -34,7 +34,9 @@ export function Mark({ is, full }: { is: Standing; full?: boolean }): View {
 /** After a loss that the members may have signed for. A liar would say the same. */
 function BegunAgain({ why }: Check): View {
   return html`<div class="alarm" role="alert" data-failed="lost">
-    <strong>${say('账本已从较早的状态恢复', 'The ledger was restarted from an earlier state')}</strong>
+    <strong>
+      ${say('账本已从较早的状态恢复', 'The ledger was restarted from an earlier state')}
+    </strong>
     <p>${why}</p>
     <p>
       ${say(
@@ -42,7 +44,9 @@ function BegunAgain({ why }: Check): View {
         'Confirm this with a member that you trust. If you continue, this browser clears the history it saw, and keeps your wallet and keys.',
       )}
     </p>
-    <button onClick=${forgetLedger}>${say('成员已确认，继续', 'A member has confirmed it: continue')}</button>
+    <button onClick=${forgetLedger}>
+      ${say('成员已确认，继续', 'A member has confirmed it: continue')}
+    </button>
   </div>`;
 }
 
@@ -57,7 +61,9 @@ function Replaced({ why }: Check): View {
         'Continue if a demo or test ledger was started again. A production ledger keeps its id, so ask a member that you trust first. This browser then forgets the earlier ledger, and keeps your wallet and keys.',
       )}
     </p>
-    <button onClick=${forgetLedger}>${say('使用新账本继续', 'Continue with the new ledger')}</button>
+    <button onClick=${forgetLedger}>
+      ${say('使用新账本继续', 'Continue with the new ledger')}
+    </button>
   </div>`;
 }
 
@@ -81,16 +87,27 @@ const isMissing = ({ status }: Problem): boolean => status === 400 || status ===
 
 /** What to do about it. */
 function advice(problem: Problem): string {
-  if (isMissing(problem)) return say('编号可能有误，或不属于本账本。', 'The ID may be wrong, or belong to another ledger.');
-  if (problem.status === 0) return say('请检查网络，或访问其他成员单位的网站。', "Check your connection, or try another member's site.");
-  if (problem.code === 'pruned') return say('本节点不再保存这么早的明细。', 'This node no longer keeps details that old.');
+  if (isMissing(problem))
+    return say(
+      '编号可能有误，或不属于本账本。',
+      'The ID may be wrong, or belong to another ledger.',
+    );
+  if (problem.status === 0)
+    return say(
+      '请检查网络，或访问其他成员单位的网站。',
+      "Check your connection, or try another member's site.",
+    );
+  if (problem.code === 'pruned')
+    return say('本节点不再保存这么早的明细。', 'This node no longer keeps details that old.');
   return say('请稍后重试。', 'Try again later.');
 }
 
 function problemTitle(problem: Problem): string {
   if (isMissing(problem)) return say('未找到', 'Not found');
   if (problem.code === 'pruned') return say('已超出保留期', 'Past the retention period');
-  return problem.status === 0 ? say('无法连接服务器', 'The node does not answer') : say('服务器无响应', 'No answer');
+  return problem.status === 0
+    ? say('无法连接服务器', 'The node does not answer')
+    : say('服务器无响应', 'No answer');
 }
 
 const Advice = ({ problem }: { problem: Problem }): View => {
@@ -99,16 +116,30 @@ const Advice = ({ problem }: { problem: Problem }): View => {
 };
 
 /** In place of a part of a page. */
-export const Problems = ({ problem }: { problem: Problem }): View =>
-  html`<div class="note" role="status"><strong>${problemTitle(problem)}</strong><${Advice} problem=${problem} /></div>`;
+export const Problems = ({ problem }: { problem: Problem }): View => html`<div
+  class="note"
+  role="status"
+>
+  <strong>${problemTitle(problem)}</strong>
+  <${Advice} problem=${problem} />
+</div>`;
 
 /** What went wrong with an answer for a part of a page. Null if nothing did. */
-export const troubleOf = ({ check, problem }: { check: Check | null; problem: Problem | null }): View =>
-  check ? html`<${FailedCheck} check=${check} />` : problem && html`<${Problems} problem=${problem} />`;
+export const troubleOf = ({
+  check,
+  problem,
+}: {
+  check: Check | null;
+  problem: Problem | null;
+}): View =>
+  check
+    ? html`<${FailedCheck} check=${check} />`
+    : problem && html`<${Problems} problem=${problem} />`;
 
 /** In place of a whole page. */
-export const NoPage = ({ problem }: { problem: Problem }): View =>
-  html`<article><div role="status"><h1>${problemTitle(problem)}</h1><${Advice} problem=${problem} /></div></article>`;
+export const NoPage = ({ problem }: { problem: Problem }): View => html`<article>
+  <div role="status"><h1>${problemTitle(problem)}</h1><${Advice} problem=${problem} /></div>
+</article>`;
 
 const silentAfterMs = 8_000;
 
@@ -129,7 +160,13 @@ function Loading(): View {
 export const Waiting = (): View => html`<${Loading} />`;
 
 /** What stands in place of a page whose answer has not come, or cannot be used. */
-export function Instead({ check, problem }: { check: Check | null; problem: Problem | null }): View {
+export function Instead({
+  check,
+  problem,
+}: {
+  check: Check | null;
+  problem: Problem | null;
+}): View {
   if (check) return html`<${FailedCheck} check=${check} />`;
   return problem ? html`<${NoPage} problem=${problem} />` : Waiting();
 }

@@ -32,7 +32,8 @@ const countryOf = (region: string): string =>
 
 function newestRow({ rows }: FactorSet, country: string): FactorRow | undefined {
   const fitting = rows.filter(
-    ({ quantity, unit, where }) => quantity === 'grid.electricity' && unit === 'ug/Wh' && where.region === country,
+    ({ quantity, unit, where }) =>
+      quantity === 'grid.electricity' && unit === 'ug/Wh' && where.region === country,
   );
   return fitting.sort((a, b) => (b.year ?? 0) - (a.year ?? 0))[0];
 }
@@ -40,7 +41,9 @@ function newestRow({ rows }: FactorSet, country: string): FactorRow | undefined 
 /** In an object, because nothing found is another thing than no answer yet. */
 async function find(country: string): Promise<{ found: Found | null }> {
   const { data } = await askJson<Page<Document>>('v1/factors?limit=500');
-  const current = data.filter(({ superseded }) => !superseded).sort((a, b) => b.leaf_index - a.leaf_index);
+  const current = data
+    .filter(({ superseded }) => !superseded)
+    .sort((a, b) => b.leaf_index - a.leaf_index);
   for (const { ref, leaf_index: leaf } of current) {
     const { json, digest } = await readDocument<FactorSet>('factors', ref);
     const row = newestRow(json, country);
@@ -71,16 +74,27 @@ interface Known {
 }
 
 /** Undefined until the node has answered. Null if no factor set has the country of this region. */
-export function usePower(region: string, { version = 0, documents }: Known = {}): Power | null | undefined {
+export function usePower(
+  region: string,
+  { version = 0, documents }: Known = {},
+): Power | null | undefined {
   const country = countryOf(region);
   const { value, check, problem } = useAnswer(`power ${country}`, () => find(country), version);
   const newest = useLast(country, value);
   const found = newest?.found ?? null;
   const isAlone = documents === undefined;
-  const proof = useAnswer(`power ${country} ${found?.digest} ${isAlone}`, async () => isAlone && found && prove(found), version);
+  const proof = useAnswer(
+    `power ${country} ${found?.digest} ${isAlone}`,
+    async () => isAlone && found && prove(found),
+    version,
+  );
   if (!newest && !check && !problem) return undefined;
   if (!found) return null;
-  if (documents) return { ...found.power, is: documents[found.power.set] === found.digest ? 'checked' : 'wrong' };
+  if (documents)
+    return {
+      ...found.power,
+      is: documents[found.power.set] === found.digest ? 'checked' : 'wrong',
+    };
   const is = proof.check ? 'wrong' : proof.value ? 'checked' : proof.problem ? 'told' : 'waiting';
   return { ...found.power, is };
 }

@@ -14,7 +14,13 @@ export interface Question {
 }
 
 /** `end` gets what became of it, or nothing if it is not wanted. */
-export function Asked({ question, end }: { question: Question; end: (result: string) => void }): View {
+export function Asked({
+  question,
+  end,
+}: {
+  question: Question;
+  end: (result: string) => void;
+}): View {
   const [state, setState] = useState({ isBusy: false, isPending: false, refusal: '' });
   const open = (dialog: HTMLDialogElement | null): void => {
     if (dialog) showModal(dialog);
@@ -33,8 +39,12 @@ export function Asked({ question, end }: { question: Question; end: (result: str
     <p>${question.text}</p>
     ${state.refusal && html`<p class="alarm" role="alert">${state.refusal}</p>`}
     <div class="below">
-      ${!state.isPending && html`<button data-act="yes" disabled=${state.isBusy} onClick=${act}>${question.button}</button>`}
-      <button class="quiet" disabled=${state.isBusy} onClick=${() => end('')}>${state.isPending ? say('关闭', 'Close') : say('取消', 'Cancel')}</button>
+      ${!state.isPending && html`<button data-act="yes" disabled=${state.isBusy} onClick=${act}>
+        ${question.button}
+      </button>`}
+      <button class="quiet" disabled=${state.isBusy} onClick=${() => end('')}>
+        ${state.isPending ? say('关闭', 'Close') : say('取消', 'Cancel')}
+      </button>
     </div>
   </dialog>`;
 }

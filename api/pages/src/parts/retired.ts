@@ -12,7 +12,8 @@ export const purposeName = (purpose: string): string =>
   })[purpose] ?? purpose;
 
 /** The ledger has a name, or only a digest that the holder can open. */
-export const hiddenName = (): string => say('个人，姓名未公开', 'a person whose name is not public');
+export const hiddenName = (): string =>
+  say('个人，姓名未公开', 'a person whose name is not public');
 
 /** What `tanji certificate` adds for a person. */
 interface Opened {

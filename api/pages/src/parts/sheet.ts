@@ -3,7 +3,16 @@
 import type { CompactVerdict } from '../../../js/src/compact.js';
 import { wayOf } from '../activities.js';
 import { regionName } from '../regions.js';
-import { type Bilingual, type Language, count, decimal, inLanguage, languageNow, say, titleOf } from '../text.js';
+import {
+  type Bilingual,
+  type Language,
+  count,
+  decimal,
+  inLanguage,
+  languageNow,
+  say,
+  titleOf,
+} from '../text.js';
 import { type View, html } from '../view.js';
 import { formatted, longDate, shortTime, zoneName } from '../zone.js';
 import type { Standing } from './marks.js';
@@ -43,10 +52,30 @@ export function certifiedBy({ leaf, name, cosigners }: CompactVerdict): Certifie
   if (!leaf) return null;
   // What the holder asked for. Of a user, the ledger has only this much.
   const stated = leaf.public ?? (JSON.parse(leaf.payload ?? '{}') as { body: unknown }).body;
-  const { account, amount, beneficiary, purpose, statement = '', class: unit } = stated as unknown as Retired;
+  const {
+    account,
+    amount,
+    beneficiary,
+    purpose,
+    statement = '',
+    class: unit,
+  } = stated as unknown as Retired;
   const { first = '', last = '' } = leaf.effects.retirement ?? {};
   const { id, time: at } = leaf;
-  return { holder: account, class: unit, grams: amount, beneficiary: name || beneficiary, namedBy: 'beneficiary', purpose, statement, time: at, first, last, id, signers: cosigners };
+  return {
+    holder: account,
+    class: unit,
+    grams: amount,
+    beneficiary: name || beneficiary,
+    namedBy: 'beneficiary',
+    purpose,
+    statement,
+    time: at,
+    first,
+    last,
+    id,
+    signers: cosigners,
+  };
 }
 
 /** All digits, because a certificate leaves nothing out. */
@@ -58,8 +87,14 @@ function exactMass(grams: string): [string, string] {
 /** Goes on behind the amount. */
 const sentence = ({ beneficiary }: Certified): string =>
   beneficiary
-    ? say(`二氧化碳减排量已为“${beneficiary}”注销，不可再次使用。`, `of saved CO₂ were retired for “${beneficiary}” and cannot be used again.`)
-    : say('二氧化碳减排量已注销，不可再次使用。受益人为个人，姓名未公开。', 'of saved CO₂ were retired for a person whose name is not public, and cannot be used again.');
+    ? say(
+        `二氧化碳减排量已为“${beneficiary}”注销，不可再次使用。`,
+        `of saved CO₂ were retired for “${beneficiary}” and cannot be used again.`,
+      )
+    : say(
+        '二氧化碳减排量已注销，不可再次使用。受益人为个人，姓名未公开。',
+        'of saved CO₂ were retired for a person whose name is not public, and cannot be used again.',
+      );
 
 function source({ class: unit }: Certified): string {
   const [scheme = '', method = '', region = '', year = ''] = unit.split(':');
@@ -82,7 +117,14 @@ interface Shown {
   children?: View;
 }
 
-export function Sheet({ of, names, standing = () => 'checked', onPaper, isSynthetic, children }: Shown): View {
+export function Sheet({
+  of,
+  names,
+  standing = () => 'checked',
+  onPaper,
+  isSynthetic,
+  children,
+}: Shown): View {
   const languages: Language[] = onPaper ? ['zh', 'en'] : [languageNow()];
   /** The same in each language of the sheet, one below the other. */
   const each = (text: () => string): View[] =>
@@ -94,12 +136,22 @@ export function Sheet({ of, names, standing = () => 'checked', onPaper, isSynthe
   // Anybody can write a sentence into a file. It stands here only if the ledger has it.
   const isStated = of.statement && standing('statement') === 'checked';
   const rows: [View[], string, unknown][] = [
-    [label('减排量', 'Retired'), 'grams', `${count(of.grams)} ${grams} (${decimal(of.grams, 6, 6)} t)`],
-    [label('注销方', 'Retired by'), 'account', each(() => titleOf(names?.get(of.holder), say('个人账户，姓名不公开', 'a personal account')))],
+    [
+      label('减排量', 'Retired'),
+      'grams',
+      `${count(of.grams)} ${grams} (${decimal(of.grams, 6, 6)} t)`,
+    ],
+    [
+      label('注销方', 'Retired by'),
+      'account',
+      each(() => titleOf(names?.get(of.holder), say('个人账户，姓名不公开', 'a personal account'))),
+    ],
     [label('日期', 'Date'), 'time', each(() => timeText(of.time))],
     [label('来源', 'Source'), 'class', each(() => source(of))],
     [label('用途', 'Purpose'), 'purpose', each(() => purposeName(of.purpose))],
-    ...(isStated ? [[label('声明', 'Statement'), 'statement', of.statement] as [View[], string, unknown]] : []),
+    ...(isStated
+      ? [[label('声明', 'Statement'), 'statement', of.statement] as [View[], string, unknown]]
+      : []),
     [label('减排量序号', 'Serial numbers'), 'first', `${count(of.first)} – ${count(of.last)}`],
     [label('编号', 'ID'), 'id', html`<code>${of.id}</code>`],
   ];
@@ -112,7 +164,12 @@ export function Sheet({ of, names, standing = () => 'checked', onPaper, isSynthe
       <p class="big">${each(() => sentence(of))}</p>
     </div>
     <dl class="facts">
-      ${rows.map(([name, key, shown]) => html`<div data-fact data-mark=${standing(key)}><dt>${name}</dt><dd><span>${shown}</span></dd></div>`)}
+      ${rows.map(
+        ([name, key, shown]) => html`<div data-fact data-mark=${standing(key)}>
+          <dt>${name}</dt>
+          <dd><span>${shown}</span></dd>
+        </div>`,
+      )}
     </dl>
     <p class="signers">
       ${label('签名单位', 'Signed by')} <b>${of.signers.map(nameOf).join(' · ')}</b>

@@ -59,12 +59,18 @@ export function useSums(version = 0): Sums {
     if (check) return html`<${FailedCheck} check=${check} />`;
     if (waiting) {
       return html`<p class="note">
-        ${say(`可在本浏览器中复算全部 ${count(waiting)} 条记录。`, `This browser can add up all ${count(waiting)} entries itself.`)}
-        ${' '}<button onClick=${begin}>${say('开始核对', 'Check the sums')}</button>
+        ${say(
+          `可在本浏览器中复算全部 ${count(waiting)} 条记录。`,
+          `This browser can add up all ${count(waiting)} entries itself.`,
+        )}
+        ${' '}
+        <button onClick=${begin}>${say('开始核对', 'Check the sums')}</button>
       </p>`;
     }
     return isWanted && !value
-      ? html`<p role="status">${say(`已核对 ${count(done)} 条。`, `${count(done)} entries are added up.`)}</p>`
+      ? html`<p role="status">
+          ${say(`已核对 ${count(done)} 条。`, `${count(done)} entries are added up.`)}
+        </p>`
       : null;
   }
 }

@@ -39,13 +39,19 @@ export function useList<T>(path: string): Rows<T> {
   };
 }
 
-function readPage<T>(path: string, paging: { cursor: string | null; limit?: number }): Promise<Page<T>> {
+function readPage<T>(
+  path: string,
+  paging: { cursor: string | null; limit?: number },
+): Promise<Page<T>> {
   const [plain = '', query = ''] = path.split('?', 2);
   return askJson(listPath(plain, { ...Object.fromEntries(new URLSearchParams(query)), ...paging }));
 }
 
 /** All rows of a list that `keep` accepts. Past the limit it throws, so that no export is ever partial. */
-export async function readForExport<T>(path: string, keep: (row: T) => boolean = () => true): Promise<T[]> {
+export async function readForExport<T>(
+  path: string,
+  keep: (row: T) => boolean = () => true,
+): Promise<T[]> {
   const rows: T[] = [];
   let cursor: string | null = null;
   for (let n = 0; n < exportRequestsMax; n += 1) {
@@ -55,7 +61,12 @@ export async function readForExport<T>(path: string, keep: (row: T) => boolean =
     cursor = page.next;
   }
   const most = count(exportRowsMax);
-  throw new Error(say(`列表过长（上限 ${most} 行），请缩小筛选范围或使用 API。`, `The list is too long (${most} rows at most). Narrow the filter, or use the API.`));
+  throw new Error(
+    say(
+      `列表过长（上限 ${most} 行），请缩小筛选范围或使用 API。`,
+      `The list is too long (${most} rows at most). Narrow the filter, or use the API.`,
+    ),
+  );
 }
 
 async function readPages<T>(path: string, pages: number): Promise<Page<T>> {
@@ -97,15 +108,17 @@ export interface Row {
   isOff?: boolean;
 }
 
-export const Entry = ({ link, title, amount, below, isOff }: Row): View =>
-  html`<li class=${isOff ? 'off' : ''}>
-    <a href=${link}>${title}</a>
-    ${amount && html`<b class="amount">${amount}</b>`}
-    ${below && html`<p>${below}</p>`}
-  </li>`;
+export const Entry = ({ link, title, amount, below, isOff }: Row): View => html`<li
+  class=${isOff ? 'off' : ''}
+>
+  <a href=${link}>${title}</a>
+  ${amount && html`<b class="amount">${amount}</b>`}
+  ${below && html`<p>${below}</p>`}
+</li>`;
 
-export const Nothing = ({ children }: { children?: View }): View =>
-  html`<p class="empty">${children ?? say('暂无内容。', 'Nothing here yet.')}</p>`;
+export const Nothing = ({ children }: { children?: View }): View => html`<p class="empty">
+  ${children ?? say('暂无内容。', 'Nothing here yet.')}
+</p>`;
 
 interface Shown<T> {
   /** Of the CSV file. Empty for a list without one. */
@@ -122,13 +135,23 @@ export function ExportCsv<T>({ name, fields, list }: Omit<Shown<T>, 'row'>): Vie
     try {
       const rows = await list.all();
       saveCsv(name, fields, rows);
-      setState({ isBusy: false, status: say(`已导出 ${count(rows.length)} 行`, `Rows exported: ${count(rows.length)}`) });
+      setState({
+        isBusy: false,
+        status: say(`已导出 ${count(rows.length)} 行`, `Rows exported: ${count(rows.length)}`),
+      });
     } catch (fault) {
-      setState({ isBusy: false, status: say('导出失败：', 'Nothing was exported: ') + (fault as Error).message });
+      setState({
+        isBusy: false,
+        status: say('导出失败：', 'Nothing was exported: ') + (fault as Error).message,
+      });
     }
   };
-  return html`<button class="plain" disabled=${isBusy} onClick=${start}>${say('导出表格', 'Export CSV')}</button>
-    <small aria-live="polite">${status}</small>`;
+  return html`
+    <button class="plain" disabled=${isBusy} onClick=${start}>
+      ${say('导出表格', 'Export CSV')}
+    </button>
+    <small aria-live="polite">${status}</small>
+  `;
 }
 
 /** A whole list with what can be done with it. */
@@ -138,9 +161,10 @@ export function List<T>({ name, fields, list, row }: Shown<T>): View {
   if (!list.rows.length && !list.more) return html`<${Nothing} />`;
   return html`<div>
     <ol class="entries">${list.rows.map((each) => html`<${Entry} ...${row(each)} />`)}</ol>
-    ${(list.more || name) &&
-    html`<p class="below">
-      ${list.more && html`<button class="quiet" onClick=${list.more}>${say('更多', 'More')}</button>`}
+    ${(list.more || name) && html`<p class="below">
+      ${list.more && html`<button class="quiet" onClick=${list.more}>
+        ${say('更多', 'More')}
+      </button>`}
       ${name && html`<${ExportCsv} name=${name} fields=${fields} list=${list} />`}
     </p>`}
   </div>`;

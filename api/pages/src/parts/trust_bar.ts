@@ -11,7 +11,10 @@ export const useTrust = (version = 0) => useAnswer('trust', trust, version);
 function Since({ before }: Trust): View {
   if (!before) return null;
   return html`<span data-fact data-mark="checked">
-    <${Mark} is="checked" /> ${say(`自您 ${day(before.seen)} 访问以来，历史记录未被修改`, `Unchanged since your last visit on ${day(before.seen)}`)}
+    <${Mark} is="checked" /> ${say(
+      `自您 ${day(before.seen)} 访问以来，历史记录未被修改`,
+      `Unchanged since your last visit on ${day(before.seen)}`,
+    )}
   </span>`;
 }
 
@@ -19,7 +22,9 @@ function Since({ before }: Trust): View {
 function New({ before, checkpoint }: Trust): View {
   const added = checkpoint.size - (before?.size ?? checkpoint.size);
   if (!before || added <= 0) return null;
-  return html`<a href="${to('log')}?from=${before.size}">${say(`新增 ${count(added)} 条`, `${count(added)} new`)}</a>`;
+  return html`<a href="${to('log')}?from=${before.size}">
+    ${say(`新增 ${count(added)} 条`, `${count(added)} new`)}
+  </a>`;
 }
 
 /** The log and its hashes. */
@@ -57,7 +62,10 @@ export function TrustAlarm(): View {
 export function TrustBar(): View {
   const { value, check, problem } = useTrust();
   if (check || problem) return null;
-  if (!value) return html`<p class="trust soft" role="status">${say('正在核对签名…', 'Checking signatures…')}</p>`;
+  if (!value)
+    return html`<p class="trust soft" role="status">
+      ${say('正在核对签名…', 'Checking signatures…')}
+    </p>`;
   const { cosigners } = value.checkpoint;
   const nameOf = (id: string): string =>
     titleOf(value.genesis.members.find(({ member }) => member === id)?.name, id);
@@ -65,9 +73,19 @@ export function TrustBar(): View {
     <details class="opens">
       <summary>
         <span>
-          <${Mark} is="checked" /> ${say(`${cosigners.length} 家单位已签名：`, `Signed by ${cosigners.length === 1 ? 'one organisation' : `${cosigners.length} organisations`}: `)}
-          ${cosigners.map((member, i) => html`${i > 0 && say('、', ', ')}<b data-fact data-mark="checked">${nameOf(member)}</b>`)}${say('。', '.')}
-          ${' '}<${Since} ...${value} />
+          <${Mark} is="checked" /> ${say(
+            `${cosigners.length} 家单位已签名：`,
+            `Signed by ${cosigners.length === 1 ? 'one organisation' : `${cosigners.length} organisations`}: `,
+          )}
+          ${cosigners.map(
+            (member, i) => html`
+              ${i > 0 && say('、', ', ')}
+              <b data-fact data-mark="checked">${nameOf(member)}</b>
+            `,
+          )}
+          ${say('。', '.')}
+          ${' '}
+          <${Since} ...${value} />
         </span>
       </summary>
       <${Signatures} ...${value} />

@@ -36,7 +36,12 @@ const defaultWidth = 24;
 const formats = { text: 49, whole: 3, decimals: 4, micro: 164, time: 165 };
 const formatIds = Object.values(formats);
 
-const names: { [letter: string]: string } = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+const names: { [letter: string]: string } = {
+  '&': '&amp;',
+  '<': '&lt;',
+  '>': '&gt;',
+  '"': '&quot;',
+};
 
 /** XML has no control characters, and spreadsheets read `_x0041_` as a letter. */
 const escaped = (text: string): string =>
@@ -47,17 +52,24 @@ const escaped = (text: string): string =>
     .replace(/_(?=x[0-9a-f]{4}_)/gi, '_x005F_')
     .replace(/[&<>"]/g, (letter) => names[letter] ?? '');
 
-const columnName = (n: number): string => (n < 26 ? '' : columnName(Math.floor(n / 26) - 1)) + String.fromCharCode(65 + (n % 26));
+const columnName = (n: number): string =>
+  (n < 26 ? '' : columnName(Math.floor(n / 26) - 1)) + String.fromCharCode(65 + (n % 26));
 
 /** A number that a spreadsheet cannot hold exactly becomes text. */
 function contentOf(cell: NonNullable<Cell>): [format: number, value: string] {
   if (typeof cell === 'string') return [formats.text, cell];
-  if (typeof cell === 'number') return [Number.isFinite(cell) ? formats.decimals : formats.text, `${cell}`];
-  if (typeof cell === 'bigint') return [`${cell}`.length <= digitsMost ? formats.whole : formats.text, `${cell}`];
-  if ('time' in cell) return [formats.time, `${(Date.parse(`${cell.time}Z`) - Date.UTC(1899, 11, 30)) / 86_400_000}`];
+  if (typeof cell === 'number')
+    return [Number.isFinite(cell) ? formats.decimals : formats.text, `${cell}`];
+  if (typeof cell === 'bigint')
+    return [`${cell}`.length <= digitsMost ? formats.whole : formats.text, `${cell}`];
+  if ('time' in cell)
+    return [formats.time, `${(Date.parse(`${cell.time}Z`) - Date.UTC(1899, 11, 30)) / 86_400_000}`];
   const digits = `${cell.micro}`.replace('-', '').padStart(7, '0');
   const isExact = digits.replace(/0+$/, '').length <= digitsMost;
-  return [isExact ? formats.micro : formats.text, `${cell.micro < 0n ? '-' : ''}${digits.slice(0, -6)}.${digits.slice(-6)}`];
+  return [
+    isExact ? formats.micro : formats.text,
+    `${cell.micro < 0n ? '-' : ''}${digits.slice(0, -6)}.${digits.slice(-6)}`,
+  ];
 }
 
 function cellText(cell: Cell, place: string, isBold: boolean): string {
@@ -71,22 +83,36 @@ function cellText(cell: Cell, place: string, isBold: boolean): string {
 
 function* sheetText({ name, rows, totals = [], widths = [] }: Sheet): Generator<string> {
   const all = rows.concat(totals);
-  if (all.length > rowsMost) throw new Error(say(`“${name}”超过了 Excel 的行数上限。`, `“${name}” has more rows than Excel can open.`));
+  if (all.length > rowsMost)
+    throw new Error(
+      say(`“${name}”超过了 Excel 的行数上限。`, `“${name}” has more rows than Excel can open.`),
+    );
   const length = all.reduce((most, row) => Math.max(most, row.length), 1);
-  const columns = Array.from({ length }, (_, n) => `<col min="${n + 1}" max="${n + 1}" width="${widths[n] ?? defaultWidth}" customWidth="1"/>`);
+  const columns = Array.from(
+    { length },
+    (_, n) =>
+      `<col min="${n + 1}" max="${n + 1}" width="${widths[n] ?? defaultWidth}" customWidth="1"/>`,
+  );
   const pane = '<pane ySplit="1" topLeftCell="A2" activePane="bottomLeft" state="frozen"/>';
   const rowText = (row: Cell[], line: number): string =>
     `<row r="${line}">${row.map((cell, n) => cellText(cell, columnName(n) + line, line === 1 || line > rows.length)).join('')}</row>`;
   yield `<worksheet ${main}><sheetViews><sheetView workbookViewId="0">${pane}</sheetView></sheetViews><cols>${columns.join('')}</cols><sheetData>`;
   for (let first = 0; first < all.length; first += rowsAtOnce) {
-    yield all.slice(first, first + rowsAtOnce).map((row, n) => rowText(row, first + n + 1)).join('');
+    yield all
+      .slice(first, first + rowsAtOnce)
+      .map((row, n) => rowText(row, first + n + 1))
+      .join('');
   }
   yield '</sheetData></worksheet>';
 }
 
 // The first style is that of empty cells, in which users type their own formulas.
 const styles = ['<xf numFmtId="0"/>'].concat(
-  formatIds.flatMap((id) => [0, 1].map((font) => `<xf numFmtId="${id}" fontId="${font}" applyNumberFormat="1" applyFont="1"/>`)),
+  formatIds.flatMap((id) =>
+    [0, 1].map(
+      (font) => `<xf numFmtId="${id}" fontId="${font}" applyNumberFormat="1" applyFont="1"/>`,
+    ),
+  ),
 );
 const stylesText = `<styleSheet ${main}>
 <numFmts count="2"><numFmt numFmtId="${formats.micro}" formatCode="#,##0.00####"/><numFmt numFmtId="${formats.time}" formatCode="yyyy-mm-dd hh:mm:ss"/></numFmts>
@@ -95,10 +121,12 @@ const stylesText = `<styleSheet ${main}>
 <borders count="1"><border/></borders><cellStyleXfs count="1"><xf/></cellStyleXfs>
 <cellXfs count="${styles.length}">${styles.join('')}</cellXfs></styleSheet>`;
 
-const part = (path: string, type: string): string => `<Override PartName="/${path}" ContentType="${kind}.${type}+xml"/>`;
+const part = (path: string, type: string): string =>
+  `<Override PartName="/${path}" ContentType="${kind}.${type}+xml"/>`;
 const relation = (id: string, type: string, target: string): string =>
   `<Relationship Id="${id}" Type="${relations}/${type}" Target="${target}"/>`;
-const relationsOf = (all: string[]): string => `<Relationships xmlns="${office}/package/2006/relationships">${all.join('')}</Relationships>`;
+const relationsOf = (all: string[]): string =>
+  `<Relationships xmlns="${office}/package/2006/relationships">${all.join('')}</Relationships>`;
 
 /** Names of sheets have at most 31 letters, and some letters cannot be in them. */
 const nameOf = (name: string): string => escaped(name.replace(/[[\]:*?/\\']/g, ' ').slice(0, 31));
@@ -117,7 +145,13 @@ function filesOf(sheets: Sheet[]): Entry[] {
       'xl/workbook.xml',
       `<workbook ${main} xmlns:r="${relations}"><bookViews><workbookView/></bookViews><sheets>${sheets.map(({ name }, n) => `<sheet name="${nameOf(name)}" sheetId="${n + 1}" r:id="rId${n + 1}"/>`).join('')}</sheets></workbook>`,
     ],
-    ['xl/_rels/workbook.xml.rels', relationsOf([...paths.map((path, n) => relation(`rId${n + 1}`, 'worksheet', path)), relation('styles', 'styles', 'styles.xml')])],
+    [
+      'xl/_rels/workbook.xml.rels',
+      relationsOf([
+        ...paths.map((path, n) => relation(`rId${n + 1}`, 'worksheet', path)),
+        relation('styles', 'styles', 'styles.xml'),
+      ]),
+    ],
     ['xl/styles.xml', stylesText],
     ...sheets.map((sheet, n): Entry => [`xl/${paths[n]}`, sheetText(sheet)]),
   ];

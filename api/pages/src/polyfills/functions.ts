@@ -1,7 +1,8 @@
 // Functions that the pages or their libraries use, and that the oldest browsers lack. Every bundle imports this first.
 
 function provide(owner: object, name: string, value: unknown): void {
-  if (!(name in owner)) Object.defineProperty(owner, name, { value, writable: true, configurable: true });
+  if (!(name in owner))
+    Object.defineProperty(owner, name, { value, writable: true, configurable: true });
 }
 
 function at<Item>(this: ArrayLike<Item>, index: number): Item | undefined {
@@ -16,12 +17,19 @@ function findLastIndex(this: unknown[], test: Test): number {
   return index;
 }
 
-for (const owner of [Array.prototype, String.prototype, Object.getPrototypeOf(Uint8Array.prototype) as object]) provide(owner, 'at', at);
+for (const owner of [
+  Array.prototype,
+  String.prototype,
+  Object.getPrototypeOf(Uint8Array.prototype) as object,
+])
+  provide(owner, 'at', at);
 provide(Array.prototype, 'findLastIndex', findLastIndex);
 provide(Array.prototype, 'findLast', function (this: unknown[], test: Test) {
   return this[findLastIndex.call(this, test)];
 });
-provide(Object, 'hasOwn', (owner: object, name: string) => Object.prototype.hasOwnProperty.call(owner, name));
+provide(Object, 'hasOwn', (owner: object, name: string) =>
+  Object.prototype.hasOwnProperty.call(owner, name),
+);
 
 provide(AbortSignal, 'timeout', (ms: number) => {
   const controller = new AbortController();

@@ -104,7 +104,11 @@ function move(books: { [unit: string]: Places }, { unit, from, to, amount }: Mov
 
 function readMethodology(books: Books, payload: string): void {
   const { document } = (JSON.parse(payload) as { body: { document: string } }).body;
-  const read = JSON.parse(document) as { methodology: string; title: Bilingual; utc_offset_minutes: number };
+  const read = JSON.parse(document) as {
+    methodology: string;
+    title: Bilingual;
+    utc_offset_minutes: number;
+  };
   books.titles[read.methodology] = read.title;
   books.offsets[read.methodology] = read.utc_offset_minutes;
 }
@@ -130,8 +134,12 @@ function listWith(lists: { [name: string]: string }, digits: number, id = ''): s
 }
 
 /** `month:region`. A batch has no month if it ends after the first day of the next one. */
-function extentOf({ offsets }: Books, { methodology, region, period_start: start, period_end: end }: Header): string {
-  const month = (time: number): string => new Date((time + (offsets[methodology] ?? 0) * 60) * 1000).toISOString().slice(0, 7);
+function extentOf(
+  { offsets }: Books,
+  { methodology, region, period_start: start, period_end: end }: Header,
+): string {
+  const month = (time: number): string =>
+    new Date((time + (offsets[methodology] ?? 0) * 60) * 1000).toISOString().slice(0, 7);
   return `${month(end - dayS) <= month(start) ? month(start) : ''}:${region}`;
 }
 
@@ -141,7 +149,10 @@ function trackExtent(books: Books, { type, payload, public: shown, effects }: En
   if (!id || (effects.booked?.batches ?? 1) > 1) return '';
   if (type === 'activity.revoke') return listWith(books.extents, extentDigits, id);
   if (type === 'activity.submit') {
-    books.submitted[id] = extentOf(books, shown ?? (JSON.parse(payload ?? '') as { body: Header }).body);
+    books.submitted[id] = extentOf(
+      books,
+      shown ?? (JSON.parse(payload ?? '') as { body: Header }).body,
+    );
     return '';
   }
   const extent = books.submitted[id] ?? '';
@@ -161,19 +172,26 @@ export const cellsOf = ({ cells }: Books): Cell[] =>
     });
 
 /** The class of a figure, with its district in place of the city. */
-const unitOf = ({ class: unit, region }: Figure): string => (region ? unit.replace(/[^:]+(?=:\d+$)/, region) : unit);
+const unitOf = ({ class: unit, region }: Figure): string =>
+  region ? unit.replace(/[^:]+(?=:\d+$)/, region) : unit;
 
 /** What the entry added to the savings of a class, or took from them. */
 function savedBy(books: Books, { type, effects }: Entry): [string, bigint][] {
-  if (effects.figures) return effects.figures.map((figure) => [unitOf(figure), BigInt(figure.grams)]);
+  if (effects.figures)
+    return effects.figures.map((figure) => [unitOf(figure), BigInt(figure.grams)]);
   const debt = newDebt(books, effects);
   if (type !== 'activity.revoke') {
     const issued = (effects.credits ?? []).filter(({ from }) => from === 'issued');
     const [first] = issued;
-    if (first) books.batches[first.unit] = (books.batches[first.unit] ?? '') + (effects.batch?.id.slice(-digitsKept) ?? '');
+    if (first)
+      books.batches[first.unit] =
+        (books.batches[first.unit] ?? '') + (effects.batch?.id.slice(-digitsKept) ?? '');
     return issued.map(({ unit, amount }) => [unit, BigInt(amount)]);
   }
-  const taken = (effects.credits ?? []).map(({ unit, amount }): [string, bigint] => [unit, -BigInt(amount)]);
+  const taken = (effects.credits ?? []).map(({ unit, amount }): [string, bigint] => [
+    unit,
+    -BigInt(amount),
+  ]);
   // If nothing could be taken from anybody, no move names the class.
   const unit = taken[0]?.[0] ?? listWith(books.batches, digitsKept, effects.batch?.id);
   return debt ? [...taken, [unit, -debt]] : taken;
@@ -182,7 +200,8 @@ function savedBy(books: Books, { type, effects }: Entry): [string, bigint][] {
 function enter(books: Books, text: string, offsetMinutes: number): void {
   const entry = JSON.parse(text) as Entry;
   const { time, effects, type, outcome, payload } = entry;
-  if (type === 'methodology.publish' && outcome === 'applied' && payload) readMethodology(books, payload);
+  if (type === 'methodology.publish' && outcome === 'applied' && payload)
+    readMethodology(books, payload);
   const day = new Date(time + offsetMinutes * 60_000).toISOString().slice(0, 10);
   const isOfOne = type === 'activity.revoke' && (effects.booked?.batches ?? 1) === 1;
   const { id } = (isOfOne && effects.batch) || {};
@@ -192,13 +211,23 @@ function enter(books: Books, text: string, offsetMinutes: number): void {
   for (const [i, [unit, grams]] of savedBy(books, entry).entries()) {
     const figure = effects.figures?.[i];
     const [scheme, methodology, , year] = unit.split(':');
-    add(books.cells, [figure ? [figure.month, figure.region].join(':') : extent || ':', scheme, methodology, year].join(':'), grams);
+    add(
+      books.cells,
+      [
+        figure ? [figure.month, figure.region].join(':') : extent || ':',
+        scheme,
+        methodology,
+        year,
+      ].join(':'),
+      grams,
+    );
     add((books.months[day.slice(0, 7)] ??= {}), unit, grams);
     add(books.days, day, grams);
     if (id && !effects.figures) add(books.taken, id, -grams);
   }
   if (effects.document) books.documents[effects.document.ref] = effects.document.digest;
-  for (const { class: unit, grams } of effects.figures ?? []) move(books.credits, { unit, from: 'issued', to: 'held', amount: grams });
+  for (const { class: unit, grams } of effects.figures ?? [])
+    move(books.credits, { unit, from: 'issued', to: 'held', amount: grams });
   for (const each of effects.credits ?? []) move(books.credits, each);
   for (const each of effects.points ?? []) move(books.points, each);
 }
@@ -207,7 +236,7 @@ function enter(books: Books, text: string, offsetMinutes: number): void {
 async function readBundle(n: number, width: number): Promise<Uint8Array[]> {
   const bytes = await askBytes(`log/tile/entries/${tileName(n, width)}`);
   const entries: Uint8Array[] = [];
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const end = at + 2 + (bytes[at] ?? 0) * 256 + (bytes[at + 1] ?? 0);
     entries.push(bytes.subarray(at + 2, end));
     at = end;
@@ -217,9 +246,12 @@ async function readBundle(n: number, width: number): Promise<Uint8Array[]> {
 }
 
 /** The bundles from the one with entry `from` on. The next ones are on their way before they are needed. */
-async function* readBundles(from: number, size: number): AsyncGenerator<{ first: number; entries: Uint8Array[] }> {
+async function* readBundles(
+  from: number,
+  size: number,
+): AsyncGenerator<{ first: number; entries: Uint8Array[] }> {
   const asked: { first: number; answer: Promise<Uint8Array[]> }[] = [];
-  for (let next = from - (from % bundleSize); next < size || asked.length; ) {
+  for (let next = from - (from % bundleSize); next < size || asked.length;) {
     for (; next < size && asked.length < bundlesAhead; next += bundleSize) {
       const answer = readBundle(next / bundleSize, Math.min(bundleSize, size - next));
       answer.catch(() => undefined); // thrown when it is its turn
@@ -245,7 +277,9 @@ let own: Books | null = null;
 export const recallBooks = (ledger: string): Books => {
   const kept: Partial<Books> | null = recallJson(booksName(ledger)) ?? own;
   // Earlier pages kept less. Then everything is read once more.
-  return kept?.ledger === ledger && kept.cellsSize === kept.size ? (kept as Books) : emptyBooks(ledger);
+  return kept?.ledger === ledger && kept.cellsSize === kept.size
+    ? (kept as Books)
+    : emptyBooks(ledger);
 };
 
 function keepBooks(books: Books): void {
@@ -265,7 +299,8 @@ export async function addUp(
 ): Promise<Books> {
   const kept = recallBooks(ledger);
   // Another window may have added up more than this checkpoint has.
-  const books = kept.size > checkpoint.size ? emptyBooks(ledger) : (JSON.parse(JSON.stringify(kept)) as Books);
+  const books =
+    kept.size > checkpoint.size ? emptyBooks(ledger) : (JSON.parse(JSON.stringify(kept)) as Books);
   const peaks = books.peaks.map((peak) => fromBase64(peak) ?? new Uint8Array());
   const decoder = new TextDecoder('utf-8', { fatal: true });
   const missing = books.size < checkpoint.size ? readBundles(books.size, checkpoint.size) : [];

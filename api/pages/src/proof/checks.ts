@@ -51,15 +51,24 @@ const reasons: [RegExp, string][] = [
   [/^the node hides that something of this batch was taken back$/, '节点隐瞒了本批次的收回记录'],
   [/^the node left out entries$/, '节点遗漏了部分记录'],
   [/^the node says ([^]*), the signed entry ([^]*)$/, '节点返回 $1，已签名的记录为 $2'],
-  [/^the node shows other records than the provider has signed$/, '节点返回的记录与报送方的签名不一致'],
+  [
+    /^the node shows other records than the provider has signed$/,
+    '节点返回的记录与报送方的签名不一致',
+  ],
   [/^the node shows other results than the log has$/, '节点返回的结果与日志不一致'],
   [/^the parts of the month are not those that the members signed$/, '月度明细与成员的签名不一致'],
   [/^the policy is not the one that the ledger states$/, '签名规则与账本记载的不一致'],
   [/^the proof is not complete$/, '证明不完整'],
   [/^the receipt has no checkpoint$/, '回执缺少检查点'],
   [/^the receipt is for another entry$/, '回执属于另一条记录'],
-  [/^the sample was not drawn from the tree right after the submission$/, '样本不是依据报送后的账本状态抽取的'],
-  [/^this page computes the example "(.*)" in another way$/, '本页对算例“$1”的计算结果与方法学不一致'],
+  [
+    /^the sample was not drawn from the tree right after the submission$/,
+    '样本不是依据报送后的账本状态抽取的',
+  ],
+  [
+    /^this page computes the example "(.*)" in another way$/,
+    '本页对算例“$1”的计算结果与方法学不一致',
+  ],
   [/^too few members have signed this entry yet$/, '该记录的联署成员数量暂时不足'],
 ];
 

@@ -20,7 +20,10 @@ interface Node {
 
 /** The policy that follows from a genesis file (docs/formats.md, "Checkpoint"). */
 export function policyOfGenesis(text: string): string {
-  const genesis = JSON.parse(text) as { nodes: Node[]; consensus: { min_cosigners: number | null } };
+  const genesis = JSON.parse(text) as {
+    nodes: Node[];
+    consensus: { min_cosigners: number | null };
+  };
   const voters = genesis.nodes
     .filter(({ voter }) => voter)
     .sort((a, b) => (a.member < b.member ? -1 : 1));
@@ -97,7 +100,9 @@ async function compareWithNode<T extends Verdict>(verdict: T): Promise<T> {
   if (!verdict.ok || !nodeAddress()) return verdict;
   const theirs = await hashOfNode(verdict.index);
   const isSame = theirs === null || theirs === toHex(leafHash(JSON.stringify(verdict.leaf)));
-  return isSame ? verdict : { ...verdict, ok: false, standing: 'invalid', checks: [otherHistory, ...verdict.checks] };
+  return isSame
+    ? verdict
+    : { ...verdict, ok: false, standing: 'invalid', checks: [otherHistory, ...verdict.checks] };
 }
 
 /** Checks what somebody has chosen. Null if nobody has said whose signatures count. */
@@ -109,9 +114,13 @@ export async function checkChosen(text: string): Promise<Verdict | CompactVerdic
   if (isDecided || known.isPinned || !nodeAddress()) return verdict;
   // Other members may have signed it than those that this browser remembers.
   const newest = await newestPolicy();
-  return newest && newest !== known.policy ? compareWithNode(await checkFile(text, newest)) : verdict;
+  return newest && newest !== known.policy
+    ? compareWithNode(await checkFile(text, newest))
+    : verdict;
 }
 
 /** Also takes the text in the code of a printed certificate. */
 export const checkFile = (text: string, policy: string): Promise<Verdict | CompactVerdict> =>
-  withSignatures((isSigned) => (isCompact(text) ? verifyCompact : verifyFile)(text, policy, isSigned));
+  withSignatures((isSigned) =>
+    (isCompact(text) ? verifyCompact : verifyFile)(text, policy, isSigned),
+  );

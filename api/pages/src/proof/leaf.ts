@@ -43,6 +43,8 @@ export function proveLeaf(index: number): Promise<ProvenLeaf> {
 
 /** How many points of a refund had expired. The shop pays them back, but the customer does not get them. */
 export function expiredIn({ leaf }: ProvenLeaf): bigint {
-  const { points = [] } = (leaf as unknown as { effects: { points?: { to: string; amount: string }[] } }).effects;
+  const { points = [] } = (
+    leaf as unknown as { effects: { points?: { to: string; amount: string }[] } }
+  ).effects;
   return sum(points.filter(({ to }) => to === 'expired').map(({ amount }) => amount));
 }

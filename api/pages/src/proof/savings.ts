@@ -71,7 +71,11 @@ async function ask<T>(path: string): Promise<T | null> {
 }
 
 /** Those whose signature under the text is good, and whether they are enough. */
-async function signersOf({ savings, signatures }: Signed, size: number, file: string): Promise<[string[], boolean]> {
+async function signersOf(
+  { savings, signatures }: Signed,
+  size: number,
+  file: string,
+): Promise<[string[], boolean]> {
   const policies = readPolicies(file);
   const policy = policies.filter(({ from }) => from <= size).pop() ?? policies[0];
   if (!policy) return [[], false];
@@ -88,7 +92,8 @@ async function signersOf({ savings, signatures }: Signed, size: number, file: st
 }
 
 const isCurrent = (sums: Cells | SignedSums, { ledger, checkpoint }: Trust): boolean =>
-  sums.ledger === ledger && (sums.size >= checkpoint.size || sums.time > Date.parse(checkpoint.time) - oldAfterMs);
+  sums.ledger === ledger &&
+  (sums.size >= checkpoint.size || sums.time > Date.parse(checkpoint.time) - oldAfterMs);
 
 /**
  * Null if there are none, or if too few members have signed them lately. Rejects with Distrust if the node shows
@@ -113,8 +118,14 @@ const askCells = (from: string | null, to: string | null): Promise<SignedSavings
 
 function readCells({ savings, parts }: SignedSavings2): Cells {
   const { undated = [], ...sums } = JSON.parse(savings) as Cells & { undated?: Cell[] };
-  const months = [...parts.map((text) => JSON.parse(text) as { month: string; cells: Cell[] }), { month: null, cells: undated }];
-  return { ...sums, cells: months.flatMap(({ month, cells }) => cells.map((cell) => ({ ...cell, month }))) };
+  const months = [
+    ...parts.map((text) => JSON.parse(text) as { month: string; cells: Cell[] }),
+    { month: null, cells: undated },
+  ];
+  return {
+    ...sums,
+    cells: months.flatMap(({ month, cells }) => cells.map((cell) => ({ ...cell, month }))),
+  };
 }
 
 /** One month of version 2, by default the newest, without any check. Null if the node has none. */
@@ -127,12 +138,18 @@ export async function unverifiedCells(month: string | null): Promise<Cells | nul
  * Version 2. `to` defaults to the newest month, and `from` to `to`. Null if the node has none. Rejects with Distrust
  * if the node changes, adds or omits a month.
  */
-export async function signedCells(known: Trust, from: string | null, to: string | null): Promise<SignedCells | null> {
+export async function signedCells(
+  known: Trust,
+  from: string | null,
+  to: string | null,
+): Promise<SignedCells | null> {
   const answer = await askCells(from, to);
   if (!answer) return null;
   const sums = readCells({ ...answer, parts: [] });
   const last = to ?? sums.months.at(-1)?.month ?? '';
-  const digests = sums.months.filter(({ month }) => month >= (from ?? last) && month <= last).map(({ digest }) => digest);
+  const digests = sums.months
+    .filter(({ month }) => month >= (from ?? last) && month <= last)
+    .map(({ digest }) => digest);
   if (sums.savings !== 2 || answer.parts.map((text) => sha256Hex(text)).join() !== digests.join()) {
     fail('total', 'the parts of the month are not those that the members signed');
   }

@@ -11,8 +11,15 @@ const knownMost = 1000;
 async function isValid([message, signature, publicKey]: Asked): Promise<boolean> {
   try {
     const [text, key, sign] = [message, publicKey, signature].map((bytes) => new Uint8Array(bytes));
-    const imported = await crypto.subtle.importKey('raw', key as BufferSource, 'Ed25519', false, ['verify']);
-    return await crypto.subtle.verify('Ed25519', imported, sign as BufferSource, text as BufferSource);
+    const imported = await crypto.subtle.importKey('raw', key as BufferSource, 'Ed25519', false, [
+      'verify',
+    ]);
+    return await crypto.subtle.verify(
+      'Ed25519',
+      imported,
+      sign as BufferSource,
+      text as BufferSource,
+    );
   } catch {
     // Older browsers do not know this signature, and pages without HTTPS may not use it.
     const { verifySignature } = await import('./ed25519.js');
@@ -34,6 +41,8 @@ export async function withSignatures<T>(verify: (isSigned: VerifySignature) => T
       return known.get(name) ?? true;
     });
     if (!asked.size) return result;
-    await Promise.all([...asked].map(async ([name, words]) => known.set(name, await isValid(words))));
+    await Promise.all(
+      [...asked].map(async ([name, words]) => known.set(name, await isValid(words))),
+    );
   }
 }

@@ -7,8 +7,13 @@ const hashLength = 32;
 
 /** `1234067` is `x001/x234/067` in the address of a tile. The last tile may have fewer entries. */
 export function tileName(n: number, width = tileWidth): string {
-  const groups = String(n).padStart(3, '0').replace(/\B(?=(\d{3})+$)/g, ' ').split(' ');
-  const name = groups.map((group, i) => (i < groups.length - 1 ? 'x' : '') + group.padStart(3, '0')).join('/');
+  const groups = String(n)
+    .padStart(3, '0')
+    .replace(/\B(?=(\d{3})+$)/g, ' ')
+    .split(' ');
+  const name = groups
+    .map((group, i) => (i < groups.length - 1 ? 'x' : '') + group.padStart(3, '0'))
+    .join('/');
   return width < tileWidth ? `${name}.p/${width}` : name;
 }
 

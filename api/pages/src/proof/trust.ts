@@ -86,13 +86,17 @@ const memoryName = (): string => `ledger ${nodeAddress()}`;
 export const recallLedger = (): Memory | null => recallJson<Memory>(memoryName());
 
 /** Who has signed. While a member changes its node, it signs with two keys (docs/formats.md §5), and is still one. */
-export const membersOf = (cosigners: string[]): string[] =>
-  [...new Set(cosigners.map((name) => name.replace(/\.leaving$/, '')))];
+export const membersOf = (cosigners: string[]): string[] => [
+  ...new Set(cosigners.map((name) => name.replace(/\.leaving$/, ''))),
+];
 
 type Earlier = Pick<Memory, 'size' | 'root'>;
 
 /** The newest checkpoint. The earlier one has to be a part of it. */
-async function readGrowth(known: Earlier, policy: Promise<string> | string): Promise<CheckpointVerdict> {
+async function readGrowth(
+  known: Earlier,
+  policy: Promise<string> | string,
+): Promise<CheckpointVerdict> {
   const [answer, keys] = await Promise.all([askText(`log/consistency?from=${known.size}`), policy]);
   const verdict = await withSignatures((isSigned) => verifyGrowth(known, answer, keys, isSigned));
   mustHold(verdict);
@@ -171,7 +175,10 @@ async function readStating(policy: string, size: number, founding: Leaf): Promis
   const [, number = '1'] = /^# tanji policy (\d+) /.exec(policy) ?? [];
   const index = await leafOfMembership('1');
   const begin = index ? await readLeaf(index, size, policy) : founding;
-  return [begin, number === '1' ? begin : await readLeaf(await leafOfMembership(number), size, policy)];
+  return [
+    begin,
+    number === '1' ? begin : await readLeaf(await leafOfMembership(number), size, policy),
+  ];
 }
 
 const signatureChecks = new Set(['policy', 'log', 'cosignature', 'quorum']);
@@ -181,7 +188,13 @@ function checkpointOf({ receipts, checks, ok, standing }: Verdict): CheckpointVe
   const checkpoint = receipts[0]?.checkpoint;
   if (!checkpoint) return fail('receipt', 'the receipt has no checkpoint');
   const cosigners = membersOf(checkpoint.cosigners);
-  return { ...checkpoint, cosigners, ok, standing, checks: checks.filter(({ kind }) => signatureChecks.has(kind)) };
+  return {
+    ...checkpoint,
+    cosigners,
+    ok,
+    standing,
+    checks: checks.filter(({ kind }) => signatureChecks.has(kind)),
+  };
 }
 
 // Everything is asked for at once. The receipt of the first entry also brings the newest checkpoint.
@@ -189,7 +202,9 @@ function checkpointOf({ receipts, checks, ok, standing }: Verdict): CheckpointVe
 // that both begin with the same entry.
 async function establish(before = recallLedger()): Promise<Trust> {
   const asked = askText('log/policy');
-  const growth = before && readGrowth(before, asked).catch(async (fault: unknown) => explain(fault, await asked, before));
+  const growth =
+    before &&
+    readGrowth(before, asked).catch(async (fault: unknown) => explain(fault, await asked, before));
   growth?.catch(() => undefined); // thrown below, unless another ledger is the cause
   const [policy, receipt] = await Promise.all([asked, askText('v1/leaves/0/receipt')]);
   const proven = await proveEntry(0, receipt, policy);

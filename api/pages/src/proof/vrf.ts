@@ -26,7 +26,9 @@ const bytesOf = (number: bigint, length: number): Uint8Array =>
 function pointFor(key: Uint8Array, text: Uint8Array): Point {
   for (let tries = 0; ; tries += 1) {
     try {
-      const point = Point.fromBytes(hash([suite, 1], key, text, [tries, 0]).subarray(0, 32)).clearCofactor();
+      const point = Point.fromBytes(
+        hash([suite, 1], key, text, [tries, 0]).subarray(0, 32),
+      ).clearCofactor();
       if (!point.is0()) return point;
     } catch {
       // not on the curve
@@ -36,7 +38,8 @@ function pointFor(key: Uint8Array, text: Uint8Array): Point {
 
 const challenge = (key: Uint8Array, points: Uint8Array[]): Uint8Array =>
   hash([suite, 2], key, ...points, [0]).slice(0, 16);
-const outputOf = (gamma: Point): Uint8Array => hash([suite, 3], gamma.clearCofactor().toBytes(), [0]);
+const outputOf = (gamma: Point): Uint8Array =>
+  hash([suite, 3], gamma.clearCofactor().toBytes(), [0]);
 
 export function prove(seed: Uint8Array, text: Uint8Array): Proven {
   const { scalar, prefix, pointBytes } = utils.getExtendedPublicKey(seed);
@@ -46,7 +49,11 @@ export function prove(seed: Uint8Array, text: Uint8Array): Proven {
   const points = [h, gamma, Point.BASE.multiply(k), h.multiply(k)].map((point) => point.toBytes());
   const c = challenge(pointBytes, points);
   const s = (k + numberIn(c) * scalar) % order;
-  return { key: pointBytes, proof: join(gamma.toBytes(), c, bytesOf(s, 32)), output: outputOf(gamma) };
+  return {
+    key: pointBytes,
+    proof: join(gamma.toBytes(), c, bytesOf(s, 32)),
+    output: outputOf(gamma),
+  };
 }
 
 /** What the owner of this key has drawn. Null if the proof is not of this key and text. */
@@ -58,7 +65,10 @@ export function outputIn(proof: Uint8Array, key: Uint8Array, text: Uint8Array): 
     if (owner.isSmallOrder()) return null;
     const h = pointFor(key, text);
     const without = (whole: Point, part: Point): Uint8Array =>
-      whole.multiply(s, false).subtract(part.multiply(numberIn(c), false)).toBytes();
+      whole
+        .multiply(s, false)
+        .subtract(part.multiply(numberIn(c), false))
+        .toBytes();
     const points = [h.toBytes(), gamma.toBytes(), without(Point.BASE, owner), without(h, gamma)];
     return toHex(challenge(key, points)) === toHex(c) ? outputOf(gamma) : null;
   } catch {

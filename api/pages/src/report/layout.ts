@@ -8,7 +8,11 @@ import type { Model } from './model.js';
 export type Source = 'signed' | 'log' | 'node';
 
 export const sourceName = (source: Source): string =>
-  ({ signed: say('已联署', 'Signed'), log: say('未联署，可复算', 'Unsigned, auditable'), node: say('未联署', 'Unsigned') })[source];
+  ({
+    signed: say('已联署', 'Signed'),
+    log: say('未联署，可复算', 'Unsigned, auditable'),
+    node: say('未联署', 'Unsigned'),
+  })[source];
 
 export const tonnesSource = ({ sums }: Model): Source => (sums.isSigned ? 'signed' : 'node');
 
@@ -16,16 +20,22 @@ const ring = 'M3 8a5 5 0 1 0 10 0A5 5 0 1 0 3 8';
 const shapes = { signed: 'M3 8.5l3.5 3.5L13 4.5', log: `${ring}M3 8h10`, node: ring };
 
 /** With an empty text, only the symbol is visible. */
-export const mark = (source: Source, text = sourceName(source)): View =>
-  html`<span class="mark ${source === 'signed' ? 'checked' : ''}" data-source=${source} title=${sourceName(source)}>
-    <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${shapes[source]} /></svg>
-    <span class=${text ? '' : 'unseen'}>${text || sourceName(source)}</span>
-  </span>`;
+export const mark = (source: Source, text = sourceName(source)): View => html`<span
+  class="mark ${source === 'signed' ? 'checked' : ''}"
+  data-source=${source}
+  title=${sourceName(source)}
+>
+  <svg viewBox="0 0 16 16" aria-hidden="true"><path d=${shapes[source]} /></svg>
+  <span class=${text ? '' : 'unseen'}>${text || sourceName(source)}</span>
+</span>`;
 
-export const heading = (finding: string, source: Source | null, note: string): View =>
-  html`<h2><span>${finding}</span> ${source && mark(source)}</h2><small>${note}</small>`;
+export const heading = (finding: string, source: Source | null, note: string): View => html`
+  <h2><span>${finding}</span> ${source && mark(source)}</h2>
+  <small>${note}</small>
+`;
 
-export const sentences = (...all: (string | false)[]): string => all.filter(Boolean).join(say('', ' '));
+export const sentences = (...all: (string | false)[]): string =>
+  all.filter(Boolean).join(say('', ' '));
 
 export type Row = View[];
 
@@ -42,14 +52,17 @@ interface TableProps {
 export function table({ head, rows, totals = [], printed = Infinity, rest }: TableProps): View {
   if (!rows.length) return null;
   const cut = rows.length > printed ? printed - 1 : Infinity;
-  const line = ([name, ...cells]: Row, kind: string): View =>
-    html`<tr class=${kind}><th scope="row">${name}</th>${cells.map((cell, n) => html`<td data-label=${head[n + 1]}>${cell}</td>`)}</tr>`;
+  const line = ([name, ...cells]: Row, kind: string): View => html`<tr class=${kind}>
+    <th scope="row">${name}</th>
+    ${cells.map((cell, n) => html`<td data-label=${head[n + 1]}>${cell}</td>`)}
+  </tr>`;
   const more = rows.length - cut;
   return html`<table>
     <thead><tr>${head.map((name) => html`<th scope="col">${name}</th>`)}</tr></thead>
     <tbody>
       ${rows.map((row, n) => line(row, n < cut ? '' : 'noprint'))}
-      ${more > 0 && line([say(`其余 ${more} 项`, `${more} more`), ...(rest?.(cut) ?? [])], 'r-paper')}
+      ${more > 0 &&
+        line([say(`其余 ${more} 项`, `${more} more`), ...(rest?.(cut) ?? [])], 'r-paper')}
       ${totals.map((row, n) => line(row, n ? '' : 'r-total'))}
     </tbody>
   </table>`;

@@ -56,13 +56,17 @@ export interface Model {
 const gramsOf = (all: { grams: string | bigint }[]): bigint => sum(all.map(({ grams }) => grams));
 export const roundedOf = (parts: Part[]): bigint => sum(parts.map(({ rounded }) => rounded));
 const partOf = (key: string, cells: Cell[]): Part => ({ key, grams: gramsOf(cells), rounded: 0n });
-const largestFirst = (a: Part, b: Part): number => Number(!a.key) - Number(!b.key) || Number(b.grams - a.grams);
+const largestFirst = (a: Part, b: Part): number =>
+  Number(!a.key) - Number(!b.key) || Number(b.grams - a.grams);
 
-export const changeOf = (now: number, before: number): number | null => (before > 0 ? (now / before - 1) * 100 : null);
+export const changeOf = (now: number, before: number): number | null =>
+  before > 0 ? (now / before - 1) * 100 : null;
 
 /** A city or a province is no district. */
-export const districtOf = ({ region }: Cell): string => (!region || /^(CN|\d{4}00)$/.test(region) ? '' : region);
-export const districtName = (code: string): string => (code ? regionName(code) : say('未分区', 'No district'));
+export const districtOf = ({ region }: Cell): string =>
+  !region || /^(CN|\d{4}00)$/.test(region) ? '' : region;
+export const districtName = (code: string): string =>
+  code ? regionName(code) : say('未分区', 'No district');
 export const activityName = (key: string): string => key || say('其他场景', 'Other activity');
 
 export const activityOf = ({ methodology }: Cell, sums: SignedCells): string =>
@@ -78,11 +82,19 @@ export function groupBy<T>(all: T[], keyOf: (each: T) => string): Map<string, T[
 }
 
 /** Rounds each part up or down so that they add up to `target`: the largest remainders, plus `carry`, go up. */
-function apportion(parts: Part[], target: bigint, step: bigint, carry = new Map<string, bigint>()): void {
+function apportion(
+  parts: Part[],
+  target: bigint,
+  step: bigint,
+  carry = new Map<string, bigint>(),
+): void {
   for (const part of parts) part.rounded = part.grams - (((part.grams % step) + step) % step);
   const error = ({ key, grams, rounded }: Part): bigint => grams - rounded + (carry.get(key) ?? 0n);
-  const inexact = parts.filter(({ grams, rounded }) => grams !== rounded).sort((a, b) => Number(error(b) - error(a)));
-  for (const part of inexact.slice(0, Number((target - roundedOf(parts)) / step))) part.rounded += step;
+  const inexact = parts
+    .filter(({ grams, rounded }) => grams !== rounded)
+    .sort((a, b) => Number(error(b) - error(a)));
+  for (const part of inexact.slice(0, Number((target - roundedOf(parts)) / step)))
+    part.rounded += step;
   for (const part of parts) carry.set(part.key, error(part));
 }
 
@@ -90,20 +102,32 @@ type Periods = [own: Cell[], finished: Cell[], before: Cell[]];
 
 function compare(key: string, [own, finished, before]: Periods): Compared {
   const [now, then] = [gramsOf(finished), gramsOf(before)];
-  return { ...partOf(key, own), change: changeOf(Number(now), Number(then)), difference: now - then };
+  return {
+    ...partOf(key, own),
+    change: changeOf(Number(now), Number(then)),
+    difference: now - then,
+  };
 }
 
 /** Also lists what has fallen to zero. */
 function compareBy(periods: Periods, keyOf: (cell: Cell) => string): Compared[] {
   const groups = periods.map((cells) => groupBy(cells, keyOf));
   const keys = new Set(groups.flatMap((group) => [...group.keys()]));
-  return [...keys].map((key) => compare(key, groups.map((group) => group.get(key) ?? []) as Periods)).sort(largestFirst);
+  return [...keys]
+    .map((key) => compare(key, groups.map((group) => group.get(key) ?? []) as Periods))
+    .sort(largestFirst);
 }
 
-function crossTable(periods: Periods, sums: SignedCells, target: bigint, step: bigint): Pick<Model, 'districts' | 'activities'> {
+function crossTable(
+  periods: Periods,
+  sums: SignedCells,
+  target: bigint,
+  step: bigint,
+): Pick<Model, 'districts' | 'activities'> {
   const ranked = compareBy(periods, (cell) => activityOf(cell, sums)).map(({ key }) => key);
   const named = ranked.length > columnsMax ? ranked.slice(0, columnsMax - 1) : ranked;
-  const columnOf = (cell: Cell): string => (named.includes(activityOf(cell, sums)) ? activityOf(cell, sums) : '');
+  const columnOf = (cell: Cell): string =>
+    named.includes(activityOf(cell, sums)) ? activityOf(cell, sums) : '';
   const activities = compareBy(periods, columnOf);
   const cells = groupBy(periods[0], (cell) => `${districtOf(cell)} ${columnOf(cell)}`);
   const districts = compareBy(periods, districtOf).map((row) => ({
@@ -139,10 +163,20 @@ export function modelOf(report: Report, sums: SignedCells): Model {
   const step = 10n ** BigInt(6 - decimals);
   total.rounded = roundTo(total.grams, step);
 
-  const [own, other] = [partOf('', ofYear), partOf('', within(['']).filter(({ year }) => year !== report.period))];
+  const [own, other] = [
+    partOf('', ofYear),
+    partOf(
+      '',
+      within(['']).filter(({ year }) => year !== report.period),
+    ),
+  ];
   const cumulative = gramsOf(all);
   apportion([...history.filter(({ key }) => months.includes(key)), own], total.rounded, step);
-  apportion([...history.filter(({ key }) => !months.includes(key)), other], roundTo(cumulative, step) - total.rounded, step);
+  apportion(
+    [...history.filter(({ key }) => !months.includes(key)), other],
+    roundTo(cumulative, step) - total.rounded,
+    step,
+  );
 
   const isRunning = report.today <= report.to;
   return {

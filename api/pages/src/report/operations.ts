@@ -15,7 +15,9 @@ type Delivery = Report['deliveries'][number];
 
 /** One sum for each currency. */
 const moneySum = (all: { currency: string; value: string | bigint }[]): string =>
-  [...groupBy(all, ({ currency }) => currency)].map(([currency, its]) => moneyText(sum(its.map(({ value }) => value)), currency)).join(' + ');
+  [...groupBy(all, ({ currency }) => currency)]
+    .map(([currency, its]) => moneyText(sum(its.map(({ value }) => value)), currency))
+    .join(' + ');
 
 // --- Points ---
 
@@ -28,13 +30,18 @@ export const pointKinds = (): [keyof Programme['total'], string][] => [
 ];
 
 /** Points are rounded when they come from private state. */
-export const pointsSource = (all: Programme[]): Source => (all.some(({ step, total }) => step !== '1' && total.awarded !== null) ? 'node' : 'log');
+export const pointsSource = (all: Programme[]): Source =>
+  all.some(({ step, total }) => step !== '1' && total.awarded !== null) ? 'node' : 'log';
 
 /** Awards that the node rounded down to zero are unknown, and so is what remains of them. */
 export const knownPoints = ({ points }: Report): Programme[] =>
   points.map((each) => {
     if (each.step === '1' || each.total.awarded !== '0') return each;
-    return { ...each, total: { ...each.total, awarded: null, expired: null, revoked: null, outstanding: null }, period: { ...each.period, awarded: null } };
+    return {
+      ...each,
+      total: { ...each.total, awarded: null, expired: null, revoked: null, outstanding: null },
+      period: { ...each.period, awarded: null },
+    };
   });
 
 export const whyWithheld = ({ access, k }: Report, step: string): string =>
@@ -47,28 +54,68 @@ export const whyWithheld = ({ access, k }: Report, step: string): string =>
 
 function worth(all: Programme[], pointsOf: (programme: Programme) => string | null): string {
   if (all.some((each) => pointsOf(each) === null)) return '—';
-  return moneySum(all.map((each) => ({ currency: each.currency, value: BigInt(pointsOf(each) ?? 0) * BigInt(each.micro_per_point) })));
+  return moneySum(
+    all.map((each) => ({
+      currency: each.currency,
+      value: BigInt(pointsOf(each) ?? 0) * BigInt(each.micro_per_point),
+    })),
+  );
 }
 
 function Points(report: Report): View {
   const points = knownPoints(report);
-  if (!points.length) return html`<section>${heading(say('暂无积分计划', 'No points programme'), null, '')}</section>`;
-  const kinds = pointKinds().filter(([kind]) => kind !== 'revoked' || points.some(({ total }) => Number(total.revoked)));
-  const totals = (all: Programme[]): Row => kinds.map(([kind]) => worth(all, ({ total }) => total[kind]));
+  if (!points.length)
+    return html`<section>
+      ${heading(say('暂无积分计划', 'No points programme'), null, '')}
+    </section>`;
+  const kinds = pointKinds().filter(
+    ([kind]) => kind !== 'revoked' || points.some(({ total }) => Number(total.revoked)),
+  );
+  const totals = (all: Programme[]): Row =>
+    kinds.map(([kind]) => worth(all, ({ total }) => total[kind]));
   const row = (each: Programme): Row => [
-    html`${titleOf(each.title, each.programme)}<small>${moneyText(each.micro_per_point, each.currency)}${say('/积分', ' a point')}</small>`,
-    ...kinds.map(([kind]) => html`${worth([each], ({ total }) => total[kind])}<small class="noprint">${each.total[kind] !== null && count(each.total[kind]) + say(' 积分', ' pts')}</small>`),
+    html`
+      ${titleOf(each.title, each.programme)}
+      <small>${moneyText(each.micro_per_point, each.currency)}${say('/积分', ' a point')}</small>
+    `,
+    ...kinds.map(
+      ([kind]) => html`
+        ${worth([each], ({ total }) => total[kind])}
+        <small class="noprint">
+          ${each.total[kind] !== null && count(each.total[kind]) + say(' 积分', ' pts')}
+        </small>
+      `,
+    ),
   ];
   const hidden = points.filter(({ total }) => total.outstanding === null);
   const isHidden = hidden.length > 0;
-  const why = whyWithheld(report, [...new Set(hidden.map((each) => count(each.step)))].join(say(' 或 ', ' or ')));
+  const why = whyWithheld(
+    report,
+    [...new Set(hidden.map((each) => count(each.step)))].join(say(' 或 ', ' or ')),
+  );
   const step = count(Math.max(...points.map((each) => Number(each.step))));
   const source = pointsSource(points);
-  const figure = (source === 'node' && !isHidden ? say('约合 ', ' about ') : say('折合 ', ' ')) + worth(points, ({ total }) => (isHidden ? total.redeemed : total.outstanding));
-  const [awarded, redeemed] = [worth(points, ({ period }) => period.awarded), worth(points, ({ period }) => period.redeemed)];
-  const ofPeriod = (isHidden ? '' : say(`发放 ${awarded}、`, `${awarded} awarded, `)) + say(`兑换 ${redeemed}`, `${redeemed} redeemed`);
+  const figure =
+    (source === 'node' && !isHidden ? say('约合 ', ' about ') : say('折合 ', ' ')) +
+    worth(points, ({ total }) => (isHidden ? total.redeemed : total.outstanding));
+  const [awarded, redeemed] = [
+    worth(points, ({ period }) => period.awarded),
+    worth(points, ({ period }) => period.redeemed),
+  ];
+  const ofPeriod =
+    (isHidden ? '' : say(`发放 ${awarded}、`, `${awarded} awarded, `)) +
+    say(`兑换 ${redeemed}`, `${redeemed} redeemed`);
   return html`<section class="r-points">
-    ${heading((isHidden ? say('累计已兑换积分', 'Points redeemed to date:') : say('未兑付积分', 'Points outstanding:')) + figure, source, say(`开办以来累计，其中本期入账：${ofPeriod}`, `Since the start. Booked in this period: ${ofPeriod}`))}
+    ${heading(
+      (isHidden
+        ? say('累计已兑换积分', 'Points redeemed to date:')
+        : say('未兑付积分', 'Points outstanding:')) + figure,
+      source,
+      say(
+        `开办以来累计，其中本期入账：${ofPeriod}`,
+        `Since the start. Booked in this period: ${ofPeriod}`,
+      ),
+    )}
     ${table({
       head: [say('积分计划', 'Programme'), ...kinds.map(([, name]) => name)],
       rows: points.map(row),
@@ -76,39 +123,68 @@ function Points(report: Report): View {
       printed: 4,
       rest: (from) => totals(points.slice(from)),
     })}
-    <small>${sentences(
-      isHidden && say(`“—”：${why}。`, `Dashes: ${why.toLowerCase()}.`),
-      source === 'node' && say(`为保护个人信息，除已兑换外均经取整，取整单位最大为 ${step} 积分。`, `For privacy, all but redeemed points are rounded, in steps of up to ${step} points.`),
-    )}</small>
+    <small>
+      ${sentences(
+        isHidden && say(`“—”：${why}。`, `Dashes: ${why.toLowerCase()}.`),
+        source === 'node' &&
+          say(
+            `为保护个人信息，除已兑换外均经取整，取整单位最大为 ${step} 积分。`,
+            `For privacy, all but redeemed points are rounded, in steps of up to ${step} points.`,
+          ),
+      )}
+    </small>
   </section>`;
 }
 
 // --- Debts ---
 
 const debtStates = ['paid', 'open', 'closed'] as const;
-export const debtState = (state: Debt['state']): string => ({ open: say('未关账', 'Open'), closed: say('待付款', 'Due'), paid: say('已付款', 'Paid') })[state];
+export const debtState = (state: Debt['state']): string =>
+  ({ open: say('未关账', 'Open'), closed: say('待付款', 'Due'), paid: say('已付款', 'Paid') })[
+    state
+  ];
 
 export const debtsNote = ({ debts, debts_omitted: omitted, k }: Report): string =>
   debts
-    ? say(`金额向下取整，顾客不足 ${k} 户或金额过小的往来不列出（共 ${omitted} 笔）。付款以对账单为准。本表不公开。`, `Rounded down. Small debts and those with fewer than ${k} customers are left out (${omitted}). Pay by the statement. Not public.`)
+    ? say(
+        `金额向下取整，顾客不足 ${k} 户或金额过小的往来不列出（共 ${omitted} 笔）。付款以对账单为准。本表不公开。`,
+        `Rounded down. Small debts and those with fewer than ${k} customers are left out (${omitted}). Pay by the statement. Not public.`,
+      )
     : say('仅登记机构可见。', 'Only the registrar sees this table.');
 
 function Debts(report: Report): View {
   const isUnpaid = ({ state }: Debt): boolean => state !== 'paid';
-  const valueOf = (debts: Debt[]): number => Number(sum(debts.filter(isUnpaid).map(({ value }) => value)));
+  const valueOf = (debts: Debt[]): number =>
+    Number(sum(debts.filter(isUnpaid).map(({ value }) => value)));
   const all = report.debts ?? [];
-  const pairs = [...groupBy(all, ({ debtor, creditor }) => `${debtor} ${creditor}`).values()].sort((a, b) => valueOf(b) - valueOf(a));
+  const pairs = [...groupBy(all, ({ debtor, creditor }) => `${debtor} ${creditor}`).values()].sort(
+    (a, b) => valueOf(b) - valueOf(a),
+  );
   const amounts = (debts: Debt[]): Row => [
     ...debtStates.map((wanted) => moneySum(debts.filter(({ state }) => state === wanted)) || '—'),
     html`<b>${moneySum(debts.filter(isUnpaid)) || '—'}</b>`,
   ];
-  const names = ([debt]: Debt[]): string => `${titleOf(debt?.debtor_name, debt?.debtor)} → ${titleOf(debt?.creditor_name, debt?.creditor)}`;
+  const names = ([debt]: Debt[]): string =>
+    `${titleOf(debt?.debtor_name, debt?.debtor)} → ${titleOf(debt?.creditor_name, debt?.creditor)}`;
   const owed = moneySum(all.filter(isUnpaid));
-  const none = report.debts ? say('暂无可列示的待结算往来', 'No unpaid debt is large enough to list') : say('成员间往来', 'Who owes whom');
+  const none = report.debts
+    ? say('暂无可列示的待结算往来', 'No unpaid debt is large enough to list')
+    : say('成员间往来', 'Who owes whom');
   return html`<section class="r-debts">
-    ${heading(owed ? say(`成员间待结算至少 ${owed}`, `Members owe at least ${owed}`) : none, report.debts && 'node', say('各月轧差后净额，含本期及其他未付清的月份', 'Monthly net amounts, for this period and all unpaid months'))}
+    ${heading(
+      owed ? say(`成员间待结算至少 ${owed}`, `Members owe at least ${owed}`) : none,
+      report.debts && 'node',
+      say(
+        '各月轧差后净额，含本期及其他未付清的月份',
+        'Monthly net amounts, for this period and all unpaid months',
+      ),
+    )}
     ${table({
-      head: [say('付款方 → 收款方', 'Debtor → creditor'), ...debtStates.map(debtState), say('应付', 'Owed')],
+      head: [
+        say('付款方 → 收款方', 'Debtor → creditor'),
+        ...debtStates.map(debtState),
+        say('应付', 'Owed'),
+      ],
       rows: pairs.map((debts) => [names(debts), ...amounts(debts)]),
       totals: [[say('合计', 'Total'), ...amounts(all)]],
       printed: 6,
@@ -126,15 +202,20 @@ export const providerName = (each: Delivery): string => titleOf(each.provider_na
 
 export const deliveryState = ({ state }: Delivery): string =>
   ({
-    missing: say('未到', 'Missing'), delivered: say('已到', 'Received'), not_due: say('未到期', 'Not due'),
-    never: say('从未报送', 'Never sent'), ended: say('已停报', 'Ended'),
+    missing: say('未到', 'Missing'),
+    delivered: say('已到', 'Received'),
+    not_due: say('未到期', 'Not due'),
+    never: say('从未报送', 'Never sent'),
+    ended: say('已停报', 'Ended'),
   })[state];
 
 function gapsText(gaps: Report['gaps']): string {
   const last = gaps.at(-1);
   if (!last) return '';
   const days = dayNames(startOfDay(last.from), startOfDay(last.to));
-  return gaps.length === 1 ? days : say(`${days}等 ${gaps.length} 个时段`, `${days} and some earlier days`);
+  return gaps.length === 1
+    ? days
+    : say(`${days}等 ${gaps.length} 个时段`, `${days} and some earlier days`);
 }
 
 export function deliveryWarnings({ deliveries, gaps }: Report): string[] {
@@ -142,46 +223,88 @@ export function deliveryWarnings({ deliveries, gaps }: Report): string[] {
   const way = first && wayOf(first.methodology, first.title);
   const more = others.length ? say(`等 ${others.length + 1} 项`, ` and ${others.length} more`) : '';
   return [
-    first ? say(`${providerName(first)}（${way}）${more}数据未到`, `Data is overdue from ${providerName(first)} (${way})${more}`) : '',
-    gaps.length ? say(`${gapsText(gaps)}无任何单位报送`, `No provider has reported ${gapsText(gaps)}`) : '',
+    first
+      ? say(
+          `${providerName(first)}（${way}）${more}数据未到`,
+          `Data is overdue from ${providerName(first)} (${way})${more}`,
+        )
+      : '',
+    gaps.length
+      ? say(`${gapsText(gaps)}无任何单位报送`, `No provider has reported ${gapsText(gaps)}`)
+      : '',
   ].filter(Boolean);
 }
 
 function deliveryRow(each: Delivery): Row {
   const { days, last } = each;
   const covered = days.replaceAll('0', '').length;
-  const squares = (wanted: string): string => [...days].map((day, n) => (day === wanted ? `M${n * 10} 0h8v8h-8z` : '')).join('');
+  const squares = (wanted: string): string =>
+    [...days].map((day, n) => (day === wanted ? `M${n * 10} 0h8v8h-8z` : '')).join('');
   // A batch can span several days, and the node counts whole batches.
   const lastDay = last ? dayName(startOfDay(last.day)) : '';
   const notes = [
-    last && say(`止于${lastDay}的批次共 ${count(last.records)} 条`, `${count(last.records)} in batches ending ${lastDay}`),
+    last &&
+      say(
+        `止于${lastDay}的批次共 ${count(last.records)} 条`,
+        `${count(last.records)} in batches ending ${lastDay}`,
+      ),
     last?.waiting && say(`${count(last.waiting)} 条待核证`, `${count(last.waiting)} pending`),
-    last?.duplicates && say(`重复 ${count(last.duplicates)} 条`, `${count(last.duplicates)} duplicate`),
+    last?.duplicates &&
+      say(`重复 ${count(last.duplicates)} 条`, `${count(last.duplicates)} duplicate`),
   ];
   return [
     providerName(each),
     wayOf(each.methodology, each.title),
-    html`<svg class="r-strip" viewBox="0 0 310 8" role="img" aria-label=${say(`${covered} 天有数据`, `Days with data: ${covered}`)}><path d=${squares('0')} /><path d=${squares('1')} /></svg>`,
+    html`<svg
+      class="r-strip"
+      viewBox="0 0 310 8"
+      role="img"
+      aria-label=${say(`${covered} 天有数据`, `Days with data: ${covered}`)}
+    >
+      <path d=${squares('0')} />
+      <path d=${squares('1')} />
+    </svg>`,
     isMissing(each) ? html`<b class="r-late">${deliveryState(each)}</b>` : deliveryState(each),
     notes.filter(Boolean).join(say('，', ', ')) || '—',
   ];
 }
 
 function Deliveries({ deliveries }: Report): View {
-  const sorted = [...deliveries].sort((a, b) => worstFirst.indexOf(a.state) - worstFirst.indexOf(b.state));
+  const sorted = [...deliveries].sort(
+    (a, b) => worstFirst.indexOf(a.state) - worstFirst.indexOf(b.state),
+  );
   const received = deliveries.filter(({ state }) => state === 'delivered').length;
   const due = received + deliveries.filter(isMissing).length;
   return html`<section class="r-deliveries">
     ${heading(
-      due ? say(`昨日数据应到 ${due} 份，实到 ${received} 份`, `Yesterday's data: ${received} of ${due} deliveries received`) : say('昨日没有应到的数据', 'No delivery was due yesterday'),
+      due
+        ? say(
+            `昨日数据应到 ${due} 份，实到 ${received} 份`,
+            `Yesterday's data: ${received} of ${due} deliveries received`,
+          )
+        : say('昨日没有应到的数据', 'No delivery was due yesterday'),
       'node',
-      say('是否应到按以往报送间隔推算。人数过少而暂缓报送的，也显示为未到。', 'Due dates are inferred from past deliveries. Records held back for having too few people also show as missing.'),
+      say(
+        '是否应到按以往报送间隔推算。人数过少而暂缓报送的，也显示为未到。',
+        'Due dates are inferred from past deliveries. Records held back for having too few people also show as missing.',
+      ),
     )}
     ${table({
-      head: [say('报送单位', 'Provider'), say('场景', 'Activity'), say('近 31 天有数据的日期', 'Days with data, last 31'), say('昨日数据', 'Yesterday'), say('最新数据', 'Latest data')],
+      head: [
+        say('报送单位', 'Provider'),
+        say('场景', 'Activity'),
+        say('近 31 天有数据的日期', 'Days with data, last 31'),
+        say('昨日数据', 'Yesterday'),
+        say('最新数据', 'Latest data'),
+      ],
       rows: sorted.map(deliveryRow),
       printed: 8,
-      rest: (from) => ['', '', `${sorted.slice(from).filter(isMissing).length} ${say('项未到', 'missing')}`, say('详见 Excel', 'See the XLSX')],
+      rest: (from) => [
+        '',
+        '',
+        `${sorted.slice(from).filter(isMissing).length} ${say('项未到', 'missing')}`,
+        say('详见 Excel', 'See the XLSX'),
+      ],
     })}
   </section>`;
 }
@@ -193,10 +316,20 @@ function Legend(model: Model, signers: string): View {
     ['node', say('活跃户数、往来、报送情况', 'Active accounts, debts, deliveries')],
     [pointsSource(knownPoints(model.report)), say('积分', 'Points')],
   ];
-  const row = (source: Source, basis: string): Row => [mark(source), figures.filter(([its]) => its === source).map(([, name]) => name).join(say('、', '. ')) || '—', basis];
+  const row = (source: Source, basis: string): Row => [
+    mark(source),
+    figures
+      .filter(([its]) => its === source)
+      .map(([, name]) => name)
+      .join(say('、', '. ')) || '—',
+    basis,
+  ];
   const note = sentences(
     model.sums.isSigned && say(`联署成员：${signers}。`, `Signed by ${signers}.`),
-    say('签名证明各方账目一致；行为是否真实，由核查机构负责。', 'Signatures prove that members agree on the totals. Verifiers check that the activity took place.'),
+    say(
+      '签名证明各方账目一致；行为是否真实，由核查机构负责。',
+      'Signatures prove that members agree on the totals. Verifiers check that the activity took place.',
+    ),
   );
   return html`<section class="r-legend">
     ${heading(say('哪些数字有成员签名', 'Which figures members signed'), null, note)}
@@ -204,12 +337,18 @@ function Legend(model: Model, signers: string): View {
       head: [say('标记', 'Mark'), say('数字', 'Figures'), say('依据', 'Basis')],
       rows: [
         row('signed', say('成员各自汇总后共同签名', 'Members each computed and signed the totals')),
-        row('log', say('本节点按公开账目统计，任何人可复算', 'Counted by this node from the public log')),
+        row(
+          'log',
+          say('本节点按公开账目统计，任何人可复算', 'Counted by this node from the public log'),
+        ),
         row('node', say('本节点统计或推算', 'Counted or inferred by this node alone')),
       ],
     })}
   </section>`;
 }
 
-export const Operations = (model: Model, signers: string): View =>
-  html`<div class="r-columns r-even">${Points(model.report)}${Debts(model.report)}</div>${Deliveries(model.report)}${Legend(model, signers)}`;
+export const Operations = (model: Model, signers: string): View => html`
+  <div class="r-columns r-even">${Points(model.report)}${Debts(model.report)}</div>
+  ${Deliveries(model.report)}
+  ${Legend(model, signers)}
+`;

@@ -7,10 +7,15 @@ export const isPeriod = (text: string): boolean => /^20\d\d(-(0[1-9]|1[0-2]|Q[1-
 export const thisMonth = (): string => localTime(Date.now()).slice(0, 7);
 
 export const addMonths = (month: string, n: number): string =>
-  new Date(Date.UTC(Number(month.slice(0, 4)), Number(month.slice(5)) - 1 + n)).toISOString().slice(0, 7);
+  new Date(Date.UTC(Number(month.slice(0, 4)), Number(month.slice(5)) - 1 + n))
+    .toISOString()
+    .slice(0, 7);
 
 export const daysIn = (months: string[]): number =>
-  months.reduce((days, month) => days + (Date.parse(addMonths(month, 1)) - Date.parse(month)) / 86_400_000, 0);
+  months.reduce(
+    (days, month) => days + (Date.parse(addMonths(month, 1)) - Date.parse(month)) / 86_400_000,
+    0,
+  );
 
 /** Including both. */
 export function monthsBetween(first: string, last: string): string[] {
@@ -22,7 +27,9 @@ export function monthsBetween(first: string, last: string): string[] {
 export function monthsOf(period: string): string[] {
   const [year, part] = period.split('-');
   if (!part) return monthsBetween(`${year}-01`, `${year}-12`);
-  return part[0] === 'Q' ? [3, 2, 1].map((n) => addMonths(`${year}-01`, 3 * Number(part[1]) - n)) : [period];
+  return part[0] === 'Q'
+    ? [3, 2, 1].map((n) => addMonths(`${year}-01`, 3 * Number(part[1]) - n))
+    : [period];
 }
 
 /** The period of 1, 3 or 12 months that contains this month. */
@@ -39,14 +46,20 @@ export function previousPeriod(period: string): string {
 export function periodName(period: string): string {
   const [year = '', part] = period.split('-');
   if (!part) return say(`${year}年`, year);
-  return part[0] === 'Q' ? say(`${year}年第${'一二三四'[Number(part[1]) - 1]}季度`, `${part} ${year}`) : monthName(period);
+  return part[0] === 'Q'
+    ? say(`${year}年第${'一二三四'[Number(part[1]) - 1]}季度`, `${part} ${year}`)
+    : monthName(period);
 }
 
-export const shortMonth = (month: string): string => formatted(say('zh-CN', 'en-US'), { month: 'short' }, startOfDay(`${month}-01`));
+export const shortMonth = (month: string): string =>
+  formatted(say('zh-CN', 'en-US'), { month: 'short' }, startOfDay(`${month}-01`));
 
 /** `Jul–Aug 2026`, for consecutive months of one year. */
 export function spanName(months: string[]): string {
   const [first = '', last = ''] = [months[0], months.at(-1)];
   if (first === last) return monthName(first);
-  return say(`${monthName(first)}至${shortMonth(last)}`, `${shortMonth(first)}–${shortMonth(last)} ${last.slice(0, 4)}`);
+  return say(
+    `${monthName(first)}至${shortMonth(last)}`,
+    `${shortMonth(first)}–${shortMonth(last)} ${last.slice(0, 4)}`,
+  );
 }

@@ -7,7 +7,15 @@ import { count, dayName, mass, massText, monthName, say, sum } from '../text.js'
 import { type View, html } from '../view.js';
 import { startOfDay } from '../zone.js';
 import { type Row, type Source, heading, mark, sentences, table, tonnesSource } from './layout.js';
-import { type Compared, type Model, type Part, activityName, changeOf, districtName, roundedOf } from './model.js';
+import {
+  type Compared,
+  type Model,
+  type Part,
+  activityName,
+  changeOf,
+  districtName,
+  roundedOf,
+} from './model.js';
 import { deliveryWarnings } from './operations.js';
 import { monthsOf, periodName, shortMonth, spanName } from './period.js';
 
@@ -16,7 +24,8 @@ const notableFall = 20;
 const tilesMax = 20;
 
 const size = (change: number): string => `${Math.abs(change).toFixed(1)}%`;
-const shareOf = (part: bigint | number, whole: bigint | number): string => (whole > 0 ? size((100 * Number(part)) / Number(whole)) : '—');
+const shareOf = (part: bigint | number, whole: bigint | number): string =>
+  whole > 0 ? size((100 * Number(part)) / Number(whole)) : '—';
 const isFlat = (change: number): boolean => Math.abs(change) < 0.05;
 
 function percent(change: number | null): string {
@@ -30,43 +39,83 @@ function finding({ total, activities, finished, before, isRunning }: Model): str
   if (!largest) return say('本期暂无已公布的减排量。', 'Nothing is published for this period.');
   if (change === null) {
     const [name, share] = [activityName(largest.key), shareOf(largest.grams, total.grams)];
-    return total.grams > 0n ? say(`${name}贡献最大，占 ${share}。`, `${name} leads with ${share}.`) : '';
+    return total.grams > 0n
+      ? say(`${name}贡献最大，占 ${share}。`, `${name} leads with ${share}.`)
+      : '';
   }
   const [start, then] = [isRunning ? spanName(finished) + say('', ': ') : '', spanName(before)];
   if (isFlat(change)) return start + say(`与${then}持平。`, `Level with ${then}.`);
-  const [driver = largest] = [...activities].sort((a, b) => change * Number(b.difference - a.difference));
+  const [driver = largest] = [...activities].sort(
+    (a, b) => change * Number(b.difference - a.difference),
+  );
   const cause = activityName(driver.key);
   return change > 0
-    ? start + say(`比${then}增长\u00a0${size(change)}，增量主要来自${cause}。`, `Up ${size(change)} on ${then}. ${cause} rose most.`)
-    : start + say(`比${then}下降\u00a0${size(change)}，主要因为${cause}减少。`, `Down ${size(change)} on ${then}. ${cause} fell most.`);
+    ? start +
+        say(
+          `比${then}增长\u00a0${size(change)}，增量主要来自${cause}。`,
+          `Up ${size(change)} on ${then}. ${cause} rose most.`,
+        )
+    : start +
+        say(
+          `比${then}下降\u00a0${size(change)}，主要因为${cause}减少。`,
+          `Down ${size(change)} on ${then}. ${cause} fell most.`,
+        );
 }
 
-export function finality({ report: { today, provisional_until: until }, isRunning }: Model): string {
+export function finality({
+  report: { today, provisional_until: until },
+  isRunning,
+}: Model): string {
   if (isRunning) return say('本期尚未结束，数据还会增加。', 'The period is still running.');
-  if (today > until) return say('报送已截止，此后只因核证或更正而调整。', 'Reporting is closed. Only verdicts and corrections can change this.');
+  if (today > until)
+    return say(
+      '报送已截止，此后只因核证或更正而调整。',
+      'Reporting is closed. Only verdicts and corrections can change this.',
+    );
   const last = dayName(startOfDay(until));
-  return say(`初步数：本期记录最晚可补报至 ${last}。`, `Provisional: providers can report until ${last}.`);
+  return say(
+    `初步数：本期记录最晚可补报至 ${last}。`,
+    `Provisional: providers can report until ${last}.`,
+  );
 }
 
 function Headline(model: Model): View {
   const { report, sums, total, isRunning } = model;
-  const [name, figure, signers] = [periodName(report.period), model.tonnes(total.grams), sums.signers.length];
+  const [name, figure, signers] = [
+    periodName(report.period),
+    model.tonnes(total.grams),
+    sums.signers.length,
+  ];
   const fallen = model.activities.flatMap(({ key, change }) =>
-    change !== null && change <= -notableFall ? [activityName(key) + say('环比下降 ', ' fell by ') + size(change)] : [],
+    change !== null && change <= -notableFall
+      ? [activityName(key) + say('环比下降 ', ' fell by ') + size(change)]
+      : [],
   );
   const warnings = [...deliveryWarnings(report), ...fallen].slice(0, 3);
   const signed = sums.isSigned
-    ? say(`${signers} 家成员已联署，签名已在本机验证`, `Signed by ${signers} ${signers === 1 ? 'member' : 'members'}, checked by this browser`)
+    ? say(
+        `${signers} 家成员已联署，签名已在本机验证`,
+        `Signed by ${signers} ${signers === 1 ? 'member' : 'members'}, checked by this browser`,
+      )
     : say('未联署：近期签名的成员不足', 'Unsigned: too few members have signed recently');
   return html`<div>
     <h2 class="r-headline">
-      ${isRunning ? say(`${name}至今，核证减排`, `Verified reductions in ${name} so far`) : say(`${name}，核证减排`, `Verified reductions in ${name}`)}
-      <span><b data-total style=${{ '--digits': figure.length }}>${figure}</b> ${say('吨二氧化碳', 't of CO₂')}</span>
+      ${isRunning
+        ? say(`${name}至今，核证减排`, `Verified reductions in ${name} so far`)
+        : say(`${name}，核证减排`, `Verified reductions in ${name}`)}
+      <span>
+        <b data-total style=${{ '--digits': figure.length }}>${figure}</b> ${say(
+          '吨二氧化碳',
+          't of CO₂',
+        )}
+      </span>
       ${finding(model)}
     </h2>
     <p>${mark(tonnesSource(model), signed)}<small>${finality(model)}</small></p>
-    ${warnings.length > 0 &&
-    html`<div class="r-attention"><b class="r-late">${say('需要关注', 'Attention')}</b><ol>${warnings.map((text) => html`<li>${text}</li>`)}</ol></div>`}
+    ${warnings.length > 0 && html`<div class="r-attention">
+      <b class="r-late">${say('需要关注', 'Attention')}</b>
+      <ol>${warnings.map((text) => html`<li>${text}</li>`)}</ol>
+    </div>`}
   </div>`;
 }
 
@@ -91,69 +140,180 @@ function Houses(model: Model): View {
   const house = ({ key, grams, rounded }: Part, i: number): View => {
     const lit = Math.max(0, Math.round(Number(grams) / unit));
     const top = ground - Math.ceil(lit / across) * floor - 4;
-    const panes = Array.from({ length: lit }, (_, n) => `M${3.25 + (n % across) * 9} ${ground - 0.75 - (Math.floor(n / across) + 1) * floor}h6.5v${floor - 3}h-6.5z`);
+    const panes = Array.from(
+      { length: lit },
+      (_, n) =>
+        `M${3.25 + (n % across) * 9} ${ground - 0.75 - (Math.floor(n / across) + 1) * floor}h6.5v${floor - 3}h-6.5z`,
+    );
     const hasGap = report.gaps.some(({ from, to }) => from.slice(0, 7) <= key && key <= to);
     const year = i === 0 || key.endsWith('-01') ? key.slice(0, 4) : '';
-    return html`<a href=${withFilter('period', key)} class=${own.includes(key) ? 'r-on' : ''} transform="translate(${i * slot + (slot - width) / 2})">
-      <path class="r-front" d="M0 ${top}h${(lit % across || across) * 9 + 4}v${lit && floor}H${width}V${ground}H0z" />
+    return html`<a
+      href=${withFilter('period', key)}
+      class=${own.includes(key) ? 'r-on' : ''}
+      transform="translate(${i * slot + (slot - width) / 2})"
+    >
+      <path
+        class="r-front"
+        d="M0 ${top}h${(lit % across || across) * 9 + 4}v${lit && floor}H${width}V${ground}H0z"
+      />
       <path class="r-windows" d=${panes.join('')} />
       ${hasGap && html`<path class="r-gap" d="M.5 ${top - 24}V0M${width - 0.5} ${top - 24}V0" />`}
       <text x=${width / 2} y=${ground + 21}>${shortMonth(key)}</text>
       <text x=${width / 2} y=${top - 7}>${tonnes(rounded)}</text>
-      <text x=${width / 2} y=${ground + 41} class="r-note">${report.today.startsWith(key) ? say('进行中', 'so far') : year}</text>
+      <text x=${width / 2} y=${ground + 41} class="r-note">
+        ${report.today.startsWith(key) ? say('进行中', 'so far') : year}
+      </text>
     </a>`;
   };
   const [since, all] = [monthName(history[0]?.key ?? ''), tonnes(model.cumulative)];
   const hidden = roundedOf(history) - roundedOf(shown);
   const letters = Math.max(...shown.map(({ rounded }) => tonnes(rounded).length));
   return html`<div>
-    ${heading(say(`${since}以来累计 ${all} 吨`, `${all} t since ${since}`), tonnesSource(model), say('按行为发生月份统计，已扣除公布的更正。单位：吨', 'Tonnes by month of activity, net of published corrections'))}
-    <svg class="r-houses" viewBox="0 0 576 300" role="group" aria-label=${say('各月核证减排量', 'Reductions by month')} style=${{ '--fit': `${(1.6 * slot) / letters}px` }}>${shown.map(house)}</svg>
+    ${heading(
+      say(`${since}以来累计 ${all} 吨`, `${all} t since ${since}`),
+      tonnesSource(model),
+      say(
+        '按行为发生月份统计，已扣除公布的更正。单位：吨',
+        'Tonnes by month of activity, net of published corrections',
+      ),
+    )}
+    <svg
+      class="r-houses"
+      viewBox="0 0 576 300"
+      role="group"
+      aria-label=${say('各月核证减排量', 'Reductions by month')}
+      style=${{ '--fit': `${(1.6 * slot) / letters}px` }}
+    >
+      ${shown.map(house)}
+    </svg>
     <p class="r-key">
-      <span><i></i>${say(`本期，每格 ${massText(unit)}`, `This period. One window is ${massText(unit)}`)}</span>
-      ${report.gaps.length > 0 && html`<span><i class="r-gap"></i>${say('有日期未报送，不估算', 'Days without data, not estimated')}</span>`}
-      ${hidden !== 0n && html`<span>${say(`其他月份 ${tonnes(hidden)} 吨`, `Other months: ${tonnes(hidden)} t`)}</span>`}
-      ${(undated.all !== 0n || undated.own !== 0n) &&
-      html`<span>${say(`未分月 ${tonnes(undated.all)} 吨，计入本期 ${tonnes(undated.own)} 吨`, `No month: ${tonnes(undated.all)} t, with ${tonnes(undated.own)} t counted in this period`)}</span>`}
+      <span>
+        <i></i>
+        ${say(`本期，每格 ${massText(unit)}`, `This period. One window is ${massText(unit)}`)}
+      </span>
+      ${report.gaps.length > 0 && html`<span>
+        <i class="r-gap"></i>
+        ${say('有日期未报送，不估算', 'Days without data, not estimated')}
+      </span>`}
+      ${hidden !== 0n && html`<span>
+        ${say(`其他月份 ${tonnes(hidden)} 吨`, `Other months: ${tonnes(hidden)} t`)}
+      </span>`}
+      ${(undated.all !== 0n || undated.own !== 0n) && html`<span>
+        ${say(
+          `未分月 ${tonnes(undated.all)} 吨，计入本期 ${tonnes(undated.own)} 吨`,
+          `No month: ${tonnes(undated.all)} t, with ${tonnes(undated.own)} t counted in this period`,
+        )}
+      </span>`}
     </p>
   </div>`;
 }
 
-function activeAccounts({ accounts: { active, opened, pruned }, access, k }: Report): [value: string, note: string] {
+function activeAccounts({
+  accounts: { active, opened, pruned },
+  access,
+  k,
+}: Report): [value: string, note: string] {
   if (pruned) return ['—', say('已超出保留期', 'Past the retention period')];
-  if (active === null) return ['—', access === 'public' ? say('仅登记机构可见', 'Registrar only') : say('正在统计', 'Being counted')];
-  return active ? [`${count(active)}+`, say(`至少占开户数 ${shareOf(active, opened)}`, `≥ ${shareOf(active, opened)} of accounts`)] : [`<${k}`, ''];
+  if (active === null)
+    return [
+      '—',
+      access === 'public'
+        ? say('仅登记机构可见', 'Registrar only')
+        : say('正在统计', 'Being counted'),
+    ];
+  return active
+    ? [
+        `${count(active)}+`,
+        say(`至少占开户数 ${shareOf(active, opened)}`, `≥ ${shareOf(active, opened)} of accounts`),
+      ]
+    : [`<${k}`, ''];
 }
 
 function Participation(model: Model, previous: Report | null): View {
   const { report, perAccount, perDay } = model;
   const { accounts, records, waiting, k } = report;
-  const stat = (name: string, source: Source, [value, unit]: string[], note: string): View =>
-    html`<div>${name} ${mark(source, '')}<b>${value} <span>${value !== '—' && unit}</span></b><small>${note}</small></div>`;
+  const stat = (
+    name: string,
+    source: Source,
+    [value, unit]: string[],
+    note: string,
+  ): View => html`<div>
+    ${name} ${mark(source, '')}
+    <b>${value} <span>${value !== '—' && unit}</span></b>
+    <small>${note}</small>
+  </div>`;
   const [active, activeNote] = activeAccounts(report);
-  const change = previous && !model.isRunning && model.before.length ? changeOf(records, previous.records) : null;
+  const change =
+    previous && !model.isRunning && model.before.length
+      ? changeOf(records, previous.records)
+      : null;
   const note = say('按碳账户统计，不等于人数。', 'Accounts, not people.');
-  const waitingTonnes = Number(waiting.tonnes) ? say(`，约 ${waiting.tonnes} 吨（未联署）`, `, about ${waiting.tonnes} t (unsigned)`) : '';
+  const waitingTonnes = Number(waiting.tonnes)
+    ? say(`，约 ${waiting.tonnes} 吨（未联署）`, `, about ${waiting.tonnes} t (unsigned)`)
+    : '';
   return html`<section>
     ${perAccount === null
-      ? heading(say(`累计开户 ${count(accounts.opened)} 户`, `Accounts opened: ${count(accounts.opened)}`), 'log', note)
+      ? heading(
+          say(
+            `累计开户 ${count(accounts.opened)} 户`,
+            `Accounts opened: ${count(accounts.opened)}`,
+          ),
+          'log',
+          note,
+        )
       : heading(
-          say(`${active} 户参与，户均减排至多 ${massText(perAccount)}`, `${active} accounts took part, saving an average of at most ${massText(perAccount)}`),
+          say(
+            `${active} 户参与，户均减排至多 ${massText(perAccount)}`,
+            `${active} accounts took part, saving an average of at most ${massText(perAccount)}`,
+          ),
           'node',
-          sentences(note, say(`活跃户数按 ${k} 户向下取整，户均量为上限。`, `Active accounts are rounded down to a multiple of ${k}, so the average is an upper bound.`)),
+          sentences(
+            note,
+            say(
+              `活跃户数按 ${k} 户向下取整，户均量为上限。`,
+              `Active accounts are rounded down to a multiple of ${k}, so the average is an upper bound.`,
+            ),
+          ),
         )}
     <div class="r-stats">
-      ${stat(say('累计开户', 'Accounts'), 'log', [count(accounts.opened), say('户', '')], say(`本期新增 ${count(accounts.new)} 户`, `${count(accounts.new)} new`))}
+      ${stat(
+        say('累计开户', 'Accounts'),
+        'log',
+        [count(accounts.opened), say('户', '')],
+        say(`本期新增 ${count(accounts.new)} 户`, `${count(accounts.new)} new`),
+      )}
       ${stat(say('本期活跃', 'Active'), 'node', [active, say('户', '')], activeNote)}
-      ${stat(say('低碳行为', 'Records'), 'log', [count(records), say('次', '')], change === null ? say('无可比数据', 'No comparison') : say('环比 ', 'Change: ') + percent(change))}
-      ${stat(say('日均减排', 'Per day'), tonnesSource(model), perDay === null ? ['—'] : mass(perDay), model.isRunning ? say('期末计算', 'After the period ends') : say('按自然日计算', 'Calendar days'))}
-      ${stat(say('本期待核证', 'Pending records'), 'log', [count(waiting.records), say('条', '')], say(`${count(waiting.batches)} 个批次`, `Batches: ${count(waiting.batches)}`) + waitingTonnes)}
+      ${stat(
+        say('低碳行为', 'Records'),
+        'log',
+        [count(records), say('次', '')],
+        change === null
+          ? say('无可比数据', 'No comparison')
+          : say('环比 ', 'Change: ') + percent(change),
+      )}
+      ${stat(
+        say('日均减排', 'Per day'),
+        tonnesSource(model),
+        perDay === null ? ['—'] : mass(perDay),
+        model.isRunning
+          ? say('期末计算', 'After the period ends')
+          : say('按自然日计算', 'Calendar days'),
+      )}
+      ${stat(
+        say('本期待核证', 'Pending records'),
+        'log',
+        [count(waiting.records), say('条', '')],
+        say(`${count(waiting.batches)} 个批次`, `Batches: ${count(waiting.batches)}`) +
+          waitingTonnes,
+      )}
     </div>
   </section>`;
 }
 
 const shade = (part: number): string =>
-  part < 0.7 ? `color-mix(in srgb, #ffc53d ${Math.round(part / 0.007)}%, #fffbef)` : `color-mix(in srgb, #e08e00 ${Math.round((part - 0.7) / 0.003)}%, #ffc53d)`;
+  part < 0.7
+    ? `color-mix(in srgb, #ffc53d ${Math.round(part / 0.007)}%, #fffbef)`
+    : `color-mix(in srgb, #e08e00 ${Math.round((part - 0.7) / 0.003)}%, #ffc53d)`;
 
 function HeatMap({ city, tonnes, total }: Model, ranked: Part[]): View {
   const [first] = ranked;
@@ -162,46 +322,106 @@ function HeatMap({ city, tonnes, total }: Model, ranked: Part[]): View {
   const isMapped = map !== null && ranked.every(({ key }) => map.includes(key));
   const tile = (code: string): View => {
     const found = ranked.find(({ key }) => key === code);
-    const style = found && { color: '#13211a', background: shade(Number(found.grams) / Number(first.grams)) };
-    return code ? html`<div style=${style}>${districtName(code)}<b>${found ? tonnes(found.rounded) : '—'}</b></div>` : html`<span></span>`;
+    const style = found && {
+      color: '#13211a',
+      background: shade(Number(found.grams) / Number(first.grams)),
+    };
+    return code
+      ? html`<div style=${style}>
+          ${districtName(code)}
+          <b>${found ? tonnes(found.rounded) : '—'}</b>
+        </div>`
+      : html`<span></span>`;
   };
   const topThree = shareOf(sum(ranked.slice(0, 3).map(({ grams }) => grams)), total.grams);
-  return html`<div class="r-map">${(isMapped ? map : ranked.slice(0, tilesMax).map(({ key }) => key)).map(tile)}</div>
-    <p class="r-ramp">0<i></i>${tonnes(first.rounded)}<span>${isMapped ? say('方位示意，非地图', 'Schematic map') : say('按减排量排列', 'Largest first')}</span></p>
-    ${ranked.length > 3 && html`<p>${say(`前三个区合计占 ${topThree}。`, `The top three districts have ${topThree}.`)}</p>`}`;
+  return html`
+    <div class="r-map">
+      ${(isMapped ? map : ranked.slice(0, tilesMax).map(({ key }) => key)).map(tile)}
+    </div>
+    <p class="r-ramp">
+      0<i></i>
+      ${tonnes(first.rounded)}
+      <span>
+        ${isMapped
+          ? say('方位示意，非地图', 'Schematic map')
+          : say('按减排量排列', 'Largest first')}
+      </span>
+    </p>
+    ${ranked.length > 3 && html`<p>
+      ${say(`前三个区合计占 ${topThree}。`, `The top three districts have ${topThree}.`)}
+    </p>`}
+  `;
 }
 
 function Districts(model: Model): View {
   const { districts, activities, total, finished, before, tonnes } = model;
   if (!districts.length) return null;
   const ranked = districts.filter(({ key, grams }) => key && grams > 0n);
-  const [name, share] = [districtName(ranked[0]?.key ?? ''), shareOf(ranked[0]?.grams ?? 0n, total.grams)];
+  const [name, share] = [
+    districtName(ranked[0]?.key ?? ''),
+    shareOf(ranked[0]?.grams ?? 0n, total.grams),
+  ];
   const line = (title: string, parts: Part[], { rounded, change }: Compared): Row => [
-    title, ...parts.map((part) => (part.grams || part.rounded ? tonnes(part.rounded) : '—')), html`<b>${tonnes(rounded)}</b>`, percent(change),
+    title,
+    ...parts.map((part) => (part.grams || part.rounded ? tonnes(part.rounded) : '—')),
+    html`<b>${tonnes(rounded)}</b>`,
+    percent(change),
   ];
   const [totalName, changeName] = [say('合计', 'Total'), say('环比', 'Change')];
   const notes = sentences(
-    before.length > 0 && say(`环比为${spanName(finished)}对${spanName(before)}。`, `Change compares ${spanName(finished)} with ${spanName(before)}.`),
-    districts.some(({ key }) => !key) && say('“未分区”为按全市报送或合并公布的数量。', '“No district” was reported citywide, or published only in aggregate.'),
-    say('“—”表示暂无公布数据。末位已作舍入调整，分项之和等于合计。', 'A dash: nothing published. Last digits are rounded so that parts add up.'),
+    before.length > 0 &&
+      say(
+        `环比为${spanName(finished)}对${spanName(before)}。`,
+        `Change compares ${spanName(finished)} with ${spanName(before)}.`,
+      ),
+    districts.some(({ key }) => !key) &&
+      say(
+        '“未分区”为按全市报送或合并公布的数量。',
+        '“No district” was reported citywide, or published only in aggregate.',
+      ),
+    say(
+      '“—”表示暂无公布数据。末位已作舍入调整，分项之和等于合计。',
+      'A dash: nothing published. Last digits are rounded so that parts add up.',
+    ),
   );
   return html`<section class="r-districts">
-    ${heading(ranked.length ? say(`${name}最多，占 ${share}`, `${name} leads with ${share}`) : say('暂无分区数据', 'No figures by district'), tonnesSource(model), say('按批次所属行政区统计。单位：吨', 'Tonnes by the district of each batch'))}
+    ${heading(
+      ranked.length
+        ? say(`${name}最多，占 ${share}`, `${name} leads with ${share}`)
+        : say('暂无分区数据', 'No figures by district'),
+      tonnesSource(model),
+      say('按批次所属行政区统计。单位：吨', 'Tonnes by the district of each batch'),
+    )}
     <div class="r-columns">
       <div>${HeatMap(model, ranked)}<small>${notes}</small></div>
       ${table({
-        head: [say('行政区', 'District'), ...activities.map(({ key }) => activityName(key)), totalName, changeName],
+        head: [
+          say('行政区', 'District'),
+          ...activities.map(({ key }) => activityName(key)),
+          totalName,
+          changeName,
+        ],
         rows: districts.map((row) => line(districtName(row.key), row.byActivity, row)),
-        totals: [line(totalName, activities, total), ...(before.length ? [[changeName, ...activities.map(({ change }) => percent(change)), null, null]] : [])],
+        totals: [
+          line(totalName, activities, total),
+          ...(before.length
+            ? [[changeName, ...activities.map(({ change }) => percent(change)), null, null]]
+            : []),
+        ],
         printed: 17,
         rest: (from) => {
           const rest = districts.slice(from);
-          return [...activities.map((_, n) => rest.flatMap((row) => row.byActivity[n] ?? [])), rest].map((parts) => tonnes(roundedOf(parts))).concat('');
+          return [...activities.map((_, n) => rest.flatMap((row) => row.byActivity[n] ?? [])), rest]
+            .map((parts) => tonnes(roundedOf(parts)))
+            .concat('');
         },
       })}
     </div>
   </section>`;
 }
 
-export const Reductions = (model: Model, previous: Report | null): View =>
-  html`<section class="r-columns r-top">${Headline(model)}${Houses(model)}</section>${Participation(model, previous)}${Districts(model)}`;
+export const Reductions = (model: Model, previous: Report | null): View => html`
+  <section class="r-columns r-top">${Headline(model)}${Houses(model)}</section>
+  ${Participation(model, previous)}
+  ${Districts(model)}
+`;

@@ -6,17 +6,33 @@ import { type Amount, say, sum, titleOf } from '../text.js';
 import { localTime, zoneName } from '../zone.js';
 import { type Source, sourceName, tonnesSource } from './layout.js';
 import { type Model, activityName, activityOf, districtName, districtOf } from './model.js';
-import { debtState, debtsNote, deliveryState, knownPoints, pointKinds, pointsSource, providerName, whyWithheld } from './operations.js';
+import {
+  debtState,
+  debtsNote,
+  deliveryState,
+  knownPoints,
+  pointKinds,
+  pointsSource,
+  providerName,
+  whyWithheld,
+} from './operations.js';
 import { periodName } from './period.js';
 import { finality } from './reductions.js';
 
 const whole = (value: Amount | null = null): Cell => (value === null ? null : BigInt(value));
 const micro = (value: Amount | null): Cell => (value === null ? null : { micro: BigInt(value) });
-const gapsText = (gaps: Report['gaps']): string => gaps.map(({ from, to }) => (from === to ? from : `${from} – ${to}`)).join(', ');
+const gapsText = (gaps: Report['gaps']): string =>
+  gaps.map(({ from, to }) => (from === to ? from : `${from} – ${to}`)).join(', ');
 const markName = (): string => say('是否联署', 'Signed by members');
 
 /** A sheet whose figures all have one source. */
-function sheet(name: string, source: Source, head: string[], rows: Cell[][], totals: Cell[][] = []): Sheet {
+function sheet(
+  name: string,
+  source: Source,
+  head: string[],
+  rows: Cell[][],
+  totals: Cell[][] = [],
+): Sheet {
   const marked = (row: Cell[]): Cell[] => [...row, sourceName(source)];
   return { name, rows: [[...head, markName()], ...rows.map(marked)], totals: totals.map(marked) };
 }
@@ -24,24 +40,62 @@ function sheet(name: string, source: Source, head: string[], rows: Cell[][], tot
 function summary(model: Model, ledger: string, signers: string): Sheet {
   const { report, sums, total } = model;
   const { accounts, waiting, k } = report;
-  const [signed, log, node] = [sourceName(tonnesSource(model)), sourceName('log'), sourceName('node')];
-  const restricted = (note: string): string => (report.access === 'public' ? say('仅登记机构可见', 'Registrar only') : note);
+  const [signed, log, node] = [
+    sourceName(tonnesSource(model)),
+    sourceName('log'),
+    sourceName('node'),
+  ];
+  const restricted = (note: string): string =>
+    report.access === 'public' ? say('仅登记机构可见', 'Registrar only') : note;
   const rows: Cell[][] = [
     [say('指标', 'Figure'), say('数值', 'Value'), markName(), say('说明', 'Note')],
     [say('账本', 'Ledger'), ledger, null, report.scheme],
     [say('报告期', 'Period'), periodName(report.period), null, finality(model)],
-    [say('核证减排量（吨）', 'Verified reductions (t)'), micro(total.grams), signed, say('按行为发生月份，已扣除公布的更正', 'By month of activity, net of published corrections')],
-    [say('环比（%）', 'Change (%)'), total.change, signed, say('只比较已结束的月份', 'Finished months only')],
-    [say('开办至今累计减排量（吨）', 'From the start to today (t)'), micro(model.cumulative), signed],
+    [
+      say('核证减排量（吨）', 'Verified reductions (t)'),
+      micro(total.grams),
+      signed,
+      say('按行为发生月份，已扣除公布的更正', 'By month of activity, net of published corrections'),
+    ],
+    [
+      say('环比（%）', 'Change (%)'),
+      total.change,
+      signed,
+      say('只比较已结束的月份', 'Finished months only'),
+    ],
+    [
+      say('开办至今累计减排量（吨）', 'From the start to today (t)'),
+      micro(model.cumulative),
+      signed,
+    ],
     [say('日均减排（克）', 'Per day (g)'), model.perDay, signed],
     [say('累计开户', 'Accounts'), whole(accounts.opened), log],
     [say('本期新增', 'New accounts'), whole(accounts.new), log],
-    [say('本期活跃', 'Active accounts'), whole(accounts.active), node, restricted(accounts.pruned ? say('已超出保留期', 'Past the retention period') : say(`按 ${k} 户向下取整`, `Rounded down to a multiple of ${k}`))],
-    [say('户均减排（克）', 'Per active account (g)'), model.perAccount, node, restricted(say('上限', 'Upper bound'))],
+    [
+      say('本期活跃', 'Active accounts'),
+      whole(accounts.active),
+      node,
+      restricted(
+        accounts.pruned
+          ? say('已超出保留期', 'Past the retention period')
+          : say(`按 ${k} 户向下取整`, `Rounded down to a multiple of ${k}`),
+      ),
+    ],
+    [
+      say('户均减排（克）', 'Per active account (g)'),
+      model.perAccount,
+      node,
+      restricted(say('上限', 'Upper bound')),
+    ],
     [say('低碳行为（次）', 'Records'), whole(report.records), log],
     [say('待核证（条）', 'Pending records'), whole(waiting.records), log],
     [say('待核证（批）', 'Pending batches'), whole(waiting.batches), log],
-    [say('待核证（吨）', 'Pending (t)'), whole(waiting.tonnes), node, restricted(say('按整吨计', 'Whole tonnes'))],
+    [
+      say('待核证（吨）', 'Pending (t)'),
+      whole(waiting.tonnes),
+      node,
+      restricted(say('按整吨计', 'Whole tonnes')),
+    ],
     [say('无数据的日期', 'Days without data'), gapsText(report.gaps), log],
     [say('往来', 'Debts'), null, node, debtsNote(report)],
     [say('减排量截至', 'Reductions as of'), { time: localTime(sums.time) }, signed, zoneName()],
@@ -53,23 +107,61 @@ function summary(model: Model, ledger: string, signers: string): Sheet {
 function reductions(model: Model): Sheet[] {
   const { history, cumulative, districts, activities, total, cells, sums } = model;
   const source = tonnesSource(model);
-  const [month, district, tonnes] = [say('行为发生月份', 'Month of activity'), say('行政区', 'District'), say('减排量（吨）', 'Reductions (t)')];
+  const [month, district, tonnes] = [
+    say('行为发生月份', 'Month of activity'),
+    say('行政区', 'District'),
+    say('减排量（吨）', 'Reductions (t)'),
+  ];
   const [all, noMonth] = [say('合计', 'Total'), say('未分月', 'No month')];
   const amounts = (parts: { grams: bigint }[]): Cell[] => parts.map(({ grams }) => micro(grams));
   return [
     sheet(
-      say('分月', 'Months'), source, [month, tonnes],
-      [...history.map(({ key, grams }) => [key, micro(grams)]), [noMonth, micro(cumulative - sum(history.map(({ grams }) => grams)))]],
+      say('分月', 'Months'),
+      source,
+      [month, tonnes],
+      [
+        ...history.map(({ key, grams }) => [key, micro(grams)]),
+        [noMonth, micro(cumulative - sum(history.map(({ grams }) => grams)))],
+      ],
       [[all, micro(cumulative)]],
     ),
     sheet(
-      say('分区分场景', 'Districts'), source, [district, ...activities.map(({ key }) => activityName(key) + say('（吨）', ' (t)')), tonnes, say('环比（%）', 'Change (%)')],
-      districts.map((row) => [districtName(row.key), ...amounts([...row.byActivity, row]), row.change]),
+      say('分区分场景', 'Districts'),
+      source,
+      [
+        district,
+        ...activities.map(({ key }) => activityName(key) + say('（吨）', ' (t)')),
+        tonnes,
+        say('环比（%）', 'Change (%)'),
+      ],
+      districts.map((row) => [
+        districtName(row.key),
+        ...amounts([...row.byActivity, row]),
+        row.change,
+      ]),
       [[all, ...amounts([...activities, total]), total.change]],
     ),
     sheet(
-      say('明细', 'Details'), source, [month, district, say('地区代码', 'Region code'), say('场景', 'Activity'), say('方法学', 'Methodology'), say('碳普惠体系', 'Scheme'), tonnes],
-      cells.map((cell) => [cell.month ?? noMonth, districtName(districtOf(cell)), cell.region, activityOf(cell, sums), cell.methodology, cell.scheme, micro(cell.grams)]),
+      say('明细', 'Details'),
+      source,
+      [
+        month,
+        district,
+        say('地区代码', 'Region code'),
+        say('场景', 'Activity'),
+        say('方法学', 'Methodology'),
+        say('碳普惠体系', 'Scheme'),
+        tonnes,
+      ],
+      cells.map((cell) => [
+        cell.month ?? noMonth,
+        districtName(districtOf(cell)),
+        cell.region,
+        activityOf(cell, sums),
+        cell.methodology,
+        cell.scheme,
+        micro(cell.grams),
+      ]),
     ),
   ];
 }
@@ -77,11 +169,20 @@ function reductions(model: Model): Sheet[] {
 function operations(report: Report): Sheet[] {
   const { debts, deliveries } = report;
   const points = knownPoints(report);
-  const [programme, amount, currency, step] = [say('积分计划', 'Programme'), say('金额', 'Amount'), say('币种', 'Currency'), say('取整单位', 'Rounding step')];
+  const [programme, amount, currency, step] = [
+    say('积分计划', 'Programme'),
+    say('金额', 'Amount'),
+    say('币种', 'Currency'),
+    say('取整单位', 'Rounding step'),
+  ];
   const pointRows = points.flatMap((each) => {
     const row = (name: string, value: string | null, isExact: boolean): Cell[] => [
-      titleOf(each.title, each.programme), name, whole(value) ?? whyWithheld(report, each.step),
-      micro(value && BigInt(value) * BigInt(each.micro_per_point)), each.currency, whole(isExact ? 1 : each.step),
+      titleOf(each.title, each.programme),
+      name,
+      whole(value) ?? whyWithheld(report, each.step),
+      micro(value && BigInt(value) * BigInt(each.micro_per_point)),
+      each.currency,
+      whole(isExact ? 1 : each.step),
     ];
     return [
       ...pointKinds().map(([kind, name]) => row(name, each.total[kind], kind === 'redeemed')),
@@ -90,23 +191,59 @@ function operations(report: Report): Sheet[] {
     ];
   });
   const debtRows = debts?.map((each) => [
-    titleOf(each.debtor_name, each.debtor), titleOf(each.creditor_name, each.creditor), each.month, each.programme,
-    micro(each.value), each.currency, micro(each.step), debtState(each.state),
+    titleOf(each.debtor_name, each.debtor),
+    titleOf(each.creditor_name, each.creditor),
+    each.month,
+    each.programme,
+    micro(each.value),
+    each.currency,
+    micro(each.step),
+    debtState(each.state),
   ]);
   const deliveryRows = deliveries.map((each) => [
-    providerName(each), wayOf(each.methodology, each.title), deliveryState(each), each.last?.day ?? null,
-    whole(each.last?.records), whole(each.last?.waiting), whole(each.last?.duplicates), gapsText(each.gaps),
+    providerName(each),
+    wayOf(each.methodology, each.title),
+    deliveryState(each),
+    each.last?.day ?? null,
+    whole(each.last?.records),
+    whole(each.last?.waiting),
+    whole(each.last?.duplicates),
+    gapsText(each.gaps),
   ]);
-  const debtHead = [say('付款方', 'Debtor'), say('收款方', 'Creditor'), say('月份', 'Month'), programme, amount, currency, step, say('状态', 'State')];
+  const debtHead = [
+    say('付款方', 'Debtor'),
+    say('收款方', 'Creditor'),
+    say('月份', 'Month'),
+    programme,
+    amount,
+    currency,
+    step,
+    say('状态', 'State'),
+  ];
   const deliveryHead = [
-    say('报送单位', 'Provider'), say('场景', 'Activity'), say('昨日数据', 'Yesterday'), say('最新数据日期', 'Latest day'),
-    say('止于该日的批次条数', 'Records in batches ending that day'), say('待核证', 'Pending'), say('重复', 'Duplicates'), say('本期无数据的日期', 'Gaps in the period'),
+    say('报送单位', 'Provider'),
+    say('场景', 'Activity'),
+    say('昨日数据', 'Yesterday'),
+    say('最新数据日期', 'Latest day'),
+    say('止于该日的批次条数', 'Records in batches ending that day'),
+    say('待核证', 'Pending'),
+    say('重复', 'Duplicates'),
+    say('本期无数据的日期', 'Gaps in the period'),
   ];
   return [
-    sheet(say('积分', 'Points'), pointsSource(points), [programme, say('指标', 'Figure'), say('积分', 'Points'), amount, currency, step], pointRows),
+    sheet(
+      say('积分', 'Points'),
+      pointsSource(points),
+      [programme, say('指标', 'Figure'), say('积分', 'Points'), amount, currency, step],
+      pointRows,
+    ),
     ...(debtRows ? [sheet(say('往来', 'Debts'), 'node', debtHead, debtRows)] : []),
     sheet(say('报送', 'Deliveries'), 'node', deliveryHead, deliveryRows),
   ];
 }
 
-export const sheetsOf = (model: Model, ledger: string, signers: string): Sheet[] => [summary(model, ledger, signers), ...reductions(model), ...operations(model.report)];
+export const sheetsOf = (model: Model, ledger: string, signers: string): Sheet[] => [
+  summary(model, ledger, signers),
+  ...reductions(model),
+  ...operations(model.report),
+];

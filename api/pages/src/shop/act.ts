@@ -24,15 +24,17 @@ const json = { 'Content-Type': 'application/json' };
  */
 export async function sendSigned(envelope: string): Promise<Outcome> {
   await client.call('/v1/commands?dry_run=true', json, envelope);
-  return client.call<Outcome>('/v1/commands?until=certified&wait=5', json, envelope).catch((fault: Refusal) => {
-    if (!fault.problem.retryable) throw fault;
-    throw new Error(
-      say(
-        '请求超时，操作可能已生效。请再次点击“签署并提交”，不会重复执行。',
-        'The request timed out, and may have succeeded. Choose “Sign and submit” again: nothing is done twice.',
-      ),
-    );
-  });
+  return client
+    .call<Outcome>('/v1/commands?until=certified&wait=5', json, envelope)
+    .catch((fault: Refusal) => {
+      if (!fault.problem.retryable) throw fault;
+      throw new Error(
+        say(
+          '请求超时，操作可能已生效。请再次点击“签署并提交”，不会重复执行。',
+          'The request timed out, and may have succeeded. Choose “Sign and submit” again: nothing is done twice.',
+        ),
+      );
+    });
 }
 
 interface Signing {
@@ -46,7 +48,14 @@ interface Signing {
   back: () => void;
 }
 
-export function Signing({ says, text, sign, done, back, label = say('签署并提交', 'Sign and submit') }: Signing): View {
+export function Signing({
+  says,
+  text,
+  sign,
+  done,
+  back,
+  label = say('签署并提交', 'Sign and submit'),
+}: Signing): View {
   const { isBusy, run, fault } = useWork();
   const [place, setPlace] = useState<HTMLElement | null>(null);
   useEffect(() => place?.focus(), [place]); // the keyboard was in the form
@@ -56,15 +65,26 @@ export function Signing({ says, text, sign, done, back, label = say('签署并�
       await sign();
       done();
     });
-  return html`<div class="preview" role="group" tabindex="-1" ref=${setPlace} aria-label=${say('请核对', 'Before you sign')}>
+  return html`<div
+    class="preview"
+    role="group"
+    tabindex="-1"
+    ref=${setPlace}
+    aria-label=${say('请核对', 'Before you sign')}
+  >
     <p class="big">${first}</p>
     ${rest.map((sentence) => html`<p>${sentence}</p>`)}
     <p class="buttons">
-      <button data-sign disabled=${isBusy} onClick=${start}>${isBusy ? say('正在发送…', 'Sending…') : label}</button>
+      <button data-sign disabled=${isBusy} onClick=${start}>
+        ${isBusy ? say('正在发送…', 'Sending…') : label}
+      </button>
       <button class="quiet" disabled=${isBusy} onClick=${back}>${say('返回修改', 'Back')}</button>
     </p>
     ${fault}
-    <details><summary>${say('查看原文', 'View the raw command')}</summary><pre>${JSON.stringify(JSON.parse(text), null, 1)}</pre></details>
+    <details>
+      <summary>${say('查看原文', 'View the raw command')}</summary>
+      <pre>${JSON.stringify(JSON.parse(text), null, 1)}</pre>
+    </details>
   </div>`;
 }
 
@@ -80,5 +100,11 @@ export function Sign({ till, act, done, back }: Acting): View {
   // Composed once: a second attempt after a lost answer sends the same command.
   const [command] = useState<Command>(() => compose(till.ledger, act.type, act.body, hourMs));
   const sign = (): Promise<unknown> => sendSigned(envelopeOf(command, till.signer));
-  return html`<${Signing} says=${act.says} text=${command.text} sign=${sign} done=${done} back=${back} />`;
+  return html`<${Signing}
+    says=${act.says}
+    text=${command.text}
+    sign=${sign}
+    done=${done}
+    back=${back}
+  />`;
 }

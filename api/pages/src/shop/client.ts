@@ -12,7 +12,8 @@ const request = overFetch((url, options) =>
   fetch(url, { ...options, cache: 'no-store', signal: AbortSignal.timeout(answerWithinMs) }),
 );
 
-export const clientOf = (url: string): ReturnType<typeof connect> => connect([url.replace(/\/$/, '')], request, patienceMs);
+export const clientOf = (url: string): ReturnType<typeof connect> =>
+  connect([url.replace(/\/$/, '')], request, patienceMs);
 export const client = clientOf(nodeAddress());
 
 /** Why something was refused, in the language of the page. */
@@ -26,7 +27,10 @@ export async function read<T>(path: string, headers = {}): Promise<T> {
   } catch (fault) {
     const { problem } = fault as Refusal;
     const { status = 0, code = 'no_answer' } = problem;
-    const detail = code === 'pruned' ? say('所选时段有明细已超出保留期，无法完整列出。', detailOf(problem)) : detailOf(problem);
+    const detail =
+      code === 'pruned'
+        ? say('所选时段有明细已超出保留期，无法完整列出。', detailOf(problem))
+        : detailOf(problem);
     throw new Refused({ status, code, detail });
   }
 }

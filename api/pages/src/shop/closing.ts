@@ -35,23 +35,40 @@ export function Close({ till, month, names, done }: Closing): View {
   const says = [
     ...closingText(bodyOf(month), month.currency, names),
     isAlone
-      ? say('该月已结束 30 天以上，您一方签署即可。', 'The month ended more than 30 days ago, so your signature is enough.')
-      : say(`签署后将生成关账文件，请发给${other}会签。`, `Signing creates a file for ${other} to countersign.`),
+      ? say(
+          '该月已结束 30 天以上，您一方签署即可。',
+          'The month ended more than 30 days ago, so your signature is enough.',
+        )
+      : say(
+          `签署后将生成关账文件，请发给${other}会签。`,
+          `Signing creates a file for ${other} to countersign.`,
+        ),
   ];
   if (!file) {
-    return html`<${Signing} says=${says} text=${command.text} sign=${sign} done=${() => isAlone && done()} back=${done} />`;
+    return html`<${Signing}
+      says=${says}
+      text=${command.text}
+      sign=${sign}
+      done=${() => isAlone && done()}
+      back=${done}
+    />`;
   }
   const name = `clearing-${month.month}-${month.programme}-${till.shop}.json`;
   return html`<div class="note" role="status">
     <p>
-      <b>${say(`您已签署。请把文件发给${other}。`, `You have signed. Send the file to ${other}.`)}</b>
-      ${' '}${say(
+      <b>
+        ${say(`您已签署。请把文件发给${other}。`, `You have signed. Send the file to ${other}.`)}
+      </b>
+      ${' '}
+      ${say(
         `对方须在 ${time(command.not_after)} 前，于“对账结算”页导入并签署。`,
         `They must countersign it under “Payouts” by ${time(command.not_after)}.`,
       )}
     </p>
     <p class="buttons">
-      <button data-file onClick=${() => save(name, 'application/json', file)}>${say('保存文件', 'Save the file')}</button>
+      <button data-file onClick=${() => save(name, 'application/json', file)}>
+        ${say('保存文件', 'Save the file')}
+      </button>
       <button class="quiet" onClick=${done}>${say('完成', 'Done')}</button>
     </p>
   </div>`;
@@ -66,14 +83,27 @@ interface Proposed {
 /** What another company has signed, if this node has the same sums. */
 async function openProposal(envelope: string, till: Till, names: Names): Promise<Proposed> {
   const text = textIn(envelope);
-  const { type, not_after: end, body } = JSON.parse(text ?? '{}') as { type?: string; not_after: number; body: ClearingClose };
-  if (!text || type !== 'clearing.close') throw new Error(say('这不是关账文件。', 'This is not a closing file.'));
-  if (end <= client.now()) throw new Error(say('文件已过期，请对方重新签署。', 'The file has expired. Ask for a new one.'));
+  const {
+    type,
+    not_after: end,
+    body,
+  } = JSON.parse(text ?? '{}') as { type?: string; not_after: number; body: ClearingClose };
+  if (!text || type !== 'clearing.close')
+    throw new Error(say('这不是关账文件。', 'This is not a closing file.'));
+  if (end <= client.now())
+    throw new Error(
+      say('文件已过期，请对方重新签署。', 'The file has expired. Ask for a new one.'),
+    );
   const path = `/v1/clearing/months?member=${till.shop}&month=${body.month}&programme=${body.programme}`;
   const months = await readList<ClearingMonth>(till, path);
   const own = months.find(({ members }) => members.join() === body.members.join());
   if (!own || JSON.stringify(bodyOf(own)) !== JSON.stringify(bodyOf({ ...own, ...body }))) {
-    throw new Error(say('文件中的金额与账本不一致，请不要签署。', 'The totals in the file differ from the ledger. Do not sign it.'));
+    throw new Error(
+      say(
+        '文件中的金额与账本不一致，请不要签署。',
+        'The totals in the file differ from the ledger. Do not sign it.',
+      ),
+    );
   }
   await readRows(till, own);
   const right = say('金额与账本一致。', 'The totals match the ledger.');
@@ -95,12 +125,24 @@ export function Cosign({ till, names, done }: Omit<Closing, 'month'>): View {
       setProposed(null);
       done();
     };
-    return html`<${Signing} says=${proposed.says} text=${proposed.text} sign=${sign} done=${signed} back=${() => setProposed(null)} />`;
+    return html`<${Signing}
+      says=${proposed.says}
+      text=${proposed.text}
+      sign=${sign}
+      done=${signed}
+      back=${() => setProposed(null)}
+    />`;
   }
   return html`<div>
     <label class="button quiet">
       ${say('会签对方的关账文件', 'Countersign a closing file')}
-      <input class="unseen" name="proposal" type="file" accept=".json,application/json" onChange=${choose} />
+      <input
+        class="unseen"
+        name="proposal"
+        type="file"
+        accept=".json,application/json"
+        onChange=${choose}
+      />
     </label>
     ${fault}
   </div>`;
@@ -108,7 +150,8 @@ export function Cosign({ till, names, done }: Omit<Closing, 'month'>): View {
 
 /** `14.23` as millionths. Null for what is no amount of money. */
 export function readMoney(text: string): string | null {
-  const [, whole, rest = ''] = /^(\d{1,12}|\d{1,3}(?:,\d{3}){1,3})(?:\.(\d{1,6}))?$/.exec(text) ?? [];
+  const [, whole, rest = ''] =
+    /^(\d{1,12}|\d{1,3}(?:,\d{3}){1,3})(?:\.(\d{1,6}))?$/.exec(text) ?? [];
   return whole ? `${BigInt(whole.replace(/,/g, '') + rest.padEnd(6, '0'))}` : null;
 }
 
@@ -121,28 +164,56 @@ export function Pay({ till, month, names, done }: Closing): View {
   const [from, to] = [companyName(names, payer ?? ''), companyName(names, payee ?? '')];
   if (payee !== till.shop) {
     return html`<p>
-      ${say(`请向${to}支付 ${moneyText(left, currency)}，到账后由对方确认。`, `Pay ${to} ${moneyText(left, currency)}. They will confirm receipt.`)}
+      ${say(
+        `请向${to}支付 ${moneyText(left, currency)}，到账后由对方确认。`,
+        `Pay ${to} ${moneyText(left, currency)}. They will confirm receipt.`,
+      )}
     </p>`;
   }
   const look = (event: SubmitEvent): void => {
     const field = fieldsOf(event);
     run(async () => {
       const received = readMoney(field('value'));
-      if (!received || received === '0') throw new Error(say('请填写金额，例如 14.23。', 'Enter an amount such as 14.23.'));
-      if (BigInt(received) > left) throw new Error(say(`最多 ${moneyText(left, currency)}。`, `${moneyText(left, currency)} at most.`));
+      if (!received || received === '0')
+        throw new Error(say('请填写金额，例如 14.23。', 'Enter an amount such as 14.23.'));
+      if (BigInt(received) > left)
+        throw new Error(
+          say(`最多 ${moneyText(left, currency)}。`, `${moneyText(left, currency)} at most.`),
+        );
       const reference = field('reference');
       const says = [
-        say(`已收到${from} ${moneyText(received, currency)}。`, `${from} has paid ${moneyText(received, currency)}.`),
+        say(
+          `已收到${from} ${moneyText(received, currency)}。`,
+          `${from} has paid ${moneyText(received, currency)}.`,
+        ),
         say(`银行附言：${reference}`, `Bank reference: ${reference}`),
-        BigInt(received) === left ? say('该月款项已结清。', 'That settles the month.') : say(`剩余待收 ${moneyText(left - BigInt(received), currency)}。`, `${moneyText(left - BigInt(received), currency)} remains due.`),
+        BigInt(received) === left
+          ? say('该月款项已结清。', 'That settles the month.')
+          : say(
+              `剩余待收 ${moneyText(left - BigInt(received), currency)}。`,
+              `${moneyText(left - BigInt(received), currency)} remains due.`,
+            ),
       ];
-      setAct({ type: 'clearing.paid', body: { closings: [closing ?? ''], value: received, reference }, says });
+      setAct({
+        type: 'clearing.paid',
+        body: { closings: [closing ?? ''], value: received, reference },
+        says,
+      });
     });
   };
   if (act) return html`<${Sign} till=${till} act=${act} back=${() => setAct(null)} done=${done} />`;
   return html`<form class="fields" data-pay onSubmit=${look}>
-    <label>${say(`实收${from}金额（${currency}）`, `Received from ${from}, in ${currency}`)} <input name="value" required inputmode="decimal" defaultValue=${money(left)} /></label>
-    <label>${say('银行附言', 'Bank reference')} <input name="reference" required maxlength="20" /></label>
+    <label>
+      ${say(`实收${from}金额（${currency}）`, `Received from ${from}, in ${currency}`)} <input
+        name="value"
+        required
+        inputmode="decimal"
+        defaultValue=${money(left)}
+      />
+    </label>
+    <label>
+      ${say('银行附言', 'Bank reference')} <input name="reference" required maxlength="20" />
+    </label>
     <button>${say('下一步', 'Review')}</button>
     ${fault}
   </form>`;

@@ -67,7 +67,13 @@ export function Counter({ till, kept, children }: Place): View {
   }, [linked]);
   if (till && seen) {
     return seen.shown
-      ? html`<${Purchase} key=${seen.n} till=${till} shown=${seen.shown} sold=${sold} next=${next} />`
+      ? html`<${Purchase}
+          key=${seen.n}
+          till=${till}
+          shown=${seen.shown}
+          sold=${sold}
+          next=${next}
+        />`
       : html`<${NoCode} next=${next} />`;
   }
   if (ticket) return html`<${Result} key=${ticket.id} sent=${ticket} till=${till} next=${next} />`;

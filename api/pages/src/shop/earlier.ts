@@ -19,7 +19,9 @@ export function Earlier({ kept, show }: { kept: Sent[]; show: (sent: Sent) => vo
           <time>${clock(sent.signed)}</time>
           <span><b>${describe(sent)}</b></span>
           <button class="stamp ${look}" onClick=${() => show(sent)}>${wordOf(sent, look)}</button>
-          ${sent.answer && html`<button class="quiet" onClick=${() => forget(sent)}>${say('知道了', 'Dismiss')}</button>`}
+          ${sent.answer && html`<button class="quiet" onClick=${() => forget(sent)}>
+            ${say('知道了', 'Dismiss')}
+          </button>`}
         </li>`;
       })}
     </ul>

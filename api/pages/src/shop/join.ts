@@ -32,7 +32,8 @@ export function requestOf(secret: Uint8Array, ledger: string, member: string): s
 export function readRequest(text: string): KeyAdd | null {
   try {
     const { member, key } = JSON.parse(text) as KeyAdd;
-    const isWhole = typeof member === 'string' && typeof key.public === 'string' && typeof key.proof === 'string';
+    const isWhole =
+      typeof member === 'string' && typeof key.public === 'string' && typeof key.proof === 'string';
     return isWhole && Array.isArray(key.purposes) ? { member, key } : null;
   } catch {
     return null;
@@ -59,10 +60,11 @@ export function Join({ shop, opened }: Joining): View {
   });
   const { value: owned } = useAnswer(
     'accepted',
-    () => read<OwnedKey>(`/v1/keys/${keyOf(secret).id}`).catch((fault: Refused) => {
-      if (fault.problem.status === 404) return null;
-      throw fault;
-    }),
+    () =>
+      read<OwnedKey>(`/v1/keys/${keyOf(secret).id}`).catch((fault: Refused) => {
+        if (fault.problem.status === 404) return null;
+        throw fault;
+      }),
     attempt,
   );
   useEffect(() => {
@@ -76,7 +78,8 @@ export function Join({ shop, opened }: Joining): View {
       opened();
     };
     // Nobody else has this key, so it stays until the till is open. Without an answer, the next attempt opens it.
-    const isUseless = ({ problem: { code } }: Refused): boolean => code === 'key' || code === 'closed';
+    const isUseless = ({ problem: { code } }: Refused): boolean =>
+      code === 'key' || code === 'closed';
     void openWith(secret, true).then(end, (fault: Refused) => isUseless(fault) && end());
   }, [owned]);
   return html`<section>
@@ -91,8 +94,16 @@ export function Join({ shop, opened }: Joining): View {
     ${!request && !problem && Waiting()}
     ${request && html`<div>
       <${Code} text=${request} title=${say('本机绑定码', 'Pairing code')} />
-      <details><summary>${say('无法扫码？', 'No camera?')}</summary><p><code data-request>${request}</code></p></details>
+      <details>
+        <summary>${say('无法扫码？', 'No camera?')}</summary>
+        <p><code data-request>${request}</code></p>
+      </details>
     </div>`}
-    <p class="soft">${say('密钥保存在此浏览器中，使用本机的人均可核销。', 'The key stays in this browser. Anyone who can open it can use the till.')}</p>
+    <p class="soft">
+      ${say(
+        '密钥保存在此浏览器中，使用本机的人均可核销。',
+        'The key stays in this browser. Anyone who can open it can use the till.',
+      )}
+    </p>
   </section>`;
 }

@@ -21,14 +21,19 @@ export const fileHead = '302e020100300506032b657004220420';
  * and mail change dashes and spaces, and add quoting.
  */
 export function readKeyFile(text: string): Uint8Array | null {
-  const [, base64 = ''] = /(?:^|PRIVATEKEY)(.{64})(?:END|$)/.exec(text.replace(/[^A-Za-z0-9+/]/g, '')) ?? [];
+  const [, base64 = ''] =
+    /(?:^|PRIVATEKEY)(.{64})(?:END|$)/.exec(text.replace(/[^A-Za-z0-9+/]/g, '')) ?? [];
   const bytes = fromBase64(base64);
   return hasLength(bytes, 48) && toHex(bytes).startsWith(fileHead) ? bytes.slice(16) : null;
 }
 
 export function keyOf(secret: Uint8Array): Key {
   const publicKey = getPublicKey(secret);
-  return { id: keyId(publicKey), publicKey, sign: (type, payload) => sign(signedBytes(type, payload), secret) };
+  return {
+    id: keyId(publicKey),
+    publicKey,
+    sign: (type, payload) => sign(signedBytes(type, payload), secret),
+  };
 }
 
 /** `new till key`: the owner of the shop has not accepted it yet. */
@@ -40,5 +45,6 @@ export function keptSecret(place: Place = 'till key'): Uint8Array | null {
   return hasLength(secret, 32) ? secret : null;
 }
 
-export const keepSecret = (secret: Uint8Array, place: Place = 'till key'): void => remember(place, toHex(secret));
+export const keepSecret = (secret: Uint8Array, place: Place = 'till key'): void =>
+  remember(place, toHex(secret));
 export const forgetSecret = (place: Place = 'till key'): void => remember(place, null);

@@ -44,7 +44,8 @@ interface Stated {
 }
 
 function rowOf({ row, payer, title, invoice, till, sale }: ClearingRow): MonthRow {
-  const { time, leaf, redemption, kind, offer, quantity, debtor, creditor, points, value } = JSON.parse(row) as Stated;
+  const { time, leaf, redemption, kind, offer, quantity, debtor, creditor, points, value } =
+    JSON.parse(row) as Stated;
   const isRefund = kind === 'refund';
   return {
     ...{ time, leaf, redemption, isRefund, title, offer, quantity, debtor, creditor, payer },
@@ -61,14 +62,19 @@ export async function readRows(till: Till, month: ClearingMonth): Promise<MonthR
   const path = `/v1/clearing/rows?programme=${programme}&month=${name}&first=${members[0]}&second=${members[1]}`;
   // More can be sold meanwhile, if the month is not over.
   const entries = (await readList<ClearingRow>(till, path, number || 1)).slice(0, number);
-  const found = entries.reduce((last, { row }) => sha256Hex(fromHex(last) ?? [], row), '0'.repeat(64));
+  const found = entries.reduce(
+    (last, { row }) => sha256Hex(fromHex(last) ?? [], row),
+    '0'.repeat(64),
+  );
   const rows = entries.map(rowOf);
   const owedBy = (payer: string): string => {
     const its = rows.filter((row) => row.payer === payer);
     const size = (points: bigint): bigint => (points < 0n ? -points : points);
     return `${its.reduce((sum, { points }) => sum + size(points), 0n)} ${its.reduce((sum, { value }) => sum + value, 0n)}`;
   };
-  const isRight = members.every((member, i) => owedBy(member) === `${owes[i]?.points} ${owes[i]?.value}`);
+  const isRight = members.every(
+    (member, i) => owedBy(member) === `${owes[i]?.points} ${owes[i]?.value}`,
+  );
   if (rows.length === number && found === digest && isRight) return rows;
   throw new Refused({
     ...{ status: 400, code: 'rows' },
@@ -89,6 +95,8 @@ export async function readMonth(till: Till, month: ClearingMonth): Promise<Month
   const rows = await readRows(till, month);
   const named = [...new Set(rows.filter(({ key }) => key).map(({ shop }) => shop))];
   const shops = await Promise.all(named.map((shop) => read<Member>(`/v1/members/${shop}`)));
-  const numbers = new Map(shops.flatMap((shop) => shop.keys.map(({ keyid }) => [keyid, numberOf(keyid, shop)])));
+  const numbers = new Map(
+    shops.flatMap((shop) => shop.keys.map(({ keyid }) => [keyid, numberOf(keyid, shop)])),
+  );
   return { rows, tillOf: ({ key }) => numbers.get(key) ?? null };
 }

@@ -4,7 +4,8 @@ import { type Bilingual, count, monthName, say, titleOf } from '../text.js';
 import { moneyText } from './words.js';
 
 export type Names = Map<string, Bilingual>;
-export const companyName = (names: Names, member: string): string => titleOf(names.get(member), member);
+export const companyName = (names: Names, member: string): string =>
+  titleOf(names.get(member), member);
 
 type Sums = Pick<ClearingClose, 'members' | 'owes'>;
 
@@ -20,7 +21,10 @@ export function netText(sums: Sums, currency: string, names: Names): string {
   const { payer, payee, value } = netOf(sums);
   const [from, to] = [companyName(names, payer), companyName(names, payee)];
   if (!value) return say(`${from}与${to}收支相抵，无需付款。`, `${from} and ${to} are even.`);
-  return say(`${from}应付${to} ${moneyText(value, currency)}。`, `${from} pays ${to} ${moneyText(value, currency)}.`);
+  return say(
+    `${from}应付${to} ${moneyText(value, currency)}。`,
+    `${from} pays ${to} ${moneyText(value, currency)}.`,
+  );
 }
 
 /** Everything that both sides sign. */
@@ -37,12 +41,22 @@ export function closingText(close: ClearingClose, currency: string, names: Names
   return [
     netText(close, currency, names),
     `${debts.join(say('，', '. '))}${say('。', '.')}`,
-    say(`${monthName(month)}，共 ${count(rows)} 笔销售和退款。`, `${monthName(month)}, ${count(rows)} sales and refunds.`),
+    say(
+      `${monthName(month)}，共 ${count(rows)} 笔销售和退款。`,
+      `${monthName(month)}, ${count(rows)} sales and refunds.`,
+    ),
     say('关账后，该月账目不可更改。', 'Once both have signed, this month never changes.'),
   ];
 }
 
-export const bodyOf = ({ programme, month, members, owes, rows, digest }: ClearingMonth): ClearingClose => ({
+export const bodyOf = ({
+  programme,
+  month,
+  members,
+  owes,
+  rows,
+  digest,
+}: ClearingMonth): ClearingClose => ({
   ...{ programme, month, members, rows, digest },
   owes: [
     { points: owes[0].points, value: owes[0].value },
@@ -50,9 +64,19 @@ export const bodyOf = ({ programme, month, members, owes, rows, digest }: Cleari
   ],
 });
 
-export function stateText({ state, signatures_needed: needed, value, paid }: ClearingMonth): string {
+export function stateText({
+  state,
+  signatures_needed: needed,
+  value,
+  paid,
+}: ClearingMonth): string {
   if (state === 'open') return say('未出账', 'month in progress');
-  if (state === 'over') return needed === 1 ? say('待关账，单方签署即可', 'ready to close with one signature') : say('待双方签署关账', 'awaiting both signatures');
+  if (state === 'over')
+    return needed === 1
+      ? say('待关账，单方签署即可', 'ready to close with one signature')
+      : say('待双方签署关账', 'awaiting both signatures');
   if (state === 'paid') return say('已结清', 'paid');
-  return paid === '0' || paid === value ? say('已关账，待付款', 'closed, awaiting payment') : say('部分付款', 'partly paid');
+  return paid === '0' || paid === value
+    ? say('已关账，待付款', 'closed, awaiting payment')
+    : say('部分付款', 'partly paid');
 }

@@ -27,10 +27,20 @@ function Opened({ programme, ...closing }: Closing & { programme: string }): Vie
   };
   const mayClose = month.state === 'over' && till.mayManage;
   return html`<div class="change">
-    ${mayClose && !isClosing && html`<p><button data-close onClick=${() => setClosing(true)}>${say('核对并签署', 'Check and sign')}</button></p>`}
+    ${mayClose && !isClosing && html`<p>
+      <button data-close onClick=${() => setClosing(true)}>
+        ${say('核对并签署', 'Check and sign')}
+      </button>
+    </p>`}
     ${mayClose && isClosing && html`<${Close} ...${closing} done=${closed} />`}
     ${month.state === 'closed' && till.mayManage && html`<${Pay} ...${closing} />`}
-    <${Statement} member=${till.shop} month=${month} programme=${programme} names=${names} ...${value} />
+    <${Statement}
+      member=${till.shop}
+      month=${month}
+      programme=${programme}
+      names=${names}
+      ...${value}
+    />
   </div>`;
 }
 
@@ -43,8 +53,13 @@ function amountText({ payer, value, currency }: ClearingMonth, { shop }: Till): 
 function Balance({ shop, months }: { shop: string; months: ClearingMonth[] }): View {
   const currencies = [...new Set(months.map(({ currency }) => currency))];
   const dueIn = (some: ClearingMonth[], currency: string): bigint =>
-    sum(some.filter((month) => month.currency === currency).map(({ value, paid }) => BigInt(value) - BigInt(paid)));
-  const due = (some: ClearingMonth[]): string => currencies.map((currency) => moneyText(dueIn(some, currency), currency)).join(' + ');
+    sum(
+      some
+        .filter((month) => month.currency === currency)
+        .map(({ value, paid }) => BigInt(value) - BigInt(paid)),
+    );
+  const due = (some: ClearingMonth[]): string =>
+    currencies.map((currency) => moneyText(dueIn(some, currency), currency)).join(' + ');
   const unpaid = months.filter(({ state }) => state !== 'paid');
   const claims = unpaid.filter(({ payee }) => payee === shop);
   const debts = unpaid.filter(({ payer }) => payer === shop);
@@ -52,8 +67,12 @@ function Balance({ shop, months }: { shop: string; months: ClearingMonth[] }): V
   return html`<p class="owed">
     ${say('待收款合计', 'Total owed to you')}
     <b data-owed>${due(claims)}</b>
-    ${running.length > 0 && html`<small>${say(`其中本月未出账 ${due(running)}`, `Including ${due(running)} for this month so far`)}</small>`}
-    ${debts.length > 0 && html`<span>${say(`待付款合计 ${due(debts)}`, `You owe ${due(debts)}`)}</span>`}
+    ${running.length > 0 && html`<small>
+      ${say(`其中本月未出账 ${due(running)}`, `Including ${due(running)} for this month so far`)}
+    </small>`}
+    ${debts.length > 0 && html`<span>
+      ${say(`待付款合计 ${due(debts)}`, `You owe ${due(debts)}`)}
+    </span>`}
   </p>`;
 }
 
@@ -61,14 +80,28 @@ function Period({ till, period, names }: { till: Till; period: string; names: Na
   const { isBusy, run, fault } = useWork();
   return html`<div class="period">
     <h3>${monthName(period)}</h3>
-    <button class="quiet" data-xlsx=${period} disabled=${isBusy} onClick=${() => run(() => saveStatement(till, period, names))}>
-      ${isBusy ? say('正在导出…', 'Exporting…') : say('导出 Excel', 'Export XLSX')}<span class="unseen"> ${monthName(period)}</span>
+    <button
+      class="quiet"
+      data-xlsx=${period}
+      disabled=${isBusy}
+      onClick=${() => run(() => saveStatement(till, period, names))}
+    >
+      ${isBusy ? say('正在导出…', 'Exporting…') : say('导出 Excel', 'Export XLSX')}
+      <span class="unseen"> ${monthName(period)}</span>
     </button>
     ${fault}
   </div>`;
 }
 
-export function Months({ till, version, done }: { till: Till; version: number; done: () => void }): View {
+export function Months({
+  till,
+  version,
+  done,
+}: {
+  till: Till;
+  version: number;
+  done: () => void;
+}): View {
   const names = useMembers();
   const { value: listed } = useJson<Page<ProgrammeView>>('v1/programmes?limit=500');
   const programmes = new Map(listed?.data.map(({ slug, title }) => [slug, title]));
@@ -92,26 +125,46 @@ export function Months({ till, version, done }: { till: Till; version: number; d
     const programme = titleOf(programmes.get(month.programme), month.programme);
     return html`<li key=${key} data-month=${month.month} data-state=${month.state}>
       <span>
-        <button class="plain" aria-expanded=${open === key} onClick=${() => setOpen(open === key ? '' : key)}>
-          <b>${companyName(names, other)}</b><span class="unseen"> ${monthName(month.month)}</span>
+        <button
+          class="plain"
+          aria-expanded=${open === key}
+          onClick=${() => setOpen(open === key ? '' : key)}
+        >
+          <b>${companyName(names, other)}</b>
+          <span class="unseen"> ${monthName(month.month)}</span>
         </button>
         <small>${programme}</small>
         <small>${stateText(month)}</small>
       </span>
       <span class="amount">${amountText(month, till)}</span>
-      ${open === key && html`<${Opened} till=${till} month=${month} programme=${programme} names=${names} done=${done} />`}
+      ${open === key && html`<${Opened}
+        till=${till}
+        month=${month}
+        programme=${programme}
+        names=${names}
+        done=${done}
+      />`}
     </li>`;
   };
   return html`<section>
     <h2 class="unseen">${say('对账结算', 'Payouts')}</h2>
     ${months.length > 0 && html`<${Balance} shop=${till.shop} months=${months} />`}
     ${problem && html`<${Problems} problem=${problem} />`}
-    ${acquirer && html`<p class="note">${say(`本店款项由${companyName(names, acquirer)}代为结算。`, `${companyName(names, acquirer)} settles with other companies for this shop.`)}</p>`}
-    ${!months.length && !acquirer && html`<p class="empty">${say('暂无账单。', 'No statements yet.')}</p>`}
-    ${periods.map((period) => html`<div key=${period}>
-      <${Period} till=${till} period=${period} names=${names} />
-      <ul class="rows">${months.filter(({ month }) => month === period).map(line)}</ul>
-    </div>`)}
+    ${acquirer && html`<p class="note">
+      ${say(
+        `本店款项由${companyName(names, acquirer)}代为结算。`,
+        `${companyName(names, acquirer)} settles with other companies for this shop.`,
+      )}
+    </p>`}
+    ${!months.length && !acquirer && html`<p class="empty">
+      ${say('暂无账单。', 'No statements yet.')}
+    </p>`}
+    ${periods.map(
+      (period) => html`<div key=${period}>
+        <${Period} till=${till} period=${period} names=${names} />
+        <ul class="rows">${months.filter(({ month }) => month === period).map(line)}</ul>
+      </div>`,
+    )}
     ${till.mayManage && html`<${Cosign} till=${till} names=${names} done=${done} />`}
   </section>`;
 }

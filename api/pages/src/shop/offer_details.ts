@@ -28,9 +28,17 @@ const texts = (): [name: TextName, label: string, bytesMax: number][] => [
 ];
 
 const icons = (): { [icon: string]: string } => ({
-  '': say('默认', 'Default'), drink: say('饮品', 'Drink'), food: say('餐食', 'Food'), bag: say('购物袋', 'Bag'),
-  ride: say('乘车', 'Transit'), charge: say('充电', 'Charging'), card: say('卡片', 'Card'), bike: say('骑行', 'Bicycle'),
-  meter: say('电费', 'Electricity'), voucher: say('优惠券', 'Voucher'), gift: say('礼品', 'Gift'),
+  '': say('默认', 'Default'),
+  drink: say('饮品', 'Drink'),
+  food: say('餐食', 'Food'),
+  bag: say('购物袋', 'Bag'),
+  ride: say('乘车', 'Transit'),
+  charge: say('充电', 'Charging'),
+  card: say('卡片', 'Card'),
+  bike: say('骑行', 'Bicycle'),
+  meter: say('电费', 'Electricity'),
+  voucher: say('优惠券', 'Voucher'),
+  gift: say('礼品', 'Gift'),
 });
 
 function detailsIn(field: (name: string) => string): Details {
@@ -49,7 +57,12 @@ async function reviseTerms(till: Till, offer: string, { terms: text }: Details):
   const current = await read<Offer>(`/v1/offers/${offer}`);
   const terms = sha256Hex([text?.zh, text?.en].filter(Boolean).join('\n\n'));
   if (terms === current.terms) return;
-  await sendSigned(envelopeOf(compose(till.ledger, 'offer.revise', { offer, ...termsOf(current), terms }, validMs), till.signer));
+  await sendSigned(
+    envelopeOf(
+      compose(till.ledger, 'offer.revise', { offer, ...termsOf(current), terms }, validMs),
+      till.signer,
+    ),
+  );
 }
 
 function signed({ ledger, signer }: Till, offer: string, details: Details): string {
@@ -67,7 +80,9 @@ interface Editing {
 function Form({ till, offer, done, address }: Editing & { address: string }): View {
   const [gateway] = useState(() => clientOf(new URL(address, nodeAddress()).href));
   const { isBusy, run, fault } = useWork();
-  const { value, problem } = useAnswer(offer, () => told(gateway.call<{ data: Details[] }>(`/v1/offer-details?offers=${offer}`, {})));
+  const { value, problem } = useAnswer(offer, () =>
+    told(gateway.call<{ data: Details[] }>(`/v1/offer-details?offers=${offer}`, {})),
+  );
   if (!value) return problem ? html`<${Problems} problem=${problem} />` : Waiting();
   const [stored = {}] = value.data;
   const submit = (event: SubmitEvent): void => {
@@ -76,20 +91,43 @@ function Form({ till, offer, done, address }: Editing & { address: string }): Vi
       const details = detailsIn(field);
       // Terms that the gateway never had, such as those of `tanji offer publish --terms`, stay in force.
       if (details.terms || stored.terms) await reviseTerms(till, offer, details);
-      await gateway.call('/v1/offer-details', { 'Content-Type': 'application/json' }, signed(till, offer, details));
+      await gateway.call(
+        '/v1/offer-details',
+        { 'Content-Type': 'application/json' },
+        signed(till, offer, details),
+      );
       done();
     });
   };
   return html`<form class="fields" onSubmit=${submit}>
     <label>
       ${say('图标', 'Icon')}
-      <select name="icon">${Object.entries(icons()).map(([icon, name]) => html`<option value=${icon} selected=${icon === stored.icon}>${name}</option>`)}</select>
+      <select name="icon">
+        ${Object.entries(icons()).map(
+          ([icon, name]) => html`<option value=${icon} selected=${icon === stored.icon}>
+            ${name}
+          </option>`,
+        )}
+      </select>
     </label>
-    ${languages.flatMap((language) => texts().map(([name, label]) => html`<label>
-      ${label}${language === 'zh' ? say('', ' in Chinese') : say('（英文）', ' in English')}
-      <${name === 'terms' ? 'textarea' : 'input'} name="${name}_${language}" defaultValue=${stored[name]?.[language] ?? ''} />
-    </label>`))}
-    <p class="soft">${say('均为选填，顾客兑换前可见。', 'All fields are optional. Customers see them before they redeem.')}</p>
+    ${languages.flatMap((language) =>
+      texts().map(
+        ([name, label]) => html`<label>
+          ${label}
+          ${language === 'zh' ? say('', ' in Chinese') : say('（英文）', ' in English')}
+          <${name === 'terms' ? 'textarea' : 'input'}
+            name="${name}_${language}"
+            defaultValue=${stored[name]?.[language] ?? ''}
+          />
+        </label>`,
+      ),
+    )}
+    <p class="soft">
+      ${say(
+        '均为选填，顾客兑换前可见。',
+        'All fields are optional. Customers see them before they redeem.',
+      )}
+    </p>
     <button disabled=${isBusy}>${say('签署并提交', 'Sign and submit')}</button>
     ${fault}
   </form>`;

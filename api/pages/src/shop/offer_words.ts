@@ -5,7 +5,17 @@ import { pointsText } from './words.js';
 
 export type Terms = Pick<
   Offer,
-  'title' | 'price' | 'opens_at' | 'closes_at' | 'limit' | 'cooldown_s' | 'quantity_max' | 'hold_s_max' | 'refund_days' | 'terms' | 'pickup'
+  | 'title'
+  | 'price'
+  | 'opens_at'
+  | 'closes_at'
+  | 'limit'
+  | 'cooldown_s'
+  | 'quantity_max'
+  | 'hold_s_max'
+  | 'refund_days'
+  | 'terms'
+  | 'pickup'
 >;
 
 /** The last day on which it can be reserved. */
@@ -14,22 +24,40 @@ export const lastDay = (closesAt: number): string => day(closesAt - 1);
 export function limitText(limit: Terms['limit']): string {
   if (!limit) return say('每人不限量', 'no limit per customer');
   const { units, window } = limit;
-  const spans = { day: say('每天', 'a day'), month: say('每月', 'a month'), offer: say('累计', 'in total') };
+  const spans = {
+    day: say('每天', 'a day'),
+    month: say('每月', 'a month'),
+    offer: say('累计', 'in total'),
+  };
   return say(`每人${spans[window]}限兑 ${units} 份`, `${units} per customer ${spans[window]}`);
 }
 
-const minutes = (seconds: number): string => say(`${Math.round(seconds / 60)} 分钟`, `${Math.round(seconds / 60)} minutes`);
+const minutes = (seconds: number): string =>
+  say(`${Math.round(seconds / 60)} 分钟`, `${Math.round(seconds / 60)} minutes`);
 
 const refundText = (days: number): string =>
-  days ? say(`${days} 天内可退款`, `refundable within ${days} days`) : say('不支持退款', 'no refunds');
+  days
+    ? say(`${days} 天内可退款`, `refundable within ${days} days`)
+    : say('不支持退款', 'no refunds');
 
 const pickupText = (isDemanded: boolean): string =>
-  isDemanded ? say('凭取货码核销', 'with a pickup code') : say('无需取货码，任何人凭兑换编号即可领取', 'without a pickup code: anyone with the order ID can collect');
+  isDemanded
+    ? say('凭取货码核销', 'with a pickup code')
+    : say(
+        '无需取货码，任何人凭兑换编号即可领取',
+        'without a pickup code: anyone with the order ID can collect',
+      );
 
 /** Everything that a customer and the shop agree on. */
 export function termsText(terms: Terms, stock: string | null | undefined): string[] {
   return [
-    ...(stock === undefined ? [] : [stock === null ? say('不限库存', 'unlimited stock') : say(`库存 ${count(stock)} 份`, `${count(stock)} in stock`)]),
+    ...(stock === undefined
+      ? []
+      : [
+          stock === null
+            ? say('不限库存', 'unlimited stock')
+            : say(`库存 ${count(stock)} 份`, `${count(stock)} in stock`),
+        ]),
     limitText(terms.limit),
     say(`可兑换至 ${lastDay(terms.closes_at)}`, `until ${lastDay(terms.closes_at)}`),
     say(`兑换后 ${minutes(terms.hold_s_max)}内取货`, `pickup within ${minutes(terms.hold_s_max)}`),

@@ -26,7 +26,11 @@ const reservedStay = (): string =>
 function revision(offer: Offer, terms: Terms): Act {
   const says = changesText(termsOf(offer), terms);
   if (!says.length) throw new Error(say('没有任何改动。', 'Nothing has changed.'));
-  return { type: 'offer.revise', body: { offer: offer.offer, ...terms }, says: [`${nameOf(offer)}`, ...says, reservedStay()] };
+  return {
+    type: 'offer.revise',
+    body: { offer: offer.offer, ...terms },
+    says: [`${nameOf(offer)}`, ...says, reservedStay()],
+  };
 }
 
 /** A pause lets the offer begin in its last moment. So its end stays as it was. */
@@ -37,7 +41,10 @@ function pause(offer: Offer): Act {
     ? [say(`${nameOf(offer)}恢复兑换。`, `${nameOf(offer)} is available again.`)]
     : [
         say(`${nameOf(offer)}暂停兑换。`, `${nameOf(offer)} is paused.`),
-        say('可随时恢复，已下单的顾客仍可领取。', 'You can resume it at any time. Existing orders can still be collected.'),
+        say(
+          '可随时恢复，已下单的顾客仍可领取。',
+          'You can resume it at any time. Existing orders can still be collected.',
+        ),
       ];
   return { type: 'offer.revise', body: { offer: offer.offer, ...termsOf(offer), opens_at }, says };
 }
@@ -47,7 +54,10 @@ const closing = (offer: Offer): Act => ({
   body: { offer: offer.offer },
   says: [
     say(`${nameOf(offer)}永久下架。`, `${nameOf(offer)} will be closed permanently.`),
-    say('下架后不可恢复，已下单的顾客仍可领取。', 'This cannot be undone. Existing orders can still be collected.'),
+    say(
+      '下架后不可恢复，已下单的顾客仍可领取。',
+      'This cannot be undone. Existing orders can still be collected.',
+    ),
   ],
 });
 
@@ -67,7 +77,9 @@ function stateOf({ open, stock, opens_at }: Offer): string {
   if (!open && opens_at > client.now()) return say('已暂停', 'paused');
   if (!open) return say('暂不可兑换', 'unavailable');
   if (stock?.remaining === '0') return say('已兑完，请补货', 'sold out');
-  return stock ? say(`还剩 ${count(stock.remaining)} 份`, `${count(stock.remaining)} left`) : say('不限量', 'unlimited');
+  return stock
+    ? say(`还剩 ${count(stock.remaining)} 份`, `${count(stock.remaining)} left`)
+    : say('不限量', 'unlimited');
 }
 
 /** What can be done with one offer. Each is shown in words before it is signed. */
@@ -82,22 +94,46 @@ function Change({ till, offer, done }: Offered): View {
     run(async () => setAct(revision(offer, termsIn(field, termsOf(offer)))));
   };
   if (act) {
-    return html`<${Sign} till=${till} act=${act} back=${() => setAct(null)} done=${() => { setAct(null); done(); }} />`;
+    return html`<${Sign}
+      till=${till}
+      act=${act}
+      back=${() => setAct(null)}
+      done=${() => {
+        setAct(null);
+        done();
+      }}
+    />`;
   }
   return html`<div class="change">
     ${offer.stock && html`<form class="line" onSubmit=${more}>
-      <label>${say('补货', 'Add')} <input name="units" required inputmode="numeric" pattern="[1-9][0-9]{0,9}" defaultValue="10" /> ${say('份', 'units')}</label>
+      <label>
+        ${say('补货', 'Add')} <input
+          name="units"
+          required
+          inputmode="numeric"
+          pattern="[1-9][0-9]{0,9}"
+          defaultValue="10"
+        /> ${say('份', 'units')}
+      </label>
       <button class="quiet">${say('补货', 'Add')}</button>
     </form>`}
     <form class="fields" onSubmit=${revise}>
-      <${OfferFields} terms=${termsOf(offer)} shop=${till.shop} programmes=${programme ? [programme] : []} />
+      <${OfferFields}
+        terms=${termsOf(offer)}
+        shop=${till.shop}
+        programmes=${programme ? [programme] : []}
+      />
       <button>${say('预览修改', 'Review changes')}</button>
       ${fault}
     </form>
     <${OfferDetails} till=${till} offer=${offer.offer} done=${done} />
     <p class="buttons">
-      <button class="quiet" onClick=${() => setAct(pause(offer))}>${isPaused ? say('恢复兑换', 'Resume') : say('暂停', 'Pause')}</button>
-      <button class="quiet" onClick=${() => setAct(closing(offer))}>${say('永久下架', 'Close permanently')}</button>
+      <button class="quiet" onClick=${() => setAct(pause(offer))}>
+        ${isPaused ? say('恢复兑换', 'Resume') : say('暂停', 'Pause')}
+      </button>
+      <button class="quiet" onClick=${() => setAct(closing(offer))}>
+        ${say('永久下架', 'Close permanently')}
+      </button>
     </p>
   </div>`;
 }
@@ -113,7 +149,9 @@ function New({ till, offers, done }: Making): View {
   const [act, setAct] = useState<Act | null>(null);
   const [{ terms }] = useState(() => ({ terms: newTerms() }));
   const { run, fault } = useWork();
-  const programmes = value?.data.filter(({ merchants }) => merchants === 'any' || merchants.includes(till.shop)) ?? [];
+  const programmes =
+    value?.data.filter(({ merchants }) => merchants === 'any' || merchants.includes(till.shop)) ??
+    [];
   const look = (event: SubmitEvent): void => {
     const field = fieldsOf(event);
     run(async () => {
@@ -124,7 +162,10 @@ function New({ till, offers, done }: Making): View {
       const name = bothTitles(chosen.title);
       const which = titleOf(programmes.find(({ slug }) => slug === programme)?.title, programme);
       const says = [
-        say(`${name}：每份 ${pointsText(chosen.price)}。`, `${name}: ${pointsText(chosen.price)} each.`),
+        say(
+          `${name}：每份 ${pointsText(chosen.price)}。`,
+          `${name}: ${pointsText(chosen.price)} each.`,
+        ),
         ...(programmes.length > 1 ? [say(`使用${which}兑换。`, `Paid with ${which}.`)] : []),
         `${termsText(chosen, stock).join(say('，', ', '))}${say('。', '.')}`,
         say('签署后立即上架，所有用户可见。', 'It goes on sale to everyone as soon as you sign.'),
@@ -133,7 +174,12 @@ function New({ till, offers, done }: Making): View {
     });
   };
   if (value && !programmes.length) {
-    return html`<p class="note">${say('本店尚未加入积分计划，请联系积分计划的运营方。', 'This shop is not in a points programme yet. Contact a programme’s operator.')}</p>`;
+    return html`<p class="note">
+      ${say(
+        '本店尚未加入积分计划，请联系积分计划的运营方。',
+        'This shop is not in a points programme yet. Contact a programme’s operator.',
+      )}
+    </p>`;
   }
   // The form stays, so that its fields keep what was chosen.
   return html`<div>
@@ -169,25 +215,39 @@ export function Offers({ till, version, done }: Stocked): View {
   return html`<section>
     <h2>${say('权益和库存', 'Offers and stock')}</h2>
     ${problem && html`<${Problems} problem=${problem} />`}
-    ${value && !offers.length && html`<p class="empty">${say('暂无权益。', 'There are no offers yet.')}</p>`}
+    ${value && !offers.length && html`<p class="empty">
+      ${say('暂无权益。', 'There are no offers yet.')}
+    </p>`}
     <ul class="rows">
       ${offers.map(
         (offer) => html`<li key=${offer.offer} data-offer=${offer.offer}>
           <span>
             ${done
-              ? html`<button class="plain" aria-expanded=${open === offer.offer} onClick=${() => setOpen(open === offer.offer ? '' : offer.offer)}>
-                  <b>${nameOf(offer)}</b><span class="unseen"> ${say('编辑', 'Edit')}</span>
+              ? html`<button
+                  class="plain"
+                  aria-expanded=${open === offer.offer}
+                  onClick=${() => setOpen(open === offer.offer ? '' : offer.offer)}
+                >
+                  <b>${nameOf(offer)}</b>
+                  <span class="unseen"> ${say('编辑', 'Edit')}</span>
                 </button>`
               : html`<b>${nameOf(offer)}</b>`}
             <small>${stateOf(offer)}</small>
           </span>
           <span class="amount">${pointsText(offer.price)}</span>
-          ${done && open === offer.offer && html`<${Change} till=${till} offer=${offer} done=${made} />`}
+          ${done && open === offer.offer && html`<${Change}
+            till=${till}
+            offer=${offer}
+            done=${made}
+          />`}
         </li>`,
       )}
     </ul>
-    ${done && (isNew
-      ? html`<${New} till=${till} offers=${all} done=${made} />`
-      : html`<p><button data-add onClick=${() => setNew(true)}>${say('新建权益', 'New offer')}</button></p>`)}
+    ${done &&
+      (isNew
+        ? html`<${New} till=${till} offers=${all} done=${made} />`
+        : html`<p>
+            <button data-add onClick=${() => setNew(true)}>${say('新建权益', 'New offer')}</button>
+          </p>`)}
   </section>`;
 }

@@ -16,24 +16,40 @@ export function AskForTrust({ take }: { take: (points: string) => void }): View 
   return html`<form data-trust onSubmit=${send}>
     <label>
       ${say('如需离线核销，请输入所需积分', 'To sell offline, enter the price in points')}
-      <input name="points" required inputmode="numeric" pattern="[1-9][0-9]{0,8}" autocomplete="off" />
+      <input
+        name="points"
+        required
+        inputmode="numeric"
+        pattern="[1-9][0-9]{0,8}"
+        autocomplete="off"
+      />
     </label>
     <button class="key">${say('离线核销', 'Sell offline')}</button>
   </form>`;
 }
 
 /** `why`: the reason for which it may not be handed over. Empty if it may. */
-export const TakenOnTrust = ({ points, why, next }: { points: string; why: string; next: () => void }): View =>
-  html`<${Screen} look=${why ? 'bad' : 'good'} word=${why ? stopWord() : say('离线交付', 'GIVE')}>
-    <p>
-      ${why ||
+export const TakenOnTrust = ({
+  points,
+  why,
+  next,
+}: {
+  points: string;
+  why: string;
+  next: () => void;
+}): View => html`<${Screen}
+  look=${why ? 'bad' : 'good'}
+  word=${why ? stopWord() : say('离线交付', 'GIVE')}
+>
+  <p>
+    ${why ||
       say(
         `${pointsText(points)}，联网后自动补传。请勿关闭本页。`,
         `Offline sale of ${pointsText(points)}. Keep this page open until it reconnects.`,
       )}
-    </p>
-    <button class="key" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
-  <//>`;
+  </p>
+  <button class="key" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
+<//>`;
 
 function Limit({ till }: { till: Till }): View {
   const [limit, change] = useState(limitOf(till));
@@ -44,10 +60,24 @@ function Limit({ till }: { till: Till }): View {
     change(limitOf(till)); // some browsers store nothing
   };
   return html`<details class="opens">
-    <summary>${say('离线模式', 'Offline mode')}${limit > 0 && say(`：额度 ${pointsText(limit)}`, `: up to ${pointsText(limit)}`)}</summary>
+    <summary>
+      ${say('离线模式', 'Offline mode')}
+      ${limit > 0 && say(`：额度 ${pointsText(limit)}`, `: up to ${pointsText(limit)}`)}
+    </summary>
     <label>
-      ${say('离线额度（积分），由店主决定，0 表示关闭', 'Offline limit in points, set by the owner (0 turns it off)')}
-      <input name="trust" type="number" inputmode="numeric" min="0" max="999999999" value=${limit} onChange=${set} />
+      ${say(
+        '离线额度（积分），由店主决定，0 表示关闭',
+        'Offline limit in points, set by the owner (0 turns it off)',
+      )}
+      <input
+        name="trust"
+        type="number"
+        inputmode="numeric"
+        min="0"
+        max="999999999"
+        value=${limit}
+        onChange=${set}
+      />
     </label>
     <p class="soft">
       ${say(
@@ -99,8 +129,8 @@ export function OnTrust({ till }: { till: Till }): View {
   if (!till.maySell) return null;
   const all = trusted(till);
   return html`<section>
-    ${all.length > 0 &&
-    html`<h2>${say('离线订单', 'Offline sales')}</h2>
+    ${all.length > 0 && html`
+      <h2>${say('离线订单', 'Offline sales')}</h2>
       <ul class="rows">
         ${all.map((each) => {
           const isLost = each.fate !== 'waits';
@@ -111,10 +141,14 @@ export function OnTrust({ till }: { till: Till }): View {
           return html`<li key=${each.command} data-trusted=${isLost ? 'lost' : 'waits'}>
             <time>${clock(each.at)}</time>
             <span><b>${pointsText(each.points)}</b><small>${fateText(each.fate)}</small></span>
-            ${isLost && html`<b class="no">${say('未付款', 'NOT PAID')}</b><button class="quiet" onClick=${see}>${say('知道了', 'Dismiss')}</button>`}
+            ${isLost && html`
+              <b class="no">${say('未付款', 'NOT PAID')}</b>
+              <button class="quiet" onClick=${see}>${say('知道了', 'Dismiss')}</button>
+            `}
           </li>`;
         })}
-      </ul>`}
+      </ul>
+    `}
     <${Limit} till=${till} />
   </section>`;
 }

@@ -58,7 +58,9 @@ const acts = ['sale', 'refund'];
 function stored(): Sent[] {
   try {
     const names = Object.keys(localStorage).filter((name) => name.startsWith(prefix));
-    const all = names.map((name) => JSON.parse(localStorage.getItem(name) ?? 'null') as Sent | null);
+    const all = names.map(
+      (name) => JSON.parse(localStorage.getItem(name) ?? 'null') as Sent | null,
+    );
     return all.filter((sent): sent is Sent => sent !== null && acts.includes(sent.about.act));
   } catch {
     return [];
@@ -74,7 +76,10 @@ export const onItsWay = (redemption: string): Sent | undefined =>
 
 /** A refund of this purchase that was or may be executed, and whose answer the cashier has not seen. */
 export const unseenRefund = (redemption: string): Sent | undefined =>
-  kept().find(({ about, answer }) => about.act === 'refund' && about.redemption === redemption && !answer?.problem);
+  kept().find(
+    ({ about, answer }) =>
+      about.act === 'refund' && about.redemption === redemption && !answer?.problem,
+  );
 
 const store = (sent: Sent): void => localStorage.setItem(prefix + sent.id, JSON.stringify(sent));
 
@@ -101,20 +106,35 @@ const certificateWaitS = 3;
 type Reply = Answer | 'taken' | null;
 
 /** Only what enough members have signed is an answer. */
-const replyOf = (time: number, leaf: number | undefined, isCertified: boolean, expired?: string): Reply =>
-  isCertified && leaf !== undefined ? { time, leaf, problem: null, expired } : 'taken';
+const replyOf = (
+  time: number,
+  leaf: number | undefined,
+  isCertified: boolean,
+  expired?: string,
+): Reply => (isCertified && leaf !== undefined ? { time, leaf, problem: null, expired } : 'taken');
 
 /** What became of a command whose time is over. An earlier attempt may have been executed. */
 async function lateAnswer(sent: Sent, problem: Partial<Problem>): Promise<Reply> {
   const path = `/v1/commands/${sent.id}?not_after=${sent.not_after}`;
-  const { status, time = client.now(), leaf_index, certified } = await client.call<CommandStatus>(path);
-  return status === 'applied' ? replyOf(time, leaf_index, certified) : { time, leaf: null, problem };
+  const {
+    status,
+    time = client.now(),
+    leaf_index,
+    certified,
+  } = await client.call<CommandStatus>(path);
+  return status === 'applied'
+    ? replyOf(time, leaf_index, certified)
+    : { time, leaf: null, problem };
 }
 
 async function answerTo(sent: Sent): Promise<Reply> {
   try {
     const path = `${sent.path}?until=certified&wait=${certificateWaitS}`;
-    const { time, leaf_index, certified, result } = await client.call<Outcome>(path, json, sent.body);
+    const { time, leaf_index, certified, result } = await client.call<Outcome>(
+      path,
+      json,
+      sent.body,
+    );
     return replyOf(time, leaf_index, certified, result?.expired);
   } catch (fault) {
     const { problem } = fault as Refusal;
@@ -140,7 +160,10 @@ async function send(sent: Sent): Promise<void> {
   tell();
 }
 
-const sendAll = (): void => stored().filter(({ answer }) => !answer).forEach((sent) => void send(sent));
+const sendAll = (): void =>
+  stored()
+    .filter(({ answer }) => !answer)
+    .forEach((sent) => void send(sent));
 
 /** Sends nothing that this browser cannot store. */
 export function deliver(sent: Sent): void {

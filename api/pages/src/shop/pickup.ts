@@ -16,7 +16,9 @@ export function readShown(text: string): Shown | null {
   const code = text.replace(/\s+/g, '').toUpperCase();
   if (/^[0-9A-F]{32}$/.test(code)) return { redemption: code.toLowerCase(), secret: null };
   if (!/^TJ[A-Z2-7]{42}$/.test(code)) return null;
-  const fives = Array.from(code.slice(2), (digit) => digits.indexOf(digit).toString(2).padStart(5, '0'));
+  const fives = Array.from(code.slice(2), (digit) =>
+    digits.indexOf(digit).toString(2).padStart(5, '0'),
+  );
   const [, bits = '', rest] = /^(.{208})(..)$/.exec(fives.join('')) ?? [];
   const hex = bits.replace(/.{4}/g, (four) => parseInt(four, 2).toString(16));
   return rest === '00' ? { redemption: hex.slice(0, 32), secret: hex.slice(32) } : null;

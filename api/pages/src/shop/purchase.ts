@@ -27,10 +27,16 @@ function proofText(proof: Proof): string {
   if (proof === 'wrong') return say('取货码与订单不符', 'The pickup code does not match the order');
   return proof === 'missing'
     ? say('不能仅凭兑换编号核销，请扫描取货码', 'The order ID is not enough. Scan the pickup code')
-    : say('此权益未启用取货码，无法核验顾客身份', 'Customer not verified: this offer requires no pickup code');
+    : say(
+        '此权益未启用取货码，无法核验顾客身份',
+        'Customer not verified: this offer requires no pickup code',
+      );
 }
 
-function handOver({ till, shown: { redemption, secret }, sold }: Scanned, bought: Redemption): void {
+function handOver(
+  { till, shown: { redemption, secret }, sold }: Scanned,
+  bought: Redemption,
+): void {
   const { title, quantity, points, pickup } = bought;
   const shown = pickup.commitment ? secret : null;
   const body = { redemption, points, pickup: shown, voucher: null, sealed: null, invoice: null };
@@ -38,35 +44,56 @@ function handOver({ till, shown: { redemption, secret }, sold }: Scanned, bought
   sold(till.send(`/v1/redemptions/${redemption}/confirm`, 'redemption.confirm', body, about));
 }
 
-const Back = ({ next }: { next: () => void }): View =>
-  html`<button class="key quiet" data-next onClick=${next}>${say('返回', 'Back')}</button>`;
+const Back = ({ next }: { next: () => void }): View => html`<button
+  class="key quiet"
+  data-next
+  onClick=${next}
+>
+  ${say('返回', 'Back')}
+</button>`;
 
 function Found({ bought, ...scanned }: Scanned & { bought: Redemption }): View {
   const { till, shown, sold, next } = scanned;
   const [isRefund, setRefund] = useState(false);
   const title = goods(bought.title, bought.quantity);
   if (isRefund) {
-    return html`<${Screen} look="ask"><${Refund} till=${till} redemption=${bought.id} sent=${sold} close=${next} /><//>`;
+    return html`<${Screen} look="ask">
+      <${Refund} till=${till} redemption=${bought.id} sent=${sold} close=${next} />
+    <//>`;
   }
   const proof = proofIn(shown, bought);
   const why = whyNot(bought, till, client.now()) || (proof === 'none' ? '' : proofText(proof));
   if (why) {
     return html`<${Screen} look="bad" word=${stopWord()} title=${title}>
       <p>${why}</p>
-      ${mayRefund(till, bought.state) && html`<button class="key quiet" data-refund onClick=${() => setRefund(true)}>${say('退款', 'Refund')}</button>`}
+      ${mayRefund(till, bought.state) && html`<button
+        class="key quiet"
+        data-refund
+        onClick=${() => setRefund(true)}
+      >
+        ${say('退款', 'Refund')}
+      </button>`}
       <button class="key" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
     <//>`;
   }
   return html`<${Screen} look="ask" title=${title}>
     <p class="price">${pointsText(bought.points)}</p>
     <p>${proofText(proof)}</p>
-    ${till.maySell && html`<button class="key" data-sell onClick=${() => handOver(scanned, bought)}>${say('确认核销', 'Confirm sale')}</button>`}
+    ${till.maySell && html`<button class="key" data-sell onClick=${() => handOver(scanned, bought)}>
+      ${say('确认核销', 'Confirm sale')}
+    </button>`}
     <${Back} next=${next} />
   <//>`;
 }
 
 /** What the till says until a node has answered. */
-function Asking({ trust, next }: { trust: ((points: string) => void) | null; next: () => void }): View {
+function Asking({
+  trust,
+  next,
+}: {
+  trust: ((points: string) => void) | null;
+  next: () => void;
+}): View {
   const isLate = useLate('asking');
   return html`<${Screen} look="wait" word=${say('请稍候', 'WAIT')}>
     <p>
@@ -86,7 +113,12 @@ export function Purchase(scanned: Scanned): View {
   const { till, shown, next } = scanned;
   const [attempt, setAttempt] = useState(0);
   const [taken, setTaken] = useState<{ points: string; why: string } | null>(() =>
-    wasTrusted(till, shown) ? { points: '', why: say('该取货码已离线核销', 'This code was already used in an offline sale') } : null,
+    wasTrusted(till, shown)
+      ? {
+          points: '',
+          why: say('该取货码已离线核销', 'This code was already used in an offline sale'),
+        }
+      : null,
   );
   const trust = (points: string): void => setTaken({ points, why: accept(till, shown, points) });
   const mayTrust = till.maySell && shown.secret !== null && limitOf(till) > 0;
@@ -103,7 +135,8 @@ export function Purchase(scanned: Scanned): View {
   }, [isSilent, attempt, taken]);
   if (taken) return html`<${TakenOnTrust} ...${taken} next=${next} />`;
   if (value) return html`<${Found} ...${scanned} bought=${value} />`;
-  if (!problem || isSilent) return html`<${Asking} trust=${mayTrust ? trust : null} next=${next} />`;
+  if (!problem || isSilent)
+    return html`<${Asking} trust=${mayTrust ? trust : null} next=${next} />`;
   const isUnknown = problem.status === 404 || problem.status === 403;
   return html`<${Screen} look="bad" word=${stopWord()}>
     <p>${isUnknown ? say('本店查无此订单', 'Order not found at this shop') : problem.detail}</p>
@@ -112,8 +145,15 @@ export function Purchase(scanned: Scanned): View {
 }
 
 /** A code of something else, such as a payment. */
-export const NoCode = ({ next }: { next: () => void }): View =>
-  html`<${Screen} look="bad" word=${stopWord()}>
-    <p>${say('这不是取货码。取货码以 TJ 开头，共 44 位。', 'This is not a pickup code, which begins with TJ and has 44 letters and digits.')}</p>
-    <button class="key" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
-  <//>`;
+export const NoCode = ({ next }: { next: () => void }): View => html`<${Screen}
+  look="bad"
+  word=${stopWord()}
+>
+  <p>
+    ${say(
+      '这不是取货码。取货码以 TJ 开头，共 44 位。',
+      'This is not a pickup code, which begins with TJ and has 44 letters and digits.',
+    )}
+  </p>
+  <button class="key" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>
+<//>`;

@@ -5,7 +5,9 @@ import { useEffect, useRef } from '../view.js';
 const shortest = 6;
 const longest = 2_000;
 const isField = (target: EventTarget | null): boolean =>
-  target instanceof HTMLInputElement || target instanceof HTMLTextAreaElement || target instanceof HTMLSelectElement;
+  target instanceof HTMLInputElement ||
+  target instanceof HTMLTextAreaElement ||
+  target instanceof HTMLSelectElement;
 
 export function useReader(take: (text: string) => void): void {
   const newest = useRef(take);

@@ -22,7 +22,9 @@ export const mayRefund = ({ refundLimit }: Till, state: Redemption['state']): bo
 /** The units that a refund of these points pays for, together with the fractions left by earlier ones. */
 function unitsPaidBy({ quantity, confirmed, refunded }: Redemption, points: string): number {
   const unitsOf = (paid: bigint): number => Number((paid * BigInt(quantity)) / BigInt(confirmed));
-  return /^\d+$/.test(points) ? unitsOf(BigInt(refunded) + BigInt(points)) - unitsOf(BigInt(refunded)) : 0;
+  return /^\d+$/.test(points)
+    ? unitsOf(BigInt(refunded) + BigInt(points)) - unitsOf(BigInt(refunded))
+    : 0;
 }
 
 function send({ till, redemption, sent }: Refunding, bought: Redemption, form: FormData): void {
@@ -45,30 +47,49 @@ function send({ till, redemption, sent }: Refunding, bought: Redemption, form: F
 function Warnings({ voucher, refunded, confirmed, steps }: Redemption): View {
   const used = voucher?.used_at ? clock(voucher.used_at) : '';
   const last = clock(steps.filter(({ type }) => type === 'redemption.refund').at(-1)?.time ?? 0);
-  return html`${used &&
-    html`<p class="fault" role="alert" data-warning="used">
+  return html`
+    ${used && html`
+      <p class="fault" role="alert" data-warning="used">
         ${say(`这张兑换券已于 ${used} 核销。`, `This voucher was used at ${used}.`)}
       </p>
-      <label class="check"><input name="anyway" type="checkbox" required /> ${say('仍要退款', 'Refund it anyway')}</label>`}
-    ${refunded !== '0' &&
-    html`<p class="fault" data-warning="earlier">
+      <label class="check">
+        <input name="anyway" type="checkbox" required /> ${say('仍要退款', 'Refund it anyway')}
+      </label>
+    `}
+    ${refunded !== '0' && html`<p class="fault" data-warning="earlier">
       ${say(
         `这笔订单共 ${count(confirmed)} 积分，已退 ${count(refunded)}，最近一次在 ${last}。`,
         `${count(refunded)} of ${count(confirmed)} points were already refunded, last at ${last}.`,
       )}
-    </p>`}`;
+    </p>`}
+  `;
 }
 
 /** Follows the points until the cashier types a number. */
-function Units({ bought, points, hasStock }: { bought: Redemption; points: string; hasStock: boolean }): View {
+function Units({
+  bought,
+  points,
+  hasStock,
+}: {
+  bought: Redemption;
+  points: string;
+  hasStock: boolean;
+}): View {
   const [typed, setTyped] = useState<string | null>(null);
   const most = bought.quantity - bought.returned;
   const paid = Math.min(most, unitsPaidBy(bought, points));
   if (!hasStock) return html`<input name="units" type="hidden" value=${paid} />`;
   return html`<label>
     ${say('退回库存的份数', 'Units to return to stock')}
-    <input name="units" type="number" required min="0" max=${most} value=${typed ?? (bought.voucher?.used_at ? 0 : paid)}
-      onInput=${(event: Event) => setTyped((event.currentTarget as HTMLInputElement).value)} />
+    <input
+      name="units"
+      type="number"
+      required
+      min="0"
+      max=${most}
+      value=${typed ?? (bought.voucher?.used_at ? 0 : paid)}
+      onInput=${(event: Event) => setTyped((event.currentTarget as HTMLInputElement).value)}
+    />
   </label>`;
 }
 
@@ -84,22 +105,30 @@ function Stock({ bought, isPartial }: { bought: Redemption; isPartial: boolean }
     </p>`;
   }
   const isRest = refunded !== '0' && quantity > 1;
-  return html`<label class="check">
+  return html`
+    <label class="check">
       <input name="stock" type="checkbox" defaultChecked=${!isRest && !voucher?.used_at} />
       ${quantity > 1
-        ? say(`${quantity} 份商品都已收回，可以再次售出`, `All ${quantity} units are back and can be sold again`)
+        ? say(
+            `${quantity} 份商品都已收回，可以再次售出`,
+            `All ${quantity} units are back and can be sold again`,
+          )
         : say('商品已收回，可以再次售出', 'The goods are back and can be sold again')}
     </label>
-    ${isRest &&
-    html`<p data-warning="stock">
+    ${isRest && html`<p data-warning="stock">
       ${say(
         '这是最后一次退款，此选项也包括之前退过款的商品。只收回一部分时请不要勾选，由店主另行补充库存。',
         'This is the last refund, so the box also covers the units of earlier refunds. If only some are back, leave it empty and let the owner add them to the stock.',
       )}
-    </p>`}`;
+    </p>`}
+  `;
 }
 
-function Form({ bought, hasStock, ...refunding }: Refunding & { bought: Redemption; hasStock: boolean }): View {
+function Form({
+  bought,
+  hasStock,
+  ...refunding
+}: Refunding & { bought: Redemption; hasStock: boolean }): View {
   const { till, close } = refunding;
   const left = BigInt(bought.confirmed) - BigInt(bought.refunded);
   const [points, setPoints] = useState(`${left}`);
@@ -111,18 +140,31 @@ function Form({ bought, hasStock, ...refunding }: Refunding & { bought: Redempti
   return html`<form class="refund" onSubmit=${submit}>
     <h2>${say('退款：', 'Refund: ')}${goods(bought.title, bought.remaining)}</h2>
     <p class="soft">
-      ${say('退款截止 ', 'Refundable until ')}${time(bought.refund_until)}
-      ${till.refundLimit && html` · ${say('本机每日限额', 'daily limit of this till:')} ${pointsText(till.refundLimit)}`}
+      ${say('退款截止 ', 'Refundable until ')}
+      ${time(bought.refund_until)}
+      ${till.refundLimit && html` · ${say(
+          '本机每日限额',
+          'daily limit of this till:',
+        )} ${pointsText(till.refundLimit)}
+      `}
     </p>
     <${Warnings} ...${bought} />
     <label>
       ${say('退还积分', 'Points to refund')}
-      <input name="points" required inputmode="numeric" pattern="[1-9][0-9]*" value=${points}
-        onInput=${(event: Event) => setPoints((event.currentTarget as HTMLInputElement).value)} />
+      <input
+        name="points"
+        required
+        inputmode="numeric"
+        pattern="[1-9][0-9]*"
+        value=${points}
+        onInput=${(event: Event) => setPoints((event.currentTarget as HTMLInputElement).value)}
+      />
     </label>
     ${till.refundsUnits
       ? html`<${Units} bought=${bought} points=${points} hasStock=${hasStock} />`
-      : hasStock ? html`<${Stock} bought=${bought} isPartial=${isPartial} />` : html`<input name="stock" type="hidden" value="on" />`}
+      : hasStock
+        ? html`<${Stock} bought=${bought} isPartial=${isPartial} />`
+        : html`<input name="stock" type="hidden" value="on" />`}
     <button class="key">${say('退款', 'Refund')}</button>
     <button type="button" class="key quiet" onClick=${close}>${say('取消', 'Cancel')}</button>
   </form>`;

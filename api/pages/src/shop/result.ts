@@ -42,7 +42,10 @@ function Reason({ sent, till, answer }: { sent: Sent; till: Till | null; answer:
     isSold ? till.read<Redemption>(`/v1/redemptions/${redemption}`) : null,
   );
   if (code === 'command_expired') {
-    return say('网络超时，本次操作未生效，请重新扫码。', 'The request timed out and had no effect. Scan the code again.');
+    return say(
+      '网络超时，本次操作未生效，请重新扫码。',
+      'The request timed out and had no effect. Scan the code again.',
+    );
   }
   if (code === 'command_too_old') {
     return say(
@@ -53,11 +56,21 @@ function Reason({ sent, till, answer }: { sent: Sent; till: Till | null; answer:
   return bought?.sold_at && till ? soldText(bought, till) : detailOf(problem);
 }
 
-const Next = ({ next }: { next: () => void }): View =>
-  html`<button class="key" data-next onClick=${next}>${say('下一位', 'Next customer')}</button>`;
+const Next = ({ next }: { next: () => void }): View => html`<button
+  class="key"
+  data-next
+  onClick=${next}
+>
+  ${say('下一位', 'Next customer')}
+</button>`;
 
 function Refused({ sent, till, next, answer }: Ticket & { answer: Answer }): View {
-  return html`<${Screen} look="bad" word=${wordOf(sent, 'bad')} title=${describe(sent)} ticket="bad">
+  return html`<${Screen}
+    look="bad"
+    word=${wordOf(sent, 'bad')}
+    title=${describe(sent)}
+    ticket="bad"
+  >
     <p><${Reason} sent=${sent} till=${till} answer=${answer} /></p>
     <p>${detailsOf(sent, answer.time)}</p>
     <${Next} next=${next} />
@@ -67,14 +80,25 @@ function Refused({ sent, till, next, answer }: Ticket & { answer: Answer }): Vie
 /** Why there is no tick yet. */
 const toldText = (isDone: boolean): string =>
   isDone
-    ? say('节点已入账，未经验证：暂时无法验证签名。', 'Reported by the node. Its signatures cannot be verified now.')
-    : say('节点已入账，未经验证：正在验证签名。', 'Reported by the node. Its signatures are still being verified.');
+    ? say(
+        '节点已入账，未经验证：暂时无法验证签名。',
+        'Reported by the node. Its signatures cannot be verified now.',
+      )
+    : say(
+        '节点已入账，未经验证：正在验证签名。',
+        'Reported by the node. Its signatures are still being verified.',
+      );
 
 function Expired({ points, expired }: { points: string; expired: bigint }): View {
   if (!expired) return null;
   const [lost, returned] = [count(expired), count(BigInt(points) - expired)];
   return html`<p data-expired>
-    <b>${say(`其中 ${lost} 积分已过期，顾客实际收到 ${returned} 积分。`, `${lost} of these points had expired. The customer gets ${returned}.`)}</b>
+    <b>
+      ${say(
+        `其中 ${lost} 积分已过期，顾客实际收到 ${returned} 积分。`,
+        `${lost} of these points had expired. The customer gets ${returned}.`,
+      )}
+    </b>
   </p>`;
 }
 
@@ -87,23 +111,43 @@ function Done({ sent, next, answer, leaf }: Ticket & { answer: Answer; leaf: num
   const isFalse = proof.failed && proof.failed.kind !== 'quorum';
   const isOther = entry && (entry.leaf.id !== sent.id || entry.leaf.outcome !== 'applied');
   if (isFalse || isOther) {
-    return html`<${Screen} look="bad" word=${wordOf(sent, 'bad')} title=${describe(sent)} ticket="bad">
+    return html`<${Screen}
+      look="bad"
+      word=${wordOf(sent, 'bad')}
+      title=${describe(sent)}
+      ticket="bad"
+    >
       <p>
-        ${say('节点返回的凭证未通过验证，请改用其他成员单位的节点。', 'The node’s receipt failed verification. Use another member’s node.')}
+        ${say(
+          '节点返回的凭证未通过验证，请改用其他成员单位的节点。',
+          'The node’s receipt failed verification. Use another member’s node.',
+        )}
         ${proof.failed && ` ${checkName(proof.failed)}`}
       </p>
       <${Next} next=${next} />
     <//>`;
   }
   if (!proof.isDone && !isLate) {
-    return html`<${Screen} look="wait" word=${wordOf(sent, 'wait')} title=${describe(sent)} ticket="wait">
+    return html`<${Screen}
+      look="wait"
+      word=${wordOf(sent, 'wait')}
+      title=${describe(sent)}
+      ticket="wait"
+    >
       <p>${say('正在验证签名', 'Checking the signatures')}</p>
     <//>`;
   }
-  return html`<${Screen} look="good" word=${wordOf(sent, 'good')} title=${describe(sent)} ticket="good">
+  return html`<${Screen}
+    look="good"
+    word=${wordOf(sent, 'good')}
+    title=${describe(sent)}
+    ticket="good"
+  >
     <p>${detailsOf(sent, answer.time)} ${entry && html`<${Mark} is="checked" />`}</p>
-    ${sent.about.act === 'refund' &&
-    html`<${Expired} points=${sent.about.points} expired=${entry ? expiredIn(entry) : BigInt(answer.expired ?? 0)} />`}
+    ${sent.about.act === 'refund' && html`<${Expired}
+      points=${sent.about.points}
+      expired=${entry ? expiredIn(entry) : BigInt(answer.expired ?? 0)}
+    />`}
     ${!entry && html`<p data-told>${toldText(proof.isDone)}</p>`}
     <${Next} next=${next} />
   <//>`;
@@ -131,7 +175,12 @@ function waitingText({ about, isTaken }: Sent, isLate: boolean): string {
 
 function Pending({ sent, next }: Ticket): View {
   const isLate = useLate(sent.id);
-  return html`<${Screen} look="wait" word=${wordOf(sent, 'wait')} title=${describe(sent)} ticket="wait">
+  return html`<${Screen}
+    look="wait"
+    word=${wordOf(sent, 'wait')}
+    title=${describe(sent)}
+    ticket="wait"
+  >
     <p>${waitingText(sent, isLate)}</p>
     ${(isLate || sent.isTaken) && html`<${Next} next=${next} />`}
   <//>`;

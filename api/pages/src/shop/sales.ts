@@ -69,13 +69,24 @@ function Line({ till, sale, sent }: Row): View {
     <time>${clock(sale.handed_over_at ?? sale.time)}</time>
     <span>
       <b>${goods(sale.title, sale.quantity)}</b>
-      <small>${fateOf(sale)}${sale.till ? ` · ${say(`${sale.till} 号收银台`, `till ${sale.till}`)}` : ''}</small>
+      <small>
+        ${fateOf(sale)}
+        ${sale.till ? ` · ${say(`${sale.till} 号收银台`, `till ${sale.till}`)}` : ''}
+      </small>
     </span>
     <span class="amount">
-      ${sign}${pointsText(sale.points)}
-      ${hasButton && html`<button class="plain" onClick=${() => setRefund(true)}>${say('退款', 'Refund')}</button>`}
+      ${sign}
+      ${pointsText(sale.points)}
+      ${hasButton && html`<button class="plain" onClick=${() => setRefund(true)}>
+        ${say('退款', 'Refund')}
+      </button>`}
     </span>
-    ${isRefund && html`<${Refund} till=${till} redemption=${sale.redemption} sent=${sent} close=${() => setRefund(false)} />`}
+    ${isRefund && html`<${Refund}
+      till=${till}
+      redemption=${sale.redemption}
+      sent=${sent}
+      close=${() => setRefund(false)}
+    />`}
   </li>`;
 }
 
@@ -95,19 +106,32 @@ export function Today({ till, version, sent }: Listed): View {
     version,
   );
   return html`<section>
-    <h2>${till.seesAll ? say('今日流水', "Today's sales") : say('本机今日流水', "This till's sales today")}</h2>
+    <h2>
+      ${till.seesAll
+        ? say('今日流水', "Today's sales")
+        : say('本机今日流水', "This till's sales today")}
+    </h2>
     ${problem && html`<${Problems} problem=${problem} />`}
     ${!value && !problem && Waiting()}
-    ${value?.length === 0 && html`<p class="empty">${say('今日暂无流水。', 'No sales yet today.')}</p>`}
-    <ul class="rows">${value?.map((sale) => html`<${Line} key=${sale.leaf_index} till=${till} sale=${sale} sent=${sent} />`)}</ul>
-    ${value?.length === most && html`<button class="quiet" onClick=${() => setMost(most * 10)}>${say('更多', 'More')}</button>`}
+    ${value?.length === 0 && html`<p class="empty">
+      ${say('今日暂无流水。', 'No sales yet today.')}
+    </p>`}
+    <ul class="rows">
+      ${value?.map(
+        (sale) => html`<${Line} key=${sale.leaf_index} till=${till} sale=${sale} sent=${sent} />`,
+      )}
+    </ul>
+    ${value?.length === most && html`<button class="quiet" onClick=${() => setMost(most * 10)}>
+      ${say('更多', 'More')}
+    </button>`}
     <${Month} till=${till} />
   </section>`;
 }
 
 // --- The month's CSV is for programs: in every language, it has the columns of `tanji sales --csv` ---
 
-const signed = ({ kind }: Sale, amount: Amount): string => (kind === 'refund' ? `-${amount}` : `${amount}`);
+const signed = ({ kind }: Sale, amount: Amount): string =>
+  kind === 'refund' ? `-${amount}` : `${amount}`;
 
 const columns = (): { name: string; plain: (sale: Sale) => string | number | null }[] => [
   { name: 'day', plain: ({ day }) => day },
@@ -127,7 +151,9 @@ const columns = (): { name: string; plain: (sale: Sale) => string | number | nul
 /** This month and the eleven before it, as `2026-12`. */
 export function lastMonths(): string[] {
   const [year = 0, month = 0] = today().split('-').map(Number);
-  return Array.from({ length: 12 }, (_, i) => new Date(Date.UTC(year, month - 1 - i)).toISOString().slice(0, 7));
+  return Array.from({ length: 12 }, (_, i) =>
+    new Date(Date.UTC(year, month - 1 - i)).toISOString().slice(0, 7),
+  );
 }
 
 async function saveSalesCsv(till: Till, list: string, name: string): Promise<number> {
@@ -138,19 +164,25 @@ async function saveSalesCsv(till: Till, list: string, name: string): Promise<num
 
 function Month({ till }: { till: Till }): View {
   const [hint, setHint] = useState('');
-  const load = (save: typeof saveSales) => async (event: Event): Promise<void> => {
-    event.preventDefault();
-    const month = String(new FormData((event.currentTarget as HTMLButtonElement).form ?? undefined).get('month'));
-    const [year = 0, number = 0] = month.split('-').map(Number);
-    const last = new Date(Date.UTC(year, number, 0)).toISOString().slice(0, 10);
-    setHint(say('正在读取…', 'Loading…'));
-    try {
-      const rows = count(await save(till, path(till, 'sales', `${month}-01`, last), `${till.shop}-${month}`));
-      setHint(say(`已导出 ${rows} 行`, `Rows exported: ${rows}`));
-    } catch (fault) {
-      setHint((fault as Error).message);
-    }
-  };
+  const load =
+    (save: typeof saveSales) =>
+    async (event: Event): Promise<void> => {
+      event.preventDefault();
+      const month = String(
+        new FormData((event.currentTarget as HTMLButtonElement).form ?? undefined).get('month'),
+      );
+      const [year = 0, number = 0] = month.split('-').map(Number);
+      const last = new Date(Date.UTC(year, number, 0)).toISOString().slice(0, 10);
+      setHint(say('正在读取…', 'Loading…'));
+      try {
+        const rows = count(
+          await save(till, path(till, 'sales', `${month}-01`, last), `${till.shop}-${month}`),
+        );
+        setHint(say(`已导出 ${rows} 行`, `Rows exported: ${rows}`));
+      } catch (fault) {
+        setHint((fault as Error).message);
+      }
+    };
   return html`<form class="month">
     <label>
       ${say('月度流水', 'Month')}
@@ -158,8 +190,12 @@ function Month({ till }: { till: Till }): View {
         ${lastMonths().map((month) => html`<option value=${month}>${monthName(month)}</option>`)}
       </select>
     </label>
-    <button class="quiet" data-xlsx onClick=${load(saveSales)}>${say('导出 Excel', 'Export XLSX')}</button>
-    <button class="plain" data-csv onClick=${load(saveSalesCsv)}>${say('CSV（供系统导入）', 'CSV for other software')}</button>
+    <button class="quiet" data-xlsx onClick=${load(saveSales)}>
+      ${say('导出 Excel', 'Export XLSX')}
+    </button>
+    <button class="plain" data-csv onClick=${load(saveSalesCsv)}>
+      ${say('CSV（供系统导入）', 'CSV for other software')}
+    </button>
     <span role="status">${hint}</span>
   </form>`;
 }

@@ -16,7 +16,10 @@ export function Scan({ take, isCamera }: Scanning): View {
   const [hint, setHint] = useState('');
   const read = (text: string | null): void => {
     if (text !== null) take(text);
-    else setHint(say('未识别到二维码，请靠近后重拍。', 'No QR code found. Move closer and try again.'));
+    else
+      setHint(
+        say('未识别到二维码，请靠近后重拍。', 'No QR code found. Move closer and try again.'),
+      );
   };
   const fail = (): void => {
     setOpen(false);
@@ -39,15 +42,32 @@ export function Scan({ take, isCamera }: Scanning): View {
     <button id="scan" class="key" onClick=${() => setOpen(!isOpen)}>
       ${isOpen ? say('关闭相机', 'Close the camera') : say('扫码核销', 'Scan a code')}
     </button>
-    ${isOpen && html`<${Camera} take=${(text: string) => take(text, true)} fail=${fail} accepts=${(text: string) => readShown(text) !== null} />`}
+    ${isOpen && html`<${Camera}
+      take=${(text: string) => take(text, true)}
+      fail=${fail}
+      accepts=${(text: string) => readShown(text) !== null}
+    />`}
     <div class="other">
       <label class="button quiet">
         ${say('拍照', 'Photo')}
-        <input class="unseen" type="file" accept="image/*" capture="environment" onChange=${photo} />
+        <input
+          class="unseen"
+          type="file"
+          accept="image/*"
+          capture="environment"
+          onChange=${photo}
+        />
       </label>
       <form onSubmit=${type}>
-        <input name="code" required autocomplete="off" autocapitalize="characters" spellcheck=${false}
-          aria-label=${say('取货码', 'Pickup code')} placeholder=${say('或输入 TJ…', 'or type TJ…')} />
+        <input
+          name="code"
+          required
+          autocomplete="off"
+          autocapitalize="characters"
+          spellcheck=${false}
+          aria-label=${say('取货码', 'Pickup code')}
+          placeholder=${say('或输入 TJ…', 'or type TJ…')}
+        />
         <button class="quiet">${say('查询', 'Look up')}</button>
       </form>
     </div>

@@ -27,7 +27,9 @@ interface Shown {
 
 /** For somebody who holds the phone and looks at the customer. */
 const feel = (look: Look): unknown =>
-  look === 'good' ? navigator.vibrate?.(80) : look === 'bad' && navigator.vibrate?.([90, 60, 90, 60, 250]);
+  look === 'good'
+    ? navigator.vibrate?.(80)
+    : look === 'bad' && navigator.vibrate?.([90, 60, 90, 60, 250]);
 
 export const stopWord = (): string => say('核销失败', 'STOP');
 
@@ -46,10 +48,19 @@ export function Screen({ look, word = '', title, ticket, children }: Shown): Vie
     place?.focus();
     if (place) feel(look);
   }, [place, look, word]);
-  return html`<dialog class="screen is-${look}" data-screen=${look} data-ticket=${ticket} ref=${setPlace} tabindex="-1"
-    aria-label=${word || say('兑换', 'Purchase')} onCancel=${(event: Event) => event.preventDefault()}>
+  return html`<dialog
+    class="screen is-${look}"
+    data-screen=${look}
+    data-ticket=${ticket}
+    ref=${setPlace}
+    tabindex="-1"
+    aria-label=${word || say('兑换', 'Purchase')}
+    onCancel=${(event: Event) => event.preventDefault()}
+  >
     <div class="said" role=${look === 'bad' ? 'alert' : 'status'}>
-      ${pictures[look] && html`<svg viewBox="0 0 24 24" aria-hidden="true"><path d=${pictures[look]} /></svg>`}
+      ${pictures[look] && html`<svg viewBox="0 0 24 24" aria-hidden="true">
+        <path d=${pictures[look]} />
+      </svg>`}
       ${word && html`<${Headline} word=${word} />`}
       ${word === stopWord() && html`<strong>${say('请勿交付', 'Keep the goods')}</strong>`}
       ${title && html`<h2>${title}</h2>`}

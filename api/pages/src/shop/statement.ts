@@ -18,7 +18,10 @@ interface Printed extends MonthRows {
 /** A customer's points can come from several sponsors, and each has its own row. */
 function shareText({ points, otherPoints, isRefund }: MonthRow): string {
   const [whole, rest] = [count((isRefund ? -points : points) + otherPoints), count(otherPoints)];
-  return say(`本单共 ${whole} 积分，其余 ${rest} 与其他出资方结算`, `${whole} points in total; ${rest} are settled with other sponsors`);
+  return say(
+    `本单共 ${whole} 积分，其余 ${rest} 与其他出资方结算`,
+    `${whole} points in total; ${rest} are settled with other sponsors`,
+  );
 }
 
 const sumOf = (rows: MonthRow[], amount: (row: MonthRow) => bigint): bigint =>
@@ -36,35 +39,59 @@ export function Statement({ member, month, programme, rows, names, tillOf }: Pri
   return html`<article class="statement">
     <table>
       <thead>
-        <tr class="heading"><th colspan="7">${companyName(names, member)} · ${monthName(month.month)} <small>${programme}</small></th></tr>
+        <tr class="heading">
+          <th colspan="7">
+            ${companyName(names, member)} · ${monthName(month.month)} <small>${programme}</small>
+          </th>
+        </tr>
         <tr>
-          <th>${say('时间', 'Time')}</th><th>${say('权益', 'Offer')}</th>
+          <th>${say('时间', 'Time')}</th>
+          <th>${say('权益', 'Offer')}</th>
           <th class="number">${say('积分', 'Points')}</th>
-          <th class="number">${say('应收', 'Receivable')}</th><th class="number">${say('应付', 'Payable')}</th>
-          <th class="wide">${say('收银台', 'Till')}</th><th class="wide">${say('发票号码', 'Invoice')}</th>
+          <th class="number">${say('应收', 'Receivable')}</th>
+          <th class="number">${say('应付', 'Payable')}</th>
+          <th class="wide">${say('收银台', 'Till')}</th>
+          <th class="wide">${say('发票号码', 'Invoice')}</th>
         </tr>
       </thead>
       <tbody>
-        ${rows.map((row) => html`<tr>
-          <td>${localTime(row.time).slice(5, 16).replace('T', ' ')}</td>
-          <td>${titleOf(row.title, row.offer)}${row.quantity > 1 ? ` × ${row.quantity}` : ''}${row.isRefund ? ` · ${say('退款', 'refund')}` : ''}</td>
-          <td class="number">${count(row.points).replace('-', '−')}</td>
-          <td class="number">${isPaying(row) ? '' : money(row.value)}</td>
-          <td class="number">${isPaying(row) ? money(row.value) : ''}</td>
-          <td class="wide">${till(row)}</td><td class="wide">${row.invoice}</td>
-        </tr>
-        ${row.otherPoints > 0n && html`<tr class="split"><td></td><td colspan="4"><small>${shareText(row)}</small></td></tr>`}`)}
+        ${rows.map(
+          (row) => html`
+            <tr>
+              <td>${localTime(row.time).slice(5, 16).replace('T', ' ')}</td>
+              <td>
+                ${titleOf(row.title, row.offer)}
+                ${row.quantity > 1 ? ` × ${row.quantity}` : ''}
+                ${row.isRefund ? ` · ${say('退款', 'refund')}` : ''}
+              </td>
+              <td class="number">${count(row.points).replace('-', '−')}</td>
+              <td class="number">${isPaying(row) ? '' : money(row.value)}</td>
+              <td class="number">${isPaying(row) ? money(row.value) : ''}</td>
+              <td class="wide">${till(row)}</td>
+              <td class="wide">${row.invoice}</td>
+            </tr>
+            ${row.otherPoints > 0n && html`<tr class="split">
+              <td></td>
+              <td colspan="4"><small>${shareText(row)}</small></td>
+            </tr>`}
+          `,
+        )}
       </tbody>
       <tfoot>
         <tr>
-          <th colspan="2">${say(`合计 ${count(rows.length)} 笔`, `Total (${count(rows.length)})`)}</th>
+          <th colspan="2">
+            ${say(`合计 ${count(rows.length)} 笔`, `Total (${count(rows.length)})`)}
+          </th>
           <th class="number">${count(sumOf(rows, ({ points }) => points)).replace('-', '−')}</th>
-          <th class="number">${moneyText(received, currency)}</th><th class="number">${moneyText(paid, currency)}</th>
+          <th class="number">${moneyText(received, currency)}</th>
+          <th class="number">${moneyText(paid, currency)}</th>
           <th class="wide" colspan="2"></th>
         </tr>
       </tfoot>
     </table>
     <p class="big">${netText(month, currency, names)}</p>
-    <button class="quiet noprint" data-print onClick=${() => print()}>${say('打印', 'Print')}</button>
+    <button class="quiet noprint" data-print onClick=${() => print()}>
+      ${say('打印', 'Print')}
+    </button>
   </article>`;
 }

@@ -1,12 +1,6 @@
 // Who stands at the counter: a key of a shop, what it may do, and what it reads and signs.
 import { toBase64Url, utf8 } from '../../../js/src/bytes.js';
-import type {
-  BodyOf,
-  CommandType,
-  Ledger,
-  Member,
-  OwnedKey,
-} from '../../../js/src/contract.js';
+import type { BodyOf, CommandType, Ledger, Member, OwnedKey } from '../../../js/src/contract.js';
 import { compose, envelopeOf } from '../command.js';
 import { type Page, Refused } from '../node.js';
 import { type Bilingual, say } from '../text.js';
@@ -57,8 +51,14 @@ export async function checkOpen(id: string): Promise<OwnedKey> {
     const at = clock(until);
     refuse(
       purposes.includes('till')
-        ? say(`本收银台自 ${at} 起停用，请联系店主。`, `This till was deactivated at ${at}. Contact the owner.`)
-        : say(`这个密钥自 ${at} 起失效，请联系店主。`, `This key expired or was revoked at ${at}. Contact the owner.`),
+        ? say(
+            `本收银台自 ${at} 起停用，请联系店主。`,
+            `This till was deactivated at ${at}. Contact the owner.`,
+          )
+        : say(
+            `这个密钥自 ${at} 起失效，请联系店主。`,
+            `This key expired or was revoked at ${at}. Contact the owner.`,
+          ),
       'closed',
     );
   }
@@ -130,7 +130,8 @@ async function openTill(secret: Uint8Array): Promise<Till> {
   return {
     ...{ key: key.id, shop, name: member.name, number: numberOf(key.id, member) },
     ...{ maySell, mayManage, seesAll, ledger, signer: key },
-    managesTills: mayManage && (rules > 2 || member.acquirer !== null || purposes.includes('governor')),
+    managesTills:
+      mayManage && (rules > 2 || member.acquirer !== null || purposes.includes('governor')),
     refundsUnits: rules >= 4,
     refundLimit: mayManage ? null : (refund_limit ?? '0'),
     read: reader(key, ledger, shop),
@@ -161,9 +162,15 @@ export function closeTill(): void {
 }
 
 /** The pages of a list, up to `most` elements. */
-export async function* readPages<T>(till: Till, path: string, most = Infinity): AsyncGenerator<T[]> {
-  for (let cursor: string | null = '', left = most; cursor !== null && left > 0; ) {
-    const page: Page<T> = await till.read(`${path}&limit=${Math.min(left, 500)}${cursor && `&cursor=${cursor}`}`);
+export async function* readPages<T>(
+  till: Till,
+  path: string,
+  most = Infinity,
+): AsyncGenerator<T[]> {
+  for (let cursor: string | null = '', left = most; cursor !== null && left > 0;) {
+    const page: Page<T> = await till.read(
+      `${path}&limit=${Math.min(left, 500)}${cursor && `&cursor=${cursor}`}`,
+    );
     yield page.data;
     left -= page.data.length;
     cursor = page.next;

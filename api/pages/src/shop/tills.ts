@@ -27,7 +27,8 @@ interface Row extends Managing {
 function nameOfKey(row: MemberKey, member: Member): string {
   const number = numberOf(row.keyid, member);
   if (number) return tillText(number);
-  if (row.purposes.includes('command') || row.purposes.includes('governor')) return say('店主', 'owner');
+  if (row.purposes.includes('command') || row.purposes.includes('governor'))
+    return say('店主', 'owner');
   if (row.types) return say('服务密钥', 'service key');
   return say('只读密钥', 'read-only key');
 }
@@ -38,16 +39,23 @@ const monthMs = 30 * 86_400_000;
 function Sold({ till, row }: { till: Till; row: MemberKey }): View {
   const [from, to] = [client.now() - monthMs, client.now()].map((ms) => localTime(ms).slice(0, 10));
   const { value, problem } = useAnswer(`sold by ${row.keyid}`, () =>
-    readList<Sale>(till, `/v1/sales?merchant=${till.shop}&from=${from}&to=${to}&key=${row.keyid}`, 100),
+    readList<Sale>(
+      till,
+      `/v1/sales?merchant=${till.shop}&from=${from}&to=${to}&key=${row.keyid}`,
+      100,
+    ),
   );
   if (problem) return html`<${Problems} problem=${problem} />`;
   if (!value) return Waiting();
-  if (!value.length) return html`<p class="soft">${say('近 30 天无流水。', 'No sales in the last 30 days.')}</p>`;
+  if (!value.length)
+    return html`<p class="soft">${say('近 30 天无流水。', 'No sales in the last 30 days.')}</p>`;
   return html`<ul class="rows">
-    ${value.map((sale) => html`<li>
-      <time>${clock(sale.time)}</time> <span>${goods(sale.title, sale.quantity)}</span>
-      <span class="amount">${sale.kind === 'refund' ? '−' : ''}${pointsText(sale.points)}</span>
-    </li>`)}
+    ${value.map(
+      (sale) => html`<li>
+        <time>${clock(sale.time)}</time> <span>${goods(sale.title, sale.quantity)}</span>
+        <span class="amount">${sale.kind === 'refund' ? '−' : ''}${pointsText(sale.points)}</span>
+      </li>`,
+    )}
   </ul>`;
 }
 
@@ -57,7 +65,10 @@ function ending(row: MemberKey, name: string, reason: string): Act {
     body: { key: row.keyid, reason },
     says: [
       say(`${name}立即停用。`, `Deactivate ${name} now.`),
-      say('已核销的订单不受影响。停用后不可恢复，需重新添加。', 'Its past sales remain valid. This cannot be undone.'),
+      say(
+        '已核销的订单不受影响。停用后不可恢复，需重新添加。',
+        'Its past sales remain valid. This cannot be undone.',
+      ),
     ],
   };
 }
@@ -72,23 +83,48 @@ function KeyRow({ till, member, row, done }: Row): View {
   const end = (event: SubmitEvent): void => setAct(ending(row, name, fieldsOf(event)('reason')));
   return html`<li data-key=${row.keyid} class=${hasEnded ? 'ended' : ''}>
     <span>
-      <b>${name}</b>${row.keyid === till.key ? ` · ${say('本机', 'this device')}` : ''}
+      <b>${name}</b>
+      ${row.keyid === till.key ? ` · ${say('本机', 'this device')}` : ''}
       <small>
-        ${hasEnded ? say(`${time(until)} 停用`, `deactivated ${time(until)}`) : from && say(`${day(from)} 起`, `since ${day(from)}`)}
-        ${limit && say(` · 每日退款限额 ${count(limit)} 积分`, ` · refunds up to ${count(limit)} points a day`)}
-        ${' · '}<code>${short(row.keyid)}</code>
+        ${hasEnded
+          ? say(`${time(until)} 停用`, `deactivated ${time(until)}`)
+          : from && say(`${day(from)} 起`, `since ${day(from)}`)}
+        ${limit &&
+          say(
+            ` · 每日退款限额 ${count(limit)} 积分`,
+            ` · refunds up to ${count(limit)} points a day`,
+          )}
+        ${' · '}
+        <code>${short(row.keyid)}</code>
       </small>
     </span>
-    ${row.purposes.includes('till') && html`<button class="quiet" aria-expanded=${isOpen} onClick=${() => setOpen(!isOpen)}>${say('查看流水', 'View sales')}</button>`}
+    ${row.purposes.includes('till') && html`<button
+      class="quiet"
+      aria-expanded=${isOpen}
+      onClick=${() => setOpen(!isOpen)}
+    >
+      ${say('查看流水', 'View sales')}
+    </button>`}
     ${isOpen && html`<div class="change"><${Sold} till=${till} row=${row} /></div>`}
-    ${isLimited && !hasEnded && !act && till.managesTills && html`<form class="line" onSubmit=${end}>
+    ${isLimited && !hasEnded && !act && till.managesTills && html`<form
+      class="line"
+      onSubmit=${end}
+    >
       <select name="reason" aria-label=${say('原因', 'Reason')}>
         <option value="not used any more">${say('不再使用', 'not used any more')}</option>
         <option value="stolen or lost">${say('丢失或被盗', 'stolen or lost')}</option>
       </select>
       <button class="quiet" data-end>${say('停用', 'Deactivate')}</button>
     </form>`}
-    ${act && html`<${Sign} till=${till} act=${act} back=${() => setAct(null)} done=${() => { setAct(null); done(); }} />`}
+    ${act && html`<${Sign}
+      till=${till}
+      act=${act}
+      back=${() => setAct(null)}
+      done=${() => {
+        setAct(null);
+        done();
+      }}
+    />`}
   </li>`;
 }
 
@@ -100,7 +136,13 @@ function TakeRequest({ till, take }: { till: Till; take: (request: KeyAdd) => vo
     const request = readRequest(text ?? '');
     setOpen(false);
     if (request?.member === till.shop) take(request);
-    else if (request) setHint(say(`该绑定码属于其他商户：${request.member}。`, `This pairing code is for another shop: ${request.member}.`));
+    else if (request)
+      setHint(
+        say(
+          `该绑定码属于其他商户：${request.member}。`,
+          `This pairing code is for another shop: ${request.member}.`,
+        ),
+      );
     else setHint(say('绑定码无效。', 'This is not a pairing code.'));
   };
   const choose = async (event: Event): Promise<void> => {
@@ -111,12 +153,32 @@ function TakeRequest({ till, take }: { till: Till; take: (request: KeyAdd) => vo
   };
   return html`<div>
     <p class="buttons">
-      <button onClick=${() => setOpen(!isOpen)}>${isOpen ? say('关闭相机', 'Close the camera') : say('扫描绑定码', 'Scan the pairing code')}</button>
-      <label class="button quiet">${say('照片或文件', 'Photo or file')} <input class="unseen" type="file" accept="image/*,.json" onChange=${choose} /></label>
+      <button onClick=${() => setOpen(!isOpen)}>
+        ${isOpen ? say('关闭相机', 'Close the camera') : say('扫描绑定码', 'Scan the pairing code')}
+      </button>
+      <label class="button quiet">
+        ${say('照片或文件', 'Photo or file')} <input
+          class="unseen"
+          type="file"
+          accept="image/*,.json"
+          onChange=${choose}
+        />
+      </label>
     </p>
-    ${isOpen && html`<${Camera} take=${found} fail=${() => setOpen(false)} accepts=${(text: string) => readRequest(text) !== null} />`}
+    ${isOpen && html`<${Camera}
+      take=${found}
+      fail=${() => setOpen(false)}
+      accepts=${(text: string) => readRequest(text) !== null}
+    />`}
     <form class="line" onSubmit=${(event: SubmitEvent) => found(fieldsOf(event)('request'))}>
-      <label>${say('或粘贴绑定码', 'Or paste its text')} <input name="request" required autocomplete="off" spellcheck=${false} /></label>
+      <label>
+        ${say('或粘贴绑定码', 'Or paste its text')} <input
+          name="request"
+          required
+          autocomplete="off"
+          spellcheck=${false}
+        />
+      </label>
       <button class="quiet">${say('继续', 'Continue')}</button>
     </form>
     <p role="alert">${hint}</p>
@@ -126,13 +188,21 @@ function TakeRequest({ till, take }: { till: Till; take: (request: KeyAdd) => vo
 function adding({ member, key }: KeyAdd, number: number, limit: string): Act {
   const isTill = key.purposes.includes('till');
   const points = isTill && limit !== '0' ? limit : null;
-  const sees = key.purposes.includes('reader') ? say('全店', 'all sales') : say('本机', 'its own sales');
+  const sees = key.purposes.includes('reader')
+    ? say('全店', 'all sales')
+    : say('本机', 'its own sales');
   const says = isTill
     ? [
         say(`将此设备添加为 ${number} 号收银台。`, `This device becomes till ${number}.`),
-        say(`可核销、查看${sees}流水，不可修改价格和权益。`, `It can sell and view ${sees}, but not change prices or offers.`),
+        say(
+          `可核销、查看${sees}流水，不可修改价格和权益。`,
+          `It can sell and view ${sees}, but not change prices or offers.`,
+        ),
         points
-          ? say(`每日退款限额 ${count(points)} 积分。`, `It can refund ${count(points)} points a day at most.`)
+          ? say(
+              `每日退款限额 ${count(points)} 积分。`,
+              `It can refund ${count(points)} points a day at most.`,
+            )
           : say('无退款权限。', 'It cannot refund.'),
       ]
     : [say('该密钥可查看全店流水，不可核销。', 'This key can view all sales, but not sell.')];
@@ -149,7 +219,11 @@ function AskOthers({ request }: { request: KeyAdd }): View {
         'On this ledger, the consortium must approve new tills. Send this file to one of its members. The till opens automatically once approved.',
       )}
     </p>
-    <p><button data-file onClick=${() => save(name, 'application/json', JSON.stringify(request))}>${say('保存文件', 'Save the file')}</button></p>
+    <p>
+      <button data-file onClick=${() => save(name, 'application/json', JSON.stringify(request))}>
+        ${say('保存文件', 'Save the file')}
+      </button>
+    </p>
   </div>`;
 }
 
@@ -163,7 +237,12 @@ function Add({ till, member, done }: Managing & { member: Member }): View {
     run(async () => {
       if (!request) return;
       if (request.key.purposes.some((each) => each === 'command' || each === 'governor')) {
-        throw new Error(say('该密钥申请了店主权限，不能用于收银台。', 'This key requests owner permissions, so it cannot be added as a till.'));
+        throw new Error(
+          say(
+            '该密钥申请了店主权限，不能用于收银台。',
+            'This key requests owner permissions, so it cannot be added as a till.',
+          ),
+        );
       }
       setAct(adding(request, number, limit));
     });
@@ -173,7 +252,10 @@ function Add({ till, member, done }: Managing & { member: Member }): View {
   if (request) {
     return html`<form class="fields" onSubmit=${look}>
       <label>
-        ${say('每日退款限额（积分），0 表示不可退款', 'Daily refund limit in points (0 for no refunds)')}
+        ${say(
+          '每日退款限额（积分），0 表示不可退款',
+          'Daily refund limit in points (0 for no refunds)',
+        )}
         <input name="limit" required inputmode="numeric" pattern="[0-9]{1,9}" defaultValue="0" />
       </label>
       <button>${say('下一步', 'Review')}</button>
@@ -182,17 +264,32 @@ function Add({ till, member, done }: Managing & { member: Member }): View {
   }
   return html`<ol class="join">
     <li>
-      ${say('用新设备扫描此码，或在它的浏览器中打开网址：', 'Scan this with the new device, or open the address there:')}
-      <${Code} text=${joinAddress(till.shop)} title=${say('在新收银台上打开的网址', 'Address for the new till')} />
+      ${say(
+        '用新设备扫描此码，或在它的浏览器中打开网址：',
+        'Scan this with the new device, or open the address there:',
+      )}
+      <${Code}
+        text=${joinAddress(till.shop)}
+        title=${say('在新收银台上打开的网址', 'Address for the new till')}
+      />
       <code data-address>${joinAddress(till.shop)}</code>
     </li>
-    <li>${say('新设备将显示绑定码。', 'The new device shows a pairing code.')} <${TakeRequest} till=${till} take=${setRequest} /></li>
+    <li>
+      ${say('新设备将显示绑定码。', 'The new device shows a pairing code.')} <${TakeRequest}
+        till=${till}
+        take=${setRequest}
+      />
+    </li>
   </ol>`;
 }
 
 export function Tills({ till, version, done }: Managing & { version: number }): View {
   const [isNew, setNew] = useState(false);
-  const { value, problem } = useAnswer('tills', () => read<Member>(`/v1/members/${till.shop}`), version);
+  const { value, problem } = useAnswer(
+    'tills',
+    () => read<Member>(`/v1/members/${till.shop}`),
+    version,
+  );
   const member = useLast('tills', value); // or what is about to be signed would be gone
   if (!member) return problem ? html`<${Problems} problem=${problem} />` : Waiting();
   const added = (): void => {
@@ -200,13 +297,27 @@ export function Tills({ till, version, done }: Managing & { version: number }): 
     done();
   };
   const now = client.now();
-  const keys = [...member.keys].sort((a, b) => Number((a.until ?? Infinity) <= now) - Number((b.until ?? Infinity) <= now));
+  const keys = [...member.keys].sort(
+    (a, b) => Number((a.until ?? Infinity) <= now) - Number((b.until ?? Infinity) <= now),
+  );
   return html`<section>
     <h2>${say('收银台和密钥', 'Tills and keys')}</h2>
     ${problem && html`<${Problems} problem=${problem} />`}
-    <ul class="rows">${keys.map((row) => html`<${KeyRow} key=${row.keyid} till=${till} member=${member} row=${row} done=${done} />`)}</ul>
+    <ul class="rows">
+      ${keys.map(
+        (row) => html`<${KeyRow}
+          key=${row.keyid}
+          till=${till}
+          member=${member}
+          row=${row}
+          done=${done}
+        />`,
+      )}
+    </ul>
     ${isNew
       ? html`<${Add} till=${till} member=${member} done=${added} />`
-      : html`<p><button data-add onClick=${() => setNew(true)}>${say('添加收银台', 'Add a till')}</button></p>`}
+      : html`<p>
+          <button data-add onClick=${() => setNew(true)}>${say('添加收银台', 'Add a till')}</button>
+        </p>`}
   </section>`;
 }

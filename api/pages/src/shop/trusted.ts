@@ -28,39 +28,56 @@ export interface Trusted extends Shown {
 
 const validMs = 120_000;
 const prefix = 'tanji.trusted ';
-const nameOf = ({ shop }: Till, { redemption, secret }: Shown): string => `${prefix}${shop} ${redemption} ${secret}`;
+const nameOf = ({ shop }: Till, { redemption, secret }: Shown): string =>
+  `${prefix}${shop} ${redemption} ${secret}`;
 const limitName = ({ key }: Till): string => `trust ${key}`;
 
 /** How many points may wait. 0: nothing is handed over without a line. */
 export const limitOf = (till: Till): number => Number(recall(limitName(till)) ?? 0);
-export const setLimit = (till: Till, points: number): void => remember(limitName(till), points ? `${points}` : null);
+export const setLimit = (till: Till, points: number): void =>
+  remember(limitName(till), points ? `${points}` : null);
 
 /** The oldest first. Those of all shops if no till is open. */
 export function trusted(till: Till | null): Trusted[] {
   try {
-    const names = Object.keys(localStorage).filter((name) => name.startsWith(till ? `${prefix}${till.shop} ` : prefix));
-    const all = names.map((name) => JSON.parse(localStorage.getItem(name) ?? 'null') as Trusted | null);
+    const names = Object.keys(localStorage).filter((name) =>
+      name.startsWith(till ? `${prefix}${till.shop} ` : prefix),
+    );
+    const all = names.map(
+      (name) => JSON.parse(localStorage.getItem(name) ?? 'null') as Trusted | null,
+    );
     return all.filter((each) => each !== null).sort((a, b) => a.at - b.at);
   } catch {
     return []; // this browser stores nothing
   }
 }
 
-const keep = (till: Till, each: Trusted): void => localStorage.setItem(nameOf(till, each), JSON.stringify(each));
-export const forget = (till: Till, each: Trusted): void => localStorage.removeItem(nameOf(till, each));
+const keep = (till: Till, each: Trusted): void =>
+  localStorage.setItem(nameOf(till, each), JSON.stringify(each));
+export const forget = (till: Till, each: Trusted): void =>
+  localStorage.removeItem(nameOf(till, each));
 
 /** Whether something was handed over for this purchase on trust. Nobody gets it twice, but a forged code takes it from nobody. */
 export const wasTrusted = (till: Till, { redemption, secret }: Shown): boolean =>
-  trusted(till).some((each) => each.redemption === redemption && (each.secret === secret || each.fate !== 'wrong'));
+  trusted(till).some(
+    (each) => each.redemption === redemption && (each.secret === secret || each.fate !== 'wrong'),
+  );
 
 /** Keeps a code for which something is handed over now. Returns why it may not be, or nothing. */
 export function accept(till: Till, shown: Shown, points: string): string {
   if (wasTrusted(till, shown) || wasSoldHere(shown.redemption)) {
     return say('该取货码已核销', 'This code was already used');
   }
-  const waiting = sum(trusted(till).filter(({ fate }) => fate === 'waits').map((each) => each.points));
+  const waiting = sum(
+    trusted(till)
+      .filter(({ fate }) => fate === 'waits')
+      .map((each) => each.points),
+  );
   if (waiting + BigInt(points) > limitOf(till)) {
-    return say(`离线额度不足：已用 ${waiting} 积分，最多 ${limitOf(till)}`, `Over the offline limit: ${waiting} of ${limitOf(till)} points are used`);
+    return say(
+      `离线额度不足：已用 ${waiting} 积分，最多 ${limitOf(till)}`,
+      `Over the offline limit: ${waiting} of ${limitOf(till)} points are used`,
+    );
   }
   try {
     keep(till, { ...shown, points, at: client.now(), command: fresh(), fate: 'waits' });
@@ -98,24 +115,37 @@ async function codeOf({ signer }: Till, command: Command): Promise<string> {
 }
 
 /** Refusals after which nobody can sell the code. After any other one it goes on waiting, such as for another key. */
-const final = ['reservation_expired', 'pickup_missing', 'pickup_wrong', 'account_closed', 'account_frozen', 'exceeds_reserved'];
+const final = [
+  'reservation_expired',
+  'pickup_missing',
+  'pickup_wrong',
+  'account_closed',
+  'account_frozen',
+  'exceeds_reserved',
+];
 
 /** Returns whether something has changed. */
 async function settle(till: Till, each: Trusted): Promise<boolean> {
   const { redemption, secret, points, at, command } = each;
-  const bought = await till.read<Redemption>(`/v1/redemptions/${redemption}`).catch((fault: Refused) => {
-    if (![403, 404].includes(fault.problem.status)) throw fault;
-    return null;
-  });
+  const bought = await till
+    .read<Redemption>(`/v1/redemptions/${redemption}`)
+    .catch((fault: Refused) => {
+      if (![403, 404].includes(fault.problem.status)) throw fault;
+      return null;
+    });
   // A node that was away does not know it yet. So this is asked again.
   if (!bought) return decide(till, each, 'other');
-  if (bought.steps.some((step) => step.command === command)) return sold(till, each, bought.confirmed);
+  if (bought.steps.some((step) => step.command === command))
+    return sold(till, each, bought.confirmed);
   const isWrong = proofIn(each, bought) === 'wrong';
   if (bought.state === 'reserved' && !isWrong) {
     const taken = BigInt(points) < BigInt(bought.points) ? points : bought.points;
     const pickup = bought.pickup.commitment ? secret : null;
     const body = { redemption, points: taken, pickup, voucher: null, sealed: null, invoice: null };
-    const code = await codeOf(till, compose(till.ledger, 'redemption.confirm', body, validMs, command));
+    const code = await codeOf(
+      till,
+      compose(till.ledger, 'redemption.confirm', body, validMs, command),
+    );
     if (!code) return sold(till, each, taken);
     if (!final.includes(code)) return false;
   }

@@ -32,7 +32,14 @@ interface Sum {
 }
 
 function add(sums: Map<string, Sum>, key: string, title: Bilingual | null, sale: Sale): void {
-  const sum = sums.get(key) ?? { title, currency: sale.currency, units: 0, refunded: 0n, points: 0n, value: 0n };
+  const sum = sums.get(key) ?? {
+    title,
+    currency: sale.currency,
+    units: 0,
+    refunded: 0n,
+    points: 0n,
+    value: 0n,
+  };
   const sign = sale.kind === 'refund' ? -1n : 1n;
   if (sale.kind === 'refund') sum.refunded += BigInt(sale.value);
   else sum.units += sale.quantity;
@@ -42,43 +49,58 @@ function add(sums: Map<string, Sum>, key: string, title: Bilingual | null, sale:
 }
 
 /** The best-selling offer comes first. Only the sums stay in memory. */
-export async function readWeek(till: Till, start: number): Promise<{ offers: Sum[]; totals: Sum[] }> {
+export async function readWeek(
+  till: Till,
+  start: number,
+): Promise<{ offers: Sum[]; totals: Sum[] }> {
   const [offers, totals] = [new Map<string, Sum>(), new Map<string, Sum>()];
   const end = start + weekMs;
   // The node filters by the days of each programme, whose time zone can differ from the ledger's.
   const path = `/v1/sales?merchant=${till.shop}&from=${dateOf(start - dayMs)}&to=${dateOf(end)}`;
   for await (const page of readPages<Sale>(till, path)) {
-    for (const sale of page.filter(({ kind, time }) => kind !== 'unpaid' && time >= start && time < end)) {
+    for (const sale of page.filter(
+      ({ kind, time }) => kind !== 'unpaid' && time >= start && time < end,
+    )) {
       add(offers, `${sale.offer} ${sale.currency}`, sale.title, sale);
       add(totals, sale.currency, null, sale);
     }
   }
-  return { offers: [...offers.values()].sort((a, b) => Number(b.value - a.value)), totals: [...totals.values()] };
+  return {
+    offers: [...offers.values()].sort((a, b) => Number(b.value - a.value)),
+    totals: [...totals.values()],
+  };
 }
 
-const line = ({ title, currency, units, refunded, points, value }: Sum): View =>
-  html`<tr>
-    <th scope="row">${titleOf(title, say('合计', 'Total'))}</th>
-    <td class="number">${count(units)}</td>
-    <td class="number">${refunded ? moneyText(-refunded, currency) : '–'}</td>
-    <td class="number">${moneyText(value, currency)}<small>${pointsText(points).replace('-', '−')}</small></td>
-  </tr>`;
+const line = ({ title, currency, units, refunded, points, value }: Sum): View => html`<tr>
+  <th scope="row">${titleOf(title, say('合计', 'Total'))}</th>
+  <td class="number">${count(units)}</td>
+  <td class="number">${refunded ? moneyText(-refunded, currency) : '–'}</td>
+  <td class="number">
+    ${moneyText(value, currency)}
+    <small>${pointsText(points).replace('-', '−')}</small>
+  </td>
+</tr>`;
 
 function Week({ till, start, name }: { till: Till; start: number; name?: string }): View {
   const { value, problem } = useAnswer(`week ${start}`, () => readWeek(till, start));
   return html`<div class="week">
     <h3>${name && `${name} · `}${dayNames(start, start + weekMs - 1)}</h3>
     ${problem ? html`<${Problems} problem=${problem} />` : !value && Waiting()}
-    ${value && (value.offers.length
-      ? html`<table>
-          <thead><tr>
-            <th>${say('权益', 'Offer')}</th>
-            ${[say('销量', 'Units'), say('退款', 'Refunds'), say('净销售额', 'Net sales')].map((each) => html`<th class="number">${each}</th>`)}
-          </tr></thead>
-          <tbody>${value.offers.map(line)}</tbody>
-          <tfoot>${value.totals.map(line)}</tfoot>
-        </table>`
-      : html`<p class="soft">${say('暂无销售。', 'No sales.')}</p>`)}
+    ${value &&
+      (value.offers.length
+        ? html`<table>
+            <thead>
+              <tr>
+                <th>${say('权益', 'Offer')}</th>
+                ${[say('销量', 'Units'), say('退款', 'Refunds'), say('净销售额', 'Net sales')].map(
+                  (each) => html`<th class="number">${each}</th>`,
+                )}
+              </tr>
+            </thead>
+            <tbody>${value.offers.map(line)}</tbody>
+            <tfoot>${value.totals.map(line)}</tfoot>
+          </table>`
+        : html`<p class="soft">${say('暂无销售。', 'No sales.')}</p>`)}
   </div>`;
 }
 
@@ -88,8 +110,17 @@ export function Weeks({ till }: { till: Till }): View {
   const names = [say('本周', 'This week'), say('上周', 'Last week')];
   return html`<section>
     <h2>${say('每周销售', 'Weekly sales')}</h2>
-    <p class="soft">${say('退款从退款当周的销售额中扣除，不扣减销量。', 'A refund lowers net sales in the week it is made, but not the units sold.')}</p>
-    ${starts.map((start, n) => html`<${Week} key=${start} till=${till} start=${start} name=${names[n]} />`)}
-    <button class="quiet" onClick=${() => setLength(length + weeksAtOnce)}>${say('查看更早', 'Earlier weeks')}</button>
+    <p class="soft">
+      ${say(
+        '退款从退款当周的销售额中扣除，不扣减销量。',
+        'A refund lowers net sales in the week it is made, but not the units sold.',
+      )}
+    </p>
+    ${starts.map(
+      (start, n) => html`<${Week} key=${start} till=${till} start=${start} name=${names[n]} />`,
+    )}
+    <button class="quiet" onClick=${() => setLength(length + weeksAtOnce)}>
+      ${say('查看更早', 'Earlier weeks')}
+    </button>
   </section>`;
 }

@@ -37,16 +37,22 @@ export function soldText(bought: Redemption, till: Till): string {
   const at = clock(bought.sold_at ?? bought.confirmed_at ?? 0);
   const isOwn = bought.sold_by === till.key;
   const by = isOwn ? say('本机', 'this till') : bought.till ? tillText(bought.till) : '';
-  const sold = by ? say(`已于 ${at} 核销（${by}）`, `Sold at ${at} by ${by}`) : say(`已于 ${at} 核销`, `Sold at ${at}`);
+  const sold = by
+    ? say(`已于 ${at} 核销（${by}）`, `Sold at ${at} by ${by}`)
+    : say(`已于 ${at} 核销`, `Sold at ${at}`);
   return bought.state === 'refunded' ? sold + say('，并已退款', ', and refunded') : sold;
 }
 
 /** Why this purchase cannot be handed over. Empty if it waits for its customer. */
 export function whyNot(bought: Redemption, till: Till, now: number): string {
   const { state, hold_until: end } = bought;
-  if (state === 'released') return say('顾客已取消，积分已退回', 'The customer cancelled the order');
+  if (state === 'released')
+    return say('顾客已取消，积分已退回', 'The customer cancelled the order');
   if (state === 'expired' || (state === 'reserved' && end <= now)) {
-    return say(`兑换已于 ${clock(end)} 过期，请顾客重新兑换`, `The order expired at ${clock(end)}. Ask the customer to redeem again`);
+    return say(
+      `兑换已于 ${clock(end)} 过期，请顾客重新兑换`,
+      `The order expired at ${clock(end)}. Ask the customer to redeem again`,
+    );
   }
   return state === 'reserved' ? '' : soldText(bought, till);
 }

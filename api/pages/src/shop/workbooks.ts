@@ -14,36 +14,80 @@ const rowsMax = 100_000;
 
 function checkSize(rows: number, command: string): void {
   if (rows <= rowsMax) return;
-  throw new Error(say(`超过 ${count(rowsMax)} 行，请用 ${command} 导出。`, `There are more than ${count(rowsMax)} rows. Export them with ${command}.`));
+  throw new Error(
+    say(
+      `超过 ${count(rowsMax)} 行，请用 ${command} 导出。`,
+      `There are more than ${count(rowsMax)} rows. Export them with ${command}.`,
+    ),
+  );
 }
 
 type Column = [zh: string, en: string, width: number];
 
-const sheetOf = (name: string, columns: Column[], rows: Cell[][], totals: Cell[][] = []): Sheet => ({
+const sheetOf = (
+  name: string,
+  columns: Column[],
+  rows: Cell[][],
+  totals: Cell[][] = [],
+): Sheet => ({
   name,
   rows: [columns.map(([zh, en]) => say(zh, en)), ...rows],
   totals,
   widths: columns.map(([, , width]) => width),
 });
 
-const firstColumns: Column[] = [['时间', 'Time', 21], ['权益', 'Offer', 28], ['类型', 'Type', 8], ['数量', 'Quantity', 10], ['积分', 'Points', 12]];
-const moneyColumns: Column[] = [['应收', 'Receivable', 14], ['应付', 'Payable', 14], ['币种', 'Currency', 10]];
-const orderColumns: Column[] = [
-  ['发票号码', 'Invoice', 22], ['收银台', 'Till name', 12], ['积分计划', 'Programme', 16], ['兑换编号', 'Redemption', 36], ['权益编号', 'Offer ID', 24],
+const firstColumns: Column[] = [
+  ['时间', 'Time', 21],
+  ['权益', 'Offer', 28],
+  ['类型', 'Type', 8],
+  ['数量', 'Quantity', 10],
+  ['积分', 'Points', 12],
 ];
-const salesColumns: Column[] = [...firstColumns, ['金额', 'Amount', 14], ['币种', 'Currency', 10], ...orderColumns];
+const moneyColumns: Column[] = [
+  ['应收', 'Receivable', 14],
+  ['应付', 'Payable', 14],
+  ['币种', 'Currency', 10],
+];
+const orderColumns: Column[] = [
+  ['发票号码', 'Invoice', 22],
+  ['收银台', 'Till name', 12],
+  ['积分计划', 'Programme', 16],
+  ['兑换编号', 'Redemption', 36],
+  ['权益编号', 'Offer ID', 24],
+];
+const salesColumns: Column[] = [
+  ...firstColumns,
+  ['金额', 'Amount', 14],
+  ['币种', 'Currency', 10],
+  ...orderColumns,
+];
 const statementColumns: Column[] = [
-  ...firstColumns, ...moneyColumns, ['收款方', 'Creditor', 18], ['付款方', 'Debtor', 18], ...orderColumns, ['叶', 'Leaf', 12], ['收银端', 'Till', 36],
+  ...firstColumns,
+  ...moneyColumns,
+  ['收款方', 'Creditor', 18],
+  ['付款方', 'Debtor', 18],
+  ...orderColumns,
+  ['叶', 'Leaf', 12],
+  ['收银端', 'Till', 36],
 ];
 const debtColumns: Column[] = [
-  ['积分计划', 'Programme', 16], ['对方', 'With', 18], ...moneyColumns, ['付款方', 'Pays', 18], ['金额', 'Amount', 14],
-  ['行数', 'Rows', 8], ['摘要', 'Digest', 70], ['结算命令（回执）', 'Closed by (receipt)', 36],
+  ['积分计划', 'Programme', 16],
+  ['对方', 'With', 18],
+  ...moneyColumns,
+  ['付款方', 'Pays', 18],
+  ['金额', 'Amount', 14],
+  ['行数', 'Rows', 8],
+  ['摘要', 'Digest', 70],
+  ['结算命令（回执）', 'Closed by (receipt)', 36],
 ];
 
 const kindName = (kind: Sale['kind']): string =>
-  ({ sale: say('销售', 'sale'), refund: say('退款', 'refund'), unpaid: say('未付款', 'unpaid') })[kind];
+  ({ sale: say('销售', 'sale'), refund: say('退款', 'refund'), unpaid: say('未付款', 'unpaid') })[
+    kind
+  ];
 
-const tillName = (number: number | null): string => (number ? say(`${number} 号收银台`, `Till ${number}`) : say('其他密钥', 'Other key'));
+const tillName = (number: number | null): string =>
+  number ? say(`${number} 号收银台`, `Till ${number}`) : say('其他密钥', 'Other key');
 
 /** Saves the sales at `path`, and returns their number. */
 export async function saveSales(till: Till, path: string, name: string): Promise<number> {
@@ -52,9 +96,18 @@ export async function saveSales(till: Till, path: string, name: string): Promise
   const rows = sales.map((sale): Cell[] => {
     const sign = sale.kind === 'refund' ? -1n : 1n;
     return [
-      { time: localTime(sale.time) }, titleOf(sale.title), kindName(sale.kind), BigInt(sale.quantity),
-      sign * BigInt(sale.points), { micro: sign * BigInt(sale.value) }, sale.currency,
-      sale.invoice, tillName(sale.till), sale.programme, sale.redemption, sale.offer,
+      { time: localTime(sale.time) },
+      titleOf(sale.title),
+      kindName(sale.kind),
+      BigInt(sale.quantity),
+      sign * BigInt(sale.points),
+      { micro: sign * BigInt(sale.value) },
+      sale.currency,
+      sale.invoice,
+      tillName(sale.till),
+      sale.programme,
+      sale.redemption,
+      sale.offer,
     ];
   });
   await saveXlsx(name, [sheetOf(say('流水', 'Sales'), salesColumns, rows)]);
@@ -65,9 +118,11 @@ export async function saveSales(till: Till, path: string, name: string): Promise
 async function readClock(programme: string): Promise<(row: MonthRow) => Cell> {
   const newest = await read<ProgrammeView>(`/v1/programmes/${programme}`);
   const versions = [newest];
-  for (let n = newest.version - 1; n > 0; n -= 1) versions.push(await read(`/v1/programmes/${programme}@${n}`));
+  for (let n = newest.version - 1; n > 0; n -= 1)
+    versions.push(await read(`/v1/programmes/${programme}@${n}`));
   return ({ time, leaf }) => {
-    const { utc_offset_minutes: offset } = versions.find(({ leaf_index }) => leaf_index <= leaf) ?? newest;
+    const { utc_offset_minutes: offset } =
+      versions.find(({ leaf_index }) => leaf_index <= leaf) ?? newest;
     return { time: new Date(time + offset * 60_000).toISOString().slice(0, 19) };
   };
 }
@@ -82,15 +137,36 @@ interface Part {
 }
 
 async function readPart(till: Till, month: ClearingMonth, names: Names): Promise<Part> {
-  const [{ rows, tillOf }, timeOf] = await Promise.all([readMonth(till, month), readClock(month.programme)]);
+  const [{ rows, tillOf }, timeOf] = await Promise.all([
+    readMonth(till, month),
+    readClock(month.programme),
+  ]);
   const lines = rows.map((row): Cell[] => [
-    timeOf(row), titleOf(row.title, row.offer), kindName(row.isRefund ? 'refund' : 'sale'), BigInt(row.quantity), row.points,
-    ...(row.payer === till.shop ? [null, { micro: row.value }] : [{ micro: row.value }, null]), month.currency,
-    companyName(names, row.creditor), companyName(names, row.debtor), row.invoice, row.key && tillName(tillOf(row)),
-    month.programme, row.redemption, row.offer, BigInt(row.leaf), row.key,
+    timeOf(row),
+    titleOf(row.title, row.offer),
+    kindName(row.isRefund ? 'refund' : 'sale'),
+    BigInt(row.quantity),
+    row.points,
+    ...(row.payer === till.shop ? [null, { micro: row.value }] : [{ micro: row.value }, null]),
+    month.currency,
+    companyName(names, row.creditor),
+    companyName(names, row.debtor),
+    row.invoice,
+    row.key && tillName(tillOf(row)),
+    month.programme,
+    row.redemption,
+    row.offer,
+    BigInt(row.leaf),
+    row.key,
   ]);
   const [own, other] = month.members[0] === till.shop ? month.owes : [month.owes[1], month.owes[0]];
-  return { month, lines, points: sum(rows.map(({ points }) => points)), receivable: BigInt(other.value), payable: BigInt(own.value) };
+  return {
+    month,
+    lines,
+    points: sum(rows.map(({ points }) => points)),
+    receivable: BigInt(other.value),
+    payable: BigInt(own.value),
+  };
 }
 
 /** Adds up the parts that have the same key, in the order of the keys. */
@@ -99,29 +175,72 @@ function totalsBy(parts: Part[], keyOf: (month: ClearingMonth) => string): Part[
   for (const part of parts) {
     const key = keyOf(part.month);
     const { points = 0n, receivable = 0n, payable = 0n } = totals.get(key) ?? {};
-    totals.set(key, { ...part, points: points + part.points, receivable: receivable + part.receivable, payable: payable + part.payable });
+    totals.set(key, {
+      ...part,
+      points: points + part.points,
+      receivable: receivable + part.receivable,
+      payable: payable + part.payable,
+    });
   }
   return [...totals].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, total]) => total);
 }
 
 /** Saves the statement of a month such as `2026-12`, for all programmes and counterparties. */
 export async function saveStatement(till: Till, name: string, names: Names): Promise<void> {
-  const months = await readList<ClearingMonth>(till, `/v1/clearing/months?member=${till.shop}&month=${name}`);
+  const months = await readList<ClearingMonth>(
+    till,
+    `/v1/clearing/months?member=${till.shop}&month=${name}`,
+  );
   checkSize(Number(sum(months.map(({ rows }) => rows))), 'tanji statement');
   const parts: Part[] = [];
   for (const month of months) parts.push(await readPart(till, month, names));
   const total = say('合计', 'Total');
-  const amounts = ({ receivable, payable, month }: Part): Cell[] => [{ micro: receivable }, { micro: payable }, month.currency];
-  const byProgramme = totalsBy(parts, ({ programme, currency }) => `${programme} ${currency}`)
-    .map((part) => [total, null, null, null, part.points, ...amounts(part), null, null, null, null, part.month.programme]);
-  const byCurrency = totalsBy(parts, ({ currency }) => currency).map((part) => [total, null, ...amounts(part)]);
+  const amounts = ({ receivable, payable, month }: Part): Cell[] => [
+    { micro: receivable },
+    { micro: payable },
+    month.currency,
+  ];
+  const byProgramme = totalsBy(parts, ({ programme, currency }) => `${programme} ${currency}`).map(
+    (part) => [
+      total,
+      null,
+      null,
+      null,
+      part.points,
+      ...amounts(part),
+      null,
+      null,
+      null,
+      null,
+      part.month.programme,
+    ],
+  );
+  const byCurrency = totalsBy(parts, ({ currency }) => currency).map((part) => [
+    total,
+    null,
+    ...amounts(part),
+  ]);
   const debts = parts.map((part): Cell[] => {
     const { programme, members, payer, value, rows, digest, closing } = part.month;
     const other = companyName(names, members[members[0] === till.shop ? 1 : 0]);
-    return [programme, other, ...amounts(part), payer && companyName(names, payer), { micro: BigInt(value) }, BigInt(rows), digest, closing];
+    return [
+      programme,
+      other,
+      ...amounts(part),
+      payer && companyName(names, payer),
+      { micro: BigInt(value) },
+      BigInt(rows),
+      digest,
+      closing,
+    ];
   });
   await saveXlsx(`statement-${name}`, [
-    sheetOf(say('明细', 'Sales'), statementColumns, parts.flatMap(({ lines }) => lines), byProgramme),
+    sheetOf(
+      say('明细', 'Sales'),
+      statementColumns,
+      parts.flatMap(({ lines }) => lines),
+      byProgramme,
+    ),
     sheetOf(say('应收应付', 'Who owes what'), debtColumns, debts, byCurrency),
   ]);
 }

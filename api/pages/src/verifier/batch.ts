@@ -45,10 +45,17 @@ function totalOf({ reduction_ug: signed }: Partial<ActivitySubmit>, reduction: b
 }
 
 function drawText({ draw }: Review): string {
-  if (!draw) return say('样本由账本在报送之后抽取', 'The ledger drew the sample after the submission');
+  if (!draw)
+    return say('样本由账本在报送之后抽取', 'The ledger drew the sample after the submission');
   return draw.proof
-    ? say('样本由贵机构的密钥抽取，无法人为挑选', 'The key of your organisation drew the sample, and nobody can choose it')
-    : say('样本不是用本批次的抽样密钥抽取的，不能作为接受的依据', 'The sample was not drawn with the sampling key for this batch, so you cannot accept the batch with it');
+    ? say(
+        '样本由贵机构的密钥抽取，无法人为挑选',
+        'The key of your organisation drew the sample, and nobody can choose it',
+      )
+    : say(
+        '样本不是用本批次的抽样密钥抽取的，不能作为接受的依据',
+        'The sample was not drawn with the sampling key for this batch, so you cannot accept the batch with it',
+      );
 }
 
 /** What the browser has proven or computed for all records. A failed proof would not get this far. */
@@ -57,10 +64,27 @@ function checksOf(review: Review): Checked[] {
   const differing = records.filter(({ agrees }) => !agrees).length;
   const reduction = sum(records.map(({ computed }) => computed.micrograms));
   return [
-    { isGood: true, text: say('记录与报送方的签名一致', "The records match the provider's signature") },
-    { isGood: true, text: say('方法学和因子集与签署时相同', "Methodology and factors match the provider's signature") },
-    ...(review.batch.method === 'program' ? [] : [{ isGood: draw?.proof !== null, text: drawText(review) }]),
-    { isGood: true, text: say(`本页的计算符合方法学的 ${method.vectors.length} 个算例`, `This page reproduces the ${method.vectors.length} examples in the methodology`) },
+    {
+      isGood: true,
+      text: say('记录与报送方的签名一致', "The records match the provider's signature"),
+    },
+    {
+      isGood: true,
+      text: say(
+        '方法学和因子集与签署时相同',
+        "Methodology and factors match the provider's signature",
+      ),
+    },
+    ...(review.batch.method === 'program'
+      ? []
+      : [{ isGood: draw?.proof !== null, text: drawText(review) }]),
+    {
+      isGood: true,
+      text: say(
+        `本页的计算符合方法学的 ${method.vectors.length} 个算例`,
+        `This page reproduces the ${method.vectors.length} examples in the methodology`,
+      ),
+    },
     {
       isGood: !differing,
       text: say(
@@ -72,23 +96,24 @@ function checksOf(review: Review): Checked[] {
   ];
 }
 
-const ChecksOf = ({ review }: { review: Review }): View =>
-  html`<section>
-    <h2>${say('本浏览器已经核对', 'Checked by this browser')}</h2>
-    <ul class="checks">
-      ${checksOf(review).map(({ text, isGood }) => {
-        const is = isGood ? 'checked' : 'wrong';
-        return html`<li data-fact data-mark=${is}><${Mark} is=${is} /> <span>${text}</span></li>`;
-      })}
-    </ul>
-  </section>`;
+const ChecksOf = ({ review }: { review: Review }): View => html`<section>
+  <h2>${say('本浏览器已经核对', 'Checked by this browser')}</h2>
+  <ul class="checks">
+    ${checksOf(review).map(({ text, isGood }) => {
+      const is = isGood ? 'checked' : 'wrong';
+      return html`<li data-fact data-mark=${is}><${Mark} is=${is} /> <span>${text}</span></li>`;
+    })}
+  </ul>
+</section>`;
 
 /** The drawn records, and others: those that differ, and those that the verifier asked for. */
 function lookedAt(review: Review, notes: Notes): Looked {
   const { records, sample } = review;
   const { drawn, others } = notes;
   const first = judged(review, notes)?.sample ?? draw(sample, records.length, drawn);
-  const more = records.filter(({ agrees, index }) => !first.includes(index) && (!agrees || others.includes(index)));
+  const more = records.filter(
+    ({ agrees, index }) => !first.includes(index) && (!agrees || others.includes(index)),
+  );
   return { sample: first.map((index) => records[index] as Reviewed), others: more };
 }
 
@@ -97,7 +122,10 @@ function notesOf(handed: Handed, review: Review, own: Notes): Notes {
   const named = { ...own, findings: findingsIn(handed) };
   const { body } = handed;
   if (!('method' in body) || body.method === 'program' || body.verdict === 'reject') return named;
-  const checked = body.method === 'all' ? review.records.map(({ index }) => index) : judged(review, named)?.sample;
+  const checked =
+    body.method === 'all'
+      ? review.records.map(({ index }) => index)
+      : judged(review, named)?.sample;
   return { ...own, findings: findingsIn(handed, checked) };
 }
 
@@ -113,24 +141,46 @@ function More({ work }: { work: Work }): View {
   };
   if (notes.drawn > last) return null;
   return html`<form class="more" onSubmit=${add}>
-    ${!review.draw && html`<button type="button" class="quiet" onClick=${() => change({ drawn: notes.drawn + 10 })}>${say('再抽 10 条', 'Draw 10 more')}</button>`}
-    <label>${say('查看其他记录', 'See another record')} <input name="record" type="number" required min="0" max=${last} /></label>
+    ${!review.draw && html`<button
+      type="button"
+      class="quiet"
+      onClick=${() => change({ drawn: notes.drawn + 10 })}
+    >
+      ${say('再抽 10 条', 'Draw 10 more')}
+    </button>`}
+    <label>
+      ${say('查看其他记录', 'See another record')} <input
+        name="record"
+        type="number"
+        required
+        min="0"
+        max=${last}
+      />
+    </label>
     <button class="quiet">${say('显示', 'Show')}</button>
   </form>`;
 }
 
 /** Spares the verifier twenty clicks where nothing differs. */
 function Agreeing({ work, records }: { work: Work; records: Reviewed[] }): View {
-  const its = records.filter((reviewed) => !findingOf(work.notes, reviewed.index).is && agreesInAll(work, reviewed));
+  const its = records.filter(
+    (reviewed) => !findingOf(work.notes, reviewed.index).is && agreesInAll(work, reviewed),
+  );
   if (!its.length || !work.isOpen) return null;
   const mark = (): void => {
     work.change((now) => {
-      const made = its.map(({ index }) => [index, { ...findingOf(now, index), is: 'fine', at: Date.now() }]);
+      const made = its.map(({ index }) => [
+        index,
+        { ...findingOf(now, index), is: 'fine', at: Date.now() },
+      ]);
       return { findings: { ...now.findings, ...Object.fromEntries(made) } };
     });
   };
   return html`<button class="quiet" data-mark-agreeing onClick=${mark}>
-    ${say(`将各项都一致的 ${its.length} 条标为无误`, `Mark the ${its.length} fully matching records as correct`)}
+    ${say(
+      `将各项都一致的 ${its.length} 条标为无误`,
+      `Mark the ${its.length} fully matching records as correct`,
+    )}
   </button>`;
 }
 
@@ -141,12 +191,17 @@ function Keep({ notes, change }: Work): View {
     const isWanted = box.checked;
     const isStored = change({ isKept: isWanted });
     box.checked = isStored;
-    setHint(isWanted && !isStored ? say('此浏览器不允许保存数据。', 'This browser stores nothing.') : '');
+    setHint(
+      isWanted && !isStored ? say('此浏览器不允许保存数据。', 'This browser stores nothing.') : '',
+    );
   };
   return html`<div>
     <label class="check">
       <input type="checkbox" name="keep-notes" checked=${notes.isKept} onChange=${keep} />
-      ${say('在此浏览器中保存核查进度，否则关闭页面后进度将丢失。', 'Keep my work in this browser. Otherwise it is lost when the page closes.')}
+      ${say(
+        '在此浏览器中保存核查进度，否则关闭页面后进度将丢失。',
+        'Keep my work in this browser. Otherwise it is lost when the page closes.',
+      )}
     </label>
     <p role="alert">${hint}</p>
   </div>`;
@@ -157,22 +212,43 @@ function Earlier({ draw }: Review): View {
   if (!draw?.earlier.length) return null;
   const records = rangesOf(draw.earlier).map(rangeText).join(say('、', ', '));
   return html`<p class="alarm">
-    ${say(`记录 ${records} 曾在此前批次的样本中，需要再次查看。`, `Record ${records} was in the sample of an earlier batch, and has to be looked at again.`)}
+    ${say(
+      `记录 ${records} 曾在此前批次的样本中，需要再次查看。`,
+      `Record ${records} was in the sample of an earlier batch, and has to be looked at again.`,
+    )}
   </p>`;
 }
 
 function expandAll(): void {
-  for (const record of document.querySelectorAll<HTMLDetailsElement>('details.record')) record.open = true;
+  for (const record of document.querySelectorAll<HTMLDetailsElement>('details.record'))
+    record.open = true;
 }
 
 function Records({ work, looked }: { work: Work; looked: Looked }): View {
   const doubles = useMemo(() => [...doublesIn(work.review.records)], [work.review]);
-  const twins = new Map([...doubles.map(([later, earlier]) => [earlier, later] as const), ...doubles]);
-  const all = (rows: Reviewed[]): View => rows.map((reviewed) =>
-    html`<${RecordView} key=${reviewed.index} work=${work} reviewed=${reviewed} twin=${twins.get(reviewed.index)} />`) as View;
+  const twins = new Map([
+    ...doubles.map(([later, earlier]) => [earlier, later] as const),
+    ...doubles,
+  ]);
+  const all = (rows: Reviewed[]): View =>
+    rows.map(
+      (reviewed) => html`<${RecordView}
+        key=${reviewed.index}
+        work=${work}
+        reviewed=${reviewed}
+        twin=${twins.get(reviewed.index)}
+      />`,
+    ) as View;
   const done = looked.sample.filter(({ index }) => findingOf(work.notes, index).is).length;
   return html`<section>
-    <h2>${say('样本', 'The sample')} ${(work.isOpen || done > 0) && html`<small>${say(`${done} / ${looked.sample.length} 已有结论`, `${done} of ${looked.sample.length} done`)}</small>`}</h2>
+    <h2>
+      ${say('样本', 'The sample')} ${(work.isOpen || done > 0) && html`<small>
+        ${say(
+          `${done} / ${looked.sample.length} 已有结论`,
+          `${done} of ${looked.sample.length} done`,
+        )}
+      </small>`}
+    </h2>
     ${work.isOpen && html`<${Keep} ...${work} />`}
     <${Doubles} doubles=${doubles} />
     <${Earlier} ...${work.review} />
@@ -219,18 +295,28 @@ function Desk({ verifier, review, signed }: Desk): View {
     <p><a href=${to('verifier')}>← ${say('核查台', 'Console')}</a></p>
     <h1>${titleOf(method.title)}</h1>
     <p>
-      ${daysOf(batch)} · ${linkTo('members', batch.provider, members)} · ${count(batch.count)} ${say('条记录', 'records')} · ${decimal(batch.counted_ug, 6, 0)} g
-      ${isOpen && html` · ${say('核查截止', 'due')} ${dueText(review.until)}`}
+      ${daysOf(batch)} · ${linkTo('members', batch.provider, members)} · ${count(
+        batch.count,
+      )} ${say('条记录', 'records')} · ${decimal(batch.counted_ug, 6, 0)} g${isOpen &&
+        html` · ${say('核查截止', 'due')} ${dueText(review.until)}`}
       ${isOpen && !review.whyNot && hindrance(review) && html` · ${hindrance(review)}`}
-      ${' · '}<a href=${to('batches', batch.id)}>${say('公开页面', 'public page')}</a>
+      ${' · '}
+      <a href=${to('batches', batch.id)}>${say('公开页面', 'public page')}</a>
     </p>
     ${isOpen && review.whyNot && html`<p class="alarm" role="status">${hindrance(review)}</p>`}
-    ${isOpen && !review.whyNot && !handed && review.draw?.proof === null && html`<${NoDrawKey} ...${review} />`}
+    ${isOpen && !review.whyNot && !handed && review.draw?.proof === null && html`<${NoDrawKey}
+      ...${review}
+    />`}
     <${Objections} batch=${batch} />
     ${!isOpen && verdict}
     <${Revoke} verifier=${verifier} review=${review} signed=${signed} />
     <${ChecksOf} review=${review} />
-    <${Provided} review=${review} notes=${notes} change=${change} keep=${(file: File) => setKept((all) => [...all, file])} />
+    <${Provided}
+      review=${review}
+      notes=${notes}
+      change=${change}
+      keep=${(file: File) => setKept((all) => [...all, file])}
+    />
     <${Records} work=${work} looked=${looked} />
     <${Conflicts} verifier=${verifier} review=${review} />
     ${isOpen && verdict}
@@ -239,26 +325,37 @@ function Desk({ verifier, review, signed }: Desk): View {
 }
 
 /** From rules 3 on, a verifier reads records only while it has a task there. Trying again would not help. */
-const NotReadable = ({ id, problem }: { id: string; problem: Problem }): View =>
-  html`<div>
-    <p><a href=${to('verifier')}>← ${say('核查台', 'Console')}</a></p>
-    <h1>${say('贵机构不能查看本批次的记录', 'Your organisation may not read these records')}</h1>
-    <p>
-      ${say(
-        '批次有了结论之后，只有出具结论的核查机构、报送方和登记机构可以收回本批次。核查机构只能在更正期内查看自己核查过的记录。',
-        'After a verdict, only its verifier, the provider and the registrar can revoke this batch. That verifier can read the records as long as they can be corrected.',
-      )}
-    </p>
-    <p class="soft">${say(problem.detail_zh ?? '', problem.detail)}</p>
-    <p class="buttons"><a class="button quiet" href=${to('batches', id)}>${say('公开页面', 'Public page')}</a></p>
-  </div>`;
+const NotReadable = ({ id, problem }: { id: string; problem: Problem }): View => html`<div>
+  <p><a href=${to('verifier')}>← ${say('核查台', 'Console')}</a></p>
+  <h1>${say('贵机构不能查看本批次的记录', 'Your organisation may not read these records')}</h1>
+  <p>
+    ${say(
+      '批次有了结论之后，只有出具结论的核查机构、报送方和登记机构可以收回本批次。核查机构只能在更正期内查看自己核查过的记录。',
+      'After a verdict, only its verifier, the provider and the registrar can revoke this batch. That verifier can read the records as long as they can be corrected.',
+    )}
+  </p>
+  <p class="soft">${say(problem.detail_zh ?? '', problem.detail)}</p>
+  <p class="buttons">
+    <a class="button quiet" href=${to('batches', id)}>${say('公开页面', 'Public page')}</a>
+  </p>
+</div>`;
 
 export function VerifierBatch({ verifier, id }: { verifier: Verifier; id: string }): View {
   const [version, setVersion] = useState(0);
   const again = (): void => setVersion((now) => now + 1);
-  const { value, check, problem } = useAnswer(`review ${id}`, () => readReview(verifier, id), version);
+  const { value, check, problem } = useAnswer(
+    `review ${id}`,
+    () => readReview(verifier, id),
+    version,
+  );
   if (value) return html`<${Desk} verifier=${verifier} review=${value} signed=${again} />`;
-  if (problem?.code === 'draw_key') return html`<${OtherDrawKey} verifier=${verifier} batch=${id} problem=${problem} chosen=${again} />`;
+  if (problem?.code === 'draw_key')
+    return html`<${OtherDrawKey}
+      verifier=${verifier}
+      batch=${id}
+      problem=${problem}
+      chosen=${again}
+    />`;
   if (problem?.status === 403) return html`<${NotReadable} id=${id} problem=${problem} />`;
   return html`<div>
     <h1>${say('批次', 'Batch')} <code>${id}</code></h1>

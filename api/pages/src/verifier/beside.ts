@@ -12,15 +12,27 @@ const Listed = ({ line }: { line: Line }): View =>
   line.listed === null
     ? html`<td>–</td>`
     : html`<td data-same=${line.isSame}>
-        <code>${short(line.listed)}</code> ${!line.isSame && html`<span class="tag bad">${say('不同', 'differs')}</span>`}
+        <code>${short(line.listed)}</code> ${!line.isSame && html`<span class="tag bad">
+          ${say('不同', 'differs')}
+        </span>`}
       </td>`;
 
 /** The value as the table has it, with the heading above it. */
-function Found({ line: { columns }, source, cells }: { line: Line; source: Source; cells: string[] }): View {
+function Found({
+  line: { columns },
+  source,
+  cells,
+}: {
+  line: Line;
+  source: Source;
+  cells: string[];
+}): View {
   if (!columns) return html`<td></td>`;
-  if (!columns.length) return html`<td><span class="tag bad">${say('行中没有', 'not in its row')}</span></td>`;
+  if (!columns.length)
+    return html`<td><span class="tag bad">${say('行中没有', 'not in its row')}</span></td>`;
   return html`<td>
-    ${columns.map((i) => html`<code>${cells[i]}</code> <small>${source.heading[i] ?? ''}</small> `)}<${Mark} is="checked" />
+    ${columns.map((i) => html`<code>${cells[i]}</code> <small>${source.heading[i] ?? ''}</small> `)}
+    <${Mark} is="checked" />
   </td>`;
 }
 
@@ -28,7 +40,12 @@ export function Beside({ work, reviewed }: { work: Work; reviewed: Reviewed }): 
   const row = rowOf(work, reviewed.index);
   const { source } = work.notes;
   const cells = source.rows[reviewed.index];
-  return html`<div class="scroll" tabindex="0" role="region" aria-label=${say(`记录 ${reviewed.index} 的对照`, `Comparison of record ${reviewed.index}`)}>
+  return html`<div
+    class="scroll"
+    tabindex="0"
+    role="region"
+    aria-label=${say(`记录 ${reviewed.index} 的对照`, `Comparison of record ${reviewed.index}`)}
+  >
     <table class="beside">
       <thead>
         <tr>
@@ -56,14 +73,19 @@ export function Beside({ work, reviewed }: { work: Work; reviewed: Reviewed }): 
 export function SourceRow({ work, index }: { work: Work; index: number }): View {
   const row = rowOf(work, index);
   if (!row) return null;
-  const place = say(`${baseName(row.file)} 第 ${count(row.line)} 行`, `${baseName(row.file)}, line ${count(row.line)}`);
+  const place = say(
+    `${baseName(row.file)} 第 ${count(row.line)} 行`,
+    `${baseName(row.file)}, line ${count(row.line)}`,
+  );
   const { heading, rows } = work.notes.source;
   const cells = rows[index];
   if (!cells) return html`<p class="soft">${say('来自 ', 'From ')}${place}</p>`;
   return html`<div>
     <h3>${place}</h3>
     <dl class="cells">
-      ${cells.map((cell, i) => html`<div><dt>${heading[i] ?? i + 1}</dt><dd>${cell || '–'}</dd></div>`)}
+      ${cells.map(
+        (cell, i) => html`<div><dt>${heading[i] ?? i + 1}</dt><dd>${cell || '–'}</dd></div>`,
+      )}
     </dl>
   </div>`;
 }

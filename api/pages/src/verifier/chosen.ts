@@ -12,9 +12,13 @@ const rangesMost = 1000;
 
 /** The records that can still be taken back: they counted, and were not left out, taken back or replaced. */
 export function countingIn({ batch, records }: Review, leaves: ProvenLeaf[]): Set<number> {
-  const counted = records.filter(({ outcome, isGone }) => !isGone && (outcome === 'counted' || outcome === 'cut'));
+  const counted = records.filter(
+    ({ outcome, isGone }) => !isGone && (outcome === 'counted' || outcome === 'cut'),
+  );
   const counting = new Set(counted.map(({ index }) => index));
-  const verdict = leaves.find(({ leaf }) => leaf.type === 'activity.attest' && leaf.outcome === 'applied');
+  const verdict = leaves.find(
+    ({ leaf }) => leaf.type === 'activity.attest' && leaf.outcome === 'applied',
+  );
   const { except = [] } = (verdict?.body ?? {}) as Partial<ActivityAttest>;
   const gone = [except, ...takenBackIn(leaves, batch.id).map((each) => each.records)];
   for (const ranges of gone) {
@@ -37,19 +41,29 @@ export function recordsIn(text: string, last: number): number[] | null {
   return [...found].sort((a, b) => a - b);
 }
 
-export const textOfRecords = (records: number[]): string => rangesOf(records).map(rangeText).join(', ');
+export const textOfRecords = (records: number[]): string =>
+  rangesOf(records).map(rangeText).join(', ');
 
 /** Why these records cannot be taken back. Empty if they can. */
 export function faultIn(chosen: number[] | null, last: number, counting: Set<number>): string {
   if (!chosen) {
-    return say(`请填写 0 到 ${last} 之间的记录编号，例如 3, 10-14。`, `Enter the numbers of records from 0 to ${last}, such as 3, 10-14.`);
+    return say(
+      `请填写 0 到 ${last} 之间的记录编号，例如 3, 10-14。`,
+      `Enter the numbers of records from 0 to ${last}, such as 3, 10-14.`,
+    );
   }
   const gone = chosen.filter((record) => !counting.has(record));
   if (gone.length) {
     const records = textOfRecords(gone);
-    return say(`记录 ${records} 已经不计入，不能收回。`, `Record ${records} no longer counts, so it cannot be revoked.`);
+    return say(
+      `记录 ${records} 已经不计入，不能收回。`,
+      `Record ${records} no longer counts, so it cannot be revoked.`,
+    );
   }
   return rangesOf(chosen).length > rangesMost
-    ? say(`一次最多 ${rangesMost} 段编号，请分几次收回。`, `At most ${rangesMost} ranges at once: revoke them in several steps.`)
+    ? say(
+        `一次最多 ${rangesMost} 段编号，请分几次收回。`,
+        `At most ${rangesMost} ranges at once: revoke them in several steps.`,
+      )
     : '';
 }

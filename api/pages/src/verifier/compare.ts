@@ -43,22 +43,39 @@ export function linesOf(
   const { method } = review;
   const { inputs, keys } = givenBy(method, record);
   const listed = row ? listedInputs(row, review) : [];
-  const line = (name: string, recorded: string, other: string | undefined, columns: Line['columns'] = null): Line => ({
+  const line = (
+    name: string,
+    recorded: string,
+    other: string | undefined,
+    columns: Line['columns'] = null,
+  ): Line => ({
     ...{ name, recorded: grouped(recorded), listed: other === undefined ? null : grouped(other) },
     ...{ isSame: recorded === other, columns },
   });
   const time = (name: string, seconds: number, other: string | undefined): Line => {
     const moment = localText(seconds, method);
-    return line(name, moment, other && timeIn(other, review), cells && columnsOfTime(cells, moment, seconds));
+    return line(
+      name,
+      moment,
+      other && timeIn(other, review),
+      cells && columnsOfTime(cells, moment, seconds),
+    );
   };
   return [
     time(say('开始', 'From'), record.start, row?.start),
     time(say('结束', 'To'), record.end, row?.end),
     ...method.inputs.map(({ input, unit }, i) => {
       const value = inputs[input] ?? '';
-      return line(`${namedInWords(input)} (${unit})`, value, row && listed[i], cells && columnsOfAmount(cells, value));
+      return line(
+        `${namedInWords(input)} (${unit})`,
+        value,
+        row && listed[i],
+        cells && columnsOfAmount(cells, value),
+      );
     }),
-    ...method.keys.map(({ key }, i) => line(key, keys[key] ?? '', row && listed[method.inputs.length + i])),
+    ...method.keys.map(({ key }, i) =>
+      line(key, keys[key] ?? '', row && listed[method.inputs.length + i]),
+    ),
     line(say('账户', 'Account'), record.account, row?.account),
     line(say('源事件标签', 'Event tag'), record.tag, row?.tag),
   ];

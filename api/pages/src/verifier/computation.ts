@@ -8,11 +8,20 @@ import { type View, html } from '../view.js';
 import { type Step, isPossible } from './evaluate.js';
 import { type Documents, type Review, type Reviewed, explain } from './review.js';
 
-export const outcomeName = (outcome: string): string => outcomes()[outcome as keyof Counts] ?? outcome;
+export const outcomeName = (outcome: string): string =>
+  outcomes()[outcome as keyof Counts] ?? outcome;
 
 export const gramsText = (ug: bigint): string => `${decimal(ug, 6, 3)} g`;
 
-const Factor = ({ name, row, sources }: { name: string; row: FactorRow; sources: Review['factors']['sources'] }): View => {
+const Factor = ({
+  name,
+  row,
+  sources,
+}: {
+  name: string;
+  row: FactorRow;
+  sources: Review['factors']['sources'];
+}): View => {
   const source = sources.find((each) => each.source === row.source);
   return html`<li>
     <code>${name}</code> = ${count(row.value)} ${row.unit.replace('ug', 'µg')}
@@ -20,24 +29,44 @@ const Factor = ({ name, row, sources }: { name: string; row: FactorRow; sources:
   </li>`;
 };
 
-export function Computation({ review, reviewed }: { review: Documents; reviewed: Pick<Reviewed, 'record' | 'outcome' | 'ug'> }): View {
+export function Computation({
+  review,
+  reviewed,
+}: {
+  review: Documents;
+  reviewed: Pick<Reviewed, 'record' | 'outcome' | 'ug'>;
+}): View {
   const { method, factors } = review;
   const steps: Step[] = [];
   const { given, rows, computed } = explain(review, reviewed.record, steps);
   const parts = [
-    ...method.inputs.map(({ input, unit }) => html`<li><code>${input}</code> = ${count(given.inputs[input] ?? '')} ${unit}</li>`),
+    ...method.inputs.map(
+      ({ input, unit }) => html`<li>
+        <code>${input}</code> = ${count(given.inputs[input] ?? '')} ${unit}
+      </li>`,
+    ),
     ...method.keys.map(({ key }) => html`<li><code>${key}</code> = ${given.keys[key]}</li>`),
-    ...method.parameters.map(({ parameter, value, unit }) => html`<li><code>${parameter}</code> = ${count(value)} ${unit}</li>`),
-    ...Object.entries(rows).map(([name, row]) => html`<${Factor} name=${name} row=${row} sources=${factors.sources} />`),
-    ...steps.map(({ text, value }) => html`<li><code>${text}</code> = ${count(String(value))}</li>`),
+    ...method.parameters.map(
+      ({ parameter, value, unit }) => html`<li>
+        <code>${parameter}</code> = ${count(value)} ${unit}
+      </li>`,
+    ),
+    ...Object.entries(rows).map(
+      ([name, row]) => html`<${Factor} name=${name} row=${row} sources=${factors.sources} />`,
+    ),
+    ...steps.map(
+      ({ text, value }) => html`<li><code>${text}</code> = ${count(String(value))}</li>`,
+    ),
   ];
   const isRight = isPossible(reviewed.outcome, reviewed.ug, computed);
   return html`<div>
     <ol class="computation">${parts}</ol>
     <p data-fact data-mark=${isRight ? 'checked' : 'wrong'}>
-      ${say('本浏览器算得', 'This browser gets')} <b>${gramsText(computed.micrograms)}</b>,
-      ${' '}${say('账本记为', 'the ledger says')} ${gramsText(reviewed.ug)} (${outcomeName(reviewed.outcome)})
-      ${' '}<${Mark} is=${isRight ? 'checked' : 'wrong'} />
+      ${say('本浏览器算得', 'This browser gets')} <b>${gramsText(computed.micrograms)}</b>,${' '}
+      ${say('账本记为', 'the ledger says')} ${gramsText(reviewed.ug)} (${outcomeName(
+        reviewed.outcome,
+      )})${' '}
+      <${Mark} is=${isRight ? 'checked' : 'wrong'} />
     </p>
   </div>`;
 }

@@ -14,14 +14,21 @@ export function doublesIn(records: Reviewed[]): Map<number, number> {
   const doubles = new Map<number, number>();
   const rides = records
     .filter(({ record }) => record.source === 'event')
-    .sort((a, b) => (a.record.account < b.record.account ? -1 : a.record.account > b.record.account ? 1 : a.record.start - b.record.start));
+    .sort((a, b) =>
+      a.record.account < b.record.account
+        ? -1
+        : a.record.account > b.record.account
+          ? 1
+          : a.record.start - b.record.start,
+    );
   const clocks = new Map<string, number>();
   let before = null as Reviewed | null;
   for (const ride of rides) {
     const { account, start, end, inputs } = ride.record;
     const clock = [account, start % daySeconds, end - start, ...inputs].join(' ');
     const same = start % 60 && end % 60 ? clocks.get(clock) : undefined;
-    if (before?.record.account === account && start < before.record.end) doubles.set(ride.index, before.index);
+    if (before?.record.account === account && start < before.record.end)
+      doubles.set(ride.index, before.index);
     else if (same !== undefined) doubles.set(ride.index, same);
     clocks.set(clock, same ?? ride.index);
     if (before?.record.account !== account || end > before.record.end) before = ride;
@@ -32,7 +39,10 @@ export function doublesIn(records: Reviewed[]): Map<number, number> {
 /** Only the verifier can find out, so the page names them. */
 export function Doubles({ doubles }: { doubles: [number, number][] }): View {
   if (!doubles.length) return null;
-  const pairs = doubles.slice(0, shownMost).map((pair) => pair.join(say(' 和 ', ' and '))).join(say('、', ', '));
+  const pairs = doubles
+    .slice(0, shownMost)
+    .map((pair) => pair.join(say(' 和 ', ' and ')))
+    .join(say('、', ', '));
   return html`<p class="alarm" data-doubles=${doubles.length}>
     ${say(
       `${count(doubles.length)} 条记录可能是重复报送：同一账户同时有两次行程，或两天的行程分秒不差。可在下面查看记录：${pairs}。`,

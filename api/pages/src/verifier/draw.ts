@@ -39,15 +39,30 @@ const drawText = (ledger: string, batch: string, recordsRoot: string): Uint8Arra
 const seedOf = (output: Uint8Array): Uint8Array => sha256('tanji/sample@v2\n', output);
 
 /** `secret` is that of the key with which the draw key was added. */
-export function drawFrom(secret: Uint8Array, ledger: string, batch: string, recordsRoot: string): Seed {
+export function drawFrom(
+  secret: Uint8Array,
+  ledger: string,
+  batch: string,
+  recordsRoot: string,
+): Seed {
   const seed = hmac(hashFunction, secret, utf8('tanji/draw-key@v1\n'));
   const { key, proof, output } = prove(seed, drawText(ledger, batch, recordsRoot));
   return { seed: seedOf(output), proof: toHex(proof), key: toBase64(key) };
 }
 
 /** The draw that a colleague has proven. Null if it was not made with this draw key for this batch. */
-export function drawIn(proof: string, key: string, ledger: string, batch: string, recordsRoot: string): Seed | null {
-  const output = outputIn(hex(proof), fromBase64(key) ?? new Uint8Array(), drawText(ledger, batch, recordsRoot));
+export function drawIn(
+  proof: string,
+  key: string,
+  ledger: string,
+  batch: string,
+  recordsRoot: string,
+): Seed | null {
+  const output = outputIn(
+    hex(proof),
+    fromBase64(key) ?? new Uint8Array(),
+    drawText(ledger, batch, recordsRoot),
+  );
   return output && { seed: seedOf(output), proof, key };
 }
 
@@ -85,7 +100,14 @@ export function judge(draw: Draw, weights: bigint[], foundIn: (record: number) =
     const isOpen = sample.some((record) => !foundIn(record));
     return { draws, sample, wrong, isOpen, isDecided: wrong <= allowed || wrong > wrongMost };
   });
-  const { isOpen, wrong, sample, draws } = judged.find(({ isDecided }) => isDecided) ?? (judged[0] as (typeof judged)[0]);
-  const says = isDone ? 'accept' : wrong > wrongMost ? 'reject' : isOpen ? 'look further' : 'accept';
+  const { isOpen, wrong, sample, draws } =
+    judged.find(({ isDecided }) => isDecided) ?? (judged[0] as (typeof judged)[0]);
+  const says = isDone
+    ? 'accept'
+    : wrong > wrongMost
+      ? 'reject'
+      : isOpen
+        ? 'look further'
+        : 'accept';
   return { says, sample, wrong, draws };
 }

@@ -99,7 +99,12 @@ export function countedDay(start: number, end: number, method: Methodology): str
 }
 
 /** The row that gives a factor its value on that day. */
-function rowOf(use: FactorUse, given: Given, day: string, { rows }: FactorSet): FactorRow | undefined {
+function rowOf(
+  use: FactorUse,
+  given: Given,
+  day: string,
+  { rows }: FactorSet,
+): FactorRow | undefined {
   const where = Object.entries(use.where).map(([name, value]): [string, string | undefined] => [
     name,
     typeof value === 'string' ? value : given.keys[value.key],
@@ -141,12 +146,15 @@ export function compute(
   factors: { [factor: string]: string },
   steps: Step[] | null = null,
 ): Computed {
-  const parameter = Object.fromEntries(method.parameters.map((each) => [each.parameter, each.value]));
+  const parameter = Object.fromEntries(
+    method.parameters.map((each) => [each.parameter, each.value]),
+  );
   const values = { input: given.inputs, factor: factors, parameter, key: given.keys };
   const amount = (part: Expression | null): bigint => (part ? valueOf(part, values, steps) : 0n);
   if (method.require && !amount(method.require)) return { required: false, micrograms: 0n };
   const reduction = amount(method.baseline) - amount(method.project) - amount(method.leakage);
-  if (reduction <= 0n) return { required: true, micrograms: method.negative === 'net' ? reduction : 0n };
+  if (reduction <= 0n)
+    return { required: true, micrograms: method.negative === 'net' ? reduction : 0n };
   const quality = method.quality.find((each) => each.quality === given.quality);
   if (!quality) throw new Error(`the methodology knows no quality ${given.quality}`);
   const kept = BigInt(1_000_000 - quality.discount_ppm);
@@ -157,7 +165,11 @@ export function compute(
  * Whether the ledger's result is possible for this record. Conflicts and caps depend on other batches,
  * but they can only make it less.
  */
-export function isPossible(outcome: string, ug: bigint, { required, micrograms }: Computed): boolean {
+export function isPossible(
+  outcome: string,
+  ug: bigint,
+  { required, micrograms }: Computed,
+): boolean {
   if (outcome === 'counted') return required && ug === micrograms;
   if (outcome === 'cut') return ug > 0n && ug < micrograms;
   const fits: { [outcome: string]: boolean } = {
@@ -173,7 +185,10 @@ export function isPossible(outcome: string, ug: bigint, { required, micrograms }
 export function failedExamples(method: Methodology): string[] {
   const holds = ({ factors, records }: Methodology['vectors'][number]): boolean =>
     records.every((record, n) => {
-      const own = method.factors.map(({ factor }) => [factor, factors[`${factor}#${n}`] ?? factors[factor]]);
+      const own = method.factors.map(({ factor }) => [
+        factor,
+        factors[`${factor}#${n}`] ?? factors[factor],
+      ]);
       const made = compute(method, record, Object.fromEntries(own));
       return isPossible(record.outcome, BigInt(record.micrograms), made);
     });

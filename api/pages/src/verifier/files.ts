@@ -24,10 +24,24 @@ export interface Digested {
   chosenFor: number | null;
 }
 
-const heading = ['line', 'batch', 'record', 'leaf', 'tag', 'account', 'start', 'end', 'inputs', 'file'];
+const heading = [
+  'line',
+  'batch',
+  'record',
+  'leaf',
+  'tag',
+  'account',
+  'start',
+  'end',
+  'inputs',
+  'file',
+];
 
 /** The rows of this batch by record. Null if the file is not such a list. */
-export async function readRowList(file: Blob, batch: string): Promise<{ [record: number]: ListedRow } | null> {
+export async function readRowList(
+  file: Blob,
+  batch: string,
+): Promise<{ [record: number]: ListedRow } | null> {
   const found: { [record: number]: ListedRow } = {};
   const isWanted = (line: number, text: string): boolean => line === 1 || text.includes(batch);
   for await (const { line: number, cells } of rowsOf(file, isWanted)) {
@@ -35,8 +49,20 @@ export async function readRowList(file: Blob, batch: string): Promise<{ [record:
       if (heading.some((name, i) => cells[i]?.replace('\uFEFF', '') !== name)) return null;
       continue;
     }
-    const [line, of, record, , tag = '', account = '', start = '', end = '', inputs = '', name = ''] = cells;
-    if (of === batch) found[Number(record)] = { line: Number(line), tag, account, start, end, inputs, file: name };
+    const [
+      line,
+      of,
+      record,
+      ,
+      tag = '',
+      account = '',
+      start = '',
+      end = '',
+      inputs = '',
+      name = '',
+    ] = cells;
+    if (of === batch)
+      found[Number(record)] = { line: Number(line), tag, account, start, end, inputs, file: name };
   }
   return found;
 }
@@ -45,7 +71,8 @@ export async function readRowList(file: Blob, batch: string): Promise<{ [record:
 export async function digestOf(file: Blob): Promise<string> {
   const hash = sha256.create();
   const reader = file.stream().getReader();
-  for (let piece = await reader.read(); !piece.done; piece = await reader.read()) hash.update(piece.value);
+  for (let piece = await reader.read(); !piece.done; piece = await reader.read())
+    hash.update(piece.value);
   return toHex(hash.digest());
 }
 
@@ -61,7 +88,12 @@ export interface Compared {
 }
 
 /** Compares the evidence of a record with the files at hand. `cells` are those of its row. */
-export function compareEvidence({ evidence }: Record, index: number, files: Digested[], cells: string[]): Compared {
+export function compareEvidence(
+  { evidence }: Record,
+  index: number,
+  files: Digested[],
+  cells: string[],
+): Compared {
   if (!evidence) return { is: 'none', name: '' };
   const same = files.find(({ digest }) => digest === evidence);
   if (same) return { is: 'checked', name: same.name };

@@ -23,7 +23,7 @@ const allDays = 400;
 async function findOn(date: string, days: number, verifier: Verifier): Promise<Activity[]> {
   const from = startOfDay(date);
   const found: Activity[] = [];
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const page: Page<Activity> = await askJson(
       listPath('v1/activities', { from, to: from + days * dayMs, cursor, limit: pageRows }),
     );
@@ -38,20 +38,31 @@ async function findOn(date: string, days: number, verifier: Verifier): Promise<A
 
 function Found({ batches }: { batches: Activity[] }): View {
   const members = useMembers();
-  if (!batches.length) return html`<p class="empty">${say('没有找到贵机构核查过的批次。', 'No batch that you verified was found.')}</p>`;
+  if (!batches.length)
+    return html`<p class="empty">
+      ${say('没有找到贵机构核查过的批次。', 'No batch that you verified was found.')}
+    </p>`;
   return html`<ol class="due" data-found-batches>
     ${batches.map(
       (batch) => html`<li>
-        <a href=${to('verifier', batch.id)}>${daysOf(batch)}: ${countOf(batch.methodology, batch.count)}</a>
+        <a href=${to('verifier', batch.id)}>
+          ${daysOf(batch)}: ${countOf(batch.methodology, batch.count)}
+        </a>
         <span>${stateName(batch.state)}</span>
-        <small>${titleOf(members.get(batch.provider), batch.provider)} · ${publicMass(batch.grams)} · <code>${batch.id}</code></small>
+        <small>
+          ${titleOf(members.get(batch.provider), batch.provider)} · ${publicMass(
+            batch.grams,
+          )} · <code>${batch.id}</code>
+        </small>
       </li>`,
     )}
   </ol>`;
 }
 
 export function FindBatch({ verifier }: { verifier: Verifier }): View {
-  const [found, setFound] = useState<{ batches: Activity[]; date: string; days: number } | null>(null);
+  const [found, setFound] = useState<{ batches: Activity[]; date: string; days: number } | null>(
+    null,
+  );
   const { isBusy, run, fault } = useWork();
   const findWithin = async (date: string, days: number): Promise<void> =>
     setFound({ batches: await findOn(date, days, verifier), date, days });
@@ -62,25 +73,50 @@ export function FindBatch({ verifier }: { verifier: Verifier }): View {
     if (id) location.hash = to('verifier', id);
     else {
       run(async () => {
-        if (text) throw new Error(say('批次编号有 32 位。', 'The number of a batch has 32 digits.'));
-        if (!day) throw new Error(say('请填写批次编号，或选择出行的日期。', 'Enter the number of the batch, or the day of the rides.'));
+        if (text)
+          throw new Error(say('批次编号有 32 位。', 'The number of a batch has 32 digits.'));
+        if (!day)
+          throw new Error(
+            say(
+              '请填写批次编号，或选择出行的日期。',
+              'Enter the number of the batch, or the day of the rides.',
+            ),
+          );
         await findWithin(day, firstDays);
       });
     }
   };
   return html`<section>
     <h2>${say('查找已核查的批次', 'Find a batch that you verified')}</h2>
-    <p>${say('可以再次查看，或收回有误的记录。', 'Look at it again, or revoke records that were wrong.')}</p>
+    <p>
+      ${say(
+        '可以再次查看，或收回有误的记录。',
+        'Look at it again, or revoke records that were wrong.',
+      )}
+    </p>
     <form class="find" data-find onSubmit=${find}>
-      <label>${say('批次编号', 'Number of the batch')} <input name="batch" autocomplete="off" spellcheck=${false} /></label>
+      <label>
+        ${say('批次编号', 'Number of the batch')} <input
+          name="batch"
+          autocomplete="off"
+          spellcheck=${false}
+        />
+      </label>
       <label>${say('或出行日期', 'or day of the rides')} <input name="day" type="date" /></label>
       <button class="quiet" disabled=${isBusy}>${say('查找', 'Find')}</button>
     </form>
     ${fault}
     ${found && html`<${Found} batches=${found.batches} />`}
-    ${found && found.days < allDays &&
-    html`<button class="quiet" data-find-later disabled=${isBusy} onClick=${() => run(() => findWithin(found.date, allDays))}>
-      ${say(`也查找 ${firstDays} 天以后报送的批次`, `Also look at what was reported more than ${firstDays} days later`)}
+    ${found && found.days < allDays && html`<button
+      class="quiet"
+      data-find-later
+      disabled=${isBusy}
+      onClick=${() => run(() => findWithin(found.date, allDays))}
+    >
+      ${say(
+        `也查找 ${firstDays} 天以后报送的批次`,
+        `Also look at what was reported more than ${firstDays} days later`,
+      )}
     </button>`}
   </section>`;
 }

@@ -43,30 +43,55 @@ export function readHanded(envelope: string, { ledger, member, key, keys }: Veri
   const refuse = (zh: string, en: string): never => {
     throw new Error(say(zh, en));
   };
-  if (!text || type !== 'activity.attest') return refuse('这不是核查结论的文件。', 'This is not the file of a verdict.');
-  if (of !== ledger) return refuse('这个结论属于另一个账本。', 'This verdict is for another ledger.');
-  if (not_after <= client.now()) return refuse('文件已过期，请同事重新签署。', 'The file has expired. Ask your colleague to sign again.');
+  if (!text || type !== 'activity.attest')
+    return refuse('这不是核查结论的文件。', 'This is not the file of a verdict.');
+  if (of !== ledger)
+    return refuse('这个结论属于另一个账本。', 'This verdict is for another ledger.');
+  if (not_after <= client.now())
+    return refuse(
+      '文件已过期，请同事重新签署。',
+      'The file has expired. Ask your colleague to sign again.',
+    );
   const { signatures } = JSON.parse(envelope) as { signatures: { keyid: string; sig: string }[] };
   for (const { keyid, sig } of signatures) {
     const owned = keys.find((each) => each.keyid === keyid);
     const [publicKey, signature] = [fromBase64(owned?.public ?? ''), fromBase64(sig)];
-    if (!owned || !publicKey || !signature) return refuse(`签署人不属于 ${member}。`, `Somebody has signed who does not belong to ${member}.`);
+    if (!owned || !publicKey || !signature)
+      return refuse(
+        `签署人不属于 ${member}。`,
+        `Somebody has signed who does not belong to ${member}.`,
+      );
     if (!verifySignature(signedBytes(commandType, text), signature, publicKey)) {
-      return refuse('文件在签署后被改动过，请同事重新发送。', 'The file was changed after it was signed. Ask your colleague to send it again.');
+      return refuse(
+        '文件在签署后被改动过，请同事重新发送。',
+        'The file was changed after it was signed. Ask your colleague to send it again.',
+      );
     }
   }
   if (signatures.some(({ keyid }) => keyid === key)) {
-    return refuse('您已经签署过。请把文件发给另一位同事。', 'You have signed this already. Send the file to a colleague.');
+    return refuse(
+      '您已经签署过。请把文件发给另一位同事。',
+      'You have signed this already. Send the file to a colleague.',
+    );
   }
-  return { envelope, command: { id, signed: 0, not_after, text }, body, signatures: signatures.length };
+  return {
+    envelope,
+    command: { id, signed: 0, not_after, text },
+    body,
+    signatures: signatures.length,
+  };
 }
 
 /** What the first person found, record by record. `checked` has the records that the verdict's method stands for. */
-export function findingsIn({ body }: Handed, checked: number[] = []): { [record: number]: Finding } {
+export function findingsIn(
+  { body }: Handed,
+  checked: number[] = [],
+): { [record: number]: Finding } {
   const findings: { [record: number]: Finding } = {};
   const note = (ranges: [number, number][], is: Finding['is']): void => {
     for (const [first, last] of ranges) {
-      for (let record = first; record <= last; record += 1) findings[record] = { is, note: '', at: 0 };
+      for (let record = first; record <= last; record += 1)
+        findings[record] = { is, note: '', at: 0 };
     }
   };
   note('looked' in body ? body.looked : checked.map((record) => [record, record]), 'fine');

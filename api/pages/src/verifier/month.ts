@@ -12,7 +12,17 @@ import { count, massText, monthName, say } from '../text.js';
 import { type View, html, useAnswer, useJson, useState } from '../view.js';
 import { fieldsOf, useWork } from '../wallet/work.js';
 import { localTime } from '../zone.js';
-import { type Drawn, type Findings, type Provided, type Sampled, SampledRecord, nameOf, paperColumns, readProvided, readSampled } from './month_records.js';
+import {
+  type Drawn,
+  type Findings,
+  type Provided,
+  type Sampled,
+  SampledRecord,
+  nameOf,
+  paperColumns,
+  readProvided,
+  readSampled,
+} from './month_records.js';
 import type { Verifier } from './session.js';
 
 interface Month {
@@ -31,14 +41,28 @@ type Ask = (body?: object) => Promise<Month>;
 const apiKeys = new WeakMap<Verifier, string>();
 
 async function askGateway(url: string, key: string, body?: object): Promise<Month> {
-  const headers = { Authorization: `Bearer ${key}`, ...(body && { 'Content-Type': 'application/json' }) };
-  const options = { headers, cache: 'no-store', ...(body && { method: 'POST', body: JSON.stringify(body) }) } as const;
+  const headers = {
+    Authorization: `Bearer ${key}`,
+    ...(body && { 'Content-Type': 'application/json' }),
+  };
+  const options = {
+    headers,
+    cache: 'no-store',
+    ...(body && { method: 'POST', body: JSON.stringify(body) }),
+  } as const;
   const response = await fetch(new URL(url, nodeAddress()), options).catch(() => null);
   const answer: unknown = await response?.json().catch(() => null);
   if (response?.ok && answer) return answer as Month;
   const problem = (answer ?? {}) as Partial<Problem>;
-  const silent = say('网关没有响应。请确认它的 origins 设置包含本页的地址。', "The gateway does not answer. Check that its setting origins has this page's address.");
-  throw new Refused({ status: response?.status ?? 0, code: problem.code ?? 'no_answer', detail: detailOf(problem) || silent });
+  const silent = say(
+    '网关没有响应。请确认它的 origins 设置包含本页的地址。',
+    "The gateway does not answer. Check that its setting origins has this page's address.",
+  );
+  throw new Refused({
+    status: response?.status ?? 0,
+    code: problem.code ?? 'no_answer',
+    detail: detailOf(problem) || silent,
+  });
 }
 
 const useGateway = (): string | undefined => useJson<Ledger>('v1/ledger').value?.gateways?.verifier;
@@ -52,8 +76,15 @@ export function MonthLink(): View {
   if (!useGateway()) return null;
   return html`<section>
     <h2>${say('月度抽样', 'Monthly sample')}</h2>
-    <p>${say('网关每天签署的批次未经人工查看。每月 20 日前须核查上月的样本。', "No person sees the batches that the gateway signs. Check last month's sample before the 20th.")}</p>
-    <a class="button quiet" data-month href=${to('verifier', 'samples', lastMonth())}>${monthName(lastMonth())}</a>
+    <p>
+      ${say(
+        '网关每天签署的批次未经人工查看。每月 20 日前须核查上月的样本。',
+        "No person sees the batches that the gateway signs. Check last month's sample before the 20th.",
+      )}
+    </p>
+    <a class="button quiet" data-month href=${to('verifier', 'samples', lastMonth())}>
+      ${monthName(lastMonth())}
+    </a>
   </section>`;
 }
 
@@ -64,12 +95,27 @@ function Result({ month, ask, changed }: { month: Month; ask: Ask; changed: () =
   return html`<section data-result>
     <h2>${say('已提交的结果', 'Reported result')}</h2>
     <p>
-      ${say(`核查 ${checked} 条，错误 ${wrong.length} 条。工作底稿的 SHA-256：`, `${checked} records checked, ${wrong.length} wrong. SHA-256 of the working papers: `)}
+      ${say(
+        `核查 ${checked} 条，错误 ${wrong.length} 条。工作底稿的 SHA-256：`,
+        `${checked} records checked, ${wrong.length} wrong. SHA-256 of the working papers: `,
+      )}
       <code>${report}</code>
     </p>
-    ${month.stops &&
-    html`<p class="alarm">${say('程序已暂停签署。请收回错误记录并查明原因，然后解除暂停。', 'The program has stopped signing. Revoke the wrong records and find the cause, then lift the stop.')}</p>
-      <button data-lift disabled=${isBusy} onClick=${() => run(() => ask({ lift: true }).then(changed))}>${say('解除暂停', 'Resume signing')}</button>`}
+    ${month.stops && html`
+      <p class="alarm">
+        ${say(
+          '程序已暂停签署。请收回错误记录并查明原因，然后解除暂停。',
+          'The program has stopped signing. Revoke the wrong records and find the cause, then lift the stop.',
+        )}
+      </p>
+      <button
+        data-lift
+        disabled=${isBusy}
+        onClick=${() => run(() => ask({ lift: true }).then(changed))}
+      >
+        ${say('解除暂停', 'Resume signing')}
+      </button>
+    `}
     ${fault}
   </section>`;
 }
@@ -91,14 +137,25 @@ function Check({ verifier, month, records, ask, changed }: Checking): View {
   const findings: Findings = {};
   for (const record of records) {
     const name = nameOf(record);
-    const reported = result && (result.wrong.includes(name) ? 'wrong' : result.unchecked.includes(name) ? 'unchecked' : 'fine');
-    findings[name] = { is: reported ?? own[name]?.is ?? (record.read ? '' : 'unchecked'), note: own[name]?.note ?? '' };
+    const reported =
+      result &&
+      (result.wrong.includes(name)
+        ? 'wrong'
+        : result.unchecked.includes(name)
+          ? 'unchecked'
+          : 'fine');
+    findings[name] = {
+      is: reported ?? own[name]?.is ?? (record.read ? '' : 'unchecked'),
+      note: own[name]?.note ?? '',
+    };
   }
-  const named = (is: string): string[] => Object.keys(findings).filter((name) => findings[name]?.is === is);
-  const change = (made: Findings): void => setOwn((now) => {
-    remember(kept, JSON.stringify({ ...now, ...made }));
-    return { ...now, ...made };
-  });
+  const named = (is: string): string[] =>
+    Object.keys(findings).filter((name) => findings[name]?.is === is);
+  const change = (made: Findings): void =>
+    setOwn((now) => {
+      remember(kept, JSON.stringify({ ...now, ...made }));
+      return { ...now, ...made };
+    });
   const take = (event: Event): void => {
     const files = [...((event.currentTarget as HTMLInputElement).files ?? [])];
     run(async () => setProvided(await readProvided(files, records, provided)));
@@ -108,29 +165,67 @@ function Check({ verifier, month, records, ask, changed }: Checking): View {
     save(`sample-${month.month}.csv`, 'text/csv', text);
     return text;
   };
-  const report = (): void => run(async () => {
-    await ask({ wrong: named('wrong'), unchecked: named('unchecked'), report: sha256Hex(savePapers()) });
-    changed();
-  });
+  const report = (): void =>
+    run(async () => {
+      await ask({
+        wrong: named('wrong'),
+        unchecked: named('unchecked'),
+        report: sha256Hex(savePapers()),
+      });
+      changed();
+    });
   const done = records.length - named('').length;
   return html`<section>
-    <h2>${say('样本', 'The sample')} <small>${say(`${done} / ${records.length} 已有结论`, `${done} of ${records.length} done`)}</small></h2>
+    <h2>
+      ${say('样本', 'The sample')} <small>
+        ${say(`${done} / ${records.length} 已有结论`, `${done} of ${records.length} done`)}
+      </small>
+    </h2>
     <p>
       ${say(
         '请把每条记录与报送方的原始数据比对。报送方网关的 GET /v1/rows/{batch} 给出每条记录的行程编号。核查结果保存在此浏览器中。',
         "Compare each record with the provider's source data. GET /v1/rows/{batch} of the provider's gateway names the ride of each record. Your findings stay in this browser.",
       )}
     </p>
-    <p><label>${say('这些应答或 rows.csv', 'Those responses, or rows.csv')} <input name="provided" type="file" multiple onChange=${take} /></label></p>
-    ${records.map((record) => html`<${SampledRecord} key=${nameOf(record)} sampled=${record} provided=${provided}
-      findings=${findings} change=${result ? null : change} />`)}
-    ${!result &&
-    html`<p>${say('结果提交后不能更改，此后的每份核查声明都会公开引用。请保存同时下载的工作底稿。', 'The result cannot be changed, and every later statement quotes it in public. Keep the working papers that are saved with it.')}</p>`}
+    <p>
+      <label>
+        ${say('这些应答或 rows.csv', 'Those responses, or rows.csv')} <input
+          name="provided"
+          type="file"
+          multiple
+          onChange=${take}
+        />
+      </label>
+    </p>
+    ${records.map(
+      (record) => html`<${SampledRecord}
+        key=${nameOf(record)}
+        sampled=${record}
+        provided=${provided}
+        findings=${findings}
+        change=${result ? null : change}
+      />`,
+    )}
+    ${!result && html`<p>
+      ${say(
+        '结果提交后不能更改，此后的每份核查声明都会公开引用。请保存同时下载的工作底稿。',
+        'The result cannot be changed, and every later statement quotes it in public. Keep the working papers that are saved with it.',
+      )}
+    </p>`}
     <p class="buttons">
-      ${!result && html`<button data-report disabled=${isBusy || done < records.length} onClick=${report}>
-        ${say(`提交结果：错误 ${named('wrong').length} 条`, `Report the result: ${named('wrong').length} wrong`)}
+      ${!result && html`<button
+        data-report
+        disabled=${isBusy || done < records.length}
+        onClick=${report}
+      >
+        ${say(
+          `提交结果：错误 ${named('wrong').length} 条`,
+          `Report the result: ${named('wrong').length} wrong`,
+        )}
       </button>`}
-      <button class="quiet" data-save="papers" onClick=${savePapers}>${say('导出 CSV', 'Save as CSV')}</button>
+      <button class="quiet" data-save="papers" onClick=${savePapers}>
+        ${say('导出 CSV', 'Save as CSV')}
+      </button>
     </p>
     ${fault}
   </section>`;
@@ -139,27 +234,52 @@ function Check({ verifier, month, records, ask, changed }: Checking): View {
 function Sample({ verifier, name, ask }: { verifier: Verifier; name: string; ask: Ask }): View {
   const [version, setVersion] = useState(0);
   const changed = (): void => setVersion((now) => now + 1);
-  const { value, problem } = useAnswer(`sample ${name}`, async () => {
-    const month = await ask();
-    return { month, records: await readSampled(verifier, month.records) };
-  }, version);
-  if (problem) return html`<div><${Problems} problem=${problem} /><button onClick=${changed}>${say('重试', 'Try again')}</button></div>`;
+  const { value, problem } = useAnswer(
+    `sample ${name}`,
+    async () => {
+      const month = await ask();
+      return { month, records: await readSampled(verifier, month.records) };
+    },
+    version,
+  );
+  if (problem)
+    return html`<div>
+      <${Problems} problem=${problem} />
+      <button onClick=${changed}>${say('重试', 'Try again')}</button>
+    </div>`;
   if (!value) return Waiting();
   const { month, records } = value;
   const others = month.open_months.filter((each) => each !== name);
   return html`<div>
     <p>
-      ${say(`程序签署了 ${count(month.batches)} 个批次，共 ${massText(month.grams)}。`, `The program signed ${count(month.batches)} batches with ${massText(month.grams)}.`)}
-      ${!month.final && say('样本在该月结束后抽取。', ' The sample is drawn when the month has ended.')}
+      ${say(
+        `程序签署了 ${count(month.batches)} 个批次，共 ${massText(month.grams)}。`,
+        `The program signed ${count(month.batches)} batches with ${massText(month.grams)}.`,
+      )}
+      ${!month.final &&
+        say('样本在该月结束后抽取。', ' The sample is drawn when the month has ended.')}
     </p>
-    ${others.length > 0 && html`<p>${say('其他未完成的月份：', 'Other open months:')}
-      ${others.map((each) => html` <a href=${to('verifier', 'samples', each)}>${monthName(each)}</a>`)}</p>`}
+    ${others.length > 0 && html`<p>
+      ${say('其他未完成的月份：', 'Other open months:')}
+      ${others.map(
+        (each) => html` <a href=${to('verifier', 'samples', each)}>${monthName(each)}</a>`,
+      )}
+    </p>`}
     <${Result} month=${month} ask=${ask} changed=${changed} />
-    ${month.final && month.batches > 0 && html`<${Check} key=${name} ...${{ verifier, month, records, ask, changed }} />`}
+    ${month.final && month.batches > 0 && html`<${Check}
+      key=${name}
+      ...${{ verifier, month, records, ask, changed }}
+    />`}
   </div>`;
 }
 
-export function MonthlySample({ verifier, name: given }: { verifier: Verifier; name?: string }): View {
+export function MonthlySample({
+  verifier,
+  name: given,
+}: {
+  verifier: Verifier;
+  name?: string;
+}): View {
   const name = given && /^\d{4}-(0[1-9]|1[0-2])$/.test(given) ? given : lastMonth();
   const gateway = useGateway();
   const [key, setKey] = useState(apiKeys.get(verifier));
@@ -176,8 +296,17 @@ export function MonthlySample({ verifier, name: given }: { verifier: Verifier; n
   return html`<div>
     <p><a href=${to('verifier')}>← ${say('核查台', 'Console')}</a></p>
     <h1>${say('月度抽样', 'Monthly sample')} · ${monthName(name)}</h1>
-    ${!gateway && html`<p class="soft">${say('需要节点设置 api.gateways.verifier。', 'This needs the node setting api.gateways.verifier.')}</p>`}
-    ${gateway && key && html`<${Sample} verifier=${verifier} name=${name} ask=${(body?: object) => askGateway(url, key, body)} />`}
+    ${!gateway && html`<p class="soft">
+      ${say(
+        '需要节点设置 api.gateways.verifier。',
+        'This needs the node setting api.gateways.verifier.',
+      )}
+    </p>`}
+    ${gateway && key && html`<${Sample}
+      verifier=${verifier}
+      name=${name}
+      ask=${(body?: object) => askGateway(url, key, body)}
+    />`}
     ${gateway && !key && html`<form class="fields" data-open="samples" onSubmit=${open}>
       <label>
         ${say('具有 samples 权限的 API 密钥', 'API key with the scope samples')}

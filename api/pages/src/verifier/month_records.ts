@@ -41,7 +41,8 @@ export interface Provided {
   rows: { [name: string]: ListedRow };
 }
 
-export const nameOf = ({ batch, index }: Pick<Drawn, 'batch' | 'index'>): string => `${batch}/${index}`;
+export const nameOf = ({ batch, index }: Pick<Drawn, 'batch' | 'index'>): string =>
+  `${batch}/${index}`;
 
 /** One request at a time, which keeps below a node's rate limit. */
 export async function readSampled(verifier: Verifier, drawn: Drawn[]): Promise<Sampled[]> {
@@ -51,11 +52,30 @@ export async function readSampled(verifier: Verifier, drawn: Drawn[]): Promise<S
     return known.get(key) as T;
   }
   const readOne = async (each: Drawn): Promise<Read> => {
-    const { record, outcome = '', ug = '0', later } = await verifier.read<RecordView>(`/v1/records/${nameOf(each)}`);
-    const batch = await once(each.batch, () => verifier.read<Activity>(`/v1/activities/${each.batch}`));
-    const method = await once(`method ${batch.methodology}`, () => readDocument<Methodology>('methodologies', batch.methodology));
-    const factors = await once(`factors ${batch.factors}`, () => readDocument<FactorSet>('factors', batch.factors));
-    return { provider: batch.provider, method: method.json, factors: factors.json, record, outcome, ug: BigInt(ug), isGone: Boolean(later) };
+    const {
+      record,
+      outcome = '',
+      ug = '0',
+      later,
+    } = await verifier.read<RecordView>(`/v1/records/${nameOf(each)}`);
+    const batch = await once(each.batch, () =>
+      verifier.read<Activity>(`/v1/activities/${each.batch}`),
+    );
+    const method = await once(`method ${batch.methodology}`, () =>
+      readDocument<Methodology>('methodologies', batch.methodology),
+    );
+    const factors = await once(`factors ${batch.factors}`, () =>
+      readDocument<FactorSet>('factors', batch.factors),
+    );
+    return {
+      provider: batch.provider,
+      method: method.json,
+      factors: factors.json,
+      record,
+      outcome,
+      ug: BigInt(ug),
+      isGone: Boolean(later),
+    };
   };
   const all: Sampled[] = [];
   for (const each of drawn) {
@@ -69,14 +89,18 @@ export async function readSampled(verifier: Verifier, drawn: Drawn[]): Promise<S
 }
 
 /** Adds what these files say about the sample: a gateway's ride numbers as JSON, or the importer's rows.csv. */
-export async function readProvided(files: File[], records: Drawn[], before: Provided): Promise<Provided> {
+export async function readProvided(
+  files: File[],
+  records: Drawn[],
+  before: Provided,
+): Promise<Provided> {
   const { numbers, rows } = JSON.parse(JSON.stringify(before)) as Provided;
   const batches = new Set(records.map(({ batch }) => batch));
   for (const file of files) {
     let found = 0;
     if (/^\s*\{/.test(await file.slice(0, 100).text())) {
       type Rows = { batch?: string; data?: { index: number; number: string | null }[] };
-      const { batch = '', data = [] } = await new Response(file).json().catch(() => ({})) as Rows;
+      const { batch = '', data = [] } = (await new Response(file).json().catch(() => ({}))) as Rows;
       for (const { index, number } of batches.has(batch) ? data : []) {
         numbers[nameOf({ batch, index })] = String(number ?? '');
         found += 1;
@@ -90,7 +114,14 @@ export async function readProvided(files: File[], records: Drawn[], before: Prov
       }
     }
     if (!found) {
-      throw new Refused({ status: 400, code: 'file', detail: say(`${file.name} 中没有样本批次的记录。`, `${file.name} has no row of a sampled batch.`) });
+      throw new Refused({
+        status: 400,
+        code: 'file',
+        detail: say(
+          `${file.name} 中没有样本批次的记录。`,
+          `${file.name} has no row of a sampled batch.`,
+        ),
+      });
     }
   }
   return { numbers, rows };
@@ -98,7 +129,10 @@ export async function readProvided(files: File[], records: Drawn[], before: Prov
 
 /** The working papers. Programs read these names, so they are the same in all languages. */
 export function paperColumns(findings: Findings, { numbers }: Provided): Field<Sampled>[] {
-  const ofRead = (name: string, plain: (read: Read) => string): Field<Sampled> => ({ name, plain: ({ read }) => read && plain(read) });
+  const ofRead = (name: string, plain: (read: Read) => string): Field<Sampled> => ({
+    name,
+    plain: ({ read }) => read && plain(read),
+  });
   return [
     { name: 'batch', plain: ({ batch }) => batch },
     { name: 'record', plain: ({ index }) => index },
@@ -110,7 +144,9 @@ export function paperColumns(findings: Findings, { numbers }: Provided): Field<S
     ofRead('end', ({ record, method }) => localText(record.end, method)),
     ofRead('inputs', ({ record, method }) => {
       const { inputs, keys } = givenBy(method, record);
-      return Object.entries({ ...inputs, ...keys }).map((pair) => pair.join('=')).join(' ');
+      return Object.entries({ ...inputs, ...keys })
+        .map((pair) => pair.join('='))
+        .join(' ');
     }),
     ofRead('ledger_ug', ({ ug }) => String(ug)),
     { name: 'finding', plain: (each) => findings[nameOf(each)]?.is ?? '' },
@@ -138,34 +174,75 @@ export function SampledRecord({ sampled, provided, findings, change }: Shown): V
   const name = nameOf(sampled);
   const { is = '', note = '' } = findings[name] ?? {};
   const lines = read ? linesOf(read, read, provided.rows[name], undefined) : [];
-  return html`<details class="record" data-record=${name} data-finding=${is || 'open'}
-    onToggle=${(event: Event) => setOpen((event.currentTarget as HTMLDetailsElement).open)}>
+  return html`<details
+    class="record"
+    data-record=${name}
+    data-finding=${is || 'open'}
+    onToggle=${(event: Event) => setOpen((event.currentTarget as HTMLDetailsElement).open)}
+  >
     <summary>
       <code>${short(batch)}/${index}</code>
-      <span>${read ? `${read.provider} · ${localText(read.record.start, read.method)} · ${gramsText(read.ug)}` : say('已清除，或已过更正期', 'erased, or past its correction period')}</span>
+      <span>
+        ${read
+          ? `${read.provider} · ${localText(read.record.start, read.method)} · ${gramsText(read.ug)}`
+          : say('已清除，或已过更正期', 'erased, or past its correction period')}
+      </span>
       ${provided.numbers[name] && html`<code>${provided.numbers[name]}</code>`}
-      ${lines.some(({ listed, isSame }) => listed !== null && !isSame) && html`<span class="tag bad">${say('与报送方的清单不同', "differs from the provider's list")}</span>`}
-      ${read?.isGone && html`<span class="tag">${say('已收回或已更正', 'revoked or replaced')}</span>`}
-      <span class="tag ${{ fine: 'good', wrong: 'bad', unchecked: '', '': '' }[is]}">${choices().find(([each]) => each === is)?.[1] ?? say('待核查', 'Pending')}</span>
+      ${lines.some(({ listed, isSame }) => listed !== null && !isSame) && html`<span
+        class="tag bad"
+      >
+        ${say('与报送方的清单不同', "differs from the provider's list")}
+      </span>`}
+      ${read?.isGone && html`<span class="tag">
+        ${say('已收回或已更正', 'revoked or replaced')}
+      </span>`}
+      <span class="tag ${{ fine: 'good', wrong: 'bad', unchecked: '', '': '' }[is]}">
+        ${choices().find(([each]) => each === is)?.[1] ?? say('待核查', 'Pending')}
+      </span>
     </summary>
     ${isOpen && html`<div class="inside">
       <dl class="cells">
-        ${lines.map((line) => html`<div><dt>${line.name}</dt><dd>
-          ${short(line.recorded)} ${line.listed !== null && !line.isSame && html`<span class="tag bad">≠ ${short(line.listed)}</span>`}
-        </dd></div>`)}
+        ${lines.map(
+          (line) => html`<div>
+            <dt>${line.name}</dt>
+            <dd>
+              ${short(line.recorded)} ${line.listed !== null && !line.isSame && html`<span
+                class="tag bad"
+              >
+                ≠ ${short(line.listed)}
+              </span>`}
+            </dd>
+          </div>`,
+        )}
       </dl>
       ${read && html`<${Computation} review=${read} reviewed=${read} />`}
       <fieldset class="judge" disabled=${!change}>
         <legend>${say('核查结果', 'Finding')}</legend>
-        ${choices().map(([each, text]) => html`<label>
-          <input type="radio" name=${name} value=${each} checked=${is === each} onChange=${() => change?.({ [name]: { is: each, note } })} /> ${text}
-        </label>`)}
+        ${choices().map(
+          ([each, text]) => html`<label>
+            <input
+              type="radio"
+              name=${name}
+              value=${each}
+              checked=${is === each}
+              onChange=${() => change?.({ [name]: { is: each, note } })}
+            /> ${text}
+          </label>`,
+        )}
         <label class="note-field">
           ${say('备注', 'Note')}
-          <input value=${note} onInput=${(event: Event) => change?.({ [name]: { is, note: (event.currentTarget as HTMLInputElement).value } })} />
+          <input
+            value=${note}
+            onInput=${(event: Event) =>
+              change?.({ [name]: { is, note: (event.currentTarget as HTMLInputElement).value } })}
+          />
         </label>
       </fieldset>
-      ${is === 'wrong' && read && !read.isGone && html`<p><a data-revoke-in href=${to('verifier', batch)}>${say(`到该批次中收回记录 ${index}`, `Revoke record ${index} in its batch`)}</a></p>`}
+      ${is === 'wrong' && read && !read.isGone && html`<p>
+        <a data-revoke-in href=${to('verifier', batch)}>
+          ${say(`到该批次中收回记录 ${index}`, `Revoke record ${index} in its batch`)}
+        </a>
+      </p>`}
     </div>`}
   </details>`;
 }

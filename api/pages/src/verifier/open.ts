@@ -9,7 +9,9 @@ const fileMax = 10_000;
 
 /** What was chosen and pasted, one behind the other. */
 async function textsIn(form: FormData): Promise<string> {
-  const files = [...form.getAll('file')].filter((file) => file instanceof File && file.size < fileMax);
+  const files = [...form.getAll('file')].filter(
+    (file) => file instanceof File && file.size < fileMax,
+  );
   const texts = await Promise.all(files.map((file) => (file as File).text()));
   return [...texts, String(form.get('text'))].join('\n');
 }
@@ -18,8 +20,12 @@ function DemoHint(): View {
   const { value } = useJson<Ledger>('v1/ledger');
   if (!value?.demo) return null;
   return html`<p class="note">
-    ${say('这是演示账本：', 'This is a demo: ')}<code>tanjid demo --keep ${say('文件夹', 'FOLDER')}</code>
-    ${say(' 把核查机构的密钥和令牌写入 keys/verico.key 和 keys/verico.token。', ' writes key and token of a verifier into keys/verico.key and keys/verico.token.')}
+    ${say('这是演示账本：', 'This is a demo: ')}
+    <code>tanjid demo --keep ${say('文件夹', 'FOLDER')}</code>
+    ${say(
+      ' 把核查机构的密钥和令牌写入 keys/verico.key 和 keys/verico.token。',
+      ' writes key and token of a verifier into keys/verico.key and keys/verico.token.',
+    )}
   </p>`;
 }
 
@@ -46,17 +52,33 @@ export function Open({ opened }: { opened: () => void }): View {
       <label>${say('密钥文件', 'Key file')} <input name="file" type="file" /></label>
       <label>
         ${say('令牌文件', 'Token file')} <input name="file" type="file" />
-        <small>${say('由节点的运营方用 tanjid token add 生成，用来读取记录。', 'The operator of this node makes it with tanjid token add. It lets you read records.')}</small>
+        <small>
+          ${say(
+            '由节点的运营方用 tanjid token add 生成，用来读取记录。',
+            'The operator of this node makes it with tanjid token add. It lets you read records.',
+          )}
+        </small>
       </label>
       <label>
         ${say('或粘贴两者的内容', 'Or paste their contents')}
-        <textarea name="text" rows="3" autocomplete="off" spellcheck=${false} placeholder="-----BEGIN PRIVATE KEY-----"></textarea>
+        <textarea
+          name="text"
+          rows="3"
+          autocomplete="off"
+          spellcheck=${false}
+          placeholder="-----BEGIN PRIVATE KEY-----"
+        ></textarea>
       </label>
       <label class="check">
         <input name="keep" type="checkbox" />
-        ${say('在此浏览器中保存密钥和令牌。之后能打开它的人都可以签署结论。', 'Keep key and token in this browser. Anyone who can open it can then sign verdicts.')}
+        ${say(
+          '在此浏览器中保存密钥和令牌。之后能打开它的人都可以签署结论。',
+          'Keep key and token in this browser. Anyone who can open it can then sign verdicts.',
+        )}
       </label>
-      <button disabled=${isBusy}>${isBusy ? say('正在打开…', 'Opening…') : say('打开核查台', 'Open the console')}</button>
+      <button disabled=${isBusy}>
+        ${isBusy ? say('正在打开…', 'Opening…') : say('打开核查台', 'Open the console')}
+      </button>
     </form>
     ${fault}
   </section>`;

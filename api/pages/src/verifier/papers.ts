@@ -55,13 +55,21 @@ function columnsOf(work: Work): Field<Row>[] {
     {
       name: 'row',
       plain: ({ reviewed }) =>
-        ({ missing: 'missing', wrong: 'different', listed: 'listed', unfound: 'not_found', checked: 'same' })[rowIs(work, reviewed)],
+        ({
+          missing: 'missing',
+          wrong: 'different',
+          listed: 'listed',
+          unfound: 'not_found',
+          checked: 'same',
+        })[rowIs(work, reviewed)],
     },
     { name: 'evidence_sha256', plain: ({ reviewed }) => reviewed.record.evidence },
     {
       name: 'evidence',
       plain: ({ reviewed }) =>
-        ({ none: '', missing: 'missing', checked: 'same', wrong: 'different' })[evidenceOf(work, reviewed).is],
+        ({ none: '', missing: 'missing', checked: 'same', wrong: 'different' })[
+          evidenceOf(work, reviewed).is
+        ],
     },
     { name: 'evidence_file', plain: ({ reviewed }) => evidenceOf(work, reviewed).name },
     { name: 'finding', plain: ({ reviewed }) => findingOf(notes, reviewed.index).is },
@@ -93,14 +101,25 @@ function Sheet({ work, looked, verdict }: { work: Work; looked: Looked; verdict:
   return html`<article class="onpaper">
     <h1>${say('核查工作底稿', 'Working papers of a verification')}</h1>
     <p>
-      ${titleOf(method.title)} (${batch.methodology}). ${say('报送方', 'Provider')} ${batch.provider}.
-      ${' '}${say('批次', 'Batch')} <code>${batch.id}</code>. ${say('记录', 'Records')} ${count(batch.count)}.
-      ${' '}${say('打印时间', 'Printed')} ${time(Date.now())}.
+      ${titleOf(method.title)} (${batch.methodology}). ${say(
+        '报送方',
+        'Provider',
+      )} ${batch.provider}.${' '}
+      ${say('批次', 'Batch')} <code>${batch.id}</code>. ${say('记录', 'Records')} ${count(
+        batch.count,
+      )}.${' '}
+      ${say('打印时间', 'Printed')} ${time(Date.now())}.
     </p>
     <p>
       ${draw
-        ? say('样本由核查机构的密钥抽取，证明为 ', "The verifier's key drew the sample. The proof is ")
-        : say(`样本由账本在有 ${count(sample.size)} 条条目时抽取，根哈希 `, `The ledger drew the sample when its log had ${count(sample.size)} entries, with the root `)}
+        ? say(
+            '样本由核查机构的密钥抽取，证明为 ',
+            "The verifier's key drew the sample. The proof is ",
+          )
+        : say(
+            `样本由账本在有 ${count(sample.size)} 条条目时抽取，根哈希 `,
+            `The ledger drew the sample when its log had ${count(sample.size)} entries, with the root `,
+          )}
       <code>${draw ? (draw.proof ?? '–') : sample.root}</code>
     </p>
     ${verdict}
@@ -133,12 +152,26 @@ function Sheet({ work, looked, verdict }: { work: Work; looked: Looked; verdict:
         })}
       </tbody>
     </table>
-    ${looked.others.length > 0 && html`<p>${say('* 不在抽取的样本中', '* not in the drawn sample')}</p>`}
-    <ul>${notes.files.map(({ name, digest }) => html`<li>${name}: SHA-256 <code>${digest}</code></li>`)}</ul>
+    ${looked.others.length > 0 && html`<p>
+      ${say('* 不在抽取的样本中', '* not in the drawn sample')}
+    </p>`}
+    <ul>
+      ${notes.files.map(
+        ({ name, digest }) => html`<li>${name}: SHA-256 <code>${digest}</code></li>`,
+      )}
+    </ul>
   </article>`;
 }
 
-export function Papers({ work, looked, verdict }: { work: Work; looked: Looked; verdict: View }): View {
+export function Papers({
+  work,
+  looked,
+  verdict,
+}: {
+  work: Work;
+  looked: Looked;
+  verdict: View;
+}): View {
   return html`<section>
     <h2>${say('工作底稿', 'Working papers')}</h2>
     <p>
@@ -148,7 +181,9 @@ export function Papers({ work, looked, verdict }: { work: Work; looked: Looked; 
       )}
     </p>
     <p class="buttons">
-      <button class="quiet" data-save="papers" onClick=${() => savePapers(work, looked)}>${say('导出 CSV', 'Save as CSV')}</button>
+      <button class="quiet" data-save="papers" onClick=${() => savePapers(work, looked)}>
+        ${say('导出 CSV', 'Save as CSV')}
+      </button>
       <button class="quiet" onClick=${() => print()}>${say('打印', 'Print')}</button>
     </p>
     <${Sheet} work=${work} looked=${looked} verdict=${verdict} />

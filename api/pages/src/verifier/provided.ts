@@ -15,7 +15,8 @@ interface Providing {
   keep: (file: File) => void;
 }
 
-const evidenceIn = ({ records }: Review): Set<string | null> => new Set(records.map(({ record }) => record.evidence));
+const evidenceIn = ({ records }: Review): Set<string | null> =>
+  new Set(records.map(({ record }) => record.evidence));
 
 /** Files that fit are counted, and only the others are named. */
 function Known({ review, notes }: Providing): View {
@@ -25,18 +26,30 @@ function Known({ review, notes }: Providing): View {
   const isTable = ({ name }: Digested): boolean => isTableOf(name, notes.rows);
   return html`<ul class="files">
     <${ListedRows} review=${review} notes=${notes} />
-    ${others.filter(isTable).map(({ name }) => html`<li><${Mark} is="told" /> ${name}: ${say('导入的原始表格', 'the table that was imported')}</li>`)}
-    ${fitting > 0 &&
-    html`<li data-file="checked">
-      <${Mark} is="checked" /> ${say(`${count(fitting)} 个文件是本批次记录的证据`, `${count(fitting)} files are evidence of records here`)}
-    </li>`}
-    ${others.filter((file) => !isTable(file)).map(
-      ({ name, digest }) => html`<li data-file="wrong">
-        <${Mark} is="wrong" /> ${name}:
-        ${' '}${say('不是本批次任何记录的证据。它被改过，或属于别的批次。', 'not the evidence of any record here. It was changed, or belongs to another batch.')}
-        <br /><small>SHA-256 <code>${digest}</code></small>
+    ${others.filter(isTable).map(
+      ({ name }) => html`<li>
+        <${Mark} is="told" /> ${name}: ${say('导入的原始表格', 'the table that was imported')}
       </li>`,
     )}
+    ${fitting > 0 && html`<li data-file="checked">
+      <${Mark} is="checked" /> ${say(
+        `${count(fitting)} 个文件是本批次记录的证据`,
+        `${count(fitting)} files are evidence of records here`,
+      )}
+    </li>`}
+    ${others
+      .filter((file) => !isTable(file))
+      .map(
+        ({ name, digest }) => html`<li data-file="wrong">
+          <${Mark} is="wrong" /> ${name}:${' '}
+          ${say(
+            '不是本批次任何记录的证据。它被改过，或属于别的批次。',
+            'not the evidence of any record here. It was changed, or belongs to another batch.',
+          )}
+          <br />
+          <small>SHA-256 <code>${digest}</code></small>
+        </li>`,
+      )}
   </ul>`;
 }
 
@@ -44,7 +57,10 @@ function ListedRows({ review, notes }: Pick<Providing, 'review' | 'notes'>): Vie
   const number = Object.keys(notes.rows).length;
   if (!number) return null;
   return html`<li data-file="rows">
-    <${Mark} is="told" /> rows.csv: ${say(`含本批次 ${count(number)} / ${count(review.records.length)} 条记录`, `rows of ${count(number)} of the ${count(review.records.length)} records`)}
+    <${Mark} is="told" /> rows.csv: ${say(
+      `含本批次 ${count(number)} / ${count(review.records.length)} 条记录`,
+      `rows of ${count(number)} of the ${count(review.records.length)} records`,
+    )}
   </li>`;
 }
 
@@ -64,7 +80,10 @@ export function Provided(providing: Providing): View {
     const digest = await digestOf(file);
     keep(file);
     change((now) => ({
-      files: [...now.files.filter(({ name }) => name !== file.name), { name: file.name, digest, chosenFor: null }],
+      files: [
+        ...now.files.filter(({ name }) => name !== file.name),
+        { name: file.name, digest, chosenFor: null },
+      ],
     }));
     return '';
   };
@@ -72,7 +91,9 @@ export function Provided(providing: Providing): View {
     const faults: string[] = [];
     for (const file of [...files]) {
       setHint(say(`正在读取 ${file.name}…`, `Reading ${file.name}…`));
-      const fault = await takeOne(file).catch(() => say(`无法读取 ${file.name}。`, `${file.name} cannot be read.`));
+      const fault = await takeOne(file).catch(() =>
+        say(`无法读取 ${file.name}。`, `${file.name} cannot be read.`),
+      );
       if (fault) faults.push(fault);
     }
     setHint(faults.join(' '));
@@ -88,11 +109,25 @@ export function Provided(providing: Providing): View {
   };
   return html`<section>
     <h2>${say('报送方的文件', "The provider's files")}</h2>
-    <div class="drop ${isOver ? 'over' : ''}" onDrop=${drop} onDragOver=${over} onDragLeave=${() => setOver(false)}>
+    <div
+      class="drop ${isOver ? 'over' : ''}"
+      onDrop=${drop}
+      onDragOver=${over}
+      onDragLeave=${() => setOver(false)}
+    >
       <label>
-        ${say('把 rows.csv、原始表格和证据文件放到这里，或者选择文件', 'Drop rows.csv, the table and evidence here, or choose them')}<br />
-        <input name="provided" type="file" multiple
-          onChange=${(event: Event) => void take((event.currentTarget as HTMLInputElement).files ?? [])} />
+        ${say(
+          '把 rows.csv、原始表格和证据文件放到这里，或者选择文件',
+          'Drop rows.csv, the table and evidence here, or choose them',
+        )}
+        <br />
+        <input
+          name="provided"
+          type="file"
+          multiple
+          onChange=${(event: Event) =>
+            void take((event.currentTarget as HTMLInputElement).files ?? [])}
+        />
       </label>
       <p class="soft">
         ${say(

@@ -8,9 +8,21 @@ import { localText } from './evaluate.js';
 import { type Digested, digestOf } from './files.js';
 import { type Finding, findingOf } from './notes.js';
 import type { Reviewed } from './review.js';
-import { type Work, choices, evidenceOf, evidenceText, findingText, rowIs, rowText } from './work.js';
+import {
+  type Work,
+  choices,
+  evidenceOf,
+  evidenceText,
+  findingText,
+  rowIs,
+  rowText,
+} from './work.js';
 
-const standings: { [is: string]: Standing } = { missing: 'told', checked: 'checked', wrong: 'wrong' };
+const standings: { [is: string]: Standing } = {
+  missing: 'told',
+  checked: 'checked',
+  wrong: 'wrong',
+};
 
 function Evidence({ work, reviewed }: { work: Work; reviewed: Reviewed }): View {
   const { change } = work;
@@ -23,13 +35,16 @@ function Evidence({ work, reviewed }: { work: Work; reviewed: Reviewed }): View 
     if (!file) return;
     setBusy(true);
     const made: Digested = { name: file.name, digest: await digestOf(file), chosenFor: index };
-    change((now) => ({ files: [...now.files.filter(({ chosenFor }) => chosenFor !== index), made] }));
+    change((now) => ({
+      files: [...now.files.filter(({ chosenFor }) => chosenFor !== index), made],
+    }));
     setBusy(false);
   };
   return html`<div>
     <p data-fact data-evidence=${compared.is} data-mark=${standings[compared.is]}>
       ${evidenceText(compared)} <${Mark} is=${isBusy ? 'waiting' : standings[compared.is]} />
-      <br /><small>SHA-256 <code>${record.evidence}</code></small>
+      <br />
+      <small>SHA-256 <code>${record.evidence}</code></small>
     </p>
     <label>${say('与文件对照', 'Compare a file')} <input type="file" onChange=${choose} /></label>
   </div>`;
@@ -39,24 +54,43 @@ function Judge({ work, index }: { work: Work; index: number }): View {
   const { notes, change, isOpen } = work;
   const finding = findingOf(notes, index);
   const set = (made: Partial<Finding>): void => {
-    change((now) => ({ findings: { ...now.findings, [index]: { ...findingOf(now, index), ...made, at: Date.now() } } }));
+    change((now) => ({
+      findings: { ...now.findings, [index]: { ...findingOf(now, index), ...made, at: Date.now() } },
+    }));
   };
   return html`<fieldset class="judge" disabled=${!isOpen}>
     <legend>${say(`记录 ${index} 的核查结果`, `Finding on record ${index}`)}</legend>
     ${choices().map(
       ([is, text]) => html`<label>
-        <input type="radio" name="finding-${index}" value=${is} checked=${finding.is === is} onChange=${() => set({ is })} /> ${text}
+        <input
+          type="radio"
+          name="finding-${index}"
+          value=${is}
+          checked=${finding.is === is}
+          onChange=${() => set({ is })}
+        /> ${text}
       </label>`,
     )}
     <label class="note-field">
       ${say('备注', 'Note')}
-      <input value=${finding.note} onInput=${(event: Event) => set({ note: (event.currentTarget as HTMLInputElement).value })} />
+      <input
+        value=${finding.note}
+        onInput=${(event: Event) => set({ note: (event.currentTarget as HTMLInputElement).value })}
+      />
     </label>
   </fieldset>`;
 }
 
 /** A line that opens. What is inside is made only then. `twin` is a record that it may duplicate. */
-export function RecordView({ work, reviewed, twin }: { work: Work; reviewed: Reviewed; twin?: number }): View {
+export function RecordView({
+  work,
+  reviewed,
+  twin,
+}: {
+  work: Work;
+  reviewed: Reviewed;
+  twin?: number;
+}): View {
   const [isOpen, setOpen] = useState(false);
   const { review, notes } = work;
   const { index, record, agrees } = reviewed;
@@ -69,20 +103,32 @@ export function RecordView({ work, reviewed, twin }: { work: Work; reviewed: Rev
     (row === 'wrong' || row === 'unfound') && rowText(row),
     evidence.is === 'wrong' && evidenceText(evidence),
   ].filter(Boolean);
-  return html`<details class="record" data-record=${index} data-row=${row} data-finding=${is || 'open'}
-    onToggle=${(event: Event) => setOpen((event.currentTarget as HTMLDetailsElement).open)}>
+  return html`<details
+    class="record"
+    data-record=${index}
+    data-row=${row}
+    data-finding=${is || 'open'}
+    onToggle=${(event: Event) => setOpen((event.currentTarget as HTMLDetailsElement).open)}
+  >
     <summary>
       <b>${index}</b>
       <span>${localText(record.start, review.method)}</span>
       <span>${gramsText(reviewed.ug)}</span>
-      ${reviewed.outcome !== 'counted' && html`<span class="tag">${outcomeName(reviewed.outcome)}</span>`}
-      ${(row === 'checked' || row === 'listed') && html`<span>${rowText(row)} <${Mark} is="checked" /></span>`}
-      ${evidence.is === 'checked' && html`<span>${say('证据', 'evidence')} <${Mark} is="checked" /></span>`}
+      ${reviewed.outcome !== 'counted' && html`<span class="tag">
+        ${outcomeName(reviewed.outcome)}
+      </span>`}
+      ${(row === 'checked' || row === 'listed') && html`<span>
+        ${rowText(row)} <${Mark} is="checked" />
+      </span>`}
+      ${evidence.is === 'checked' && html`<span>
+        ${say('证据', 'evidence')} <${Mark} is="checked" />
+      </span>`}
       ${faults.map((fault) => html`<span class="tag bad">${fault}</span>`)}
-      ${(work.isOpen || is) && html`<span class="tag ${is === 'fine' ? 'good' : is ? 'bad' : ''}">${findingText(is)}</span>`}
+      ${(work.isOpen || is) && html`<span class="tag ${is === 'fine' ? 'good' : is ? 'bad' : ''}">
+        ${findingText(is)}
+      </span>`}
     </summary>
-    ${isOpen &&
-    html`<div class="inside">
+    ${isOpen && html`<div class="inside">
       <${Beside} work=${work} reviewed=${reviewed} />
       <${SourceRow} work=${work} index=${index} />
       <h3>${say('证据', 'Evidence')}</h3>

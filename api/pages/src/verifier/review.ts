@@ -1,7 +1,14 @@
 // Reads a batch for its verifier. Everything that can be proven or computed is: the records are those
 // that the provider signed, the results those of the log, and every record is computed again.
 import { toHex } from '../../../js/src/bytes.js';
-import type { Activity, ActivitySubmit, Ledger, Record, RecordEntry, Sample } from '../../../js/src/contract.js';
+import type {
+  Activity,
+  ActivitySubmit,
+  Ledger,
+  Record,
+  RecordEntry,
+  Sample,
+} from '../../../js/src/contract.js';
 import { leafHash } from '../../../js/src/proof/tree.js';
 import type { FactorRow, FactorSet, Methodology } from '../formula.js';
 import { Refused } from '../node.js';
@@ -59,12 +66,16 @@ export type Documents = Pick<Review, 'method' | 'factors'>;
 
 /** How many micrograms of each record can be drawn. Losses count like gains. */
 export const weightsOf = (records: Pick<Reviewed, 'outcome' | 'ug'>[]): bigint[] =>
-  records.map(({ outcome, ug }) => (outcome !== 'counted' && outcome !== 'cut' ? 0n : ug < 0n ? -ug : ug));
+  records.map(({ outcome, ug }) =>
+    outcome !== 'counted' && outcome !== 'cut' ? 0n : ug < 0n ? -ug : ug,
+  );
 
 /** The inputs and keys of a record by their names. */
 export const givenBy = (method: Methodology, { inputs, keys, quality }: Record): Given => ({
   inputs: Object.fromEntries(method.inputs.map(({ input }, i) => [input, inputs[i] ?? ''])),
-  keys: Object.fromEntries(method.keys.map(({ key, values }, i) => [key, values[keys[i] ?? -1] ?? ''])),
+  keys: Object.fromEntries(
+    method.keys.map(({ key, values }, i) => [key, values[keys[i] ?? -1] ?? '']),
+  ),
   quality,
 });
 
@@ -90,7 +101,11 @@ const encoder = new TextEncoder();
 const hashOf = (value: unknown): Uint8Array => leafHash(encoder.encode(JSON.stringify(value)));
 
 /** The entries, if they and their results are those of the submission. */
-function proveRecords(entries: RecordEntry[], { leaf }: ProvenLeaf, header: ActivitySubmit): Uint8Array[] {
+function proveRecords(
+  entries: RecordEntry[],
+  { leaf }: ProvenLeaf,
+  header: ActivitySubmit,
+): Uint8Array[] {
   const hashes = entries.map(({ record }) => hashOf(record));
   if (hashes.length !== header.count || toHex(rootOver(hashes)) !== header.records_root) {
     fail('records', 'the node shows other records than the provider has signed');
@@ -104,7 +119,10 @@ function proveRecords(entries: RecordEntry[], { leaf }: ProvenLeaf, header: Acti
 
 async function readRecords(verifier: Verifier, id: string): Promise<RecordEntry[]> {
   const text = await verifier.readLines(`/v1/activities/${id}/records`);
-  return text.trim().split('\n').map((line) => JSON.parse(line) as RecordEntry);
+  return text
+    .trim()
+    .split('\n')
+    .map((line) => JSON.parse(line) as RecordEntry);
 }
 
 const refuseDraw = (zh: string, en: string): never => {
@@ -116,17 +134,26 @@ const refuseDraw = (zh: string, en: string): never => {
  * another key it would look at records that do not count. Without the right key it can only reject the batch.
  * Null if the log draws.
  */
-function seedOf(verifier: Verifier, batch: Activity, recordsRoot: string, expected: string | undefined): Seed | null {
+function seedOf(
+  verifier: Verifier,
+  batch: Activity,
+  recordsRoot: string,
+  expected: string | undefined,
+): Seed | null {
   if (batch.drawn_by !== 'verifier') return null;
   const { body } = handedFor(batch.id) ?? {};
   const seed = verifier.draw(batch.id, recordsRoot);
   const isLost = verifier.undrawn.has(batch.id) || (body && 'draw' in body && !body.draw);
   // A program draws nothing, so people need no draw key to look at its batch and revoke records.
-  if (!expected || isLost || (batch.method === 'program' && expected !== seed.key)) return { ...seed, proof: null };
+  if (!expected || isLost || (batch.method === 'program' && expected !== seed.key))
+    return { ...seed, proof: null };
   if (body && 'draw' in body && body.draw) {
     return (
       drawIn(body.draw, expected, verifier.ledger, batch.id, recordsRoot) ??
-      refuseDraw('同事的结论没有用贵机构的抽样密钥抽取样本，请不要签署。', 'The sample of this verdict was not drawn with the sampling key of your organisation. Do not sign it.')
+      refuseDraw(
+        '同事的结论没有用贵机构的抽样密钥抽取样本，请不要签署。',
+        'The sample of this verdict was not drawn with the sampling key of your organisation. Do not sign it.',
+      )
     );
   }
   if (expected === seed.key) return seed;
@@ -150,7 +177,11 @@ export async function readReview(verifier: Verifier, id: string): Promise<Review
   if (!seed) await proveSample(sample, submission);
   const entries = await readRecords(verifier, id);
   const hashes = proveRecords(entries, submission, header);
-  const method = await readDocument<Methodology>('methodologies', header.methodology, header.methodology_digest);
+  const method = await readDocument<Methodology>(
+    'methodologies',
+    header.methodology,
+    header.methodology_digest,
+  );
   const factors = await readDocument<FactorSet>('factors', header.factors, header.factors_digest);
   const [failed] = failedExamples(method.json);
   if (failed) fail('calculator', `this page computes the example "${failed}" in another way`);
@@ -160,10 +191,23 @@ export async function readReview(verifier: Verifier, id: string): Promise<Review
     const { outcome = '', ug: said = '0' } = result ?? {};
     const ug = BigInt(said);
     const agrees = isPossible(outcome, ug, computed);
-    return { index, record, hash: toHex(hashes[index] as Uint8Array), outcome, ug, isGone: Boolean(later), computed, agrees };
+    return {
+      index,
+      record,
+      hash: toHex(hashes[index] as Uint8Array),
+      outcome,
+      ug,
+      isGone: Boolean(later),
+      computed,
+      agrees,
+    };
   });
   const waiting = await waitingOf(batch, verifier);
-  const draw = seed && { ...seed, drawn: drawGrams(seed.seed, weightsOf(records)), earlier: sample.earlier ?? [] };
+  const draw = seed && {
+    ...seed,
+    drawn: drawGrams(seed.seed, weightsOf(records)),
+    earlier: sample.earlier ?? [],
+  };
   const people = await peopleFor(batch.scheme);
   const { rules } = await verifier.read<Ledger>('/v1/ledger');
   const hasMethod = draw !== null && rules >= 4;

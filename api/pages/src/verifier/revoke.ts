@@ -21,19 +21,30 @@ interface Revoking {
 /** What the accounts lose, and what the provider owes. Under rules 3 the ledger may say it only later. */
 function effectOf({ result, records }: Tried, provider: string): string[] {
   const { reversed, points_revoked: points, owed } = result;
-  const taken = reversed === undefined
-    ? say(`这些记录一共 ${gramsOf(records)}。`, `These records gave ${gramsOf(records)} in all.`)
-    : say(
-        `从持有人和缓冲储备中收回 ${massText(reversed)}${points && points !== '0' ? ` 和 ${count(points)} 积分` : ''}。`,
-        `${massText(reversed)}${points && points !== '0' ? ` and ${count(points)} points` : ''} are taken from holders and the buffer.`,
-      );
-  const debt = owed && owed !== '0'
-    ? say(`持有人已经用掉了一部分，因此${provider}欠 ${massText(owed)}。`, `Holders have spent some of it, so ${provider} then owes ${massText(owed)}.`)
-    : '';
+  const taken =
+    reversed === undefined
+      ? say(`这些记录一共 ${gramsOf(records)}。`, `These records gave ${gramsOf(records)} in all.`)
+      : say(
+          `从持有人和缓冲储备中收回 ${massText(reversed)}${points && points !== '0' ? ` 和 ${count(points)} 积分` : ''}。`,
+          `${massText(reversed)}${points && points !== '0' ? ` and ${count(points)} points` : ''} are taken from holders and the buffer.`,
+        );
+  const debt =
+    owed && owed !== '0'
+      ? say(
+          `持有人已经用掉了一部分，因此${provider}欠 ${massText(owed)}。`,
+          `Holders have spent some of it, so ${provider} then owes ${massText(owed)}.`,
+        )
+      : '';
   return [taken, debt].filter(Boolean);
 }
 
-function Preview({ verifier, review, tried, done, back }: Revoking & { tried: Tried; done: (text: string) => void; back: () => void }): View {
+function Preview({
+  verifier,
+  review,
+  tried,
+  done,
+  back,
+}: Revoking & { tried: Tried; done: (text: string) => void; back: () => void }): View {
   const { isBusy, run, fault } = useWork();
   const [typed, setTyped] = useState('');
   const [place, setPlace] = useState<HTMLElement | null>(null);
@@ -42,30 +53,70 @@ function Preview({ verifier, review, tried, done, back }: Revoking & { tried: Tr
   const { command, records, isAll, reason, isFree } = tried;
   const provider = titleOf(useMembers().get(batch.provider), batch.provider);
   const what = countOf(batch.methodology, records.length);
-  const sign = (): void => run(async () => {
-    const { result } = await verifier.send<'activity.revoke'>(verifier.sign(command));
-    done([say(`已收回${what}。`, `Revoked: ${what}.`), ...effectOf({ ...tried, result }, provider)].join(say('', ' ')));
-  });
-  return html`<div class="preview danger" role="group" tabindex="-1" ref=${setPlace} aria-label=${say('将要收回的内容', 'Revocation summary')}>
-    <h3>${isAll ? say(`收回整批：${what}`, `Revoke the whole batch: ${what}`) : say(`收回 ${what}`, `Revoke ${what}`)}</h3>
+  const sign = (): void =>
+    run(async () => {
+      const { result } = await verifier.send<'activity.revoke'>(verifier.sign(command));
+      done(
+        [
+          say(`已收回${what}。`, `Revoked: ${what}.`),
+          ...effectOf({ ...tried, result }, provider),
+        ].join(say('', ' ')),
+      );
+    });
+  return html`<div
+    class="preview danger"
+    role="group"
+    tabindex="-1"
+    ref=${setPlace}
+    aria-label=${say('将要收回的内容', 'Revocation summary')}
+  >
+    <h3>
+      ${isAll
+        ? say(`收回整批：${what}`, `Revoke the whole batch: ${what}`)
+        : say(`收回 ${what}`, `Revoke ${what}`)}
+    </h3>
     <p>${titleOf(method.title)} · ${daysOf(batch)} · ${provider}</p>
     <${Rides} review=${review} records=${records} />
     ${effectOf(tried, provider).map((text) => html`<p>${text}</p>`)}
     <p>
       ${say(`公开的理由：${reasonText(reason)}。`, `The public reason: ${reasonText(reason)}.`)}
-      ${' '}${isFree
-        ? say('更正后的批次可以重新报送这些出行。', 'A corrected batch can report these rides again.')
+      ${' '}
+      ${isFree
+        ? say(
+            '更正后的批次可以重新报送这些出行。',
+            'A corrected batch can report these rides again.',
+          )
         : say('这些出行不能重新报送。', 'Nobody can report these rides again.')}
     </p>
-    <p><b>${say('收回后不能撤销，并永久公开。', 'This cannot be undone, and is permanently public.')}</b></p>
+    <p>
+      <b>
+        ${say('收回后不能撤销，并永久公开。', 'This cannot be undone, and is permanently public.')}
+      </b>
+    </p>
     <label>
-      ${say(`请输入要收回的条数（${records.length}）以确认`, `To confirm, type how many records that is: ${records.length}`)}
-      ${' '}<input name="confirm" inputmode="numeric" autocomplete="off" value=${typed}
-        onInput=${(event: Event) => setTyped((event.currentTarget as HTMLInputElement).value)} />
+      ${say(
+        `请输入要收回的条数（${records.length}）以确认`,
+        `To confirm, type how many records that is: ${records.length}`,
+      )}
+      ${' '}
+      <input
+        name="confirm"
+        inputmode="numeric"
+        autocomplete="off"
+        value=${typed}
+        onInput=${(event: Event) => setTyped((event.currentTarget as HTMLInputElement).value)}
+      />
     </label>
-    <details><summary>${say('查看原文', 'View raw text')}</summary><pre>${JSON.stringify(JSON.parse(command.text), null, 1)}</pre></details>
+    <details>
+      <summary>${say('查看原文', 'View raw text')}</summary>
+      <pre>${JSON.stringify(JSON.parse(command.text), null, 1)}</pre>
+    </details>
     <p class="buttons">
-      <button data-revoke onClick=${sign} disabled=${isBusy || typed.trim() !== `${records.length}`}>
+      <button
+        data-revoke
+        onClick=${sign}
+        disabled=${isBusy || typed.trim() !== `${records.length}`}
+      >
         ${isBusy ? say('正在发送…', 'Sending…') : say('签署并收回', 'Sign and revoke')}
       </button>
       <button class="quiet" onClick=${back} disabled=${isBusy}>${say('返回修改', 'Edit')}</button>
@@ -75,7 +126,11 @@ function Preview({ verifier, review, tried, done, back }: Revoking & { tried: Tr
 }
 
 /** Closed until somebody wants it, because it is rare. */
-function Open({ proof, done, ...revoking }: Revoking & { proof: Proof; done: (text: string) => void }): View {
+function Open({
+  proof,
+  done,
+  ...revoking
+}: Revoking & { proof: Proof; done: (text: string) => void }): View {
   const [isOpen, setOpen] = useState(false);
   const [tried, setTried] = useState<Tried | null>(null);
   const counting = countingIn(revoking.review, proof.leaves);
@@ -86,20 +141,42 @@ function Open({ proof, done, ...revoking }: Revoking & { proof: Proof; done: (te
   };
   if (!counting.size) return null;
   if (!isOpen) {
-    return html`<p>${say('签发后发现错误？可以收回整批，或其中一部分记录。', 'Found an error after issuance? You can revoke the whole batch, or some of its records.')}</p>
-      <button class="quiet" data-open-revoke onClick=${() => setOpen(true)}>${say('收回记录…', 'Revoke records…')}</button>`;
+    return html`
+      <p>
+        ${say(
+          '签发后发现错误？可以收回整批，或其中一部分记录。',
+          'Found an error after issuance? You can revoke the whole batch, or some of its records.',
+        )}
+      </p>
+      <button class="quiet" data-open-revoke onClick=${() => setOpen(true)}>
+        ${say('收回记录…', 'Revoke records…')}
+      </button>
+    `;
   }
   // The form stays, so that its fields keep what was chosen.
   return html`<div>
-    ${tried && html`<${Preview} ...${revoking} tried=${tried} done=${end} back=${() => setTried(null)} />`}
+    ${tried && html`<${Preview}
+      ...${revoking}
+      tried=${tried}
+      done=${end}
+      back=${() => setTried(null)}
+    />`}
     <div hidden=${tried !== null}>
-      <${RevokeForm} ...${revoking} counting=${counting} tried=${setTried} cancel=${() => setOpen(false)} />
+      <${RevokeForm}
+        ...${revoking}
+        counting=${counting}
+        tried=${setTried}
+        cancel=${() => setOpen(false)}
+      />
     </div>
   </div>`;
 }
 
 export function Revoke({ signed, ...revoking }: Revoking & { signed: () => void }): View {
-  const { verifier, review: { batch } } = revoking;
+  const {
+    verifier,
+    review: { batch },
+  } = revoking;
   const [result, setResult] = useState('');
   const proof = useProof(batch.leaves);
   const members = useMembers();
@@ -108,13 +185,19 @@ export function Revoke({ signed, ...revoking }: Revoking & { signed: () => void 
     setResult(text);
     signed();
   };
-  const nameOf = (member: string | null): string => titleOf(members.get(member ?? ''), member ?? '');
+  const nameOf = (member: string | null): string =>
+    titleOf(members.get(member ?? ''), member ?? '');
   const [own, provider] = [nameOf(batch.verifier), nameOf(batch.provider)];
   const isOwn = batch.verifier === verifier.member;
   return html`<section>
     <h2>${say('收回', 'Revoke')}</h2>
     ${result && html`<p class="note" role="status" data-revoked>${result}</p>`}
     ${isOwn && proof.isDone && html`<${Open} ...${revoking} proof=${proof} done=${done} />`}
-    ${!isOwn && html`<p>${say(`只有${own}、${provider}和登记机构可以收回本批次。`, `Only ${own}, ${provider} and the registrar can revoke this batch.`)}</p>`}
+    ${!isOwn && html`<p>
+      ${say(
+        `只有${own}、${provider}和登记机构可以收回本批次。`,
+        `Only ${own}, ${provider} and the registrar can revoke this batch.`,
+      )}
+    </p>`}
   </section>`;
 }

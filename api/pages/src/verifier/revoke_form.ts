@@ -34,20 +34,35 @@ export function Rides({ review, records }: { review: Review; records: Reviewed[]
   return html`<ul class="rides">
     ${records.slice(0, shownMost).map(
       ({ index, record, ug }) => html`<li>
-        <b>${index}</b> <span>${localText(record.start, review.method)}</span> <span>${gramsText(ug)}</span>
+        <b>${index}</b> <span>${localText(record.start, review.method)}</span> <span>
+          ${gramsText(ug)}
+        </span>
       </li>`,
     )}
-    ${more > 0 && html`<li class="soft">${say(`另有 ${count(more)} 条`, `and ${count(more)} more`)}</li>`}
+    ${more > 0 && html`<li class="soft">
+      ${say(`另有 ${count(more)} 条`, `and ${count(more)} more`)}
+    </li>`}
   </ul>`;
 }
 
 function foundText({ records, unclear, unknown }: FoundRides): string {
-  const lines = (numbers: number[]): string => numbers.slice(0, 5).join(say('、', ', ')) + (numbers.length > 5 ? '…' : '');
+  const lines = (numbers: number[]): string =>
+    numbers.slice(0, 5).join(say('、', ', ')) + (numbers.length > 5 ? '…' : '');
   return [
     say(`找到 ${records.length} 条记录。`, `${records.length} records found.`),
-    unclear.length && say(`第 ${lines(unclear)} 行符合多条记录，没有选入，请自行核实。`, `Line ${lines(unclear)} fits several records, so none was chosen for it.`),
-    unknown.length && say(`第 ${lines(unknown)} 行不是本批次的出行。`, `Line ${lines(unknown)} is not a ride of this batch.`),
-  ].filter(Boolean).join(say('', ' '));
+    unclear.length &&
+      say(
+        `第 ${lines(unclear)} 行符合多条记录，没有选入，请自行核实。`,
+        `Line ${lines(unclear)} fits several records, so none was chosen for it.`,
+      ),
+    unknown.length &&
+      say(
+        `第 ${lines(unknown)} 行不是本批次的出行。`,
+        `Line ${lines(unknown)} is not a ride of this batch.`,
+      ),
+  ]
+    .filter(Boolean)
+    .join(say('', ' '));
 }
 
 interface Choosing {
@@ -73,11 +88,21 @@ function Some({ review, text, choose }: Choosing): View {
   return html`<div>
     <label>
       ${say('记录编号', 'Numbers of the records')}
-      <input name="records" value=${text} placeholder="3, 10-14" autocomplete="off"
-        onInput=${(event: Event) => choose((event.currentTarget as HTMLInputElement).value)} />
+      <input
+        name="records"
+        value=${text}
+        placeholder="3, 10-14"
+        autocomplete="off"
+        onInput=${(event: Event) => choose((event.currentTarget as HTMLInputElement).value)}
+      />
     </label>
     <label>
-      ${say('或从文件中查找出行', 'Or find the rides in a file')} <input name="rides" type="file" disabled=${isBusy} onChange=${read} />
+      ${say('或从文件中查找出行', 'Or find the rides in a file')} <input
+        name="rides"
+        type="file"
+        disabled=${isBusy}
+        onChange=${read}
+      />
       <small>
         ${say(
           'rows.csv 或工作底稿的一部分，或带有时间和数值的表格。文件不会上传。',
@@ -110,7 +135,11 @@ export function RevokeForm({ verifier, review, counting, tried, cancel }: Wanted
   const look = (event: SubmitEvent): void => {
     event.preventDefault();
     const form = new FormData(event.currentTarget as HTMLFormElement);
-    const [reason, isFree, file] = [form.get('reason') as Reason, form.has('free'), form.get('evidence') as File];
+    const [reason, isFree, file] = [
+      form.get('reason') as Reason,
+      form.has('free'),
+      form.get('evidence') as File,
+    ];
     run(async () => {
       const evidence = file.size ? await digestOf(file) : null;
       const ranges = isAll ? null : rangesOf(records.map(({ index }) => index));
@@ -122,20 +151,39 @@ export function RevokeForm({ verifier, review, counting, tried, cancel }: Wanted
   };
   const choices: [boolean, string][] = [
     [false, say('一部分记录', 'Some records')],
-    [true, say(`全部仍计入的 ${count(counting.size)} 条记录`, `All ${count(counting.size)} records that still count`)],
+    [
+      true,
+      say(
+        `全部仍计入的 ${count(counting.size)} 条记录`,
+        `All ${count(counting.size)} records that still count`,
+      ),
+    ],
   ];
   return html`<form class="fields" data-take-back onSubmit=${look}>
     <fieldset>
       <legend>${say('收回哪些记录', 'Which records')}</legend>
       ${choices.map(
         ([value, name]) => html`<label class="check">
-          <input type="radio" name="which" required checked=${isAll === value} onChange=${() => setAll(value)} /> ${name}
+          <input
+            type="radio"
+            name="which"
+            required
+            checked=${isAll === value}
+            onChange=${() => setAll(value)}
+          /> ${name}
         </label>`,
       )}
       ${isAll === false && html`<${Some} review=${review} text=${text} choose=${setText} />`}
       ${wrong && html`<p class="fault" role="alert">${wrong}</p>`}
-      ${isAll === false && records.length > 0 && html`<p>${say(`已选 ${count(records.length)} 条，${gramsOf(records)}：`, `${count(records.length)} chosen, ${gramsOf(records)}:`)}</p>
-        <${Rides} review=${review} records=${records} />`}
+      ${isAll === false && records.length > 0 && html`
+        <p>
+          ${say(
+            `已选 ${count(records.length)} 条，${gramsOf(records)}：`,
+            `${count(records.length)} chosen, ${gramsOf(records)}:`,
+          )}
+        </p>
+        <${Rides} review=${review} records=${records} />
+      `}
     </fieldset>
     <label>
       ${say('理由（公开）', 'Reason (public)')}
@@ -146,11 +194,19 @@ export function RevokeForm({ verifier, review, counting, tried, cancel }: Wanted
     </label>
     <label class="check">
       <input name="free" type="checkbox" />
-      ${say('允许更正后的批次重新报送这些出行。出行属实、只是报送有误时选择。', 'A corrected batch may report these rides again. Choose this if they happened and were only reported wrongly.')}
+      ${say(
+        '允许更正后的批次重新报送这些出行。出行属实、只是报送有误时选择。',
+        'A corrected batch may report these rides again. Choose this if they happened and were only reported wrongly.',
+      )}
     </label>
     <label>
       ${say('依据文件（选填）', 'Evidence (optional)')} <input name="evidence" type="file" />
-      <small>${say('账本只记录它的哈希，原件请自行留存。', 'The ledger gets only its digest. Keep the file.')}</small>
+      <small>
+        ${say(
+          '账本只记录它的哈希，原件请自行留存。',
+          'The ledger gets only its digest. Keep the file.',
+        )}
+      </small>
     </label>
     <p class="buttons">
       <button disabled=${isBusy || !records.length}>${say('预览结果', 'Preview')}</button>

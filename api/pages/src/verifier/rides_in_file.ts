@@ -16,7 +16,8 @@ export interface FoundRides {
 
 async function tableIn(file: File): Promise<TableRow[]> {
   const rows: TableRow[] = [];
-  for (const sheet of await sheetsOf(file)) for await (const row of sheet.rows(() => true)) rows.push(row);
+  for (const sheet of await sheetsOf(file))
+    for await (const row of sheet.rows(() => true)) rows.push(row);
   return rows.filter(({ cells }) => cells.some(Boolean));
 }
 
@@ -25,13 +26,19 @@ async function tableIn(file: File): Promise<TableRow[]> {
  * so only those count that were to be left out. Null if it is no such list.
  */
 function namedIn([heading, ...rows]: TableRow[], { batch, records }: Review): FoundRides | null {
-  const column = (name: string): number => heading?.cells.findIndex((cell) => cell.replace('\uFEFF', '') === name) ?? -1;
+  const column = (name: string): number =>
+    heading?.cells.findIndex((cell) => cell.replace('\uFEFF', '') === name) ?? -1;
   const [of, record, finding] = [column('batch'), column('record'), column('finding')];
   if (of < 0 || record < 0) return null;
-  const own = rows.filter(({ cells }) => cells[of] === batch.id && (finding < 0 || cells[finding] === 'except'));
-  const isRecord = ({ cells }: TableRow): boolean => /^\d+$/.test(cells[record] ?? '') && Number(cells[record]) < records.length;
+  const own = rows.filter(
+    ({ cells }) => cells[of] === batch.id && (finding < 0 || cells[finding] === 'except'),
+  );
+  const isRecord = ({ cells }: TableRow): boolean =>
+    /^\d+$/.test(cells[record] ?? '') && Number(cells[record]) < records.length;
   return {
-    records: [...new Set(own.filter(isRecord).map(({ cells }) => Number(cells[record])))].sort((a, b) => a - b),
+    records: [...new Set(own.filter(isRecord).map(({ cells }) => Number(cells[record])))].sort(
+      (a, b) => a - b,
+    ),
     unclear: [],
     unknown: own.filter((row) => !isRecord(row)).map(({ line }) => line),
   };
@@ -43,7 +50,11 @@ function clocksIn(cells: string[], { method }: Review): Set<string> {
   for (const cell of cells) {
     const isUnix = /^\d{10}(\d{3})?$/.test(cell);
     const hasZone = /:\d\d(\.\d+)?(Z|[+-]\d\d:?\d\d)$/.test(cell);
-    const seconds = isUnix ? Number(cell.slice(0, 10)) : hasZone ? Math.floor(Date.parse(cell) / 1000) : NaN;
+    const seconds = isUnix
+      ? Number(cell.slice(0, 10))
+      : hasZone
+        ? Math.floor(Date.parse(cell) / 1000)
+        : NaN;
     const [, hour = '', minute = ''] = /(\d{1,2}):(\d{2})/.exec(cell) ?? [];
     if (seconds) clocks.add(localText(seconds, method).slice(11, 16));
     else if (hour) clocks.add(`${hour.padStart(2, '0')}:${minute}`);
@@ -53,9 +64,14 @@ function clocksIn(cells: string[], { method }: Review): Set<string> {
 
 /** Whether both times and all amounts of the ride stand in the row. */
 function isIn(cells: string[], { record }: Reviewed, { method }: Review): boolean {
-  const has = (seconds: number): boolean => columnsOfTime(cells, localText(seconds, method), seconds).length > 0;
+  const has = (seconds: number): boolean =>
+    columnsOfTime(cells, localText(seconds, method), seconds).length > 0;
   const { inputs } = givenBy(method, record);
-  return has(record.start) && has(record.end) && Object.values(inputs).every((value) => columnsOfAmount(cells, value).length > 0);
+  return (
+    has(record.start) &&
+    has(record.end) &&
+    Object.values(inputs).every((value) => columnsOfAmount(cells, value).length > 0)
+  );
 }
 
 /** The records whose times and amounts stand in rows of a table. */

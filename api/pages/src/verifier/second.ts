@@ -28,7 +28,14 @@ interface HandOver {
 export function HandOver({ batch, envelope, until, missing, change }: HandOver): View {
   const name = `verdict-${batch}.json`;
   return html`<div class="note" role="status" data-handed>
-    <p><b>${say('您已签署，但结论还没有记入账本。', 'You have signed, but the verdict is not in the ledger yet.')}</b></p>
+    <p>
+      <b>
+        ${say(
+          '您已签署，但结论还没有记入账本。',
+          'You have signed, but the verdict is not in the ledger yet.',
+        )}
+      </b>
+    </p>
     <p>
       ${say(
         `还需要 ${missing} 位同事签署。请保存文件并发给同事：对方用自己的密钥打开核查台，选择这个文件，最晚 ${time(until)}。`,
@@ -36,7 +43,9 @@ export function HandOver({ batch, envelope, until, missing, change }: HandOver):
       )}
     </p>
     <p class="buttons">
-      <button data-save-verdict onClick=${() => save(name, 'application/json', envelope)}>${say('保存文件', 'Save the file')}</button>
+      <button data-save-verdict onClick=${() => save(name, 'application/json', envelope)}>
+        ${say('保存文件', 'Save the file')}
+      </button>
       <button class="quiet" onClick=${change}>${say('修改结论', 'Change the verdict')}</button>
     </p>
   </div>`;
@@ -56,8 +65,20 @@ export function OpenHanded({ verifier }: { verifier: Verifier }): View {
   if (!value?.data.some(({ reviewers = 1 }) => reviewers > 1)) return null;
   return html`<section>
     <h2>${say('签署同事的结论', "Sign a colleague's verdict")}</h2>
-    <p>${say('有些机制要求两人签署。请选择同事发给您的文件，先查看，再签署。', 'Some schemes require two signatures. Choose the file from your colleague, review it, then sign.')}</p>
-    <label>${say('结论文件', 'File of the verdict')} <input name="verdict" type="file" disabled=${isBusy} onChange=${choose} /></label>
+    <p>
+      ${say(
+        '有些机制要求两人签署。请选择同事发给您的文件，先查看，再签署。',
+        'Some schemes require two signatures. Choose the file from your colleague, review it, then sign.',
+      )}
+    </p>
+    <label>
+      ${say('结论文件', 'File of the verdict')} <input
+        name="verdict"
+        type="file"
+        disabled=${isBusy}
+        onChange=${choose}
+      />
+    </label>
     ${fault}
   </section>`;
 }
@@ -69,12 +90,23 @@ function Report({ digest }: { digest: string }): View {
     const [file] = (event.currentTarget as HTMLInputElement).files ?? [];
     if (!file) return;
     const isSame = (await digestOf(file)) === digest;
-    setHint(isSame
-      ? say(`${file.name} 就是结论所指的报告。`, `${file.name} is the report of this verdict.`)
-      : say(`${file.name} 不是结论所指的报告。`, `${file.name} is not the report of this verdict.`));
+    setHint(
+      isSame
+        ? say(`${file.name} 就是结论所指的报告。`, `${file.name} is the report of this verdict.`)
+        : say(
+            `${file.name} 不是结论所指的报告。`,
+            `${file.name} is not the report of this verdict.`,
+          ),
+    );
   };
   return html`<div>
-    <label>${say('核对核查报告', 'Compare the report')} <input name="report" type="file" onChange=${compare} /></label>
+    <label>
+      ${say('核对核查报告', 'Compare the report')} <input
+        name="report"
+        type="file"
+        onChange=${compare}
+      />
+    </label>
     <p role="status">${hint}</p>
   </div>`;
 }
@@ -92,39 +124,72 @@ export function Second({ verifier, review, handed, signed }: Second): View {
   const { body, command } = handed;
   const { isBusy, run, fault } = useWork();
   const [envelope, setEnvelope] = useState('');
-  const { value, problem } = useAnswer(`try ${command.id}`, () => verifier.try<'activity.attest'>(command));
+  const { value, problem } = useAnswer(`try ${command.id}`, () =>
+    verifier.try<'activity.attest'>(command),
+  );
   const missing = people - handed.signatures - 1;
   const close = (): void => {
     dropHanded(batch.id);
     signed();
   };
-  const sign = (): void => run(async () => {
-    const both = verifier.cosign(handed.envelope);
-    if (missing > 0) {
-      setEnvelope(both);
-      return;
-    }
-    await verifier.send<'activity.attest'>(both);
-    close();
-  });
-  if (envelope) return html`<${HandOver} batch=${batch.id} envelope=${envelope} until=${command.not_after} missing=${missing} change=${close} />`;
+  const sign = (): void =>
+    run(async () => {
+      const both = verifier.cosign(handed.envelope);
+      if (missing > 0) {
+        setEnvelope(both);
+        return;
+      }
+      await verifier.send<'activity.attest'>(both);
+      close();
+    });
+  if (envelope)
+    return html`<${HandOver}
+      batch=${batch.id}
+      envelope=${envelope}
+      until=${command.not_after}
+      missing=${missing}
+      change=${close}
+    />`;
   const text = 'statement' in body ? body.statement : body.reason;
-  return html`<div class="preview" role="group" aria-label=${say('同事的结论', "Your colleague's verdict")}>
+  return html`<div
+    class="preview"
+    role="group"
+    aria-label=${say('同事的结论', "Your colleague's verdict")}
+  >
     <h3>${say('同事已签署这个结论', 'Your colleague has signed this verdict')}</h3>
     <p>
-      <b>${verdictText(body)}</b>, ${levelName(body.level)}${say('。', '. ')}${methodText(body)}${say('。', '.')}
+      <b>${verdictText(body)}</b>, ${levelName(body.level)}
+      ${say('。', '. ')}
+      ${methodText(body)}
+      ${say('。', '.')}
       ${value && body.verdict !== 'reject' && issuesText(value.result)}
     </p>
     ${text && html`<pre>${text}</pre>`}
     <${Report} digest=${body.report} />
-    <details><summary>${say('查看原文', 'View raw text')}</summary><pre>${JSON.stringify(JSON.parse(command.text), null, 1)}</pre></details>
-    ${problem && html`<p class="fault" role="alert">${say(problem.detail_zh ?? problem.detail, problem.detail)}</p>`}
-    <p class="soft">${say('请先查看上面的记录。签署后，结论将永久公开。', 'Look at the records first. Once signed, the verdict is permanently public.')}</p>
+    <details>
+      <summary>${say('查看原文', 'View raw text')}</summary>
+      <pre>${JSON.stringify(JSON.parse(command.text), null, 1)}</pre>
+    </details>
+    ${problem && html`<p class="fault" role="alert">
+      ${say(problem.detail_zh ?? problem.detail, problem.detail)}
+    </p>`}
+    <p class="soft">
+      ${say(
+        '请先查看上面的记录。签署后，结论将永久公开。',
+        'Look at the records first. Once signed, the verdict is permanently public.',
+      )}
+    </p>
     <p class="buttons">
       <button data-sign disabled=${isBusy || !value} onClick=${sign}>
-        ${isBusy ? say('正在发送…', 'Sending…') : missing > 0 ? say('签署', 'Sign') : say('签署并发送', 'Sign and send')}
+        ${isBusy
+          ? say('正在发送…', 'Sending…')
+          : missing > 0
+            ? say('签署', 'Sign')
+            : say('签署并发送', 'Sign and send')}
       </button>
-      <button class="quiet" disabled=${isBusy} onClick=${close}>${say('不签署', 'Do not sign')}</button>
+      <button class="quiet" disabled=${isBusy} onClick=${close}>
+        ${say('不签署', 'Do not sign')}
+      </button>
     </p>
     ${fault}
   </div>`;

@@ -1,6 +1,14 @@
 // Who verifies: a member's key, which signs, and its token, with which this node shows records.
 import { fromHex, hasLength, toHex } from '../../../js/src/bytes.js';
-import type { BodyOf, Commands, Ledger, Member, MemberKey, Outcome, OwnedKey } from '../../../js/src/contract.js';
+import type {
+  BodyOf,
+  Commands,
+  Ledger,
+  Member,
+  MemberKey,
+  Outcome,
+  OwnedKey,
+} from '../../../js/src/contract.js';
 import { type Command, compose, envelopeOf, textIn, withSignature } from '../command.js';
 import { recallJson, remember } from '../memory.js';
 import { Refused, ask } from '../node.js';
@@ -63,7 +71,12 @@ export function credentialsIn(text: string): Credentials {
   const [token] = /\btm1\.[\w-]+\.[\w-]+/.exec(text) ?? [];
   const secret = secretIn(pem);
   if (!token) {
-    return refuse(say('没有找到令牌。令牌以 tm1. 开头，由节点的运营方用 tanjid token add 生成。', 'There is no token. It begins with tm1. The operator of this node makes one with tanjid token add.'));
+    return refuse(
+      say(
+        '没有找到令牌。令牌以 tm1. 开头，由节点的运营方用 tanjid token add 生成。',
+        'There is no token. It begins with tm1. The operator of this node makes one with tanjid token add.',
+      ),
+    );
   }
   return { secret, token };
 }
@@ -77,7 +90,12 @@ async function ownerOf(key: Key): Promise<string> {
     refuse(say('这个密钥已经失效。', 'This key is no longer valid.'));
   }
   if (!owned.purposes.includes('command')) {
-    refuse(say(`${owned.owner} 的这个密钥不能签署核查结论。`, `This key of ${owned.owner} may not sign verdicts.`));
+    refuse(
+      say(
+        `${owned.owner} 的这个密钥不能签署核查结论。`,
+        `This key of ${owned.owner} may not sign verdicts.`,
+      ),
+    );
   }
   return owned.owner;
 }
@@ -96,9 +114,15 @@ function scopeOf({ member, roles }: Member): string[] {
 async function checkToken(member: string, headers: { [name: string]: string }): Promise<void> {
   await read(`/v1/accounts/${member}`, headers).catch((fault: Refused) => {
     const { status } = fault.problem;
-    if (status === 403) refuse(say(`这个令牌不属于 ${member}。`, `This is not a token of ${member}.`));
+    if (status === 403)
+      refuse(say(`这个令牌不属于 ${member}。`, `This is not a token of ${member}.`));
     if (status === 401) {
-      refuse(say('本节点无法识别该令牌。令牌仅在生成它的节点上有效。', 'This node does not know the token. A token is valid only at the node that made it.'));
+      refuse(
+        say(
+          '本节点无法识别该令牌。令牌仅在生成它的节点上有效。',
+          'This node does not know the token. A token is valid only at the node that made it.',
+        ),
+      );
     }
     throw fault;
   });
@@ -106,14 +130,22 @@ async function checkToken(member: string, headers: { [name: string]: string }): 
 
 /** The route of a signed or unsigned command about a batch. */
 function pathFor(envelope: string): string {
-  const { type, body } = JSON.parse(textIn(envelope) ?? '{}') as { type: Act; body: { batch: string } };
+  const { type, body } = JSON.parse(textIn(envelope) ?? '{}') as {
+    type: Act;
+    body: { batch: string };
+  };
   return `/v1/activities/${body.batch}/${type === 'activity.attest' ? 'attest' : 'revoke'}`;
 }
 
 function secretIn(keyFile: string): Uint8Array {
   return (
     readKeyFile(keyFile) ??
-    refuse(say('没有找到密钥。密钥文件以 -----BEGIN PRIVATE KEY----- 开头。', 'There is no key. A key file begins with -----BEGIN PRIVATE KEY-----.'))
+    refuse(
+      say(
+        '没有找到密钥。密钥文件以 -----BEGIN PRIVATE KEY----- 开头。',
+        'There is no key. A key file begins with -----BEGIN PRIVATE KEY-----.',
+      ),
+    )
   );
 }
 
@@ -126,8 +158,16 @@ async function open({ secret, token }: Credentials): Promise<Verifier> {
   await checkToken(member, headers);
   const { ledger } = await read<Ledger>('/v1/ledger');
   let drawing = secret;
-  const post = <T extends Act>(envelope: string, query: string, credential = {}): Promise<OutcomeOf<T>> =>
-    client.call(`${pathFor(envelope)}?${query}`, { 'Content-Type': 'application/json', ...credential }, envelope);
+  const post = <T extends Act>(
+    envelope: string,
+    query: string,
+    credential = {},
+  ): Promise<OutcomeOf<T>> =>
+    client.call(
+      `${pathFor(envelope)}?${query}`,
+      { 'Content-Type': 'application/json', ...credential },
+      envelope,
+    );
   return {
     ...{ ledger, member, name, key: key.id, keys, methodologies, undrawn: new Set() },
     read: (path) => read(path, headers),

@@ -48,16 +48,19 @@ const sampledIn = ({ work, looked }: Signing): number =>
 
 /** Whether the verdict can have the method `all`: each record that counts has a finding. */
 const isAllChecked = ({ review, notes }: Work): boolean =>
-  review.hasMethod && weightsOf(review.records).every((weight, record) => !weight || findingOf(notes, record).is);
+  review.hasMethod &&
+  weightsOf(review.records).every((weight, record) => !weight || findingOf(notes, record).is);
 
 /** What the errors of the sample say about the batch. Batches of rules 1 and 2 have no plan. */
 function againstPlan({ review, notes }: Work): string[] {
   const found = judged(review, notes);
   return found?.says === 'reject'
-    ? [say(
-        `抽取的 ${found.draws} 次中有 ${found.wrong} 次是有误的记录，批次中可能还有更多错误：请否决，或查看所有记录。`,
-        `${found.wrong} of ${found.draws} draws were wrong, so more of the batch may be wrong: reject it, or look at every record.`,
-      )]
+    ? [
+        say(
+          `抽取的 ${found.draws} 次中有 ${found.wrong} 次是有误的记录，批次中可能还有更多错误：请否决，或查看所有记录。`,
+          `${found.wrong} of ${found.draws} draws were wrong, so more of the batch may be wrong: reject it, or look at every record.`,
+        ),
+      ]
     : [];
 }
 
@@ -76,15 +79,37 @@ function missing(signing: Signing, isRejected: boolean, report: Report | null): 
   const excepted = recordsWith(notes, 'except');
   const wrong = review.records.filter(({ agrees, index }) => !agrees && !excepted.includes(index));
   const found: string[] = [];
-  if (review.whyNot) found.push(say(`贵机构不能核查本批次：${review.whyNot}。`, `You may not verify this batch: ${review.whyNot}.`));
-  if (left > 0) found.push(say(`样本中还有 ${left} 条记录没有结论。`, `${left} more records of the sample need a finding.`));
+  if (review.whyNot)
+    found.push(
+      say(
+        `贵机构不能核查本批次：${review.whyNot}。`,
+        `You may not verify this batch: ${review.whyNot}.`,
+      ),
+    );
+  if (left > 0)
+    found.push(
+      say(
+        `样本中还有 ${left} 条记录没有结论。`,
+        `${left} more records of the sample need a finding.`,
+      ),
+    );
   if (review.draw?.proof === null && !isRejected && !isAllChecked(signing.work)) {
-    found.push(say('没有本批次的抽样密钥，只能否决。', 'Without the sampling key for this batch you can only reject it.'));
+    found.push(
+      say(
+        '没有本批次的抽样密钥，只能否决。',
+        'Without the sampling key for this batch you can only reject it.',
+      ),
+    );
   }
   if (!report) found.push(say('还没有核查报告。', 'The report is missing.'));
   if (isRejected) return found;
   if (review.from > client.now()) {
-    found.push(say(`本批次 ${day(review.from)} 起才能接受，现在只能否决。`, `This batch can be accepted from ${day(review.from)}. Until then it can only be rejected.`));
+    found.push(
+      say(
+        `本批次 ${day(review.from)} 起才能接受，现在只能否决。`,
+        `This batch can be accepted from ${day(review.from)}. Until then it can only be rejected.`,
+      ),
+    );
   }
   const leftOut = [...excepted, ...wrong.map(({ index }) => index)].sort((a, b) => a - b);
   if (rangesOf(leftOut).length > rangesMost) {
@@ -95,17 +120,35 @@ function missing(signing: Signing, isRejected: boolean, report: Report | null): 
       ),
     );
   } else if (wrong.length) {
-    const records = wrong.slice(0, 5).map(({ index }) => index).join(', ');
-    found.push(say(`记录 ${records} 的计算结果不同：请剔除，或否决批次。`, `Record ${records} is computed differently: leave it out, or reject the batch.`));
+    const records = wrong
+      .slice(0, 5)
+      .map(({ index }) => index)
+      .join(', ');
+    found.push(
+      say(
+        `记录 ${records} 的计算结果不同：请剔除，或否决批次。`,
+        `Record ${records} is computed differently: leave it out, or reject the batch.`,
+      ),
+    );
   }
   found.push(...againstPlan(signing.work));
   if (excepted.length === review.records.length) {
-    found.push(say('所有记录都被剔除：请否决批次。', 'Every record is left out: reject the batch instead.'));
+    found.push(
+      say('所有记录都被剔除：请否决批次。', 'Every record is left out: reject the batch instead.'),
+    );
   }
   return found;
 }
 
-function ReportField({ signing, report, choose }: { signing: Signing; report: Report | null; choose: (report: Report) => void }): View {
+function ReportField({
+  signing,
+  report,
+  choose,
+}: {
+  signing: Signing;
+  report: Report | null;
+  choose: (report: Report) => void;
+}): View {
   const read = async (event: Event): Promise<void> => {
     const [file] = (event.currentTarget as HTMLInputElement).files ?? [];
     if (file) choose({ name: file.name, digest: await digestOf(file) });
@@ -115,10 +158,13 @@ function ReportField({ signing, report, choose }: { signing: Signing; report: Re
     choose({ name: say('工作底稿', 'working papers'), digest: await digestOf(new Blob([text])) });
   };
   return html`<div class="report">
-    <label>${say('核查报告', 'Your report')} <input name="report" type="file" onChange=${read} /></label>
+    <label>
+      ${say('核查报告', 'Your report')} <input name="report" type="file" onChange=${read} />
+    </label>
     <p>
       ${say('没有单独的报告？', 'No separate report?')}
-      ${' '}<button type="button" class="quiet" data-report="papers" onClick=${() => void usePapers()}>
+      ${' '}
+      <button type="button" class="quiet" data-report="papers" onClick=${() => void usePapers()}>
         ${say('保存工作底稿并用作报告', 'Save the working papers and use them')}
       </button>
     </p>
@@ -127,36 +173,66 @@ function ReportField({ signing, report, choose }: { signing: Signing; report: Re
 }
 
 /** The last look: in words, and byte for byte. */
-function Preview({ signing, tried, back }: { signing: Signing; tried: Tried; back: () => void }): View {
+function Preview({
+  signing,
+  tried,
+  back,
+}: {
+  signing: Signing;
+  tried: Tried;
+  back: () => void;
+}): View {
   const { verifier, signed, work } = signing;
   const { isBusy, run, fault } = useWork();
   const { body, command, outcome } = tried;
   const others = work.review.people - 1;
   const [place, setPlace] = useState<HTMLElement | null>(null);
   useEffect(() => place?.focus(), [place]); // the keyboard was in the form, which is hidden
-  const sign = (): void => run(async () => {
-    const envelope = verifier.sign(command);
-    if (others > 0) {
-      work.change({ signed: { envelope, until: command.not_after } });
-      return;
-    }
-    await verifier.send<'activity.attest'>(envelope);
-    signed();
-  });
-  return html`<div class="preview" role="group" tabindex="-1" ref=${setPlace} aria-label=${say('将要签署的内容', 'What you sign')}>
+  const sign = (): void =>
+    run(async () => {
+      const envelope = verifier.sign(command);
+      if (others > 0) {
+        work.change({ signed: { envelope, until: command.not_after } });
+        return;
+      }
+      await verifier.send<'activity.attest'>(envelope);
+      signed();
+    });
+  return html`<div
+    class="preview"
+    role="group"
+    tabindex="-1"
+    ref=${setPlace}
+    aria-label=${say('将要签署的内容', 'What you sign')}
+  >
     <h3>${say('将要签署的内容', 'What you sign')}</h3>
     <p>
-      <b>${verdictText(body)}</b>, ${levelName(body.level)}${say('。', '. ')}${methodText(body)}${say('。', '.')}
+      <b>${verdictText(body)}</b>, ${levelName(body.level)}
+      ${say('。', '. ')}
+      ${methodText(body)}
+      ${say('。', '.')}
       ${body.verdict !== 'reject' && issuesText(outcome.result)}
     </p>
-    <details><summary>${say('查看原文', 'View raw text')}</summary><pre>${JSON.stringify(JSON.parse(command.text), null, 1)}</pre></details>
+    <details>
+      <summary>${say('查看原文', 'View raw text')}</summary>
+      <pre>${JSON.stringify(JSON.parse(command.text), null, 1)}</pre>
+    </details>
     <p class="soft">
-      ${others > 0 && say(`本机制要求 ${others + 1} 人签署。您签署后，把文件发给同事。`, `This scheme requires ${others + 1} signatures. After signing, send the file to a colleague.`)}
-      ${' '}${say('结论将永久公开。', 'The verdict is permanently public.')}
+      ${others > 0 &&
+        say(
+          `本机制要求 ${others + 1} 人签署。您签署后，把文件发给同事。`,
+          `This scheme requires ${others + 1} signatures. After signing, send the file to a colleague.`,
+        )}
+      ${' '}
+      ${say('结论将永久公开。', 'The verdict is permanently public.')}
     </p>
     <p class="buttons">
       <button data-sign onClick=${sign} disabled=${isBusy}>
-        ${isBusy ? say('正在发送…', 'Sending…') : others > 0 ? say('签署', 'Sign') : say('签署并发送', 'Sign and send')}
+        ${isBusy
+          ? say('正在发送…', 'Sending…')
+          : others > 0
+            ? say('签署', 'Sign')
+            : say('签署并发送', 'Sign and send')}
       </button>
       <button class="quiet" onClick=${back} disabled=${isBusy}>${say('返回修改', 'Edit')}</button>
     </p>
@@ -180,17 +256,41 @@ function bodyOf(signing: Signing, form: FormData, report: string): AnyVerdict {
   const begin = { batch: review.batch.id, verdict } as const;
   const text = String(form.get('reason')).trim();
   if (isAllChecked(signing.work)) {
-    return { ...begin, except: rangesIn(excepted, signing), method: 'all', draw: null, level, statement: text, report };
+    return {
+      ...begin,
+      except: rangesIn(excepted, signing),
+      method: 'all',
+      draw: null,
+      level,
+      statement: text,
+      report,
+    };
   }
   if (review.draw && review.hasMethod) {
     // Beside the proof, the wrong records of a rejected sample would reveal the batch's total.
     const except = isRejected ? [] : rangesOf(excepted);
-    return { ...begin, except, method: 'sample', draw: review.draw.proof, level, statement: text, report };
+    return {
+      ...begin,
+      except,
+      method: 'sample',
+      draw: review.draw.proof,
+      level,
+      statement: text,
+      report,
+    };
   }
   if (review.draw) {
     const looked = [...excepted, ...recordsWith(notes, 'fine')].sort((a, b) => a - b);
     const [except, all] = [rangesIn(excepted, signing), rangesIn(looked, signing)];
-    return { ...begin, except, looked: all, draw: review.draw.proof, level, statement: text, report };
+    return {
+      ...begin,
+      except,
+      looked: all,
+      draw: review.draw.proof,
+      level,
+      statement: text,
+      report,
+    };
   }
   const except = isRejected ? [] : rangesOf(excepted);
   return { ...begin, except, level, sampled: sampledIn(signing), report, reason: text || null };
@@ -199,7 +299,12 @@ function bodyOf(signing: Signing, form: FormData, report: string): AnyVerdict {
 /** What everybody can read. From rules 3 on it is the verifier's statement, before that a short reason. */
 function PublicText({ signing }: { signing: Signing }): View {
   if (!signing.work.review.draw) {
-    return html`<label>${say('理由（公开，选填）', 'Reason (public, optional)')} <input name="reason" maxlength=${reasonBytesMax} /></label>`;
+    return html`<label>
+      ${say('理由（公开，选填）', 'Reason (public, optional)')} <input
+        name="reason"
+        maxlength=${reasonBytesMax}
+      />
+    </label>`;
   }
   return html`<label>
     ${say('核查说明：做了什么、发现了什么（公开）', 'Statement: what you did and found (public)')}
@@ -223,12 +328,26 @@ export function Sign(signing: Signing): View {
     run(async () => {
       const body = bodyOf(signing, form, report?.digest ?? '');
       if ('statement' in body && bytesIn(body.statement) > statementBytesMax) {
-        throw new Error(say('核查说明最多约 5,000 个汉字。详细内容请写入报告。', 'The statement has at most 16,000 characters. The report can say more.'));
+        throw new Error(
+          say(
+            '核查说明最多约 5,000 个汉字。详细内容请写入报告。',
+            'The statement has at most 16,000 characters. The report can say more.',
+          ),
+        );
       }
       if ('reason' in body && bytesIn(body.reason ?? '') > reasonBytesMax) {
-        throw new Error(say('理由最多 21 个汉字。详细内容请写入报告。', 'The reason has at most 64 characters. The report can say more.'));
+        throw new Error(
+          say(
+            '理由最多 21 个汉字。详细内容请写入报告。',
+            'The reason has at most 64 characters. The report can say more.',
+          ),
+        );
       }
-      const command = verifier.compose('activity.attest', body, work.review.people > 1 ? weekMs : undefined);
+      const command = verifier.compose(
+        'activity.attest',
+        body,
+        work.review.people > 1 ? weekMs : undefined,
+      );
       const outcome = await verifier.try<'activity.attest'>(command).catch((fault: Refusal) => {
         if (fault.code === 'batch_state') signed(); // somebody was faster: show the verdict
         throw fault;
@@ -237,36 +356,57 @@ export function Sign(signing: Signing): View {
     });
   };
   const verdicts: [string, string][] = [
-    ['accept', verdictText({ verdict: excepted.length ? 'accept_except' : 'accept', except: rangesOf(excepted) })],
+    [
+      'accept',
+      verdictText({
+        verdict: excepted.length ? 'accept_except' : 'accept',
+        except: rangesOf(excepted),
+      }),
+    ],
     ['reject', verdictText({ verdict: 'reject', except: [] })],
   ];
   const { notes, change, review } = work;
   if (notes.signed && notes.signed.until > client.now()) {
-    return html`<${HandOver} batch=${review.batch.id} ...${notes.signed} missing=${review.people - 1} change=${() => change({ signed: null })} />`;
+    return html`<${HandOver}
+      batch=${review.batch.id}
+      ...${notes.signed}
+      missing=${review.people - 1}
+      change=${() => change({ signed: null })}
+    />`;
   }
   // The form stays, so that its fields keep what was chosen.
   return html`<div>
-  ${tried && html`<${Preview} signing=${signing} tried=${tried} back=${() => setTried(null)} />`}
-  <form class="fields" hidden=${tried !== null} onSubmit=${look}>
-    <fieldset>
-      <legend>${say('结论', 'Verdict')}</legend>
-      ${verdicts.map(
-        ([value, text]) => html`<label class="check">
-          <input type="radio" name="verdict" value=${value} checked=${isRejected === (value === 'reject')}
-            onChange=${() => setRejected(value === 'reject')} /> ${text}
-        </label>`,
-      )}
-    </fieldset>
-    <label>
-      ${say('保证程度', 'Assurance')}
-      <select name="level">
-        ${(['limited', 'reasonable'] as const).map((level) => html`<option value=${level}>${levelName(level)}</option>`)}
-      </select>
-    </label>
-    <${PublicText} signing=${signing} />
-    <${ReportField} signing=${signing} report=${report} choose=${setReport} />
-    <ul class="missing">${left.map((text) => html`<li>${text}</li>`)}</ul>
-    <button disabled=${isBusy || left.length > 0}>${say('查看将要签署的内容', 'Review and sign')}</button>
-    ${fault}
-  </form></div>`;
+    ${tried && html`<${Preview} signing=${signing} tried=${tried} back=${() => setTried(null)} />`}
+    <form class="fields" hidden=${tried !== null} onSubmit=${look}>
+      <fieldset>
+        <legend>${say('结论', 'Verdict')}</legend>
+        ${verdicts.map(
+          ([value, text]) => html`<label class="check">
+            <input
+              type="radio"
+              name="verdict"
+              value=${value}
+              checked=${isRejected === (value === 'reject')}
+              onChange=${() => setRejected(value === 'reject')}
+            /> ${text}
+          </label>`,
+        )}
+      </fieldset>
+      <label>
+        ${say('保证程度', 'Assurance')}
+        <select name="level">
+          ${(['limited', 'reasonable'] as const).map(
+            (level) => html`<option value=${level}>${levelName(level)}</option>`,
+          )}
+        </select>
+      </label>
+      <${PublicText} signing=${signing} />
+      <${ReportField} signing=${signing} report=${report} choose=${setReport} />
+      <ul class="missing">${left.map((text) => html`<li>${text}</li>`)}</ul>
+      <button disabled=${isBusy || left.length > 0}>
+        ${say('查看将要签署的内容', 'Review and sign')}
+      </button>
+      ${fault}
+    </form>
+  </div>`;
 }

@@ -32,7 +32,9 @@ function laterText({ state, leaves }: Activity): string {
 
 async function readSigned({ key }: Verifier): Promise<Past[]> {
   const { data } = await askJson<Page<SignedLeaf>>(`v1/keys/${key}/commands?limit=100`);
-  const verdicts = data.filter(({ type, outcome }) => type === 'activity.attest' && outcome === 'applied');
+  const verdicts = data.filter(
+    ({ type, outcome }) => type === 'activity.attest' && outcome === 'applied',
+  );
   return Promise.all(verdicts.slice(0, shownMost).map(({ leaf_index }) => readOne(leaf_index)));
 }
 
@@ -50,7 +52,11 @@ export function Signed({ verifier, version }: { verifier: Verifier; version: num
         return html`<li data-fact data-mark="checked">
           <a href=${to('verifier', verdict.batch)}>${verdictText(verdict)}</a>
           <span>${time(leaf.time)} <${Mark} is="checked" /></span>
-          <small>${titleOf(members.get(batch.provider), batch.provider)} · ${daysOf(batch)} · <code>${batch.id}</code></small>
+          <small>
+            ${titleOf(members.get(batch.provider), batch.provider)} · ${daysOf(batch)} · <code>
+              ${batch.id}
+            </code>
+          </small>
           ${later && html`<span class="tag bad">${later}</span>`}
         </li>`;
       })}

@@ -28,11 +28,16 @@ export async function readSource(
   const hits = (rows: TableRow[]): number => rows.filter(({ line }) => byLine.has(line)).length;
   for (const sheet of await sheetsOf(file)) {
     const rows: TableRow[] = [];
-    for await (const row of sheet.rows((line) => line <= headingMax || byLine.has(line))) rows.push(row);
+    for await (const row of sheet.rows((line) => line <= headingMax || byLine.has(line)))
+      rows.push(row);
     if (hits(rows) > hits(best)) best = rows;
   }
-  const rows: Source['rows'] = Object.fromEntries(best.flatMap(({ line, cells }) => (byLine.has(line) ? [[byLine.get(line), cells]] : [])));
+  const rows: Source['rows'] = Object.fromEntries(
+    best.flatMap(({ line, cells }) => (byLine.has(line) ? [[byLine.get(line), cells]] : [])),
+  );
   const width = Object.values(rows)[0]?.length ?? 0;
-  const wide = best.filter(({ line, cells }) => !byLine.has(line) && cells.length === width).map(({ cells }) => cells);
+  const wide = best
+    .filter(({ line, cells }) => !byLine.has(line) && cells.length === width)
+    .map(({ cells }) => cells);
   return { heading: wide.find((cells) => filled(cells) === width) ?? wide[0] ?? [], rows };
 }

@@ -4,7 +4,9 @@ import { type Sheet, type TableRow, countIn, linesOf, workbookSheets } from './w
 
 /** UTF-16, UTF-8, or the usual encoding of Chinese spreadsheets. */
 function encodingOf(start: Uint8Array): string {
-  const lineEnd = start.findIndex((byte, at) => (byte === 10 || byte === 13) && start[at ^ 1] === 0);
+  const lineEnd = start.findIndex(
+    (byte, at) => (byte === 10 || byte === 13) && start[at ^ 1] === 0,
+  );
   if (start[0] === 0xfe && start[1] === 0xff) return 'utf-16be';
   if (start[0] === 0xff && start[1] === 0xfe) return 'utf-16le';
   if (lineEnd >= 0) return lineEnd % 2 ? 'utf-16be' : 'utf-16le';
@@ -19,8 +21,16 @@ function encodingOf(start: Uint8Array): string {
 /** The separator that cuts the most rows into the same number of cells. */
 function separatorOf(start: string): string {
   const scores = ['\t', ';', ',', '|', '，'].map((delimiter) => {
-    const widths = Papa.parse<string[]>(start, { delimiter, preview: 100 }).data.map(({ length }) => length);
-    return { delimiter, rows: Math.max(0, ...widths.map((width) => widths.filter((each) => each === width && each > 1).length)) };
+    const widths = Papa.parse<string[]>(start, { delimiter, preview: 100 }).data.map(
+      ({ length }) => length,
+    );
+    return {
+      delimiter,
+      rows: Math.max(
+        0,
+        ...widths.map((width) => widths.filter((each) => each === width && each > 1).length),
+      ),
+    };
   });
   return scores.reduce((best, each) => (each.rows > best.rows ? each : best)).delimiter;
 }
@@ -29,19 +39,29 @@ function separatorOf(start: string): string {
 const quotedLinesMax = 50;
 
 /** The wanted rows of a text table. A row has the number of its first line, as in `tanji import`. */
-export async function* rowsOf(file: Blob, isWanted: (line: number, text: string) => boolean): AsyncGenerator<TableRow> {
+export async function* rowsOf(
+  file: Blob,
+  isWanted: (line: number, text: string) => boolean,
+): AsyncGenerator<TableRow> {
   const bytes = new Uint8Array(await file.slice(0, 1 << 16).arrayBuffer());
   const encoding = encodingOf(bytes);
   const start = new TextDecoder(encoding).decode(bytes);
   const delimiter = separatorOf(start);
   const parser = new Papa.Parser({ delimiter, newline: '\n' });
   const beforeQuote = RegExp(`(^|[${delimiter}])[ =]+"`, 'g');
-  const parse = (text: string): Papa.ParseResult<string[]> => parser.parse(text.replace(beforeQuote, '$1"'), 0, false);
+  const parse = (text: string): Papa.ParseResult<string[]> =>
+    parser.parse(text.replace(beforeQuote, '$1"'), 0, false);
   let [line, held] = [1, [] as string[]];
   function* release(texts: string[]): Generator<TableRow> {
     for (const text of texts) {
       const read = isWanted(line, text) && text ? parse(text) : null;
-      if (read) yield { line, cells: ((!read.errors.length && read.data[0]) || text.split(delimiter)).map((cell) => cell.trim()) };
+      if (read)
+        yield {
+          line,
+          cells: ((!read.errors.length && read.data[0]) || text.split(delimiter)).map((cell) =>
+            cell.trim(),
+          ),
+        };
       line += text.split('\n').length;
     }
     held = [];
@@ -51,7 +71,8 @@ export async function* rowsOf(file: Blob, isWanted: (line: number, text: string)
     held.push(text);
     const row = held.join('\n');
     const [error] = row.includes('"') ? parse(row).errors : [];
-    if (error?.code !== 'MissingQuotes' || held.length >= quotedLinesMax) yield* release(error ? held : [row]);
+    if (error?.code !== 'MissingQuotes' || held.length >= quotedLinesMax)
+      yield* release(error ? held : [row]);
   }
   yield* release(held);
 }
@@ -60,5 +81,11 @@ export async function* rowsOf(file: Blob, isWanted: (line: number, text: string)
 export async function sheetsOf(file: Blob, unpackedMax = Infinity): Promise<Sheet[]> {
   if ((await file.slice(0, 4).text()) === 'PK\x03\x04') return workbookSheets(file, unpackedMax);
   const encoding = encodingOf(new Uint8Array(await file.slice(0, 1 << 16).arrayBuffer()));
-  return [{ name: '', estimateRows: (max) => countIn(file.stream(), /[\r\n][^\r\n]/, max, encoding), rows: (isWanted) => rowsOf(file, isWanted) }];
+  return [
+    {
+      name: '',
+      estimateRows: (max) => countIn(file.stream(), /[\r\n][^\r\n]/, max, encoding),
+      rows: (isWanted) => rowsOf(file, isWanted),
+    },
+  ];
 }

@@ -30,7 +30,11 @@ export interface Waiting {
 }
 
 /** Whoever earns or pays by a batch may not verify it. */
-function whyNot({ provider, programme }: Activity, { member }: Verifier, programmes: Programme[]): string {
+function whyNot(
+  { provider, programme }: Activity,
+  { member }: Verifier,
+  programmes: Programme[],
+): string {
   if (provider === member) return say('该批次由贵机构报送', 'you reported it yourself');
   const sponsor = programmes.find(({ slug }) => slug === programme)?.sponsor;
   return sponsor === member ? say('该批次的积分由贵机构出资', 'you pay for its points') : '';
@@ -39,7 +43,8 @@ function whyNot({ provider, programme }: Activity, { member }: Verifier, program
 const methods = new Map<string, Promise<Methodology>>(); // they never change
 
 function methodOf(ref: string): Promise<Methodology> {
-  const known = methods.get(ref) ?? readDocument<Methodology>('methodologies', ref).then(({ json }) => json);
+  const known =
+    methods.get(ref) ?? readDocument<Methodology>('methodologies', ref).then(({ json }) => json);
   methods.set(ref, known);
   known.catch(() => methods.delete(ref));
   return known;
@@ -48,7 +53,11 @@ function methodOf(ref: string): Promise<Methodology> {
 const readProgrammes = async (): Promise<Programme[]> =>
   (await askJson<Page<Programme>>('v1/programmes?limit=500')).data;
 
-async function withDays(batch: Activity, verifier: Verifier, programmes: Programme[]): Promise<Waiting> {
+async function withDays(
+  batch: Activity,
+  verifier: Verifier,
+  programmes: Programme[],
+): Promise<Waiting> {
   const method = await methodOf(batch.methodology);
   const { settle_days, attest_within_days } = method.handling;
   const submitted = batch.submitted_at ?? 0;
@@ -70,7 +79,7 @@ interface Found {
 
 async function findWaiting(verifier: Verifier): Promise<Found> {
   const all: Activity[] = [];
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const path: string = `/v1/activities?state=submitted&limit=500${cursor && `&cursor=${cursor}`}`;
     const page = await verifier.read<Page<Activity>>(path); // not everybody sees how much it is
     all.push(...page.data);
@@ -79,7 +88,9 @@ async function findWaiting(verifier: Verifier): Promise<Found> {
   const isIts = ({ methodology }: Activity): boolean =>
     verifier.methodologies.includes(methodology.replace(/@.*/, ''));
   const programmes = await readProgrammes();
-  const own = await Promise.all(all.filter(isIts).map((batch) => withDays(batch, verifier, programmes)));
+  const own = await Promise.all(
+    all.filter(isIts).map((batch) => withDays(batch, verifier, programmes)),
+  );
   own.sort((a, b) => a.until - b.until || (a.batch.id < b.batch.id ? -1 : 1));
   return { own, others: all.length - own.length };
 }
@@ -93,7 +104,9 @@ export function dueText(until: number): string {
 /** Why a batch cannot be accepted, or not yet. */
 export function hindrance({ whyNot: conflict, from }: Waiting): string {
   if (conflict) return say(`不能核查：${conflict}`, `not for you: ${conflict}`);
-  return from > client.now() ? say(`${day(from)} 起可以接受`, `can be accepted from ${day(from)}`) : '';
+  return from > client.now()
+    ? say(`${day(from)} 起可以接受`, `can be accepted from ${day(from)}`)
+    : '';
 }
 
 function periodOf({ batch: { header }, method }: Waiting): string {
@@ -117,24 +130,43 @@ const columns: Field<Waiting>[] = [
   { name: 'conflict_of_interest', plain: ({ whyNot: conflict }) => conflict },
 ];
 
-function Line({ waiting, members, objected }: { waiting: Waiting; members: ReturnType<typeof useMembers>; objected: Set<unknown> }): View {
+function Line({
+  waiting,
+  members,
+  objected,
+}: {
+  waiting: Waiting;
+  members: ReturnType<typeof useMembers>;
+  objected: Set<unknown>;
+}): View {
   const { batch, method, until } = waiting;
   const isUrgent = until - client.now() < urgentDays * dayMs;
   return html`<li>
     <a href=${to('verifier', batch.id)}>${titleOf(method.title)}, ${periodOf(waiting)}</a>
     <span class=${isUrgent ? 'tag bad' : ''}>${say('截止 ', 'due ')}${dueText(until)}</span>
     <small>
-      ${titleOf(members.get(batch.provider), batch.provider)} · ${count(batch.count)} ${say('条记录', 'records')} ·
-      ${' '}${gramsOf(waiting)} g · <code>${batch.id.slice(0, 8)}…${batch.id.slice(-4)}</code>
+      ${titleOf(members.get(batch.provider), batch.provider)} · ${count(batch.count)} ${say(
+        '条记录',
+        'records',
+      )} ·${' '}
+      ${gramsOf(waiting)} g · <code>${batch.id.slice(0, 8)}…${batch.id.slice(-4)}</code>
     </small>
-    ${objected.has(batch.leaves[0]) && html`<span class="tag bad" data-objected>${say('有异议待处理', 'open objection')}</span>`}
-    ${hindrance(waiting) && html`<span class="tag ${waiting.whyNot ? 'bad' : ''}">${hindrance(waiting)}</span>`}
+    ${objected.has(batch.leaves[0]) && html`<span class="tag bad" data-objected>
+      ${say('有异议待处理', 'open objection')}
+    </span>`}
+    ${hindrance(waiting) && html`<span class="tag ${waiting.whyNot ? 'bad' : ''}">
+      ${hindrance(waiting)}
+    </span>`}
   </li>`;
 }
 
 export function WaitingList({ verifier, version }: { verifier: Verifier; version: number }): View {
   const members = useMembers();
-  const { value, problem } = useAnswer(`waiting ${verifier.member}`, () => findWaiting(verifier), version);
+  const { value, problem } = useAnswer(
+    `waiting ${verifier.member}`,
+    () => findWaiting(verifier),
+    version,
+  );
   const objections = useDeclarations({ kind: 'objection', state: 'current' }, version);
   const objected = new Set(objections.value?.map(({ about }) => about));
   if (problem) return html`<${Problems} problem=${problem} />`;
@@ -142,11 +174,30 @@ export function WaitingList({ verifier, version }: { verifier: Verifier; version
   const { own, others } = value;
   return html`<section>
     <h2>${say('等待核查的批次', 'Pending batches')}</h2>
-    ${!own.length && html`<p class="empty">${say('目前没有等待核查的批次。', 'No batches are pending.')}</p>`}
-    <ol class="due">${own.map((waiting) => html`<${Line} key=${waiting.batch.id} waiting=${waiting} members=${members} objected=${objected} />`)}</ol>
-    ${others > 0 &&
-    html`<p class="soft">${say(`另有 ${others} 个批次等待其他方法学的核查机构。`, `${others} more wait for verifiers of other methodologies.`)}</p>`}
-    ${own.length > 0 &&
-    html`<button class="quiet" onClick=${() => saveCsv('waiting', columns, own)}>${say('将列表导出 CSV', 'Save the list as CSV')}</button>`}
+    ${!own.length && html`<p class="empty">
+      ${say('目前没有等待核查的批次。', 'No batches are pending.')}
+    </p>`}
+    <ol class="due">
+      ${own.map(
+        (waiting) => html`<${Line}
+          key=${waiting.batch.id}
+          waiting=${waiting}
+          members=${members}
+          objected=${objected}
+        />`,
+      )}
+    </ol>
+    ${others > 0 && html`<p class="soft">
+      ${say(
+        `另有 ${others} 个批次等待其他方法学的核查机构。`,
+        `${others} more wait for verifiers of other methodologies.`,
+      )}
+    </p>`}
+    ${own.length > 0 && html`<button
+      class="quiet"
+      onClick=${() => saveCsv('waiting', columns, own)}
+    >
+      ${say('将列表导出 CSV', 'Save the list as CSV')}
+    </button>`}
   </section>`;
 }

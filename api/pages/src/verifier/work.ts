@@ -15,12 +15,19 @@ export interface Work {
 
 export const rowOf = ({ notes }: Work, index: number): ListedRow | undefined => notes.rows[index];
 
-export const evidenceOf = ({ notes: { files, source } }: Work, { record, index }: Reviewed): Compared =>
-  compareEvidence(record, index, files, source.rows[index] ?? []);
+export const evidenceOf = (
+  { notes: { files, source } }: Work,
+  { record, index }: Reviewed,
+): Compared => compareEvidence(record, index, files, source.rows[index] ?? []);
 
 /** How the record compares with the provider's list and table. */
 export const rowIs = (work: Work, reviewed: Reviewed): RowIs =>
-  compareRow(work.review, reviewed, rowOf(work, reviewed.index), work.notes.source.rows[reviewed.index]);
+  compareRow(
+    work.review,
+    reviewed,
+    rowOf(work, reviewed.index),
+    work.notes.source.rows[reviewed.index],
+  );
 
 export const rowText = (is: RowIs): string =>
   ({
@@ -32,9 +39,13 @@ export const rowText = (is: RowIs): string =>
   })[is];
 
 export function evidenceText({ is, name }: Compared): string {
-  if (is === 'checked') return say(`证据文件 ${name} 与哈希一致`, `evidence ${name} matches the digest`);
-  if (is === 'wrong') return say(`证据文件 ${name} 与哈希不符`, `evidence ${name} does not match the digest`);
-  return is === 'none' ? say('没有附证据', 'no evidence attached') : say('缺少证据文件', 'evidence file missing');
+  if (is === 'checked')
+    return say(`证据文件 ${name} 与哈希一致`, `evidence ${name} matches the digest`);
+  if (is === 'wrong')
+    return say(`证据文件 ${name} 与哈希不符`, `evidence ${name} does not match the digest`);
+  return is === 'none'
+    ? say('没有附证据', 'no evidence attached')
+    : say('缺少证据文件', 'evidence file missing');
 }
 
 /**
@@ -53,5 +64,5 @@ export const choices = (): [Finding['is'], string][] => [
   ['', say('待核查', 'Pending')],
 ];
 
-export const findingText = (is: Finding['is']): string => choices().find(([each]) => each === is)?.[1] ?? '';
-
+export const findingText = (is: Finding['is']): string =>
+  choices().find(([each]) => each === is)?.[1] ?? '';

@@ -8,10 +8,19 @@ export type Archive = (name: string) => Promise<ReadableStream<Uint8Array<ArrayB
 const endMark = 0x06054b50;
 const endLeast = 22;
 
-export const damaged = (): Error => new Error(say('文件已损坏，或不是 XLSX 工作簿。请另存为 XLSX 或 CSV。', 'The file is damaged, or is not an XLSX workbook. Save it again as XLSX or CSV.'));
+export const damaged = (): Error =>
+  new Error(
+    say(
+      '文件已损坏，或不是 XLSX 工作簿。请另存为 XLSX 或 CSV。',
+      'The file is damaged, or is not an XLSX workbook. Save it again as XLSX or CSV.',
+    ),
+  );
 
 /** Throws if deflated bytes are damaged or incomplete. */
-async function* piecesOf(packed: Blob, isDeflated: boolean): AsyncGenerator<Uint8Array<ArrayBuffer>, undefined> {
+async function* piecesOf(
+  packed: Blob,
+  isDeflated: boolean,
+): AsyncGenerator<Uint8Array<ArrayBuffer>, undefined> {
   const reader = packed.stream().getReader();
   const inflated: Uint8Array<ArrayBuffer>[] = [];
   const inflater = new Inflate((bytes) => void inflated.push(bytes));
@@ -29,18 +38,28 @@ async function* piecesOf(packed: Blob, isDeflated: boolean): AsyncGenerator<Uint
 
 /** Throws if the directory announces more than `unpackedMax` bytes. A stream fails when it exceeds its announced size. */
 export async function openArchive(file: Blob, unpackedMax: number): Promise<Archive> {
-  const viewOf = async (from: number, size: number): Promise<DataView> => new DataView(await file.slice(from, from + size).arrayBuffer());
+  const viewOf = async (from: number, size: number): Promise<DataView> =>
+    new DataView(await file.slice(from, from + size).arrayBuffer());
   const tail = await viewOf(Math.max(0, file.size - endLeast - 0xffff), file.size);
   let at = tail.byteLength - endLeast;
   while (at >= 0 && tail.getUint32(at, true) !== endMark) at -= 1;
   if (at < 0) throw damaged();
   const list = await viewOf(tail.getUint32(at + 16, true), tail.getUint32(at + 12, true));
   const entries = new Map<string, number>();
-  for (let n = 0, unpacked = 0; n + 46 <= list.byteLength; ) {
+  for (let n = 0, unpacked = 0; n + 46 <= list.byteLength;) {
     const length = list.getUint16(n + 28, true);
-    entries.set(new TextDecoder().decode(list.buffer.slice(n + 46, n + 46 + length) as ArrayBuffer), n);
+    entries.set(
+      new TextDecoder().decode(list.buffer.slice(n + 46, n + 46 + length) as ArrayBuffer),
+      n,
+    );
     unpacked += list.getUint32(n + 24, true);
-    if (unpacked > unpackedMax) throw new Error(say(`工作簿解压后超过 ${unpackedMax / 1e6} MB，请分成几个文件。`, `The workbook unpacks to more than ${unpackedMax / 1e6} MB: split it into several files.`));
+    if (unpacked > unpackedMax)
+      throw new Error(
+        say(
+          `工作簿解压后超过 ${unpackedMax / 1e6} MB，请分成几个文件。`,
+          `The workbook unpacks to more than ${unpackedMax / 1e6} MB: split it into several files.`,
+        ),
+      );
     n += 46 + length + list.getUint16(n + 30, true) + list.getUint16(n + 32, true);
   }
   return async (name) => {

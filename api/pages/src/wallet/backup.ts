@@ -11,18 +11,43 @@ import { type Shown, ownSeed } from './session.js';
 async function copy(field: HTMLTextAreaElement): Promise<boolean> {
   field.focus();
   field.setSelectionRange(0, field.value.length);
-  return document.execCommand('copy') || ((await navigator.clipboard?.writeText(field.value).then(() => true, () => false)) ?? false);
+  return (
+    document.execCommand('copy') ||
+    ((await navigator.clipboard?.writeText(field.value).then(
+      () => true,
+      () => false,
+    )) ??
+      false)
+  );
 }
 
 function KeyText({ text }: { text: string }): View {
   const field = useRef<HTMLTextAreaElement>(null);
   const [isCopied, setCopied] = useState<boolean>();
   const result = isCopied
-    ? say('已复制，请粘贴到密码管理器等只有您能打开的地方。', 'Copied. Paste it where only you can read it, such as a password manager.')
-    : say('无法自动复制，请长按文字后手动复制。', 'The browser did not copy it. Press and hold the text to copy it.');
+    ? say(
+        '已复制，请粘贴到密码管理器等只有您能打开的地方。',
+        'Copied. Paste it where only you can read it, such as a password manager.',
+      )
+    : say(
+        '无法自动复制，请长按文字后手动复制。',
+        'The browser did not copy it. Press and hold the text to copy it.',
+      );
   return html`<div class="fields">
-    <label>${say('账户编号和密钥', 'Account number and key')}<textarea ref=${field} data-key-text readonly rows="7" spellcheck=${false} value=${text}></textarea></label>
-    <button data-copy onClick=${async () => field.current && setCopied(await copy(field.current))}>${say('复制', 'Copy')}</button>
+    <label>
+      ${say('账户编号和密钥', 'Account number and key')}
+      <textarea
+        ref=${field}
+        data-key-text
+        readonly
+        rows="7"
+        spellcheck=${false}
+        value=${text}
+      ></textarea>
+    </label>
+    <button data-copy onClick=${async () => field.current && setCopied(await copy(field.current))}>
+      ${say('复制', 'Copy')}
+    </button>
     <p role="status">${isCopied !== undefined && result}</p>
   </div>`;
 }
@@ -34,17 +59,30 @@ export function Backup({ wallet }: Shown): View {
     setShown(true);
   };
   return html`<${Screen} back="devices" heading=${say('备份密钥', 'Back up your key')}>
-    <p>${say(
-      '浏览器可能清除密钥。保存下面的文字，即可在「登录 → 用密钥登录」中粘贴，立即恢复账户。',
-      'A browser can delete your key. Keep this text, and paste it under Sign in → With a key to get back in at once.',
-    )}</p>
-    <p class="fault">${say('拿到它的人都能使用您的积分。请勿发给任何人，包括客服。', 'Anyone who has it can spend your points. Send it to nobody, not even to support staff.')}</p>
+    <p>
+      ${say(
+        '浏览器可能清除密钥。保存下面的文字，即可在「登录 → 用密钥登录」中粘贴，立即恢复账户。',
+        'A browser can delete your key. Keep this text, and paste it under Sign in → With a key to get back in at once.',
+      )}
+    </p>
+    <p class="fault">
+      ${say(
+        '拿到它的人都能使用您的积分。请勿发给任何人，包括客服。',
+        'Anyone who has it can spend your points. Send it to nobody, not even to support staff.',
+      )}
+    </p>
     ${isShown
       ? html`<${KeyText} text=${keyTextOf(wallet.account(), ownSeed())} />`
-      : html`<div class="w-actions"><button data-show-key onClick=${show}>${say('显示密钥', 'Show the key')}</button></div>`}
-    ${homeScreenHelps() && aside(say('添加到主屏幕', 'Add it to your home screen'), say(
-      '连续 7 天未访问，Safari 可能清除密钥，主屏幕上的应用则不受此限。请先复制密钥，再点「分享 → 添加到主屏幕」，从主屏幕打开后粘贴登录，并勾选保存密钥。',
-      'Safari can delete the key after seven days without a visit, but not from a home screen app. Copy the key, and choose Share → Add to Home Screen. Then open the app, paste the key to sign in, and let it keep the key.',
-    ))}
+      : html`<div class="w-actions">
+          <button data-show-key onClick=${show}>${say('显示密钥', 'Show the key')}</button>
+        </div>`}
+    ${homeScreenHelps() &&
+      aside(
+        say('添加到主屏幕', 'Add it to your home screen'),
+        say(
+          '连续 7 天未访问，Safari 可能清除密钥，主屏幕上的应用则不受此限。请先复制密钥，再点「分享 → 添加到主屏幕」，从主屏幕打开后粘贴登录，并勾选保存密钥。',
+          'Safari can delete the key after seven days without a visit, but not from a home screen app. Copy the key, and choose Share → Add to Home Screen. Then open the app, paste the key to sign in, and let it keep the key.',
+        ),
+      )}
   <//>`;
 }

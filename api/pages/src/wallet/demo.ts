@@ -15,7 +15,11 @@ export const isDemoCity = ({ isDemo, gatewayUrl }: Site): boolean => isDemo && g
 /** The card's name follows from the private key, so it is unguessable and needs no storage. Never retried: each call is a ride. */
 export function askMetroApp<Reply>(action: 'ticket' | 'ride'): Promise<Reply> {
   const path = `demo/metro/${sha256Hex(`demo card\n${ownSeed()}`)}/${action}`;
-  return connect([nodeAddress()], request, 0).call(path, { 'Content-Type': 'application/json' }, '{}');
+  return connect([nodeAddress()], request, 0).call(
+    path,
+    { 'Content-Type': 'application/json' },
+    '{}',
+  );
 }
 
 /** The demo's texts have a Chinese and an English half. Real texts are shown in full. */
@@ -31,20 +35,43 @@ export const causeName = ({ title }: { title: string }): string => inOneLanguage
 export function DemoRide({ site, overview: { me, totalGrams }, refresh }: Shown): View {
   const { isBusy, fault, run } = useWork();
   const [totalAtRide, setTotalAtRide] = useState<number | null>(null);
-  if (!isDemoCity(site) || !me?.links.some(({ provider, ended }) => provider === demoProvider && !ended)) return null;
+  if (
+    !isDemoCity(site) ||
+    !me?.links.some(({ provider, ended }) => provider === demoProvider && !ended)
+  )
+    return null;
   async function ride(): Promise<void> {
     const { results } = await askMetroApp<{ results: string[] }>('ride');
-    if (results[0] !== 'accepted') throw new Error(say(`这次乘车未计入：${results[0]}`, `The ride does not count: ${results[0]}`));
+    if (results[0] !== 'accepted')
+      throw new Error(
+        say(`这次乘车未计入：${results[0]}`, `The ride does not count: ${results[0]}`),
+      );
     setTotalAtRide(totalGrams);
     refresh();
   }
-  return html`<button class="w-try" data-ride disabled=${isBusy} onClick=${() => run(ride)}>${say('演示：坐一次地铁', 'Demo: ride the metro')}</button>
-    <small role="status">${totalAtRide === totalGrams && say('已出站，正在报送和核证…', 'Your ride is being reported and verified…')}</small>${fault}`;
+  return html`
+    <button class="w-try" data-ride disabled=${isBusy} onClick=${() => run(ride)}>
+      ${say('演示：坐一次地铁', 'Demo: ride the metro')}
+    </button>
+    <small role="status">
+      ${totalAtRide === totalGrams &&
+        say('已出站，正在报送和核证…', 'Your ride is being reported and verified…')}
+    </small>
+    ${fault}
+  `;
 }
 
 export function DemoTill({ merchant, code }: { merchant: string; code: string }): View {
   const { value } = useJson<{ key: string }>(`demo/till/${merchant}`);
-  return value && html`<a class="button w-try" data-till target="_blank" href="${to('shop')}?${new URLSearchParams({ key: value.key, code })}">
-    ${say('演示：扮演店员，去收银台核销', 'Demo: open the till as the staff')}
-  </a>`;
+  return (
+    value &&
+    html`<a
+      class="button w-try"
+      data-till
+      target="_blank"
+      href="${to('shop')}?${new URLSearchParams({ key: value.key, code })}"
+    >
+      ${say('演示：扮演店员，去收银台核销', 'Demo: open the till as the staff')}
+    </a>`
+  );
 }

@@ -18,81 +18,163 @@ import { fieldsOf, told, useWork } from './work.js';
 type Giving = Shown & { cause: Cause; thank: (gift: Gift) => void };
 
 const remainder = ({ missingGrams, isNeutral }: Cause): string =>
-  missingGrams ? say(`还差 ${massText(missingGrams)}`, `${massText(missingGrams)} to go`) : isNeutral ? say('已实现碳中和', 'Carbon neutral') : say('已全部抵消', 'Fully offset');
+  missingGrams
+    ? say(`还差 ${massText(missingGrams)}`, `${massText(missingGrams)} to go`)
+    : isNeutral
+      ? say('已实现碳中和', 'Carbon neutral')
+      : say('已全部抵消', 'Fully offset');
 
 /** With `grams` 0, the sheet asks for the amount. */
-function Confirm({ app, overview, refresh, cause, grams, thank, close }: Giving & { grams: number; close: () => void }): View {
+function Confirm({
+  app,
+  overview,
+  refresh,
+  cause,
+  grams,
+  thank,
+  close,
+}: Giving & { grams: number; close: () => void }): View {
   const { isBusy, isPending, fault, run } = useWork();
   const give = (event: SubmitEvent): void => {
     const field = fieldsOf(event);
     const name = field('name');
-    run(async () => thank(await app.give(cause, grams || Number(field('grams')), { name }).finally(refresh)));
+    run(async () =>
+      thank(await app.give(cause, grams || Number(field('grams')), { name }).finally(refresh)),
+    );
   };
-  return html`<${Sheet} title=${grams ? say(`捐出 ${massText(grams)}`, `Give ${massText(grams)}`) : say('捐出减排量', 'Give savings')} close=${close}>
-    <small>${say(`用于抵消「${causeName(cause)}」的排放，捐出后不可撤回。`, `It offsets the emissions of ${causeName(cause)} and cannot be taken back.`)}</small>
+  return html`<${Sheet}
+    title=${grams
+      ? say(`捐出 ${massText(grams)}`, `Give ${massText(grams)}`)
+      : say('捐出减排量', 'Give savings')}
+    close=${close}
+  >
+    <small>
+      ${say(
+        `用于抵消「${causeName(cause)}」的排放，捐出后不可撤回。`,
+        `It offsets the emissions of ${causeName(cause)} and cannot be taken back.`,
+      )}
+    </small>
     <dl class="w-sum">
-      ${fact(say('可捐减排量', 'Savings to give'), html`${massText(overview.givableGrams)}${grams > 0 && html`<b> − ${massText(grams)}</b>`}`)}
+      ${fact(
+        say('可捐减排量', 'Savings to give'),
+        html`${massText(overview.givableGrams)}${grams > 0 && html`<b> − ${massText(grams)}</b>`}`,
+      )}
       ${fact(say('积分、累计减排', 'Points and total'), say('不变', 'Unchanged'))}
     </dl>
     <form class="fields" onSubmit=${give}>
-      ${!grams &&
-      html`<label>${say(`克数（最多 ${gramsText(cause.maxGrams)}）`, `Grams (up to ${gramsText(cause.maxGrams)})`)}
+      ${!grams && html`<label>
+        ${say(
+          `克数（最多 ${gramsText(cause.maxGrams)}）`,
+          `Grams (up to ${gramsText(cause.maxGrams)})`,
+        )}
         <input name="grams" type="number" min="1" max=${cause.maxGrams} required />
-        <small>${say('数额会公开，建议填整百克', 'The amount is public, so whole hundreds are best')}</small>
+        <small>
+          ${say('数额会公开，建议填整百克', 'The amount is public, so whole hundreds are best')}
+        </small>
       </label>`}
-      <label>${say('署名（选填）', 'Name (optional)')}<input name="name" maxlength="24" autocomplete="nickname" />
-        <small>${say('署名仅显示在感谢卡上，不写入账本', 'It shows only on your card, never in the ledger')}</small>
+      <label>
+        ${say('署名（选填）', 'Name (optional)')}
+        <input name="name" maxlength="24" autocomplete="nickname" />
+        <small>
+          ${say(
+            '署名仅显示在感谢卡上，不写入账本',
+            'It shows only on your card, never in the ledger',
+          )}
+        </small>
       </label>
       ${fault}
       <div class="w-actions">
-        <button type="button" class="quiet" disabled=${isBusy} onClick=${close}>${isPending ? say('关闭', 'Close') : say('再想想', 'Not yet')}</button>
-        <button data-give-now disabled=${isBusy || isPending}>${isBusy ? say('正在捐出…', 'Giving…') : say('确认捐出', 'Give')}</button>
+        <button type="button" class="quiet" disabled=${isBusy} onClick=${close}>
+          ${isPending ? say('关闭', 'Close') : say('再想想', 'Not yet')}
+        </button>
+        <button data-give-now disabled=${isBusy || isPending}>
+          ${isBusy ? say('正在捐出…', 'Giving…') : say('确认捐出', 'Give')}
+        </button>
       </div>
     </form>
   <//>`;
 }
 
 function Amounts(giving: Giving): View {
-  const { cause: { amounts, maxGrams, missingGrams }, overview: { givableGrams } } = giving;
+  const {
+    cause: { amounts, maxGrams, missingGrams },
+    overview: { givableGrams },
+  } = giving;
   const [chosen, choose] = useState(0);
   const [asked, setAsked] = useState<number | null>(null);
   const grams = amounts.includes(chosen) ? chosen : (amounts[0] ?? 0);
   const choice = html`
     <p class="w-chips w-amounts">
-      ${amounts.map((each) => html`<button aria-pressed=${each === grams} onClick=${() => choose(each)}>${massText(each)}</button>`)}
+      ${amounts.map(
+        (each) => html`<button aria-pressed=${each === grams} onClick=${() => choose(each)}>
+          ${massText(each)}
+        </button>`,
+      )}
       ${grams > 0 && html`<button onClick=${() => setAsked(0)}>${say('其他', 'Other')}</button>`}
     </p>
     <div class="w-foot">
-      <button data-give onClick=${() => setAsked(grams)}>${grams ? say(`捐 ${massText(grams)}`, `Give ${massText(grams)}`) : say('捐出减排量', 'Give savings')}</button>
-      <small>${say('不花钱，不扣积分，累计减排不变', 'No money, no points, and your total stays')}</small>
+      <button data-give onClick=${() => setAsked(grams)}>
+        ${grams
+          ? say(`捐 ${massText(grams)}`, `Give ${massText(grams)}`)
+          : say('捐出减排量', 'Give savings')}
+      </button>
+      <small>
+        ${say('不花钱，不扣积分，累计减排不变', 'No money, no points, and your total stays')}
+      </small>
     </div>
   `;
   const obstacle = givableGrams
     ? say('您的减排量暂不适用于这个项目', 'This cause cannot accept your savings')
     : say('低碳出行攒下减排量，就能来捐', 'Take a green trip first, and give what it saves');
   return html`
-    ${missingGrams > 0 && head(say('我来出一份力', 'Do my part'), html`<small>${say(`可捐 ${massText(givableGrams)}`, `${massText(givableGrams)} to give`)}</small>`)}
+    ${missingGrams > 0 &&
+      head(
+        say('我来出一份力', 'Do my part'),
+        html`<small>
+          ${say(`可捐 ${massText(givableGrams)}`, `${massText(givableGrams)} to give`)}
+        </small>`,
+      )}
     ${missingGrams > 0 && (maxGrams ? choice : html`<p class="w-aside">${obstacle}</p>`)}
-    ${asked !== null && html`<${Confirm} ...${giving} grams=${asked} close=${() => setAsked(null)} />`}
+    ${asked !== null && html`<${Confirm}
+      ...${giving}
+      grams=${asked}
+      close=${() => setAsked(null)}
+    />`}
   `;
 }
 
-function Thanks({ gift: { cause, grams, window, name, isPending, certificates } }: { gift: Gift }): View {
+function Thanks({
+  gift: { cause, grams, window, name, isPending, certificates },
+}: {
+  gift: Gift;
+}): View {
   const card = {
     greeting: say('谢谢您', 'Thank you') + (name && say('，', ', ') + name),
-    headline: grams >= cause.windowGrams ? say(`第 ${window} 扇窗，\n是您点亮的`, `You lit\nwindow ${window}`) : say('这里的灯光，\n有您的一份', 'You helped\nlight a window'),
+    headline:
+      grams >= cause.windowGrams
+        ? say(`第 ${window} 扇窗，\n是您点亮的`, `You lit\nwindow ${window}`)
+        : say('这里的灯光，\n有您的一份', 'You helped\nlight a window'),
     scene: buildingOf(cause, window),
-    caption: say(`捐出 ${massText(grams)}减排量，助力「${causeName(cause)}」实现碳中和。`, `${massText(grams)} of CO₂ savings given to ${causeName(cause)}.`),
+    caption: say(
+      `捐出 ${massText(grams)}减排量，助力「${causeName(cause)}」实现碳中和。`,
+      `${massText(grams)} of CO₂ savings given to ${causeName(cause)}.`,
+    ),
     invitation: remainder(cause) + say('\n扫码查看进度', '\nScan to see the progress'),
     address: nodeAddress() + to('inventory', cause.id),
   };
   return html`<${Screen} back="" heading=${say('捐赠成功', 'Thank you')}>
-    ${isPending && html`<p class="w-aside">${say('其余部分正在提交，请勿重复捐赠', 'The rest is still being sent: do not give it again')}</p>`}
+    ${isPending && html`<p class="w-aside">
+      ${say('其余部分正在提交，请勿重复捐赠', 'The rest is still being sent: do not give it again')}
+    </p>`}
     <${ShareCard} ...${card} />
     <p class="w-links">
-      ${certificates.map(({ retirement, verdict }) => verdict.ok
-        ? html`<a href=${to('certificate', retirement)}>${say('查看证书', 'Open the certificate')}</a>`
-        : failedProof(verdict.checks.find(({ ok }) => !ok)?.why))}
+      ${certificates.map(({ retirement, verdict }) =>
+        verdict.ok
+          ? html`<a href=${to('certificate', retirement)}>
+              ${say('查看证书', 'Open the certificate')}
+            </a>`
+          : failedProof(verdict.checks.find(({ ok }) => !ok)?.why),
+      )}
     </p>
   <//>`;
 }
@@ -102,16 +184,33 @@ function Sky(cause: Cause): View {
   return html`
     <h1 class="w-cause">${causeName(cause)}</h1>
     <p class="soft">
-      ${say(`共排放 ${emitted}二氧化碳。`, `It emitted ${emitted} of CO₂. `)}<br />
-      ${cause.missingGrams > 0 && say('用您的减排量，帮它实现碳中和', 'Help make it carbon neutral.')}
+      ${say(`共排放 ${emitted}二氧化碳。`, `It emitted ${emitted} of CO₂. `)}
+      <br />
+      ${cause.missingGrams > 0 &&
+        say('用您的减排量，帮它实现碳中和', 'Help make it carbon neutral.')}
     </p>
-    <${Drawing} scene=${buildingOf(cause)} road=${8} title=${say(`${cause.windows} 扇窗，已点亮 ${cause.lit} 扇`, `${cause.lit} of ${cause.windows} windows are lit`)} />
-    <p class="w-hint">${say(`每 ${each}点亮一扇`, `${each} lights a window`)}${cause.missingGrams > 0 && say('，下一扇等您来', '. The next is yours')}</p>
+    <${Drawing}
+      scene=${buildingOf(cause)}
+      road=${8}
+      title=${say(
+        `${cause.windows} 扇窗，已点亮 ${cause.lit} 扇`,
+        `${cause.lit} of ${cause.windows} windows are lit`,
+      )}
+    />
+    <p class="w-hint">
+      ${say(`每 ${each}点亮一扇`, `${each} lights a window`)}
+      ${cause.missingGrams > 0 && say('，下一扇等您来', '. The next is yours')}
+    </p>
   `;
 }
 
 export function Give(shown: Shown): View {
-  const { app, overview, version, rest: [wanted] } = shown;
+  const {
+    app,
+    overview,
+    version,
+    rest: [wanted],
+  } = shown;
   const answer = useAnswer(`causes ${overview.givableGrams}`, () => told(app.causes()), version);
   const causes = useLast('causes', answer.value);
   const [gift, thank] = useState<Gift | null>(null);
@@ -121,19 +220,46 @@ export function Give(shown: Shown): View {
   if (gift) return html`<${Thanks} gift=${gift} />`;
   const cause = causes?.find(({ id }) => id === (wanted || first.current));
   const others = html`
-    ${causes?.map((each) => each !== cause && html`<${Row} lead=${disc('heart')} href=${to('wallet', 'give', each.id)} title=${causeName(each)} detail=${remainder(each)} />`)}
-    <${Row} lead=${disc('list')} href=${to('wallet', 'offset')} title=${say('抵消排放，领取证书', 'Offset my own emissions')} />
+    ${causes?.map(
+      (each) =>
+        each !== cause &&
+        html`<${Row}
+          lead=${disc('heart')}
+          href=${to('wallet', 'give', each.id)}
+          title=${causeName(each)}
+          detail=${remainder(each)}
+        />`,
+    )}
+    <${Row}
+      lead=${disc('list')}
+      href=${to('wallet', 'offset')}
+      title=${say('抵消排放，领取证书', 'Offset my own emissions')}
+    />
   `;
   const title = say('公益', 'Give');
   if (!cause) {
-    const none = wanted ? say('这个项目不存在，或已停止接受捐赠', 'This cause does not exist or has closed') : say('暂无正在募集的项目', 'No cause is collecting at the moment');
-    return html`<${Screen} heading=${title}>${causes ? html`<p class="w-aside">${none}</p>` : (troubleOf(answer) ?? Waiting())}${others}<//>`;
+    const none = wanted
+      ? say('这个项目不存在，或已停止接受捐赠', 'This cause does not exist or has closed')
+      : say('暂无正在募集的项目', 'No cause is collecting at the moment');
+    return html`<${Screen} heading=${title}>
+      ${causes ? html`<p class="w-aside">${none}</p>` : (troubleOf(answer) ?? Waiting())}
+      ${others}
+    <//>`;
   }
   const covered = massText(cause.coveredGrams);
   return html`<${Screen} title=${title} sky=${html`<${Sky} ...${cause} />`}>
     <div class="w-progress">
-      ${head(remainder(cause), html`<small>${say(`已抵消 ${covered}`, `${covered} offset`)}</small>`)}${meter(cause.coveredGrams, cause.emittedGrams)}
-      ${more(cause.verifier ? say('排放清单 · 已经第三方核查', 'Its inventory · verified') : say('排放清单 · 自行申报', 'Its inventory · self-declared'), to('inventory', cause.id))}
+      ${head(
+        remainder(cause),
+        html`<small>${say(`已抵消 ${covered}`, `${covered} offset`)}</small>`,
+      )}
+      ${meter(cause.coveredGrams, cause.emittedGrams)}
+      ${more(
+        cause.verifier
+          ? say('排放清单 · 已经第三方核查', 'Its inventory · verified')
+          : say('排放清单 · 自行申报', 'Its inventory · self-declared'),
+        to('inventory', cause.id),
+      )}
     </div>
     <${Amounts} ...${shown} cause=${cause} thank=${thank} />
     ${others}

@@ -12,15 +12,29 @@ import { Row, Screen, Sheet, brand, disc, figure, head, meter, more, ticked } fr
 import { canExpire } from './persistence.js';
 import { Drawing, streetOf } from './scenes.js';
 import { type Shown, isKept } from './session.js';
-import { dayName, gramsText, modeName, parts, pointsText, signedGrams, windowsLit } from './words.js';
+import {
+  dayName,
+  gramsText,
+  modeName,
+  parts,
+  pointsText,
+  signedGrams,
+  windowsLit,
+} from './words.js';
 
-export const failedProof = (reason: string | null | undefined): View =>
-  html`<span class="fault" role="alert">${say(`验真未通过：${inChinese(reason ?? '')}`, `Verification failed: ${reason ?? ''}`)}</span>`;
+export const failedProof = (reason: string | null | undefined): View => html`<span
+  class="fault"
+  role="alert"
+>
+  ${say(`验真未通过：${inChinese(reason ?? '')}`, `Verification failed: ${reason ?? ''}`)}
+</span>`;
 
 /** The newest month is verified, and older ones wait until they are opened. */
-const isRecentOnly = ({ verification, months }: Overview): boolean => verification.state === 'pending' && months[0]?.state === 'verified';
+const isRecentOnly = ({ verification, months }: Overview): boolean =>
+  verification.state === 'pending' && months[0]?.state === 'verified';
 
-const provenPart = (grams: number): string => say(`其中 ${massText(grams)}已验真`, `${massText(grams)} of it checked`);
+const provenPart = (grams: number): string =>
+  say(`其中 ${massText(grams)}已验真`, `${massText(grams)} of it checked`);
 
 function recentVerdict({ verification }: Overview): View {
   return html`<span class="w-verdict">
@@ -31,37 +45,73 @@ function recentVerdict({ verification }: Overview): View {
 
 function verdictOf(overview: Overview): View {
   const { state, provenGrams, unproven, reason } = overview.verification;
-  if (state === 'verified') return ticked(say('全部已在本机验真', 'All of it checked on this phone'));
+  if (state === 'verified')
+    return ticked(say('全部已在本机验真', 'All of it checked on this phone'));
   if (state === 'failed') return failedProof(reason);
   if (isRecentOnly(overview)) return recentVerdict(overview);
   if (state === 'pending') return say('待本机验真…', 'Not yet checked on this phone…');
   return parts(
     provenGrams > 0 && provenPart(provenGrams),
-    unproven === 'erased' ? say('已删除的记录无法验真', 'Deleted records cannot be checked') : say('较早的记录已超出保留期', 'Older records are past the retention period'),
+    unproven === 'erased'
+      ? say('已删除的记录无法验真', 'Deleted records cannot be checked')
+      : say('较早的记录已超出保留期', 'Older records are past the retention period'),
   );
 }
 
 function AboutWindows({ close }: { close: () => void }): View {
-  const row = (paint: string, title: string, detail: string): View => html`<${Row} title=${html`<b>${title}</b>`} detail=${detail}
-    lead=${html`<svg width="44" viewBox="0 0 22 22" aria-hidden="true"><rect class="w-front" width="22" height="22" rx="2" /><path class="w-${paint}" d="M5 5h12v12H5z" /></svg>`} />`;
+  const row = (paint: string, title: string, detail: string): View => html`<${Row}
+    title=${html`<b>${title}</b>`}
+    detail=${detail}
+    lead=${html`<svg width="44" viewBox="0 0 22 22" aria-hidden="true">
+      <rect class="w-front" width="22" height="22" rx="2" />
+      <path class="w-${paint}" d="M5 5h12v12H5z" />
+    </svg>`}
+  />`;
   return html`<${Sheet} title=${say('一扇窗，就是一盏灯', 'One window is one lamp')} close=${close}>
-    <p>${say(`每减排 ${windowGrams} 克，就点亮一扇窗。这相当于一盏 10 瓦的灯连续亮一周的排放。`, `Every ${windowGrams} g lights a window: the emissions of a 10 W lamp left on for a week.`)}</p>
-    ${row('lit', say('已核证', 'Verified'), say('兑换、捐赠都不会让它熄灭', 'Redeeming or giving never puts it out'))}
-    ${row('hollow', say('待核证', 'Awaiting verification'), say('行程已收到，等第三方核证', 'The trip has arrived and awaits a third party'))}
-    ${row('off', say('下一扇', 'The next one'), say('零头自动累计，跨月也不清零', 'Leftover grams carry on, also into the next month'))}
-    <small>${say('累计减排只在记录更正时调整。可捐减排量已扣除缓冲储备，所以略少。', 'Only a correction lowers your total. Savings to give are a little less, because a buffer is set aside.')}</small>
+    <p>
+      ${say(
+        `每减排 ${windowGrams} 克，就点亮一扇窗。这相当于一盏 10 瓦的灯连续亮一周的排放。`,
+        `Every ${windowGrams} g lights a window: the emissions of a 10 W lamp left on for a week.`,
+      )}
+    </p>
+    ${row(
+      'lit',
+      say('已核证', 'Verified'),
+      say('兑换、捐赠都不会让它熄灭', 'Redeeming or giving never puts it out'),
+    )}
+    ${row(
+      'hollow',
+      say('待核证', 'Awaiting verification'),
+      say('行程已收到，等第三方核证', 'The trip has arrived and awaits a third party'),
+    )}
+    ${row(
+      'off',
+      say('下一扇', 'The next one'),
+      say('零头自动累计，跨月也不清零', 'Leftover grams carry on, also into the next month'),
+    )}
+    <small>
+      ${say(
+        '累计减排只在记录更正时调整。可捐减排量已扣除缓冲储备，所以略少。',
+        'Only a correction lowers your total. Savings to give are a little less, because a buffer is set aside.',
+      )}
+    </small>
     <div class="w-actions">
       <button class="quiet" onClick=${close}>${say('知道了', 'Got it')}</button>
-      <a class="button" data-share href=${to('wallet', 'street')}>${say('晒晒我的小街', 'Share my street')}</a>
+      <a class="button" data-share href=${to('wallet', 'street')}>
+        ${say('晒晒我的小街', 'Share my street')}
+      </a>
     </div>
   <//>`;
 }
 
 function hintOf({ totalGrams, verification, street }: Overview): string {
   const next = gramsText(street.nextWindowGrams);
-  if (verification.state === 'failed') return say('请刷新重试，仍未通过请联系运营方', 'Reload. If it fails again, tell the operator');
-  if (!totalGrams) return say('每月一栋楼，减排越多，楼越高', 'A house a month, as tall as you save');
-  if (!street.lit) return say(`再减排 ${next}，点亮第一扇窗`, `${next} more lights your first window`);
+  if (verification.state === 'failed')
+    return say('请刷新重试，仍未通过请联系运营方', 'Reload. If it fails again, tell the operator');
+  if (!totalGrams)
+    return say('每月一栋楼，减排越多，楼越高', 'A house a month, as tall as you save');
+  if (!street.lit)
+    return say(`再减排 ${next}，点亮第一扇窗`, `${next} more lights your first window`);
   return windowsLit(street.lit) + say(`，下一扇还差 ${next}`, `; ${next} to the next`);
 }
 
@@ -71,11 +121,27 @@ function Sky(overview: Overview): View {
   const next = gramsText(street.nextWindowGrams);
   return html`<div data-verification=${isRecentOnly(overview) ? 'recent' : verification.state}>
     ${totalGrams || verification.state === 'failed'
-      ? html`<h1 class="w-caption">${say('累计减排二氧化碳', 'CO₂ saved so far')}<b class="w-figure" data-total>${figure(mass(totalGrams))}</b></h1>
-          <small>${verdictOf(overview)}</small>`
-      : html`<h1>${say('您的小街开工了，', 'Your street is ready')}<br />${say('就等第一盏灯', 'for its first lamp')}</h1>
-          <p class="soft">${say(`减排 ${next}，就能点亮一扇窗`, `Save ${next} to light a window`)}</p>`}
-    <${Drawing} scene=${streetOf(street.houses)} title=${say('我的小街：', 'My street: ') + windowsLit(street.lit)} />
+      ? html`
+          <h1 class="w-caption">
+            ${say('累计减排二氧化碳', 'CO₂ saved so far')}
+            <b class="w-figure" data-total>${figure(mass(totalGrams))}</b>
+          </h1>
+          <small>${verdictOf(overview)}</small>
+        `
+      : html`
+          <h1>
+            ${say('您的小街开工了，', 'Your street is ready')}
+            <br />
+            ${say('就等第一盏灯', 'for its first lamp')}
+          </h1>
+          <p class="soft">
+            ${say(`减排 ${next}，就能点亮一扇窗`, `Save ${next} to light a window`)}
+          </p>
+        `}
+    <${Drawing}
+      scene=${streetOf(street.houses)}
+      title=${say('我的小街：', 'My street: ') + windowsLit(street.lit)}
+    />
     <button class="w-hint" data-about onClick=${() => setExplained(true)}>
       ${hintOf(overview)}
       <span class="w-more">${say('说明', 'About')}${icon('next')}</span>
@@ -84,14 +150,26 @@ function Sky(overview: Overview): View {
   </div>`;
 }
 
-const Balances = ({ points: [first, second], givableGrams, aheadOfPercent, monthGrams }: Overview): View => html`<div class="w-stats">
+const Balances = ({
+  points: [first, second],
+  givableGrams,
+  aheadOfPercent,
+  monthGrams,
+}: Overview): View => html`<div class="w-stats">
   <a href=${to('wallet', 'rewards')}>
-    <small>${second ? titleOf(first?.title) : say('可用积分', 'Points')}</small><b data-balance=${first?.programme}>${count(first?.available ?? 0)}</b>
+    <small>${second ? titleOf(first?.title) : say('可用积分', 'Points')}</small>
+    <b data-balance=${first?.programme}>${count(first?.available ?? 0)}</b>
   </a>
-  <a href=${to('wallet', 'give')}><small>${say('可捐减排量', 'Savings to give')}</small><b data-balance="grams">${figure(mass(givableGrams))}</b></a>
+  <a href=${to('wallet', 'give')}>
+    <small>${say('可捐减排量', 'Savings to give')}</small>
+    <b data-balance="grams">${figure(mass(givableGrams))}</b>
+  </a>
   <a href=${to('wallet', 'history')}>
     ${aheadOfPercent
-      ? html`<small>${say('本月超过', 'Ahead of')}</small><b data-rank>${figure([`${aheadOfPercent}%`, say('的用户', 'this month')])}</b>`
+      ? html`
+          <small>${say('本月超过', 'Ahead of')}</small>
+          <b data-rank>${figure([`${aheadOfPercent}%`, say('的用户', 'this month')])}</b>
+        `
       : html`<small>${say('本月减排', 'This month')}</small><b>${figure(mass(monthGrams))}</b>`}
   </a>
 </div>`;
@@ -99,86 +177,189 @@ const Balances = ({ points: [first, second], givableGrams, aheadOfPercent, month
 function FirstSteps({ me, waiting }: Overview): View {
   const isLinked = !me || me.links.some(({ ended }) => !ended);
   const done = waiting.length ? 2 : Number(isLinked);
-  const linked = me ? say('已绑定乘车码', 'Card linked') : say('碳账户已开通', 'Your account is open');
+  const linked = me
+    ? say('已绑定乘车码', 'Card linked')
+    : say('碳账户已开通', 'Your account is open');
   return html`
-    ${head(say('新手三步', 'Three steps to begin'), html`<small>${done} / 3</small>`)}${meter(done, 3)}
-    <${Row} lead=${disc(done ? 'tick' : 'phone', !done)} href=${me && to('wallet', 'link')} title=${done ? linked : html`<b>${say('绑定乘车码', 'Link a card')}</b>`} />
-    <${Row} lead=${disc(done > 1 ? 'tick' : 'metro', done === 1)} title=${say('完成一次低碳出行', 'Take your first trip')}
-      detail=${me ? say('不用打卡，行程同步后会出现在这里', 'It shows here once it is reported') : say('请先在出行服务方登记您的账户', 'First register your account with your transit provider')} />
+    ${head(say('新手三步', 'Three steps to begin'), html`<small>${done} / 3</small>`)}
+    ${meter(done, 3)}
+    <${Row}
+      lead=${disc(done ? 'tick' : 'phone', !done)}
+      href=${me && to('wallet', 'link')}
+      title=${done ? linked : html`<b>${say('绑定乘车码', 'Link a card')}</b>`}
+    />
+    <${Row}
+      lead=${disc(done > 1 ? 'tick' : 'metro', done === 1)}
+      title=${say('完成一次低碳出行', 'Take your first trip')}
+      detail=${me
+        ? say('不用打卡，行程同步后会出现在这里', 'It shows here once it is reported')
+        : say(
+            '请先在出行服务方登记您的账户',
+            'First register your account with your transit provider',
+          )}
+    />
   `;
 }
 
 /** Trips that count nowhere yet: still at their provider, or waiting for a verifier. */
 export function WaitingRides({ app, overview, version, limit }: Shown & { limit?: number }): View {
   const { value: unsent } = useAnswer('unsent', () => app.unsent(), version);
-  const times = (name: string, rides: number): string => say(`${name} ${count(rides)} 次`, `${name} × ${count(rides)}`);
-  const about = (grams: number, state: string): View => html`<span class="soft">${say('约', 'about')} ${massText(grams)}</span><small>${state}</small>`;
+  const times = (name: string, rides: number): string =>
+    say(`${name} ${count(rides)} 次`, `${name} × ${count(rides)}`);
+  const about = (grams: number, state: string): View => html`
+    <span class="soft">${say('约', 'about')} ${massText(grams)}</span>
+    <small>${state}</small>
+  `;
   return html`
-    ${unsent?.map((each) => html`<${Row} lead=${disc('clock')} title=${times(titleOf(each.providerName), each.rides)}
-      detail=${say('核证后到账', 'Credited once verified')} end=${about(each.grams, say('待报送', 'Not sent yet'))} />`)}
-    ${overview.waiting.slice(0, limit).map((each) => html`<${Row} data-waiting lead=${disc(iconFor(each.title))} href=${to('batches', each.batch)}
-      title=${times(modeName(each), each.rides)} detail=${each.day === overview.today ? say('今天', 'Today') : dayName(each.day)}
-      end=${about(each.grams, say('待核证', 'Awaiting verification'))} />`)}
+    ${unsent?.map(
+      (each) => html`<${Row}
+        lead=${disc('clock')}
+        title=${times(titleOf(each.providerName), each.rides)}
+        detail=${say('核证后到账', 'Credited once verified')}
+        end=${about(each.grams, say('待报送', 'Not sent yet'))}
+      />`,
+    )}
+    ${overview.waiting
+      .slice(0, limit)
+      .map(
+        (each) => html`<${Row}
+          data-waiting
+          lead=${disc(iconFor(each.title))}
+          href=${to('batches', each.batch)}
+          title=${times(modeName(each), each.rides)}
+          detail=${each.day === overview.today ? say('今天', 'Today') : dayName(each.day)}
+          end=${about(each.grams, say('待核证', 'Awaiting verification'))}
+        />`,
+      )}
   `;
 }
 
 function LastRide({ app, overview }: Shown): View {
   const { value, problem } = useAnswer('last ride', () => app.lastRides(), overview.totalGrams);
-  if (!value) return problem ? null : html`<${Row} lead=${disc('clock')} title=${say('加载中…', 'Loading…')} />`;
-  const days = value.data.map((day) => day.rides.filter(({ status }) => status !== 'revoked' && status !== 'excluded'));
+  if (!value)
+    return problem
+      ? null
+      : html`<${Row} lead=${disc('clock')} title=${say('加载中…', 'Loading…')} />`;
+  const days = value.data.map((day) =>
+    day.rides.filter(({ status }) => status !== 'revoked' && status !== 'excluded'),
+  );
   const rides = days.find(({ length }) => length) ?? [];
   const ride = rides.find(({ metres }) => metres !== null) ?? rides[0];
-  if (!ride && value.pruned_until) return html`<${Row} lead=${disc('clock')} title=${say('近期暂无已核证的行程', 'No recent verified trips')} />`;
-  if (!ride) return html`<${Row} lead=${disc('clock')} title=${say('暂无已核证的行程', 'No verified trips yet')} />`;
-  return html`<${Row} data-last-ride lead=${disc(iconFor(ride.title))} href=${to('wallet', 'ride', ride.batch, `${ride.index}`)}
-    title=${modeName(ride)} detail=${time(ride.start)} end=${html`<b>${signedGrams(ride.grams)}</b>`} />`;
+  if (!ride && value.pruned_until)
+    return html`<${Row}
+      lead=${disc('clock')}
+      title=${say('近期暂无已核证的行程', 'No recent verified trips')}
+    />`;
+  if (!ride)
+    return html`<${Row}
+      lead=${disc('clock')}
+      title=${say('暂无已核证的行程', 'No verified trips yet')}
+    />`;
+  return html`<${Row}
+    data-last-ride
+    lead=${disc(iconFor(ride.title))}
+    href=${to('wallet', 'ride', ride.batch, `${ride.index}`)}
+    title=${modeName(ride)}
+    detail=${time(ride.start)}
+    end=${html`<b>${signedGrams(ride.grams)}</b>`}
+  />`;
 }
 
 function Unlinked({ me }: Overview): View {
   if (!me?.links.length || me.links.some(({ ended }) => !ended)) return null;
-  return html`<${Row} data-unlinked lead=${disc('phone', true)} href=${to('wallet', 'link')} title=${html`<b>${say('重新绑定乘车码', 'Link a card again')}</b>`}
-    detail=${say('绑定已解除，新行程不再同步', 'No card is linked, so new trips are not shared')} />`;
+  return html`<${Row}
+    data-unlinked
+    lead=${disc('phone', true)}
+    href=${to('wallet', 'link')}
+    title=${html`<b>${say('重新绑定乘车码', 'Link a card again')}</b>`}
+    detail=${say('绑定已解除，新行程不再同步', 'No card is linked, so new trips are not shared')}
+  />`;
 }
 
 function BackupHint({ wallet }: Shown): View {
   if (!canExpire() || !isKept() || recall('backup shown') === wallet.keyId) return null;
-  return html`<${Row} data-backup lead=${disc('lock', true)} href=${to('wallet', 'backup')} title=${html`<b>${say('备份密钥', 'Back up your key')}</b>`}
-    detail=${say('7 天未访问，浏览器可能清除密钥', 'This browser can delete it after seven days without a visit')} />`;
+  return html`<${Row}
+    data-backup
+    lead=${disc('lock', true)}
+    href=${to('wallet', 'backup')}
+    title=${html`<b>${say('备份密钥', 'Back up your key')}</b>`}
+    detail=${say(
+      '7 天未访问，浏览器可能清除密钥',
+      'This browser can delete it after seven days without a visit',
+    )}
+  />`;
 }
 
 export function Pickups({ app }: Shown): View {
   const pickups = app.pickups();
   if (!pickups.length) return null;
-  return html`${head(say('待领取', 'To collect'))}
-    ${pickups.map(({ redemption, title, details, until, isAnswered }) => html`<${Row} data-pickup lead=${picture(pictureFor(title, details?.icon))}
-      href=${to('wallet', 'order', redemption)} title=${html`<b>${titleOf(title)}</b>`}
-      detail=${isAnswered ? say(`${time(until)} 前领取`, `Collect by ${time(until)}`) : say('正在提交，请勿重复兑换', 'Being sent: do not redeem it again')} />`)}`;
+  return html`
+    ${head(say('待领取', 'To collect'))}
+    ${pickups.map(
+      ({ redemption, title, details, until, isAnswered }) => html`<${Row}
+        data-pickup
+        lead=${picture(pictureFor(title, details?.icon))}
+        href=${to('wallet', 'order', redemption)}
+        title=${html`<b>${titleOf(title)}</b>`}
+        detail=${isAnswered
+          ? say(`${time(until)} 前领取`, `Collect by ${time(until)}`)
+          : say('正在提交，请勿重复兑换', 'Being sent: do not redeem it again')}
+      />`,
+    )}
+  `;
 }
 
 function Featured({ app, overview, isNew }: Shown & { isNew: boolean }): View {
   const { value: reward } = useAnswer(JSON.stringify(overview.points), () => app.featured());
   if (!reward) return null;
   const [title, missing] = [titleOf(reward.title), pointsText(reward.missingPoints)];
-  const [href, image] = [to('wallet', 'rewards', reward.offer.offer), picture(pictureFor(reward.title, reward.details?.icon))];
+  const [href, image] = [
+    to('wallet', 'rewards', reward.offer.offer),
+    picture(pictureFor(reward.title, reward.details?.icon)),
+  ];
   if (isNew) {
-    return html`<${Row} lead=${disc('gift')} title=${say('换第一份好礼', 'Redeem your first reward')} detail=${say(`再攒 ${missing}，就能换${title}`, `${title}: ${missing} to go`)} end=${image} />`;
+    return html`<${Row}
+      lead=${disc('gift')}
+      title=${say('换第一份好礼', 'Redeem your first reward')}
+      detail=${say(`再攒 ${missing}，就能换${title}`, `${title}: ${missing} to go`)}
+      end=${image}
+    />`;
   }
   return html`
-    ${head(reward.missingPoints ? say('下一份好礼', 'Your next reward') : say('现在就能换', 'Yours to redeem now'), more(say('更多好礼', 'More rewards'), to('wallet', 'rewards')))}
-    <${Row} lead=${image} title=${html`<b>${title}</b>`}
-      detail=${reward.missingPoints ? say(`还差 ${missing}`, `${missing} to go`) : parts(pointsText(reward.price), titleOf(reward.merchantName))}
-      end=${html`<a class="button" href=${href}>${reward.missingPoints ? say('去看看', 'View') : say('去兑换', 'Redeem')}</a>`} />
+    ${head(
+      reward.missingPoints
+        ? say('下一份好礼', 'Your next reward')
+        : say('现在就能换', 'Yours to redeem now'),
+      more(say('更多好礼', 'More rewards'), to('wallet', 'rewards')),
+    )}
+    <${Row}
+      lead=${image}
+      title=${html`<b>${title}</b>`}
+      detail=${reward.missingPoints
+        ? say(`还差 ${missing}`, `${missing} to go`)
+        : parts(pointsText(reward.price), titleOf(reward.merchantName))}
+      end=${html`<a class="button" href=${href}>
+        ${reward.missingPoints ? say('去看看', 'View') : say('去兑换', 'Redeem')}
+      </a>`}
+    />
   `;
 }
 
 export function Home(shown: Shown): View {
   const { overview } = shown;
   const isNew = !overview.totalGrams && !overview.givableGrams && !overview.points.length;
-  return html`<${Screen} title=${html`<a href=${to('')}>${brand()}</a>`} sky=${html`<${Sky} ...${overview} />`}>
+  return html`<${Screen}
+    title=${html`<a href=${to('')}>${brand()}</a>`}
+    sky=${html`<${Sky} ...${overview} />`}
+  >
     <${isNew ? FirstSteps : Balances} ...${overview} />
     <${Pickups} ...${shown} />
     <${BackupHint} ...${shown} />
-    ${!isNew && head(say('最近记录', 'Recent records'), more(say('全部明细', 'All activity'), to('wallet', 'history')))}
+    ${!isNew &&
+      head(
+        say('最近记录', 'Recent records'),
+        more(say('全部明细', 'All activity'), to('wallet', 'history')),
+      )}
     ${!isNew && html`<${Unlinked} ...${overview} />`}
     <${WaitingRides} ...${shown} limit=${2} />
     ${!isNew && !overview.waiting.length && html`<${LastRide} ...${shown} />`}

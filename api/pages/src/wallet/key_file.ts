@@ -14,6 +14,8 @@ export function keyFileOf(seed: string): string {
 }
 
 /** All that a sign-in needs, to be copied. */
-export const keyTextOf = (account: string, seed: string): string => `${account}\n${keyFileOf(seed)}`;
+export const keyTextOf = (account: string, seed: string): string =>
+  `${account}\n${keyFileOf(seed)}`;
 
-export const accountIn = (text: string): string | undefined => /\b([0-9a-f]{32})\W+BEGIN/.exec(text)?.[1];
+export const accountIn = (text: string): string | undefined =>
+  /\b([0-9a-f]{32})\W+BEGIN/.exec(text)?.[1];

@@ -27,9 +27,11 @@ export function useInterval(tick: () => unknown, ms: number): void {
 }
 
 /** The ledger's name without its remark, which `demoMark` replaces. */
-export const brand = (): string => titleOf(lastSite()?.name, say('碳迹', 'Tanji')).replace(/\s*[（(].*|, SYNTHETIC$/, '');
+export const brand = (): string =>
+  titleOf(lastSite()?.name, say('碳迹', 'Tanji')).replace(/\s*[（(].*|, SYNTHETIC$/, '');
 
-export const demoMark = (): string => (lastSite()?.isDemo || isSyntheticName(lastSite()?.name) ? say('合成数据', 'Synthetic data') : '');
+export const demoMark = (): string =>
+  lastSite()?.isDemo || isSyntheticName(lastSite()?.name) ? say('合成数据', 'Synthetic data') : '';
 
 interface Framed {
   /** The screen that the arrow leads to. Home is ''. */
@@ -44,10 +46,18 @@ interface Framed {
   children: View;
 }
 
-export const Screen = ({ back, heading, title, sky, foot, children }: Framed): View => html`<div class="w-screen">
+export const Screen = ({ back, heading, title, sky, foot, children }: Framed): View => html`<div
+  class="w-screen"
+>
   <div class=${sky ? 'w-sky' : ''}>
     <div class="w-bar">
-      ${back !== undefined && html`<a class="w-back" href=${to('wallet', back)} aria-label=${say('返回', 'Back')}>${icon('back')}</a>`}
+      ${back !== undefined && html`<a
+        class="w-back"
+        href=${to('wallet', back)}
+        aria-label=${say('返回', 'Back')}
+      >
+        ${icon('back')}
+      </a>`}
       ${heading ? html`<h1>${heading}</h1>` : title}
       ${demoMark() && html`<span class="w-demo">${demoMark()}</span>`}
     </div>
@@ -65,7 +75,15 @@ export function Tabs({ screen }: { screen: string }): View {
     ['me', 'me', say('我的', 'Me')],
   ];
   return html`<nav class="w-tabs" aria-label=${say('碳账户', 'Carbon account')}>
-    ${tabs.map(([name, sign, title]) => html`<a href=${to('wallet', name)} aria-current=${name === screen ? 'page' : null}>${icon(sign)}${title}</a>`)}
+    ${tabs.map(
+      ([name, sign, title]) => html`<a
+        href=${to('wallet', name)}
+        aria-current=${name === screen ? 'page' : null}
+      >
+        ${icon(sign)}
+        ${title}
+      </a>`,
+    )}
   </nav>`;
 }
 
@@ -76,49 +94,108 @@ function openSheet(dialog: HTMLDialogElement | null): void {
 }
 
 /** A modal bottom sheet. `lead` stands beside the title, and `detail` below it. */
-export function Sheet({ title, lead, detail, close, children }: { title: string; lead?: View; detail?: View; close: () => void; children: View }): View {
-  const dismiss = (event: Event): void => (event.currentTarget as Element).closest('dialog')?.close();
+export function Sheet({
+  title,
+  lead,
+  detail,
+  close,
+  children,
+}: {
+  title: string;
+  lead?: View;
+  detail?: View;
+  close: () => void;
+  children: View;
+}): View {
+  const dismiss = (event: Event): void =>
+    (event.currentTarget as Element).closest('dialog')?.close();
   return html`<dialog ref=${openSheet} aria-label=${title} closedby="any" onClose=${close}>
     <div class="w-sheet-head">${lead}<div><h2 tabindex="-1">${title}</h2>${detail}</div></div>
-    <button class="w-close" aria-label=${say('关闭', 'Close')} onClick=${dismiss}>${icon('close')}</button>
+    <button class="w-close" aria-label=${say('关闭', 'Close')} onClick=${dismiss}>
+      ${icon('close')}
+    </button>
     ${children}
   </dialog>`;
 }
 
 /** With `href` or `onClick`, the whole row is the target. */
-export function Row({ lead, title, detail, end, ...target }: { lead?: View; title: View; detail?: View; end?: View; href?: string; onClick?: () => void }): View {
+export function Row({
+  lead,
+  title,
+  detail,
+  end,
+  ...target
+}: {
+  lead?: View;
+  title: View;
+  detail?: View;
+  end?: View;
+  href?: string;
+  onClick?: () => void;
+}): View {
   const tag = target.href ? 'a' : target.onClick ? 'button' : 'div';
   return html`<${tag} class="w-row" ...${target}>
-    ${lead}<span class="w-text">${title}${detail && html`<small>${detail}</small>`}</span>
-    ${end && html`<span class="w-end">${end}</span>`}${tag !== 'div' && icon('next')}
+    ${lead}
+    <span class="w-text">${title}${detail && html`<small>${detail}</small>`}</span>
+    ${end && html`<span class="w-end">${end}</span>`}
+    ${tag !== 'div' && icon('next')}
   <//>`;
 }
 
-export const disc = (name: IconName, isOn = false): View => html`<span class="w-disc ${isOn ? 'w-on' : ''}">${icon(name)}</span>`;
+export const disc = (name: IconName, isOn = false): View => html`<span
+  class="w-disc ${isOn ? 'w-on' : ''}"
+>
+  ${icon(name)}
+</span>`;
 
-export const more = (title: string, href: string): View => html`<a class="w-more" href=${href}>${title}${icon('next')}</a>`;
+export const more = (title: string, href: string): View => html`<a class="w-more" href=${href}>
+  ${title}
+  ${icon('next')}
+</a>`;
 
-export const head = (title: string, end: View = null): View => html`<div class="w-head"><h2>${title}</h2>${end}</div>`;
+export const head = (title: string, end: View = null): View => html`<div class="w-head">
+  <h2>${title}</h2>
+  ${end}
+</div>`;
 
-export const point = (name: IconName, title: string, detail: string): View =>
-  html`<p class="w-point">${icon(name)}<span><b>${title}</b><small>${detail}</small></span></p>`;
+export const point = (name: IconName, title: string, detail: string): View => html`<p
+  class="w-point"
+>
+  ${icon(name)}
+  <span><b>${title}</b><small>${detail}</small></span>
+</p>`;
 
-export const aside = (title: string, text: string): View => html`<p class="w-aside"><b>${title}</b><br />${text}</p>`;
+export const aside = (title: string, text: string): View => html`<p class="w-aside">
+  <b>${title}</b>
+  <br />
+  ${text}
+</p>`;
 
 /** One line of a `dl`. */
-export const fact = (name: View, value: View, detail: View = null): View =>
-  html`<div><dt>${name}</dt><dd>${value}${detail && html`<small>${detail}</small>`}</dd></div>`;
+export const fact = (name: View, value: View, detail: View = null): View => html`<div>
+  <dt>${name}</dt>
+  <dd>${value}${detail && html`<small>${detail}</small>`}</dd>
+</div>`;
 
 /** Puts each part that is not empty on its own line. */
-export const stacked = (...lines: (View | undefined)[]): View => html`${lines.map((line) => line && html`<span class="w-line">${line}</span>`)}`;
+export const stacked = (...lines: (View | undefined)[]): View => html`
+  ${lines.map((line) => line && html`<span class="w-line">${line}</span>`)}
+`;
 
-export const figure = ([value, unit]: [string, string]): View => html`${value}<span> ${unit}</span>`;
+export const figure = ([value, unit]: [string, string]): View => html`
+  ${value}
+  <span> ${unit}</span>
+`;
 
 /** Decorative: the figures stand beside it. */
-export const meter = (part: number, whole: number): View =>
-  html`<div class="w-meter"><i style=${{ width: `${whole ? (100 * part) / whole : 100}%` }}></i></div>`;
+export const meter = (part: number, whole: number): View => html`<div class="w-meter">
+  <i style=${{ width: `${whole ? (100 * part) / whole : 100}%` }}></i>
+</div>`;
 
-export const ticked = (text: string): View => html`<span class="w-ticked">${icon('tick')}${text}</span>`;
+export const ticked = (text: string): View => html`<span class="w-ticked">
+  ${icon('tick')}
+  ${text}
+</span>`;
 
 export function LanguageButton({ redraw }: { redraw: () => void }): View {
   const other = languageNow() === 'zh' ? 'en' : 'zh';
@@ -127,5 +204,7 @@ export function LanguageButton({ redraw }: { redraw: () => void }): View {
     document.documentElement.lang = other;
     redraw();
   };
-  return html`<button class="plain" lang=${other} onClick=${change}>${say('English', '中文')}</button>`;
+  return html`<button class="plain" lang=${other} onClick=${change}>
+    ${say('English', '中文')}
+  </button>`;
 }

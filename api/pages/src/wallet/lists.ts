@@ -29,7 +29,10 @@ interface Listed<T> {
 }
 
 const prunedNote = (until: string): View => html`<p class="w-aside" data-pruned>
-  ${say(`${until} 及更早的明细已超出保留期，不再完整显示。累计减排、积分和证书不受影响。`, `Entries up to ${until} are past the retention period, and most are no longer listed. Your total, points and certificates are unaffected.`)}
+  ${say(
+    `${until} 及更早的明细已超出保留期，不再完整显示。累计减排、积分和证书不受影响。`,
+    `Entries up to ${until} are past the retention period, and most are no longer listed. Your total, points and certificates are unaffected.`,
+  )}
 </p>`;
 
 /** The newest lines, and a button for older ones. */
@@ -41,8 +44,12 @@ export function Lines<T>({ name, read, version, rows, empty }: Listed<T>): View 
   const end = !value.next && value.pruned_until ? prunedNote(time(value.pruned_until)) : null;
   if (!value.data.length && !value.next) return end ?? html`<p class="w-aside">${empty}</p>`;
   return html`<div>
-    <ul class="w-entries">${rows(value.data, value.next !== null).map((row) => html`<li>${row}</li>`)}</ul>
-    ${value.next && html`<button class="quiet" onClick=${() => setPages(pages + 1)}>${say('加载更多', 'Load more')}</button>`}
+    <ul class="w-entries">
+      ${rows(value.data, value.next !== null).map((row) => html`<li>${row}</li>`)}
+    </ul>
+    ${value.next && html`<button class="quiet" onClick=${() => setPages(pages + 1)}>
+      ${say('加载更多', 'Load more')}
+    </button>`}
     ${end}
   </div>`;
 }

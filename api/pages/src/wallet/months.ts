@@ -10,8 +10,16 @@ import { useWork } from './work.js';
 function stateText({ state, provenGrams }: MonthCheck): View {
   if (state === 'verified') return ticked(say('已在本机验真', 'Checked on this phone'));
   if (state === 'pending') return say('尚未验真，点按即可验真', 'Not checked yet: tap to check it');
-  const rest = say('超出保留期的记录无法验真', 'Records past the retention period cannot be checked');
-  return provenGrams ? say(`其中 ${massText(provenGrams)}已验真，${rest}`, `${massText(provenGrams)} of it checked. ${rest}`) : rest;
+  const rest = say(
+    '超出保留期的记录无法验真',
+    'Records past the retention period cannot be checked',
+  );
+  return provenGrams
+    ? say(
+        `其中 ${massText(provenGrams)}已验真，${rest}`,
+        `${massText(provenGrams)} of it checked. ${rest}`,
+      )
+    : rest;
 }
 
 export function Months({ app, overview, verifyMonth }: Shown): View {
@@ -22,14 +30,30 @@ export function Months({ app, overview, verifyMonth }: Shown): View {
     run(async () => {
       setOpened(month);
       const after = await verifyMonth(month);
-      if (after.verification.state === 'failed' || after.months.some((each) => each.month === month && each.state !== 'pending')) return;
-      throw new Error(say('暂时无法验真，请稍后重试。', 'It cannot be checked now. Try again later.'));
+      if (
+        after.verification.state === 'failed' ||
+        after.months.some((each) => each.month === month && each.state !== 'pending')
+      )
+        return;
+      throw new Error(
+        say('暂时无法验真，请稍后重试。', 'It cannot be checked now. Try again later.'),
+      );
     });
-  const row = (each: MonthCheck): View => html`<${Row} data-month=${each.month} data-state=${each.state} title=${monthName(each.month)}
-    detail=${isBusy && opened === each.month ? say('正在验真…', 'Checking…') : stateText(each)} end=${html`<b>${massText(each.grams)}</b>`}
-    onClick=${each.state === 'pending' ? () => open(each.month) : undefined} />`;
+  const row = (each: MonthCheck): View => html`<${Row}
+    data-month=${each.month}
+    data-state=${each.state}
+    title=${monthName(each.month)}
+    detail=${isBusy && opened === each.month ? say('正在验真…', 'Checking…') : stateText(each)}
+    end=${html`<b>${massText(each.grams)}</b>`}
+    onClick=${each.state === 'pending' ? () => open(each.month) : undefined}
+  />`;
   return html`<${Screen} back="" heading=${say('按月验真', 'Checks by month')}>
-    <p class="soft">${say('最近一个月自动验真，更早的月份点开后验真。', 'The newest month is checked at once, and an older one when you open it.')}</p>
+    <p class="soft">
+      ${say(
+        '最近一个月自动验真，更早的月份点开后验真。',
+        'The newest month is checked at once, and an older one when you open it.',
+      )}
+    </p>
     ${verification.state === 'failed' && html`<p>${failedProof(verification.reason)}</p>`}
     ${fault}
     <div class="w-ruled">${months.map(row)}</div>

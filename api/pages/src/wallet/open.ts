@@ -18,7 +18,10 @@ async function seedOf(form: FormData): Promise<string> {
   const seed = seedIn(isChosen ? await file.text() : String(form.get('text')));
   if (seed) return seed;
   throw new Error(
-    say('这不是密钥文件。密钥文件以 -----BEGIN PRIVATE KEY----- 开头。', 'This is not a key file. One begins with -----BEGIN PRIVATE KEY-----.'),
+    say(
+      '这不是密钥文件。密钥文件以 -----BEGIN PRIVATE KEY----- 开头。',
+      'This is not a key file. One begins with -----BEGIN PRIVATE KEY-----.',
+    ),
   );
 }
 
@@ -43,7 +46,15 @@ async function openAsSecond(form: FormData): Promise<void> {
 function AccountField({ account }: { account: string }): View {
   return html`<label>
     ${say('账户编号', 'Account number')}
-    <input name="account" required pattern=${accountForm} defaultValue=${account} autocomplete="off" spellcheck=${false} placeholder=${say('32 位', '32 digits')} />
+    <input
+      name="account"
+      required
+      pattern=${accountForm}
+      defaultValue=${account}
+      autocomplete="off"
+      spellcheck=${false}
+      placeholder=${say('32 位', '32 digits')}
+    />
   </label>`;
 }
 
@@ -55,7 +66,10 @@ function fillAccount(event: Event): void {
 
 const KeepField = (): View => html`<label class="check">
   <input name="keep" type="checkbox" />
-  ${say('在此浏览器中保存密钥。否则关闭页面后就会忘记。', 'Keep the key in this browser. Otherwise it is forgotten when the page is closed.')}
+  ${say(
+    '在此浏览器中保存密钥。否则关闭页面后就会忘记。',
+    'Keep the key in this browser. Otherwise it is forgotten when the page is closed.',
+  )}
 </label>`;
 
 function useOpening(open: (form: FormData) => Promise<void>, reopen: () => void) {
@@ -76,22 +90,40 @@ export function WithKey({ site, reopen }: Visit): View {
   const { isBusy, fault, submit } = useOpening((form) => openWithKey(site, form), reopen);
   return html`<${Screen} back="">
     <h1>${say('用密钥登录', 'Sign in with a key')}</h1>
-    <p class="soft">${say('密钥只在本机签名，不会上传。请只在您信任的运营方网站上使用。', 'The key signs on this device and is never uploaded. Use it only on the site of an operator that you trust.')}</p>
+    <p class="soft">
+      ${say(
+        '密钥只在本机签名，不会上传。请只在您信任的运营方网站上使用。',
+        'The key signs on this device and is never uploaded. Use it only on the site of an operator that you trust.',
+      )}
+    </p>
     <form class="fields" data-open="key" onSubmit=${submit}>
       <${AccountField} account="" />
-      <label>${say('密钥文件', 'Key file')} <input name="file" type="file" accept=".key,.pem" /></label>
+      <label>
+        ${say('密钥文件', 'Key file')} <input name="file" type="file" accept=".key,.pem" />
+      </label>
       <label>
         ${say('或粘贴备份的密钥', 'Or paste your key')}
-        <textarea name="text" rows="3" onInput=${fillAccount} autocomplete="off" spellcheck=${false} placeholder="-----BEGIN PRIVATE KEY-----"></textarea>
+        <textarea
+          name="text"
+          rows="3"
+          onInput=${fillAccount}
+          autocomplete="off"
+          spellcheck=${false}
+          placeholder="-----BEGIN PRIVATE KEY-----"
+        ></textarea>
       </label>
       <${KeepField} />
-      <button disabled=${isBusy}>${isBusy ? say('正在打开…', 'Opening…') : say('登录', 'Sign in')}</button>
+      <button disabled=${isBusy}>
+        ${isBusy ? say('正在打开…', 'Opening…') : say('登录', 'Sign in')}
+      </button>
     </form>
     ${fault}
-    ${site.isDemo &&
-    html`<p class="w-aside">
-      <code>tanjid demo --keep DIR</code>${say(' 把账户编号写入 ', ' writes account numbers to ')}<code>demo.json</code>
-      ${say('，密钥写入 ', ', and keys to ')}<code>keys/wallet-1.key</code>
+    ${site.isDemo && html`<p class="w-aside">
+      <code>tanjid demo --keep DIR</code>
+      ${say(' 把账户编号写入 ', ' writes account numbers to ')}
+      <code>demo.json</code>
+      ${say('，密钥写入 ', ', and keys to ')}
+      <code>keys/wallet-1.key</code>
     </p>`}
   <//>`;
 }
@@ -101,7 +133,10 @@ export function AsSecond({ reopen, rest: [account = ''] }: Visit): View {
   return html`<${Screen} back="">
     <h1>${say('用已登录的手机授权', 'Sign in with your other phone')}</h1>
     <p class="soft">
-      ${say('在已登录的手机上打开「我的 → 我的设备 → 添加一部手机」，即可看到账户编号。', 'Your other phone shows the account number under Me → Devices → Add a phone.')}
+      ${say(
+        '在已登录的手机上打开「我的 → 我的设备 → 添加一部手机」，即可看到账户编号。',
+        'Your other phone shows the account number under Me → Devices → Add a phone.',
+      )}
     </p>
     <form class="fields" data-open="join" onSubmit=${submit}>
       <${AccountField} account=${account} />

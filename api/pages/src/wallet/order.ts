@@ -17,43 +17,103 @@ import type { Shown } from './session.js';
 import { parts, pointsText } from './words.js';
 import { told, useWork } from './work.js';
 
-function Countdown({ wallet, pickup: { until, holdSeconds } }: { wallet: Wallet; pickup: Pickup }): View {
+function Countdown({
+  wallet,
+  pickup: { until, holdSeconds },
+}: {
+  wallet: Wallet;
+  pickup: Pickup;
+}): View {
   const [now, setNow] = useState(wallet.now());
   useInterval(() => setNow(wallet.now()), 1000);
   const left = Math.min(Math.floor((until - now) / 1000), holdSeconds ?? Infinity);
-  if (left <= 0) return html`<p class="fault">${say('兑换已过期，积分将自动退回', 'This code has expired. Your points will be returned')}</p>`;
-  const clock = [left / 3600, (left / 60) % 60, left % 60].map((part) => `${Math.floor(part)}`.padStart(2, '0')).join(':');
-  return html`<small>${say('剩余领取时间', 'Time left')}</small>
-    <b class="w-clock" role="timer">${clock}</b>${holdSeconds && meter(left, holdSeconds)}
-    <small>${say(`${time(until)} 过期，未领取自动退回积分`, `Points return after ${time(until)}`)}</small>`;
+  if (left <= 0)
+    return html`<p class="fault">
+      ${say('兑换已过期，积分将自动退回', 'This code has expired. Your points will be returned')}
+    </p>`;
+  const clock = [left / 3600, (left / 60) % 60, left % 60]
+    .map((part) => `${Math.floor(part)}`.padStart(2, '0'))
+    .join(':');
+  return html`
+    <small>${say('剩余领取时间', 'Time left')}</small>
+    <b class="w-clock" role="timer">${clock}</b>
+    ${holdSeconds && meter(left, holdSeconds)}
+    <small>
+      ${say(`${time(until)} 过期，未领取自动退回积分`, `Points return after ${time(until)}`)}
+    </small>
+  `;
 }
 
-function PickupCode({ wallet, site, refresh, pickup, order }: Shown & { pickup: Pickup; order: OrderState | null }): View {
+function PickupCode({
+  wallet,
+  site,
+  refresh,
+  pickup,
+  order,
+}: Shown & { pickup: Pickup; order: OrderState | null }): View {
   const { isBusy, fault, run } = useWork();
   const { code, title, details, merchantName, isAnswered } = pickup;
   const foot = html`
-    <small>${say('没有网络也能出示，请勿截图转发', 'Works offline. Do not pass on a screenshot')}</small>${fault}
-    <button class="quiet" data-cancel disabled=${isBusy || !isAnswered} onClick=${() => run(() => wallet.cancel(pickup.redemption).then(refresh))}>
+    <small>
+      ${say('没有网络也能出示，请勿截图转发', 'Works offline. Do not pass on a screenshot')}
+    </small>
+    ${fault}
+    <button
+      class="quiet"
+      data-cancel
+      disabled=${isBusy || !isAnswered}
+      onClick=${() => run(() => wallet.cancel(pickup.redemption).then(refresh))}
+    >
       ${say('取消兑换，退回积分', 'Cancel and get the points back')}
     </button>
   `;
   return html`<${Screen} back="rewards" title=${say('待领取', 'To collect')} foot=${foot}>
     <div class="w-center">
       <h1>${say('请向店员出示', 'Show this to the staff')}</h1>
-      <p class="soft">${parts(titleOf(title) + (pickup.quantity > 1 ? ` × ${pickup.quantity}` : ''), pointsText(pickup.points))}</p>
+      <p class="soft">
+        ${parts(
+          titleOf(title) + (pickup.quantity > 1 ? ` × ${pickup.quantity}` : ''),
+          pointsText(pickup.points),
+        )}
+      </p>
       <${Code} text=${code} title=${say('取货码', 'Pickup code')} />
-      <code class="w-digits" data-code>${code.match(/.{1,4}/g)?.map((group) => html`<span>${group}</span>`)}</code>
+      <code class="w-digits" data-code>
+        ${code.match(/.{1,4}/g)?.map((group) => html`<span>${group}</span>`)}
+      </code>
       ${isAnswered
         ? html`<${Countdown} wallet=${wallet} pickup=${pickup} />`
-        : html`<p class="fault" data-sending>${say('正在提交，请勿重复兑换', 'Being sent: do not redeem it again')}</p>`}
+        : html`<p class="fault" data-sending>
+            ${say('正在提交，请勿重复兑换', 'Being sent: do not redeem it again')}
+          </p>`}
     </div>
-    ${merchantName && html`<${Row} lead=${picture(pictureFor(title, details?.icon))} title=${titleOf(merchantName)} detail=${stacked(titleOf(details?.address), titleOf(details?.hours))} />`}
-    ${order && isDemoCity(site) && html`<${DemoTill} merchant=${order.redemption.merchant} code=${code} />`}
+    ${merchantName && html`<${Row}
+      lead=${picture(pictureFor(title, details?.icon))}
+      title=${titleOf(merchantName)}
+      detail=${stacked(titleOf(details?.address), titleOf(details?.hours))}
+    />`}
+    ${order && isDemoCity(site) && html`<${DemoTill}
+      merchant=${order.redemption.merchant}
+      code=${code}
+    />`}
   <//>`;
 }
 
-function Outcome({ wallet, overview, version, pickup, order: { state, redemption, proof } }: Shown & { pickup: Pickup | null; order: OrderState }): View {
-  const { id, title, quantity, confirmed, refunded, confirmed_at: collected, programme } = redemption;
+function Outcome({
+  wallet,
+  overview,
+  version,
+  pickup,
+  order: { state, redemption, proof },
+}: Shown & { pickup: Pickup | null; order: OrderState }): View {
+  const {
+    id,
+    title,
+    quantity,
+    confirmed,
+    refunded,
+    confirmed_at: collected,
+    programme,
+  } = redemption;
   const { value: newest } = useAnswer('newest orders', () => wallet.orders({ limit: 10 }), version);
   const withVoucher = newest?.data.find((each) => each.redemption === id && each.voucher);
   const headings = {
@@ -71,30 +131,59 @@ function Outcome({ wallet, overview, version, pickup, order: { state, redemption
   </div>`;
   const total = massText(overview.totalGrams);
   return html`<${Screen} back="orders" foot=${foot}>
-    <div class="w-done">${picture(pictureFor(title, pickup?.details?.icon))}${state === 'certified' && icon('tick')}</div>
+    <div class="w-done">
+      ${picture(pictureFor(title, pickup?.details?.icon))}
+      ${state === 'certified' && icon('tick')}
+    </div>
     <div class="w-center" role="alert"><h1 data-ended=${state}>${headings[state]}</h1></div>
-    <${Row} title=${html`<b>${titleOf(title)}${quantity > 1 && ` × ${quantity}`}</b>`} detail=${titleOf(pickup?.merchantName)} end=${collected && html`<b>−${pointsText(confirmed)}</b>`} />
-    ${refunded !== '0' && html`<${Refunded} wallet=${wallet} order=${{ redemption: id, refunded }} />`}
+    <${Row}
+      title=${html`<b>${titleOf(title)}${quantity > 1 && ` × ${quantity}`}</b>`}
+      detail=${titleOf(pickup?.merchantName)}
+      end=${collected && html`<b>−${pointsText(confirmed)}</b>`}
+    />
+    ${refunded !== '0' && html`<${Refunded}
+      wallet=${wallet}
+      order=${{ redemption: id, refunded }}
+    />`}
     ${withVoucher && html`<${Voucher} wallet=${wallet} order=${withVoucher} />`}
     <dl class="w-sum">
       ${collected && fact(say('领取时间', 'Collected'), time(collected))}
-      ${fact(say('剩余积分', 'Points left'), html`<span data-balance=${programme}>${count(overview.points.find((each) => each.programme === programme)?.available ?? 0)}</span>`)}
+      ${fact(
+        say('剩余积分', 'Points left'),
+        html`<span data-balance=${programme}>
+          ${count(overview.points.find((each) => each.programme === programme)?.available ?? 0)}
+        </span>`,
+      )}
       ${fact(say('累计减排', 'Saved so far'), say(`仍是 ${total}`, `Still ${total}`))}
-      ${proof?.ok && fact(say('兑换凭证', 'Receipt'), html`<button class="w-more" onClick=${() => save(`receipt-${id}.json`, 'application/json', proof.file)}>
-        ${ticked(say('已在本机验真 · 保存', 'Checked on this phone · Save'))}${icon('next')}
-      </button>`)}
+      ${proof?.ok &&
+        fact(
+          say('兑换凭证', 'Receipt'),
+          html`<button
+            class="w-more"
+            onClick=${() => save(`receipt-${id}.json`, 'application/json', proof.file)}
+          >
+            ${ticked(say('已在本机验真 · 保存', 'Checked on this phone · Save'))}
+            ${icon('next')}
+          </button>`,
+        )}
     </dl>
     ${state === 'failed' && failedProof(proof?.reason)}
   <//>`;
 }
 
 export function Order(shown: Shown): View {
-  const { app, rest: [id = ''] } = shown;
+  const {
+    app,
+    rest: [id = ''],
+  } = shown;
   const [order, setOrder] = useState<OrderState | null>(null);
   useEffect(() => app.watchOrder(id, setOrder), [id]);
   const pickup = useLast(id, app.pickups().find(({ redemption }) => redemption === id) ?? null);
   const lookup = useAnswer(id, async () => pickup ?? told(app.order(id))); // only to report an unknown order
   const isOpen = pickup && (!order || order.state === 'reserved');
-  if (isOpen || order) return html`<${isOpen ? PickupCode : Outcome} ...${shown} pickup=${pickup} order=${order} />`;
-  return html`<${Screen} back="orders" heading=${say('我的兑换', 'My orders')}>${troubleOf(lookup) ?? Waiting()}<//>`;
+  if (isOpen || order)
+    return html`<${isOpen ? PickupCode : Outcome} ...${shown} pickup=${pickup} order=${order} />`;
+  return html`<${Screen} back="orders" heading=${say('我的兑换', 'My orders')}>
+    ${troubleOf(lookup) ?? Waiting()}
+  <//>`;
 }

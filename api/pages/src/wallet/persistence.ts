@@ -3,7 +3,9 @@
 
 /** Only Safari on iOS and iPadOS has this flag, and macOS has no touch screen. */
 const { standalone } = navigator as { standalone?: boolean };
-const isIos = /iPhone|iPad/.test(navigator.userAgent) || (standalone !== undefined && navigator.maxTouchPoints > 1);
+const isIos =
+  /iPhone|iPad/.test(navigator.userAgent) ||
+  (standalone !== undefined && navigator.maxTouchPoints > 1);
 
 export const canExpire = (): boolean => isIos && !standalone;
 
@@ -20,4 +22,10 @@ export function askToPersist(): void {
 }
 
 // Without it, the icon on the home screen is a bookmark that opens Safari.
-if (isIos) document.head.append(Object.assign(document.createElement('meta'), { name: 'apple-mobile-web-app-capable', content: 'yes' }));
+if (isIos)
+  document.head.append(
+    Object.assign(document.createElement('meta'), {
+      name: 'apple-mobile-web-app-capable',
+      content: 'yes',
+    }),
+  );

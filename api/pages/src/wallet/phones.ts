@@ -19,7 +19,8 @@ import { told, useWork } from './work.js';
 function Device({ wallet, phone, done }: { wallet: Wallet; phone: Phone; done: () => void }): View {
   const { ask, asked } = useQuestion();
   const { keyid, name, isThis, from, until } = phone;
-  const shown = name || (isThis ? say('这部手机', 'This phone') : say('另一部手机', 'Another phone'));
+  const shown =
+    name || (isThis ? say('这部手机', 'This phone') : say('另一部手机', 'Another phone'));
   const act = (work: () => Promise<unknown>) => async (): Promise<string> => {
     await told(work());
     done();
@@ -46,19 +47,27 @@ function Device({ wallet, phone, done }: { wallet: Wallet; phone: Phone; done: (
       act: act(() => wallet.stopPhone(keyid)),
     });
   return html`<li>
-    <${Row} lead=${disc('phone', isThis)} title=${shown} end=${isThis && name && html`<small>${say('本机', 'This phone')}</small>`}
-      detail=${parts(from ? say(`${time(from)} 起`, `Since ${time(from)}`) : '', until ? say(`${time(until)} 停用`, `Ends ${time(until)}`) : '')} />
-    ${phone.vouched === false &&
-    html`<p data-unvouched>
+    <${Row}
+      lead=${disc('phone', isThis)}
+      title=${shown}
+      end=${isThis && name && html`<small>${say('本机', 'This phone')}</small>`}
+      detail=${parts(
+        from ? say(`${time(from)} 起`, `Since ${time(from)}`) : '',
+        until ? say(`${time(until)} 停用`, `Ends ${time(until)}`) : '',
+      )}
+    />
+    ${phone.vouched === false && html`<p data-unvouched>
       ${say(
         '这部手机可能受每日额度限制。向登记机构出示身份证明、账户编号和此密钥编号，即可解除：',
         'A daily limit may apply to this phone. To lift it, show a registrar your ID, the number of your account and this key: ',
-      )}<code>${keyid}</code>
+      )}
+      <code>${keyid}</code>
     </p>`}
-    ${!isThis &&
-    html`<p class="buttons">
+    ${!isThis && html`<p class="buttons">
       <button data-stop=${keyid} onClick=${stop}>${say('丢失或被盗', 'Lost or stolen')}</button>
-      ${until === null && html`<button class="quiet" onClick=${remove}>${say('移除', 'Remove')}</button>`}
+      ${until === null && html`<button class="quiet" onClick=${remove}>
+        ${say('移除', 'Remove')}
+      </button>`}
     </p>`}
     ${asked}
   </li>`;
@@ -79,8 +88,14 @@ function AddPhone({ wallet, done }: { wallet: Wallet; done: () => void }): View 
     <summary>${say('添加一部手机', 'Add a phone')}</summary>
     <ol>
       <li>
-        ${say('用新手机扫描此码，或在新手机上打开本页并输入账户编号。', 'Scan this with the new phone. Or open this page there, and enter the number of your account.')}
-        <${Code} text=${address} title=${say('在新手机上打开的网址', 'Address for the new phone')} />
+        ${say(
+          '用新手机扫描此码，或在新手机上打开本页并输入账户编号。',
+          'Scan this with the new phone. Or open this page there, and enter the number of your account.',
+        )}
+        <${Code}
+          text=${address}
+          title=${say('在新手机上打开的网址', 'Address for the new phone')}
+        />
         <code data-account>${wallet.account()}</code>
       </li>
       <li>
@@ -89,7 +104,9 @@ function AddPhone({ wallet, done }: { wallet: Wallet; done: () => void }): View 
       </li>
     </ol>
     ${fault}
-    <p role="status">${isAdded && say('新手机现在可以使用这个账户。', 'The new phone can use the account now.')}</p>
+    <p role="status">
+      ${isAdded && say('新手机现在可以使用这个账户。', 'The new phone can use the account now.')}
+    </p>
   </details>`;
 }
 
@@ -120,14 +137,24 @@ function OwnKey({ reopen }: { reopen: () => void }): View {
     <div>
       <label class="check">
         <input type="checkbox" name="keep" checked=${isStored} onChange=${change} />
-        ${say('在此浏览器中保存密钥。能打开此浏览器的人都可以使用您的积分。', 'Keep the key in this browser. Anyone who can open the browser can then use your points.')}
+        ${say(
+          '在此浏览器中保存密钥。能打开此浏览器的人都可以使用您的积分。',
+          'Keep the key in this browser. Anyone who can open the browser can then use your points.',
+        )}
       </label>
       <p class="buttons">
-        <button class="quiet" onClick=${() => save('wallet.key', 'application/x-pem-file', keyFileOf(ownSeed()))}>
+        <button
+          class="quiet"
+          onClick=${() => save('wallet.key', 'application/x-pem-file', keyFileOf(ownSeed()))}
+        >
           ${say('将密钥存为文件', 'Save the key as a file')}
         </button>
-        <a class="button quiet" href=${to('wallet', 'backup')}>${say('无法下载？复制密钥', 'No download? Copy the key')}</a>
-        <button class="quiet" data-close onClick=${forget}>${say('退出并删除本机密钥', 'Sign out and delete the key')}</button>
+        <a class="button quiet" href=${to('wallet', 'backup')}>
+          ${say('无法下载？复制密钥', 'No download? Copy the key')}
+        </a>
+        <button class="quiet" data-close onClick=${forget}>
+          ${say('退出并删除本机密钥', 'Sign out and delete the key')}
+        </button>
       </p>
     </div>
     ${asked}
@@ -135,12 +162,23 @@ function OwnKey({ reopen }: { reopen: () => void }): View {
 }
 
 export function Phones({ wallet, version, refresh, reopen }: Shown): View {
-  const { value: phones, problem } = useAnswer('wallet phones', () => told(wallet.phones()), version);
+  const { value: phones, problem } = useAnswer(
+    'wallet phones',
+    () => told(wallet.phones()),
+    version,
+  );
   return html`<${Screen} back="me" heading=${say('我的设备', 'Devices')}>
     ${problem && html`<${Problems} problem=${problem} />`}
     ${!problem && !phones && Waiting()}
     <ul class="w-entries">
-      ${phones?.map((phone) => html`<${Device} key=${phone.keyid} wallet=${wallet} phone=${phone} done=${refresh} />`)}
+      ${phones?.map(
+        (phone) => html`<${Device}
+          key=${phone.keyid}
+          wallet=${wallet}
+          phone=${phone}
+          done=${refresh}
+        />`,
+      )}
     </ul>
     <${AddPhone} wallet=${wallet} done=${refresh} />
     <${OwnKey} reopen=${reopen} />

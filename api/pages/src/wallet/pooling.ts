@@ -11,28 +11,51 @@ import type { Shown } from './session.js';
 import { told, useWork } from './work.js';
 
 const heading = (): string => say('减排量归集', 'Pooling');
-const usePooling = ({ app, version }: Shown) => useAnswer('pooling', () => told(app.pooling()), version);
+const usePooling = ({ app, version }: Shown) =>
+  useAnswer('pooling', () => told(app.pooling()), version);
 const canStop = ({ since, waitingGrams }: Pooling): boolean => since !== null || waitingGrams > 0;
 
 function StopButton({ app, refresh }: Shown): View {
   const { isBusy, fault, run } = useWork();
   const unheard = (): never => {
-    throw new Error(say(
-      '本机已停止签署，但暂时无法通知平台，已签署的部分仍可能被归集。请联网后重试。',
-      'This phone has stopped signing, but cannot reach the operator, who may still pool what was signed. Try again online.',
-    ));
+    throw new Error(
+      say(
+        '本机已停止签署，但暂时无法通知平台，已签署的部分仍可能被归集。请联网后重试。',
+        'This phone has stopped signing, but cannot reach the operator, who may still pool what was signed. Try again online.',
+      ),
+    );
   };
-  return html`<div class="w-actions">
-    <button class="quiet" data-stop-pooling disabled=${isBusy} onClick=${() => run(() => app.stopPooling().then(refresh, unheard))}>${say('停止归集', 'Stop pooling')}</button>
-  </div>${fault}`;
+  return html`
+    <div class="w-actions">
+      <button
+        class="quiet"
+        data-stop-pooling
+        disabled=${isBusy}
+        onClick=${() => run(() => app.stopPooling().then(refresh, unheard))}
+      >
+        ${say('停止归集', 'Stop pooling')}
+      </button>
+    </div>
+    ${fault}
+  `;
 }
 
 export function PoolingRow(shown: Shown): View {
   const { value } = usePooling(shown);
   if (!value || !(value.offer || canStop(value))) return null;
-  const detail = value.since ? say('已授权：每月把减排量转让给平台', 'On: your savings go to the operator each month') : say('未授权', 'Off');
-  return html`<${Row} data-pooling=${value.since ? 'on' : 'off'} lead=${icon('out')} href=${to('wallet', 'pooling')} title=${heading()} detail=${detail} />
-    ${canStop(value) && html`<${StopButton} ...${shown} />`}`;
+  const detail = value.since
+    ? say('已授权：每月把减排量转让给平台', 'On: your savings go to the operator each month')
+    : say('未授权', 'Off');
+  return html`
+    <${Row}
+      data-pooling=${value.since ? 'on' : 'off'}
+      lead=${icon('out')}
+      href=${to('wallet', 'pooling')}
+      title=${heading()}
+      detail=${detail}
+    />
+    ${canStop(value) && html`<${StopButton} ...${shown} />`}
+  `;
 }
 
 function Consent(shown: Shown & { pooling: Pooling }): View {
@@ -40,30 +63,69 @@ function Consent(shown: Shown & { pooling: Pooling }): View {
   const { offer, since, signsHere, waitingGrams, pooledGrams } = pooling;
   const { isBusy, fault, run } = useWork();
   const named = useAnswer(`member ${offer?.to}`, async () => offer && app.memberName(offer.to));
-  if (!offer) return html`<p class="soft">${say('此账户暂不支持归集。', 'Pooling is not offered for this account.')}</p>`;
-  const [operator, held] = [titleOf(named.value ?? undefined, offer.to), massText(Number(overview.home.grams))];
+  if (!offer)
+    return html`<p class="soft">
+      ${say('此账户暂不支持归集。', 'Pooling is not offered for this account.')}
+    </p>`;
+  const [operator, held] = [
+    titleOf(named.value ?? undefined, offer.to),
+    massText(Number(overview.home.grams)),
+  ];
   return html`
-    ${point('out', say('你转让的', 'You give up'), say(
-      `现有的 ${held}和今后的减排量归${operator}所有，可由其出售。转让后不能收回，也不能再用于捐赠或抵消。`,
-      `Your ${held} and future savings go to ${operator}, which may sell them. You cannot take them back, give them, or offset with them.`,
-    ))}
-    ${point('gift', say(`你得到的（由${operator}发放）`, `You get, from ${operator}`), titleOf(offer.reward))}
-    ${point('home', say('保持不变的', 'You keep'), say('累计减排、已点亮的窗和全部积分。', 'Your lifetime total, your street and all your points.'))}
-    ${point('stop', say('随时可以停止', 'Stop at any time'), say(
-      '打开碳账户时，本机每月自动签署一次。停止后，平台尚未提交的部分仍归你所有。',
-      'This phone signs once a month, when you open the wallet. If you stop, you keep what the operator has not submitted.',
-    ))}
+    ${point(
+      'out',
+      say('你转让的', 'You give up'),
+      say(
+        `现有的 ${held}和今后的减排量归${operator}所有，可由其出售。转让后不能收回，也不能再用于捐赠或抵消。`,
+        `Your ${held} and future savings go to ${operator}, which may sell them. You cannot take them back, give them, or offset with them.`,
+      ),
+    )}
+    ${point(
+      'gift',
+      say(`你得到的（由${operator}发放）`, `You get, from ${operator}`),
+      titleOf(offer.reward),
+    )}
+    ${point(
+      'home',
+      say('保持不变的', 'You keep'),
+      say(
+        '累计减排、已点亮的窗和全部积分。',
+        'Your lifetime total, your street and all your points.',
+      ),
+    )}
+    ${point(
+      'stop',
+      say('随时可以停止', 'Stop at any time'),
+      say(
+        '打开碳账户时，本机每月自动签署一次。停止后，平台尚未提交的部分仍归你所有。',
+        'This phone signs once a month, when you open the wallet. If you stop, you keep what the operator has not submitted.',
+      ),
+    )}
     <p class="w-aside w-terms">${termsText(offer.text)}</p>
     ${(canStop(pooling) || pooledGrams > 0) && html`<dl class="w-facts" data-pooled>
-      ${since && fact(say('授权时间', 'Agreed'), time(since * 1000), signsHere ? null : say('由另一台设备签署', 'Another device signs'))}
+      ${since &&
+        fact(
+          say('授权时间', 'Agreed'),
+          time(since * 1000),
+          signsHere ? null : say('由另一台设备签署', 'Another device signs'),
+        )}
       ${fact(say('待归集', 'Signed, not yet pooled'), massText(waitingGrams))}
       ${fact(say('已归集', 'Pooled so far'), massText(pooledGrams))}
     </dl>`}
-    ${!signsHere && html`<div class="w-actions">
-      <button data-start-pooling disabled=${isBusy} onClick=${() => run(() => app.startPooling(offer).finally(refresh))}>
-        ${since ? say('同意在本机签署', 'Agree on this device too') : say('同意并授权归集', 'Agree and start pooling')}
-      </button>
-    </div>${fault}`}
+    ${!signsHere && html`
+      <div class="w-actions">
+        <button
+          data-start-pooling
+          disabled=${isBusy}
+          onClick=${() => run(() => app.startPooling(offer).finally(refresh))}
+        >
+          ${since
+            ? say('同意在本机签署', 'Agree on this device too')
+            : say('同意并授权归集', 'Agree and start pooling')}
+        </button>
+      </div>
+      ${fault}
+    `}
     ${canStop(pooling) && html`<${StopButton} ...${shown} />`}
   `;
 }
@@ -71,6 +133,8 @@ function Consent(shown: Shown & { pooling: Pooling }): View {
 export function PoolingScreen(shown: Shown): View {
   const answer = usePooling(shown);
   return html`<${Screen} back="me" heading=${heading()}>
-    ${answer.value ? html`<${Consent} ...${shown} pooling=${answer.value} />` : (troubleOf(answer) ?? Waiting())}
+    ${answer.value
+      ? html`<${Consent} ...${shown} pooling=${answer.value} />`
+      : (troubleOf(answer) ?? Waiting())}
   <//>`;
 }

@@ -34,7 +34,16 @@ function byReader(reads: Read[]): DayOfReader[] {
   const days = new Map<string, DayOfReader>();
   for (const read of reads) {
     const { time, member, task, what, token_by, node_member, batch, redemption } = read;
-    const key = [day(time), member, task, what, token_by, node_member, batch && 'batch', redemption].join();
+    const key = [
+      day(time),
+      member,
+      task,
+      what,
+      token_by,
+      node_member,
+      batch && 'batch',
+      redemption,
+    ].join();
     const known = days.get(key) ?? { newest: read, times: 0, batches: [] };
     known.times += read.times;
     if (batch) known.batches.push(batch);
@@ -68,7 +77,9 @@ function Row({ read, names }: { read: DayOfReader; names: ReturnType<typeof useM
   return html`
     <span><b>${name}</b> <span class="soft">${taskName(newest)}</span></span>
     <span class="soft">${dayName(newest.time)}</span>
-    <small data-read=${newest.what}>${say(`查看了${whatWasRead(read)}`, `Read ${whatWasRead(read)}`)}</small>
+    <small data-read=${newest.what}>
+      ${say(`查看了${whatWasRead(read)}`, `Read ${whatWasRead(read)}`)}
+    </small>
     <small>
       ${isRepeated && say(`当天 ${count(times)} 次`, `${count(times)} times that day`)}
       ${isRepeated && (maker || batch) && ' · '}
@@ -80,12 +91,27 @@ function Row({ read, names }: { read: DayOfReader; names: ReturnType<typeof useM
 }
 
 /** Each node lists only what it has shown itself. */
-function Completeness({ reads, names }: { reads: Reads; names: ReturnType<typeof useMembers> }): View {
-  const others = reads.missing.map((member) => titleOf(names.get(member), member)).join(say('、', ', '));
+function Completeness({
+  reads,
+  names,
+}: {
+  reads: Reads;
+  names: ReturnType<typeof useMembers>;
+}): View {
+  const others = reads.missing
+    .map((member) => titleOf(names.get(member), member))
+    .join(say('、', ', '));
   return html`<p class="w-aside">
     ${say(`清单从${day(reads.since)}开始。`, `The list begins on ${day(reads.since)}. `)}
-    ${others && say(`这里只有本节点的记录，${others}的节点另有清单。`, `It is from this node. These members have nodes with lists of their own: ${others}. `)}
-    ${say('节点的运维人员直接读取磁盘时，不会留下记录。', 'Nobody sees it when the operator of a node reads its disk.')}
+    ${others &&
+      say(
+        `这里只有本节点的记录，${others}的节点另有清单。`,
+        `It is from this node. These members have nodes with lists of their own: ${others}. `,
+      )}
+    ${say(
+      '节点的运维人员直接读取磁盘时，不会留下记录。',
+      'Nobody sees it when the operator of a node reads its disk.',
+    )}
   </p>`;
 }
 
@@ -101,9 +127,25 @@ export function Readers({ wallet, version }: Shown): View {
     byReader(reads).map((each) => html`<${Row} read=${each} names=${names} />`);
   return html`<${Screen} back="me">
     <h1>${say('谁看过我的数据', 'Who has read my data')}</h1>
-    <p class="soft">${say('只有职责需要时才能查看，查看会留下记录。', 'Organisations may read only for a task, and reads are logged.')}</p>
-    <${Lines} name="wallet reads" read=${read} version=${version} rows=${rows} empty=${say('暂无查看记录', 'No reads are logged')} />
+    <p class="soft">
+      ${say(
+        '只有职责需要时才能查看，查看会留下记录。',
+        'Organisations may read only for a task, and reads are logged.',
+      )}
+    </p>
+    <${Lines}
+      name="wallet reads"
+      read=${read}
+      version=${version}
+      rows=${rows}
+      empty=${say('暂无查看记录', 'No reads are logged')}
+    />
     ${newest && html`<${Completeness} reads=${newest} names=${names} />`}
-    <small>${say('公众能看到捐赠和兑换的数额，但看不到是谁；行程只公布整批的总数。', 'The public sees amounts given and spent, but not by whom, and trips only as the total of a batch.')}</small>
+    <small>
+      ${say(
+        '公众能看到捐赠和兑换的数额，但看不到是谁；行程只公布整批的总数。',
+        'The public sees amounts given and spent, but not by whom, and trips only as the total of a batch.',
+      )}
+    </small>
   <//>`;
 }

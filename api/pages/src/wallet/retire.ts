@@ -26,18 +26,27 @@ function Done({ wallet, made }: { wallet: Wallet; made: Made }): View {
     greeting: name,
     headline: say(`我抵消了 ${massText(grams)}二氧化碳`, `I offset ${massText(grams)} of CO₂`),
     scene: skyline(),
-    caption: say('这些减排量已用于抵消排放，不可重复使用。', 'These credits are retired and cannot be used again.'),
+    caption: say(
+      '这些减排量已用于抵消排放，不可重复使用。',
+      'These credits are retired and cannot be used again.',
+    ),
     invitation: say('扫码验证证书', 'Scan to verify the certificate'),
     address: nodeAddress() + to('certificate', retirement),
   };
   return html`<div class="w-aside" role="status">
     <p>
       <b>${say(`已抵消 ${count(grams)} 克。`, `${count(grams)} g offset.`)}</b>
-      ${' '}<${Mark} is=${verdict.ok ? 'checked' : 'wrong'} full />
+      ${' '}
+      <${Mark} is=${verdict.ok ? 'checked' : 'wrong'} full />
     </p>
     <p class="buttons">
-      <a class="button" href=${certificatePage(wallet, retirement, name)}>${say('打开证书', 'Open the certificate')}</a>
-      <button class="quiet" onClick=${() => save(`certificate-${retirement}.json`, 'application/json', file)}>
+      <a class="button" href=${certificatePage(wallet, retirement, name)}>
+        ${say('打开证书', 'Open the certificate')}
+      </a>
+      <button
+        class="quiet"
+        onClick=${() => save(`certificate-${retirement}.json`, 'application/json', file)}
+      >
         ${say('保存为文件', 'Save it as a file')}
       </button>
       <${ShareButton} card=${card} title=${say('分享', 'Share')} />
@@ -72,29 +81,61 @@ export function Retire({ wallet, overview: { home } }: Shown): View {
   };
   return html`<${Screen} back="give">
     <h1>${say('抵消排放，领取证书', 'Offset emissions and get a certificate')}</h1>
-    <p class="soft">${say('用减排量抵消自己的排放，累计减排不变。', 'Use your savings against your own emissions. Your total stays.')}</p>
+    <p class="soft">
+      ${say(
+        '用减排量抵消自己的排放，累计减排不变。',
+        'Use your savings against your own emissions. Your total stays.',
+      )}
+    </p>
     ${made && html`<${Done} wallet=${wallet} made=${made} />`}
-    ${!source && html`<p class="w-aside">${say('暂无可用的减排量', 'You have no savings to use')}</p>`}
-    ${source &&
-      html`<form class="fields" onSubmit=${retire}>
-        <label>
-          ${say('减排量来源', 'Savings to use')}
-          <select name="class" value=${source?.class} onChange=${(event: Event) => choose((event.currentTarget as HTMLSelectElement).value)}>
-            ${held.map((each) => html`<option value=${each.class}>${massText(each.held)} · ${titleOf(each.title, each.class)}</option>`)}
-          </select>
-        </label>
-        <label>
-          ${say('抵消量（克）', 'Amount in grams')}
-          <input key=${source?.class} name="grams" required inputmode="numeric" pattern="[1-9][0-9]{0,17}" autocomplete="off" placeholder="500" />
-          <small>${say('数额会公开，建议填整百克，以免对应到某次行程。', 'The amount is public. Whole hundreds cannot be matched to a trip.')}</small>
-        </label>
-        <label>
-          ${say('证书上的姓名（选填）', 'Name on the certificate (optional)')}
-          <input name="name" maxlength="80" autocomplete="name" />
-          <small>${say('姓名仅显示在证书上，不写入账本', 'The name shows only on the certificate, never in the ledger')}</small>
-        </label>
-        <button>${say('下一步', 'Continue')}</button>
-      </form>`}
+    ${!source && html`<p class="w-aside">
+      ${say('暂无可用的减排量', 'You have no savings to use')}
+    </p>`}
+    ${source && html`<form class="fields" onSubmit=${retire}>
+      <label>
+        ${say('减排量来源', 'Savings to use')}
+        <select
+          name="class"
+          value=${source?.class}
+          onChange=${(event: Event) => choose((event.currentTarget as HTMLSelectElement).value)}
+        >
+          ${held.map(
+            (each) => html`<option value=${each.class}>
+              ${massText(each.held)} · ${titleOf(each.title, each.class)}
+            </option>`,
+          )}
+        </select>
+      </label>
+      <label>
+        ${say('抵消量（克）', 'Amount in grams')}
+        <input
+          key=${source?.class}
+          name="grams"
+          required
+          inputmode="numeric"
+          pattern="[1-9][0-9]{0,17}"
+          autocomplete="off"
+          placeholder="500"
+        />
+        <small>
+          ${say(
+            '数额会公开，建议填整百克，以免对应到某次行程。',
+            'The amount is public. Whole hundreds cannot be matched to a trip.',
+          )}
+        </small>
+      </label>
+      <label>
+        ${say('证书上的姓名（选填）', 'Name on the certificate (optional)')}
+        <input name="name" maxlength="80" autocomplete="name" />
+        <small>
+          ${say(
+            '姓名仅显示在证书上，不写入账本',
+            'The name shows only on the certificate, never in the ledger',
+          )}
+        </small>
+      </label>
+      <button>${say('下一步', 'Continue')}</button>
+    </form>`}
     ${asked}
   <//>`;
 }

@@ -22,23 +22,57 @@ function categoryOf(reward: Reward): string {
 }
 
 function durationText(seconds: number): string {
-  const [size, zh, en] = seconds % 3600 === 0 ? [3600, '小时', 'hour'] : seconds >= 60 ? [60, '分钟', 'minute'] : [1, '秒钟', 'second'];
+  const [size, zh, en] =
+    seconds % 3600 === 0
+      ? [3600, '小时', 'hour']
+      : seconds >= 60
+        ? [60, '分钟', 'minute']
+        : [1, '秒钟', 'second'];
   const units = Math.floor(seconds / size);
   return say(`${count(units)}${zh}`, `${count(units)} ${en}${units === 1 ? '' : 's'}`);
 }
 
-function Conditions({ reward: { offer, details, merchantName, holdSeconds }, now }: { reward: Reward; now: number }): View {
+function Conditions({
+  reward: { offer, details, merchantName, holdSeconds },
+  now,
+}: {
+  reward: Reward;
+  now: number;
+}): View {
   const [hold, deadline] = [durationText(holdSeconds), time(now + holdSeconds * 1000)];
   const { limit, refund_days: days } = offer;
-  const period = limit && { offer: say('每人', 'per person'), day: say('每人每天', 'a day'), month: say('每人每月', 'a month') }[limit.window];
-  const terms = titleOf(details?.terms) || (offer.terms !== sha256Hex('') && say('暂无法显示，请向商户咨询', 'Not available here: ask the shop'));
+  const period =
+    limit &&
+    {
+      offer: say('每人', 'per person'),
+      day: say('每人每天', 'a day'),
+      month: say('每人每月', 'a month'),
+    }[limit.window];
+  const terms =
+    titleOf(details?.terms) ||
+    (offer.terms !== sha256Hex('') &&
+      say('暂无法显示，请向商户咨询', 'Not available here: ask the shop'));
   return html`<dl class="w-facts">
-    ${fact(say('领取门店', 'Where'), titleOf(merchantName), stacked(titleOf(details?.address), titleOf(details?.hours)))}
-    ${fact(say('领取时限', 'When'), html`<b>${say(`${hold}内`, `Within ${hold}`)}</b>`, say(`${deadline} 前出示取货码`, `Collect by ${deadline}`))}
+    ${fact(
+      say('领取门店', 'Where'),
+      titleOf(merchantName),
+      stacked(titleOf(details?.address), titleOf(details?.hours)),
+    )}
+    ${fact(
+      say('领取时限', 'When'),
+      html`<b>${say(`${hold}内`, `Within ${hold}`)}</b>`,
+      say(`${deadline} 前出示取货码`, `Collect by ${deadline}`),
+    )}
     ${fact(say('过期未领', 'If missed'), say('积分自动退回', 'Your points are returned'))}
-    ${fact(say('取消退还', 'Cancelling'), say('领取前可随时取消', 'Any time before pickup'),
-      days ? say(`领取后 ${days} 天内，可联系商户退积分`, `The shop has a ${days}-day refund period`) : say('领取后不可退', 'No refund after pickup'))}
-    ${limit && fact(say('限兑', 'Limit'), say(`${period} ${limit.units} 份`, `${limit.units} ${period}`))}
+    ${fact(
+      say('取消退还', 'Cancelling'),
+      say('领取前可随时取消', 'Any time before pickup'),
+      days
+        ? say(`领取后 ${days} 天内，可联系商户退积分`, `The shop has a ${days}-day refund period`)
+        : say('领取后不可退', 'No refund after pickup'),
+    )}
+    ${limit &&
+      fact(say('限兑', 'Limit'), say(`${period} ${limit.units} 份`, `${limit.units} ${period}`))}
     ${terms && fact(say('使用须知', 'Terms'), html`<span class="w-terms">${terms}</span>`)}
   </dl>`;
 }
@@ -52,21 +86,55 @@ function Terms({ app, wallet, refresh, reward }: Shown & { reward: Reward }): Vi
     run(async () => go('order', (await app.redeem(reward, quantity).finally(refresh)).redemption));
   };
   const cost = pointsText(price) + (quantity > 1 ? ` × ${quantity}` : '');
-  const obstacle = stock === 0 ? say('已兑完', 'Sold out') : missingPoints ? say(`还差 ${pointsText(missingPoints)}`, `${pointsText(missingPoints)} to go`) : '';
-  const detail = html`<b>${pointsText(price)}</b>
-    ${!obstacle && !isBusy && quantity === 1 && html`<small>${say(`兑换后剩余 ${count(pointsAfter)}`, `${count(pointsAfter)} left afterwards`)}</small>`}`;
-  return html`<${Sheet} title=${titleOf(reward.title)} lead=${picture(pictureOf(reward))} detail=${detail} close=${() => go('rewards')}>
+  const obstacle =
+    stock === 0
+      ? say('已兑完', 'Sold out')
+      : missingPoints
+        ? say(`还差 ${pointsText(missingPoints)}`, `${pointsText(missingPoints)} to go`)
+        : '';
+  const detail = html`
+    <b>${pointsText(price)}</b>
+    ${!obstacle && !isBusy && quantity === 1 && html`<small>
+      ${say(`兑换后剩余 ${count(pointsAfter)}`, `${count(pointsAfter)} left afterwards`)}
+    </small>`}
+  `;
+  return html`<${Sheet}
+    title=${titleOf(reward.title)}
+    lead=${picture(pictureOf(reward))}
+    detail=${detail}
+    close=${() => go('rewards')}
+  >
     <${Conditions} reward=${reward} now=${wallet.now()} />
     <form onSubmit=${redeem}>
-      ${offer.quantity_max > 1 && pointsAfter >= price &&
-      html`<label class="w-quantity"><span class="soft">${say('数量', 'Quantity')}</span>
-        <input type="number" min="1" max=${offer.quantity_max} defaultValue="1" required onInput=${(event: Event) => setQuantity(Number((event.target as HTMLInputElement).value))} />
+      ${offer.quantity_max > 1 && pointsAfter >= price && html`<label class="w-quantity">
+        <span class="soft">${say('数量', 'Quantity')}</span>
+        <input
+          type="number"
+          min="1"
+          max=${offer.quantity_max}
+          defaultValue="1"
+          required
+          onInput=${(event: Event) => setQuantity(Number((event.target as HTMLInputElement).value))}
+        />
       </label>`}
-      ${!isBusy && wallet.codes().some((code) => code.offer === offer.offer) && html`<p class="w-aside">${say('您已有一份待领取，这将再兑换一份。', 'You already have one to collect. This adds another.')}</p>`}
+      ${!isBusy && wallet.codes().some((code) => code.offer === offer.offer) && html`<p
+        class="w-aside"
+      >
+        ${say(
+          '您已有一份待领取，这将再兑换一份。',
+          'You already have one to collect. This adds another.',
+        )}
+      </p>`}
       ${fault}
       <div class="w-foot">
-        <button data-redeem disabled=${isBusy || obstacle !== ''}>${isBusy ? say('正在兑换…', 'Redeeming…') : obstacle || say(`确认兑换 · ${cost}`, `Redeem for ${cost}`)}</button>
-        <small>${say('兑换只扣积分，累计减排不变', 'This spends points only; your total stays')}</small>
+        <button data-redeem disabled=${isBusy || obstacle !== ''}>
+          ${isBusy
+            ? say('正在兑换…', 'Redeeming…')
+            : obstacle || say(`确认兑换 · ${cost}`, `Redeem for ${cost}`)}
+        </button>
+        <small>
+          ${say('兑换只扣积分，累计减排不变', 'This spends points only; your total stays')}
+        </small>
       </div>
     </form>
   <//>`;
@@ -74,7 +142,11 @@ function Terms({ app, wallet, refresh, reward }: Shown & { reward: Reward }): Vi
 
 function notesOn({ expiring, pending, held }: Points): string {
   return parts(
-    expiring && say(`${pointsText(expiring.points)}有效期至 ${dayName(expiring.on)}`, `${pointsText(expiring.points)} valid through ${dayName(expiring.on)}`),
+    expiring &&
+      say(
+        `${pointsText(expiring.points)}有效期至 ${dayName(expiring.on)}`,
+        `${pointsText(expiring.points)} valid through ${dayName(expiring.on)}`,
+      ),
     pending > 0 && say(`${count(pending)} 即将到账`, `${count(pending)} pending`),
     held > 0 && say(`${count(held)} 待核销`, `${count(held)} reserved`),
   );
@@ -82,8 +154,14 @@ function notesOn({ expiring, pending, held }: Points): string {
 
 function tile(reward: Reward): View {
   const { offer, title, price, merchantName, stock, missingPoints } = reward;
-  const note = missingPoints ? say(`还差 ${count(missingPoints)}`, `${count(missingPoints)} to go`) : stock !== null && say(`剩 ${count(stock)} 份`, `${count(stock)}\u00a0left`);
-  return html`<a key=${offer.offer} data-buy=${offer.offer} href=${to('wallet', 'rewards', offer.offer)}>
+  const note = missingPoints
+    ? say(`还差 ${count(missingPoints)}`, `${count(missingPoints)} to go`)
+    : stock !== null && say(`剩 ${count(stock)} 份`, `${count(stock)}\u00a0left`);
+  return html`<a
+    key=${offer.offer}
+    data-buy=${offer.offer}
+    href=${to('wallet', 'rewards', offer.offer)}
+  >
     ${picture(pictureOf(reward))}
     <p><span>${titleOf(title)}</span><b>${figure([count(price), say('积分', 'points')])}</b></p>
     <small>${parts(titleOf(merchantName), note)}</small>
@@ -91,7 +169,12 @@ function tile(reward: Reward): View {
 }
 
 export function Rewards(shown: Shown): View {
-  const { app, overview: { points }, version, rest: [wanted] } = shown;
+  const {
+    app,
+    overview: { points },
+    version,
+    rest: [wanted],
+  } = shown;
   const answer = useAnswer(JSON.stringify(points), () => told(app.rewards()), version);
   const all = useLast('rewards', answer.value);
   const [programme, setProgramme] = useState(points[0]?.programme);
@@ -103,19 +186,41 @@ export function Rewards(shown: Shown): View {
   const chosen = all?.find(({ offer }) => offer.offer === wanted);
   return html`<${Screen} heading=${say('兑好礼', 'Rewards')}>
     <div class="w-head w-purse">
-      <p><b data-balance=${own?.programme}>${count(own?.available ?? 0)}</b> ${titleOf(own?.title, say('积分', 'points'))}</p>
+      <p>
+        <b data-balance=${own?.programme}>${count(own?.available ?? 0)}</b> ${titleOf(
+          own?.title,
+          say('积分', 'points'),
+        )}
+      </p>
       ${more(say('我的兑换', 'My orders'), to('wallet', 'orders'))}
     </div>
     <small>${own && notesOn(own)}</small>
-    ${points.map((each) => each !== own &&
-      html`<button class="w-more" onClick=${() => setProgramme(each.programme)}>${titleOf(each.title)} ${count(each.available)}${icon('next')}</button>`)}
+    ${points.map(
+      (each) =>
+        each !== own &&
+        html`<button class="w-more" onClick=${() => setProgramme(each.programme)}>
+          ${titleOf(each.title)} ${count(each.available)}
+          ${icon('next')}
+        </button>`,
+    )}
     <${Pickups} ...${shown} />
-    ${categories.length > 2 &&
-    html`<p class="w-chips">${categories.map((each) => html`<button aria-pressed=${each === filter} onClick=${() => setCategory(each)}>${each || say('全部', 'All')}</button>`)}</p>`}
+    ${categories.length > 2 && html`<p class="w-chips">
+      ${categories.map(
+        (each) => html`<button aria-pressed=${each === filter} onClick=${() => setCategory(each)}>
+          ${each || say('全部', 'All')}
+        </button>`,
+      )}
+    </p>`}
     ${!all && (troubleOf(answer) ?? Waiting())}
-    ${all && wanted && !chosen && html`<p class="w-aside" role="status">${say('这份好礼已下架或已兑完', 'This reward is no longer available')}</p>`}
-    ${all && !rewards.length && html`<p class="w-aside">${say('暂无可兑换的好礼', 'There are no rewards at the moment')}</p>`}
-    <div class="w-goods">${rewards.filter((each) => !filter || categoryOf(each) === filter).map(tile)}</div>
+    ${all && wanted && !chosen && html`<p class="w-aside" role="status">
+      ${say('这份好礼已下架或已兑完', 'This reward is no longer available')}
+    </p>`}
+    ${all && !rewards.length && html`<p class="w-aside">
+      ${say('暂无可兑换的好礼', 'There are no rewards at the moment')}
+    </p>`}
+    <div class="w-goods">
+      ${rewards.filter((each) => !filter || categoryOf(each) === filter).map(tile)}
+    </div>
     ${chosen && html`<${Terms} key=${wanted} ...${shown} reward=${chosen} />`}
   <//>`;
 }

@@ -5,15 +5,24 @@ import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { fieldsOf } from './work.js';
 
-const isJoin = (text: string): boolean => /^([0-9a-f]{32}\.){2}\d+\.[\w+/=]+\.[\w+/=]+(\..{0,60})?$/.test(text);
+const isJoin = (text: string): boolean =>
+  /^([0-9a-f]{32}\.){2}\d+\.[\w+/=]+\.[\w+/=]+(\..{0,60})?$/.test(text);
 
-export function ScanJoin({ take, isBusy }: { take: (text: string) => void; isBusy: boolean }): View {
+export function ScanJoin({
+  take,
+  isBusy,
+}: {
+  take: (text: string) => void;
+  isBusy: boolean;
+}): View {
   const [isOpen, setOpen] = useState(false);
   const [hint, setHint] = useState('');
   const found = (text: string | null): void => {
     const isRight = text !== null && isJoin(text);
     setOpen(false);
-    setHint(isRight ? '' : say('这不是新手机显示的码。', 'This is not the code that a new phone shows.'));
+    setHint(
+      isRight ? '' : say('这不是新手机显示的码。', 'This is not the code that a new phone shows.'),
+    );
     if (isRight) take(text);
   };
   const fail = (): void => {

@@ -54,8 +54,14 @@ export const lastSite = (): Site | null => knownSite;
 
 export async function readSite(): Promise<Site> {
   const asked = askRoot<{ name: Bilingual; demo?: boolean; gateways?: { wallet?: string } }>();
-  const [{ policy, ledger }, { name, demo = false, gateways }] = await Promise.all([trust(), asked]);
-  const gatewayUrl = gateways?.wallet && !isSaved ? new URL(gateways.wallet, nodeAddress()).href.replace(/\/$/, '') : null;
+  const [{ policy, ledger }, { name, demo = false, gateways }] = await Promise.all([
+    trust(),
+    asked,
+  ]);
+  const gatewayUrl =
+    gateways?.wallet && !isSaved
+      ? new URL(gateways.wallet, nodeAddress()).href.replace(/\/$/, '')
+      : null;
   const site = { name, isDemo: demo, gatewayUrl, policy, ledger };
   if (!knownSite || JSON.stringify(site) !== JSON.stringify(knownSite)) {
     knownSite = site;
@@ -100,10 +106,21 @@ const storeOf = (opened: number): typeof store => ({
 /** Stores the key that is about to get an account. Refuses to overwrite the key of another window's account. */
 export function keepNewKey(): void {
   if (!isKept() && recallJson<State>(name)?.account) {
-    throw new Error(say('此浏览器已登录其他账户，请刷新页面。', 'This browser already has an account. Reload the page.'));
+    throw new Error(
+      say(
+        '此浏览器已登录其他账户，请刷新页面。',
+        'This browser already has an account. Reload the page.',
+      ),
+    );
   }
   keep(true);
-  if (!isKept()) throw new Error(say('浏览器无法保存密钥，请允许本网站存储数据。', 'The browser cannot store your key. Allow this site to store data.'));
+  if (!isKept())
+    throw new Error(
+      say(
+        '浏览器无法保存密钥，请允许本网站存储数据。',
+        'The browser cannot store your key. Allow this site to store data.',
+      ),
+    );
 }
 
 export const request = overFetch((url, options) => fetch(url, { ...options, cache: 'no-store' }));
@@ -127,7 +144,16 @@ async function start(site: Site): Promise<Session> {
   follow(ledger);
   if (isKept()) askToPersist();
   const nodes = [nodeAddress().replace(/\/$/, '')];
-  const wallet = await open({ nodes, policy, request, random, store: storeOf(generation), phone: deviceName(), vouchers, verifySignature });
+  const wallet = await open({
+    nodes,
+    policy,
+    request,
+    random,
+    store: storeOf(generation),
+    phone: deviceName(),
+    vouchers,
+    verifySignature,
+  });
   const gateway = gatewayUrl ? openGateway(wallet, { url: gatewayUrl, request }) : undefined;
   return { site, wallet, gateway, app: openApp(wallet, gateway) };
 }
@@ -165,7 +191,8 @@ let afterSignOut: (() => void) | undefined;
 export const onSignOut = (listener: () => void): void => void (afterSignOut = listener);
 
 addEventListener('storage', ({ key, oldValue, newValue }) => {
-  if (key !== `tanji.${name}` || newValue || !own || !oldValue?.includes(seedOf(own)) || isKept()) return;
+  if (key !== `tanji.${name}` || newValue || !own || !oldValue?.includes(seedOf(own)) || isKept())
+    return;
   replaceState('');
   afterSignOut?.();
 });

@@ -24,20 +24,39 @@ interface Card {
 const [width, height, margin, ground, scale] = [350, 590, 20, 390, 3];
 const [ink, soft] = ['#e8efeb', '#a1b1a8'];
 const paints: { [paint in Paint]: string } = {
-  ...{ far: '#1e2a24', front: '#34463b', lit: '#ffc53d', off: '#1b2620', leaf: '#41574a', white: '#fff' },
+  ...{
+    far: '#1e2a24',
+    front: '#34463b',
+    lit: '#ffc53d',
+    off: '#1b2620',
+    leaf: '#41574a',
+    white: '#fff',
+  },
   ...{ hollow: '#ffc53d', wire: '#7d9185', plot: '#34463b' },
 };
 
 /** Wraps between words and Chinese characters, and shortens what exceeds two lines. */
-function write(paper: CanvasRenderingContext2D, text: string, y: number, size: number, colour: string, room = width - 2 * margin): void {
+function write(
+  paper: CanvasRenderingContext2D,
+  text: string,
+  y: number,
+  size: number,
+  colour: string,
+  room = width - 2 * margin,
+): void {
   paper.font = `${size > 15 ? 'bold ' : ''}${size}px ${getComputedStyle(document.body).fontFamily}`;
   paper.fillStyle = colour;
   const lines = [''];
   for (const piece of text.match(/\n|[\u3000-\u9fff][，。」）]*|[^\u3000-\u9fff\s]+ *| +/g) ?? []) {
-    if (piece === '\n' || paper.measureText(lines.at(-1) + piece.trim()).width > room) lines.push(piece.trimStart());
+    if (piece === '\n' || paper.measureText(lines.at(-1) + piece.trim()).width > room)
+      lines.push(piece.trimStart());
     else lines[lines.length - 1] += piece;
   }
-  lines.slice(0, 2).forEach((line, n) => paper.fillText(line + (n && lines[2] ? '…' : ''), margin, y + n * size * 1.4, room));
+  lines
+    .slice(0, 2)
+    .forEach((line, n) =>
+      paper.fillText(line + (n && lines[2] ? '…' : ''), margin, y + n * size * 1.4, room),
+    );
 }
 
 /** The right end of a wide scene, as on the page. */
@@ -55,7 +74,10 @@ function drawScene(paper: CanvasRenderingContext2D, scene: Scene): void {
 
 /** Returns a data URL. */
 function draw(card: Card): string {
-  const canvas = Object.assign(document.createElement('canvas'), { width: width * scale, height: height * scale });
+  const canvas = Object.assign(document.createElement('canvas'), {
+    width: width * scale,
+    height: height * scale,
+  });
   const paper = canvas.getContext('2d');
   if (!paper) return '';
   const fillFrom = (y: number, colour: string): void => {
@@ -83,34 +105,56 @@ export function ShareCard(card: Card): View {
   const text = parts(demoMark(), card.greeting, card.headline, card.caption);
   const { value: image } = useAnswer(text, async () => draw(card));
   if (!image) return null;
-  const file = (): File => new File([Uint8Array.from(fromBase64(image.split(',')[1] ?? '') ?? [])], 'tanji.png', { type: 'image/png' });
+  const file = (): File =>
+    new File([Uint8Array.from(fromBase64(image.split(',')[1] ?? '') ?? [])], 'tanji.png', {
+      type: 'image/png',
+    });
   const download = (): void => save('tanji.png', 'image/png', file());
   const share = (): unknown => {
     const files = [file()];
-    return navigator.canShare({ files }) ? navigator.share({ files }).catch(() => null) : download();
+    return navigator.canShare({ files })
+      ? navigator.share({ files }).catch(() => null)
+      : download();
   };
-  return html`<img class="w-card" data-picture src=${image} alt=${text} width=${width} height=${height} />
-    <small class="w-center">${say('卡片不含您的行程和账户信息', 'The card shows neither your trips nor your account')}</small>
+  return html`
+    <img class="w-card" data-picture src=${image} alt=${text} width=${width} height=${height} />
+    <small class="w-center">
+      ${say('卡片不含您的行程和账户信息', 'The card shows neither your trips nor your account')}
+    </small>
     <div class="w-actions">
       <button class="quiet" onClick=${download}>${say('保存图片', 'Save picture')}</button>
-      ${'canShare' in navigator && html`<button onClick=${share}>${say('分享给朋友', 'Share')}</button>`}
-    </div>`;
+      ${'canShare' in navigator && html`<button onClick=${share}>
+        ${say('分享给朋友', 'Share')}
+      </button>`}
+    </div>
+  `;
 }
 
 export function ShareButton({ card, title }: { card: Card; title: string }): View {
   const [isOpen, setOpen] = useState(false);
-  return html`<button class="quiet" onClick=${() => setOpen(true)}>${title}</button>
-    ${isOpen && html`<${Sheet} title=${title} close=${() => setOpen(false)}><${ShareCard} ...${card} /><//>`}`;
+  return html`
+    <button class="quiet" onClick=${() => setOpen(true)}>${title}</button>
+    ${isOpen && html`<${Sheet} title=${title} close=${() => setOpen(false)}>
+      <${ShareCard} ...${card} />
+    <//>`}
+  `;
 }
 
 export function ShareStreet({ overview: { totalGrams, street } }: Shown): View {
   const card = {
     greeting: say('我的小街', 'My street'),
-    headline: say(`累计减排二氧化碳\n${massText(totalGrams)}`, `I have saved\n${massText(totalGrams)} of CO₂`),
+    headline: say(
+      `累计减排二氧化碳\n${massText(totalGrams)}`,
+      `I have saved\n${massText(totalGrams)} of CO₂`,
+    ),
     scene: streetOf(street.houses),
-    caption: windowsLit(street.lit) + say('。每扇窗，相当于一盏灯亮一周的排放。', ". Each equals a week's emissions of one lamp."),
+    caption:
+      windowsLit(street.lit) +
+      say('。每扇窗，相当于一盏灯亮一周的排放。', ". Each equals a week's emissions of one lamp."),
     invitation: say('扫码加入\n一起点亮万家灯火', 'Scan to join in\nand light up the city'),
     address: nodeAddress(),
   };
-  return html`<${Screen} back="" heading=${say('晒晒我的小街', 'Share my street')}><${ShareCard} ...${card} /><//>`;
+  return html`<${Screen} back="" heading=${say('晒晒我的小街', 'Share my street')}>
+    <${ShareCard} ...${card} />
+  <//>`;
 }

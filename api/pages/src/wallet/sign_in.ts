@@ -20,7 +20,8 @@ interface Answers {
   claim: string;
 }
 
-export const useAbout = ({ gateway }: Visit) => useAnswer('about', async () => gateway && told(gateway.about()));
+export const useAbout = ({ gateway }: Visit) =>
+  useAnswer('about', async () => gateway && told(gateway.about()));
 
 async function leaveForLogin({ gateway }: Visit, answers?: Answers): Promise<void> {
   if (!gateway) return;
@@ -29,7 +30,10 @@ async function leaveForLogin({ gateway }: Visit, answers?: Answers): Promise<voi
   location.assign(url);
 }
 
-async function openAccount({ gateway, reopen }: Visit, { acceptance, claim }: Answers): Promise<void> {
+async function openAccount(
+  { gateway, reopen }: Visit,
+  { acceptance, claim }: Answers,
+): Promise<void> {
   keepNewKey();
   await (claim ? gateway?.claim(claim, acceptance) : gateway?.signUp(acceptance));
   enter(reopen, claim ? '' : 'link');
@@ -48,11 +52,22 @@ export function SignUp(visit: Visit & { isLoggedIn?: boolean }): View {
   const { logins, policy } = answer.value;
   const isOpenId = logins.includes('oidc');
   if (!isOpenId && !logins.includes('demo')) {
-    return html`<${Screen} back="">${title}<p>${say('请在运营方的小程序或服务网点开通。', "Sign up in the operator's mini-program or at its service desk.")}</p><//>`;
+    return html`<${Screen} back="">
+      ${title}
+      <p>
+        ${say(
+          '请在运营方的小程序或服务网点开通。',
+          "Sign up in the operator's mini-program or at its service desk.",
+        )}
+      </p>
+    <//>`;
   }
   const submit = (event: SubmitEvent): void => {
     const field = fieldsOf(event);
-    const answers = { acceptance: { policy: policy.digest, over_14: field('age') === 'over' }, claim: field('claim') };
+    const answers = {
+      acceptance: { policy: policy.digest, over_14: field('age') === 'over' },
+      claim: field('claim'),
+    };
     run(async () => {
       if (!isLoggedIn && isOpenId) return leaveForLogin(visit, answers);
       if (!isLoggedIn) await gateway.login({ login: 'demo' });
@@ -60,30 +75,75 @@ export function SignUp(visit: Visit & { isLoggedIn?: boolean }): View {
       return openAccount(visit, answers);
     });
   };
-  const age = (value: string, text: string): View =>
-    html`<label class="w-option"><input type="radio" name="age" value=${value} required onChange=${() => setChild(value === 'under')} />${text}</label>`;
+  const age = (value: string, text: string): View => html`<label class="w-option">
+    <input
+      type="radio"
+      name="age"
+      value=${value}
+      required
+      onChange=${() => setChild(value === 'under')}
+    />
+    ${text}
+  </label>`;
   return html`<${Screen} back="">
     ${title}
-    <p class="soft">${isOpenId ? say('验证身份后开通，手机丢了也能找回账户', 'Your login gets you back in if you lose your phone') : say('演示账户，无需手机号', 'A demo account needs no phone number')}</p>
+    <p class="soft">
+      ${isOpenId
+        ? say(
+            '验证身份后开通，手机丢了也能找回账户',
+            'Your login gets you back in if you lose your phone',
+          )
+        : say('演示账户，无需手机号', 'A demo account needs no phone number')}
+    </p>
     <form class="fields" onSubmit=${submit}>
       <fieldset>
         <legend>${say('您的年龄', 'Your age')}</legend>
-        ${age('over', say('已满 14 周岁', '14 or older'))}${age('under', say('未满 14 周岁', 'Under 14'))}
+        ${age('over', say('已满 14 周岁', '14 or older'))}
+        ${age('under', say('未满 14 周岁', 'Under 14'))}
       </fieldset>
-      <div role="status">${isChild && aside(say('需要监护人同意', 'A guardian must agree'), say('请由监护人陪同，到运营方的服务网点开通。', "Visit the operator's service desk together to open your account."))}</div>
+      <div role="status">
+        ${isChild &&
+          aside(
+            say('需要监护人同意', 'A guardian must agree'),
+            say(
+              '请由监护人陪同，到运营方的服务网点开通。',
+              "Visit the operator's service desk together to open your account.",
+            ),
+          )}
+      </div>
       <div class="w-head">
-        <label class="check"><input type="checkbox" name="policy" required />${say('我已阅读并同意隐私政策', 'I accept the privacy policy')}</label>
-        <button type="button" class="plain" data-policy onClick=${() => setReading(true)}>${say('查看全文', 'Read it')}</button>
+        <label class="check">
+          <input type="checkbox" name="policy" required />
+          ${say('我已阅读并同意隐私政策', 'I accept the privacy policy')}
+        </label>
+        <button type="button" class="plain" data-policy onClick=${() => setReading(true)}>
+          ${say('查看全文', 'Read it')}
+        </button>
       </div>
       <details>
-        <summary>${say('我有服务网点给的认领码', 'I have a claim code from a service desk')}</summary>
+        <summary>
+          ${say('我有服务网点给的认领码', 'I have a claim code from a service desk')}
+        </summary>
         <label>${say('认领码', 'Claim code')}<input name="claim" autocomplete="off" /></label>
       </details>
-      <button data-sign-up disabled=${isBusy || isChild}>${isBusy ? say('正在开通…', 'Opening…') : say('立即开通', 'Open now')}</button>
+      <button data-sign-up disabled=${isBusy || isChild}>
+        ${isBusy ? say('正在开通…', 'Opening…') : say('立即开通', 'Open now')}
+      </button>
       ${fault}
     </form>
-    ${aside(say('这部手机就是账户的钥匙', 'This phone becomes the key to your account'), say('密钥保存在此浏览器中，请勿使用公用设备。登录信息不写入账本。', 'The key stays in this browser, so do not use a shared device. Your login never enters the ledger.'))}
-    ${isReading && html`<${Sheet} title=${say('隐私政策', 'Privacy policy')} close=${() => setReading(false)}><p class="w-terms">${termsText(policy.text)}</p><//>`}
+    ${aside(
+      say('这部手机就是账户的钥匙', 'This phone becomes the key to your account'),
+      say(
+        '密钥保存在此浏览器中，请勿使用公用设备。登录信息不写入账本。',
+        'The key stays in this browser, so do not use a shared device. Your login never enters the ledger.',
+      ),
+    )}
+    ${isReading && html`<${Sheet}
+      title=${say('隐私政策', 'Privacy policy')}
+      close=${() => setReading(false)}
+    >
+      <p class="w-terms">${termsText(policy.text)}</p>
+    <//>`}
   <//>`;
 }
 
@@ -93,18 +153,36 @@ export function SignIn(visit: Visit): View {
   return html`<${Screen} back="">
     <h1>${say('在这部手机上登录', 'Sign in on this phone')}</h1>
     <div class="w-roomy">
-      <${Row} lead=${disc('phone')} href=${to('wallet', 'join')} title=${say('用已登录的手机授权', 'With my other phone')} detail=${say('扫码后立即可用', 'Scan a code; works at once')} />
-      ${about?.logins.includes('oidc') &&
-      html`<${Row} lead=${disc('me')} data-recover onClick=${() => run(() => leaveForLogin(visit))} title=${say('验证身份，找回账户', 'Recover my account')}
-        detail=${say('手机丢失或数据被清除时使用，有等待期', 'If your phone or its data is gone; has a waiting period')} />`}
-      <${Row} lead=${disc('lock')} href=${to('wallet', 'key')} title=${say('用密钥登录', 'With a key')} detail=${say('选择密钥文件，或粘贴备份的文字', 'Choose its file, or paste its text')} />
+      <${Row}
+        lead=${disc('phone')}
+        href=${to('wallet', 'join')}
+        title=${say('用已登录的手机授权', 'With my other phone')}
+        detail=${say('扫码后立即可用', 'Scan a code; works at once')}
+      />
+      ${about?.logins.includes('oidc') && html`<${Row}
+        lead=${disc('me')}
+        data-recover
+        onClick=${() => run(() => leaveForLogin(visit))}
+        title=${say('验证身份，找回账户', 'Recover my account')}
+        detail=${say(
+          '手机丢失或数据被清除时使用，有等待期',
+          'If your phone or its data is gone; has a waiting period',
+        )}
+      />`}
+      <${Row}
+        lead=${disc('lock')}
+        href=${to('wallet', 'key')}
+        title=${say('用密钥登录', 'With a key')}
+        detail=${say('选择密钥文件，或粘贴备份的文字', 'Choose its file, or paste its text')}
+      />
     </div>
     ${fault}
   <//>`;
 }
 
 /** The new key cannot log in before the recovery ends, so the browser remembers its date. */
-const rememberRecovery = (recovery: Me['recovery']): void => remember('recovery', JSON.stringify(recovery ?? { at: 0, disputed: false }));
+const rememberRecovery = (recovery: Me['recovery']): void =>
+  remember('recovery', JSON.stringify(recovery ?? { at: 0, disputed: false }));
 
 /** The gateway learns the date from the ledger's notices, a moment after the request. */
 async function pollRecovery({ gateway }: Visit): Promise<Me['recovery']> {
@@ -135,9 +213,20 @@ function Recover(visit: Visit): View {
   };
   return html`<${Screen} back="signin">
     <h1>${say('找回您的碳账户', 'Recover your account')}</h1>
-    <p class="soft">${say('您已有账户。等待期结束后，它将转到这部手机，旧手机随即停用。', 'You already have an account. After a waiting period it moves to this phone, and your old phone stops working.')}</p>
+    <p class="soft">
+      ${say(
+        '您已有账户。等待期结束后，它将转到这部手机，旧手机随即停用。',
+        'You already have an account. After a waiting period it moves to this phone, and your old phone stops working.',
+      )}
+    </p>
     <form class="fields" onSubmit=${submit}>
-      <label class="check"><input type="checkbox" name="lost" />${say('旧手机丢失或被盗，同时冻结账户', 'My old phone is lost or stolen: also freeze the account')}</label>
+      <label class="check">
+        <input type="checkbox" name="lost" />
+        ${say(
+          '旧手机丢失或被盗，同时冻结账户',
+          'My old phone is lost or stolen: also freeze the account',
+        )}
+      </label>
       <button data-recover-now disabled=${isBusy}>${say('申请找回', 'Start the recovery')}</button>
       ${fault}
     </form>
@@ -150,10 +239,16 @@ export function Login(visit: Visit): View {
   const { isBusy, fault, run } = useWork();
   const [step, setStep] = useState<'signup' | 'recover' | null>(null);
   async function finish(): Promise<void> {
-    const { attempt, answers } = JSON.parse(swapInTab('login') || '{}') as { attempt?: string; answers?: Answers };
+    const { attempt, answers } = JSON.parse(swapInTab('login') || '{}') as {
+      attempt?: string;
+      answers?: Answers;
+    };
     const [code, state] = [query.get('code'), query.get('state')];
     history.replaceState(null, '', to('wallet', 'login'));
-    if (!gateway || !attempt || !code || !state) throw new Error(say('登录已取消或已过期，请重试。', 'The login was cancelled or has expired. Try again.'));
+    if (!gateway || !attempt || !code || !state)
+      throw new Error(
+        say('登录已取消或已过期，请重试。', 'The login was cancelled or has expired. Try again.'),
+      );
     const { account } = await gateway.login({ login: 'oidc', code, state, attempt });
     if (!account) return answers ? openAccount(visit, answers) : setStep('signup');
     const recovery = account === wallet.account() && (await gateway.me()).recovery;
@@ -161,23 +256,50 @@ export function Login(visit: Visit): View {
   }
   useEffect(() => run(finish), []);
   if (step) return html`<${step === 'signup' ? SignUp : Recover} ...${visit} isLoggedIn />`;
-  return html`<${Screen} back="" heading=${say('登录', 'Sign in')}>${isBusy && Waiting()}${fault}<//>`;
+  return html`<${Screen} back="" heading=${say('登录', 'Sign in')}>
+    ${isBusy && Waiting()}
+    ${fault}
+  <//>`;
 }
 
 function RecoveryWait(visit: Visit & NonNullable<Me['recovery']>): View {
   const { fault, run } = useWork();
   const { at, disputed, wallet } = visit;
-  const when = at * 1000 > wallet.now()
-    ? say(`${time(at * 1000)} 起可用`, `Ready on ${time(at * 1000)}`)
-    : say('尚未生效，请查询最新进度', 'Not ready yet: check the status');
+  const when =
+    at * 1000 > wallet.now()
+      ? say(`${time(at * 1000)} 起可用`, `Ready on ${time(at * 1000)}`)
+      : say('尚未生效，请查询最新进度', 'Not ready yet: check the status');
   return html`
     <h1 data-recovery>${say('正在找回账户', 'Your account is being recovered')}</h1>
     ${disputed
-      ? point('stop', say('旧手机提出了异议', 'Your old phone has objected'), say('请携带身份证明联系运营方', 'Contact the operator with proof of your identity'))
-      : point('clock', when, say('为防止冒领，旧手机会收到提醒，并可提出异议', 'To prevent theft, your old phone is warned and can object'))}
-    ${point('metro', say('出行照常攒积分', 'Trips still earn points'), say('等待期间，这部手机不能兑换或捐赠', 'This phone cannot redeem or give until then'))}
-    ${point('lock', say('请勿清除浏览器数据', "Keep this browser's data"), say('可以关闭页面，到时再来', 'You can close the page and come back'))}
-    <div class="w-actions"><button class="quiet" onClick=${() => run(() => leaveForLogin(visit))}>${say('登录查询最新进度', 'Sign in to check the status')}</button></div>
+      ? point(
+          'stop',
+          say('旧手机提出了异议', 'Your old phone has objected'),
+          say('请携带身份证明联系运营方', 'Contact the operator with proof of your identity'),
+        )
+      : point(
+          'clock',
+          when,
+          say(
+            '为防止冒领，旧手机会收到提醒，并可提出异议',
+            'To prevent theft, your old phone is warned and can object',
+          ),
+        )}
+    ${point(
+      'metro',
+      say('出行照常攒积分', 'Trips still earn points'),
+      say('等待期间，这部手机不能兑换或捐赠', 'This phone cannot redeem or give until then'),
+    )}
+    ${point(
+      'lock',
+      say('请勿清除浏览器数据', "Keep this browser's data"),
+      say('可以关闭页面，到时再来', 'You can close the page and come back'),
+    )}
+    <div class="w-actions">
+      <button class="quiet" onClick=${() => run(() => leaveForLogin(visit))}>
+        ${say('登录查询最新进度', 'Sign in to check the status')}
+      </button>
+    </div>
     ${fault}
   `;
 }
@@ -191,12 +313,29 @@ function Pairing({ wallet, site }: Visit): View {
   useInterval(() => setVersion(version + 1), renewMs);
   return html`
     <h1>${say('连接这部手机', 'Connect this phone')}</h1>
-    <p class="soft">${say('请在已登录的手机上打开「我的 → 我的设备 → 添加一部手机」，扫描此码。', 'On a phone that is signed in, open Me → Devices → Add a phone, and scan this code.')}</p>
+    <p class="soft">
+      ${say(
+        '请在已登录的手机上打开「我的 → 我的设备 → 添加一部手机」，扫描此码。',
+        'On a phone that is signed in, open Me → Devices → Add a phone, and scan this code.',
+      )}
+    </p>
     ${answer.value
-      ? html`<${Code} text=${answer.value} title=${say('连接码', 'Pairing code')} />
-          <details><summary>${say('没有相机？', 'No camera?')}</summary><p><code data-join>${answer.value}</code></p></details>`
+      ? html`
+          <${Code} text=${answer.value} title=${say('连接码', 'Pairing code')} />
+          <details>
+            <summary>${say('没有相机？', 'No camera?')}</summary>
+            <p><code data-join>${answer.value}</code></p>
+          </details>
+        `
       : (troubleOf(answer) ?? Waiting())}
-    ${site.isDemo && aside(say('演示重新启动过？', 'Was the demo restarted?'), say('原账户已不存在，请选择「重新开始」。', 'Then your account is gone. Choose “Start again”.'))}
+    ${site.isDemo &&
+      aside(
+        say('演示重新启动过？', 'Was the demo restarted?'),
+        say(
+          '原账户已不存在，请选择「重新开始」。',
+          'Then your account is gone. Choose “Start again”.',
+        ),
+      )}
   `;
 }
 
@@ -208,7 +347,10 @@ export function Locked(visit: Visit & Pick<Shown, 'refresh'>): View {
   const restart = (): void =>
     ask({
       title: say('重新开始？', 'Start again?'),
-      text: say('本机的密钥将被删除，正在进行的找回或连接需要重新申请。', 'This deletes the key on this phone. A recovery or pairing must then be started again.'),
+      text: say(
+        '本机的密钥将被删除，正在进行的找回或连接需要重新申请。',
+        'This deletes the key on this phone. A recovery or pairing must then be started again.',
+      ),
       button: say('删除密钥', 'Delete the key'),
       act: async () => {
         close();
@@ -217,7 +359,12 @@ export function Locked(visit: Visit & Pick<Shown, 'refresh'>): View {
         return '';
       },
     });
-  return html`<${Screen} foot=${html`<button class="plain" onClick=${restart}>${say('重新开始', 'Start again')}</button>`}>
-    <${recovery ? RecoveryWait : Pairing} ...${visit} ...${recovery} />${asked}
+  return html`<${Screen}
+    foot=${html`<button class="plain" onClick=${restart}>
+      ${say('重新开始', 'Start again')}
+    </button>`}
+  >
+    <${recovery ? RecoveryWait : Pairing} ...${visit} ...${recovery} />
+    ${asked}
   <//>`;
 }

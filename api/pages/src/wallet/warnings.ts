@@ -22,7 +22,15 @@ function untilWhen(warning: Warning): string {
     : say(`最晚 ${day(until)} 有结果。`, `It is decided by ${day(until)}.`);
 }
 
-export function Warnings({ wallet, home, done }: { wallet: Wallet; home: Home; done: () => void }): View {
+export function Warnings({
+  wallet,
+  home,
+  done,
+}: {
+  wallet: Wallet;
+  home: Home;
+  done: () => void;
+}): View {
   const { ask, asked } = useQuestion();
   const stop = (): void =>
     ask({
@@ -43,7 +51,12 @@ export function Warnings({ wallet, home, done }: { wallet: Wallet; home: Home; d
       (warning) => html`<div class="alarm" role="alert" data-warning=${warning.kind}>
         <strong>${titleOf(warning.text)}</strong>
         <p>${untilWhen(warning)}</p>
-        ${canStop(warning) && html`<button class=${warning.kind === 'removal' ? 'quiet' : ''} onClick=${stop}>${say('阻止', 'Stop it')}</button>`}
+        ${canStop(warning) && html`<button
+          class=${warning.kind === 'removal' ? 'quiet' : ''}
+          onClick=${stop}
+        >
+          ${say('阻止', 'Stop it')}
+        </button>`}
       </div>`,
     )}
     ${asked}

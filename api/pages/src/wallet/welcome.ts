@@ -26,27 +26,56 @@ export function enter(reopen: () => void, screen = ''): void {
 
 export function Welcome({ gateway, redraw }: Visit): View {
   useEffect(() => {
-    if (/^#\/wallet\/(give|groups|link|rewards)/.test(location.hash)) swapInTab('destination', location.hash);
+    if (/^#\/wallet\/(give|groups|link|rewards)/.test(location.hash))
+      swapInTab('destination', location.hash);
   });
   const sky = html`
-    <h1 class="w-slogan">${say('每一程低碳，', 'Trip by trip,')}<br />${say('攒成万家灯火', 'light up a city')}</h1>
+    <h1 class="w-slogan">
+      ${say('每一程低碳，', 'Trip by trip,')}
+      <br />
+      ${say('攒成万家灯火', 'light up a city')}
+    </h1>
     <p class="soft">${say('绿色出行，攒积分，换好礼', 'Travel green and earn points')}</p>
     <${Drawing} scene=${skyline()} title=${say('亮着灯的城市', 'A city with lit windows')} />
   `;
   const foot = html`
     ${gateway
-      ? html`<a class="button" href=${to('wallet', 'signup')}>${say('开通碳账户', 'Open a carbon account')}</a>`
-      : html`<small>${say('本站暂不支持在线开户，请通过', 'This site has no sign-up. Use the app or service desk of a ')}
-            <a href=${to('members')}>${say('成员单位', 'member organisation')}</a>${say('的应用或服务网点开通。', '.')}</small>
-          <a class="button" href=${to('wallet', 'signin')}>${say('登录已有账户', 'Sign in')}</a>`}
+      ? html`<a class="button" href=${to('wallet', 'signup')}>
+          ${say('开通碳账户', 'Open a carbon account')}
+        </a>`
+      : html`
+          <small>
+            ${say(
+              '本站暂不支持在线开户，请通过',
+              'This site has no sign-up. Use the app or service desk of a ',
+            )}
+            <a href=${to('members')}>${say('成员单位', 'member organisation')}</a>
+            ${say('的应用或服务网点开通。', '.')}
+          </small>
+          <a class="button" href=${to('wallet', 'signin')}>${say('登录已有账户', 'Sign in')}</a>
+        `}
     <p class="w-links">
-      ${gateway && html`<a href=${to('wallet', 'signin')}>${say('已有账户？登录', 'Have an account? Sign in')}</a>`}
+      ${gateway && html`<a href=${to('wallet', 'signin')}>
+        ${say('已有账户？登录', 'Have an account? Sign in')}
+      </a>`}
       <${LanguageButton} redraw=${redraw} />
     </p>
   `;
   return html`<${Screen} title=${html`<a href=${to('')}>${brand()}</a>`} sky=${sky} foot=${foot}>
-    ${point('metro', say('照常出行，自动记录', 'Travel as usual'), say('绑定一次乘车码，不用打卡', 'Link your card once; trips are recorded for you'))}
-    ${point('gift', say('积分换好礼', 'Turn points into rewards'), say('到店领取好礼，减排量还能捐给公益', 'And give your savings to a good cause'))}
-    ${point('tick', say('每一克都查得到', 'Every gram can be checked'), say('第三方核证，手机上就能验真', 'Verified by a third party, and on your own phone'))}
+    ${point(
+      'metro',
+      say('照常出行，自动记录', 'Travel as usual'),
+      say('绑定一次乘车码，不用打卡', 'Link your card once; trips are recorded for you'),
+    )}
+    ${point(
+      'gift',
+      say('积分换好礼', 'Turn points into rewards'),
+      say('到店领取好礼，减排量还能捐给公益', 'And give your savings to a good cause'),
+    )}
+    ${point(
+      'tick',
+      say('每一克都查得到', 'Every gram can be checked'),
+      say('第三方核证，手机上就能验真', 'Verified by a third party, and on your own phone'),
+    )}
   <//>`;
 }

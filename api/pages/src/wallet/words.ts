@@ -10,7 +10,9 @@ import { mediumDate } from '../zone.js';
 /** `2026-12-20`, a day of the ledger, as people write it. */
 export function dayName(date: string): string {
   const form = { ...mediumDate, timeZone: 'UTC' };
-  return new Intl.DateTimeFormat(languageNow() === 'zh' ? 'zh-CN' : 'en-GB', form).format(Date.parse(date));
+  return new Intl.DateTimeFormat(languageNow() === 'zh' ? 'zh-CN' : 'en-GB', form).format(
+    Date.parse(date),
+  );
 }
 
 /** `地铁` or `Metro`. Other activities have the title of their methodology. */
@@ -26,15 +28,18 @@ export function modeName({ mode, title }: Pick<Ride, 'mode' | 'title'>): string 
   return names[mode];
 }
 
-export const pointsText = (points: number | string): string => say(`${count(points)} 积分`, `${count(points)} ${Number(points) === 1 ? 'point' : 'points'}`);
+export const pointsText = (points: number | string): string =>
+  say(`${count(points)} 积分`, `${count(points)} ${Number(points) === 1 ? 'point' : 'points'}`);
 
 /** Exact, where `massText` rounds. */
 export const gramsText = (grams: number | string): string => `${count(grams)} ${say('克', 'g')}`;
 
 /** A record can be negative, such as a day of electricity use above the baseline. */
-export const signedGrams = (grams: number): string => (grams < 0 ? '−' : '+') + gramsText(Math.abs(grams));
+export const signedGrams = (grams: number): string =>
+  (grams < 0 ? '−' : '+') + gramsText(Math.abs(grams));
 
-export const windowsLit = (lit: number): string => say(`已点亮 ${count(lit)} 扇窗`, `${count(lit)} ${lit === 1 ? 'window' : 'windows'} lit`);
+export const windowsLit = (lit: number): string =>
+  say(`已点亮 ${count(lit)} 扇窗`, `${count(lit)} ${lit === 1 ? 'window' : 'windows'} lit`);
 
 export const programmeName = ({ points }: Home, programme: string): string =>
   titleOf(points.find((each) => each.programme === programme)?.title, programme);
@@ -44,7 +49,9 @@ export function changeOf({ unit, amount }: HistoryLine, home: Home): string {
   const size = amount.replace('-', '');
   const sign = amount === '0' ? '' : amount === size ? '+' : '−';
   // The names of credits have colons, those of points have none.
-  return sign + (unit.includes(':') ? massText(size) : `${count(size)} ${programmeName(home, unit)}`);
+  return (
+    sign + (unit.includes(':') ? massText(size) : `${count(size)} ${programmeName(home, unit)}`)
+  );
 }
 
 export function stateName({ state }: Pick<Order, 'state'>): string {
@@ -74,7 +81,8 @@ export interface Origin {
   link?: { to: string; words: string };
 }
 
-export const parts = (...texts: (string | false | null | undefined)[]): string => texts.filter(Boolean).join(' · ');
+export const parts = (...texts: (string | false | null | undefined)[]): string =>
+  texts.filter(Boolean).join(' · ');
 
 const steps: { [type: string]: () => string } = {
   'redemption.reserve': () => say('积分兑换', 'redeemed'),
@@ -84,7 +92,15 @@ const steps: { [type: string]: () => string } = {
   'redemption.refund': () => say('已退还', 'refunded'),
 };
 
-function ofRides({ batch = '', methodology = '', title, records, provider, provider_name, day }: LineSource): Origin {
+function ofRides({
+  batch = '',
+  methodology = '',
+  title,
+  records,
+  provider,
+  provider_name,
+  day,
+}: LineSource): Origin {
   return {
     title: records ? countOf(methodology, records) : wayOf(methodology, title),
     detail: titleOf(provider_name, provider),
@@ -95,7 +111,13 @@ function ofRides({ batch = '', methodology = '', title, records, provider, provi
 
 function ofPurchase(source: LineSource, type: string): Origin {
   // One entry can expire the holds of several offers, and then names none.
-  const { offer = say('未领取的兑换', 'Uncollected orders'), title, quantity = 1, merchant, merchant_name } = source;
+  const {
+    offer = say('未领取的兑换', 'Uncollected orders'),
+    title,
+    quantity = 1,
+    merchant,
+    merchant_name,
+  } = source;
   return {
     title: titleOf(title, offer) + (quantity > 1 ? ` × ${quantity}` : ''),
     detail: parts(titleOf(merchant_name, merchant), steps[type]?.()),
@@ -115,7 +137,10 @@ export function originOf({ source, type }: HistoryLine, wallet: Wallet): Origin 
     case 'refund':
       return ofPurchase(source, type);
     case 'certificate': {
-      const link = { to: certificatePage(wallet, source.retirement ?? ''), words: say('打开证书', 'Open the certificate') };
+      const link = {
+        to: certificatePage(wallet, source.retirement ?? ''),
+        words: say('打开证书', 'Open the certificate'),
+      };
       return { ...plain(say('抵消排放', 'Emissions offset')), link };
     }
     default:

@@ -27,7 +27,11 @@ export interface Work {
 
 /** What a button starts. A second click does nothing until the first has ended. */
 export function useWork(): Work {
-  const [{ isBusy, isPending, why }, setState] = useState({ isBusy: false, isPending: false, why: '' });
+  const [{ isBusy, isPending, why }, setState] = useState({
+    isBusy: false,
+    isPending: false,
+    why: '',
+  });
   const isRunning = useRef(false); // at once, also before the button is drawn anew
   const run = (work: () => Promise<unknown>): void => {
     if (isRunning.current) return;
@@ -35,7 +39,11 @@ export function useWork(): Work {
     setState({ isBusy: true, isPending: false, why: '' });
     const end = (fault?: Partial<Refused>): void => {
       isRunning.current = false;
-      setState({ isBusy: false, isPending: fault?.problem?.isPending ?? false, why: fault?.message ?? '' });
+      setState({
+        isBusy: false,
+        isPending: fault?.problem?.isPending ?? false,
+        why: fault?.message ?? '',
+      });
     };
     told(work()).then(() => end(), end);
   };
