@@ -1,39 +1,11 @@
 // Who can use an account: its phones, a lost phone, and changes that the holder has to stop.
 import { fromBase64, hasLength, toBase64, utf8 } from './bytes.js';
-import type { AccountView, Command, Outcome } from './contract.js';
+import type { AccountView, Outcome } from './contract.js';
 import { commandType, keyId, signedBytes } from './hash.js';
-import { type Envelope, type Key, cosign } from './keys.js';
-import type { Outbox } from './outbox.js';
-import type { VerifySignature } from './proof/checkpoint.js';
+import type { Inside } from './inside.js';
+import { type Envelope, cosign } from './keys.js';
 import { refuse } from './refusal.js';
-import type { Cosigner, Hold, Phone, State } from './types.js';
-
-type Body<Type> = Extract<Command, { type: Type }>['body'];
-
-/** What all calls of a wallet need. */
-export interface Inside extends Outbox {
-  state: State;
-  key: Key;
-  /** What the user calls this phone. */
-  phone: string;
-  verify: VerifySignature;
-  fresh(): Promise<string>;
-  /** When a command that is signed now becomes invalid. */
-  endOfCommand(): number;
-  /** Learns the time of the nodes. */
-  meet(): Promise<void>;
-  /** Refuses unless this phone's key is valid for the account. */
-  checkKey(account: string): Promise<unknown>;
-  mine<Reply>(rest: string): Promise<Reply>;
-  textOf(type: string, v: number, id: string, salt: string, end: number, body: object): string;
-  enveloped(text: string, signatures: { keyid: string; sig: string }[]): string;
-  send<Type extends Command['type']>(
-    path: string,
-    type: Type,
-    body: (id: string) => Body<Type>,
-    more?: { v?: number; cosigner?: Cosigner; account?: string; hold?: Omit<Hold, 'redemption'> },
-  ): Promise<Outcome>;
-}
+import type { Cosigner, Phone } from './types.js';
 
 export function phoneCalls(inside: Inside) {
   const { state, key, phone, fresh, send, update, textOf } = inside;

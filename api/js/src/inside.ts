@@ -1,0 +1,199 @@
+// What the calls of a wallet share: its stored key, signed commands, and reads with a grant.
+import { fromHex, toBase64, toHex, utf8 } from './bytes.js';
+import { type Client, connect } from './client.js';
+import type { Command, EventPage, Ledger, Outcome } from './contract.js';
+import { commandType } from './hash.js';
+import { type Key, cosign, keyOf, readGrant, verifySignature } from './keys.js';
+import { type Outbox, openOutbox } from './outbox.js';
+import type { VerifySignature } from './proof/checkpoint.js';
+import { ledgerOf } from './proof/policy.js';
+import { type Refusal, refuse } from './refusal.js';
+import type { Cosigner, Hold, State, Surroundings } from './types.js';
+
+type Body<Type> = Extract<Command, { type: Type }>['body'];
+
+interface Reading {
+  read<Reply>(path: string, ask?: Client['call']): Promise<Reply>;
+  /** Reads a path below the wallet's account. */
+  mine<Reply>(rest: string): Promise<Reply>;
+  /** Waits for the account's next events. */
+  eventsAfter(after: string, checkpoints?: boolean): Promise<EventPage>;
+}
+
+/** What all calls of a wallet need. */
+export interface Inside extends Outbox, Reading {
+  state: State;
+  seed: Uint8Array;
+  key: Key;
+  call: Client['call'];
+  now(): number;
+  /** What the user calls this phone. */
+  phone: string;
+  verify: VerifySignature;
+  fresh(): Promise<string>;
+  /** When a command that is signed now becomes invalid. */
+  endOfCommand(): number;
+  /** Learns the time of the nodes. */
+  meet(): Promise<void>;
+  /** Refuses unless this phone's key is valid for the account. */
+  checkKey(account: string): Promise<unknown>;
+  textOf(type: string, v: number, id: string, salt: string, end: number, body: object): string;
+  enveloped(text: string, signatures: { keyid: string; sig: string }[]): string;
+  send<Type extends Command['type']>(
+    path: string,
+    type: Type,
+    body: (id: string) => Body<Type>,
+    more?: { v?: number; cosigner?: Cosigner; account?: string; hold?: Omit<Hold, 'redemption'> },
+  ): Promise<Outcome>;
+}
+
+const validMs = 600_000;
+
+function requireAccount(state: State, account = state.account): void {
+  if (!account)
+    throw refuse({
+      code: 'account_unknown',
+      detail: 'There is no account yet',
+      detail_zh: '还没有账户',
+    });
+}
+
+function openReading(state: State, key: Key, { call, now }: Client, outbox: Outbox): Reading {
+  let grant = '';
+  let grantEnds = 0;
+
+  async function read<Reply>(path: string, ask = call, isSecond = false): Promise<Reply> {
+    requireAccount(state);
+    if (now() > grantEnds - validMs / 2) {
+      grantEnds = now() + validMs;
+      grant = readGrant(key, state.ledger, state.account, grantEnds);
+    }
+    try {
+      const reply = await ask<Reply>(path, { Authorization: `Bearer ${grant}` });
+      outbox.resend();
+      return reply;
+    } catch (thrown) {
+      const { code, problem } = thrown as Refusal;
+      if (!/^grant_/.test(code)) throw thrown;
+      if (isSecond) {
+        const detail = 'This phone cannot use the account';
+        throw refuse({ ...problem, detail, detail_zh: '这部手机不能使用该账户' });
+      }
+      // With a wrong clock the first grant is invalid. The refusal has the right time.
+      grantEnds = 0;
+      return read(path, ask, true);
+    }
+  }
+  const mine = <Reply>(rest: string) => read<Reply>(`/v1/accounts/${state.account}${rest}`);
+
+  /** Empty once a node has refused the parameter, as those up to 0.3.0 do. */
+  let noCheckpoints = '&checkpoints=false';
+
+  async function eventsAfter(after: string, checkpoints = false): Promise<EventPage> {
+    const filter = checkpoints ? '' : noCheckpoints;
+    try {
+      return await read(`/v1/events?account=${state.account}&after=${after}&wait=25${filter}`);
+    } catch (thrown) {
+      if (!filter || (thrown as Refusal).code !== 'query_invalid') throw thrown;
+      noCheckpoints = '';
+      return eventsAfter(after);
+    }
+  }
+
+  return { read, mine, eventsAfter };
+}
+
+/** Loads the stored key or makes one, and checks that the nodes belong to the wallet's ledger. */
+export async function openInside(around: Surroundings): Promise<Inside> {
+  const { policy, store, patienceMs = 30_000, phone = '' } = around;
+  const client = connect(around.nodes, around.request, patienceMs);
+  const { call, now } = client;
+  const verify = around.verifySignature || verifySignature;
+  const fresh = async (count = 16) => toHex(Uint8Array.from(await around.random(count)));
+
+  const stored = await store.get();
+  const state: State = stored
+    ? (JSON.parse(stored) as State)
+    : { seed: await fresh(32), ledger: '', account: '', outbox: [] };
+  const outbox = openOutbox(state, store, client);
+
+  /** Learns the time, and that the nodes belong to the ledger that the user trusts. */
+  async function meet(): Promise<void> {
+    const { ledger } = await call<Ledger>('/v1/ledger');
+    if (ledger !== (state.ledger || ledgerOf(policy) || ledger)) {
+      throw refuse({
+        code: 'wrong_ledger',
+        detail: 'The node belongs to another ledger',
+        detail_zh: '节点属于另一个账本',
+      });
+    }
+    state.ledger = ledger;
+  }
+  // A policy that names another ledger than before is that of its successor.
+  const named = ledgerOf(policy);
+  if (!state.ledger || (named && named !== state.ledger)) {
+    state.ledger = named;
+    await meet();
+    const { ledger } = state;
+    await outbox.update(() => (state.ledger = ledger));
+  }
+  const seed = fromHex(state.seed) || new Uint8Array();
+  if (seed.length !== 32) {
+    throw refuse({ code: 'key_invalid', detail: 'The key is damaged', detail_zh: '密钥已损坏' });
+  }
+  const key = keyOf(seed);
+
+  const textOf: Inside['textOf'] = (type, v, id, salt, end, body) =>
+    JSON.stringify({ type, v, ledger: state.ledger, id, not_after: end, salt, body });
+  const enveloped: Inside['enveloped'] = (text, signatures) =>
+    JSON.stringify({ payloadType: commandType, payload: toBase64(utf8(text)), signatures });
+
+  /** Fails unless the operator has signed, whatever his back end answers. */
+  async function cosigned(envelope: string, cosigner: Cosigner): Promise<string> {
+    const body = await Promise.resolve(envelope).then(cosigner).catch(String);
+    if (body.split('"sig"')[2]) return body;
+    const detail = 'The operator did not sign';
+    throw refuse({ code: 'signature_missing', detail, detail_zh: '运营方没有签名', reason: body });
+  }
+
+  const send: Inside['send'] = async (path, type, body, more = {}) => {
+    const { v, cosigner, account, hold } = more;
+    requireAccount(state, account);
+    if (!client.hasTime()) await meet();
+    const redemption = await fresh();
+    const end = now() + validMs;
+    const text = textOf(type, v || 1, redemption, await fresh(), end, body(redemption));
+    const signed = cosign(enveloped(text, []), key);
+    return outbox.deliver({
+      ...{ path, body: cosigner ? await cosigned(signed, cosigner) : signed },
+      ...(account && { account }),
+      ...(hold && { hold: { ...hold, redemption } }),
+    });
+  };
+
+  const endOfCommand = () => now() + validMs;
+  async function checkKey(account: string): Promise<unknown> {
+    await meet();
+    const Authorization = `Bearer ${readGrant(key, state.ledger, account, endOfCommand())}`;
+    return call(`/v1/accounts/${account}`, { Authorization });
+  }
+
+  return {
+    ...outbox,
+    ...openReading(state, key, client, outbox),
+    state,
+    seed,
+    key,
+    phone,
+    call,
+    now,
+    verify,
+    fresh,
+    endOfCommand,
+    meet,
+    checkKey,
+    textOf,
+    enveloped,
+    send,
+  };
+}

@@ -1,0 +1,65 @@
+// Retires a wallet's credits, and reads their certificates.
+import type { Home } from './contract.js';
+import { commit } from './hash.js';
+import type { Inside } from './inside.js';
+import { refuseAgain } from './outbox.js';
+import { nameSalt } from './pickup.js';
+import type { Verdict } from './proof/verify.js';
+import { type Refusal, refuse } from './refusal.js';
+import { isLess } from './round.js';
+import type { Certificate, RetireOptions } from './types.js';
+
+export function retirementCalls(
+  { state, seed, call, read, send }: Inside,
+  home: () => Promise<Home>,
+  verify: (file: string) => Verdict,
+) {
+  async function certificate(retirement: string, name?: string): Promise<string> {
+    const path = `/v1/retirements/${retirement}/certificate`;
+    // Only the holder's grant shows the statement. Without a valid grant, the certificate is still public.
+    const file = await read<object>(path).catch((refusal: Refusal) => {
+      if (refusal.problem.retryable) throw refusal;
+      return call<object>(path);
+    });
+    const opening = name && { opening: { name, salt: nameSalt(seed, retirement) } };
+    return JSON.stringify({ ...file, ...opening });
+  }
+
+  return {
+    /** Retires grams for good, and returns the certificate: one file that proves itself. */
+    async retire(grams: string, options: RetireOptions = {}): Promise<Certificate> {
+      const { name = '', organisation = null, statement = '' } = options;
+      const { credits } = await home();
+      const from = credits.find(
+        (each) => !isLess(each.held, grams) && each.class === (options.class || each.class),
+      );
+      if (!from) {
+        const detail = `No class has ${grams} grams`;
+        throw refuse({
+          code: 'insufficient_credits',
+          detail,
+          detail_zh: `没有一类减排量够 ${grams} 克`,
+        });
+      }
+      const { command } = await send('/v1/retirements', 'credit.retire', (id) => ({
+        ...{
+          account: state.account,
+          class: from.class,
+          amount: grams,
+          purpose: 'voluntary' as const,
+        },
+        ...{ beneficiary: organisation, statement, inventory: null, instruction: null },
+        commitment: organisation && !name ? null : commit('beneficiary', nameSalt(seed, id), name),
+      }));
+      // The grams are retired already. So an error here must not lead to a second retirement.
+      const file = await certificate(command, name).catch(refuseAgain);
+      return { retirement: command, file, verdict: verify(file) };
+    },
+
+    /** The certificate of an earlier retirement. With the name, if it was committed to. */
+    certificate,
+
+    /** Together with the name, this salt shows whose certificate it is. */
+    nameSalt: (retirement: string): string => nameSalt(seed, retirement),
+  };
+}
