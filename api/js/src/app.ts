@@ -2,6 +2,7 @@
 // Amounts here are numbers, because one person's grams and points are far below 2^53.
 import { openContext } from './app/context.js';
 import { givingCalls } from './app/giving.js';
+import { orderCalls } from './app/orders.js';
 import { overviewCalls } from './app/overview.js';
 import { poolingCalls } from './app/pooling.js';
 import { rewardCalls } from './app/rewards.js';
@@ -11,10 +12,11 @@ import type { Wallet } from './wallet.js';
 
 export type { Mode, Proof } from './app/context.js';
 export type { Cause, Gift } from './app/giving.js';
+export type { OrderState } from './app/orders.js';
 export { windowGrams } from './app/overview.js';
 export type { House, Overview, Points, Street, Unsent, Waiting } from './app/overview.js';
 export type { Pooling, PoolingOffer } from './app/pooling.js';
-export type { OfferDetails, OrderState, Pickup, Reward } from './app/rewards.js';
+export type { OfferDetails, Pickup, Reward } from './app/rewards.js';
 export { joinDays } from './app/rides.js';
 export type { Ride, RideDay, RideDetail } from './app/rides.js';
 export type { MonthCheck, Verification } from './app/total.js';
@@ -26,6 +28,7 @@ export function openApp(wallet: Wallet, gateway?: Gateway | null) {
   return {
     ...overviewCalls(context),
     ...rewardCalls(context),
+    ...orderCalls(context),
     ...rideCalls(context),
     ...givingCalls(context),
     ...poolingCalls(context),

@@ -1,11 +1,9 @@
-// Rewards: offers with their shops' details, pickup codes that work offline, and an order's state. An order is
-// `certified` only after this phone has verified the receipt of its sale.
-import { sleep } from '../client.js';
-import type { Bilingual, Offer, Redemption } from '../contract.js';
+// Rewards: offers with their shops' details, and pickup codes that work offline.
+import type { Bilingual, Offer } from '../contract.js';
 import type { ShopDetails } from '../gateway.js';
 import { sha256Hex } from '../hash.js';
 import type { PickupCode } from '../types.js';
-import { type Context, type Proof, chunksOf, nullIf, untranslated } from './context.js';
+import { type Context, chunksOf, nullIf, untranslated } from './context.js';
 
 export interface OfferDetails {
   icon: string | null;
@@ -45,13 +43,6 @@ export interface Pickup {
   details: OfferDetails | null;
 }
 
-export interface OrderState {
-  /** `sold` has no certified receipt, and `failed` a wrong one. */
-  state: 'reserved' | 'sold' | 'certified' | 'failed' | 'refunded' | 'released' | 'expired';
-  redemption: Redemption;
-  proof: Proof | null;
-}
-
 const offersPerRequest = 25;
 
 const inBoth = (text: Partial<Bilingual> | null): Bilingual | null =>
@@ -69,8 +60,7 @@ function detailsOf(offer: Offer, { icon, address, hours, terms }: ShopDetails): 
   };
 }
 
-export function rewardCalls({ wallet, stored, save, fromGateway, memberName, prove }: Context) {
-  const { read, eventsAfter } = wallet.internal;
+export function rewardCalls({ wallet, stored, save, fromGateway, memberName }: Context) {
   const purseFor = (offer: Offer) =>
     wallet.last()?.points.find(({ programme }) => programme === offer.programme);
 
@@ -124,27 +114,6 @@ export function rewardCalls({ wallet, stored, save, fromGateway, memberName, pro
     ...(stored().shops?.[offer] || { holdSeconds: null, merchantName: null, details: null }),
   });
 
-  async function order(id: string): Promise<OrderState> {
-    const redemption = await wallet.redemption(id);
-    const { state, steps } = redemption;
-    if (state !== 'confirmed' && state !== 'partly_refunded')
-      return { state, redemption, proof: null };
-    const sale = steps.find(({ type }) => type === 'redemption.confirm');
-    const receipt =
-      sale && (await read<object>(`/v1/leaves/${sale.leaf_index}/receipt`).catch(nullIf('pruned')));
-    if (!receipt) return { state: 'sold', redemption, proof: null };
-    const proof = prove(receipt, ({ leaf }) =>
-      leaf?.type === 'redemption.confirm' && leaf.effects.redemption?.id === id
-        ? null
-        : 'the proof is for another leaf',
-    );
-    return {
-      state: proof.ok ? 'certified' : proof.verdict.standing === 'committed' ? 'sold' : 'failed',
-      redemption,
-      proof,
-    };
-  }
-
   return {
     /** Cheapest first, against the balances of the last overview. */
     rewards: (): Promise<Reward[]> => cheapestFirst().then(rewardsOf),
@@ -191,35 +160,5 @@ export function rewardCalls({ wallet, stored, save, fromGateway, memberName, pro
 
     /** This phone's open reservations, also offline. */
     pickups: (): Pickup[] => wallet.codes().map(pickupOf),
-
-    order,
-
-    /** Reports the state now and after each change, until it is final. Returns the unsubscribe function. */
-    watchOrder(id: string, listener: (order: OrderState) => void): () => void {
-      let isStopped = false;
-      const run = async () => {
-        for (let reported = '', after = ''; !isStopped;) {
-          const found = await order(id).catch(() => null);
-          if (isStopped) return;
-          if (found && found.state !== reported) listener(found);
-          reported = found?.state || reported;
-          if (!found) await sleep(2000);
-          else if (found.state === 'sold' && found.proof) await sleep(500);
-          else if (found.state !== 'reserved') return;
-          else {
-            after ||= `${found.redemption.steps[0]?.leaf_index}.0`;
-            after =
-              (await eventsAfter(after).then(
-                ({ next }) => next,
-                () => sleep(2000),
-              )) || after;
-          }
-        }
-      };
-      void run();
-      return () => {
-        isStopped = true;
-      };
-    },
   };
 }

@@ -117,76 +117,132 @@ function bufferPercentOf(grams: number, reserved: number, ppm = 0): number {
     : Math.round((1000 * reserved) / grams) / 10;
 }
 
-export function rideCalls(context: Context) {
-  const { wallet, gateway, stored, cached, memberName } = context;
-  const { call, mine, read } = wallet.internal;
+/** The newest link to the provider, preferably a live one. */
+const linkTo = ({ stored }: Context, provider: string) =>
+  (stored().me?.links || [])
+    .filter((link) => link.provider === provider)
+    .sort((a, b) => Number(!b.ended) - Number(!a.ended) || b.since - a.since)[0];
 
-  /** The newest link to the provider, preferably a live one. */
-  const linkTo = (provider: string) =>
-    (stored().me?.links || [])
-      .filter((link) => link.provider === provider)
-      .sort((a, b) => Number(!b.ended) - Number(!a.ended) || b.since - a.since)[0];
-
-  async function readBatch(batch: string, provider: string, methodology: string) {
-    const [page, { title, inputs }, providerName] = await Promise.all([
-      mine<Page<AccountBatch>>(`/records?batch=${batch}`).catch(nullIf('pruned')),
-      cached<Methodology>(`/v1/methodologies/${methodology}`),
-      memberName(provider),
-      context.loadTimeZone(),
-    ]);
-    const allocation = page?.data[0];
-    const rows = (allocation?.records || []) as Row[];
-    const grams = apportion(rows, Number(allocation?.grams));
-    const distance = inputs.findIndex(({ unit }) => unit === 'm');
-    const rides = rows.map((row): Ride => {
-      const { index, record, outcome, later } = row;
-      return {
-        ...{ batch, index, title, provider, providerName },
-        mode: modeOf(methodology),
-        day: context.dayOf(record.end * 1000 - 1), // a ride that ends at midnight belongs to the day before
-        start: record.start * 1000,
-        end: record.end * 1000,
-        region: record.region,
-        metres: distance < 0 ? null : Number(record.inputs[distance]),
-        grams: grams.get(row) || 0,
-        status: later === 'freed' ? 'revoked' : ((later || outcome) as Ride['status']),
-        canDispute: Boolean(gateway && !later && linkTo(provider)),
-      };
-    });
-    return { allocation, rows, rides, counted: grams.size };
-  }
-
-  async function proveRide(
-    batch: string,
-    row: Row,
-    shown: AccountBatch,
-    retries = 4,
-  ): Promise<Proof | null> {
-    const file = await read<object>(`/v1/records/${batch}/${row.index}/result-proof`).catch(
-      nullIf('pruned', 'erased'),
-    );
-    const mismatch = ({ leaf, receipts: [submitted, attested] }: Verdict) => {
-      const [result, allocation] = [
-        entryOf<RecordResult>(submitted, 'result'),
-        entryOf(attested, 'allocation'),
-      ];
-      const isShown =
-        leaf?.id === batch &&
-        JSON.stringify(entryOf(submitted, 'record')) === JSON.stringify(row.record) &&
-        result?.index === row.index &&
-        result.ug === row.ug &&
-        submitted?.parts.every(({ n }) => n === row.index) &&
-        allocation?.account === wallet.account() &&
-        (['grams', 'held', 'points'] as const).every(
-          (name) => Number(shown[name]) <= Number(allocation[name]),
-        );
-      return isShown ? null : 'the ride does not match its proof';
+async function readBatch(context: Context, batch: string, provider: string, methodology: string) {
+  const { wallet, gateway, cached, memberName } = context;
+  const { mine } = wallet.internal;
+  const [page, { title, inputs }, providerName] = await Promise.all([
+    mine<Page<AccountBatch>>(`/records?batch=${batch}`).catch(nullIf('pruned')),
+    cached<Methodology>(`/v1/methodologies/${methodology}`),
+    memberName(provider),
+    context.loadTimeZone(),
+  ]);
+  const allocation = page?.data[0];
+  const rows = (allocation?.records || []) as Row[];
+  const grams = apportion(rows, Number(allocation?.grams));
+  const distance = inputs.findIndex(({ unit }) => unit === 'm');
+  const rides = rows.map((row): Ride => {
+    const { index, record, outcome, later } = row;
+    return {
+      ...{ batch, index, title, provider, providerName },
+      mode: modeOf(methodology),
+      day: context.dayOf(record.end * 1000 - 1), // a ride that ends at midnight belongs to the day before
+      start: record.start * 1000,
+      end: record.end * 1000,
+      region: record.region,
+      metres: distance < 0 ? null : Number(record.inputs[distance]),
+      grams: grams.get(row) || 0,
+      status: later === 'freed' ? 'revoked' : ((later || outcome) as Ride['status']),
+      canDispute: Boolean(gateway && !later && linkTo(context, provider)),
     };
-    const proof = file && context.prove(file, mismatch);
-    if (proof?.verdict.standing !== 'committed' || !retries) return proof;
-    await sleep(500);
-    return proveRide(batch, row, shown, retries - 1);
+  });
+  return { allocation, rows, rides, counted: grams.size };
+}
+
+async function proveRide(
+  context: Context,
+  batch: string,
+  row: Row,
+  shown: AccountBatch,
+  retries = 4,
+): Promise<Proof | null> {
+  const { wallet } = context;
+  const { read } = wallet.internal;
+  const file = await read<object>(`/v1/records/${batch}/${row.index}/result-proof`).catch(
+    nullIf('pruned', 'erased'),
+  );
+  const mismatch = ({ leaf, receipts: [submitted, attested] }: Verdict) => {
+    const [result, allocation] = [
+      entryOf<RecordResult>(submitted, 'result'),
+      entryOf(attested, 'allocation'),
+    ];
+    const isShown =
+      leaf?.id === batch &&
+      JSON.stringify(entryOf(submitted, 'record')) === JSON.stringify(row.record) &&
+      result?.index === row.index &&
+      result.ug === row.ug &&
+      submitted?.parts.every(({ n }) => n === row.index) &&
+      allocation?.account === wallet.account() &&
+      (['grams', 'held', 'points'] as const).every(
+        (name) => Number(shown[name]) <= Number(allocation[name]),
+      );
+    return isShown ? null : 'the ride does not match its proof';
+  };
+  const proof = file && context.prove(file, mismatch);
+  if (proof?.verdict.standing !== 'committed' || !retries) return proof;
+  await sleep(500);
+  return proveRide(context, batch, row, shown, retries - 1);
+}
+
+async function readRide(context: Context, batch: string, index: number): Promise<RideDetail> {
+  const { wallet, cached, memberName } = context;
+  const { call, read } = wallet.internal;
+  const [activity, { reduction: explanation }, schemes] = await Promise.all([
+    call<Activity>(`/v1/activities/${batch}`),
+    read<RecordView>(`/v1/records/${batch}/${index}`),
+    cached<Page<Scheme>>('/v1/schemes'),
+  ]);
+  const { provider, methodology, verifier } = activity;
+  const { allocation, rows, rides, counted } = await readBatch(
+    context,
+    batch,
+    provider,
+    methodology,
+  );
+  const at = rows.findIndex((each) => each.index === index);
+  const [row, ride] = [rows[at], rides[at]];
+  if (!allocation || !row || !ride) {
+    throw refuse({
+      code: 'batch_state',
+      detail: 'This ride has not been credited',
+      detail_zh: '这次行程尚未入账',
+    });
   }
+  const [proof, verifierName] = await Promise.all([
+    row.later ? null : proveRide(context, batch, row, allocation),
+    verifier ? memberName(verifier) : null,
+  ]);
+  const [grams, bufferGrams] = [Number(allocation.grams), Number(allocation.reserved)];
+  const ppm = schemes.data.find(({ scheme }) => scheme === activity.scheme)?.reserve_ppm;
+  const settlement = {
+    ...{ rides: counted, grams, bufferGrams },
+    points: Number(allocation.points),
+    givableGrams: Number(allocation.held),
+    bufferPercent: bufferPercentOf(grams, bufferGrams, ppm),
+  };
+  const ug = Number(row.outcome === 'counted' ? row.ug : explanation?.micrograms);
+  const metres = row.record.inputs.length === 1 && ride.metres;
+  return {
+    ...{ ...ride, methodology, explanation, verifierName, proof },
+    arithmetic:
+      metres && ug
+        ? { km: metres / 1000, gramsPerKm: Math.round(ug / metres) / 1000, grams: ug / 1e6 }
+        : null,
+    settlement: row.later ? null : settlement,
+    submittedAt: activity.submitted_at,
+    batchRides: activity.count,
+    verifiedAt: activity.issued_at,
+    method: activity.method || null,
+  };
+}
+
+export function rideCalls(context: Context) {
+  const { wallet, gateway } = context;
 
   async function readRides(
     before: string,
@@ -205,7 +261,7 @@ export function rideCalls(context: Context) {
         const { batch, provider = '', methodology = '' } = { ...source };
         if (!batch || seen.has(batch)) return;
         seen.add(batch);
-        const found = await readBatch(batch, provider, methodology);
+        const found = await readBatch(context, batch, provider, methodology);
         rides.push(...found.rides.filter(({ status }) => status !== 'replaced'));
       });
       await Promise.all(reads);
@@ -227,54 +283,11 @@ export function rideCalls(context: Context) {
         rides.some(({ status }) => status !== 'revoked' && status !== 'excluded'),
       ),
 
-    async ride(batch: string, index: number): Promise<RideDetail> {
-      const [activity, { reduction: explanation }, schemes] = await Promise.all([
-        call<Activity>(`/v1/activities/${batch}`),
-        read<RecordView>(`/v1/records/${batch}/${index}`),
-        cached<Page<Scheme>>('/v1/schemes'),
-      ]);
-      const { provider, methodology, verifier } = activity;
-      const { allocation, rows, rides, counted } = await readBatch(batch, provider, methodology);
-      const at = rows.findIndex((each) => each.index === index);
-      const [row, ride] = [rows[at], rides[at]];
-      if (!allocation || !row || !ride) {
-        throw refuse({
-          code: 'batch_state',
-          detail: 'This ride has not been credited',
-          detail_zh: '这次行程尚未入账',
-        });
-      }
-      const [proof, verifierName] = await Promise.all([
-        row.later ? null : proveRide(batch, row, allocation),
-        verifier ? memberName(verifier) : null,
-      ]);
-      const [grams, bufferGrams] = [Number(allocation.grams), Number(allocation.reserved)];
-      const ppm = schemes.data.find(({ scheme }) => scheme === activity.scheme)?.reserve_ppm;
-      const settlement = {
-        ...{ rides: counted, grams, bufferGrams },
-        points: Number(allocation.points),
-        givableGrams: Number(allocation.held),
-        bufferPercent: bufferPercentOf(grams, bufferGrams, ppm),
-      };
-      const ug = Number(row.outcome === 'counted' ? row.ug : explanation?.micrograms);
-      const metres = row.record.inputs.length === 1 && ride.metres;
-      return {
-        ...{ ...ride, methodology, explanation, verifierName, proof },
-        arithmetic:
-          metres && ug
-            ? { km: metres / 1000, gramsPerKm: Math.round(ug / metres) / 1000, grams: ug / 1e6 }
-            : null,
-        settlement: row.later ? null : settlement,
-        submittedAt: activity.submitted_at,
-        batchRides: activity.count,
-        verifiedAt: activity.issued_at,
-        method: activity.method || null,
-      };
-    },
+    ride: (batch: string, index: number): Promise<RideDetail> => readRide(context, batch, index),
 
     /** Tells the provider that this ride is somebody else's. */
     async dispute({ provider, day, batch, index }: Ride): Promise<void> {
-      const link = linkTo(provider);
+      const link = linkTo(context, provider);
       if (!gateway || !link) {
         throw refuse({
           code: 'not_found',

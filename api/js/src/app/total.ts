@@ -58,8 +58,9 @@ function monthsOf({ months }: Earned | Me): Months {
 const keptBy = (me: Me): number =>
   me.lifetime_grams - totalOf(monthsOf(me)) - (me.undated_grams || 0);
 
-export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
-  const { mine, read } = wallet.internal;
+/** Reads the months from node and gateway, and stores them beside their proofs. */
+function openMonths({ wallet, stored, save, dayOf }: Context) {
+  const { mine } = wallet.internal;
   const policy = sha256Hex(wallet.internal.policy);
   const proven = (): ProvenMonths => (stored().policy === policy && stored().proven) || {};
 
@@ -79,13 +80,6 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
     );
     shared.catch(() => (shared = null));
     return shared;
-  }
-
-  function unverifiedMonths(): string[] {
-    const { months = {}, prunedThrough = '' } = stored();
-    return Object.keys(months)
-      .filter((month) => month > prunedThrough && proven()[month]?.grams !== months[month])
-      .sort();
   }
 
   /** Also deletes the proofs of months that were erased. */
@@ -131,90 +125,12 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
     return earned;
   }
 
-  /** The grams that a leaf allocated to this account. Null if the node no longer has the proof. */
-  async function issuedBy(leaf: number, size: number): Promise<number | null> {
-    const receiptAt = (query: string) => read<object>(`/v1/leaves/${leaf}/receipt${query}`);
-    // After a failover, the node may lack the checkpoint of this size.
-    const receipt = await receiptAt(`?size=${size}`)
-      .catch(nullIf('not_found'))
-      .then((found) => found || receiptAt(''))
-      .catch(nullIf('pruned'));
-    if (!receipt) return null;
-    const { reason, verdict } = prove(receipt, ({ index }) =>
-      index === leaf ? null : 'the proof is for another leaf',
-    );
-    must(!reason, `${reason}`);
-    const allocation = entryOf(verdict.receipts[0], 'allocation');
-    must(!allocation || allocation.account === wallet.account(), 'the account does not match');
-    return allocation && Number(allocation.grams);
-  }
-
-  async function proveMonth(
-    month: string,
-    grams: number,
-    batches: Summand[],
-    size: number,
-  ): Promise<ProvenMonth> {
-    const known = { ...proven()[month]?.issued };
-    const result: ProvenMonth = { grams, provenGrams: 0, issued: {} };
-    const add = async ({ leaf_index: leaf, grams: counted }: Summand) => {
-      const issued = known[leaf] ?? (await issuedBy(leaf, size));
-      if (issued === null) return;
-      must(Number(counted) <= issued, 'the total does not match its proofs');
-      result.issued[leaf] = issued;
-      result.provenGrams += Number(counted);
-    };
-    must(
-      sum(batches.map((each) => Number(each.grams))) === grams,
-      'the total does not match its proofs',
-    );
-    for (const chunk of chunksOf(batches, parallelReceipts)) await Promise.all(chunk.map(add));
-    return result;
-  }
-
-  /** An erasure may have removed the month meanwhile. */
-  const saveProof = (month: string, proof: ProvenMonth) =>
-    save(({ months = {} }) => (month in months ? { proven: { ...proven(), [month]: proof } } : {}));
-
-  /** One pass over the chosen months, newest first. False if it has to be repeated. */
-  async function verifyPass(onProgress: () => void, only?: string): Promise<boolean> {
-    const [oldest = dayOf(wallet.now()).slice(0, 7)] = unverifiedMonths();
-    const answer = only === 'newest' ? listNewest() : listFrom(only || oldest);
-    shared = null;
-    const {
-      from,
-      months,
-      batches = [],
-      as_of: { certified_size: size },
-    } = await readNode(answer);
-    const wanted = only === 'newest' ? months[months.length - 1]?.month : only;
-    if (wanted && wanted < from) return false; // the next pass knows the newest month
-    const chosen = months
-      .filter(({ month }) => (only ? month === wanted : month >= from))
-      .reverse();
-    const isChosen = (month: string) => chosen.some((each) => each.month === month);
-    const own = batches.filter(({ month }) => isChosen(month));
-    if (own.some(({ leaf_index }) => leaf_index >= size)) return false;
-    const leaves = own.map(({ leaf_index }) => `${leaf_index}`);
-    for (const [month, { issued }] of Object.entries(proven()))
-      if (!isChosen(month)) leaves.push(...Object.keys(issued));
-    must(new Set(leaves).size === leaves.length, 'the total does not match its proofs');
-    for (const { month, grams } of chosen) {
-      await saveProof(
-        month,
-        await proveMonth(
-          month,
-          Number(grams),
-          own.filter((each) => each.month === month),
-          size,
-        ),
-      );
-      onProgress();
-    }
-    return Boolean(only) || !unverifiedMonths().length;
-  }
-
   return {
+    proven,
+    listFrom,
+    listNewest,
+    readNode,
+
     /** Call it when the account may have changed, so that the node is asked again. */
     forget: (): void => void (shared = null),
 
@@ -234,6 +150,104 @@ export function openTotal({ wallet, stored, save, dayOf, prove }: Context) {
         (stored().undatedGrams || 0) === (me.undated_grams || 0);
       return isUnchanged ? saveMonths(months, { keptGrams: keptBy(me) }) : readNode(listNewest());
     },
+  };
+}
+
+/** The grams that a leaf allocated to this account. Null if the node no longer has the proof. */
+async function issuedBy(
+  { wallet, prove }: Context,
+  leaf: number,
+  size: number,
+): Promise<number | null> {
+  const { read } = wallet.internal;
+  const receiptAt = (query: string) => read<object>(`/v1/leaves/${leaf}/receipt${query}`);
+  // After a failover, the node may lack the checkpoint of this size.
+  const receipt = await receiptAt(`?size=${size}`)
+    .catch(nullIf('not_found'))
+    .then((found) => found || receiptAt(''))
+    .catch(nullIf('pruned'));
+  if (!receipt) return null;
+  const { reason, verdict } = prove(receipt, ({ index }) =>
+    index === leaf ? null : 'the proof is for another leaf',
+  );
+  must(!reason, `${reason}`);
+  const allocation = entryOf(verdict.receipts[0], 'allocation');
+  must(!allocation || allocation.account === wallet.account(), 'the account does not match');
+  return allocation && Number(allocation.grams);
+}
+
+async function proveMonth(
+  context: Context,
+  known: ProvenMonth['issued'],
+  grams: number,
+  batches: Summand[],
+  size: number,
+): Promise<ProvenMonth> {
+  const result: ProvenMonth = { grams, provenGrams: 0, issued: {} };
+  const add = async ({ leaf_index: leaf, grams: counted }: Summand) => {
+    const issued = known[leaf] ?? (await issuedBy(context, leaf, size));
+    if (issued === null) return;
+    must(Number(counted) <= issued, 'the total does not match its proofs');
+    result.issued[leaf] = issued;
+    result.provenGrams += Number(counted);
+  };
+  must(
+    sum(batches.map((each) => Number(each.grams))) === grams,
+    'the total does not match its proofs',
+  );
+  for (const chunk of chunksOf(batches, parallelReceipts)) await Promise.all(chunk.map(add));
+  return result;
+}
+
+export function openTotal(context: Context) {
+  const { wallet, stored, save, dayOf } = context;
+  const { proven, listFrom, listNewest, readNode, ...calls } = openMonths(context);
+
+  function unverifiedMonths(): string[] {
+    const { months = {}, prunedThrough = '' } = stored();
+    return Object.keys(months)
+      .filter((month) => month > prunedThrough && proven()[month]?.grams !== months[month])
+      .sort();
+  }
+
+  /** An erasure may have removed the month meanwhile. */
+  const saveProof = (month: string, proof: ProvenMonth) =>
+    save(({ months = {} }) => (month in months ? { proven: { ...proven(), [month]: proof } } : {}));
+
+  /** One pass over the chosen months, newest first. False if it has to be repeated. */
+  async function verifyPass(onProgress: () => void, only?: string): Promise<boolean> {
+    const [oldest = dayOf(wallet.now()).slice(0, 7)] = unverifiedMonths();
+    const answer = only === 'newest' ? listNewest() : listFrom(only || oldest);
+    calls.forget();
+    const {
+      from,
+      months,
+      batches = [],
+      as_of: { certified_size: size },
+    } = await readNode(answer);
+    const wanted = only === 'newest' ? months[months.length - 1]?.month : only;
+    if (wanted && wanted < from) return false; // the next pass knows the newest month
+    const chosen = months
+      .filter(({ month }) => (only ? month === wanted : month >= from))
+      .reverse();
+    const isChosen = (month: string) => chosen.some((each) => each.month === month);
+    const own = batches.filter(({ month }) => isChosen(month));
+    if (own.some(({ leaf_index }) => leaf_index >= size)) return false;
+    const leaves = own.map(({ leaf_index }) => `${leaf_index}`);
+    for (const [month, { issued }] of Object.entries(proven()))
+      if (!isChosen(month)) leaves.push(...Object.keys(issued));
+    must(new Set(leaves).size === leaves.length, 'the total does not match its proofs');
+    for (const { month, grams } of chosen) {
+      const known = { ...proven()[month]?.issued };
+      const summands = own.filter((each) => each.month === month);
+      await saveProof(month, await proveMonth(context, known, Number(grams), summands, size));
+      onProgress();
+    }
+    return Boolean(only) || !unverifiedMonths().length;
+  }
+
+  return {
+    ...calls,
 
     /**
      * Verifies `only` that month, or the `newest`, or else all that changed, and stores the result. Only all of them
