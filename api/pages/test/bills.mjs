@@ -14,7 +14,8 @@ const [folder, sample] = process.argv.slice(2);
 globalThis.document = { baseURI: 'http://node.example/' };
 Object.defineProperty(globalThis, 'navigator', { value: { language: 'en' }, configurable: true });
 const { propose, readBills, rowsOf, readSource, sheetsOf, tableIn } = await loadParts(
-  `export * from './src/inventory/bills.ts';
+  `export * from './src/inventory/bill_file.ts';
+  export * from './src/inventory/bills.ts';
   export * from './src/inventory/table.ts';
   export * from './src/verifier/source.ts';
   export * from './src/verifier/table_file.ts';`,

@@ -3,19 +3,12 @@ import { useMemo } from 'preact/hooks';
 import { count, say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { useWork } from '../wallet/work.js';
+import { readBills } from './bill_file.js';
 import { type Item, type Used, propose } from './bills.js';
 import type { Draft } from './draft.js';
 import { Field, chosen } from './fields.js';
 import type { Span } from './quantities.js';
-import {
-  type Bill,
-  type Choices,
-  type Column,
-  type Part,
-  type Row,
-  readBills,
-  tableIn,
-} from './table.js';
+import { type Bill, type Choices, type Column, type Part, type Row, tableIn } from './table.js';
 import { unitOf } from './units.js';
 import { usualSources } from './usual.js';
 

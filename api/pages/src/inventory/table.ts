@@ -1,6 +1,5 @@
 // A table of bills as it was read: its title, columns and rows, with what their words and dates suggest.
-import { count, say } from '../text.js';
-import { sheetsOf } from '../verifier/table_file.js';
+import { say } from '../text.js';
 import { type TableRow, dateText } from '../verifier/workbook.js';
 import { sourcesIn } from './named.js';
 import {
@@ -34,85 +33,10 @@ export type Column = Part & {
 /** By `row LINE`, `column AT`, `role AT`, `cell LINE AT`, `source ITEM`, `unit ITEM` and `mark`. A tick is `on` or `off`. */
 export type Choices = { [what: string]: string | undefined };
 export type Bill = { name: string; rows: TableRow[] };
+/** The number in a cell, or 0. */
+export type ValueOf = (row: Row, column: Column) => bigint;
 /** `unclear` is a number whose decimal mark the table leaves open. */
 export type Table = { title: Part; columns: Column[]; rows: Row[]; unclear?: string };
-
-const most = {
-  megabytes: 20,
-  unpacked: 50e6,
-  sheets: 40,
-  rows: 100_000,
-  columns: 200,
-  cells: 2_000_000,
-};
-
-function normalized(cell: string): string {
-  const text = cell
-    .slice(0, 200)
-    .normalize('NFKC')
-    .replace(/\p{Cf}/gu, '')
-    .replace(/\s+/g, ' ')
-    .replace('−', '-')
-    .replace(/(\d)。(?=\d)/, '$1.')
-    .trim();
-  return /^(\p{sc=Han} )+\p{sc=Han}$/u.test(text) ? text.replaceAll(' ', '') : text; // 表 号 is one word
-}
-
-/** Reads a CSV file, a workbook, or what was copied from one. */
-export async function readBills(file: Blob): Promise<Bill[]> {
-  const refuse = (limit: number, zh: string, en: string): never => {
-    throw new Error(
-      say(
-        `最多 ${count(limit)} ${zh}，请分成几个文件。`,
-        `A file can have ${count(limit)} ${en} at most: split it into several.`,
-      ),
-    );
-  };
-  if (file.size > most.megabytes * 1e6) refuse(most.megabytes, 'MB', 'MB');
-  // PDF, HTML, PNG, JPEG, and the container of XLS and of encrypted workbooks.
-  if (
-    /^(%PDF|<|\x89PNG|\xff\xd8|\xd0\xcf.\xe0)/.test(
-      String.fromCharCode(...new Uint8Array(await file.slice(0, 4).arrayBuffer())),
-    )
-  ) {
-    throw new Error(
-      say(
-        '无法读取 PDF、图片、网页、XLS 和加密文件。请另存为 XLSX 或 CSV，或复制后粘贴。',
-        'PDF, pictures, HTML, XLS and encrypted files cannot be read. Save the table as XLSX or CSV, or paste it.',
-      ),
-    );
-  }
-  const sheets = await sheetsOf(file, most.unpacked);
-  if (sheets.length > most.sheets) refuse(most.sheets, '个工作表', 'sheets');
-  const bills: Bill[] = [];
-  let [rowsSeen, rowsRead, cellsSeen, cellsRead] = [0, 0, 0, 0];
-  for (const sheet of sheets)
-    if ((rowsSeen += await sheet.estimateRows(most.rows)) > most.rows)
-      refuse(most.rows, '行', 'rows');
-  const isWithin = (_: number, text: string): boolean =>
-    ++rowsRead > most.rows
-      ? refuse(most.rows, '行', 'rows')
-      : (cellsSeen += text.split('<c').length) <= most.cells ||
-        refuse(most.cells, '个单元格', 'cells');
-  for (const sheet of sheets) {
-    const rows: TableRow[] = [];
-    for await (const { line, cells } of sheet.rows(isWithin)) {
-      if (cells.slice(most.columns).some(Boolean)) refuse(most.columns, '列', 'columns');
-      if ((cellsRead += cells.length) > most.cells) refuse(most.cells, '个单元格', 'cells');
-      rows.push({ line, cells: cells.slice(0, most.columns).map(normalized) });
-    }
-    if (rows.some(({ cells }) => cells.some((cell) => /\d/.test(cell))))
-      bills.push({ name: sheet.name, rows: rows.filter(({ cells }) => filled(cells)) });
-  }
-  if (!bills.length)
-    throw new Error(
-      say(
-        '表里没有数字。每一项请写明内容、用量和单位，例如“外购电 310 度”。',
-        'The table has no numbers. Each item needs its name, amount and unit, such as “Electricity 310 kWh”.',
-      ),
-    );
-  return bills;
-}
 
 export const amountName = /用量|数量|消耗|消费量|电量|气量|amount|usage|quantity|consum|\bused\b/i;
 const dates =
@@ -131,7 +55,13 @@ export const money =
 export const isBlank = (cell = ''): boolean => /^([-–—/]*|无|n\/?a)$/i.test(cell);
 export const isNumber = (cell = ''): boolean =>
   Boolean(quantityIn(cell, '.') ?? quantityIn(cell, ','));
-const filled = (cells: string[] = []): number => cells.filter(Boolean).length;
+export const filled = (cells: string[] = []): number => cells.filter(Boolean).length;
+
+export function groupsOf<T>(all: T[], keyOf: (each: T) => string): T[][] {
+  const groups = new Map<string, T[]>();
+  for (const each of all) if (!groups.get(keyOf(each))?.push(each)) groups.set(keyOf(each), [each]);
+  return [...groups.values()];
+}
 
 /** A heading has no numbers, except a run of years or months. */
 function isWords(cells: string[]): boolean {
@@ -176,95 +106,93 @@ function headingIn(rows: string[][]): [from: number, to: number] {
   return [from, to];
 }
 
-export function tableIn(bill: Bill, period: Span, choices: Choices): Table {
-  const mark = (choices.mark ?? '.') as DecimalMark;
-  // One cell with spaces in it was typed: `外购电 310 度`.
-  const all = bill.rows.every(({ cells }) => filled(cells) < 2)
-    ? bill.rows.map(({ line, cells }) => ({ line, cells: cells.join('').split(' ') }))
-    : bill.rows;
-  const [from, to] = headingIn(all.slice(0, 100).map(({ cells }) => cells));
-  const heading = all.slice(from, to).map(({ cells }) => cells);
-  const body = all
-    .slice(to)
-    .filter(({ cells }) => !heading.some((names) => names.join() === cells.join()));
-  const yearAt = (day: number): number => new Date(day * 86_400_000).getUTCFullYear();
+const yearAt = (day: number): number => new Date(day * 86_400_000).getUTCFullYear();
+
+/** What a month without a year means. */
+interface Calendar {
+  period: Span;
   /** The year that the table named last. It holds for the months below it. */
-  let year = 0;
-  const spanOf = (text: string): Span | null =>
-    spanIn(
-      text,
-      (month) =>
-        year || yearAt(period[month > new Date(period[0] * 86_400_000).getUTCMonth() ? 0 : 1]),
-    );
-  const partOf = (name: string): Part => ({
-    name,
-    sources: sourcesIn(name),
-    units: unitsIn(name),
-    span: spanOf(name.replace(/^(1[0-2]|\d)$/, '$1月')),
-  });
-  const title = partOf(
-    [bill.name, ...all.slice(0, from).flatMap(({ cells }) => cells)].filter(Boolean).join(' '),
+  year: number;
+}
+
+const spanOf = (text: string, { period, year }: Calendar): Span | null =>
+  spanIn(
+    text,
+    (month) =>
+      year || yearAt(period[month > new Date(period[0] * 86_400_000).getUTCMonth() ? 0 : 1]),
   );
+
+const partOf = (name: string, calendar: Calendar): Part => ({
+  name,
+  sources: sourcesIn(name),
+  units: unitsIn(name),
+  span: spanOf(name.replace(/^(1[0-2]|\d)$/, '$1月'), calendar),
+});
+
+const named = (columns: Column[], pattern: RegExp): Column[] =>
+  columns.filter(({ name }) => pattern.test(name));
+
+/** Sets the calendar's year if the title names one. */
+function titleIn(words: string[], calendar: Calendar): Part {
+  const title = partOf(words.filter(Boolean).join(' '), calendar);
   if (title.span?.[0] === title.span?.[1]) title.span = null; // a single day is that of the export
   if (
     title.span &&
     yearAt(title.span[0]) === yearAt(title.span[1]) &&
     /20\d\d(年|\b(?![-/.]))/.test(title.name)
   )
-    year = yearAt(title.span[0]);
-  const columns = Array.from(
-    {
-      length: body.reduce(
-        (width, { cells }) => Math.max(width, cells.findLastIndex(Boolean) + 1),
-        heading[0]?.length ?? 0,
-      ),
-    },
-    (_, at): Column => {
-      // A merged cell has its text in its first column.
-      const part = partOf(
-        [
-          ...new Set(
-            heading.map(
-              (names, n) =>
-                names[at] || (heading[n + 1]?.[at] && names.slice(0, at).findLast(Boolean)),
-            ),
-          ),
-        ]
-          .filter(Boolean)
-          .join(' '),
-      );
-      const isId =
-        body.length > 2 &&
-        /^\d{8,}$/.test(body[0]?.cells[at] ?? '') &&
-        body.every(({ cells }) => cells[at] === body[0]?.cells[at]);
-      const isAside =
-        isId ||
-        [dates, meter, multiplier, aside, money].some((each) => each.test(part.name)) ||
-        part.units[0]?.kind === 'money';
-      const isText =
-        !body.some(({ cells }) => isNumber(cells[at])) &&
-        (isAside ||
-          !(amountName.test(part.name) || part.units.length) ||
-          !body.some(({ cells }) => /\d/.test(cells[at] ?? '')));
-      const role = isText
-        ? 'text'
-        : isAside
-          ? 'aside'
-          : !reading.test(part.name)
-            ? 'amount'
-            : opening.test(part.name)
-              ? 'opening'
-              : 'reading';
-      return { ...part, at, role: (choices[`role ${at}`] ?? role) as Column['role'] };
-    },
+    calendar.year = yearAt(title.span[0]);
+  return title;
+}
+
+/** `values` are the column's cells below the heading. */
+function roleOf({ name, units }: Part, values: (string | undefined)[]): Column['role'] {
+  const isId =
+    values.length > 2 &&
+    /^\d{8,}$/.test(values[0] ?? '') &&
+    values.every((cell) => cell === values[0]);
+  const isAside =
+    isId ||
+    [dates, meter, multiplier, aside, money].some((each) => each.test(name)) ||
+    units[0]?.kind === 'money';
+  const isText =
+    !values.some(isNumber) &&
+    (isAside ||
+      !(amountName.test(name) || units.length) ||
+      !values.some((cell) => /\d/.test(cell ?? '')));
+  if (isText) return 'text';
+  if (isAside) return 'aside';
+  if (!reading.test(name)) return 'amount';
+  return opening.test(name) ? 'opening' : 'reading';
+}
+
+function columnsIn(
+  heading: string[][],
+  body: TableRow[],
+  calendar: Calendar,
+  choices: Choices,
+): Column[] {
+  const length = body.reduce(
+    (width, { cells }) => Math.max(width, cells.findLastIndex(Boolean) + 1),
+    heading[0]?.length ?? 0,
   );
-  const named = (pattern: RegExp): Column[] => columns.filter(({ name }) => pattern.test(name));
-  const [dated, [unitAt], remarks] = [
-    named(dates),
-    named(unitColumn),
-    named(remark).map(({ at }) => at),
-  ];
-  const rows = body.map(({ line, cells }): Row => {
+  return Array.from({ length }, (_, at): Column => {
+    // A merged cell has its text in its first column.
+    const words = heading.map(
+      (names, n) => names[at] || (heading[n + 1]?.[at] && names.slice(0, at).findLast(Boolean)),
+    );
+    const part = partOf([...new Set(words)].filter(Boolean).join(' '), calendar);
+    const values = body.map(({ cells }) => cells[at]);
+    return { ...part, at, role: (choices[`role ${at}`] ?? roleOf(part, values)) as Column['role'] };
+  });
+}
+
+/** A row that names a year sets the calendar's. */
+function rowsIn(body: TableRow[], columns: Column[], calendar: Calendar): Row[] {
+  const dated = named(columns, dates);
+  const [unitAt] = named(columns, unitColumn);
+  const remarks = named(columns, remark).map(({ at }) => at);
+  return body.map(({ line, cells }): Row => {
     const words = cells.filter(
       (cell, at) =>
         cell &&
@@ -278,8 +206,8 @@ export function tableIn(bill: Bill, period: Span, choices: Choices): Table {
         .replace(/^\d\d?$/, /月|month/i.test(name) ? '$&月' : ''),
     );
     const texts = dated.length ? written : words;
-    year = Number(/^20\d\d(?=年|$)/.exec(texts.find(Boolean) ?? '')?.[0] ?? year);
-    const spans = texts.flatMap((text) => [spanOf(text)].filter((span) => span !== null));
+    calendar.year = Number(/^20\d\d(?=年|$)/.exec(texts.find(Boolean) ?? '')?.[0] ?? calendar.year);
+    const spans = texts.flatMap((text) => [spanOf(text, calendar)].filter((span) => span !== null));
     const [name, unit] = [words.join(' '), cells[unitAt?.at ?? -1] ?? ''];
     const units = [
       ...unitsIn(name.replace(/(^| )M3\b/, '')),
@@ -294,6 +222,10 @@ export function tableIn(bill: Bill, period: Span, choices: Choices): Table {
       span: spans.find(([first, last]) => last - first > 26 && last - first < 32) ?? hull(spans),
     };
   });
+}
+
+/** A number whose decimal mark the other numbers leave open. */
+function unclearNumberIn(rows: Row[], columns: Column[]): string | undefined {
   const numbers = rows.flatMap(({ cells }) =>
     columns.flatMap(({ at, role }) =>
       /[.,]/.test(cells[at] ?? '') && /amount|opening|reading/.test(role) ? (cells[at] ?? '') : [],
@@ -303,8 +235,11 @@ export function tableIn(bill: Bill, period: Span, choices: Choices): Table {
     numbers.find((cell) => quantityIn(cell, it) && !quantityIn(cell, other));
   const ambiguous = numbers.find((cell) => quantityIn(cell, '.') && quantityIn(cell, ','));
   const comma = onlyWith(',', '.');
-  const unclear = comma || !onlyWith('.', ',') ? (ambiguous ?? comma) : undefined;
-  // `1,200` without quotes in a file with commas is two cells.
+  return comma || !onlyWith('.', ',') ? (ambiguous ?? comma) : undefined;
+}
+
+/** `1,200` without quotes in a file with commas is two cells. The amounts of such a row become questions. */
+function markSplitNumbers(rows: Row[], columns: Column[], heading: string[][]): void {
   const isLong = ({ cells }: Row): boolean =>
     heading.length > 0 &&
     heading.every((names) => filled(cells.slice(names.length)) > 0) &&
@@ -313,7 +248,26 @@ export function tableIn(bill: Bill, period: Span, choices: Choices): Table {
     row.cells = row.cells.map((cell, at) =>
       columns[at]?.role === 'amount' ? `${row.cells.slice(at).join()} ?` : cell,
     );
-  addUsed({ title, columns, rows }, named(meter), named(multiplier), mark);
+}
+
+export function tableIn(bill: Bill, period: Span, choices: Choices): Table {
+  const mark = (choices.mark ?? '.') as DecimalMark;
+  // One cell with spaces in it was typed: `外购电 310 度`.
+  const all = bill.rows.every(({ cells }) => filled(cells) < 2)
+    ? bill.rows.map(({ line, cells }) => ({ line, cells: cells.join('').split(' ') }))
+    : bill.rows;
+  const [from, to] = headingIn(all.slice(0, 100).map(({ cells }) => cells));
+  const heading = all.slice(from, to).map(({ cells }) => cells);
+  const body = all
+    .slice(to)
+    .filter(({ cells }) => !heading.some((names) => names.join() === cells.join()));
+  const calendar = { period, year: 0 };
+  const title = titleIn([bill.name, ...all.slice(0, from).flatMap(({ cells }) => cells)], calendar);
+  const columns = columnsIn(heading, body, calendar, choices);
+  const rows = rowsIn(body, columns, calendar);
+  const unclear = unclearNumberIn(rows, columns);
+  markSplitNumbers(rows, columns, heading);
+  addUsed({ title, columns, rows }, named(columns, meter), named(columns, multiplier), mark);
   return { title, columns, rows, unclear };
 }
 
