@@ -176,6 +176,72 @@ function isDense({
   return lines > 16 || districts.length > 11 || activities.length > 4;
 }
 
+function useTitle(model: Model | null): string {
+  // Municipalities such as Beijing have only a province's name.
+  const city = regionName(
+    (useLast('city', model?.city ?? null) ?? '').replace(
+      /^(11|12|31|50)\d{4}$/,
+      (code) => `${code.slice(0, 2)}0000`,
+    ),
+  );
+  return say(
+    `${city}碳普惠运行报告`,
+    city ? `${city} carbon-inclusion report` : 'Carbon-inclusion report',
+  );
+}
+
+interface Access {
+  token: string;
+  /** Fails if the node refuses this token. */
+  check: (token: string) => Promise<unknown>;
+  keep: (token: string) => void;
+}
+
+function Access({ token, check, keep }: Access): View {
+  if (!token)
+    return html`<${SignIn} open=${(next: string) => check(next).then(() => keep(next))} />`;
+  return html`<p class="r-access noprint">
+    ${say('完整版，含不公开的数据。', 'Full edition, with figures that are not public. ')}
+    <button class="plain" onClick=${() => keep('')}>${say('退出登录', 'Sign out')}</button>
+  </p>`;
+}
+
+function pageFoot(sums: SignedCells, ledger: string, page: number): View {
+  const asOf = say('减排量截至', 'Reductions as of');
+  const entries = say(`共 ${count(sums.size)} 条`, `${count(sums.size)} entries`);
+  return html`<p class="r-foot ${page === 1 ? 'r-paper' : ''}">
+    <span>${asOf} ${time(sums.time)} (${zoneName()}) · ${ledger} · ${entries}</span>
+    <span class="r-paper">${say(`第 ${page} 页，共 2 页`, `Page ${page} of 2`)}</span>
+  </p>`;
+}
+
+interface SecondPage {
+  model: Model;
+  signers: string;
+  tag: View | false;
+  foot: View;
+}
+
+function SecondPage({ model, signers, tag, foot }: SecondPage): View {
+  return html`<div class="r-page">
+    <div class="r-head">
+      <h2>${say('运行现状', 'Operations')}</h2>
+      ${tag}
+      <span class="soft">${say('截至', 'As of')} ${day(startOfDay(model.report.today))}</span>
+    </div>
+    ${Operations(model, signers)}
+    <p class="r-sign r-paper">
+      ${[
+        say('制表', 'Prepared'),
+        say('审核', 'Reviewed'),
+        say('签发', 'Approved'),
+        say('日期', 'Date'),
+      ].map((name) => html`<span>${name}</span>`)}
+    </p>
+    ${foot}
+  </div>`;
+}
+
 function Report({ sums, query }: { sums: SignedCells; query: URLSearchParams }): View {
   const first = sums.months.map(({ month }) => month).sort()[0] ?? thisMonth();
   const latest = addMonths(thisMonth(), first < thisMonth() ? -1 : 0);
@@ -196,17 +262,7 @@ function Report({ sums, query }: { sums: SignedCells; query: URLSearchParams }):
   const [known, founders, exporting] = [useTrust().value, useFounders(), useWork()];
   const model = answer.value && modelOf(answer.value, sums);
 
-  // Municipalities such as Beijing have only a province's name.
-  const city = regionName(
-    (useLast('city', model?.city ?? null) ?? '').replace(
-      /^(11|12|31|50)\d{4}$/,
-      (code) => `${code.slice(0, 2)}0000`,
-    ),
-  );
-  const title = say(
-    `${city}碳普惠运行报告`,
-    city ? `${city} carbon-inclusion report` : 'Carbon-inclusion report',
-  );
+  const title = useTitle(model);
   const ledger = [titleOf(known?.genesis.name), schemes.find(([slug]) => slug === scheme)?.[1]]
     .filter(Boolean)
     .join(' · ');
@@ -221,17 +277,7 @@ function Report({ sums, query }: { sums: SignedCells; query: URLSearchParams }):
     exporting.run(
       async () => model && saveXlsx(`${title} ${period}`, sheetsOf(model, ledger, signers)),
     );
-  const foot = (page: number): View => html`<p class="r-foot ${page === 1 ? 'r-paper' : ''}">
-    <span>
-      ${say('减排量截至', 'Reductions as of')} ${time(
-        sums.time,
-      )} (${zoneName()}) · ${ledger} · ${say(
-        `共 ${count(sums.size)} 条`,
-        `${count(sums.size)} entries`,
-      )}
-    </span>
-    <span class="r-paper">${say(`第 ${page} 页，共 2 页`, `Page ${page} of 2`)}</span>
-  </p>`;
+  const foot = (page: number): View => pageFoot(sums, ledger, page);
   return html`<article
     class="r-report ${model && isDense(model) ? 'r-dense' : ''}"
     data-period=${model?.report.period}
@@ -257,34 +303,15 @@ function Report({ sums, query }: { sums: SignedCells; query: URLSearchParams }):
           </button>
         </div>
       </div>
-      ${token
-        ? html`<p class="r-access noprint">
-            ${say('完整版，含不公开的数据。', 'Full edition, with figures that are not public. ')}
-            <button class="plain" onClick=${() => keep('')}>${say('退出登录', 'Sign out')}</button>
-          </p>`
-        : html`<${SignIn}
-            open=${(next: string) => readReport(period, scheme, next).then(() => keep(next))}
-          />`}
+      <${Access}
+        token=${token}
+        check=${(next: string) => readReport(period, scheme, next)}
+        keep=${keep}
+      />
       ${exporting.fault}
       ${model ? [Reductions(model, previous), foot(1)] : (troubleOf(answer) ?? Waiting())}
     </div>
-    ${model && html`<div class="r-page">
-      <div class="r-head">
-        <h2>${say('运行现状', 'Operations')}</h2>
-        ${tag}
-        <span class="soft">${say('截至', 'As of')} ${day(startOfDay(model.report.today))}</span>
-      </div>
-      ${Operations(model, signers)}
-      <p class="r-sign r-paper">
-        ${[
-          say('制表', 'Prepared'),
-          say('审核', 'Reviewed'),
-          say('签发', 'Approved'),
-          say('日期', 'Date'),
-        ].map((name) => html`<span>${name}</span>`)}
-      </p>
-      ${foot(2)}
-    </div>`}
+    ${model && html`<${SecondPage} model=${model} signers=${signers} tag=${tag} foot=${foot(2)} />`}
   </article>`;
 }
 

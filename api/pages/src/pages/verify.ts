@@ -202,27 +202,14 @@ function Trusted({
   </p>`;
 }
 
-export default function Verify({ rest = [] }: Partial<Place>): View {
+/** What has been checked, newest first, and how to check more. */
+function useChecks() {
   const [checked, setChecked] = useState<Checked[]>([]);
-  const [isOver, setOver] = useState(false);
   const [pins, setPins] = useState(0);
   const [hint, setHint] = useState('');
   /** So many of the newest were chosen together. */
   const [together, setTogether] = useState(0);
   const { value: known } = useAnswer(`policy ${pins}`, policyForFiles);
-
-  // Somebody scanned a certificate with an ordinary scanner, which opened its address.
-  const scanned = rest.join('/');
-  useEffect(() => {
-    if (hasCode(scanned)) void check(say('扫描的证书', 'Scanned certificate'), scanned);
-  }, [scanned]);
-  useEffect(
-    () =>
-      document
-        .querySelector('[data-together], [data-verdict]')
-        ?.scrollIntoView({ block: 'nearest' }),
-    [checked, together],
-  );
 
   async function check(name: string, text: string): Promise<boolean> {
     setTogether(0);
@@ -258,6 +245,15 @@ export default function Verify({ rest = [] }: Partial<Place>): View {
     }
     setTogether(others.filter(({ text }) => text !== null).length);
   }
+  const forget = (): void => {
+    remember('policy', null);
+    setPins((n) => n + 1);
+  };
+  return { checked, together, hint, known, check, take, forget };
+}
+
+function FileDrop({ take }: { take: (files: Iterable<File>) => Promise<void> }): View {
+  const [isOver, setOver] = useState(false);
   const drop = (event: DragEvent): void => {
     event.preventDefault();
     setOver(false);
@@ -267,37 +263,52 @@ export default function Verify({ rest = [] }: Partial<Place>): View {
     event.preventDefault();
     setOver(true);
   };
-  const forget = (): void => {
-    remember('policy', null);
-    setPins((n) => n + 1);
-  };
+  return html`<div
+    class="drop ${isOver ? 'over' : ''}"
+    onDrop=${drop}
+    onDragOver=${over}
+    onDragLeave=${() => setOver(false)}
+  >
+    <label>
+      <span class="button">${say('选择照片或文件', 'Choose a photo or a file')}</span>
+      <input
+        type="file"
+        multiple
+        onChange=${(event: Event) =>
+          void take((event.currentTarget as HTMLInputElement).files ?? [])}
+      />
+    </label>
+    <p class="soft">
+      ${say(
+        '拍摄证书上的二维码即可验证。照片不会上传，离线也可使用。',
+        'A photo of its code is enough. It does not leave this device, and no network is needed.',
+      )}
+    </p>
+  </div>`;
+}
+
+export default function Verify({ rest = [] }: Partial<Place>): View {
+  const { checked, together, hint, known, check, take, forget } = useChecks();
+
+  // Somebody scanned a certificate with an ordinary scanner, which opened its address.
+  const scanned = rest.join('/');
+  useEffect(() => {
+    if (hasCode(scanned)) void check(say('扫描的证书', 'Scanned certificate'), scanned);
+  }, [scanned]);
+  useEffect(
+    () =>
+      document
+        .querySelector('[data-together], [data-verdict]')
+        ?.scrollIntoView({ block: 'nearest' }),
+    [checked, together],
+  );
+
   return html`<article>
     <h1>${say('证书验真', 'Verify a certificate')}</h1>
     ${together > 1 && html`<${Together} checked=${checked.slice(0, together)} />`}
     ${checked.map((each, i) => html`<${Result} key=${checked.length - i} ...${each} />`)}
     <section>
-      <div
-        class="drop ${isOver ? 'over' : ''}"
-        onDrop=${drop}
-        onDragOver=${over}
-        onDragLeave=${() => setOver(false)}
-      >
-        <label>
-          <span class="button">${say('选择照片或文件', 'Choose a photo or a file')}</span>
-          <input
-            type="file"
-            multiple
-            onChange=${(event: Event) =>
-              void take((event.currentTarget as HTMLInputElement).files ?? [])}
-          />
-        </label>
-        <p class="soft">
-          ${say(
-            '拍摄证书上的二维码即可验证。照片不会上传，离线也可使用。',
-            'A photo of its code is enough. It does not leave this device, and no network is needed.',
-          )}
-        </p>
-      </div>
+      <${FileDrop} take=${take} />
       <${CodeReader} take=${(text: string) => void check(say('证书', 'Certificate'), text)} />
       <p role="alert">${hint}</p>
       ${known && html`<${Trusted} ...${known} forget=${forget} />`}

@@ -122,17 +122,78 @@ function proceedsText(price: string, { clearing, sponsor }: ProgrammeView, shop:
 
 const whole = '[1-9][0-9]{0,9}';
 
-export function OfferFields({ terms, shop, programmes, isNew }: Fields): View {
-  const { title, price, limit, closes_at, refund_days, pickup } = terms;
-  const [typed, setTyped] = useState(price);
-  const [chosen, setChosen] = useState('');
-  const programme = programmes.find(({ slug }) => slug === chosen) ?? programmes[0];
-  const valueOf = (event: Event): string => (event.currentTarget as HTMLInputElement).value;
+/** The terms that most shops leave as they are. */
+function MoreTerms({ terms }: { terms: Terms }): View {
+  const { title, limit, refund_days, pickup } = terms;
   const windows = [
     ['day', say('每天', 'a day')],
     ['month', say('每月', 'a month')],
     ['offer', say('累计', 'in total')],
   ];
+  return html`<details>
+    <summary>${say('更多', 'More')}</summary>
+    <label>
+      ${say('英文名称', 'Name in English')} <input
+        name="title_en"
+        defaultValue=${title.en === title.zh ? '' : title.en}
+      />
+    </label>
+    <label class="pair">
+      ${say('每人限兑（份），不填则不限', 'Limit per customer (blank for none)')}
+      <span>
+        <input
+          name="limit"
+          inputmode="numeric"
+          pattern="[1-9][0-9]{0,6}"
+          defaultValue=${limit?.units ?? ''}
+        />
+        <select name="window" aria-label=${say('限兑周期', 'Limit period')}>
+          ${windows.map(
+            ([value, name]) => html`<option
+              value=${value}
+              selected=${value === (limit?.window ?? 'day')}
+            >
+              ${name}
+            </option>`,
+          )}
+        </select>
+      </span>
+    </label>
+    <label>
+      ${say('取货时限（分钟）', 'Pickup window in minutes')} <input
+        name="hold"
+        type="number"
+        required
+        min="1"
+        max="1440"
+        defaultValue=${minutesOf(terms)}
+      />
+    </label>
+    <label>
+      ${say('退款期限（天）', 'Refund period in days')} <input
+        name="refund"
+        type="number"
+        required
+        min="0"
+        max="3650"
+        defaultValue=${refund_days}
+      />
+    </label>
+    <label class="check">
+      <input name="pickup" type="checkbox" defaultChecked=${pickup} /> ${say(
+        '顾客必须出示取货码',
+        'Require a pickup code',
+      )}
+    </label>
+  </details>`;
+}
+
+export function OfferFields({ terms, shop, programmes, isNew }: Fields): View {
+  const { title, price, closes_at } = terms;
+  const [typed, setTyped] = useState(price);
+  const [chosen, setChosen] = useState('');
+  const programme = programmes.find(({ slug }) => slug === chosen) ?? programmes[0];
+  const valueOf = (event: Event): string => (event.currentTarget as HTMLInputElement).value;
   return html`<div>
     <label>
       ${say('名称', 'Name')} <input
@@ -178,62 +239,7 @@ export function OfferFields({ terms, shop, programmes, isNew }: Fields): View {
         defaultValue=${dayBefore(closes_at)}
       />
     </label>
-    <details>
-      <summary>${say('更多', 'More')}</summary>
-      <label>
-        ${say('英文名称', 'Name in English')} <input
-          name="title_en"
-          defaultValue=${title.en === title.zh ? '' : title.en}
-        />
-      </label>
-      <label class="pair">
-        ${say('每人限兑（份），不填则不限', 'Limit per customer (blank for none)')}
-        <span>
-          <input
-            name="limit"
-            inputmode="numeric"
-            pattern="[1-9][0-9]{0,6}"
-            defaultValue=${limit?.units ?? ''}
-          />
-          <select name="window" aria-label=${say('限兑周期', 'Limit period')}>
-            ${windows.map(
-              ([value, name]) => html`<option
-                value=${value}
-                selected=${value === (limit?.window ?? 'day')}
-              >
-                ${name}
-              </option>`,
-            )}
-          </select>
-        </span>
-      </label>
-      <label>
-        ${say('取货时限（分钟）', 'Pickup window in minutes')} <input
-          name="hold"
-          type="number"
-          required
-          min="1"
-          max="1440"
-          defaultValue=${minutesOf(terms)}
-        />
-      </label>
-      <label>
-        ${say('退款期限（天）', 'Refund period in days')} <input
-          name="refund"
-          type="number"
-          required
-          min="0"
-          max="3650"
-          defaultValue=${refund_days}
-        />
-      </label>
-      <label class="check">
-        <input name="pickup" type="checkbox" defaultChecked=${pickup} /> ${say(
-          '顾客必须出示取货码',
-          'Require a pickup code',
-        )}
-      </label>
-    </details>
+    <${MoreTerms} terms=${terms} />
   </div>`;
 }
 

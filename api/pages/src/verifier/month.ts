@@ -128,11 +128,10 @@ interface Checking {
   changed: () => void;
 }
 
-function Check({ verifier, month, records, ask, changed }: Checking): View {
+/** The finding for each record: the reported one, or else the one that this browser keeps. */
+function useFindings(verifier: Verifier, month: Month, records: Sampled[]) {
   const kept = `sample ${verifier.ledger} ${month.month}`;
   const [own, setOwn] = useState(() => recallJson<Findings>(kept) ?? {});
-  const [provided, setProvided] = useState<Provided>({ numbers: {}, rows: {} });
-  const { isBusy, run, fault } = useWork();
   const { result } = month;
   const findings: Findings = {};
   for (const record of records) {
@@ -156,6 +155,14 @@ function Check({ verifier, month, records, ask, changed }: Checking): View {
       remember(kept, JSON.stringify({ ...now, ...made }));
       return { ...now, ...made };
     });
+  return { findings, named, change };
+}
+
+function Check({ verifier, month, records, ask, changed }: Checking): View {
+  const { findings, named, change } = useFindings(verifier, month, records);
+  const [provided, setProvided] = useState<Provided>({ numbers: {}, rows: {} });
+  const { isBusy, run, fault } = useWork();
+  const { result } = month;
   const take = (event: Event): void => {
     const files = [...((event.currentTarget as HTMLInputElement).files ?? [])];
     run(async () => setProvided(await readProvided(files, records, provided)));

@@ -39,6 +39,54 @@ async function openAccount(
   enter(reopen, claim ? '' : 'link');
 }
 
+function AgeQuestion({
+  isChild,
+  setChild,
+}: {
+  isChild: boolean;
+  setChild: (isChild: boolean) => void;
+}): View {
+  const age = (value: string, text: string): View => html`<label class="w-option">
+    <input
+      type="radio"
+      name="age"
+      value=${value}
+      required
+      onChange=${() => setChild(value === 'under')}
+    />
+    ${text}
+  </label>`;
+  return html`
+    <fieldset>
+      <legend>${say('您的年龄', 'Your age')}</legend>
+      ${age('over', say('已满 14 周岁', '14 or older'))}
+      ${age('under', say('未满 14 周岁', 'Under 14'))}
+    </fieldset>
+    <div role="status">
+      ${isChild &&
+        aside(
+          say('需要监护人同意', 'A guardian must agree'),
+          say(
+            '请由监护人陪同，到运营方的服务网点开通。',
+            "Visit the operator's service desk together to open your account.",
+          ),
+        )}
+    </div>
+  `;
+}
+
+function PolicyConsent({ read }: { read: () => void }): View {
+  return html`<div class="w-head">
+    <label class="check">
+      <input type="checkbox" name="policy" required />
+      ${say('我已阅读并同意隐私政策', 'I accept the privacy policy')}
+    </label>
+    <button type="button" class="plain" data-policy onClick=${read}>
+      ${say('查看全文', 'Read it')}
+    </button>
+  </div>`;
+}
+
 export function SignUp(visit: Visit & { isLoggedIn?: boolean }): View {
   const answer = useAbout(visit);
   const { isBusy, fault, run } = useWork();
@@ -75,16 +123,6 @@ export function SignUp(visit: Visit & { isLoggedIn?: boolean }): View {
       return openAccount(visit, answers);
     });
   };
-  const age = (value: string, text: string): View => html`<label class="w-option">
-    <input
-      type="radio"
-      name="age"
-      value=${value}
-      required
-      onChange=${() => setChild(value === 'under')}
-    />
-    ${text}
-  </label>`;
   return html`<${Screen} back="">
     ${title}
     <p class="soft">
@@ -96,30 +134,8 @@ export function SignUp(visit: Visit & { isLoggedIn?: boolean }): View {
         : say('演示账户，无需手机号', 'A demo account needs no phone number')}
     </p>
     <form class="fields" onSubmit=${submit}>
-      <fieldset>
-        <legend>${say('您的年龄', 'Your age')}</legend>
-        ${age('over', say('已满 14 周岁', '14 or older'))}
-        ${age('under', say('未满 14 周岁', 'Under 14'))}
-      </fieldset>
-      <div role="status">
-        ${isChild &&
-          aside(
-            say('需要监护人同意', 'A guardian must agree'),
-            say(
-              '请由监护人陪同，到运营方的服务网点开通。',
-              "Visit the operator's service desk together to open your account.",
-            ),
-          )}
-      </div>
-      <div class="w-head">
-        <label class="check">
-          <input type="checkbox" name="policy" required />
-          ${say('我已阅读并同意隐私政策', 'I accept the privacy policy')}
-        </label>
-        <button type="button" class="plain" data-policy onClick=${() => setReading(true)}>
-          ${say('查看全文', 'Read it')}
-        </button>
-      </div>
+      <${AgeQuestion} isChild=${isChild} setChild=${setChild} />
+      <${PolicyConsent} read=${() => setReading(true)} />
       <details>
         <summary>
           ${say('我有服务网点给的认领码', 'I have a claim code from a service desk')}
