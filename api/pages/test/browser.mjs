@@ -59,8 +59,8 @@ export function openProfile(folder, origin, more) {
 }
 
 /** Shows the pages in dist/, also if this tanjid was built with others. `first` is the page at `/`. */
-export async function usePages(context, origin, first = 'index.html') {
-  const read = (name) => readFileSync(new URL(`../dist/${name}`, import.meta.url), 'utf8');
+export async function usePages(context, origin, first = 'index.html', dist = new URL('../dist', import.meta.url)) {
+  const read = (name) => readFileSync(new URL(`${dist}/${name}`), 'utf8');
   const served = await fetch(`${origin}/`, { headers: { Accept: 'text/html' } });
   if ((await served.text()) === read(first)) return;
   const policy = served.headers.get('Content-Security-Policy');
