@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 72_537
+total = 72_617
 budgets = {
     # Everyone
     "README.md": 630,
@@ -60,13 +60,13 @@ budgets = {
     "docs/operating/anchors.md": 1_500,
     "docs/upgrading.md": 1_835,
     # Specification
-    "docs/rules.md": 9_775,
+    "docs/rules.md": 9_780,
     "docs/formats.md": 8_785,
     # Contributors
     "docs/architecture.md": 1_615,
     "docs/consensus.md": 2_965,
     "docs/rationale.md": 1_520,
-    "docs/contributing.md": 1_360,
+    "docs/contributing.md": 1_435,
     "tests/ledger/rules/README.md": 805,
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 650,

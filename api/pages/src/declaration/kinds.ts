@@ -1,6 +1,6 @@
 // Kinds of declarations, and what they find in a declaration and its file (docs/declarations.md). A kind is data:
 // labels, the roles that should sign, and JSON Pointers to the figures. Findings are warnings. Decimals are compared
-// as text, never as floats. The command line makes the same checks in tools/tanji/declarations/review.cpp.
+// as text, never as floats. The command line makes the same checks in tools/cmd/tanji/declarations/review.cpp.
 import algorithm from '../../../../packs/declarations/algorithm.json';
 import answer from '../../../../packs/declarations/answer.json';
 import dataOwnership from '../../../../packs/declarations/data-ownership.json';

@@ -260,7 +260,7 @@ export function OneRide(shown: Shown): View {
   const [batch = '', index] = shown.rest;
   const answer = useAnswer('ride', () => told(shown.app.ride(batch, Number(index))));
   const [isProofOpen, setProofOpen] = useState(false);
-  const [ride, heading] = [answer.value, say('行程详情', 'Trip')];
+  const [ride, heading] = [answer.value, say('记录详情', 'Record')];
   if (!ride)
     return html`<${Screen} back="history" heading=${heading}>${troubleOf(answer) ?? Waiting()}<//>`;
   const { proof, settlement } = ride;
