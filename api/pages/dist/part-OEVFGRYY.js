@@ -1,1 +1,0 @@
-import{Q as e,e as s,nb as o}from"./part-4B4GNJEV.js";s();var i=t=>/合成数据|SYNTHETIC/.test(`${t==null?void 0:t.zh} ${t==null?void 0:t.en}`),r=()=>{var t;return i((t=o().value)==null?void 0:t.genesis.name)},c=()=>e`<p class="synthetic"><span lang="zh">演示 · 合成数据</span> <span lang="en">Demo · synthetic data</span></p>`;export{i as a,r as b,c};

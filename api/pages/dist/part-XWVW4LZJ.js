@@ -1,1 +1,0 @@
-import{g as o}from"./part-AIN6CIAY.js";import{$ as t,e as r}from"./part-4B4GNJEV.js";r();var n="";async function c({query:l}){let e=l.get("key")??"";if(!e||e===n)return null;let{demo:m}=await t("v1/ledger");return n=e,m?o(e):null}export{c as a};
