@@ -3,8 +3,11 @@
 // pieces, a path needs the entries of one piece only. The first path in a tree hashes all entries,
 // and caches these roots under the root of the tree.
 //
+// For recently used pieces it also caches the roots of their sixteen parts, so that the other
+// accounts of a piece hash only one part.
+//
 // The cache holds no personal data and is never stale: a root determines its tree, and erased
-// entries keep their hashes. When it is full it evicts nothing, but merges neighbouring pieces. So
+// entries keep their hashes. When it is full it evicts no tree, but merges neighbouring pieces. So
 // paths get gradually dearer as a ledger grows, and no order of requests makes it thrash.
 
 #pragma once
@@ -14,6 +17,7 @@
 #include "ledger/state/store/entry_list.h"
 
 #include <cstddef>
+#include <deque>
 #include <functional>
 #include <map>
 #include <mutex>
@@ -41,6 +45,10 @@ private:
         void merge_pairs();
     };
 
+    // The path of entry n within the piece [first, end), which has this root.
+    std::vector<Hash> path_in_piece(
+        const Hash& root, std::size_t first, std::size_t end, std::size_t n, const Hashes& hashes
+    );
     std::optional<Pieces> cached(const Hash& root);
     void cache(const Hash& root, Pieces pieces);
 
@@ -49,6 +57,8 @@ private:
     std::map<Hash, Pieces> trees_;
     std::size_t piece_entries_ = ledger::entries_per_row;  // of all cached trees
     std::size_t hashes_ = 0;
+    std::map<Hash, std::vector<Hash>> parts_;  // by the root of their piece
+    std::deque<Hash> parted_;                  // the keys of parts_, the oldest first
 };
 
 }  // namespace tanji::api

@@ -41,6 +41,8 @@ public:
     std::uint16_t port() const { return server_->port(); }
     // Reads the certificate again, for the connections that come next.
     Status reload_tls() { return server_->reload_tls(); }
+    // See api::purge_caches().
+    void purge_caches(const ledger::View& view) { api::purge_caches(context_, view); }
     // Accepts no more connections, answers requests that wait for a certificate, and returns when
     // all requests are answered or the time is over.
     void stop(std::uint32_t deadline_ms);

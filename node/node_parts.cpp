@@ -307,6 +307,7 @@ void Node::Parts::poll(std::chrono::steady_clock::time_point now) {
     listed_debts->check(current_view->get());
     clock_guard->poll();
     disclosure_log->tidy(context.clock.now_ms());
+    api->purge_caches(*current_view->get());
     erasure->look(now);
     health_monitor->poll(now);
 }

@@ -39,7 +39,7 @@ exempt=(
 )
 # Checked although their folder is exempt. Add each new source of those folders.
 checked=(
-    api/{archive,piece_roots,record_list,report_counts}.cpp
+    api/{archive,batch_summary,piece_roots,record_list,report_counts}.cpp
     api/routes/{archived,declarations,earnings,report}.cpp
     node/{clock_guard,listed_debts}.cpp
     node/telemetry/log_files.cpp

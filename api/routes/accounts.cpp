@@ -180,6 +180,7 @@ Response show_account(const Request& request, const ledger::View& view) {
 
 // What the account received for a batch, and its records in that batch.
 std::string counted_json(
+    RecordCache& cache,
     const ledger::View& view,
     const std::string& account,
     const CommandId& id,
@@ -187,7 +188,7 @@ std::string counted_json(
     bool with_contents
 ) {
     const auto batch = find_batch(view, id);
-    const auto records = batch ? RecordList::find(view, id, *batch) : std::nullopt;
+    const auto records = batch ? cache.find(view, id, *batch) : std::nullopt;
     JsonWriter out;
     out.open_object()
         .member("batch", id.hex())
@@ -223,7 +224,7 @@ std::string counted_json(
 }
 
 // Pages by batch, so that a page reads only the batches that it shows.
-Response counted_records(const Request& request, const ledger::View& view) {
+Response counted_records(Context& context, const Request& request, const ledger::View& view) {
     authorize_account(request, view, "records");
     Page page(request, view);
     const std::string& account = request.path_param("account");
@@ -235,7 +236,7 @@ Response counted_records(const Request& request, const ledger::View& view) {
         if (const auto allocation = find_allocation(view, account, *id)) {
             // Custody alone gives no right to a record's content.
             const bool is_holder = acting_member(request, view).empty();
-            page.add(counted_json(view, account, *id, *allocation, is_holder));
+            page.add(counted_json(*context.records, view, account, *id, *allocation, is_holder));
         }
         return page.reply();
     }
@@ -248,7 +249,7 @@ Response counted_records(const Request& request, const ledger::View& view) {
     );
     for (const auto& [id, allocation] : allocations) {
         if (page.wants(id.view())) {
-            page.add(counted_json(view, account, id, allocation, false));
+            page.add(counted_json(*context.records, view, account, id, allocation, false));
         }
     }
     return page.reply();
@@ -747,7 +748,12 @@ void add_account_routes(Router& router, Context& context) {
     routes.show("getEarned", "/v1/accounts/{account}/earned", {"batches_from"}, earned);
     routes.list("listLots", "/v1/accounts/{account}/lots", {}, list_lots);
     routes.list("listHolds", "/v1/accounts/{account}/holds", {}, list_holds);
-    routes.list("listAccountRecords", "/v1/accounts/{account}/records", {"batch"}, counted_records);
+    routes.list(
+        "listAccountRecords",
+        "/v1/accounts/{account}/records",
+        {"batch"},
+        bound(context, counted_records)
+    );
 }
 
 void add_home_routes(Router& router, Context& context) {

@@ -178,17 +178,19 @@ Response lines_reply(Page& page, std::string_view form, std::span<const std::str
     return form == ndjson_type ? page.reply_as(form, std::move(text)) : page.reply();
 }
 
-Response show_records(const Request& request, const ledger::View& view, const FoundBatch& batch) {
+Response show_records(
+    RecordCache& cache, const Request& request, const ledger::View& view, const FoundBatch& batch
+) {
     const auto form = or_refuse(negotiate(request, {ndjson_type, "application/json", batch_type}));
-    require_results(view, batch.id);
     if (form == batch_type && wants_all(request)) {
+        require_results(view, batch.id);
         auto bytes = view.record_bytes(batch.row);
         if (!bytes) {
             throw NeedsArchive(Archive::Batch{batch.id});
         }
         return page_or_all(request, view, form).reply_as(form, std::move(*bytes));
     }
-    const auto records = RecordList::find(view, batch.id, batch.row);
+    const auto records = cache.find(view, batch.id, batch.row);
     if (!records) {
         throw NeedsArchive(Archive::Batch{batch.id});
     }
@@ -288,7 +290,7 @@ void add_activity_routes(Router& router, Context& context) {
         "listRecords",
         "/v1/activities/{batch}/records",
         {},
-        inside(PersonalData::records, show_records)
+        inside(PersonalData::records, std::bind_front(show_records, std::ref(*context.records)))
     );
     own.list(
         "listAllocations",

@@ -25,6 +25,7 @@
 #include <algorithm>
 #include <array>
 #include <functional>
+#include <set>
 
 namespace tanji::api {
 namespace {
@@ -117,27 +118,26 @@ public:
 
     // Tells the provider which records a correction cannot replace, and the batch's verifier which
     // it has to erase from its own data.
-    void write_irreplaceable(JsonWriter& out, const CommandId& id, const ledger::BatchRow& batch)
-        const {
+    void write_irreplaceable(
+        JsonWriter& out, RecordCache& cache, const CommandId& id, const ledger::BatchRow& batch
+    ) const {
         const bool is_provider = reader_ && reader_->member == batch.provider &&
                                  task_in_batch(request_, view_, batch, batch.provider);
         const bool is_verifier =
             reader_ && reader_->member == batch.verifier && check_active(view_, batch.verifier);
         const auto records = (is_provider || is_verifier) && has_private_corrections()
-                                 ? view_.records(batch)
+                                 ? cache.find(view_, id, batch)
                                  : std::nullopt;
         if (!records) {
             return;
         }
         out.name("erased").open_array();
-        for (std::size_t i = 0; i < records->size(); ++i) {
-            if ((*records)[i].is_erased()) {
-                out.integer(i);
-            }
+        for (const std::size_t n : records->erased_indexes()) {
+            out.integer(n);
         }
         if (is_provider && correct_atomically(view_.head().rules)) {
             out.close_array().name("released").open_array();
-            const auto results = find_results(view_, id).records;
+            const auto& results = records->results().records;
             for (std::size_t i = 0; i < results.size(); ++i) {
                 if (results[i].later != ledger::StoredResult::Later::nothing) {
                     out.integer(i);
@@ -220,7 +220,9 @@ Response list_batches(BatchRemainderCache& left, const Request& request, const l
 }
 
 // Also says how many records still count, and what revocations took back.
-Response show_batch(BatchRemainderCache& left, const Request& request, const ledger::View& view) {
+Response show_batch(
+    BatchRemainderCache& left, RecordCache& cache, const Request& request, const ledger::View& view
+) {
     const CommandId id = path_id(request, "batch");
     const ledger::BatchRow batch = or_404(find_batch(view, id), "there is no batch {}", id.hex());
     const Reading reading(left, request, view);
@@ -242,7 +244,7 @@ Response show_batch(BatchRemainderCache& left, const Request& request, const led
     if (const auto method = find_attestation_method(view, id)) {
         out.member("method", name_of(*method));
     }
-    reading.write_irreplaceable(out, id, batch);
+    reading.write_irreplaceable(out, cache, id, batch);
     return json_reply(view, out.close_object().take());
 }
 
@@ -258,7 +260,7 @@ struct FoundRecord {
     const ledger::StoredResult& result() const { return records.results().records.at(n); }
 };
 
-FoundRecord find_record(const Request& request, const ledger::View& view) {
+FoundRecord find_record(Context& context, const Request& request, const ledger::View& view) {
     const CommandId id = path_id(request, "batch");
     const std::uint64_t n = path_number(request, "n");
     const auto row = find_batch(view, id);
@@ -266,8 +268,7 @@ FoundRecord find_record(const Request& request, const ledger::View& view) {
         throw Refused(refuse(ErrorCode::not_found, "there is no record {} in batch {}", n, id.hex())
         );
     }
-    require_results(view, id);
-    auto records = RecordList::find(view, id, *row);
+    auto records = context.records->find(view, id, *row);
     if (!records) {
         throw NeedsArchive(Archive::Batch{id});
     }
@@ -276,10 +277,10 @@ FoundRecord find_record(const Request& request, const ledger::View& view) {
 
 // The same for the record's holder, with a read grant for `records`, and the members that the batch
 // concerns.
-FoundRecord find_own_record(const Request& request, const ledger::View& view) {
+FoundRecord find_own_record(Context& context, const Request& request, const ledger::View& view) {
     std::optional<FoundRecord> found;
     try {
-        found = find_record(request, view);
+        found = find_record(context, request, view);
     } catch (const NeedsArchive&) {
         // Only the file tells whose record it is. All else is checked before it is fetched.
         const CommandId id = path_id(request, "batch");
@@ -337,8 +338,8 @@ void write_reduction(JsonWriter& out, const ledger::View& view, const FoundRecor
     ledger::write(out, *explained);
 }
 
-Response show_record(const Request& request, const ledger::View& view) {
-    const FoundRecord found = find_own_record(request, view);
+Response show_record(Context& context, const Request& request, const ledger::View& view) {
+    const FoundRecord found = find_own_record(context, request, view);
     JsonWriter out;
     out.open_object()
         .member("batch", found.id.hex())
@@ -398,7 +399,7 @@ std::vector<Hash> record_path(
 // Proves that the record is in the log: record → records_root → log root. The proof contains only
 // hashes, because the record itself is for its holder (show_record).
 Response prove_record(Context& context, const Request& request, const ledger::View& view) {
-    const FoundRecord found = find_record(request, view);
+    const FoundRecord found = find_record(context, request, view);
     const LeafIndex leaf = found.batch.leaves.front();
     ledger::ReceiptPart part;
     part.kind = ledger::ReceiptPart::Kind::record;
@@ -413,7 +414,7 @@ Response prove_record(Context& context, const Request& request, const ledger::Vi
 
 // 碳身份证: proves the result of the record, and what the batch gave to its account.
 Response prove_result(Context& context, const Request& request, const ledger::View& view) {
-    const FoundRecord found = find_own_record(request, view);
+    const FoundRecord found = find_own_record(context, request, view);
     // No leaf names such a record, so its certificate would look valid.
     const Later later = found.result().later;
     if (later == Later::replaced || (later == Later::excluded && find_correction(view, found.id))) {
@@ -510,8 +511,8 @@ void add_batch_routes(Router& router, Context& context) {
         "getActivity",
         "/v1/activities/{batch}",
         {},
-        [left](const Request& request, const ledger::View& view) {
-            return show_batch(*left, request, view);
+        [left, &context](const Request& request, const ledger::View& view) {
+            return show_batch(*left, *context.records, request, view);
         }
     );
 }
@@ -519,7 +520,7 @@ void add_batch_routes(Router& router, Context& context) {
 void add_record_routes(Router& router, Context& context) {
     Routes routes(router, context);
     Routes own(router, context, Access::holder);
-    own.show("getRecord", "/v1/records/{batch}/{n}", {}, show_record);
+    own.show("getRecord", "/v1/records/{batch}/{n}", {}, bound(context, show_record));
     routes.show("proveRecord", "/v1/records/{batch}/{n}/proof", {}, bound(context, prove_record));
     own.show(
         "proveResult", "/v1/records/{batch}/{n}/result-proof", {}, bound(context, prove_result)
@@ -572,19 +573,11 @@ const AccountRides* find_rides(const RidesOfBatch& batch, const UserId& account)
 }
 
 std::optional<AccountRides> read_rides(
-    const ledger::View& view,
-    const CommandId& id,
-    const ledger::BatchRow& batch,
-    const UserId& account,
-    int utc_offset_minutes
+    const RecordList& records, const UserId& account, int utc_offset_minutes
 ) {
-    const auto records = RecordList::find(view, id, batch);
-    if (!records) {
-        return std::nullopt;
-    }
     AccountRides rides;
-    for (const std::size_t n : records->indexes_of(account)) {
-        add_ride(rides, records->at(n), records->results().records[n], utc_offset_minutes);
+    for (const std::size_t n : records.indexes_of(account)) {
+        add_ride(rides, records.at(n), records.results().records[n], utc_offset_minutes);
     }
     return rides.records > 0 ? std::optional(rides) : std::nullopt;
 }
@@ -632,14 +625,30 @@ BatchRides::Found BatchRides::read(
     auto rides = std::make_shared<const RidesOfBatch>(
         add_up(*records, find_results(view, batch), utc_offset_minutes)
     );
-    cache(batch, rides);
+    cache(batch, rides, view.head().block);
     return rides;
 }
 
-void BatchRides::cache(const CommandId& batch, const Found& rides) {
+void BatchRides::keep_only_waiting(const ledger::View& view) {
+    const std::vector<CommandId> listed = find_waiting_batches(view, SIZE_MAX);
+    const std::set<CommandId> waiting(listed.begin(), listed.end());
     const std::scoped_lock lock(mutex_);
-    if (index_.contains(batch)) {
-        return;  // another request has read it at the same time
+    purged_at_ = view.head().block;
+    for (auto it = entries_.begin(); it != entries_.end();) {
+        if (waiting.contains(it->first)) {
+            ++it;
+        } else {
+            size_ -= size_of(*it->second);
+            index_.erase(it->first);
+            it = entries_.erase(it);
+        }
+    }
+}
+
+void BatchRides::cache(const CommandId& batch, const Found& rides, BlockIndex read_at) {
+    const std::scoped_lock lock(mutex_);
+    if (read_at < purged_at_ || index_.contains(batch)) {
+        return;  // a purge or another request came meanwhile
     }
     entries_.emplace_front(batch, rides);
     index_[batch] = entries_.begin();

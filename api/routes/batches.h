@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "api/record_list.h"
 #include "api/titles.h"
 #include "ledger/base/json.h"
 #include "ledger/view.h"
@@ -58,14 +59,9 @@ struct AccountRides {
 using RidesOfBatch = std::vector<AccountRides>;
 // Null if the account has no records in the batch.
 const AccountRides* find_rides(const RidesOfBatch& batch, const UserId& account);
-// The same for one account, without decoding the records of others. Nothing if it has none, or if
-// this node has pruned them.
+// The same for one account, without decoding the records of others. Nothing if it has none.
 std::optional<AccountRides> read_rides(
-    const ledger::View& view,
-    const CommandId& id,
-    const ledger::BatchRow& batch,
-    const UserId& account,
-    int utc_offset_minutes
+    const RecordList& records, const UserId& account, int utc_offset_minutes
 );
 
 // Writes what an account did for a batch: `batch`, `provider`, `methodology`, their names, `day`,
@@ -96,17 +92,22 @@ public:
         int utc_offset_minutes
     );
 
+    // Drops the batches that are decided, because erasure and pruning apply to those. Afterwards it
+    // caches nothing from an older view.
+    void keep_only_waiting(const ledger::View& view);
+
     std::size_t accounts_max() const { return accounts_max_; }
 
 private:
     using Entry = std::pair<CommandId, Found>;
-    void cache(const CommandId& batch, const Found& rides);
+    void cache(const CommandId& batch, const Found& rides, BlockIndex read_at);
 
     const std::size_t accounts_max_;
     std::mutex mutex_;
     std::list<Entry> entries_;  // the last used first
     std::map<CommandId, std::list<Entry>::iterator> index_;
     std::size_t size_ = 0;
+    BlockIndex purged_at_ = 0;
 };
 
 }  // namespace tanji::api

@@ -169,16 +169,19 @@ Response show_retirement(const Request& request, const ledger::View& view) {
 
 // The factor sets of all batches of this class that were issued before the retirement.
 void write_factors(
-    JsonWriter& out, const ledger::View& view, const ledger::Retirement& retirement
+    JsonWriter& out,
+    const ledger::View& view,
+    const BatchSummary& batches,
+    const ledger::Retirement& retirement
 ) {
     std::set<std::string> refs;
-    find_batches(view, {}, SIZE_MAX, [&](const CommandId&, const ledger::BatchRow& row) {
-        if (row.credit_class == retirement.credit_class && row.issued_at != 0 &&
-            row.issued_at <= retirement.time) {
-            refs.insert(row.factors);
+    if (batches.first_issues.contains(retirement.credit_class)) {
+        for (const auto& [ref, first] : batches.first_issues.at(retirement.credit_class)) {
+            if (first <= retirement.time) {
+                refs.insert(ref);
+            }
         }
-        return false;  // only visits them
-    });
+    }
     write_objects(out, "factors", refs, [&](const std::string& ref) {
         const auto document = find_factor_set(view, ref);
         out.member("ref", ref).member("digest", document ? document->digest.hex() : "");
@@ -225,7 +228,7 @@ Response show_certificate(Context& context, const Request& request, const ledger
         .member("ref", methodology);
     write_text_or_null(out, "digest", document ? document->digest.hex() : "");
     out.close_object();
-    write_factors(out, view, retirement);
+    write_factors(out, view, *context.summary->of(view), retirement);
     out.member("verify", context.settings.public_url + "/v1/retirements/" + found.id.hex());
     write_unproven(out, view, retirement.leaf);
     out.name("receipt").raw(to_text(make_receipt(context.service, view, retirement.leaf)));

@@ -11,6 +11,8 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
+#include <vector>
 
 namespace tanji::api {
 namespace {
@@ -37,13 +39,16 @@ ledger::IndexRanges revoked_ranges(const ledger::Leaf& leaf, std::uint32_t count
 // Adds up the valid records of a batch and of its corrections, before and after one leaf.
 class EarningsReader {
 public:
-    EarningsReader(const ledger::View& view, LeafIndex leaf, const CommandId& batch)
-        : view_(view),
+    EarningsReader(
+        RecordCache& cache, const ledger::View& view, LeafIndex leaf, const CommandId& batch
+    )
+        : cache_(cache),
+          view_(view),
           leaf_(leaf),
           batch_(batch),
           titles_(view) {}
 
-    Result<LeafEarnings> read() {
+    Result<std::size_t> read(const EarningsQuery& query) {
         CommandId first = batch_;
         while (const auto correction = find_correction(view_, first)) {
             first = correction->corrects;
@@ -54,22 +59,19 @@ public:
             TRY(add_batch(id, *find_batch(view_, id)));
         }
         const auto methodology = find_methodology(view_, find_batch(view_, batch_)->methodology);
-        const bool nets = parse_tolerant_json(methodology->document)->text_in("negative") == "net";
-        LeafEarnings earnings{.accounts = {}, .records_read = records_read_};
-        for (const auto& [account, sums] : accounts_) {
-            // The ledger rounds a batch and its correction separately once either changes again.
-            const bool rounds_apart =
-                corrections_ > 0 && corrections_ + revocations_ > 1 && sums.position != UINT32_MAX;
-            if (auto grams = changes_of(sums); !grams.empty() || rounds_apart) {
-                const bool differs = rounds_apart || (nets && !was_issued_in_full(account, grams));
-                earnings.accounts.push_back({sums.position, account, std::move(grams), differs});
-            }
-        }
-        std::ranges::sort(earnings.accounts, {}, &AccountEarnings::position);
-        return earnings;
+        nets_ = parse_tolerant_json(methodology->document)->text_in("negative") == "net";
+        visit(query);
+        return records_read_;
     }
 
 private:
+    struct Batch {
+        RecordList records;
+        std::vector<LeafIndex> ends;  // see ends_of()
+        std::uint32_t offset = 0;     // the position of its first record
+        int zone = 0;
+        bool is_new = false;  // the leaf issues it
+    };
     struct Micrograms {
         Int128 before = 0;
         Int128 after = 0;
@@ -78,6 +80,70 @@ private:
         std::uint32_t position = UINT32_MAX;  // of the first record that the leaf changes
         std::map<Day, Micrograms> days;
     };
+
+    void visit(const EarningsQuery& query) const {
+        std::set<UserId> seen;
+        for (std::uint32_t position = query.from; position < end_; ++position) {
+            for (const Batch& batch : batches_) {
+                const std::size_t n = position - batch.offset;
+                if (position < batch.offset || n >= batch.records.size() || !is_changed(batch, n)) {
+                    continue;
+                }
+                const UserId account = batch.records.account_at(n);
+                if (!query.is_wanted(account) || batch.records.at(n).is_erased() ||
+                    !seen.insert(account).second) {
+                    continue;
+                }
+                // An account with a lower position was on an earlier page.
+                const auto earned = earnings_of(account);
+                if (earned && earned->position == position && !query.visit(*earned)) {
+                    return;
+                }
+            }
+        }
+    }
+
+    bool was_valid(const Batch& batch, std::size_t n) const {
+        return was_issued(batch.records.results().records.at(n)) && batch.ends.at(n) >= leaf_;
+    }
+    bool is_changed(const Batch& batch, std::size_t n) const {
+        return was_valid(batch, n) && (batch.is_new || batch.ends[n] == leaf_);
+    }
+
+    // REQUIRES: the leaf changes a record of the account.
+    std::optional<AccountEarnings> earnings_of(const UserId& account) const {
+        const Sums sums = sums_of(account);
+        // The ledger rounds a batch and its correction separately once either changes again.
+        const bool rounds_apart = corrections_ > 0 && corrections_ + revocations_ > 1;
+        auto grams = changes_of(sums);
+        if (grams.empty() && !rounds_apart) {
+            return std::nullopt;
+        }
+        const bool differs = rounds_apart || (nets_ && !was_issued_in_full(account, grams));
+        return AccountEarnings{sums.position, account, std::move(grams), differs};
+    }
+
+    Sums sums_of(const UserId& account) const {
+        Sums sums;
+        for (const Batch& batch : batches_) {
+            for (const std::size_t n : batch.records.indexes_of(account)) {
+                const ledger::Record record = batch.records.at(n);
+                if (record.is_erased() || !was_valid(batch, n)) {
+                    continue;
+                }
+                const Amount micrograms = batch.records.results().records[n].micrograms;
+                // a record that ends at midnight belongs to the day before
+                Micrograms& day = sums.days[local_day(record.end - 1, batch.zone)];
+                day.before += batch.is_new ? 0 : micrograms;
+                day.after += batch.ends[n] == leaf_ ? 0 : micrograms;
+                if (is_changed(batch, n)) {
+                    sums.position =
+                        std::min(sums.position, batch.offset + static_cast<std::uint32_t>(n));
+                }
+            }
+        }
+        return sums;
+    }
 
     // Rounds the running total, so that the days add up to the grams of the whole.
     static std::map<Day, Int128> changes_of(const Sums& sums) {
@@ -139,11 +205,10 @@ private:
     }
 
     Status add_batch(const CommandId& id, const ledger::BatchRow& batch) {
-        const std::vector<LeafIndex> ends = ends_of(batch);
-        const auto records = view_.records(batch);
-        const auto results = find_results(view_, id).records;
+        std::vector<LeafIndex> ends = ends_of(batch);
+        auto records = cache_.find(view_, id, batch);
         // Those of a batch that this leaf leaves alone affect only the rounding.
-        if (!records || results.empty()) {
+        if (!records) {
             return std::ranges::binary_search(batch.leaves, leaf_)
                        ? refuse(
                              ErrorCode::pruned,
@@ -154,32 +219,27 @@ private:
                        : Status();
         }
         records_read_ += records->size();
-        const int zone = titles_.methodology(batch.methodology).utc_offset_minutes;
-        const bool is_new = batch.leaves.at(first_revocation - 1) == leaf_;
         const std::uint32_t offset = id == batch_ ? 0 : ledger::batch_records_max;
-        for (std::uint32_t n = 0; n < records->size(); ++n) {
-            const ledger::Record& record = (*records)[n];
-            if (record.is_erased() || !was_issued(results.at(n)) || ends.at(n) < leaf_) {
-                continue;
-            }
-            Sums& sums = accounts_[record.account];
-            // a record that ends at midnight belongs to the day before
-            Micrograms& day = sums.days[local_day(record.end - 1, zone)];
-            day.before += is_new ? 0 : results[n].micrograms;
-            day.after += ends[n] == leaf_ ? 0 : results[n].micrograms;
-            if (is_new || ends[n] == leaf_) {
-                sums.position = std::min(sums.position, offset + n);
-            }
-        }
+        end_ = std::max(end_, offset + batch.count);
+        batches_.push_back({
+            .records = std::move(*records),
+            .ends = std::move(ends),
+            .offset = offset,
+            .zone = titles_.methodology(batch.methodology).utc_offset_minutes,
+            .is_new = batch.leaves.at(first_revocation - 1) == leaf_,
+        });
         return {};
     }
 
+    RecordCache& cache_;
     const ledger::View& view_;
     const LeafIndex leaf_;
     const CommandId batch_;  // the one that the leaf names
     Titles titles_;
     std::vector<CommandId> unread_;
-    std::map<UserId, Sums> accounts_;
+    std::vector<Batch> batches_;
+    std::uint32_t end_ = 0;  // of all positions
+    bool nets_ = false;
     std::size_t records_read_ = 0;
     std::size_t corrections_ = 0;  // up to this leaf
     std::size_t revocations_ = 0;
@@ -187,17 +247,21 @@ private:
 
 }  // namespace
 
-Result<LeafEarnings> earnings_of(
-    const ledger::View& view, LeafIndex index, const ledger::Leaf& leaf
+Result<std::size_t> visit_earnings(
+    RecordCache& cache,
+    const ledger::View& view,
+    LeafIndex index,
+    const ledger::Leaf& leaf,
+    const EarningsQuery& query
 ) {
     const bool changes_grams = leaf.type == "activity.attest" || leaf.type == "activity.revoke";
     const auto batch = changes_grams && leaf.applied && leaf.effects.batch
                            ? find_batch(view, leaf.effects.batch->id)
                            : std::nullopt;
     if (!batch || batch->issued_at == 0) {
-        return LeafEarnings();
+        return 0;
     }
-    return EarningsReader(view, index, leaf.effects.batch->id).read();
+    return EarningsReader(cache, view, index, leaf.effects.batch->id).read(query);
 }
 
 }  // namespace tanji::api

@@ -9,6 +9,7 @@
 
 #pragma once
 
+#include "api/record_list.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/ids.h"
 #include "ledger/base/result.h"
@@ -18,8 +19,8 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <map>
-#include <vector>
 
 namespace tanji::api {
 
@@ -33,15 +34,21 @@ struct AccountEarnings {
     bool needs_recount = false;
 };
 
-struct LeafEarnings {
-    std::vector<AccountEarnings> accounts;  // sorted by position
-    std::size_t records_read = 0;
+// The part of a leaf's earnings that a caller wants. Only these accounts are added up.
+struct EarningsQuery {
+    std::uint32_t from = 0;  // the first position
+    std::function<bool(const UserId&)> is_wanted;
+    std::function<bool(const AccountEarnings&)> visit;  // by position, until it returns false
 };
 
-// Empty unless the leaf issued or revoked records. Refuses with `pruned` if this node no longer has
-// them.
-Result<LeafEarnings> earnings_of(
-    const ledger::View& view, LeafIndex index, const ledger::Leaf& leaf
+// Visits nothing unless the leaf issued or revoked records. Returns how many records its batches
+// have. Refuses with `pruned` if this node no longer has them.
+Result<std::size_t> visit_earnings(
+    RecordCache& cache,
+    const ledger::View& view,
+    LeafIndex index,
+    const ledger::Leaf& leaf,
+    const EarningsQuery& query
 );
 
 }  // namespace tanji::api

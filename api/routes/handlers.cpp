@@ -6,6 +6,7 @@
 #include "api/routes/notices.h"
 #include "api/routes/report.h"
 #include "ledger/base/crypto.h"
+#include "ledger/erasure/erased_history.h"
 #include "ledger/state/execution/parsed_command.h"
 
 #include <thread>
@@ -52,6 +53,14 @@ Handler reading_here(Context& context, Read read) {
 }
 
 }  // namespace
+
+void purge_caches(Context& context, const ledger::View& view) {
+    const std::pair now(ledger::erased_until(view), view.head().time / ms_per_day);
+    if (std::exchange(context.purged, now) != now) {
+        context.records->clear(view);
+        context.rides->keep_only_waiting(view);
+    }
+}
 
 Read bound(
     Context& context, std::function<Response(Context&, const Request&, const ledger::View&)> read

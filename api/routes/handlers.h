@@ -13,6 +13,7 @@
 
 #pragma once
 
+#include "api/batch_summary.h"
 #include "api/disclosure_log.h"
 #include "api/http/exchange.h"
 #include "api/http/router.h"
@@ -119,7 +120,14 @@ struct Context {
     std::shared_ptr<LedgerPosition> standing = std::make_shared<LedgerPosition>();
     std::shared_ptr<BatchRides> rides = std::make_shared<BatchRides>();
     std::shared_ptr<PieceRoots> pieces = std::make_shared<PieceRoots>();
+    std::shared_ptr<RecordCache> records = std::make_shared<RecordCache>();
+    std::shared_ptr<BatchSummaryCache> summary = std::make_shared<BatchSummaryCache>();
+    std::pair<BlockIndex, TimeMs> purged = {};  // the newest erasure and day that a purge covered
 };
+
+// Removes personal data from the caches after each erasure, and once a day for what the node no
+// longer keeps. No answer depends on it. Call it regularly, from one thread.
+void purge_caches(Context& context, const ledger::View& view);
 
 using ViewPtr = std::shared_ptr<const ledger::View>;
 // Answers from one state of the ledger, or throws Refused.

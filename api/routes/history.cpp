@@ -25,7 +25,7 @@ namespace {
 // Says where a line in the history of an account came from: a ride, an offer, a certificate, …
 class LineSources {
 public:
-    LineSources(const ledger::View& view, BatchRides& rides, const std::string& account);
+    LineSources(const ledger::View& view, Context& context, const std::string& account);
 
     // Writes the field `source` for a line of this leaf.
     void write(JsonWriter& out, const ledger::Leaf& leaf);
@@ -42,7 +42,7 @@ private:
     std::optional<CommandId> redemption_of(const ledger::Leaf& leaf) const;
 
     const ledger::View& view_;
-    BatchRides& rides_;
+    Context& context_;
     const std::string& account_;
     Titles titles_;
     std::size_t records_read_ = 0;
@@ -95,9 +95,9 @@ std::string_view kind_of(const ledger::Leaf& leaf) {
     return found != source_kinds.end() ? found->second : "other";
 }
 
-LineSources::LineSources(const ledger::View& view, BatchRides& rides, const std::string& account)
+LineSources::LineSources(const ledger::View& view, Context& context, const std::string& account)
     : view_(view),
-      rides_(rides),
+      context_(context),
       account_(account),
       titles_(view) {}
 
@@ -136,17 +136,18 @@ void LineSources::write_batch(JsonWriter& out, const ledger::Leaf& leaf) {
     write_rides(out, titles_, *id, *batch, last_rides_ ? &*last_rides_ : nullptr);
 }
 
-// Adds nothing to the cache: a city has far more attested batches than fit into it.
+// Adds nothing to BatchRides: a city has far more attested batches than fit into it.
 std::optional<AccountRides> LineSources::rides_in(
     const CommandId& id, const ledger::BatchRow& batch, const UserId& user
 ) {
-    if (const BatchRides::Found found = rides_.cached(id)) {
+    if (const BatchRides::Found found = context_.rides->cached(id)) {
         const AccountRides* rides = find_rides(*found, user);
         return rides != nullptr ? std::optional(*rides) : std::nullopt;
     }
     records_read_ += batch.count;
     const int zone = titles_.methodology(batch.methodology).utc_offset_minutes;
-    return read_rides(view_, id, batch, user, zone);
+    const auto records = context_.records->find(view_, id, batch);
+    return records ? read_rides(*records, user, zone) : std::nullopt;
 }
 
 void LineSources::write_redemption(JsonWriter& out, const ledger::Leaf& leaf) const {
@@ -328,7 +329,7 @@ Response list_history(Context& context, const Request& request, const ledger::Vi
     if (type == nullptr || *type != "credit.retire") {  // retirements are never pruned
         page.set_pruned_until(pruned_until(view, account, filter.first));
     }
-    LineSources sources(view, *context.rides, account);
+    LineSources sources(view, context, account);
     const auto next = read_lines(
         page,
         LineReader(request, view),

@@ -149,14 +149,8 @@ Response genesis(const Request& request, const ledger::View& view) {
     return etag_reply(request, view, view.genesis_file(), view.genesis().ledger.hex());
 }
 
-Response summary(const Request&, const ledger::View& view) {
-    std::array<std::uint64_t, batch_states.size()> states{};
-    std::uint64_t records = 0;
-    find_batches(view, {}, SIZE_MAX, [&](const CommandId&, const ledger::BatchRow& row) {
-        ++states.at(static_cast<std::size_t>(row.state));
-        records += row.count;
-        return false;  // only counts them
-    });
+Response summary(Context& context, const Request&, const ledger::View& view) {
+    const auto batches = context.summary->of(view);
     ledger::ClassSupply total;
     for (const auto& [name, exact] : find_classes(view)) {
         const ledger::ClassSupply supply = public_supply(view, name, exact);
@@ -172,10 +166,10 @@ Response summary(const Request&, const ledger::View& view) {
     }
     JsonWriter out;
     out.open_object().name("batches").open_object();
-    for (std::size_t i = 0; i < states.size(); ++i) {
-        out.member(batch_states[i], states[i]);
+    for (std::size_t i = 0; i < batch_states.size(); ++i) {
+        out.member(batch_states[i], batches->states.at(i));
     }
-    out.close_object().member("records", records);
+    out.close_object().member("records", batches->records);
     out.name("grams").raw(class_json(view, "*", total, Figures::open));
     write_objects(out, "points", find_programmes(view), [&](const ledger::Programme& programme) {
         out.member("programme", programme.slug);
@@ -245,7 +239,7 @@ void add_ledger_routes(Router& router, Context& context) {
     routes.local("getRoot", "/v1", {}, bound(context, root));
     routes.local("getLedger", "/v1/ledger", {}, bound(context, about));
     routes.local("getGenesis", "/v1/genesis", {}, genesis);
-    routes.show("getSummary", "/v1/summary", {}, summary);
+    routes.show("getSummary", "/v1/summary", {}, bound(context, summary));
     routes.diagnostic("listEvidence", "/v1/evidence", bound(context, list_evidence));
     routes.diagnostic("getEvidence", "/v1/evidence/{name}", bound(context, show_evidence));
     routes.local("getCluster", "/v1/cluster", {}, bound(context, cluster));

@@ -106,7 +106,9 @@ public:
           order_(std::move(order)) {}
 
     void long_poll(const ledger::View& view) {
-        NoticeReader reader(view, order_.member, order_.limit, notice_lines_max, order_.included);
+        NoticeReader reader(
+            *context_.records, view, order_.member, order_.limit, notice_lines_max, order_.included
+        );
         const Result<bool> caught_up = reader.read(order_.position, order_.days);
         if (!caught_up) {
             respond_(problem(caught_up.error(), *request_));
@@ -311,20 +313,23 @@ Result<bool> NoticeReader::read_earnings(NoticeCursor& position, const ledger::L
     if (lines_ >= lines_max_) {
         return false;
     }
-    TRY_ASSIGN(const auto earnings, earnings_of(view_, position.leaf, leaf));
-    lines_ += earnings.records_read;
-    for (const AccountEarnings& earned : earnings.accounts) {
-        const std::uint32_t line = first_earning_line + earned.position;
-        if (line < position.line || !is_custodian_of(earned.account.hex())) {
-            continue;
-        }
-        if (is_full()) {
-            return false;
-        }
-        notify_of_earnings(position.leaf, leaf, earned);
-        position.line = line + 1;
-    }
-    return true;
+    bool has_room = true;
+    const EarningsQuery query = {
+        .from = position.line - first_earning_line,
+        .is_wanted = [&](const UserId& account) { return is_custodian_of(account.hex()); },
+        .visit =
+            [&](const AccountEarnings& earned) {
+                has_room = !is_full();
+                if (has_room) {
+                    notify_of_earnings(position.leaf, leaf, earned);
+                    position.line = first_earning_line + earned.position + 1;
+                }
+                return has_room;
+            },
+    };
+    TRY_ASSIGN(const auto records, visit_earnings(records_, view_, position.leaf, leaf, query));
+    lines_ += records;
+    return has_room;
 }
 
 void NoticeReader::notify_of_earnings(

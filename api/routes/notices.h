@@ -53,13 +53,15 @@ class NoticeReader {
 public:
     // Returns at most `limit` notices, and stops after `lines_max` lines and records.
     NoticeReader(
+        RecordCache& records,
         const ledger::View& view,
         std::string_view member,
         std::size_t limit,
         std::size_t lines_max = notice_lines_max,
         OptionalNotices included = {}
     )
-        : view_(view),
+        : records_(records),
+          view_(view),
           member_(member),
           limit_(limit),
           lines_max_(lines_max),
@@ -114,6 +116,7 @@ private:
         const std::function<void(JsonWriter&)>& write_more = {}
     );
 
+    RecordCache& records_;
     const ledger::View& view_;
     const std::string member_;
     const std::size_t limit_;

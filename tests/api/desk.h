@@ -35,6 +35,7 @@ public:
     Response post(std::string target, const ledger::Envelope& envelope);
 
     const Router& router() const { return router_; }
+    Context& context() { return context_; }
     ApiSettings& settings() { return context_.settings; }
 
 private:

@@ -129,7 +129,7 @@ TEST_F(Notices, AreReadInStepsIfThereAreManyLines) {
         std::vector<std::string> all;
         NoticeCursor place;
         for (bool is_done = false; !is_done;) {
-            NoticeReader reader(*view, "metro", 500, lines_max);
+            NoticeReader reader(*desk_.context().records, *view, "metro", 500, lines_max);
             is_done = reader.read(place, 7).value();
             all.insert(all.end(), reader.notices().begin(), reader.notices().end());
             EXPECT_LE(is_done ? 0 : reader.notices().size(), lines_max);

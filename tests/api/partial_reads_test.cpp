@@ -130,7 +130,7 @@ protected:
         const ledger::BatchRow batch = *find_batch(*view, large_batch_);
         const auto records = *view->records(batch);
         const auto results = *view->result_texts(large_batch_, batch);
-        const auto list = RecordList::find(*view, large_batch_, batch);
+        const auto list = cache_.find(*view, large_batch_, batch);
         ASSERT_EQ(list->size(), people);
         std::vector<std::string> texts;
         for (std::size_t n = 0; n < people; ++n) {
@@ -178,6 +178,8 @@ protected:
             cursor = "&cursor=" + page.text_in("next");
         }
     }
+
+    RecordCache cache_;
 };
 
 TEST_P(PartialReads, EqualTheWholeListsBeforeAndAfterErasure) {
@@ -198,7 +200,7 @@ TEST_P(PartialReads, EqualTheWholeListsBeforeAndAfterErasure) {
     }
     const auto view = node_.local();
     node_.forget_blocks();
-    EXPECT_FALSE(RecordList::find(*view, large_batch_, *find_batch(*view, large_batch_)));
+    EXPECT_FALSE(RecordCache().find(*view, large_batch_, *find_batch(*view, large_batch_)));
 }
 
 TEST_P(PartialReads, EqualTheWholeListsWhileTheyArePruned) {
@@ -226,8 +228,7 @@ TEST_P(PartialReads, EqualTheWholeListsWhileTheyArePruned) {
         expect_receipt_and_history(alice);
         const ledger::BatchRow batch = *find_batch(*view, large_batch_);
         EXPECT_EQ(
-            RecordList::find(*view, large_batch_, batch).has_value(),
-            view->records(batch).has_value()
+            cache_.find(*view, large_batch_, batch).has_value(), view->records(batch).has_value()
         );
         const Response listed = get_bodies("/v1/activities/" + large_batch_.hex() + "/allocations");
         EXPECT_EQ(listed.status, left == people ? 200 : 410);
@@ -285,14 +286,16 @@ TEST(PieceRoots, GiveThePathsOfTheWholeTreeAndMergeWhenFull) {
         return hashed;
     };
     EXPECT_GT(hashes_for_path(5'000, 0), 5'000U);
-    EXPECT_EQ(hashes_for_path(5'000, 700), 256U);
+    EXPECT_EQ(hashes_for_path(5'000, 700), 256U + 16);
+    EXPECT_EQ(hashes_for_path(5'000, 600), 16U);
     for (const std::size_t count : {1U, 256U, 257U, 512U, 513U, 1'025U, 3'000U}) {
         for (const std::size_t n : {std::size_t{0}, count / 2, count - 1}) {
             hashes_for_path(count, n);
         }
     }
-    EXPECT_EQ(hashes_for_path(5'000, 700), 512U);
-    EXPECT_EQ(hashes_for_path(5'000, 4'999), 5'000U % 512);
+    EXPECT_EQ(hashes_for_path(5'000, 2'700), 512U + 32);
+    EXPECT_EQ(hashes_for_path(5'000, 2'600), 32U);
+    EXPECT_EQ(hashes_for_path(5'000, 4'999), 5'000U % 512 + 5'000 % 32);
 }
 
 TEST(EntryParts, EqualThoseFromSinglePaths) {

@@ -1,6 +1,7 @@
 // A read costs what its answer contains. Every GET route of api/openapi.json is asked on two
 // ledgers whose accounts, batch size and history differ tenfold. The cost is the rows and bytes
-// that a request reads from the store and from blocks, once an equal request has filled the caches.
+// that a request reads from the store and from blocks: cold, on empty caches, and warm, after an
+// equal request.
 #include "api/assets.h"
 #include "tests/api/busy_city.h"
 #include "tests/support/soon.h"
@@ -16,9 +17,20 @@ namespace {
 
 // Requests that cost more in a larger city although their answers do not grow.
 const std::set<std::string> growing_reads = {
-    // They read the batch's block, which the log stores as one value. Most also read its results.
-    "getActivity",  // only for its provider
+    // The log stores a block as one value, and its header is nowhere else.
     "getBlock",
+    // It reads a small row for each batch of the account. Monthly sums would need a row for each
+    // account, which fits neither the replicated state nor a node's memory.
+    "getEarned",
+    // It reads the same rows, because a read of a whole batch is stored once, under that batch.
+    "listReads",
+};
+
+// Requests that do so only on cold caches.
+const std::set<std::string> growing_cold_reads = {
+    // They read the batch's block and results, which are one value each. Only the newest batches
+    // are cached, so older ones are always cold.
+    "getActivity",  // only for its provider
     "getRecord",
     "listAccountRecords",
     "listAccountRecords?batch={batch}",
@@ -26,21 +38,21 @@ const std::set<std::string> growing_reads = {
     "listRecords",
     "proveRecord",
     "proveResult",
-    // They read a small row for each batch of the account.
-    "getEarned",
-    "listReads",
-    // They read a small row for each batch of the ledger.
+    // The first proof in a tree hashes all its entries.
+    "commandReceipt",
+    "leafReceipt",
+    // They read a small row for each batch of the ledger, again after a batch has changed.
     "getSummary",
     "retirementCertificate",
+    // The same, again when its sums have expired.
+    "getSavings",
 };
 
-// These ledgers have no such object, so the cost is that of a 404.
+// The test's node has no such object, so the cost is that of a 404. A real node keeps them outside
+// the ledger's stores.
 const std::set<std::string> absent_objects = {
     "cosignedCheckpoint",
-    "getAnchor",
     "getEvidence",
-    "getPageFile",
-    "logAnchors",
     "logSavings",
     "logSavings2",
 };
@@ -77,6 +89,11 @@ struct ReadCost {
     }
 };
 
+struct RequestCosts {
+    std::map<std::string, ReadCost> cold;
+    std::map<std::string, ReadCost> warm;
+};
+
 // What background threads read is not the cost of a request.
 thread_local ReadCost counted_cost;
 
@@ -110,7 +127,10 @@ private:
 // Answers from the ledger of another node.
 class CountingNode : public SmallNode {
 public:
-    explicit CountingNode(SmallNode& node) : view_(node.local()) { now = node.now; }
+    explicit CountingNode(SmallNode& node) : view_(node.local()) {
+        now = node.now;
+        anchored = node.anchored;
+    }
 
     ViewPtr local() override {
         return std::make_shared<ledger::View>(
@@ -134,13 +154,19 @@ public:
         : BusyCity(4, 130 * scale, static_cast<int>(2 * scale)) {
         add_objects();
         node_.certify();
+        node_.anchored.push_back({
+            .kind = ledger::AnchorKind::timestamp,
+            .source = "tsa.example",
+            .note = node_.local()->certificate()->note,
+            .time = node_.now,
+            .proof = std::string("token"),
+        });
     }
 
     // By operationId and query.
-    std::map<std::string, ReadCost> costs() {
+    RequestCosts costs() {
         CountingNode counting(node_);
-        Desk desk(counting);
-        std::map<std::string, ReadCost> costs;
+        RequestCosts costs;
         static const JsonValue contract = parse(std::string(assets::openapi_json));
         for (const auto& path : *contract.find("paths")->object()) {
             const JsonValue* operation = path.value.find("get");
@@ -150,12 +176,19 @@ public:
             const std::string name = operation->text_in("operationId");
             for (const std::string& query : queries_of(name)) {
                 const Desk::Asked asked = request(name, path.name, query, has_limit(*operation));
-                // The first report may still be in preparation.
-                tests::holds_soon([&] { return desk.ask(asked).status != 503; });
-                counted_cost = {};
-                const Response reply = desk.ask(asked);
-                counted_cost.answer = reply.body.size();
-                costs[query.empty() ? name : name + "?" + query] = counted_cost;
+                const std::string key = query.empty() ? name : name + "?" + query;
+                Desk desk(counting);
+                Response reply;
+                const auto measure = [&] {
+                    counted_cost = {};
+                    reply = desk.ask(asked);
+                    counted_cost.answer = reply.body.size();
+                    return reply.status != 503;  // the first report may still be in preparation
+                };
+                tests::holds_soon(measure);
+                costs.cold[key] = counted_cost;
+                measure();
+                costs.warm[key] = counted_cost;
                 EXPECT_EQ(reply.status, absent_objects.contains(name) ? 404 : 200)
                     << asked.target << " " << reply.body.substr(0, 300);
             }
@@ -230,6 +263,8 @@ private:
             {"{n}/debts",
              std::to_string(node_.local()->command(*CommandId::from_hex(id_of(31)))->leaf) +
                  "/debts"},
+            {"anchors/{id}", "anchors/" + ledger::id_of(node_.anchored.front())},
+            {"anchors/{file}", "anchors/days"},
             {"commands/{id}", "commands/" + id_of(200)},
             {"redemptions/{id}", "redemptions/" + id_of(30)},
             {"retirements/{id}", "retirements/" + id_of(40)},
@@ -245,7 +280,7 @@ private:
             {"{code}", "not_found"},
             {"{commitment}", commitment(30)},
             {"{credit_class}", std::string(bike_class)},
-            {"{file}", "none"},
+            {"{file}", "offline.js"},
             {"{id}", "none"},
             {"{index}", std::to_string(find_batch(*node_.local(), large_batch_)->block)},
             {"{key}", node_.verifier().id().hex()},
@@ -288,10 +323,11 @@ private:
     }
 };
 
-TEST(ReadCosts, GrowOnlyWithTheAnswer) {
-    const auto small = MeasuredCity(1).costs();
-    const auto large = MeasuredCity(10).costs();
-    EXPECT_GT(small.size(), 100U);
+void expect_growing(
+    const std::map<std::string, ReadCost>& small,
+    const std::map<std::string, ReadCost>& large,
+    const std::set<std::string>& expected
+) {
     std::set<std::string> growing;
     std::string table;
     for (const auto& [name, before] : small) {
@@ -315,7 +351,17 @@ TEST(ReadCosts, GrowOnlyWithTheAnswer) {
             );
         }
     }
-    EXPECT_EQ(growing, growing_reads) << table;
+    EXPECT_EQ(growing, expected) << table;
+}
+
+TEST(ReadCosts, GrowOnlyWithTheAnswer) {
+    const RequestCosts small = MeasuredCity(1).costs();
+    const RequestCosts large = MeasuredCity(10).costs();
+    EXPECT_GT(small.warm.size(), 100U);
+    expect_growing(small.warm, large.warm, growing_reads);
+    std::set<std::string> cold = growing_cold_reads;
+    cold.insert(growing_reads.begin(), growing_reads.end());
+    expect_growing(small.cold, large.cold, cold);
 }
 
 }  // namespace

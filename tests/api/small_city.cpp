@@ -100,6 +100,7 @@ ledger::Record City::record(const Ride& ride) {
     made.end = made.start + 600;
     made.region = "440300";
     made.inputs = {ride.metres};
+    made.evidence = ride.evidence;
     made.salt = *Salt::from_hex(std::string(32, ride.tag));
     return made;
 }

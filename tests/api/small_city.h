@@ -31,6 +31,7 @@ protected:
         Amount metres = 0;
         TimeS start = 0;
         std::uint32_t serial = 0;  // unless 0, it makes the tag
+        Hash evidence = {};
     };
     struct Batch {
         std::string id;
