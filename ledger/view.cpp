@@ -284,30 +284,6 @@ std::optional<Bytes> View::record_bytes(const BatchRow& row) const {
     return stored ? std::optional(std::move(stored->attachment)) : std::nullopt;
 }
 
-std::optional<std::vector<std::string>> View::result_texts(
-    const CommandId& batch, const BatchRow& row
-) const {
-    const auto decoded = find_records(*reader_, blocks_, {row.block, row.position});
-    if (!decoded) {
-        return std::nullopt;
-    }
-    const StoredResults stored = find_results(*this, batch);
-    const std::vector<Hash> hashes = record_hashes(decoded->records);
-    std::vector<std::string> texts;
-    texts.reserve(stored.records.size());
-    const bool has_salts = find_batch_sample(*this, batch).has_value();  // both since rules 3
-    for (std::uint32_t i = 0; i < stored.records.size(); ++i) {
-        const Record& record = decoded->records.at(i);
-        if (record.is_erased()) {
-            texts.push_back(erased_text(record.erased_result));
-            continue;
-        }
-        texts.push_back(to_text(result_entry(i, record, hashes.at(i), stored.records[i], has_salts))
-        );
-    }
-    return texts;
-}
-
 std::optional<std::string> View::leaf_text(LeafIndex leaf) const {
     return reader_->get(schema::leaf(leaf));
 }

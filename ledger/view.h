@@ -76,9 +76,6 @@ public:
     std::optional<std::vector<Record>> records(const BatchRow& row) const;
     // The same in binary form (read_attachment).
     std::optional<Bytes> record_bytes(const BatchRow& row) const;
-    std::optional<std::vector<std::string>> result_texts(
-        const CommandId& batch, const BatchRow& row
-    ) const;
 
     // --- commands, leaves, proofs ---
     std::optional<CommandRow> command(const CommandId& id) const;

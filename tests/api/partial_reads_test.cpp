@@ -7,6 +7,7 @@
 #include "ledger/log/entry.h"
 #include "ledger/log/merkle.h"
 #include "tests/api/busy_city.h"
+#include "tests/ledger/result_texts.h"
 
 #include <algorithm>
 #include <set>
@@ -129,7 +130,7 @@ protected:
         const auto view = node_.local();
         const ledger::BatchRow batch = *find_batch(*view, large_batch_);
         const auto records = *view->records(batch);
-        const auto results = *view->result_texts(large_batch_, batch);
+        const auto results = ledger::result_texts(*view, large_batch_);
         const auto list = cache_.find(*view, large_batch_, batch);
         ASSERT_EQ(list->size(), people);
         std::vector<std::string> texts;

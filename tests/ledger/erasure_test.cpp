@@ -12,6 +12,7 @@
 #include "ledger/snapshot/stored_records.h"
 #include "ledger/state/store/schema.h"
 #include "tests/ledger/recomputed_records.h"
+#include "tests/ledger/result_texts.h"
 #include "tests/ledger/script.h"
 
 #include <gmock/gmock.h>
@@ -136,13 +137,13 @@ TEST(Erasure, LeavesTheResultsOfOthersProvable) {
     const CommandId id = test::id_named("B1");
     const auto batch = find_batch(*view, id);
     const auto records = view->records(*batch);
-    const auto results = view->result_texts(id, *batch);
-    ASSERT_TRUE(batch && records && results);
+    const auto results = result_texts(*view, id);
+    ASSERT_TRUE(batch && records);
     EXPECT_TRUE((*records)[0].is_erased());
     EXPECT_EQ((*records)[0].start, 0);
     EXPECT_FALSE((*records)[1].is_erased());
     const auto submitted = read_leaf(*view->leaf_text(batch->leaves.front()));
-    EXPECT_EQ(tree_root(hashes_of(*results)), submitted->effects.results_root);
+    EXPECT_EQ(tree_root(hashes_of(results)), submitted->effects.results_root);
     EXPECT_EQ(records_root(*records), find_batch_sample(*view, id)->records_root);
 }
 

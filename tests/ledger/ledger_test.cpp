@@ -10,6 +10,7 @@
 #include "ledger/state/rocks/rocks_store.h"
 #include "ledger/state/store/schema.h"
 #include "ledger/verify/audit/invariants.h"
+#include "tests/ledger/result_texts.h"
 #include "tests/ledger/script.h"
 
 #include <algorithm>
@@ -312,7 +313,7 @@ TEST(View, ShowsWhatHappened) {
     ASSERT_EQ(batches.size(), 1U);
     EXPECT_TRUE(find_batches(*view, batches[0].first, 10, every).empty());
     EXPECT_EQ(view->records(batches[0].second)->size(), 3U);
-    EXPECT_EQ(view->result_texts(batches[0].first, batches[0].second)->size(), 3U);
+    EXPECT_EQ(result_texts(*view, batches[0].first).size(), 3U);
     EXPECT_EQ(find_classes(*view).size(), 1U);
     EXPECT_EQ(find_holdings(*view, script.account("u1").text()).size(), 1U);
     EXPECT_EQ(find_holdings(*view, "rideco")[0].second.held, 200);

@@ -6,6 +6,7 @@
 #include "ledger/carbon/methodology/factor_set.h"
 #include "ledger/log/batch.h"
 #include "ledger/verify/audit/replay_leaf.h"
+#include "tests/ledger/result_texts.h"
 
 #include <gtest/gtest.h>
 
@@ -32,8 +33,7 @@ Result<RecomputedBatch> ViewedBatches::records(const CommandId& batch, const Bat
 
 Result<std::vector<std::string>> ViewedBatches::results(const CommandId& batch) {
     const auto changed = false_results.find(batch);
-    return changed != false_results.end() ? changed->second
-                                          : *view_.result_texts(batch, *find_batch(view_, batch));
+    return changed != false_results.end() ? changed->second : result_texts(view_, batch);
 }
 
 Result<std::vector<std::string>> ViewedBatches::conflicts(const CommandId& batch) {

@@ -1,6 +1,7 @@
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/log/merkle.h"
 #include "tests/ledger/recomputed_records.h"
+#include "tests/ledger/result_texts.h"
 #include "tests/ledger/script.h"
 
 #include <gmock/gmock.h>
@@ -70,8 +71,7 @@ TEST_F(RecordsReplayTest, FindsARecordThatWasChanged) {
 TEST_F(RecordsReplayTest, NamesTheRecordThatGotTooMuch) {
     ViewedBatches batches(*view);
     Leaf& submitted = *of_type("activity.submit").front();
-    std::vector<std::string> texts =
-        *view->result_texts(submitted.id, *find_batch(*view, submitted.id));
+    std::vector<std::string> texts = result_texts(*view, submitted.id);
     RecordResult result = *read_result(texts[1]);
     result.ug += 1'000'000;
     texts[1] = to_text(result);

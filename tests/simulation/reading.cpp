@@ -138,7 +138,6 @@ std::set<std::string> read_batches(const ledger::View& view) {
     [[maybe_unused]] const auto waiting = find_waiting_batches(view, page_rows);
     for (const auto& [id, row] : find_batches(view, {}, SIZE_MAX, any_row)) {
         [[maybe_unused]] const auto results = find_results(view, id);
-        [[maybe_unused]] const auto texts = view.result_texts(id, row);
         if (const auto records = view.records(row)) {
             for (const ledger::Record& record : *records) {
                 accounts.insert(record.account.hex());
