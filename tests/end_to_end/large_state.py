@@ -5,6 +5,7 @@ import argparse
 import contextlib
 import hashlib
 import json
+import os
 import pathlib
 import random
 import re
@@ -17,17 +18,20 @@ import time
 
 sys.dont_write_bytecode = True
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent))
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "released"))
 import snapshot  # noqa: E402
 from alliance import Alliance  # noqa: E402
 from cluster import Client  # noqa: E402
 from ed25519 import SigningKey  # noqa: E402
 from kill_watch import Failed, check  # noqa: E402
 from ports import free_ports  # noqa: E402
+from programs import Clock  # noqa: E402
 from snapshot import EVERY, MEMBERS, Node, until  # noqa: E402
 
 PACK = pathlib.Path(__file__).resolve().parents[2] / "packs"
 RECORDS = 80_000  # a state of 16 to 32 MiB
 STRIDE = 4 * EVERY
+DIGEST = "11" * 32
 
 
 def kept(node):
@@ -39,17 +43,43 @@ def kept(node):
     return found
 
 
+def files_with(folder, texts):
+    """The files that have one of the texts, also compressed. Rows that RocksDB has compressed are not found."""
+    found = []
+    for file in (pathlib.Path(parent, name) for parent, _, names in os.walk(folder) for name in names):
+        with contextlib.suppress(FileNotFoundError):
+            content = file.read_bytes() if file.name != "reserve" else b""
+            if file.suffix == ".zst":
+                content = subprocess.run(["zstd", "-d"], input=content, capture_output=True, check=False).stdout
+            if any(text in content for text in texts):
+                found.append(str(file.relative_to(folder)))
+    return found
+
+
+class Desk(Alliance):
+    clock = None
+
+    def sign(self, *command):
+        return super().sign(*command, until=self.clock.now() + 3_600)
+
+
 class Story(snapshot.Story):
     def __init__(self, build, folder):
         self.build, self.folder = pathlib.Path(build).resolve(), pathlib.Path(folder)
         self.dice, self.answers, self.nodes = random.Random(1), {}, []
         self.port = free_ports(10 * len(MEMBERS))
-        self.desk = Alliance(build, self.folder, 1)
+        self.desk = Desk(build, self.folder, 1)
+        self.clock = self.desk.clock = Clock(self.folder)
+        self.environment = {"LD_PRELOAD": str(self.clock.library), "TANJI_TEST_CLOCK": str(self.clock.file),
+                            "TANJI_TEST_TIME_PASSES": "1",
+                            "ASAN_OPTIONS": f"verify_asan_link_order=0:{os.environ.get('ASAN_OPTIONS', '')}"}
+        os.environ.update(self.environment)  # for the nodes
 
     def run(self, program, *words):
         done = subprocess.run([self.build / program, *map(str, words)], capture_output=True, text=True, check=False,
                               cwd=self.folder / "alliance" if self.nodes else None,
-                              env={"HOME": str(self.folder), "TANJI_NODE": f"http://127.0.0.1:{self.port}"})
+                              env={**self.environment, "HOME": str(self.folder),
+                                   "TANJI_NODE": f"http://127.0.0.1:{self.port}"})
         check(done.returncode == 0, f"{program} {words}: {done.stdout}{done.stderr}")
         return done.stdout
 
@@ -59,10 +89,11 @@ class Story(snapshot.Story):
         self.nodes.append(node)
         return node
 
-    def found(self, voters):
+    def found(self, voters, rules):
         self.run("tanjid", "cluster", "new", "--members", ",".join(MEMBERS[:voters]), "--origin", "log.example/large",
                  "--out", self.folder / "alliance", "--loopback", "--port", self.port, "--snapshot-every", EVERY,
-                 "--scheme", "city-ph", "--role", "metro:provider:metro-shenzhen:operator")
+                 "--rules", rules, "--scheme", "city-ph", "--role", "metro:provider:metro-shenzhen:operator",
+                 *["--role", "bike:verifier:metro-shenzhen"] * (voters > 1))
         for _ in range(voters):
             self.add_node(self.build).launch()
         self.await_ready(self.nodes)
@@ -146,6 +177,50 @@ def join_by_lone_leader(story, shared, programs):
     print(f"joined with the snapshot of block {taken}, while the leader offered that of block {alone}")
 
 
+def erase(story):
+    """An erasure gets its two snapshots although the nodes skip others. It also reaches a compressed access log."""
+    node, metro = story.nodes[0], ("--key", "metro/metro.key")
+    token = max(story.run("tanjid", "token", "add", "--member", "metro", "--data-dir", node.data).split(), key=len)
+
+    def read(path):
+        reply = Client(node.port, 30).ask("GET", path, Authorization=f"Bearer {token}", Tanji_Purpose="support")
+        check(reply.status == 200, reply.text)
+        return reply.json()
+
+    def pass_day():
+        before = story.block()
+        story.clock.shift(story.clock.ahead + 86_400)
+        until(lambda: all(max(kept(each)) > before for each in story.nodes), "the erasure gets no snapshot")
+
+    known = {each["id"] for each in read("/v1/activities?limit=500")["data"]}
+    story.run("tanji", "bench", "submit", *metro, "--methodology", "metro-shenzhen@1", "--records", 30, "--batch", 30,
+              "--accounts", 30)
+    batch, = {each["id"] for each in read("/v1/activities?limit=500")["data"]} - known
+    story.run("tanji", "--yes", "attest", batch, "--accept", "--method", "all", "--evidence", DIGEST,
+              "--key", "bike/bike.key")
+    story.await_snapshot(newest := story.write_to_multiple(STRIDE))
+    story.write_to_multiple(EVERY)
+    record = read(f"/v1/records/{batch}/0")["record"]
+    account, texts = record["account"], [record["salt"].encode(), bytes.fromhex(record["salt"])]
+    read(f"/v1/accounts/{account}")
+    check(any(name.startswith("snapshots/") for name in files_with(node.data, texts)), "no snapshot has the record")
+    check(all(max(kept(each)) == newest for each in story.nodes), "a node skips no snapshots")
+    story.run("tanji", "--yes", "account", "erase", account, "--instruction", DIGEST, *metro)
+    pass_day()
+    read(f"/v1/activities/{batch}")  # rotates the access log, which the next start compresses
+    node.end(signal.SIGTERM)
+    node.launch()
+    until(lambda: list(node.data.glob("access.log.*.zst")), "the access log was not compressed")
+    story.await_ready(story.nodes)
+    pass_day()
+    until(lambda: all(each.events("erasure.done") for each in story.nodes), "the erasure does not complete")
+    for each in story.nodes:
+        left = files_with(each.data, texts)
+        left += [name for name in files_with(each.data, [account.encode()]) if name.startswith("access.log")]
+        check(not left, f"node {each.number} has the erased person in {left}")
+    print("all erased a person's records and reads")
+
+
 def downgrade(story, node):
     plain = node.data / time.strftime("access.log.%Y-%m-%d", time.gmtime(time.time() - 86_400))
     lines = "".join(f'{{"ts":{number}}}\n' for number in range(100_000))
@@ -223,7 +298,7 @@ def main():
     options = words.parse_args()
     story = Story(options.build, tempfile.mkdtemp(prefix="tanji-large-"))
     try:
-        story.found(1 if options.measure else 3)
+        story.found(*(1, 2) if options.measure else (3, 4))
         if options.measure:
             measure(story)
             measure_access_log(story)
@@ -232,7 +307,9 @@ def main():
             join_beside_released(story, options.voter.resolve())
         else:
             join_by_lone_leader(story, skip_alike(story), (options.joiner or story.build).resolve())
-            downgrade(story, story.nodes[2])
+            story.nodes.pop(1).end(signal.SIGKILL)  # the new node has replaced it
+            erase(story)
+            downgrade(story, story.nodes[1])
     except Failed as fault:
         print(f"FAILED: {fault}\nkept: {story.folder}")
         return 1
