@@ -57,4 +57,12 @@ has '^counted +60$'
 [ "$(listed rows 1 | sort -n)" = "$(lines_of 120)" ] || fail "the list has not each row once"
 [ "$(listed rejects 2)" = "$(seq 2 2521 | awk '$1 % 21 != 2')" ] || fail "the rejected rows are not in their order"
 
+# On a machine that knows nothing of this, the ledger has counted the ride of the closed account already. That conflict
+# must not hide the account.
+mkdir elsewhere
+{ cat first.csv && rides 3 0 <<<"$unknown" | tail -n 1; } >elsewhere/first.csv
+XDG_STATE_HOME=$work/elsewhere/state import 0 elsewhere/first.csv
+has '^1 rows are skipped, because their accounts are closed'
+has '^counted +1$'
+
 echo "import_batches: ok"

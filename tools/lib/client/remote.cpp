@@ -93,6 +93,12 @@ Remote::Remote(const ClientOptions& options) : nodes_(options), timeout_s_(optio
     }
 }
 
+Remote::Remote(const ClientOptions& options, const Remote& first)
+    : nodes_({.nodes = options.nodes, .timeout_s = options.timeout_s}),
+      timeout_s_(options.timeout_s),
+      retries_(first.retries_),
+      token_(first.token_) {}
+
 Reply Remote::get(std::string_view target, const Fields& fields) {
     for (int left = retries_;; --left) {
         auto reply = send("GET", target, {}, {}, fields);

@@ -78,6 +78,9 @@ struct Reply {
 class Remote {
 public:
     explicit Remote(const ClientOptions& options);
+    // For another thread. It has the token of `first`, whose file may have been a pipe, and calls
+    // no `on_failover`.
+    Remote(const ClientOptions& options, const Remote& first);
 
     Reply get(std::string_view target, const Fields& fields = {});
     Reply post(

@@ -9,7 +9,9 @@
 #include <fmt/ranges.h>
 
 namespace tanji::tools {
+namespace {
 
+// The records by account, changed so that only a closed account makes one ineligible.
 std::vector<ImportedRecord> probe_records(std::vector<ImportedRecord> records) {
     std::erase_if(records, [](const ImportedRecord& each) { return !each.required; });
     std::ranges::sort(records, {}, [](const ImportedRecord& each) { return each.record.account; });
@@ -21,6 +23,8 @@ std::vector<ImportedRecord> probe_records(std::vector<ImportedRecord> records) {
     }
     return records;
 }
+
+}  // namespace
 
 bool may_have_closed_accounts(Remote& remote) {
     constexpr int max_pages = 10;

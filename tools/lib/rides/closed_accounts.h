@@ -19,9 +19,6 @@ namespace tanji::tools {
 // False if no account of this ledger is closed. Only a short log can show that.
 bool may_have_closed_accounts(Remote& remote);
 
-// The records by account, changed so that only a closed account makes one ineligible.
-std::vector<ImportedRecord> probe_records(std::vector<ImportedRecord> records);
-
 class ClosedAccounts {
 public:
     // How many records a dry run finds ineligible. Nothing if the batch would be refused.

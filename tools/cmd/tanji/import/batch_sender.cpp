@@ -13,6 +13,7 @@
 #include <fstream>
 #include <map>
 #include <span>
+#include <utility>
 
 #include <fmt/ranges.h>
 
@@ -130,6 +131,7 @@ BatchSender::BatchSender(
 )
     : tool_(tool),
       remote_(remote),
+      preparing_remote_(tool, remote),
       options_(options),
       setup_(setup),
       folder_(std::move(folder)),
@@ -169,35 +171,53 @@ Delivered BatchSender::try_out(const BatchDraft& draft) {
     return deliver(tool_, remote_, sign_batch(assemble(draft)), {.dry_run = true});
 }
 
-std::optional<PreparedBatch> BatchSender::prepare(const BatchDraft& draft) const {
+std::optional<PreparedBatch> BatchSender::prepare(const BatchDraft& draft) {
     if (options_.dry_run) {
         return std::nullopt;
     }
     PreparedBatch prepared{.stem = batch_stem(draft), .batch = assemble(draft)};
-    if (const auto records = probe_records(draft.imported); !records.empty()) {
-        prepared.probe = assemble(redraft(draft, records));
+    // In these cases, what send() does first can change whether the ledger takes the batch.
+    const bool must_wait = accounts_ || draft.corrects() || min_people(setup_) > 1;
+    if (ledger_has_closings(preparing_remote_) && !must_wait) {
+        // After a failure, send() asks again and reports it.
+        if (const auto told =
+                try_call([&] { return is_clear(preparing_remote_, draft, prepared.batch); })) {
+            prepared.is_clear = *told;
+        }
     }
     return prepared;
 }
 
-// False if the ledger would refuse the batch.
-bool BatchSender::skip_closed(BatchDraft& draft, const UnsignedBatch* probe) {
+bool BatchSender::ledger_has_closings(Remote& remote) {
     if (!ledger_has_closings_) {
         constexpr TreeSize searched_max = 10'000;  // the leaves in ten pages of events
         ledger_has_closings_ =
-            facts_.rules > 1 && (facts_.size > searched_max || may_have_closed_accounts(remote_));
+            facts_.rules > 1 && (facts_.size > searched_max || may_have_closed_accounts(remote));
     }
-    if (!*ledger_has_closings_) {
+    return *ledger_has_closings_;
+}
+
+// Whether a dry run shows that the ledger takes the batch, and that none of its accounts is closed.
+// A conflict could hide such an account.
+bool BatchSender::is_clear(Remote& remote, const BatchDraft& draft, const UnsignedBatch& batch)
+    const {
+    const Delivered tried = deliver(tool_, remote, sign_batch(batch), {.dry_run = true});
+    const auto ineligible = std::ranges::count(draft.imported, false, &ImportedRecord::required);
+    return tried.applied() && outcomes_in(tried, "conflict") == 0 &&
+           std::cmp_equal(outcomes_in(tried, "ineligible"), ineligible);
+}
+
+// False if the ledger would refuse the batch.
+bool BatchSender::skip_closed(BatchDraft& draft, const std::optional<PreparedBatch>& prepared) {
+    if (!ledger_has_closings(remote_)) {
         return true;
     }
     const auto is_of_closed = [&](const ImportedRecord& each) {
         return closed_.has(each.record.account);
     };
-    if (probe != nullptr && std::ranges::none_of(draft.imported, is_of_closed)) {
-        const Delivered tried = deliver(tool_, remote_, sign_batch(*probe), {.dry_run = true});
-        if (!tried.applied() || outcomes_in(tried, "ineligible") == 0) {
-            return tried.applied();
-        }
+    if (prepared && std::ranges::none_of(draft.imported, is_of_closed) &&
+        (prepared->is_clear ? *prepared->is_clear : is_clear(remote_, draft, prepared->batch))) {
+        return true;
     }
     const bool is_taken = closed_.search(draft.imported, [&](const auto& records) {
         const Delivered tried = try_out(redraft(draft, records));
@@ -250,6 +270,7 @@ void BatchSender::list_rows(const BatchDraft& draft, const Delivered& delivered)
     const std::set<std::uint32_t> before = conflicting_records(delivered);
     std::map<fs::path, std::vector<ListedRow>> lists;
     std::vector<ListedRow> rows;
+    rows.reserve(draft.records.size());
     for (std::uint32_t i = 0; i < draft.records.size(); ++i) {
         const ledger::Record& record = draft.records[i];
         const RowSource& source = sources_[draft.imported[i].row.file];
@@ -264,8 +285,13 @@ void BatchSender::list_rows(const BatchDraft& draft, const Delivered& delivered)
                 .account = record.account.hex(),
                 .content = content_of(record),
             });
-            lists[source.list].push_back(rows.back());
+            if (sources_.size() > 1) {
+                lists[source.list].push_back(rows.back());
+            }
         }
+    }
+    if (sources_.size() == 1) {
+        append_rows(sources_.front().list, delivered.id, rows);
     }
     for (const auto& [list, listed] : lists) {
         std::error_code error;
@@ -293,8 +319,7 @@ BatchOutcome BatchSender::send(BatchDraft& draft, std::optional<PreparedBatch> p
         return BatchOutcome::applied;
     }
     open_accounts(draft);
-    const bool is_in_doubt =
-        !skip_closed(draft, prepared && prepared->probe ? &*prepared->probe : nullptr);
+    const bool is_in_doubt = !skip_closed(draft, prepared);
     if (draft.records.empty()) {
         return BatchOutcome::known;
     }

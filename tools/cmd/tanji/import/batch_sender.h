@@ -51,12 +51,12 @@ struct UnsignedBatch {
     std::vector<ledger::Record> records;
 };
 
-// What can be computed of a draft while the batch before it is sent. Nothing is signed yet, so it
-// does not expire.
+// What can be found out about a draft while the batch before it is sent. It holds no signature, so
+// it does not expire.
 struct PreparedBatch {
     std::filesystem::path stem;  // of its files
     UnsignedBatch batch;
-    std::optional<UnsignedBatch> probe = {};  // for the dry run that finds closed accounts
+    std::optional<bool> is_clear = {};  // of closed accounts; nothing if no dry run has told
 };
 
 // From rules 3 on, the records get random salts when they are signed.
@@ -77,9 +77,9 @@ public:
     // instead. Removes the records of closed accounts from the draft. Revokes what the batch
     // replaces, once a dry run shows that the ledger takes it.
     BatchOutcome send(BatchDraft& draft, std::optional<PreparedBatch> prepared = std::nullopt);
-    // Nothing in a dry run. It reads only the options and the setup, so another thread may call it
-    // during send(). REQUIRES: pools_records(setup).
-    std::optional<PreparedBatch> prepare(const BatchDraft& draft) const;
+    // Nothing in a dry run. It has its own connection, so one other thread may call it during
+    // send(). REQUIRES: pools_records(setup), and its first call returns before the first send().
+    std::optional<PreparedBatch> prepare(const BatchDraft& draft);
     // The batch that was sent last.
     const CommandId& last_batch() const { return last_batch_; }
 
@@ -97,7 +97,9 @@ public:
 
 private:
     Delivered try_out(const BatchDraft& draft);
-    bool skip_closed(BatchDraft& draft, const UnsignedBatch* probe);
+    bool ledger_has_closings(Remote& remote);
+    bool is_clear(Remote& remote, const BatchDraft& draft, const UnsignedBatch& batch) const;
+    bool skip_closed(BatchDraft& draft, const std::optional<PreparedBatch>& prepared);
     void settle(const Delivered& delivered);
     std::optional<std::uint64_t> count_conflicts(const BatchDraft& draft);
     void open_accounts(const BatchDraft& draft);
@@ -114,6 +116,7 @@ private:
 
     CliContext& tool_;
     Remote& remote_;
+    Remote preparing_remote_;
     const ImportOptions& options_;
     const ImportSetup& setup_;
     std::filesystem::path folder_;
