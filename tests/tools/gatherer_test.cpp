@@ -300,6 +300,27 @@ TEST(ExternalSort, IsEmptyAfterARunOnDisk) {
     EXPECT_EQ(sorted, "abczde");
 }
 
+TEST(ExternalSort, OrdersTextsWithLongCommonPrefixesAndZeros) {
+    std::mt19937 random(1);
+    std::vector<Bytes> texts;
+    for (int i = 0; i < 3'000; ++i) {
+        Bytes text(random() % 3 * 35, '\0');
+        for (auto left = random() % 12; left > 0; --left) {
+            text += std::string_view("\0z\xFF", 3)[random() % 3];
+        }
+        texts.push_back(text);
+    }
+    std::vector<Bytes> expected = texts;
+    std::ranges::sort(expected);
+    for (const std::size_t memory : {20'000UZ, 1'000'000UZ}) {
+        ExternalSort sort(std::filesystem::temp_directory_path(), memory);
+        std::ranges::for_each(texts, [&](const Bytes& text) { sort.add(text); });
+        std::vector<Bytes> sorted;
+        sort.finish([&](ByteView text) { sorted.emplace_back(text); });
+        EXPECT_EQ(sorted, expected) << memory;
+    }
+}
+
 TEST_F(RecordPoolTest, UnderRules4ABatchEndsInTheMonthOfItsRidesUnlessTheyAreLate) {
     activate_rules_4();
     const Day july = start_of_june + 30;

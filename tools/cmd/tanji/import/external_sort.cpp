@@ -3,6 +3,7 @@
 #include "tools/cmd/tanji/import/import_options.h"
 
 #include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
@@ -14,6 +15,9 @@ namespace tanji::tools {
 namespace {
 
 constexpr std::size_t read_at_once = 64UZ * 1024;
+constexpr std::size_t write_at_once = 64UZ * 1024;
+constexpr std::size_t few_texts = 8;
+constexpr std::size_t depth_max = 64;
 
 [[noreturn]] void stop_writing() {
     fail("cannot write a temporary file: {}", std::strerror(errno));
@@ -29,15 +33,37 @@ void ExternalSort::add(ByteView text) {
     extents_.push_back(
         {static_cast<std::uint32_t>(texts_.size()), static_cast<std::uint32_t>(text.size())}
     );
+    texts_.reserve(memory_);  // only the pages in use take memory
     texts_ += text;
 }
 
-void ExternalSort::sort() {
-    std::ranges::sort(extents_, {}, [&](const Extent& extent) { return text_at(extent); });
+// Sorts by eight bytes at a time, because a comparison of whole texts misses the processor's cache.
+// REQUIRES: the texts have the same first `depth` bytes, if zeros fill up the shorter ones.
+void ExternalSort::sort(std::span<Extent> extents, std::size_t depth) const {
+    if (extents.size() <= few_texts || depth >= depth_max) {
+        std::ranges::sort(extents, {}, [&](const Extent& extent) { return text_at(extent); });
+        return;
+    }
+    for (Extent& extent : extents) {
+        const ByteView text = text_at(extent);
+        std::array<char, sizeof extent.key> bytes{};
+        text.copy(bytes.data(), bytes.size(), std::min(depth, text.size()));
+        extent.key = read_u64({bytes.data(), bytes.size()});
+    }
+    if (!std::ranges::is_sorted(extents, {}, &Extent::key)) {
+        std::ranges::sort(extents, {}, &Extent::key);
+    }
+    for (auto first = extents.begin(); first != extents.end();) {
+        const auto end = std::find_if(first, extents.end(), [&](const Extent& extent) {
+            return extent.key != first->key;
+        });
+        sort({first, end}, depth + sizeof first->key);
+        first = end;
+    }
 }
 
 void ExternalSort::write_run() {
-    sort();
+    sort(extents_);
     if (!file_) {
         file_.emplace(folder_);
     }
@@ -51,7 +77,7 @@ void ExternalSort::write_run() {
 
 void ExternalSort::finish(const std::function<void(ByteView)>& take) {
     if (runs_.empty()) {
-        sort();
+        sort(extents_);
         std::ranges::for_each(extents_, [&](const Extent& extent) { take(text_at(extent)); });
         extents_.clear();
         texts_.clear();
@@ -94,7 +120,9 @@ void ExternalSort::finish(const std::function<void(ByteView)>& take) {
     file_.reset();
 }
 
-TempFile::TempFile(const std::filesystem::path& folder) : file_(nullptr, &std::fclose) {
+TempFile::TempFile(const std::filesystem::path& folder)
+    : buffer_(write_at_once),
+      file_(nullptr, &std::fclose) {
     std::string name = (folder / "scratch-XXXXXX").string();
     const int number = mkostemp(name.data(), O_CLOEXEC);  // with mode 0600
     if (number >= 0) {
@@ -104,6 +132,7 @@ TempFile::TempFile(const std::filesystem::path& folder) : file_(nullptr, &std::f
     if (file_ == nullptr) {
         fail("cannot make a temporary file: {}", std::strerror(errno));
     }
+    std::setvbuf(file_.get(), buffer_.data(), _IOFBF, buffer_.size());
 }
 
 void TempFile::append(ByteView bytes) {

@@ -13,6 +13,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <utility>
 #include <vector>
 
@@ -29,6 +30,7 @@ public:
     std::size_t read(std::uint64_t at, char* to, std::size_t count);
 
 private:
+    std::vector<char> buffer_;  // of the file, which must be closed first
     std::unique_ptr<std::FILE, int (*)(std::FILE*)> file_;
     std::uint64_t size_ = 0;
     bool is_flushed_ = true;
@@ -76,12 +78,13 @@ private:
     struct Extent {
         std::uint32_t at = 0;
         std::uint32_t size = 0;
+        std::uint64_t key = 0;  // the eight bytes by which it is being sorted
     };
 
     ByteView text_at(const Extent& extent) const {
         return ByteView(texts_).substr(extent.at, extent.size);
     }
-    void sort();
+    void sort(std::span<Extent> extents, std::size_t depth = 0) const;
     void write_run();
 
     std::filesystem::path folder_;
