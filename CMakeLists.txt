@@ -389,7 +389,8 @@ tanji_embed(cli
     tools/cmd/tanji/dossier/page.css dossier_page_style)
 
 add_executable(tanji tools/cmd/tanji/main.cpp)
-target_link_libraries(tanji PRIVATE cli CLI11::CLI11)
+# With jemalloc, an import needs a tenth less CPU time.
+target_link_libraries(tanji PRIVATE cli CLI11::CLI11 $<$<CONFIG:Release>:PkgConfig::jemalloc>)
 
 # What a member runs beside a node, for its users and back ends.
 tanji_library(gateway

@@ -248,6 +248,11 @@ Int128 ExpectedGrams::points(const ledger::Programme& programme) const {
 
 std::optional<BatchDraft> Batcher::add(const ImportedRecord& imported) {
     BatchDraft& draft = open_[imported.year];
+    if (draft.records.empty()) {
+        const std::size_t room = std::min<std::size_t>(max_, ledger::batch_records_max);
+        draft.records.reserve(room);
+        draft.imported.reserve(room);
+    }
     draft.year = imported.year;
     if (imported.required) {
         draft.reduction_ug += imported.micrograms;

@@ -2,6 +2,7 @@
 
 #include "ledger/base/json.h"
 #include "tools/cmd/tanji/import/gate_history.h"
+#include "tools/cmd/tanji/import/pipeline.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/remote.h"
@@ -24,15 +25,43 @@ namespace {
 // Whether an event of the last 750,000 rows had this number, but no row with it had this content.
 bool differs_from_earlier(SeenTags& recent, const ledger::Record& record) {
     const bool is_new = recent.insert(record.tag);
-    const std::string content = fmt::format(
-        "{}{} {} {} {}",
-        record.tag.view(),
-        record.account.view(),
-        record.start,
-        record.end,
-        fmt::join(record.inputs, " ")
-    );
+    Bytes content(record.tag.view());
+    content += record.account.view();
+    append_u64(content, static_cast<std::uint64_t>(record.start));
+    append_u64(content, static_cast<std::uint64_t>(record.end));
+    for (const Amount input : record.inputs) {
+        append_u64(content, static_cast<std::uint64_t>(input));
+    }
     return recent.insert(std::hash<std::string>{}(content)) && !is_new;
+}
+
+using TakeRow = std::function<void(std::uint32_t file, ReadRow&)>;
+
+// Like parse(take), but `parse` runs on another thread.
+void parse_ahead(const std::function<void(const TakeRow&)>& parse, const TakeRow& take) {
+    constexpr std::size_t chunk_rows = 1'024;
+    using Chunk = std::vector<std::pair<std::uint32_t, ReadRow>>;
+    const auto produce = [&](const Emit<Chunk>& emit) {
+        Chunk chunk;
+        try {
+            parse([&](std::uint32_t file, ReadRow& row) {
+                chunk.reserve(chunk_rows);
+                chunk.emplace_back(file, std::exchange(row, {}));
+                if (chunk.size() == chunk_rows) {
+                    emit(std::exchange(chunk, {}));
+                }
+            });
+        } catch (...) {  // the rows before a damaged one are still handled
+            emit(std::move(chunk));
+            throw;
+        }
+        emit(std::move(chunk));
+    };
+    run_pipeline<Chunk>(produce, [&](Chunk& chunk) {
+        for (auto& [file, row] : chunk) {
+            take(file, row);
+        }
+    });
 }
 
 Day day_of(int year, int month, int day) {
@@ -107,44 +136,51 @@ void ImportRows::read(const RowHandler& handler) {
     RecordMaker maker(setup_.rules);
     RegionGrids grids(setup_.rules);
     SeenTags recent(1'500'000);  // two for each row, in 32 MiB
-    for (std::uint32_t i = 0; i < files_.size(); ++i) {
-        const std::string& name = options_.files[i];
-        in_file(name, [&] {
-            files_[i]->restart();
-            for (ReadRow row; files_[i]->next(row);) {
-                grids.settle(row);
-                if (const auto* rejected = std::get_if<RejectedRow>(&row)) {
-                    handler.reject(i, *rejected);
-                    continue;
+    const auto handle = [&](std::uint32_t i, ReadRow& row) {
+        grids.settle(row);
+        if (const auto* rejected = std::get_if<RejectedRow>(&row)) {
+            handler.reject(i, *rejected);
+            return;
+        }
+        auto& source = std::get<SourceRow>(row);
+        if (!source.evidence.empty()) {
+            source.evidence =
+                (fs::path(options_.files[i]).parent_path() / source.evidence).string();
+        }
+        auto made = maker.make(source, i);
+        if (auto* rejected = std::get_if<RejectedRow>(&made)) {
+            rejected->card = setup_.map->gates ? source.subject : "";
+            handler.reject(i, *rejected);
+            return;
+        }
+        const auto& imported = std::get<ImportedRecord>(made);
+        // A correction compares the row first, or it would take its record for missing.
+        if (const auto old = reject_behind_horizon(setup_.rules, imported);
+            old && !setup_.rules.corrects) {
+            handler.reject(i, *old);
+            return;
+        }
+        if (differs_from_earlier(recent, imported.record) && imported.repeated) {
+            source.is_reused = true;
+            source.doubt =
+                tr("an earlier row has this number, but its amounts, times or person "
+                   "differ. Only the first row counts: choose the final rows with `only` "
+                   "in the map, or correct columns.number");
+        }
+        handler.take(imported, source);
+    };
+    const auto parse = [&](const TakeRow& take) {
+        for (std::uint32_t i = 0; i < files_.size(); ++i) {
+            in_file(options_.files[i], [&] {
+                files_[i]->restart();
+                for (ReadRow row; files_[i]->next(row);) {
+                    take(i, row);
                 }
-                auto& source = std::get<SourceRow>(row);
-                if (!source.evidence.empty()) {
-                    source.evidence = (fs::path(name).parent_path() / source.evidence).string();
-                }
-                auto made = maker.make(source, i);
-                if (auto* rejected = std::get_if<RejectedRow>(&made)) {
-                    rejected->card = setup_.map->gates ? source.subject : "";
-                    handler.reject(i, *rejected);
-                    continue;
-                }
-                const auto& imported = std::get<ImportedRecord>(made);
-                // A correction compares the row first, or it would take its record for missing.
-                if (const auto old = reject_behind_horizon(setup_.rules, imported);
-                    old && !setup_.rules.corrects) {
-                    handler.reject(i, *old);
-                    continue;
-                }
-                if (differs_from_earlier(recent, imported.record) && imported.repeated) {
-                    source.is_reused = true;
-                    source.doubt =
-                        tr("an earlier row has this number, but its amounts, times or person "
-                           "differ. Only the first row counts: choose the final rows with `only` "
-                           "in the map, or correct columns.number");
-                }
-                handler.take(imported, source);
-            }
-        });
-    }
+            });
+        }
+    };
+    // A reader of gates uses the GateHistory, which the handler changes.
+    setup_.map->gates ? parse(handle) : parse_ahead(parse, handle);
 }
 
 SkippedRows ImportRows::left_out() const {

@@ -51,7 +51,8 @@ public:
     void shift_days(const std::filesystem::path& folder);
     void save_shift(const std::filesystem::path& folder) const;
 
-    // Reads all files from their first row to the last.
+    // Reads all files from their first row to the last. Another thread may parse the rows, but the
+    // handler runs on the caller's.
     void read(const RowHandler& handler);
     // Of all files, with the name of the file in the example. REQUIRES: read() was called.
     SkippedRows left_out() const;

@@ -7,7 +7,6 @@
 #include "tools/cmd/tanji/import/gate_history.h"
 #include "tools/cmd/tanji/import/import_rows.h"
 #include "tools/cmd/tanji/import/map_dialog.h"
-#include "tools/cmd/tanji/import/pipeline.h"
 #include "tools/cmd/tanji/import/preview.h"
 #include "tools/cmd/tanji/import/record_pool.h"
 #include "tools/cmd/tanji/import/renamed_events.h"
@@ -21,9 +20,7 @@
 #include <memory>
 #include <optional>
 #include <string>
-#include <tuple>
 #include <utility>
-#include <variant>
 #include <vector>
 
 namespace tanji::tools {
@@ -67,39 +64,6 @@ void finish_import(const ImportOutcome& end) {
             ""
         );
     }
-}
-
-// Like rows.read(), but another thread parses the rows and makes their records.
-void read_rows_ahead(ImportRows& rows, const RowHandler& handler) {
-    constexpr std::size_t chunk_rows = 1'024;
-    using Taken = std::pair<ImportedRecord, SourceRow>;
-    using Rejected = std::pair<std::uint32_t, RejectedRow>;
-    using Chunk = std::vector<std::variant<Taken, Rejected>>;
-    const auto produce = [&](const Emit<Chunk>& emit) {
-        Chunk chunk;
-        const auto add = [&](const auto& first, const auto& second) {
-            chunk.emplace_back(std::pair(first, second));
-            if (chunk.size() == chunk_rows) {
-                emit(std::exchange(chunk, {}));
-            }
-        };
-        try {
-            rows.read({.take = add, .reject = add});
-        } catch (...) {  // the rows before a damaged one are still handled
-            emit(std::move(chunk));
-            throw;
-        }
-        emit(std::move(chunk));
-    };
-    run_pipeline<Chunk>(produce, [&](const Chunk& chunk) {
-        for (const auto& row : chunk) {
-            if (const auto* taken = std::get_if<Taken>(&row)) {
-                std::apply(handler.take, *taken);
-            } else {
-                std::apply(handler.reject, std::get<Rejected>(row));
-            }
-        }
-    });
 }
 
 class ImportRun {
@@ -447,12 +411,7 @@ private:
         };
         OtherRows& others = sender_->report().others();
         others.skipped = 0;  // the sender may find more closed accounts meanwhile
-        const RowHandler filtered{.take = take, .reject = reject};
-        if (setup_.map->gates) {  // its reader uses `gates_`, which the handlers change
-            rows_->read(filtered);
-        } else {
-            read_rows_ahead(*rows_, filtered);
-        }
+        rows_->read({.take = take, .reject = reject});
         others.left_out = rows_->left_out().count;
         others.skipped += unlisted_ + closed_ + duplicates;
         others.read = valid_rows_ + rejected + unlisted_ + closed_ + others.left_out;

@@ -1,6 +1,5 @@
 #include "tools/cmd/tanji/import/preview.h"
 
-#include "ledger/base/crypto.h"
 #include "ledger/base/rules.h"
 #include "tools/cmd/tanji/import/import_rows.h"
 #include "tools/cmd/tanji/remote/print.h"
@@ -117,9 +116,10 @@ void Preview::take(const ImportedRecord& imported, const SourceRow& source) {
     if (imported.repeated) {
         note(remarks_[repeated], imported.row, tr("this event stood in an earlier row"));
     } else {
-        const std::string person =
-            fmt::format("{}\n{}\n{}", source.subject, record.start, record.end);
-        if (!seen_.insert(*Tag::from(sha256(person).view()))) {
+        Bytes person = source.subject;
+        append_u64(person, static_cast<std::uint64_t>(record.start));
+        append_u64(person, static_cast<std::uint64_t>(record.end));
+        if (!seen_.insert(std::hash<Bytes>{}(person))) {
             note(remarks_[alike], imported.row, tr("the same person and times as an earlier row"));
         } else if (const auto found = rides_.examine(record, imported.row.line)) {
             note(

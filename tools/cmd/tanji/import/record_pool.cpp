@@ -490,6 +490,7 @@ RecordPool::BuiltPart RecordPool::build_part(
 ) {
     BuiltPart built;
     std::vector<PooledRecord>& records = built.records;
+    records.reserve(records_in_batch_);
     People people;
     People with_old;  // the ledger also counts what it had before when it takes a batch
     for (const Slice& slice : part) {
