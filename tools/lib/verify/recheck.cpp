@@ -139,6 +139,7 @@ const JsonValue& header_of(const JsonValue& facts) {
 
 std::vector<ServedRecord> parse_records(std::string_view lines, const std::string& batch) {
     std::vector<ServedRecord> all;
+    all.reserve(ledger::batch_records_max);
     for (std::string_view left = lines; !left.empty();) {
         const std::string_view line = left.substr(0, left.find('\n'));
         left.remove_prefix(std::min(left.size(), line.size() + 1));

@@ -20,6 +20,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <future>
 #include <iterator>
 #include <optional>
 #include <span>
@@ -786,7 +787,7 @@ std::vector<CommandReply> send_verdicts(
 // Accepts each waiting batch that passes its checks. The others keep waiting, and fail the command
 // at its end.
 void attest_all(
-    const CliContext& tool, Remote& remote, const LedgerInfo& facts, AttestOptions options
+    const CliContext& tool, Remote& remote, const LedgerInfo& facts, const AttestOptions& options
 ) {
     if (tool.token_file.empty()) {
         fail("--all recomputes the records: give the verifier's token with --token-file");
@@ -798,9 +799,21 @@ void attest_all(
     std::vector<DraftVerdict> drafts;
     std::optional<Exit> failed;
     std::string review;
-    for (const std::string& batch : acceptable_batches(tool, remote)) {
-        options.batch = batch;
-        auto made = try_call([&] { return prepare_verdict(brief, remote, facts, options); });
+    const std::vector<std::string> waiting = acceptable_batches(tool, remote);
+    remote.retry_rate_limited();
+    Remote second(tool, remote);
+    const auto prepare = [&](Remote& node, const std::string& batch) {
+        AttestOptions named = options;
+        named.batch = batch;
+        return try_call([&] { return prepare_verdict(brief, node, facts, named); });
+    };
+    std::future<Caught<PreparedVerdict>> ahead;  // another thread recomputes every second batch
+    for (std::size_t i = 0; i < waiting.size(); ++i) {
+        const std::string& batch = waiting[i];
+        if (i % 2 == 0 && i + 1 < waiting.size()) {
+            ahead = std::async(std::launch::async, prepare, std::ref(second), waiting[i + 1]);
+        }
+        auto made = i % 2 == 0 ? prepare(remote, batch) : ahead.get();
         if (!made) {
             tool.err << batch << ": " << to_text(made.error()) << '\n';
             failed = failed.value_or(made.error().cause);
