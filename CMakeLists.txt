@@ -394,8 +394,9 @@ target_link_libraries(tanji PRIVATE cli CLI11::CLI11 $<$<CONFIG:Release>:PkgConf
 
 # What a member runs beside a node, for its users and back ends.
 tanji_library(gateway
-    tools/cmd/gateway tools/cmd/gateway/core tools/cmd/gateway/shop tools/cmd/gateway/wallet
-    tools/cmd/gateway/links tools/cmd/gateway/rides tools/cmd/gateway/verdicts)
+    tools/cmd/gateway tools/cmd/gateway/core tools/cmd/gateway/users tools/cmd/gateway/ride_data
+    tools/cmd/gateway/links tools/cmd/gateway/wallet tools/cmd/gateway/rides tools/cmd/gateway/verdicts
+    tools/cmd/gateway/shop)
 target_link_libraries(gateway
     PUBLIC terminal rides verify
     PRIVATE postgres http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite

@@ -3,7 +3,8 @@
 set -euo pipefail
 checker=$(dirname "${BASH_SOURCE[0]}")/layering.cmake
 house=$(mktemp -d)
-trap 'rm -rf "$house"' EXIT
+changed=$(mktemp)
+trap 'rm -rf "$house" "$changed"' EXIT
 
 # check FOLDER LINE: checks a project of one file with this line.
 check() {
@@ -26,8 +27,18 @@ check tools/lib/client '#include "tools/lib/base/failure.h"'
 refuses tools/lib/client '#include "tools/cmd/terminal/cli_context.h"' 'must not know tools/cmd/terminal'
 refuses tools/lib/base '#include "tools/lib/client/remote.h"' 'must not know tools/lib/client'
 refuses tools/cmd/gateway/shop '#include "tools/cmd/tanji/shop/pos.h"' 'must not know tools/cmd/tanji/shop'
+refuses tools/cmd/gateway/links '#include "tools/cmd/gateway/wallet/wallet.h"' 'must not know tools/cmd/gateway/wallet'
 refuses tools/lib/rides 'void warn() { std::cerr << 1; }' 'no std::cerr in a library'
 refuses tools/lib/rides 'void stop() { std::exit(2); }' 'no exit( in a library'
 refuses tools/lib/rides '#include <CLI/CLI.hpp>' 'its home is'
 refuses tools/lib/new '' 'has no rule'
 refuses ledger/carbon/points 'double rate;' 'no double where every node must agree'
+
+# refuses_rule EDIT REASON: the rules, edited by sed, would allow a cycle.
+refuses_rule() {
+    sed "$1" "$checker" >"$changed"
+    checker=$changed refuses consensus '' "$2"
+}
+
+refuses_rule 's/^part(gateway links /&wallet /' 'names tools/cmd/gateway/wallet'
+refuses_rule 's/^part(gateway verdicts)/part(gateway links wallet)/' 'has two rules'

@@ -1,11 +1,14 @@
 #include "tools/lib/base/format.h"
 
+#include "ledger/base/text.h"
+
 #include <algorithm>
 #include <array>
 #include <atomic>
 #include <chrono>
 #include <cstdint>
 
+#include <arpa/inet.h>
 #include <fmt/format.h>
 
 namespace tanji::tools {
@@ -275,6 +278,19 @@ std::optional<std::vector<std::pair<std::uint32_t, std::uint32_t>>> parse_ranges
         ranges.emplace_back(*first, *last);
     }
     return ranges.empty() ? std::nullopt : std::optional(ranges);
+}
+
+std::optional<unsigned> parse_ip_prefix(const std::string& text) {
+    const std::size_t slash = text.find('/');
+    const bool is_v6 = text.contains(':');
+    const unsigned bits = is_v6 ? 128 : 32;
+    const auto length =
+        slash == std::string::npos ? bits : parse_int<unsigned>(text.substr(slash + 1));
+    in6_addr address{};
+    const bool is_address =
+        is_plain_text(text) &&
+        inet_pton(is_v6 ? AF_INET6 : AF_INET, text.substr(0, slash).c_str(), &address) == 1;
+    return is_address && length && *length <= bits ? length : std::nullopt;
 }
 
 std::optional<std::string> closest_match(

@@ -65,6 +65,10 @@ std::optional<std::vector<std::pair<std::uint32_t, std::uint32_t>>> parse_ranges
     std::string_view text
 );
 
+// Reads an IP network such as `10.0.0.0/8`, and returns the length of its prefix. That of a single
+// address is 32 or 128.
+std::optional<unsigned> parse_ip_prefix(const std::string& text);
+
 // The candidate that is most similar to `word`, if one is similar enough. For "did you mean …?".
 std::optional<std::string> closest_match(
     std::string_view word, const std::vector<std::string>& candidates

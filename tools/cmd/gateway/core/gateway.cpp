@@ -236,6 +236,30 @@ void Gateway::charge(const Call& call, std::string_view what, std::int64_t amoun
     );
 }
 
+Json charges_note(const std::vector<std::string>& counters, std::int64_t amount) {
+    return json_object({{"day", today()}, {"counters", counters}, {"amount", amount}});
+}
+
+void Gateway::refund_if_refused(const Answer& answer, const JsonValue& charges) {
+    if (answer.ok()) {
+        return;
+    }
+    for (const std::string& counter : words_of(charges, "counters")) {
+        db_->run(
+            "UPDATE counters SET n=n-$3 WHERE day=$1 AND name=$2 AND n>=$3",
+            {number_of(charges, "day"), counter, number_of(charges, "amount")}
+        );
+    }
+}
+
+Submission Gateway::charging_points(const Call& call, Amount points, std::string command) {
+    return {
+        .body = std::move(command),
+        .then = {.handler = "charged", .note = charges_note({"points:" + call.key->name}, points)},
+        .alongside = [this, &call, points] { charge(call, "points", points); },
+    };
+}
+
 void Gateway::alarm(std::string_view kind, std::string_view subject, const Message& text) {
     const std::string id =
         fmt::format("alarm {} {} {}", today(), kind, mac({"alarm", subject}).substr(0, 32));

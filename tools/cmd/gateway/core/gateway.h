@@ -96,6 +96,9 @@ inline constexpr std::string_view anyone;
 // Writes a line to stderr. REQUIRES: it has no secret, card or URL.
 void log(std::string_view line);
 
+// For a command's note: each of these counters is charged `amount` today.
+Json charges_note(const std::vector<std::string>& counters, std::int64_t amount = 1);
+
 class Gateway {
 public:
     using Handler = std::function<Json(Call&)>;
@@ -176,6 +179,13 @@ public:
     void limit(std::string_view name, std::int64_t amount, std::int64_t max);
     // limit() for the API key's `points`, `tickets`, `users` or `codes`.
     void charge(const Call& call, std::string_view what, std::int64_t amount = 1);
+    // A command is charged when it is queued, so that concurrent ones cannot exceed a limit. If the
+    // ledger refuses it after its dry run, this takes back what charges_note() names. Otherwise a
+    // caller could use up a limit that others share. REQUIRES: inside the outbox's handler.
+    void refund_if_refused(const Answer& answer, const JsonValue& charges);
+    // A command that is charged to the API key's `points` unless the ledger refuses it. REQUIRES:
+    // `call` outlives the result.
+    Submission charging_points(const Call& call, Amount points, std::string command);
     // Tells chat, log and /metrics, once a day for each kind and subject.
     void alarm(std::string_view kind, std::string_view subject, const Message& text);
 

@@ -5,10 +5,10 @@
 #include "tools/cmd/gateway/core/registry.h"
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/base/format.h"
 
 #include <sstream>
 
-#include <arpa/inet.h>
 #include <toml++/toml.h>
 
 namespace tanji::gateway {
@@ -51,19 +51,8 @@ JsonValue json_from_toml(const toml::node& node) {
     return {text.str()};
 }
 
-// 32 for an IPv4 address, 128 for an IPv6 address, otherwise 0.
-unsigned address_bits(const std::string& text) {
-    in6_addr parsed{};
-    return inet_pton(AF_INET, text.c_str(), &parsed) == 1    ? 32
-           : inet_pton(AF_INET6, text.c_str(), &parsed) == 1 ? 128
-                                                             : 0;
-}
-
-bool is_ip_network(const std::string& text) {
-    const std::size_t slash = text.find('/');
-    const unsigned bits = address_bits(text.substr(0, slash));
-    return bits > 0 && (slash == std::string::npos ||
-                        parse_int<unsigned>(text.substr(slash + 1)).value_or(bits + 1) <= bits);
+bool is_ip_address(const std::string& text) {
+    return !text.contains('/') && tools::parse_ip_prefix(text);
 }
 
 bool is_http_url(const std::string& url) {
@@ -194,6 +183,7 @@ Gateway::Gateway(const std::filesystem::path& settings_file, std::vector<Part> p
         settings_.error("database", tr("must be a file or a postgresql:// URL"));
     }
     outbox_ = std::make_unique<Outbox>(*this, settings_);
+    outbox_->on("charged", std::bind_front(&Gateway::refund_if_refused, this));
     const std::filesystem::path secret = path(settings_, "secret");
     const std::string token_secret = settings_.text_or("token_secret", "", url_bytes_max);
 
@@ -275,11 +265,14 @@ void Gateway::read_server_settings() {
     core.address = listen.substr(0, colon);
     std::erase_if(core.address, [](char c) { return c == '[' || c == ']'; });
     core.port = port.value_or(0);
-    if (!port || address_bits(core.address) == 0) {
+    if (!port || !is_ip_address(core.address)) {
         settings_.error("listen", tr("must be an IP address and a port, such as 127.0.0.1:8470"));
     }
     core.trusted_proxies = settings_.texts("trusted_proxies");
-    if (!std::ranges::all_of(core.trusted_proxies, is_ip_network)) {
+    const auto is_network = [](const auto& text) {
+        return tools::parse_ip_prefix(text).has_value();
+    };
+    if (!std::ranges::all_of(core.trusted_proxies, is_network)) {
         settings_.error(
             "trusted_proxies", tr("must list IP addresses or networks such as 10.0.0.0/8")
         );
@@ -292,7 +285,7 @@ void Gateway::read_server_settings() {
         host.erase(0, host.starts_with("*.") ? 1 : 0);
         const std::size_t other =
             lowercase(host).find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-");
-        if (host.empty() || (other != std::string::npos && address_bits(host) == 0)) {
+        if (host.empty() || (other != std::string::npos && !is_ip_address(host))) {
             settings_.error(
                 "no_proxy", tr("has “{}”: expected one host name or IP address in each entry", host)
             );

@@ -2,7 +2,7 @@
 
 #include "tools/cmd/gateway/links/consent.h"
 #include "tools/cmd/gateway/links/sides.h"
-#include "tools/cmd/gateway/rides/ride_table.h"
+#include "tools/cmd/gateway/ride_data/ride_table.h"
 
 #include <algorithm>
 #include <array>

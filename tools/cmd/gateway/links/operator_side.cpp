@@ -6,7 +6,7 @@
 #include "tools/cmd/gateway/links/consent.h"
 #include "tools/cmd/gateway/links/links.h"
 #include "tools/cmd/gateway/links/sides.h"
-#include "tools/cmd/gateway/wallet/wallet.h"
+#include "tools/cmd/gateway/users/users.h"
 
 #include <optional>
 

@@ -6,7 +6,7 @@
 
 #pragma once
 
-#include "tools/cmd/gateway/rides/ride_rules.h"
+#include "tools/cmd/gateway/ride_data/ride_rules.h"
 
 #include <cstdint>
 #include <filesystem>

@@ -1,7 +1,7 @@
 #include "tools/cmd/gateway/rides/intake.h"
 
 #include "tools/cmd/gateway/links/links.h"
-#include "tools/cmd/gateway/rides/ride_table.h"
+#include "tools/cmd/gateway/ride_data/ride_table.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/rides/names.h"
 #include "tools/lib/rides/zone.h"

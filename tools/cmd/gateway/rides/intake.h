@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "tools/cmd/gateway/rides/ride_rules.h"
+#include "tools/cmd/gateway/ride_data/ride_rules.h"
 #include "tools/lib/rides/record_maker.h"
 
 #include <cstdint>

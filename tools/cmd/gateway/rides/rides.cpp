@@ -3,10 +3,10 @@
 // event key and a day without rides are alarms, because nothing else would fail in time.
 
 #include "tools/cmd/gateway/links/links.h"
+#include "tools/cmd/gateway/ride_data/ride_table.h"
 #include "tools/cmd/gateway/rides/daily_run.h"
 #include "tools/cmd/gateway/rides/inbox.h"
 #include "tools/cmd/gateway/rides/intake.h"
-#include "tools/cmd/gateway/rides/ride_table.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/rides/record_maker.h"
 #include "tools/lib/rides/table_map.h"

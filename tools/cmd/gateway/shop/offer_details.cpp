@@ -7,7 +7,7 @@
 #include "ledger/base/text.h"
 #include "ledger/carbon/points/offer.h"
 #include "tools/cmd/gateway/shop/shop.h"
-#include "tools/cmd/gateway/wallet/wallet.h"
+#include "tools/cmd/gateway/users/users.h"
 #include "tools/lib/client/present_members.h"
 
 #include <algorithm>

@@ -3,8 +3,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/points/offer.h"
 #include "ledger/carbon/points/pickup_code.h"
-#include "tools/cmd/gateway/core/quota.h"
-#include "tools/cmd/gateway/wallet/wallet.h"
+#include "tools/cmd/gateway/users/users.h"
 #include "tools/lib/client/redemptions.h"
 
 #include <algorithm>
@@ -151,8 +150,8 @@ Json refund_own_sale(Gateway& gateway, Call& call) {
             {"units", units < 0 ? Json(tools::refunded_units(sale, points)) : Json(units)},
             {"reason", reason},
         });
-        return charging_points(
-            gateway, call, points, gateway.node().command(id, "redemption.refund", 2, body)
+        return gateway.charging_points(
+            call, points, gateway.node().command(id, "redemption.refund", 2, body)
         );
     });
     return redemption_step(outcome, redemption, "points");
@@ -196,8 +195,8 @@ Json reserve_at_counter(Gateway& gateway, Call& call) {
             {"pickup", ledger::pickup_commitment(code.redemption, code.secret).hex()},
             {"box", nullptr},
         });
-        return charging_points(
-            gateway, call, points, gateway.node().command(id, "redemption.reserve", 2, body)
+        return gateway.charging_points(
+            call, points, gateway.node().command(id, "redemption.reserve", 2, body)
         );
     });
     const std::string id = outcome.text_in("command");
@@ -272,7 +271,6 @@ void add_shop(Gateway& gateway, FieldReader& section) {
     route("POST /v1/redemptions/{id}/release", "sell", release_own_redemption);
     route("GET /v1/redemptions/{id}", "sell", show_own_redemption);
     route("POST /v1/redemptions/{id}/refund", "refund", refund_own_sale);
-    add_point_refunds(gateway);
     add_offer_routes(gateway, programme);
     gateway.on_start([&gateway, programme] {
         if (gateway.node().get("/v1/programmes/" + programme).status == 404) {
@@ -325,7 +323,6 @@ Part shop_part() {
 Part reserve_part() {
     const auto add = [](Gateway& gateway, FieldReader&) {
         if (gateway.has("wallet")) {
-            add_point_refunds(gateway);
             gateway.route("POST /v1/redemptions", "reserve", [&gateway](Call& call) {
                 return reserve_at_counter(gateway, call);
             });

@@ -3,7 +3,7 @@
 // deciles and group sums are computed once a night. Groups exist only in this database.
 
 #include "tools/cmd/gateway/links/links.h"
-#include "tools/cmd/gateway/wallet/credentials.h"
+#include "tools/cmd/gateway/users/credentials.h"
 #include "tools/cmd/gateway/wallet/wallet.h"
 
 #include <algorithm>

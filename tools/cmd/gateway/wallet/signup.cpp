@@ -4,8 +4,7 @@
 // can evade the daily limits. A row of `openings` allows each login one opening or claim at a time.
 
 #include "ledger/log/command.h"
-#include "tools/cmd/gateway/core/quota.h"
-#include "tools/cmd/gateway/wallet/credentials.h"
+#include "tools/cmd/gateway/users/credentials.h"
 #include "tools/cmd/gateway/wallet/wallet.h"
 
 #include <vector>
@@ -130,7 +129,7 @@ void record_user(Gateway& gateway, const JsonValue& note) {
 void end_opening(Gateway& gateway, const Answer& answer, const JsonValue& note) {
     const std::string account = text_of(note, "account");
     gateway.db().run("DELETE FROM openings WHERE login=$1", {text_of(note, "login")});
-    refund_if_refused(gateway, answer, member_of(note, "charges"));
+    gateway.refund_if_refused(answer, member_of(note, "charges"));
     if (answer.ok()) {
         add_new_user(gateway, account);
         record_user(gateway, note);

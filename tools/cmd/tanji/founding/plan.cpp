@@ -3,6 +3,7 @@
 #include "ledger/governance/membership.h"
 #include "tools/cmd/tanji/import/map_dialog.h"
 #include "tools/lib/base/edited_files.h"
+#include "tools/lib/base/format.h"
 #include "tools/lib/rides/names.h"
 #include "tools/lib/rides/table_map.h"
 #include "tools/lib/table/encoding.h"
@@ -11,7 +12,6 @@
 #include <set>
 #include <sstream>
 
-#include <arpa/inet.h>
 #include <toml++/toml.h>
 
 namespace tanji::tools::founding {
@@ -46,14 +46,7 @@ bool is_host_and_port(std::string_view text) {
 
 // An IP address, with or without a prefix length. With length 0, anyone could forge an address.
 bool is_proxy_network(const std::string& text) {
-    const std::size_t slash = text.find('/');
-    const bool is_v6 = text.contains(':');
-    const unsigned bits = is_v6 ? 128 : 32;
-    const unsigned length =
-        slash == std::string::npos ? bits : parse_int<unsigned>(text.substr(slash + 1)).value_or(0);
-    in6_addr address{};
-    return is_plain_text(text) && length > 0 && length <= bits &&
-           inet_pton(is_v6 ? AF_INET6 : AF_INET, text.substr(0, slash).c_str(), &address) == 1;
+    return parse_ip_prefix(text).value_or(0) > 0;
 }
 
 Message read_names(JsonReader& in) {

@@ -4,8 +4,8 @@
 // prevents its replay.
 
 #include "ledger/base/text.h"
-#include "tools/cmd/gateway/wallet/credentials.h"
-#include "tools/cmd/gateway/wallet/wallet.h"
+#include "tools/cmd/gateway/users/credentials.h"
+#include "tools/cmd/gateway/users/users.h"
 
 #include <atomic>
 #include <expected>

@@ -6,7 +6,7 @@
 // It is the same under all AppIDs of one Open Platform account. It belongs to the first login if
 // that is WeChat's, and otherwise to the added one.
 
-#include "tools/cmd/gateway/wallet/wallet.h"
+#include "tools/cmd/gateway/users/users.h"
 
 #include <algorithm>
 

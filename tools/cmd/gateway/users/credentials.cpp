@@ -1,4 +1,4 @@
-#include "tools/cmd/gateway/wallet/credentials.h"
+#include "tools/cmd/gateway/users/credentials.h"
 
 #include "ledger/base/json_fields.h"
 #include "ledger/base/text.h"

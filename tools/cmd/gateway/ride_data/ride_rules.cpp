@@ -1,7 +1,6 @@
-#include "tools/cmd/gateway/rides/ride_rules.h"
+#include "tools/cmd/gateway/ride_data/ride_rules.h"
 
 #include "ledger/carbon/activities/batch_records.h"
-#include "tools/cmd/gateway/rides/ride_table.h"
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/client/documents.h"

@@ -66,4 +66,7 @@ private:
     RideRulesPtr rules_;
 };
 
+// Of the provider's methodology. REQUIRES: outside a transaction, because it may ask a node.
+std::int64_t report_within_days(Gateway& gateway);
+
 }  // namespace tanji::gateway

@@ -1,4 +1,4 @@
-#include "tools/cmd/gateway/rides/ride_table.h"
+#include "tools/cmd/gateway/ride_data/ride_table.h"
 
 #include "ledger/carbon/methodology/cap.h"
 

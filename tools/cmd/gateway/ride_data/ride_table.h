@@ -41,10 +41,7 @@ struct LinkRides {
 };
 LinkRides rides_of_link(Database& db, const std::string& link);
 
-// Of the provider's methodology. REQUIRES: outside a transaction, because it may ask a node.
-std::int64_t report_within_days(Gateway& gateway);
-
-// --- For this part ---
+// --- For rides ---
 
 std::vector<std::string_view> ride_schema();
 
