@@ -12,6 +12,29 @@
 
 namespace tanji::tools {
 
+// The object `usual`, in which these members replace or join its own.
+inline std::string with_members(std::string_view usual, const std::string& members) {
+    JsonValue object = parse_json("{" + members + "}").value();
+    const JsonValue others = parse_json(usual).value();
+    for (const JsonMember& member : *others.object()) {
+        if (object.find(member.name) == nullptr) {
+            std::get<JsonValue::Object>(object.value).push_back(member);
+        }
+    }
+    return to_canonical_text(object);
+}
+
+// A node's reply about an offer.
+inline std::string offer_reply(const std::string& members) {
+    return with_members(
+        R"({"programme":"green","title":{"zh":"拿铁","en":"Latte"},"price":"200","opens_at":1,)"
+        R"("closes_at":1895221010000,"limit":null,"cooldown_s":0,"quantity_max":5,)"
+        R"("hold_s_max":900,"refund_days":7,"pickup":false,"stock":null,"terms":")" +
+            Hash().hex() + R"("})",
+        members
+    );
+}
+
 // Runs the whole program against a node that accepts every command, unless a test sets `verdict`.
 class PointsTest : public DeskTest {
 protected:

@@ -16,7 +16,7 @@ using testing::IsEmpty;
 using testing::Not;
 
 TEST_F(PointsTest, RedeemUsesThePriceOfTheOffer) {
-    objects = {{"/v1/offers/shop.card", R"({"offer":"shop.card","price":"50"})"}};
+    objects = {{"/v1/offers/shop.card", offer_reply(R"("price":"50")")}};
     EXPECT_EQ(
         run({"redeem", "shop.card", "--quantity", "2", "--hold", "30m", "--account", account}), 0
     );

@@ -27,12 +27,15 @@ protected:
 
     // What the node says about the redemption.
     void show(const std::string& state, const std::string& rest = R"("till":null)") {
-        objects[1].second =
+        const std::string usual =
             R"({"state":")" + state +
             R"(","offer":"shop.latte","title":{"zh":"拿铁","en":"Latte"},"quantity":1,)"
             R"("points":"200","pickup":{"demanded":true,"commitment":")" +
             ledger::pickup_commitment(code_.redemption, code_.secret).hex() +
-            R"("},"box":null,"hold_until":1795221910000,"steps":[],)" + rest + "}";
+            R"("},"box":null,"hold_until":1795221910000,"steps":[],"merchant":"shop",)"
+            R"("confirmed":"0","refunded":"0","reserved_at":1795221010000,"confirmed_at":null,)"
+            R"("refund_until":null,"voucher":null,"sold_at":null,"till":null,"invoice":null})";
+        objects[1].second = with_members(usual, rest);
     }
 
     const ledger::PickupCode code_ =
@@ -55,6 +58,13 @@ TEST_F(Till, ACustomerGetsACodeAndCanSeeItAgain) {
     down = true;
     EXPECT_EQ(run({"pickup", command->id.hex()}), 0) << "a phone needs no connection for it";
     EXPECT_EQ(out.str(), to_text(own) + "\n");
+}
+
+TEST_F(Till, SendsNothingIfTheReplyLacksThePoints) {
+    objects[1].second = with_members(objects[1].second, R"("points":null)");
+    EXPECT_EQ(run({"confirm", code}), 5);
+    EXPECT_THAT(err.str(), HasSubstr("malformed Redemption: points is not a string"));
+    EXPECT_THAT(sent(), IsEmpty());
 }
 
 TEST_F(Till, FindsOfferQuantityAndPointsByItself) {
@@ -323,11 +333,7 @@ TEST_F(OneLineOffer, ListsAllErrorsAtOnce) {
 
 TEST_F(OneLineOffer, ARevisionChangesOnlyWhatIsGiven) {
     objects = {
-        {"/v1/offers/shop.latte",
-         R"({"offer":"shop.latte","programme":"green","title":{"zh":"拿铁","en":"Latte"},)"
-         R"("price":"200","opens_at":1,"closes_at":1895221010000,"limit":{"units":2,"window":"day"},)"
-         R"("cooldown_s":0,"quantity_max":5,"hold_s_max":900,"refund_days":7,"terms":"00",)"
-         R"("pickup":false})"},
+        {"/v1/offers/shop.latte", offer_reply(R"("limit":{"units":2,"window":"day"})")},
         {"/v1/programmes/green", R"({"utc_offset_minutes":480})"}
     };
     EXPECT_EQ(run({"offer", "revise", "shop.latte", "--price", "250"}), 0);

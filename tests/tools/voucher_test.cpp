@@ -75,15 +75,14 @@ TEST(CounterSecrets, ATypedCodeNeedsNeitherHyphensNorCapitals) {
 TEST(CounterSecrets, OnlyTheHolderOpensACodeAndSeesIfItIsWrong) {
     const Hash holder = sha256("holder");
     const std::string box = to_base64(box_key(holder).view());
-    const auto redemption = *parse_json(R"({"box":")" + box + R"("})");
     const Voucher voucher = shop_voucher(std::string(32, 's'), redemption_id);
-    const std::string sealed = sealed_for_holder(redemption, voucher);
+    const std::string sealed = sealed_for_holder(box, voucher);
     const std::string commitment = voucher.commitment().hex();
     EXPECT_EQ(opened_code(holder, sealed, commitment), voucher.code);
     EXPECT_FALSE(opened_code(sha256("thief"), sealed, commitment));
     EXPECT_FALSE(opened_code(holder, sealed, std::string(64, '0'))) << "the shop sent another code";
     EXPECT_FALSE(opened_code(holder, "!", commitment));
-    EXPECT_EQ(sealed_for_holder(*parse_json(R"({"box":null})"), voucher), "");
+    EXPECT_EQ(sealed_for_holder("", voucher), "");
 }
 
 using Vouchers = PointsTest;
@@ -105,7 +104,7 @@ TEST_F(Vouchers, UsedVoucherShowsTimeAndLocation) {
     objects = {
         {target, R"({"offer":"shop.ticket","points":"50","used":false,"used_at":null,"till":null})"
         },
-        {"/v1/offers/shop.ticket", R"({"title":{"zh":"电影票","en":"Cinema"}})"}
+        {"/v1/offers/shop.ticket", offer_reply(R"("title":{"zh":"电影票","en":"Cinema"})")}
     };
     EXPECT_EQ(run({"voucher", "use", voucher.code}), 0);
     EXPECT_THAT(out.str(), HasSubstr("used: Cinema, 50 points"));

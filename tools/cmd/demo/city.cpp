@@ -10,6 +10,7 @@
 #include "tools/cmd/demo/history.h"
 #include "tools/cmd/demo/sender.h"
 #include "tools/cmd/demo/story.h"
+#include "tools/lib/client/key_request.h"
 
 #include <algorithm>
 #include <array>
@@ -116,20 +117,16 @@ SigningKey service_key(std::uint64_t seed, std::string_view member) {
 }
 
 void add_service_key(DemoSender& sender, const DemoGateway& gateway, const SigningKey& key) {
-    const auto claim = ledger::key_proof_bytes(
-        sender.genesis().ledger, gateway.member, ledger::member_key_purpose, key.public_key()
-    );
-    JsonWriter out;
-    out.open_object().member("member", gateway.member).name("key").open_object();
-    out.member("public", to_base64(key.public_key().view())).name("types").open_array();
+    ledger::KeyRow terms;
     for (const std::string_view type : ledger::service_key_types()) {
         if (type.starts_with(gateway.signs[0]) || type.starts_with(gateway.signs[1])) {
-            out.string(type);
+            terms.types.emplace_back(type);
         }
     }
-    out.close_array().name("until").null().member("proof", to_base64(key.sign(claim).view()));
+    const auto entry = tools::new_key_json(key, sender.genesis().ledger, gateway.member, terms);
+    const auto body = tools::json_object({{"member", gateway.member}, {"key", entry}});
     const DemoSender::Keys owner = {sender.key_of(std::string(gateway.member))};
-    must(sender.send("key.add", out.close_object().close_object().take(), owner, {}, {}, 2));
+    must(sender.send({.type = "key.add", .version = 2, .body = body.text()}, owner));
 }
 
 // The kernel kills the child when the calling thread ends, also if the demo is killed.

@@ -86,59 +86,37 @@ public:
 private:
     Status publish(const DemoOffer& offer);
     Status redeem(std::size_t number, const DemoOffer& offer, std::size_t fate);
-    Status order(std::string_view type, JsonWriter& body, const DemoOffer& offer);
-    Status confirm(const std::string& id, const DemoOffer& offer, Amount points);
-    Status refund(const std::string& id, const DemoOffer& offer, Amount points);
-    Status release(const std::string& id, const DemoOffer& offer);
+    Status order(const tools::Draft& draft, const DemoOffer& offer);
 
     DemoSender& sender_;
     const std::vector<UserId>& accounts_;
     DemoShops made_;
 };
 
-Status Shops::order(std::string_view type, JsonWriter& body, const DemoOffer& offer) {
-    auto sent =
-        sender_.send(type, body.close_object().take(), {sender_.key_of(merchant_of(offer.id))});
+Status Shops::order(const tools::Draft& draft, const DemoOffer& offer) {
+    auto sent = sender_.send(draft, {sender_.key_of(merchant_of(offer.id))});
     return sent ? Status() : refusal(sent);
 }
 
 Status Shops::publish(const DemoOffer& offer) {
     const TimeMs now = sender_.now();
-    JsonWriter out;
-    out.open_object().member("offer", offer.id);
-    out.name("title").open_object().member("zh", offer.zh).member("en", offer.en).close_object();
-    out.member("programme", offer.programme).amount_member("price", offer.price);
-    out.name("stock");
-    offer.stock == 0 ? out.null() : out.amount(offer.stock);
-    out.member("opens_at", static_cast<std::uint64_t>(now));
-    out.member("closes_at", static_cast<std::uint64_t>(now + 180 * ms_per_day));
-    out.name("limit").null().member("cooldown_s", std::uint64_t{0});
-    out.member("quantity_max", std::uint64_t{5}).member("hold_s_max", std::uint64_t{86'400});
-    out.member("refund_days", std::uint64_t{14});
-    out.member("terms", sha256(fmt::format("{}\n\n{}", terms_zh, terms_en)).hex());
+    const client::OfferTerms terms{
+        .title_zh = std::string(offer.zh),
+        .title_en = std::string(offer.en),
+        .price = offer.price,
+        .opens_at = now,
+        .closes_at = now + 180 * ms_per_day,
+        .quantity_max = 5,
+        .hold_s_max = 86'400,
+        .refund_days = 14,
+        .terms = sha256(fmt::format("{}\n\n{}", terms_zh, terms_en)),
+    };
+    const auto stock = offer.stock == 0 ? std::nullopt : std::optional(offer.stock);
+    const client::OfferPublish publish{
+        std::string(offer.id), terms, std::string(offer.programme), stock
+    };
     ++made_.offers;
-    return order("offer.publish", out, offer);
-}
-
-Status Shops::confirm(const std::string& id, const DemoOffer& offer, Amount points) {
-    JsonWriter out;
-    out.open_object().member("redemption", id).amount_member("points", points);
-    out.member("voucher", sender_.draw_hash().hex());
-    return order("redemption.confirm", out, offer);
-}
-
-Status Shops::refund(const std::string& id, const DemoOffer& offer, Amount points) {
-    JsonWriter out;
-    out.open_object().member("redemption", id).amount_member("points", points);
-    out.member("stock", "return").member("reason", "SYNTHETIC");
-    return order("redemption.refund", out, offer);
-}
-
-Status Shops::release(const std::string& id, const DemoOffer& offer) {
-    JsonWriter out;
-    out.open_object().member("redemption", id).member("reason", "SYNTHETIC");
-    out.name("instruction").null();
-    return order("redemption.release", out, offer);
+    return order(publish.draft(client::first_rules), offer);
 }
 
 Status Shops::redeem(std::size_t number, const DemoOffer& offer, std::size_t fate) {
@@ -152,23 +130,29 @@ Status Shops::redeem(std::size_t number, const DemoOffer& offer, std::size_t fat
         return {};
     }
     const CommandId id = sender_.draw_id();
-    JsonWriter out;
-    out.open_object().member("account", account.text()).member("offer", offer.id);
-    out.member("quantity", std::uint64_t{1}).amount_member("points", offer.price);
-    out.member("hold_s", static_cast<std::uint64_t>(fate == 9 ? short_hold_s : hold_s));
-    out.member("instruction", sender_.draw_hash().hex()).close_object();
-    auto reserved = sender_.send("redemption.reserve", out.take(), {sender_.key_of("wallet")}, id);
-    TRY(reserved);
+    const client::RedemptionReserve reserve{
+        .account = account.text(),
+        .offer = std::string(offer.id),
+        .points = offer.price,
+        .hold_s = static_cast<std::uint64_t>(fate == 9 ? short_hold_s : hold_s),
+        .instruction = sender_.draw_hash(),
+    };
+    TRY(sender_.send(reserve.draft(client::first_rules), {sender_.key_of("wallet")}, id));
     ++made_.redemptions;
     if (fate == 8) {
-        return release(id.hex(), offer);
+        return order(client::RedemptionRelease{id.hex(), "SYNTHETIC"}.draft(), offer);
     }
     if (fate < 2 || fate == 9) {
         return {};
     }
-    TRY(confirm(id.hex(), offer, offer.price));
+    const client::RedemptionConfirm confirm{id.hex(), offer.price, sender_.draw_hash()};
+    TRY(order(confirm.draft(client::first_rules), offer));
     if (fate == 6 || fate == 7) {
-        return refund(id.hex(), offer, fate == 6 ? offer.price / 2 : offer.price);
+        const Amount points = fate == 6 ? offer.price / 2 : offer.price;
+        const client::RedemptionRefund refund{
+            .redemption = id.hex(), .points = points, .reason = "SYNTHETIC"
+        };
+        return order(refund.draft(), offer);
     }
     return {};
 }
@@ -312,21 +296,13 @@ std::string factors_of_buses() {
 
 Status Seeder::publish_documents() {
     const auto governors = sender_.governors();
-    const auto body = [](std::string_view document, bool of_scheme) {
-        JsonWriter out;
-        out.open_object();
-        if (of_scheme) {
-            out.member("scheme", "sz-ph");
-        }
-        return out.member("document", document).close_object().take();
-    };
     const std::string buses = factors_of_buses();
     for (const std::string_view document : {assets::pack_factors, std::string_view(buses)}) {
-        TRY(sender_.send("factors.publish", body(document, false), governors));
+        TRY(sender_.send(client::publish_factors(document), governors));
     }
     for (const std::string_view document :
          {assets::pack_metro, assets::pack_bus, assets::pack_bike, assets::pack_household}) {
-        TRY(sender_.send("methodology.publish", body(document, true), governors));
+        TRY(sender_.send(client::publish_methodology("sz-ph", document), governors));
     }
     return {};
 }
@@ -334,7 +310,8 @@ Status Seeder::publish_documents() {
 // The owners of the programmes are governors too, so their signatures are included.
 Status Seeder::publish_programmes() {
     for (const std::string_view body : {assets::pack_green_points, assets::pack_ride_points}) {
-        auto sent = sender_.send("programme.publish", std::string(body), sender_.governors());
+        const tools::Draft draft{.type = "programme.publish", .body = std::string(body)};
+        auto sent = sender_.send(draft, sender_.governors());
         TRY(sent);
     }
     return {};
@@ -342,19 +319,14 @@ Status Seeder::publish_programmes() {
 
 Status Seeder::open_accounts() {
     for (std::size_t i = 0; i < account_count; ++i) {
-        JsonWriter out;
-        out.open_object().member("account", accounts_[i].hex()).member("kind", "user");
-        out.name("keys").open_array();
+        client::AccountOpen open{.account = accounts_[i].hex()};
         DemoSender::Keys keys = {sender_.key_of("wallet")};
         if (i < keyed_accounts) {
             holder_keys_.push_back(demo_key(seed_, fmt::format("wallet-{}", i + 1)));
-            out.string(to_base64(holder_keys_.back().public_key().view()));
-        }
-        out.close_array().name("owner").null().close_object();
-        if (i < keyed_accounts) {
+            open.keys = {holder_keys_.back().public_key()};
             keys.push_back(&holder_keys_.back());
         }
-        TRY(sender_.send("account.open", out.take(), keys));
+        TRY(sender_.send(open.draft(), keys));
     }
     return {};
 }
@@ -417,13 +389,15 @@ Status Seeder::retire_some() {
         if (!holding || holding->second.held <= 10) {
             continue;
         }
-        JsonWriter out;
-        out.open_object().member("account", accounts_[i].hex()).member("class", holding->first);
-        out.amount_member("amount", holding->second.held / 2).member("purpose", "voluntary");
-        out.member("beneficiary", library_name).name("commitment").null();
-        out.member("statement", "SYNTHETIC").name("inventory").null();
-        out.name("instruction").null().close_object();
-        TRY(sender_.send("credit.retire", out.take(), {&holder_keys_[i]}));
+        const client::CreditRetire retire{
+            .account = accounts_[i].hex(),
+            .credit_class = holding->first,
+            .amount = holding->second.held / 2,
+            .purpose = "voluntary",
+            .beneficiary = std::string(library_name),
+            .statement = "SYNTHETIC",
+        };
+        TRY(sender_.send(retire.draft(), {&holder_keys_[i]}));
         ++data_.retirements;
     }
     return {};
@@ -436,9 +410,7 @@ Status Seeder::add_library() {
     constexpr Amount gift_max = 3'000;
     const DemoSender::Keys custodian = {sender_.key_of("wallet")};
     const std::string venue = sender_.draw_id().hex();
-    const std::string opening =
-        fmt::format(R"({{"account":"{}","kind":"venue","keys":[],"owner":null}})", venue);
-    TRY(sender_.send("account.open", opening, custodian));
+    TRY(sender_.send(client::AccountOpen{venue, "venue"}.draft(), custodian));
     const CommandId inventory = sender_.draw_id();
     const std::string filing = fmt::format(
         R"({{"account":"{}","title":"{}","kind":"place","region":"440305","from":"{}","to":"{}",)"
@@ -454,7 +426,8 @@ Status Seeder::add_library() {
         ug_per_wh,
         sender_.draw_hash().hex()
     );
-    TRY(sender_.send("inventory.file", filing, custodian, inventory));
+    const tools::Draft file{.type = "inventory.file", .body = filing};
+    TRY(sender_.send(file, custodian, inventory));
     Amount left = used_wh * ug_per_wh / micrograms_per_gram - uncovered;
     for (std::size_t i = keyed_accounts; i < account_count && left > 0; ++i) {
         const auto holding = largest_holding(*sender_.view(), accounts_[i]);
@@ -462,12 +435,15 @@ Status Seeder::add_library() {
         if (grams == 0) {
             continue;
         }
-        JsonWriter out;
-        out.open_object().member("account", accounts_[i].hex()).member("class", holding->first);
-        out.amount_member("amount", grams).member("purpose", "neutrality");
-        out.name("beneficiary").null().name("commitment").null().member("statement", "");
-        out.member("inventory", inventory.hex()).member("instruction", sender_.draw_hash().hex());
-        TRY(sender_.send("credit.retire", out.close_object().take(), custodian, {}, {}, 2));
+        const client::CreditRetire retire{
+            .account = accounts_[i].hex(),
+            .credit_class = holding->first,
+            .amount = grams,
+            .purpose = "neutrality",
+            .inventory = inventory.hex(),
+            .instruction = sender_.draw_hash(),
+        };
+        TRY(sender_.send(retire.draft(), custodian));
         left -= grams;
     }
     return {};
@@ -508,17 +484,14 @@ Status Seeder::add_draw_keys() {
         }
         const SigningKey* key = sender_.key_of(member.member);
         const auto drawing = ledger::draw_key_of(*key).public_key();
-        JsonWriter out;
-        out.open_object().member("member", member.member);
-        out.member("key", to_base64(drawing.view())).close_object();
-        TRY(sender_.send("draw_key.add", out.take(), {key}));
+        TRY(sender_.send(client::add_draw_key(member.member, drawing), {key}));
     }
     return {};
 }
 
 Status Seeder::allow_programs() {
     if (name_attestation_method(sender_.genesis().rules)) {
-        TRY(sender_.send("scheme.review", R"({"scheme":"sz-ph","people":0})", sender_.governors()));
+        TRY(sender_.send(client::set_review("sz-ph", 0), sender_.governors()));
     }
     return {};
 }

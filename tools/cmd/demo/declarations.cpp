@@ -68,7 +68,7 @@ Status seed_declarations(DemoLedger& ledger, const DemoAlliance& alliance, std::
         body.write_members(out.open_object());
         out.name("instruction").null().close_object();
         id = sender.draw_id();
-        TRY(sender.send(ledger::declaration_type, out.text(), keys, id));
+        TRY(sender.send({.type = ledger::declaration_type, .body = out.take()}, keys, id));
     }
     return {};
 }

@@ -1,7 +1,5 @@
 #include "tools/cmd/demo/history.h"
 
-#include "ledger/base/json.h"
-#include "ledger/base/json_fields.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/batch_sample.h"
@@ -212,12 +210,8 @@ Status Months::report(const Way& way, std::size_t district, Day last, TimeMs ver
 
 // A gate had counted some people twice.
 Status Months::correct() {
-    JsonWriter out;
-    out.open_object().member("batch", to_correct_);
-    out.name("records").open_array().open_array().integer(0).integer(11).close_array().close_array(
-    );
-    out.member("reason", "false_data").member("free", false).name("evidence").null().close_object();
-    auto sent = sender_.send("activity.revoke", out.take(), {sender_.key_of("metro")});
+    const client::ActivityRevoke revoke{to_correct_, tools::IndexRanges{{0, 11}}, "false_data"};
+    auto sent = sender_.send(revoke.draft(), {sender_.key_of("metro")});
     return sent ? Status() : refusal(sent);
 }
 
@@ -229,14 +223,15 @@ Status Months::retire(std::size_t holder, std::string_view beneficiary) {
         return {};
     }
     const auto& [name, holding] = holdings.front();
-    JsonWriter out;
-    out.open_object().member("account", account).member("class", name);
-    out.amount_member("amount", holding.held / 2).member("purpose", "event");
-    out.member("beneficiary", beneficiary).name("commitment").null();
-    out.member("statement", "SYNTHETIC").name("inventory").null();
-    out.name("instruction").null().close_object();
-    auto sent = sender_.send("credit.retire", out.take(), {&holders_[holder]});
-    TRY(sent);
+    const client::CreditRetire retire{
+        .account = account,
+        .credit_class = name,
+        .amount = holding.held / 2,
+        .purpose = "event",
+        .beneficiary = std::string(beneficiary),
+        .statement = "SYNTHETIC",
+    };
+    TRY(sender_.send(retire.draft(), {&holders_[holder]}));
     ++made_.retirements;
     return {};
 }
@@ -278,10 +273,8 @@ Status Months::open_districts() {
         while (publish_figures(sender_.genesis().rules) && residents.size() < residents_min) {
             residents.push_back(*UserId::from(sender_.draw_hash().view().substr(0, UserId::length))
             );
-            const std::string body = fmt::format(
-                R"({{"account":"{}","kind":"user","keys":[],"owner":null}})", residents.back().hex()
-            );
-            TRY(sender_.send("account.open", body, {sender_.key_of("wallet")}));
+            const client::AccountOpen open{.account = residents.back().hex()};
+            TRY(sender_.send(open.draft(), {sender_.key_of("wallet")}));
         }
     }
     return {};
@@ -406,12 +399,9 @@ Result<DemoMonths> play_months(
 Result<std::string> submit(DemoSender& sender, const DemoReport& report) {
     // No view stays open: a ledger in memory would have to be copied for it.
     TRY_ASSIGN(auto header, header_of(*sender.view(), report));
-    JsonWriter body;
-    ledger::write(body, header);
     const auto id = sender.draw_id();
     auto sent = sender.send(
-        "activity.submit",
-        body.take(),
+        client::submit_batch(header),
         {sender.key_of(report.provider)},
         id,
         ledger::to_attachment(report.records)
@@ -424,40 +414,30 @@ Status accept(
 ) {
     const auto id = *CommandId::from_hex(batch);
     const ledger::BatchRow row = *find_batch(*sender.view(), id);
-    const std::uint64_t count = row.count;
     const bool has_method = name_attestation_method(sender.genesis().rules);
     const std::string_view method = except > 0                ? "all"
                                     : row.provider == "metro" ? "sample"
                                                               : "program";
     const auto sample = find_batch_sample(*sender.view(), id);  // from rules 3 on
     const SigningKey* key = sender.key_of(verifier);
-    JsonWriter out;
-    out.open_object().member("batch", batch);
-    out.member("verdict", except == 0 ? "accept" : "accept_except").name("except").open_array();
+    client::ActivityAttest attest{
+        .batch = batch,
+        .is_drawn = sample.has_value(),
+        .report = sha256(batch),
+        .sampled = std::min<std::uint64_t>(row.count, max_sampled),
+        .looked = {{0, row.count - 1}},
+        .method = std::string(method),
+        .statement = "演示：合成数据。\nA demo with SYNTHETIC data.",
+    };
     if (except > 0) {
-        out.open_array().integer(0).integer(except - 1).close_array();
+        attest.verdict = "accept_except";
+        attest.except = {{0, static_cast<std::uint32_t>(except - 1)}};
     }
-    out.close_array().member("level", "limited");
-    if (sample) {
-        const Hash& ledger = sender.genesis().ledger;
-        const auto text = ledger::draw_text(ledger, id, sample->records_root);
-        if (has_method) {
-            out.member("method", method);
-        } else {
-            out.name("looked").raw(fmt::format("[[0,{}]]", count - 1));
-        }
-        const bool draws = !has_method || method == "sample";
-        write_text_or_null(out, "draw", draws ? ledger::draw_key_of(*key).prove(text).hex() : "");
-        out.member("statement", "演示：合成数据。\nA demo with SYNTHETIC data.");
-    } else {
-        out.member("sampled", std::min(count, max_sampled));
+    if (sample && (!has_method || method == "sample")) {
+        const auto text = ledger::draw_text(sender.genesis().ledger, id, sample->records_root);
+        attest.draw = ledger::draw_key_of(*key).prove(text).hex();
     }
-    out.member("report", sha256(batch).hex());
-    if (!sample) {
-        out.name("reason").null();
-    }
-    const std::uint64_t version = has_method ? 3 : sample ? 2 : 1;
-    auto sent = sender.send("activity.attest", out.close_object().take(), {key}, {}, {}, version);
+    auto sent = sender.send(attest.draft(sender.genesis().rules), {key});
     return sent ? Status() : refusal(sent);
 }
 

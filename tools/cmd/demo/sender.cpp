@@ -1,6 +1,5 @@
 #include "tools/cmd/demo/sender.h"
 
-#include "ledger/base/json.h"
 #include "ledger/log/envelope.h"
 
 #include <future>
@@ -36,23 +35,15 @@ DemoSender::Keys DemoSender::governors() const {
 }
 
 Result<ledger::CommandOutcome> DemoSender::send(
-    std::string_view type,
-    const std::string& body,
-    const Keys& keys,
-    CommandId id,
-    Bytes attachment,
-    std::uint64_t version
+    const tools::Draft& draft, const Keys& keys, CommandId id, Bytes attachment
 ) {
     if (id.is_zero()) {
         id = draw_id();
     }
-    JsonWriter out;
-    out.open_object().member("type", type).member("v", version);
-    out.member("ledger", alliance_.genesis.ledger.hex()).member("id", id.hex());
     const TimeMs not_after = ledger_.now_ms() + ms_per_day;
-    out.member("not_after", static_cast<std::uint64_t>(not_after));
-    out.member("salt", dice_.fixed<Salt>().hex()).name("body").raw(body).close_object();
-    auto outcome = ledger_.execute(ledger::sign_command(out.take(), keys), std::move(attachment));
+    const std::string payload =
+        payload_of(draft, genesis().ledger, id, not_after, dice_.fixed<Salt>());
+    auto outcome = ledger_.execute(ledger::sign_command(payload, keys), std::move(attachment));
     if (outcome && outcome->error) {
         return std::unexpected(*outcome->error);
     }

@@ -9,6 +9,7 @@
 #include "ledger/base/result.h"
 #include "node/storage/startup.h"
 #include "tools/cmd/demo/alliance.h"
+#include "tools/lib/client/commands.h"
 
 #include <cstdint>
 #include <string>
@@ -75,12 +76,7 @@ public:
     // Sends a command and waits for the outcome. A refusal by the ledger is returned as an error.
     // If `id` is zero, a new one is drawn.
     Result<ledger::CommandOutcome> send(
-        std::string_view type,
-        const std::string& body,
-        const Keys& keys,
-        CommandId id = {},
-        Bytes attachment = {},
-        std::uint64_t version = 1
+        const tools::Draft& draft, const Keys& keys, CommandId id = {}, Bytes attachment = {}
     );
 
     const SigningKey* key_of(const std::string& member) const { return &alliance_.keys.at(member); }

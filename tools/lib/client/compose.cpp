@@ -173,28 +173,23 @@ CommandId new_id(TimeMs now) {
     return id;
 }
 
+std::string compose(const Draft& draft, const LedgerInfo& facts, TimeMs life_ms) {
+    // Margin below the limit of seven days, because the ledger's clock may be behind this one.
+    constexpr TimeMs apart_ms = 300'000;
+    const TimeMs now = std::max(ledger_now_ms(), facts.time);
+    const TimeMs life = std::min(life_ms, command_ttl_max_ms - apart_ms);
+    const Salt salt = *Salt::from(random_bytes(Salt::length));
+    return payload_of(draft, facts.ledger, draft.id.value_or(new_id(now)), now + life, salt);
+}
+
 std::string compose(
     std::string_view type,
     const LedgerInfo& facts,
     std::string_view body,
     TimeMs life_ms,
-    std::uint64_t version,
-    const std::optional<CommandId>& id
+    std::uint64_t version
 ) {
-    // Margin below the limit of seven days, because the ledger's clock may be behind this one.
-    constexpr TimeMs apart_ms = 300'000;
-    const TimeMs now = std::max(ledger_now_ms(), facts.time);
-    const TimeMs life = std::min(life_ms, command_ttl_max_ms - apart_ms);
-    JsonWriter out;
-    out.open_object();
-    out.member("type", type);
-    out.member("v", version);
-    out.member("ledger", facts.ledger.hex());
-    out.member("id", id.value_or(new_id(now)).hex());
-    out.member("not_after", static_cast<std::uint64_t>(now + life));
-    out.member("salt", to_hex(random_bytes(16)));
-    out.name("body").raw(body);
-    return out.close_object().take();
+    return compose({.type = type, .version = version, .body = std::string(body)}, facts, life_ms);
 }
 
 std::string complete(std::string_view json, const LedgerInfo& facts, TimeMs life_ms) {

@@ -9,6 +9,7 @@
 #include "ledger/base/time.h"
 #include "ledger/log/envelope.h"
 #include "tools/lib/base/failure.h"
+#include "tools/lib/client/commands.h"
 #include "tools/lib/client/remote.h"
 
 #include <cstddef>
@@ -27,15 +28,16 @@ CommandId new_id(TimeMs now);
 inline constexpr TimeMs command_life_ms = 3'600'000;
 inline constexpr TimeMs command_ttl_max_ms = 7 * ms_per_day;
 
-// The payload of a new command, with a new salt and, unless it is given, a new id. It is valid for
-// `life_ms`. `body` is JSON.
+// The payload of a new command, with a new salt and, unless the draft has one, a new id. It is
+// valid for `life_ms`.
+std::string compose(const Draft& draft, const LedgerInfo& facts, TimeMs life_ms = command_life_ms);
+// The same for a command that has no writer. `body` is JSON.
 std::string compose(
     std::string_view type,
     const LedgerInfo& facts,
     std::string_view body,
     TimeMs life_ms = command_life_ms,
-    std::uint64_t version = 1,
-    const std::optional<CommandId>& id = {}
+    std::uint64_t version = 1
 );
 
 // Completes a payload from a file, which may omit v, ledger, id, not_after and salt. Everything in

@@ -1,9 +1,10 @@
 #include "tools/lib/client/remote.h"
 
 #include "ledger/base/text.h"
+#include "ledger/log/envelope.h"
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/files.h"
-#include "tools/lib/base/format.h"
+#include "tools/lib/base/json_builder.h"
 
 #include <algorithm>
 #include <atomic>
@@ -12,6 +13,8 @@
 
 namespace tanji::tools {
 namespace {
+
+constexpr std::string_view grant_type = "application/vnd.tanji.read-grant+json";
 
 bool same_name(std::string_view a, std::string_view b) {
     return std::ranges::equal(a, b, {}, to_lower, to_lower);
@@ -169,19 +172,52 @@ JsonValue Remote::get_json(std::string_view target, const Fields& fields) {
 }
 
 JsonValue::Array Remote::get_list(const std::string& target, const Fields& fields) {
-    const std::string first = target + (target.contains('?') ? "&" : "?") + "limit=500";
     JsonValue::Array all;
-    for (std::string page_target = first; !page_target.empty();) {
-        auto page = get_json(page_target, fields);
+    const auto get_page = [&](const std::string& page) { return get_json(page, fields); };
+    each_element(target, get_page, [&](const JsonValue& element) { all.push_back(element); });
+    return all;
+}
+
+void each_page(
+    const std::string& first,
+    const GetJson& get,
+    const std::function<bool(const JsonValue::Array&)>& take
+) {
+    for (std::string target = first; !target.empty();) {
+        const JsonValue page = get(target);
         const JsonValue* data = page.find("data");
         if (data == nullptr || data->array() == nullptr) {
-            fail(Cause::unavailable, "{}{} is not a list", url(), target);
+            fail(Cause::unavailable, "{} is not a list", first);
         }
-        all.insert(all.end(), data->array()->begin(), data->array()->end());
-        const std::string next = text_of(page, "next");
-        page_target = next.empty() ? "" : first + "&cursor=" + query_value(next);
+        const std::string next = take(*data->array()) ? text_of(page, "next") : "";
+        target = next.empty() ? "" : first + "&cursor=" + query_value(next);
     }
-    return all;
+}
+
+void each_element(
+    const std::string& target, const GetJson& get, const std::function<void(const JsonValue&)>& take
+) {
+    const std::string first = target + (target.contains('?') ? "&" : "?") + "limit=500";
+    each_page(first, get, [&](const JsonValue::Array& elements) {
+        std::ranges::for_each(elements, std::cref(take));
+        return true;
+    });
+}
+
+std::string make_grant(
+    const SigningKey& key,
+    const Hash& ledger,
+    const std::string& account,
+    const std::vector<std::string>& scopes,
+    std::int64_t life_s,
+    TimeMs now
+) {
+    Json payload = json_object({{"ledger", ledger.hex()}, {"account", account}, {"scope", scopes}});
+    payload.add("not_after", now + life_s * 1'000);
+    const auto signature = key.sign(dsse_message(grant_type, payload.text()));
+    return fmt::format(
+        "tg1.{}.{}.{}", to_base64url(payload.text()), key.id().hex(), to_base64url(signature.view())
+    );
 }
 
 Failure problem_of(const Reply& reply) {

@@ -7,11 +7,13 @@
 #pragma once
 
 #include "api/client/client.h"
+#include "ledger/base/crypto.h"
 #include "ledger/base/ids.h"
 #include "ledger/base/json.h"
 #include "ledger/base/json_fields.h"
 #include "ledger/base/time.h"
 #include "tools/lib/base/failure.h"
+#include "tools/lib/base/format.h"
 
 #include <chrono>
 #include <cstddef>
@@ -136,6 +138,31 @@ TimeMs ledger_now_ms();
 
 // Turns a reply with an error status into a failure.
 Failure problem_of(const Reply& reply);
+
+// Calls `take` with the elements of each page of a list, which may be none, until it returns false.
+// `first` has the query of the first page, and `get` requests a target. Fails as unavailable if a
+// reply is not a page.
+using GetJson = std::function<JsonValue(const std::string& target)>;
+void each_page(
+    const std::string& first,
+    const GetJson& get,
+    const std::function<bool(const JsonValue::Array&)>& take
+);
+// Calls `take` for every element, and requests the largest pages.
+void each_element(
+    const std::string& target, const GetJson& get, const std::function<void(const JsonValue&)>& take
+);
+
+// A read grant. Anyone who has this text can read the account for `life_s` seconds from `now` on
+// (docs/api.md, "Reads").
+std::string make_grant(
+    const SigningKey& key,
+    const Hash& ledger,
+    const std::string& account,
+    const std::vector<std::string>& scopes,
+    std::int64_t life_s,
+    TimeMs now = now_ms()
+);
 
 // Percent-encodes a value for a query.
 std::string query_value(std::string_view text);

@@ -7,6 +7,7 @@
 
 #include "ledger/base/amount.h"
 #include "ledger/log/sample.h"
+#include "tools/lib/client/commands.h"
 
 #include <cstdint>
 #include <optional>
@@ -16,8 +17,6 @@
 #include <vector>
 
 namespace tanji::tools {
-
-using IndexRanges = std::vector<std::pair<std::uint32_t, std::uint32_t>>;
 
 struct Draw {
     // Nothing if the ledger has another draw key for this batch, or none. Then the sample does not

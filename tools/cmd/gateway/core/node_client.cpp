@@ -163,20 +163,10 @@ bool NodeClient::may_sign(std::string_view type) const {
 tools::Fields NodeClient::credential() {
     const std::scoped_lock guard(mutex_);
     if (const TimeS time = now(); std::abs(time - granted_at_) > grant_renewal_s) {
-        const Json payload = json_object({
-            {"ledger", ledger_.ledger.hex()},
-            {"account", member_},
-            {"scope", std::array{"account", "history", "records"}},
-            {"not_after", (time + grant_life_s) * ms_per_s},
-        });
-        const Signature signature =
-            key_.sign(dsse_message("application/vnd.tanji.read-grant+json", payload.text()));
-        grant_ = fmt::format(
-            "Bearer tg1.{}.{}.{}",
-            to_base64url(payload.text()),
-            key_.id().hex(),
-            to_base64url(signature.view())
-        );
+        const std::vector<std::string> scopes{"account", "history", "records"};
+        grant_ =
+            "Bearer " +
+            tools::make_grant(key_, ledger_.ledger, member_, scopes, grant_life_s, time * ms_per_s);
         granted_at_ = time;
     }
     return {{"Authorization", grant_}, {"Tanji-Purpose", "gateway"}};
@@ -261,33 +251,24 @@ JsonValue NodeClient::read(std::string_view target) {
     return std::move(answer.json);
 }
 
+client::Batch NodeClient::read_batch(const std::string& id) {
+    return client::read_batch(read("/v1/activities/" + id), rules());
+}
+
 void NodeClient::each(
     const std::string& target, const std::function<void(const JsonValue&)>& take
 ) {
-    const std::string first = target + (target.contains('?') ? "&" : "?") + "limit=500";
-    for (std::string at = first; !at.empty();) {
-        const JsonValue page = read(at);
-        std::ranges::for_each(list_of(page, "data"), std::cref(take));
-        const std::string next = page.text_in("next");
-        at = next.empty() ? "" : first + "&cursor=" + tools::query_value(next);
-    }
+    tools::each_element(target, std::bind_front(&NodeClient::read, this), take);
 }
 
-std::string NodeClient::command(
-    std::string_view id, std::string_view type, std::uint64_t version, const Json& body
-) const {
-    const Json payload = json_object({
-        {"type", type},
-        {"v", version},
-        {"ledger", ledger_.ledger.hex()},
-        {"id", id},
-        {"not_after", (now() + command_seconds) * ms_per_s},
-        {"salt", random_id()},
-        {"body", body},
+std::string NodeClient::command(std::string_view id, const tools::Draft& draft) const {
+    const TimeMs not_after = (now() + command_seconds) * ms_per_s;
+    const Salt salt = Salt::from(random_bytes(Salt::length)).value();
+    return sign({
+        .payload_type = std::string(ledger::command_payload_type),
+        .payload =
+            payload_of(draft, ledger_.ledger, CommandId::from_hex(id).value(), not_after, salt),
     });
-    return sign(
-        {.payload_type = std::string(ledger::command_payload_type), .payload = payload.text()}
-    );
 }
 
 std::string NodeClient::sign(ledger::Envelope envelope) const {

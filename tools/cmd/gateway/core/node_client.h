@@ -11,6 +11,7 @@
 #include "tools/cmd/gateway/core/bulkhead.h"
 #include "tools/cmd/gateway/core/fields.h"
 #include "tools/lib/client/remote.h"
+#include "tools/lib/client/replies.h"
 
 #include <functional>
 #include <memory>
@@ -74,6 +75,7 @@ public:
 
     // These are known after connect().
     const tools::LedgerInfo& ledger() const { return ledger_; }
+    std::uint64_t rules() const { return ledger_.rules; }
     const std::string& member() const { return member_; }
     bool is_till() const { return is_till_; }
     bool may_sign(std::string_view type) const;
@@ -91,6 +93,7 @@ public:
     Answer post(std::string_view target, std::string_view body);
     // The body of a successful GET. Otherwise throws its problem().
     JsonValue read(std::string_view target);
+    client::Batch read_batch(const std::string& id);
     // Calls `take` for each element of a list, page by page.
     void each(const std::string& target, const std::function<void(const JsonValue&)>& take);
 
@@ -100,9 +103,7 @@ public:
     bool is_clock_ahead();
 
     // A signed command as an envelope, valid for `command_seconds`. `id` is 32 hexadecimal digits.
-    std::string command(
-        std::string_view id, std::string_view type, std::uint64_t version, const Json& body
-    ) const;
+    std::string command(std::string_view id, const tools::Draft& draft) const;
     // Adds the gateway's signature to an envelope of any payload type.
     std::string sign(ledger::Envelope envelope) const;
 

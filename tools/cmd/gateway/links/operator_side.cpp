@@ -154,7 +154,8 @@ Json link_by_phone(Gateway& gateway, const User& user, const Call& call) {
     if (!consent.key || consent.account != user.account || consent.envelope.signatures.size() > 1) {
         throw link_refusal("consent_not_signed");
     }
-    if (!has_valid_key(read_account(gateway, user.account), to_base64(consent.key->view()))) {
+    const auto account = read_account(gateway, user.account);
+    if (!account || !account->has_valid_key(to_base64(consent.key->view()))) {
         throw link_refusal("consent_not_signed");
     }
     return send_consent(gateway, user, consent);

@@ -46,26 +46,22 @@ std::int64_t release_rides(
     return std::ranges::count(released, "wrong", [](const Row& row) { return row.text("state"); });
 }
 
-std::set<std::int64_t> record_indexes(const JsonValue::Array& list) {
-    std::set<std::int64_t> indexes;
-    for (const JsonValue& index : list) {
-        indexes.insert(static_cast<std::int64_t>(index.integer() != nullptr ? *index.integer() : 0)
-        );
-    }
-    return indexes;
+// A node that has pruned the records lists none.
+std::set<std::int64_t> record_indexes(const std::optional<std::vector<std::int64_t>>& list) {
+    return list ? std::set(list->begin(), list->end()) : std::set<std::int64_t>();
 }
 
 // The records that a rejection names as wrong. Only its leaf has them.
-std::set<std::int64_t> records_named_wrong(NodeClient& node, const JsonValue& batch) {
-    const std::set<std::int64_t> leaves = record_indexes(list_of(batch, "leaves"));
-    const JsonValue found = node.read(fmt::format("/v1/leaves/{}", *leaves.rbegin()));
+std::set<std::int64_t> records_named_wrong(NodeClient& node, const client::Batch& batch) {
+    const JsonValue found =
+        node.read(fmt::format("/v1/leaves/{}", batch.leaves.at(batch.leaves.size() - 1)));
     const auto leaf = ledger::read_leaf(text_of(found, "text"));
     const JsonValue verdict = json_of(leaf ? leaf->payload : "");
     std::set<std::int64_t> named;
     for (const JsonValue& range : list_of(member_of(verdict, "body"), "except")) {
-        const std::set<std::int64_t> ends = record_indexes(*range.array());
-        for (std::int64_t n = *ends.begin(); n <= *ends.rbegin(); ++n) {
-            named.insert(n);
+        const JsonValue::Array& ends = *range.array();
+        for (std::uint64_t n = *ends.at(0).integer(); n <= *ends.at(1).integer(); ++n) {
+            named.insert(static_cast<std::int64_t>(n));
         }
     }
     return named;
@@ -73,14 +69,14 @@ std::set<std::int64_t> records_named_wrong(NodeClient& node, const JsonValue& ba
 
 void apply_ride_verdict(Gateway& gateway, const std::string& id) {
     NodeClient& node = gateway.node();
-    const JsonValue batch = node.read("/v1/activities/" + id);
-    const std::string state = text_of(batch, "state");
+    const client::Batch batch = node.read_batch(id);
+    const std::string& state = batch.state;
     const bool is_issued = state == "issued" || state == "revoked";
-    const std::set<std::int64_t> wrong = is_issued ? record_indexes(list_of(batch, "released"))
+    const std::set<std::int64_t> wrong = is_issued             ? record_indexes(batch.released)
                                          : state == "rejected" ? records_named_wrong(node, batch)
                                                                : std::set<std::int64_t>();
     std::vector<SqlValues> conflicts;
-    if (number_of(member_of(batch, "counts"), "conflict") > 0) {
+    if (batch.conflicts > 0) {
         const Answer listed = node.get("/v1/activities/" + id + "/conflicts");
         if (!listed.ok() && listed.code() != "pruned") {
             throw listed.problem();
@@ -94,12 +90,12 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
         const std::int64_t changed = db.run(
             "UPDATE ride_batches SET state = $2, correctable_until = $3"
             " WHERE id = $1 AND state = 'submitted'",
-            {id, state, number_of(batch, "correctable_until") / ms_per_s}
+            {id, state, is_issued ? batch.correctable_until.value() / ms_per_s : 0}
         );
         if (changed == 0) {
             return;  // another instance took over after a lost database session
         }
-        for (const std::int64_t n : record_indexes(list_of(batch, "erased"))) {
+        for (const std::int64_t n : record_indexes(batch.erased)) {
             db.run(fmt::format("{} WHERE batch = $1 AND n = $3", erase_ride_sql), {id, now(), n});
         }
         const std::vector<Row> lost = run_in_bulk(
@@ -197,7 +193,7 @@ private:
     void adopt(const std::string& id);
     std::set<std::pair<std::string, Day>> heavy_riders() const;
     void send(const RideGroup& group, DueRides rides);
-    bool keep_correctable(const JsonValue& old, DueRides& rides);
+    bool keep_correctable(const client::Batch& old, DueRides& rides);
     void submit(const RideGroup& group, const ledger::BatchHeader& header, DueRides rides);
     std::string upload(
         const std::string& id,
@@ -228,11 +224,11 @@ void RideRun::adopt_batches(TimeS since) {
         gateway_.member(),
         std::max<TimeS>(since - tolerance_s, 0) * ms_per_s
     );
-    for (const JsonValue& batch : remote.get_list(list)) {
-        const std::string id = text_of(batch, "id");
-        const std::string state = text_of(batch, "state");
-        if ((state == "submitted" || state == "issued") &&
-            slug_of(text_of(batch, "methodology")) == slug_of(rules_->methodology.ref) &&
+    for (const JsonValue& each : remote.get_list(list)) {
+        const client::Batch batch = client::read_batch(each, gateway_.node().rules());
+        const std::string& id = batch.id;
+        if ((batch.state == "submitted" || batch.state == "issued") &&
+            slug_of(batch.methodology) == slug_of(rules_->methodology.ref) &&
             !db_.one("SELECT id FROM ride_batches WHERE id = $1 AND is_own = 1", {id})) {
             adopt(id);
         }
@@ -362,12 +358,12 @@ void RideRun::send(const RideGroup& group, DueRides rides) try {
     }
     ledger::BatchHeader header = rules_->header;
     if (!group.old_batch.empty()) {
-        const JsonValue old = gateway_.node().read("/v1/activities/" + group.old_batch);
+        const client::Batch old = gateway_.node().read_batch(group.old_batch);
         if (!keep_correctable(old, rides)) {
             return;
         }
-        if (const std::string programme = text_of(old, "programme"); !programme.empty()) {
-            header.programme = programme;
+        if (old.programme) {
+            header.programme = *old.programme;
         }
     }
     group.region.empty() ? revoke(group.old_batch, rides) : submit(group, header, std::move(rides));
@@ -376,16 +372,16 @@ void RideRun::send(const RideGroup& group, DueRides rides) try {
 }
 
 // Removes the rides whose old records were erased or revoked. False if none is left to send.
-bool RideRun::keep_correctable(const JsonValue& old, DueRides& rides) {
-    const std::set<std::int64_t> erased = record_indexes(list_of(old, "erased"));
-    const std::set<std::int64_t> released = record_indexes(list_of(old, "released"));
+bool RideRun::keep_correctable(const client::Batch& old, DueRides& rides) {
+    const std::set<std::int64_t> erased = record_indexes(old.erased);
+    const std::set<std::int64_t> released = record_indexes(old.released);
     DueRides gone;
     std::erase_if(rides, [&](const DueRide& ride) {
         if (erased.contains(ride.n) && !ride.wanted.empty()) {
             db_.run(fmt::format("{} WHERE tag = $1", erase_ride_sql), {ride.tag, now()});
             return true;
         }
-        const bool is_gone = released.contains(ride.n) || text_of(old, "state") != "issued";
+        const bool is_gone = released.contains(ride.n) || old.state != "issued";
         if (is_gone) {
             gone.push_back(ride);
         }
@@ -393,7 +389,7 @@ bool RideRun::keep_correctable(const JsonValue& old, DueRides& rides) {
     });
     restate(gone, "new", false);
     is_complete_ = is_complete_ && gone.empty();
-    if (static_cast<TimeS>(number_of(old, "correctable_until") / ms_per_s) <= now()) {
+    if (!rides.empty() && old.correctable_until.value() / ms_per_s <= now()) {
         restate(std::exchange(rides, {}), "too_late");
     }
     return !rides.empty();
@@ -413,10 +409,7 @@ std::string RideRun::upload(
     }
     tools::draw_salts(draft.records);
     const ledger::BatchHeader complete = header_of(draft, rules_->import, header);
-    JsonWriter body;
-    write(body, complete);
-    std::string lines =
-        gateway_.node().command(id, "activity.submit", complete.version(), Json::raw(body.text()));
+    std::string lines = gateway_.node().command(id, client::submit_batch(complete));
     for (const ledger::Record& record : draft.records) {
         append_text(lines += '\n', record);
     }
@@ -526,9 +519,10 @@ void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
         tags.push_back({ride.tag});
     }
     const std::string id = tools::new_id(now() * ms_per_s).hex();
-    Json fields = json_object({{"batch", batch}, {"records", tools::ranges_of(records)}});
-    fields.add({{"reason", "other"}, {"free", true}, {"evidence", nullptr}});
-    std::string body = gateway_.node().command(id, "activity.revoke", 1, fields);
+    const client::ActivityRevoke revocation{
+        .batch = batch, .records = tools::ranges_of(records), .reason = "other", .free = true
+    };
+    std::string body = gateway_.node().command(id, revocation.draft());
     const Answer tried = try_out("/v1/commands", body);
     if (tried.code() == "index_invalid" && rides.size() > 1) {
         revoke(batch, rides.first(rides.size() / 2));
@@ -652,7 +646,8 @@ void follow_ride_verdicts(Gateway& gateway) {
          )) {
         const std::string& id = batch.text("id");
         if (!gateway.is_stopping() &&
-            text_of(remote.get_json("/v1/activities/" + id), "state") != "submitted") {
+            client::read_batch(remote.get_json("/v1/activities/" + id), gateway.node().rules())
+                    .state != "submitted") {
             apply_ride_verdict(gateway, id);
         }
     }

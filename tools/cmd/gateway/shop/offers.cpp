@@ -8,7 +8,6 @@
 #include <array>
 #include <cstdint>
 #include <functional>
-#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,106 +15,63 @@
 namespace tanji::gateway {
 namespace {
 
-// Terms by name, in the form of a command's body. `zh` and `en` are the titles.
-using TermChanges = std::map<std::string_view, Json>;
-
 struct TermRange {
     std::string_view name;
+    std::uint64_t client::OfferTerms::* term;
     std::int64_t min;
     std::int64_t max;
 };
 
 constexpr std::array<TermRange, 4> term_ranges{{
-    {"cooldown_s", 0, 31'536'000},
-    {"quantity_max", 1, 100},
-    {"hold_s_max", 60, 86'400},
-    {"refund_days", 0, 3'650},
+    {"cooldown_s", &client::OfferTerms::cooldown_s, 0, 31'536'000},
+    {"quantity_max", &client::OfferTerms::quantity_max, 1, 100},
+    {"hold_s_max", &client::OfferTerms::hold_s_max, 60, 86'400},
+    {"refund_days", &client::OfferTerms::refund_days, 0, 3'650},
 }};
-constexpr std::array<std::string_view, 10> offer_term_names{
-    "price",
-    "opens_at",
-    "closes_at",
-    "limit",
-    "cooldown_s",
-    "quantity_max",
-    "hold_s_max",
-    "refund_days",
-    "terms",
-    "pickup",
-};
 constexpr TimeS offer_time_max = 32'503'680'000;  // the year 3000, so milliseconds are refused
 constexpr std::size_t offer_title_bytes = 128;
 constexpr std::size_t offer_terms_bytes = 100'000;
 
-TermChanges read_term_changes(FieldReader& in, const JsonValue& body) {
-    TermChanges changes;
+// Sets the terms that the request names, and returns whether it names any.
+bool read_term_changes(FieldReader& in, const JsonValue& body, client::OfferRevise& offer) {
+    client::OfferTerms& terms = offer.terms;
+    bool names_any = body.find("limit") != nullptr;
+    const auto names = [&](FieldReader& reader, std::string_view name) {
+        names_any = reader.has(name) || names_any;
+        return reader.has(name);
+    };
     FieldReader title = in.object("title");
-    for (const std::string_view language : {"zh", "en"}) {
-        if (title.has(language)) {
-            changes.emplace(language, title.text(language, offer_title_bytes));
-        }
+    terms.title_zh = names(title, "zh") ? title.text("zh", offer_title_bytes) : terms.title_zh;
+    terms.title_en = names(title, "en") ? title.text("en", offer_title_bytes) : terms.title_en;
+    if (names(in, "price")) {
+        terms.price = in.integer("price", 1, FieldReader::integer_max);
     }
-    if (in.has("price")) {
-        changes.emplace(
-            "price", tools::json_amount(in.integer("price", 1, FieldReader::integer_max))
-        );
+    if (names(in, "opens_at")) {
+        terms.opens_at = in.integer("opens_at", 0, offer_time_max) * ms_per_s;
     }
-    for (const std::string_view name : {"opens_at", "closes_at"}) {
-        if (in.has(name)) {
-            changes.emplace(name, in.integer(name, 0, offer_time_max) * ms_per_s);
-        }
+    if (names(in, "closes_at")) {
+        terms.closes_at = in.integer("closes_at", 0, offer_time_max) * ms_per_s;
     }
-    for (const auto& [name, min, max] : term_ranges) {
-        if (in.has(name)) {
-            changes.emplace(name, in.integer(name, min, max));
+    for (const auto& [name, term, min, max] : term_ranges) {
+        if (names(in, name)) {
+            terms.*term = static_cast<std::uint64_t>(in.integer(name, min, max));
         }
     }
     FieldReader limit = in.object("limit");
     if (in.has("limit")) {
-        const std::int64_t units = limit.integer("units", 1, 1'000'000);
-        const std::string window = limit.word("window", {"offer", "day", "month"});
-        changes.emplace("limit", json_object({{"units", units}, {"window", window}}));
+        const auto units = static_cast<std::uint64_t>(limit.integer("units", 1, 1'000'000));
+        terms.limit =
+            client::OfferTerms::Limit{units, limit.word("window", {"offer", "day", "month"})};
     } else if (body.find("limit") != nullptr) {
-        changes.emplace("limit", nullptr);
+        terms.limit.reset();
     }
-    if (in.has("terms")) {
-        changes.emplace("terms", sha256(in.document("terms", offer_terms_bytes)).hex());
+    if (names(in, "terms")) {
+        terms.terms = sha256(in.document("terms", offer_terms_bytes));
     }
-    if (in.has("pickup")) {
-        changes.emplace("pickup", in.boolean("pickup", true));
+    if (names(in, "pickup")) {
+        offer.pickup = in.boolean("pickup", true);
     }
-    return changes;
-}
-
-// The body of offer.revise. `usual` has the terms that do not change, as the node shows an offer.
-Json offer_body(const std::string& offer, const JsonValue& usual, const TermChanges& changes) {
-    const auto term = [&](const JsonValue& in, std::string_view name) {
-        const auto changed = changes.find(name);
-        return changed != changes.end() ? changed->second : Json(member_of(in, name));
-    };
-    const JsonValue& title = member_of(usual, "title");
-    Json body = json_object({
-        {"offer", offer},
-        {"title", json_object({{"zh", term(title, "zh")}, {"en", term(title, "en")}})},
-    });
-    for (const std::string_view name : offer_term_names) {
-        body.add(name, term(usual, name));
-    }
-    return body;
-}
-
-// Those of `tanji offer publish`. The offer opens early, in case this clock is ahead of the ledger.
-JsonValue usual_offer_terms() {
-    return json_of(json_object({
-        {"opens_at", (now() - 300) * ms_per_s},
-        {"closes_at", (now() * ms_per_s) + (365 * ms_per_day)},
-        {"cooldown_s", 0},
-        {"quantity_max", 10},
-        {"hold_s_max", 900},
-        {"refund_days", 7},
-        {"terms", sha256({}).hex()},
-        {"pickup", true},
-    }));
+    return names_any;
 }
 
 // `coffee` and `shop.coffee` both give `shop.coffee`. Empty if it names no offer of this member.
@@ -126,15 +82,11 @@ std::string own_offer(const Gateway& gateway, const std::string& name) {
 }
 
 Json send_offer_command(
-    Gateway& gateway,
-    Call& call,
-    std::string_view type,
-    std::uint64_t version,
-    const std::function<Json()>& body
+    Gateway& gateway, Call& call, std::string_view type, const std::function<tools::Draft()>& draft
 ) {
     need_command_type(gateway, type);
     const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
-        return Submission{.body = gateway.node().command(id, type, version, body())};
+        return Submission{.body = gateway.node().command(id, draft())};
     });
     Json answer = logged_as(outcome);
     for (const std::string_view name : {"offer", "revision", "state"}) {
@@ -151,52 +103,61 @@ Json publish_own_offer(Gateway& gateway, Call& call, const std::string& programm
             "offer", tr("must be 2 to 32 lower-case letters, digits or hyphens, a letter first")
         );
     }
-    TermChanges terms = read_term_changes(in, call.body);
+    // The offer opens early, in case this clock is ahead of the ledger.
+    client::OfferRevise given{.offer = offer, .terms = {}};
+    client::OfferTerms& terms = given.terms;
+    terms.opens_at = (now() - 300) * ms_per_s;
+    terms.closes_at = (now() * ms_per_s) + (365 * ms_per_day);
+    read_term_changes(in, call.body, given);
     in.value("price");
-    if (!terms.contains("zh") && !terms.contains("en")) {
+    const JsonValue& title = member_of(call.body, "title");
+    if (member_of(title, "zh").is_null() && member_of(title, "en").is_null()) {
         in.error("title", tr("needs zh, en or both"));
     }
     const std::int64_t stock = in.integer("stock", 0, FieldReader::integer_max, -1);
     in.finish();
     // One title stands for both languages.
-    terms.emplace("zh", terms.at(terms.contains("zh") ? "zh" : "en"));
-    terms.emplace("en", terms.at("zh"));
-    return send_offer_command(gateway, call, "offer.publish", 2, [&] {
-        return offer_body(offer, usual_offer_terms(), terms)
-            .add("programme", programme)
-            .add("stock", stock < 0 ? Json(nullptr) : tools::json_amount(stock));
+    terms.title_zh = terms.title_zh.empty() ? terms.title_en : terms.title_zh;
+    terms.title_en = terms.title_en.empty() ? terms.title_zh : terms.title_en;
+    const auto units = stock < 0 ? std::nullopt : std::optional(stock);
+    const client::OfferPublish publish{offer, terms, programme, units, given.pickup.value_or(true)};
+    return send_offer_command(gateway, call, "offer.publish", [&] {
+        return publish.draft(gateway.node().rules());
     });
 }
 
 Json change_own_offer(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
-    const TermChanges changes = read_term_changes(in, call.body);
+    client::OfferRevise checked;
+    const bool revises = read_term_changes(in, call.body, checked);
     const std::int64_t units = in.integer("restock", 1, FieldReader::integer_max, 0);
     const bool closes = in.boolean("close", false);
-    if ((closes && units > 0) || ((closes || units > 0) && !changes.empty())) {
+    if ((closes && units > 0) || ((closes || units > 0) && revises)) {
         in.error(closes ? "close" : "restock", tr("cannot be combined with other fields"));
     }
     in.finish();
     need(
-        closes || units > 0 || !changes.empty(),
+        closes || units > 0 || revises,
         400,
         "fields_invalid",
         tr("the request changes nothing: send new terms, restock or close")
     );
     const std::string offer = offer_in_path(gateway, call);
-    if (changes.empty()) {
-        Json body = json_object({{"offer", offer}});
-        if (!closes) {
-            body.add("units", tools::json_amount(units));
-        }
-        const std::string_view type = closes ? "offer.close" : "offer.restock";
-        return send_offer_command(gateway, call, type, 1, [&] { return body; });
+    if (!revises) {
+        const auto draft = [&] {
+            return closes ? client::close_offer(offer) : client::restock_offer(offer, units);
+        };
+        return send_offer_command(gateway, call, draft().type, draft);
     }
     // Two revisions that both read the current terms would undo each other's change.
     Json answer = nullptr;
     gateway.db().exclusively("offers", true, [&] {
-        answer = send_offer_command(gateway, call, "offer.revise", 2, [&] {
-            return offer_body(offer, read_offer(gateway, offer), changes);
+        answer = send_offer_command(gateway, call, "offer.revise", [&] {
+            const client::Offer current = read_offer(gateway, offer);
+            client::OfferRevise revise{offer, current.terms, current.pickup};
+            FieldReader again = call.fields();
+            read_term_changes(again, call.body, revise);
+            return revise.draft();
         });
     });
     return answer;
@@ -219,13 +180,13 @@ std::string offer_in_path(const Gateway& gateway, const Call& call) {
     return offer;
 }
 
-JsonValue read_offer(Gateway& gateway, const std::string& offer) {
-    Answer answer = gateway.node().get("/v1/offers/" + offer);
+client::Offer read_offer(Gateway& gateway, const std::string& offer) {
+    const Answer answer = gateway.node().get("/v1/offers/" + offer);
     need(answer.status != 404, 404, "offer_unknown", tr("this merchant has no such offer"));
     if (!answer.ok()) {
         throw answer.problem();
     }
-    return std::move(answer.json);
+    return client::read_offer(answer.json, gateway.node().rules());
 }
 
 void add_offer_routes(Gateway& gateway, const std::string& programme) {

@@ -4,7 +4,6 @@
 #include "ledger/carbon/points/offer.h"
 #include "ledger/carbon/points/pickup_code.h"
 #include "tools/cmd/gateway/users/users.h"
-#include "tools/lib/client/redemptions.h"
 
 #include <algorithm>
 #include <cstdint>
@@ -14,8 +13,6 @@
 
 namespace tanji::gateway {
 namespace {
-
-using tools::json_amount;
 
 // The log entry of the last sale that was counted.
 constexpr std::string_view sales_mark = "sales";
@@ -38,20 +35,18 @@ std::string redemption_in_path(const Call& call) {
 }
 
 // The node answers alike for another merchant's purchase and for an unknown one.
-JsonValue read_own_redemption(Gateway& gateway, const std::string& id) {
-    Answer answer = gateway.node().get("/v1/redemptions/" + id);
-    // An operator that also sells can read its users' purchases at other merchants.
-    const bool is_foreign = answer.ok() && answer.json.text_in("merchant") != gateway.member();
-    need(
-        !is_foreign && answer.status != 404 && answer.code() != "forbidden",
-        404,
-        "redemption_unknown",
-        tr("there is no such purchase")
-    );
-    if (!answer.ok()) {
+client::Redemption read_own_redemption(Gateway& gateway, const std::string& id) {
+    const Answer answer = gateway.node().get("/v1/redemptions/" + id);
+    if (answer.ok()) {
+        client::Redemption held = client::read_redemption(answer.json, gateway.node().rules());
+        // An operator that also sells can read its users' purchases at other merchants.
+        if (held.merchant == gateway.member()) {
+            return held;
+        }
+    } else if (answer.status != 404 && answer.code() != "forbidden") {
         throw answer.problem();
     }
-    return std::move(answer.json);
+    throw Problem(404, "redemption_unknown", tr("there is no such purchase"));
 }
 
 // What confirm, release and refund answer. `points` names the amount in the command's result.
@@ -66,19 +61,26 @@ Json redemption_step(const JsonValue& outcome, const std::string& id, std::strin
 
 Json show_own_redemption(Gateway& gateway, const Call& call) {
     const std::string id = redemption_in_path(call);
-    const JsonValue held = read_own_redemption(gateway, id);
-    Json answer = json_object({{"redemption", id}});
-    for (const std::string_view name : {"state", "offer", "title", "quantity", "invoice"}) {
-        answer.add(name, member_of(held, name));
-    }
-    for (const std::string_view name : {"points", "confirmed", "refunded"}) {
-        answer.add(name, amount_of(held, name));
-    }
-    for (const std::string_view name :
-         {"reserved_at", "hold_until", "confirmed_at", "refund_until"}) {
-        answer.add(name, seconds_or_null(held, name));
-    }
-    return answer;
+    const client::Redemption held = read_own_redemption(gateway, id);
+    const Message& title = held.title.value();
+    const auto seconds = [](std::optional<TimeMs> time) {
+        return time ? Json(*time / ms_per_s) : nullptr;
+    };
+    return json_object({
+        {"redemption", id},
+        {"state", held.state},
+        {"offer", held.offer},
+        {"title", json_object({{"zh", title.chinese}, {"en", title.english}})},
+        {"quantity", held.quantity},
+        {"invoice", held.invoice},
+        {"points", held.points},
+        {"confirmed", held.confirmed},
+        {"refunded", held.refunded},
+        {"reserved_at", seconds(held.reserved_at)},
+        {"hold_until", seconds(held.hold_until)},
+        {"confirmed_at", seconds(held.confirmed_at)},
+        {"refund_until", seconds(held.refund_until)},
+    });
 }
 
 Json confirm_by_code(Gateway& gateway, Call& call) {
@@ -93,32 +95,35 @@ Json confirm_by_code(Gateway& gateway, Call& call) {
     in.finish();
     const ledger::PickupCode shown = code.value_or(ledger::PickupCode{});
     const std::string redemption = shown.redemption.hex();
-    JsonValue held;
+    std::optional<client::Redemption> held;
     const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
         held = read_own_redemption(gateway, redemption);
-        const std::string reserved = held.text_in("offer");
+        const std::string& reserved = held->offer;
         need(
             offer.empty() || reserved == offer || reserved == gateway.member() + "." + offer,
             409,
             "offer_mismatch",
             tr("this code is for the offer {}", reserved)
         );
-        const Json body = json_object({
-            {"redemption", redemption},
-            {"points", json_amount(points > 0 ? points : amount_of(held, "points"))},
-            {"pickup", shown.secret.hex()},
-            {"voucher", nullptr},
-            {"sealed", nullptr},
-            {"invoice", or_null(invoice)},
-        });
-        return Submission{.body = gateway.node().command(id, "redemption.confirm", 2, body)};
+        const client::RedemptionConfirm confirm{
+            .redemption = redemption,
+            .points = points > 0 ? points : held->points,
+            .pickup = shown.secret.hex(),
+            .invoice = invoice,
+        };
+        return Submission{
+            .body = gateway.node().command(id, confirm.draft(gateway.node().rules()))
+        };
     });
-    if (held.is_null()) {
-        held =
-            read_own_redemption(gateway, redemption);  // a retry: offer and quantity never change
+    Json answer = redemption_step(outcome, redemption, "points");
+    if (held) {
+        return answer.add({{"offer", held->offer}, {"quantity", held->quantity}});
     }
-    return redemption_step(outcome, redemption, "points")
-        .add({{"offer", member_of(held, "offer")}, {"quantity", member_of(held, "quantity")}});
+    // A retry: offer and quantity never change. The sale is made, so no other field may fail it.
+    const JsonValue sold = gateway.node().read("/v1/redemptions/" + redemption);
+    return answer.add(
+        {{"offer", member_of(sold, "offer")}, {"quantity", member_of(sold, "quantity")}}
+    );
 }
 
 Json release_own_redemption(Gateway& gateway, Call& call) {
@@ -128,9 +133,8 @@ Json release_own_redemption(Gateway& gateway, Call& call) {
     const std::string redemption = redemption_in_path(call);
     const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
         read_own_redemption(gateway, redemption);
-        const Json body =
-            json_object({{"redemption", redemption}, {"reason", reason}, {"instruction", nullptr}});
-        return Submission{.body = gateway.node().command(id, "redemption.release", 1, body)};
+        const client::RedemptionRelease release{.redemption = redemption, .reason = reason};
+        return Submission{.body = gateway.node().command(id, release.draft())};
     });
     return redemption_step(outcome, redemption, "returned");
 }
@@ -143,16 +147,14 @@ Json refund_own_sale(Gateway& gateway, Call& call) {
     in.finish();
     const std::string redemption = redemption_in_path(call);
     const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
-        const JsonValue sale = read_own_redemption(gateway, redemption);
-        const Json body = json_object({
-            {"redemption", redemption},
-            {"points", json_amount(points)},
-            {"units", units < 0 ? Json(tools::refunded_units(sale, points)) : Json(units)},
-            {"reason", reason},
-        });
-        return gateway.charging_points(
-            call, points, gateway.node().command(id, "redemption.refund", 2, body)
-        );
+        const client::Redemption sale = read_own_redemption(gateway, redemption);
+        const client::RedemptionRefund refund{
+            .redemption = redemption,
+            .points = points,
+            .units = units < 0 ? sale.refunded_units(points) : static_cast<std::uint64_t>(units),
+            .reason = reason,
+        };
+        return gateway.charging_points(call, points, gateway.node().command(id, refund.draft()));
     });
     return redemption_step(outcome, redemption, "points");
 }
@@ -180,24 +182,22 @@ Json reserve_at_counter(Gateway& gateway, Call& call) {
     in.finish();
     const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
         const std::string account = user_named(gateway, user).account;
-        const JsonValue terms = read_offer(gateway, offer);
+        const client::OfferTerms terms = read_offer(gateway, offer).terms;
         // The ledger refuses a total that is not the price, so the bound changes no valid one.
-        const Amount price = std::min(amount_of(terms, "price"), FieldReader::integer_max);
+        const Amount price = std::min(terms.price, FieldReader::integer_max);
         const Amount points = agreed > 0 ? agreed : price * quantity;
         const ledger::PickupCode code = counter_pickup_code(gateway, id);
-        const Json body = json_object({
-            {"account", account},
-            {"offer", offer},
-            {"quantity", quantity},
-            {"points", json_amount(points)},
-            {"hold_s", hold_s > 0 ? Json(hold_s) : Json(member_of(terms, "hold_s_max"))},
-            {"instruction", sha256(order).hex()},
-            {"pickup", ledger::pickup_commitment(code.redemption, code.secret).hex()},
-            {"box", nullptr},
-        });
-        return gateway.charging_points(
-            call, points, gateway.node().command(id, "redemption.reserve", 2, body)
-        );
+        const client::RedemptionReserve reserve{
+            .account = account,
+            .offer = offer,
+            .quantity = static_cast<std::uint64_t>(quantity),
+            .points = points,
+            .hold_s = hold_s > 0 ? static_cast<std::uint64_t>(hold_s) : terms.hold_s_max,
+            .instruction = sha256(order),
+            .pickup = ledger::pickup_commitment(code.redemption, code.secret),
+        };
+        const tools::Draft draft = reserve.draft(gateway.node().rules());
+        return gateway.charging_points(call, points, gateway.node().command(id, draft));
     });
     const std::string id = outcome.text_in("command");
     return redemption_step(outcome, id, "points")
@@ -239,11 +239,8 @@ void follow_sales(Gateway& gateway) {
     if (after.empty()) {
         return;
     }
-    NodeClient& node = gateway.node();
-    const std::string list = sales_after(gateway, after, 500);
-    for (std::string target = list; !target.empty() && !gateway.is_stopping();) {
-        const JsonValue page = node.read(target);
-        const JsonValue::Array& sales = list_of(page, "data");
+    const auto read = std::bind_front(&NodeClient::read, &gateway.node());
+    tools::each_page(sales_after(gateway, after, 500), read, [&](const JsonValue::Array& sales) {
         if (!sales.empty()) {
             gateway.db().transaction([&] {
                 for (const JsonValue& sale : sales) {
@@ -252,9 +249,8 @@ void follow_sales(Gateway& gateway) {
                 gateway.mark(sales_mark, std::to_string(number_of(sales.back(), "leaf_index")));
             });
         }
-        const std::string next = page.text_in("next");
-        target = next.empty() ? "" : fmt::format("{}&cursor={}", list, next);
-    }
+        return !gateway.is_stopping();
+    });
 }
 
 void add_shop(Gateway& gateway, FieldReader& section) {

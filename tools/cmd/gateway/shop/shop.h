@@ -28,7 +28,7 @@ void need_command_type(Gateway& gateway, std::string_view type);
 // The full ID of this merchant's offer in the request's path. Throws 404 `offer_unknown`.
 std::string offer_in_path(const Gateway& gateway, const Call& call);
 // An offer as the node shows it. Throws 404 `offer_unknown`.
-JsonValue read_offer(Gateway& gateway, const std::string& offer);
+client::Offer read_offer(Gateway& gateway, const std::string& offer);
 
 // The members that every answer to a command has: where the log records it, and when.
 Json logged_as(const JsonValue& outcome);

@@ -141,9 +141,11 @@ bool bind_login(
     return true;
 }
 
-void drop_logins_of_ended_keys(Gateway& gateway, const User& user, const JsonValue& view) {
+void drop_logins_of_ended_keys(
+    Gateway& gateway, const User& user, const std::optional<client::AccountView>& view
+) {
     for (const Row& row : added_logins_of(gateway, user)) {
-        if (!has_valid_key(view, row.text("adder"))) {
+        if (!view || !view->has_valid_key(row.text("adder"))) {
             drop_added_login(gateway, user, row.text("way"));
         }
     }

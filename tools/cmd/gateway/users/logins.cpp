@@ -320,7 +320,9 @@ Session openid_login(Gateway& gateway, FieldReader& in) {
 
 // The account, if the key is valid for it. Each read appears in the account's access log, so after
 // a few refusals in an hour, only the keys that were valid at those refusals cause a read.
-JsonValue account_for_key(Gateway& gateway, const std::string& account, const std::string& key) {
+client::AccountView account_for_key(
+    Gateway& gateway, const std::string& account, const std::string& key
+) {
     const TimeS hour_end = (now() / 3'600 + 1) * 3'600;
     const std::string refusal = "refused " + account;
     const auto seen = gateway.db().one(
@@ -331,18 +333,18 @@ JsonValue account_for_key(Gateway& gateway, const std::string& account, const st
     if (seen->integer("n") >= refused_reads_an_hour && seen->integer("known") == 0) {
         throw login_refused();
     }
-    JsonValue view = read_account(gateway, account);
-    if (has_valid_key(view, key)) {
-        return view;
+    const auto view = read_account(gateway, account);
+    if (view && view->has_valid_key(key)) {
+        return *view;
     }
-    if (!view.is_null()) {
+    if (view) {
         gateway.db().transaction([&] {
             constexpr std::string_view sql =
                 "INSERT INTO used_attempts (expires, id) VALUES ($1, $2) ON CONFLICT DO NOTHING";
             gateway.db().run(sql, {hour_end, refusal + random_id()});
-            for (const JsonValue& each : list_of(view, "keys")) {
-                if (const std::string other = text_of(each, "public"); has_valid_key(view, other)) {
-                    gateway.db().run(sql, {hour_end, account + other});
+            for (const auto& other : view->keys.value()) {
+                if (view->has_valid_key(other.public_key)) {
+                    gateway.db().run(sql, {hour_end, account + other.public_key});
                 }
             }
         });
@@ -366,11 +368,11 @@ Session key_login(Gateway& gateway, FieldReader& in) {
     if (!is_signed) {
         throw login_refused();
     }
-    const JsonValue view = account_for_key(gateway, account, key);
+    const client::AccountView view = account_for_key(gateway, account, key);
     // The key has to sign for a further login, and be undisputed.
     const bool may_add = text_of(payload, "adds") == sha256(token).hex();
     need(
-        !may_add || (text_of(view, "state") == "open" && member_of(view, "change").is_null()),
+        !may_add || (view.state == "open" && !view.change),
         409,
         "change_open",
         tr("You cannot add a login while your account is frozen, or a change of it is pending")
@@ -413,7 +415,7 @@ Json log_in(Gateway& gateway, const Call& call) {
     session.began = credential_time();
     auto user = way == "key" ? std::nullopt : recognise_login(gateway, session);
     if (user && user->login != session.login) {  // no notice tells of every end of a key
-        const JsonValue view = read_account(gateway, user->account);
+        const auto view = read_account(gateway, user->account);
         gateway.db().transaction([&] { drop_logins_of_ended_keys(gateway, *user, view); });
         user = user_of_login(gateway, session.login);
     }

@@ -2,8 +2,6 @@
 
 #include "tools/cmd/gateway/users/credentials.h"
 
-#include <algorithm>
-
 namespace tanji::gateway {
 namespace {
 
@@ -60,27 +58,16 @@ Json user_json(const User& user) {
     });
 }
 
-JsonValue read_account(Gateway& gateway, const std::string& account) {
-    Answer answer = gateway.node().get("/v1/accounts/" + account);
+std::optional<client::AccountView> read_account(Gateway& gateway, const std::string& account) {
+    const Answer answer = gateway.node().get("/v1/accounts/" + account);
     if (answer.status == 403 || answer.status == 404) {
         return {};
     }
     if (!answer.ok()) {
         throw answer.problem();
     }
-    return text_of(answer.json, "kind") == "user" ? std::move(answer.json) : JsonValue{};
-}
-
-// A key that a recovery will add is listed already, with a start in the future or none.
-bool has_valid_key(const JsonValue& account, const std::string& key) {
-    const std::uint64_t time = number_of(member_of(account, "as_of"), "time");
-    const auto is_it = [&](const JsonValue& each) {
-        return text_of(each, "public") == key && !member_of(each, "from").is_null() &&
-               number_of(each, "from") <= time &&
-               (member_of(each, "until").is_null() || number_of(each, "until") > time);
-    };
-    return text_of(account, "state") != "closed" &&
-           std::ranges::any_of(list_of(account, "keys"), is_it);
+    client::AccountView view = client::read_account(answer.json, gateway.node().rules());
+    return view.kind == "user" ? std::optional(std::move(view)) : std::nullopt;
 }
 
 void add_new_user(Gateway& gateway, const std::string& account) {
@@ -90,11 +77,11 @@ void add_new_user(Gateway& gateway, const std::string& account) {
     );
 }
 
-void add_older_user(Gateway& gateway, const JsonValue& account) {
+void add_older_user(Gateway& gateway, const client::AccountView& account) {
     gateway.db().run(
         "INSERT INTO users (account, joined, erased, review_at) VALUES ($1, $2, $3, 0) "
         "ON CONFLICT DO NOTHING",
-        {text_of(account, "account"), now(), number_of(member_of(account, "erasure"), "asked_at")}
+        {account.account, now(), account.erasure_asked_at.value_or(0)}
     );
 }
 

@@ -32,10 +32,8 @@ std::optional<User> user_of_account(Gateway& gateway, std::string_view account);
 // An object with `account`, `user` and `login`, for the data of webhooks.
 Json user_json(const User& user);
 
-// What the node shows of an account. Null unless it is a user's, in this member's custody.
-JsonValue read_account(Gateway& gateway, const std::string& account);
-// Whether the key, in base64, can sign for that account now.
-bool has_valid_key(const JsonValue& account, const std::string& key);
+// What the node shows of an account. Nothing unless it is a user's, in this member's custody.
+std::optional<client::AccountView> read_account(Gateway& gateway, const std::string& account);
 
 // Reads the field `envelope`, which must have exactly one signature.
 ledger::Envelope read_envelope_field(FieldReader& in);
@@ -51,7 +49,7 @@ User need_user(std::optional<User> user);
 // Adds a user whose account the gateway has just opened. Does nothing if it knows the account.
 void add_new_user(Gateway& gateway, const std::string& account);
 // The same for an account with a past, as read_account() shows it. A job then counts its grams.
-void add_older_user(Gateway& gateway, const JsonValue& account);
+void add_older_user(Gateway& gateway, const client::AccountView& account);
 
 // What a token proves.
 struct Session {
@@ -80,7 +78,9 @@ bool bind_login(
 );
 // Removes the added logins whose key is no longer valid in `view`, which read_account() returned.
 // REQUIRES: inside a transaction.
-void drop_logins_of_ended_keys(Gateway& gateway, const User& user, const JsonValue& view);
+void drop_logins_of_ended_keys(
+    Gateway& gateway, const User& user, const std::optional<client::AccountView>& view
+);
 // For the report of a lost phone, whose finder could have added a login.
 void drop_added_logins(Gateway& gateway, const User& user);
 

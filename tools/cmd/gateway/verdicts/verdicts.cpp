@@ -97,13 +97,14 @@ public:
           limits_(std::move(limits)) {}
 
     void run() {
-        std::multimap<std::uint64_t, JsonValue> waiting;  // by block
+        std::multimap<std::uint64_t, client::Batch> waiting;  // by block
         std::set<std::string> ids;
         gateway_.node().each(
             "/v1/activities?state=submitted&provider=" + limits_.provider,
-            [&](const JsonValue& batch) {
-                waiting.emplace(number_of(batch, "index"), batch);
-                ids.insert(text_of(batch, "id"));
+            [&](const JsonValue& each) {
+                const client::Batch batch = client::read_batch(each, gateway_.node().rules());
+                waiting.emplace(batch.block, batch);
+                ids.insert(batch.id);
             }
         );
         for (const char* const state : {"checked", "stopped"}) {
@@ -117,7 +118,7 @@ public:
             if (gateway_.is_stopping()) {
                 return;
             }
-            if (!db_.one("SELECT id FROM verdict_batches WHERE id = $1", {text_of(batch, "id")})) {
+            if (!db_.one("SELECT id FROM verdict_batches WHERE id = $1", {batch.id})) {
                 examine(batch);
             }
         }
@@ -183,13 +184,13 @@ private:
     }
 
     // A correction adds only its difference to the records that it replaces.
-    void subtract_replaced(Shares& shares, const JsonValue& batch) {
-        const std::string old = text_of(batch, "corrects");
+    void subtract_replaced(Shares& shares, const client::Batch& batch) {
+        const std::string old = batch.corrects.value_or("");
         if (!db_.one("SELECT id FROM verdict_batches WHERE id = $1 AND state = 'issued'", {old})) {
             return;
         }
         std::set<std::uint64_t> replaced;
-        each_record_line(gateway_, text_of(batch, "id"), [&](const JsonValue& line) {
+        each_record_line(gateway_, batch.id, [&](const JsonValue& line) {
             replaced.insert(number_of(member_of(line, "replaces"), "index"));
         });
         each_record_line(gateway_, old, [&](const JsonValue& line) {
@@ -216,9 +217,8 @@ private:
     }
 
     // What the batch alone shows. Fills in its shares, and the micrograms that can be drawn.
-    std::optional<VerdictStop> recompute(const JsonValue& batch, Shares& shares, Amount& ug) {
-        const std::string id = text_of(batch, "id");
-        const JsonValue& header = member_of(batch, "header");
+    std::optional<VerdictStop> recompute(const client::Batch& batch, Shares& shares, Amount& ug) {
+        const std::string& id = batch.id;
         const Answer lines = gateway_.node().get("/v1/activities/" + id + "/records");
         if (lines.status == 403 || lines.status == 410) {
             return VerdictStop{
@@ -229,9 +229,8 @@ private:
             throw lines.problem();
         }
         const auto methodology =
-            ledger::read_methodology(document("methodologies", text_of(batch, "methodology")));
-        const auto factors =
-            ledger::read_factor_set(document("factors", text_of(batch, "factors")));
+            ledger::read_methodology(document("methodologies", batch.methodology));
+        const auto factors = ledger::read_factor_set(document("factors", batch.factors));
         std::set<std::string> wrong_tags;
         for (const Row& row : db_.all("SELECT tag FROM verdict_wrong")) {
             wrong_tags.insert(row.text("tag"));
@@ -259,7 +258,7 @@ private:
             }
             return tools::recheck(
                 std::move(records),
-                header,
+                batch.header,
                 tools::unwrap(tools::Cause::unproven, methodology),
                 tools::unwrap(tools::Cause::unproven, factors)
             );
@@ -304,8 +303,8 @@ private:
         };
     }
 
-    void examine(const JsonValue& batch) {
-        const std::string id = text_of(batch, "id");
+    void examine(const client::Batch& batch) {
+        const std::string& id = batch.id;
         Shares shares;
         Amount ug = 0;
         const auto found = recompute(batch, shares, ug);
@@ -317,10 +316,10 @@ private:
              {"time", now() * ms_per_s},
              {"salt", random_id()},
              {"method", "program"},
-             {"records", number_of(batch, "count")},
+             {"records", batch.count},
              {"drawable_ug", tools::json_amount(ug)}}
         );
-        const auto submitted = static_cast<TimeMs>(number_of(batch, "submitted_at"));
+        const TimeMs submitted = batch.submitted_at.value();
         db_.transaction([&] {
             db_.run(
                 "INSERT INTO verdict_batches (id, provider, state, submitted, ug, report) "
@@ -406,21 +405,15 @@ private:
             number_of(json_of(report), "records"),
             last_sample_text(db_)
         );
-        const std::string verdict = gateway_.node().command(
-            random_id(),
-            "activity.attest",
-            3,
-            json_object(
-                {{"batch", id},
-                 {"verdict", "accept"},
-                 {"except", Json::raw("[]")},
-                 {"method", "program"},
-                 {"draw", nullptr},
-                 {"level", "limited"},
-                 {"statement", statement.chinese + "\n" + statement.english},
-                 {"report", sha256(report).hex()}}
-            )
-        );
+        const client::ActivityAttest attest{
+            .batch = id,
+            .is_drawn = true,
+            .report = sha256(report),
+            .method = "program",
+            .statement = statement.chinese + "\n" + statement.english,
+        };
+        const std::string verdict =
+            gateway_.node().command(random_id(), attest.draft(gateway_.node().rules()));
         // A refusal would stay public.
         Answer answer = gateway_.node().post("/v1/commands?dry_run=true", verdict);
         if (answer.ok()) {
@@ -480,12 +473,11 @@ private:
 
     // Follows the ledger's verdict, whether this program or people signed it.
     void settle(const std::string& id) {
-        const JsonValue batch = gateway_.node().read("/v1/activities/" + id);
-        if (text_of(batch, "state") == "submitted") {
+        const client::Batch batch = gateway_.node().read_batch(id);
+        if (batch.state == "submitted") {
             return;
         }
-        const bool is_own = text_of(batch, "method") == "program" &&
-                            text_of(batch, "verifier") == gateway_.member();
+        const bool is_own = batch.method == "program" && batch.verifier == gateway_.member();
         db_.transaction([&] {
             // After a lost database session, another instance may be settling it too.
             db_.lock("verdict " + id);
@@ -494,7 +486,7 @@ private:
                 )) {
                 return;
             }
-            if (number_of(batch, "issued_at") == 0) {
+            if (!batch.issued_at) {
                 db_.run("DELETE FROM verdict_batches WHERE id = $1", {id});
                 db_.run("DELETE FROM verdict_sources WHERE batch = $1", {id});
             } else {
@@ -566,14 +558,14 @@ void delete_erased_totals(Gateway& gateway) {
         if (!batch.ok() && batch.problem().is_retryable()) {
             throw batch.problem();
         }
+        const auto erased = batch.ok()
+                                ? client::read_batch(batch.json, gateway.node().rules()).erased
+                                : std::nullopt;
         if (age > daily_totals_kept_days) {
             delete_totals_of(db, id, -1, FieldReader::integer_max);
-        } else if (batch.json.find("erased") != nullptr) {
-            for (const JsonValue& index : list_of(batch.json, "erased")) {
-                if (index.integer() != nullptr) {
-                    const auto record = static_cast<std::int64_t>(*index.integer());
-                    delete_totals_of(db, id, record, record);
-                }
+        } else if (erased) {
+            for (const std::int64_t record : *erased) {
+                delete_totals_of(db, id, record, record);
             }
         } else if (age >= unconfirmed_totals_kept_days) {
             delete_totals_of(db, id, -1, FieldReader::integer_max);

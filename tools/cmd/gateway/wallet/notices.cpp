@@ -203,22 +203,24 @@ void follow_notices(Gateway& gateway) {
 void review_user(Gateway& gateway, const User& user, bool recounts) {
     Database& db = gateway.db();
     const std::string cursor = gateway.marked("notices").value_or("now");
-    const JsonValue view = read_account(gateway, user.account);
-    const JsonValue earned = recounts && !view.is_null()
+    const auto view = read_account(gateway, user.account);
+    const JsonValue earned = recounts && view
                                  ? gateway.node().read("/v1/accounts/" + user.account + "/earned")
                                  : JsonValue{};
-    const JsonValue& change = member_of(view, "change");
-    const bool is_disputed = text_of(change, "kind") == "disputed";
+    const auto change = view ? view->change : std::nullopt;
+    const bool is_disputed = change && change->kind == "disputed";
     const TimeS recovers =
-        is_disputed || text_of(change, "kind") == "recovery" ? seconds_in(change, "at") : 0;
-    const TimeS closes = seconds_in(view, "closed_at");
+        is_disputed || (change && change->kind == "recovery") ? change->at / ms_per_s : 0;
+    const TimeS closes = view ? view->closed_at.value_or(0) / ms_per_s : 0;
     const TimeS due = std::max(closes, recovers);
     const TimeS again = due == 0 ? 0 : std::max(due + 1, now() + review_pause_seconds);
     const auto unless_zero = [](TimeS time) { return time != 0 ? time : SqlValue(); };
     db.transaction([&] {
         hold_notice_cursor(gateway, cursor);
         if (!earned.is_null()) {
-            erase_user(gateway, user, number_of(member_of(view, "erasure"), "asked_at"));
+            erase_user(
+                gateway, user, static_cast<std::uint64_t>(view->erasure_asked_at.value_or(0))
+            );
             replace_months(gateway, user.account, earned);
             db.run(
                 "UPDATE users SET counted_to=$2 WHERE account=$1",
@@ -238,7 +240,7 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
         if (closes != 0) {
             end_links_of(gateway, user.account);
         }
-        if (text_of(view, "state") == "closed") {
+        if (view && view->state == "closed") {
             delete_user(gateway, user);
         }
     });

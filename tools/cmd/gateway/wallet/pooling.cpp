@@ -91,33 +91,33 @@ Json end_pooling(Gateway& gateway, const Call& call) {
 
 // The row for `pool_commands`. The operator's command key will sign the same bytes.
 SqlValues assignment_row(
-    Gateway& gateway, const JsonValue& account, const ledger::Envelope& envelope
+    Gateway& gateway,
+    const std::optional<client::AccountView>& account,
+    const ledger::Envelope& envelope
 ) {
     const PoolingOffer& offer = gateway.state<PoolingOffer>();
     const auto command = ledger::read_command(envelope.payload).value_or(ledger::Command());
     const JsonValue& body = command.body;
     const Amount grams = amount_of(body, "amount");
     const TimeS expires = command.not_after / ms_per_s;
-    const auto has_signed = [&](const JsonValue& key) {
-        const std::string signer = text_of(key, "public");
-        return has_valid_key(account, signer) && is_signed_with(envelope, signer);
+    const auto has_signed = [&](const client::AccountView::Key& key) {
+        return account->has_valid_key(key.public_key) && is_signed_with(envelope, key.public_key);
     };
-    const auto covers = [&](const JsonValue& credits) {
-        return text_of(credits, "class") == text_of(body, "class") && grams > 0 &&
-               amount_of(credits, "held") >= grams;
+    const auto covers = [&](const auto& held) {
+        return held.first == text_of(body, "class") && grams > 0 && held.second >= grams;
     };
     need(
-        envelope.payload_type == ledger::command_payload_type &&
+        account && envelope.payload_type == ledger::command_payload_type &&
             envelope.payload.size() <= assignment_bytes_max && command.type == "credit.assign" &&
             command.ledger == gateway.node().ledger().ledger && expires > now() &&
             expires <= now() + assignment_seconds_max &&
-            text_of(body, "account") == text_of(account, "account") &&
+            text_of(body, "account") == account->account &&
             text_of(body, "to") == gateway.member() && text_of(body, "purpose") == "assign" &&
             text_of(body, "consent") == offer.digest &&
             text_of(body, "consideration") == offer.reward_zh &&
-            member_of(body, "instruction").is_null() && text_of(account, "state") == "open" &&
-            std::ranges::any_of(list_of(account, "credits"), covers) &&
-            std::ranges::any_of(list_of(account, "keys"), has_signed),
+            member_of(body, "instruction").is_null() && account->state == "open" &&
+            std::ranges::any_of(account->held_credits, covers) &&
+            std::ranges::any_of(account->keys.value(), has_signed),
         403,
         "not_signed",
         tr("The gateway accepts only assignments of your own credits under the current terms")
@@ -140,7 +140,7 @@ Json store_assignments(Gateway& gateway, const Call& call) {
         envelopes.push_back(read_envelope_field(each));
     }
     in.finish();
-    const JsonValue account = read_account(gateway, user.account);
+    const auto account = read_account(gateway, user.account);
     std::vector<SqlValues> rows(envelopes.size());
     std::ranges::transform(envelopes, rows.begin(), [&](const ledger::Envelope& envelope) {
         return assignment_row(gateway, account, envelope);

@@ -89,9 +89,8 @@ std::string claimed_account(Gateway& gateway, const Session& session, std::strin
     return row->text("account");
 }
 
-bool is_keyless(const JsonValue& account) {
-    return !account.is_null() && text_of(account, "state") != "closed" &&
-           list_of(account, "keys").empty();
+bool is_keyless(const std::optional<client::AccountView>& account) {
+    return account && account->state != "closed" && account->keys.value().empty();
 }
 
 // Returns whether this is the day's first attempt of the login or account.
@@ -210,11 +209,11 @@ void limit_recoveries(Gateway& gateway, std::string_view counter, const std::str
 void freeze_lost(Gateway& gateway, const CosignRequest& request) {
     const std::string evidence = evidence_of(gateway, request.session);
     const std::string id = gateway.mac({"freeze", request.command.id.hex()}).substr(0, 32);
-    const Json body = json_object({{"account", request.account}, {"instruction", evidence}});
+    const client::AccountFreeze freeze{request.account, Hash::from_hex(evidence).value()};
     try {
         gateway.outbox().execute("freeze " + id, request.account, [&] {
             return Submission{
-                .body = gateway.node().command(id, "account.freeze", 1, body),
+                .body = gateway.node().command(id, freeze.draft()),
                 .alongside = [&] { limit_recoveries(gateway, "freezes", request.account); },
             };
         });
@@ -319,26 +318,23 @@ std::string read_user_name(FieldReader& in) {
 // closed account's id cannot be used again, so the name then leads to the next one.
 void open_keyless(Gateway& gateway, const Call& call, const std::string& name, Json note) {
     std::string account;
-    JsonValue view;
-    for (int closed = 0; account.empty() || text_of(view, "state") == "closed"; ++closed) {
+    std::optional<client::AccountView> view;
+    for (int closed = 0; account.empty() || (view && view->state == "closed"); ++closed) {
         account = gateway.mac({"counter", name, std::to_string(closed)}).substr(0, 32);
         view = read_account(gateway, account);
     }
     note.add("account", account);
-    if (!view.is_null()) {
+    if (view) {
         gateway.db().transaction([&] {
-            add_older_user(gateway, view);
+            add_older_user(gateway, *view);
             record_user(gateway, json_of(note));
         });
         return;
     }
-    const Json body = json_object(
-        {{"account", account}, {"kind", "user"}, {"keys", Json::raw("[]")}, {"owner", nullptr}}
-    );
     note.add("charges", charges_note({"users:" + call.key->name, "signups"}));
     gateway.outbox().execute("open " + account, account, [&] {
         return Submission{
-            .body = gateway.node().command(random_id(), "account.open", 1, body),
+            .body = gateway.node().command(random_id(), client::AccountOpen{account}.draft()),
             .then = {.handler = "opened", .note = note},
             .alongside =
                 [&] {
@@ -382,8 +378,8 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
     std::string account = in.has("account") ? in.hex("account", 32) : "";
     in.finish();
     account = name.empty() ? account : user_named(gateway, name).account;
-    const JsonValue view = read_account(gateway, account);
-    if (view.is_null() || text_of(view, "state") == "closed") {
+    const auto view = read_account(gateway, account);
+    if (!view || view->state == "closed") {
         need_user(std::nullopt);
     }
     const std::string code = claim_code_of(random_bytes(claim_characters));
@@ -400,7 +396,7 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
             "account_has_keys",
             tr("This account already has a phone. Its holder recovers it by logging in")
         );
-        add_older_user(gateway, view);
+        add_older_user(gateway, *view);
         gateway.charge(call, "codes");
     });
     return json_object({{"code", code}, {"account", account}, {"expires_at", expires}});

@@ -24,20 +24,10 @@ struct NewAccountKeys {
 // remembered for --key. Remembers the account for keys that were added.
 void send_personal(
     const CliContext& tool,
-    std::string_view type,
     const std::string& account,
-    Json::Members rest,
+    const std::function<Draft(const std::string& id)>& draft_for,
     const SendOptions& send,
     const NewAccountKeys& added = {}
-);
-
-void send_personal(
-    const CliContext& tool,
-    std::string_view type,
-    const std::string& account,
-    Json::Members rest,
-    const SendOptions& send,
-    const NewAccountKeys& added
 ) {
     Remote remote(tool);
     const auto facts = fetch_ledger_info(remote);
@@ -56,14 +46,27 @@ void send_personal(
     }
     SendOptions sending = send;
     sending.other_keys.insert(sending.other_keys.end(), added.files.begin(), added.files.end());
-    const Json body = json_object({{"account", id}}).add(rest);
-    const auto sent = send_command(tool, remote, facts, type, body, sending);
+    const auto sent = send_command(tool, remote, facts, draft_for(id), sending);
     if (sent && sent->applied() && !send.dry_run) {
         for (const PublicKey& key : added.keys) {
             remember_account(facts.ledger, key_id(key), id);
         }
     }
     outcome_of(sent);
+}
+
+void send_personal(
+    const CliContext& tool,
+    std::string_view type,
+    const std::string& account,
+    Json::Members rest,
+    const SendOptions& send,
+    const NewAccountKeys& added = {}
+) {
+    const auto draft_for = [&](const std::string& id) {
+        return Draft{.type = type, .body = json_object({{"account", id}}).add(rest).text()};
+    };
+    send_personal(tool, account, draft_for, send, added);
 }
 
 // A new key is given as a file with the private key, which signs at once, or as a public key, whose
@@ -243,8 +246,11 @@ void register_freeze_account(Group& group) {
     const auto& instruction = command.text("--instruction", order_help);
     const auto& send = command.include(add_send_options);
     command.run([&](CliContext& tool) {
-        const Json digest = or_null(digest_of(instruction));
-        send_personal(tool, "account.freeze", account, {{"instruction", digest}}, send);
+        const auto digest = digest_of(instruction);
+        const auto draft_for = [&](const std::string& id) {
+            return client::AccountFreeze{id, digest}.draft();
+        };
+        send_personal(tool, account, draft_for, send);
     });
 }
 
@@ -321,8 +327,8 @@ void show_checked_account(CliContext& tool, const CardOptions& options) {
     tool.timeout_s = 1;
     Remote remote(tool);
     const auto tried = try_call([&] {
-        const auto payload =
-            compose("account.open", fetch_ledger_info(remote), user_body(account, {}, {}));
+        const client::AccountOpen open{.account = account.hex(), .owner = Hash()};
+        const auto payload = compose(open.draft(), fetch_ledger_info(remote));
         return simulate(remote, ledger::sign_command(payload, {}));
     });
     if (tried && tried->applied()) {
@@ -376,10 +382,10 @@ void register_open_account(Group& top) {
             tool.print("account  " + account->hex());
         }
         const Hash owner = commit("owner", salt, given_owner);
-        const std::string body = user_body(*account, keys, owner, venue ? "venue" : "user");
+        const client::AccountOpen open{account->hex(), venue ? "venue" : "user", keys, owner};
         Remote remote(tool);
         const auto facts = fetch_ledger_info(remote);
-        const auto opened = send_command(tool, remote, facts, "account.open", body, sending);
+        const auto opened = send_command(tool, remote, facts, open.draft(), sending);
         if (opened && opened->applied() && !send.dry_run) {
             // Later commands then need only the key.
             for (const PublicKey& key : keys) {
@@ -474,14 +480,9 @@ void register_opening(Group& top) {
 }
 
 std::string user_body(
-    const UserId& account,
-    const std::vector<PublicKey>& keys,
-    const Hash& owner,
-    std::string_view kind
+    const UserId& account, const std::vector<PublicKey>& keys, const Hash& owner
 ) {
-    return json_object(
-               {{"account", account.hex()}, {"kind", kind}, {"keys", keys}, {"owner", owner.hex()}}
-    ).text();
+    return client::AccountOpen{.account = account.hex(), .keys = keys, .owner = owner}.draft().body;
 }
 
 OpenedAccounts::OpenedAccounts(const CliContext& tool, LedgerInfo facts)
@@ -524,8 +525,10 @@ void OpenedAccounts::open_some(
         const Hash derived =
             hmac_sha256(owner_secret, "tanji/import-owner-salt@v1\n" + std::string(account.view()));
         const auto salt = *Salt::from(derived.view().substr(0, Salt::length));
-        const std::string body = user_body(account, {}, commit("owner", salt, ""));
-        commands.push_back(sign(compose("account.open", facts_, body), {}));
+        const client::AccountOpen open{
+            .account = account.hex(), .owner = commit("owner", salt, "")
+        };
+        commands.push_back(sign(compose(open.draft(), facts_), {}));
     }
     // Each rejection would stay in the public log.
     const auto first = pack(sign(commands.front().payload, {&operator_key, 1}));

@@ -58,11 +58,6 @@ private:
 };
 
 // The body of account.open for a user.
-std::string user_body(
-    const UserId& account,
-    const std::vector<PublicKey>& keys,
-    const Hash& owner,
-    std::string_view kind = "user"
-);
+std::string user_body(const UserId& account, const std::vector<PublicKey>& keys, const Hash& owner);
 
 }  // namespace tanji::tools

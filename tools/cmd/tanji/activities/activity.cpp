@@ -60,16 +60,14 @@ std::string revoked_text(const JsonValue& result, const BatchDebtor& debtor, std
 // Asks the node for a dry run, to show the consequences before the user confirms. Null without a
 // prompt, or if the ledger would refuse. Nothing is signed for this.
 JsonValue price_of(
-    const CliContext& tool, Remote& remote, const LedgerInfo& facts, std::string_view body
+    const CliContext& tool, Remote& remote, const LedgerInfo& facts, const Draft& draft
 ) {
     if (!tool.is_interactive()) {
         return {};
     }
     const auto tried = try_call([&] {
         return simulate(
-            remote,
-            ledger::sign_command(compose("activity.revoke", facts, body), {}),
-            member_credential(tool, remote)
+            remote, ledger::sign_command(compose(draft, facts), {}), member_credential(tool, remote)
         );
     });
     const JsonValue* result = tried && tried->applied() ? tried->outcome.find("result") : nullptr;
@@ -147,25 +145,21 @@ void revoke(CliContext& tool, const RevokeOptions& options) {
     Remote remote(tool);
     auto batch = read_batch_facts(tool, remote, options.batch);
     auto facts = fetch_ledger_info(remote);
-    const Json body = json_object({
-        {"batch", options.batch},
-        {"records", records},
-        {"reason", options.reason},
-        {"free", options.free},
-        {"evidence", or_null(evidence)},
-    });
+    const Draft draft =
+        client::ActivityRevoke{options.batch, records, options.reason, options.free, evidence}
+            .draft();
     const BatchDebtor debtor{text_of(header_of(batch), "provider"), publish_figures(facts.rules)};
     const bool is_private = enforce_k_anonymity(facts.rules);
     std::string lost(is_private ? unknown_loss : "");
     if (options.send.is_final()) {
-        const JsonValue price = price_of(tool, remote, facts, body.text());
+        const JsonValue price = price_of(tool, remote, facts, draft);
         const std::string what =
             price.is_null() ? "what was issued for it" : revoked_text(price, debtor, lost);
         if (!tool.confirm(fmt::format("Take back {}? This cannot be undone.", what))) {
             fail("not revoked: answer y, or add -y in a script");
         }
     }
-    auto revoked = send_command(tool, remote, facts, "activity.revoke", body, options.send);
+    auto revoked = send_command(tool, remote, facts, draft, options.send);
     if (!revoked) {
         return;
     }

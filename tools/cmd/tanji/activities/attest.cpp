@@ -484,25 +484,25 @@ std::string public_statement(const AttestOptions& options, const Findings& findi
                                      : read_file(options.statement, ledger::statement_bytes_max);
 }
 
-Draft draft_of(const AttestOptions& options, const Findings& findings, const Hash& report) {
-    Json body = json_object({{"batch", options.batch}, {"verdict", verdict_of(options)}});
-    body.add("except", published_wrong(options, findings));
-    const bool has_method = !options.method.empty();
-    if (!findings.draw && !has_method) {
-        body.add("level", options.level).add("sampled", findings.sampled);
-        body.add("report", report.hex()).add("reason", or_null(options.reason));
-        return {.type = "activity.attest", .body = body.text()};
-    }
-    if (has_method) {
-        body.add("method", options.method);
-    } else {
-        body.add("looked", findings.looked);
-    }
-    const bool is_proven = findings.draw && findings.draw->proof;
-    body.add("draw", or_null(is_proven ? findings.draw->proof->hex() : ""));
-    body.add("level", options.level).add("statement", public_statement(options, findings));
-    body.add("report", report.hex());
-    return {.type = "activity.attest", .version = has_method ? 3U : 2U, .body = body.text()};
+Draft draft_of(
+    const AttestOptions& options, const Findings& findings, const Hash& report, std::uint64_t rules
+) {
+    const bool is_drawn = findings.draw || !options.method.empty();
+    const client::ActivityAttest attest{
+        .batch = options.batch,
+        .is_drawn = is_drawn,
+        .verdict = std::string(verdict_of(options)),
+        .except = published_wrong(options, findings),
+        .level = options.level,
+        .report = report,
+        .sampled = findings.sampled,
+        .reason = options.reason,
+        .looked = findings.looked,
+        .method = options.method,
+        .draw = findings.draw && findings.draw->proof ? findings.draw->proof->hex() : "",
+        .statement = is_drawn ? public_statement(options, findings) : "",
+    };
+    return attest.draft(rules);
 }
 
 // Does a dry run without signatures, for a verdict without findings. The node never gets a command
@@ -510,8 +510,7 @@ Draft draft_of(const AttestOptions& options, const Findings& findings, const Has
 void simulate_verdict(
     const CliContext& tool, Remote& remote, const LedgerInfo& facts, const Draft& draft
 ) {
-    const auto command =
-        compose(draft.type, facts, draft.body, command_life_ms, draft.version, draft.id);
+    const auto command = compose(draft, facts);
     auto tried =
         simulate(remote, ledger::sign_command(command, {}), member_credential(tool, remote));
     print_outcomes(tool, {tried});
@@ -681,7 +680,7 @@ PreparedVerdict prepare_verdict(
     }
     Findings findings = gather_findings(tool, remote, options, batch);
     Report report = report_of(options, findings);
-    Draft draft = draft_of(options, findings, report.digest);
+    Draft draft = draft_of(options, findings, report.digest, facts.rules);
     return {std::move(options), std::move(findings), std::move(report), std::move(draft)};
 }
 

@@ -368,7 +368,8 @@ void register_review(Group& schemes) {
             people == 0 && !name_attestation_method(fetch_ledger_info(remote).rules)) {
             fail("attestations by a program need rules 4");
         }
-        decide(tool, "scheme.review", json_object({{"scheme", scheme}, {"people", people}}), send);
+        const Draft draft = client::set_review(scheme, people);
+        decide(tool, draft.type, draft.body, send);
     });
 }
 

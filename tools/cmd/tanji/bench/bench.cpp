@@ -360,11 +360,9 @@ constexpr TimeMs load_life_ms = 6 * ms_per_day;
 
 // A submission that stays valid for six days, because it may wait in a file.
 std::string compose_long(const LedgerInfo& facts, const ledger::BatchHeader& header) {
-    JsonWriter body;
-    ledger::write(body, header);
     LedgerInfo later = facts;
     later.time = std::max(now_ms(), facts.time) + load_life_ms - command_life_ms;
-    return compose("activity.submit", later, body.text(), command_life_ms, header.version());
+    return compose(client::submit_batch(header), later);
 }
 
 ledger::Record make_record(const LoadRules& rules, std::uint64_t number) {

@@ -6,13 +6,14 @@
 #include "ledger/log/command.h"
 #include "ledger/log/group.h"
 #include "ledger/log/sample.h"
-#include "tools/cmd/tanji/accounts/accounts.h"
 #include "tools/cmd/tanji/command/delivery.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/client/compose.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/present_members.h"
+#include "tools/lib/client/replies.h"
 
 #include <atomic>
 #include <charconv>
@@ -32,11 +33,13 @@ namespace {
 
 constexpr TimeMs pair_life_ms = ms_per_day;  // pairs may wait in a file
 
-std::string confirm_body(const CommandId& redemption) {
-    JsonWriter body;
-    body.open_object().member("redemption", redemption.hex()).amount_member("points", 1);
-    body.member("voucher", to_hex(random_bytes(Hash::length)));
-    return body.close_object().take();
+Hash random_digest() {
+    return *Hash::from(random_bytes(Hash::length));
+}
+
+Draft confirmation_of(const CommandId& redemption) {
+    return client::RedemptionConfirm{redemption.hex(), 1, random_digest()}.draft(client::first_rules
+    );
 }
 
 // A single command is sent as its payload with the signature in a header field, several as
@@ -56,12 +59,11 @@ RequestPair sign_requests(
 ) {
     RequestPair requests;
     for (const Spender* spender : spenders) {
-        std::string payload =
-            compose("redemption.reserve", world.facts, reserve_body(world, *spender), pair_life_ms);
+        std::string payload = compose(reservation_of(world, *spender), world.facts, pair_life_ms);
         const auto head = ledger::read_command(payload);
         const auto reserve = sign(std::move(payload), std::span(&spender->key, 1));
         auto confirm = sign(
-            compose("redemption.confirm", world.facts, confirm_body(head->id), pair_life_ms),
+            compose(confirmation_of(head->id), world.facts, pair_life_ms),
             std::span(&world.merchant, 1)
         );
         add_command(requests.reserve, reserve, alone);
@@ -84,13 +86,12 @@ RequestPair sign_groups(const MixFixture& world, const std::vector<const Spender
     std::vector<ledger::Envelope> reservations;
     std::vector<ledger::Envelope> confirmations;
     for (const Spender* spender : spenders) {
-        const CommandId id = new_id(now_ms());
-        const std::string body = reserve_body(world, *spender);
-        reservations.push_back(ledger::sign_command(
-            compose("redemption.reserve", world.facts, body, pair_life_ms, 1, id), {}
-        ));
+        Draft reserve = reservation_of(world, *spender);
+        reserve.id = new_id(now_ms());
+        reservations.push_back(ledger::sign_command(compose(reserve, world.facts, pair_life_ms), {})
+        );
         confirmations.push_back(ledger::sign_command(
-            compose("redemption.confirm", world.facts, confirm_body(id), pair_life_ms), {}
+            compose(confirmation_of(*reserve.id), world.facts, pair_life_ms), {}
         ));
     }
     return {
@@ -201,13 +202,10 @@ void execute(
     const CliContext& tool,
     Remote& remote,
     const LedgerInfo& facts,
-    std::string_view type,
-    std::string_view body,
-    const SigningKey& key,
-    std::uint64_t version = 1
+    const Draft& draft,
+    const SigningKey& key
 ) {
-    const auto envelope =
-        sign(compose(type, facts, body, command_life_ms, version), std::span(&key, 1));
+    const auto envelope = sign(compose(draft, facts), std::span(&key, 1));
     const auto outbox_entry = pack(envelope);
     const auto delivered = deliver(tool, remote, outbox_entry, {});
     conclude({delivered});
@@ -227,8 +225,8 @@ void open_accounts(
         for (const SigningKey& key : own) {
             keys.push_back(key.public_key());
         }
-        const std::string body = user_body(account, keys, commit("owner", salt, ""));
-        commands.push_back(sign(compose("account.open", world.facts, body), own));
+        const client::AccountOpen open{account.hex(), "user", keys, commit("owner", salt, "")};
+        commands.push_back(sign(compose(open.draft(), world.facts), own));
     }
     const auto answers = sign_and_send_many(remote, world.facts, commands, opener);
     const auto refused = std::ranges::find(answers, false, &CommandReply::applied);
@@ -237,35 +235,27 @@ void open_accounts(
     }
 }
 
-std::string verdict_body(const CommandId& batch, std::uint64_t count) {
-    JsonWriter body;
-    body.open_object().member("batch", batch.hex()).member("verdict", "accept");
-    body.name("except").open_array().close_array().member("level", "limited");
-    body.member("sampled", std::min(count, ledger::sample_min));
-    body.member("report", sha256("SYNTHETIC").hex()).name("reason").null();
-    return body.close_object().take();
-}
-
-// The verdict from rules 3 on. The verifier says that it has checked all records.
-std::string drawn_verdict_body(
+// From rules 3 on, the verifier says that it has checked all records.
+Draft acceptance_of(
     const MixFixture& world,
     const SignedBatch& batch,
-    std::uint64_t count,
+    std::uint32_t count,
     const SigningKey& verifier
 ) {
+    const std::uint64_t rules = world.facts.rules;
     const auto drawn = ledger::draw_text(world.facts.ledger, batch.id, batch.records_root);
-    JsonWriter body;
-    body.open_object().member("batch", batch.id.hex()).member("verdict", "accept");
-    body.name("except").open_array().close_array();
-    if (name_attestation_method(world.facts.rules)) {
-        body.member("method", "all").name("draw").null();
-    } else {
-        body.name("looked").raw(fmt::format("[[0,{}]]", count - 1));
-        body.member("draw", ledger::draw_key_of(verifier).prove(drawn).hex());
-    }
-    body.member("level", "limited").member("statement", "SYNTHETIC");
-    body.member("report", sha256("SYNTHETIC").hex());
-    return body.close_object().take();
+    const client::ActivityAttest attest{
+        .batch = batch.id.hex(),
+        .is_drawn = prove_samples(rules),
+        .report = sha256("SYNTHETIC"),
+        .sampled = std::min<std::uint64_t>(count, ledger::sample_min),
+        .looked = {{0, count - 1}},
+        .method = "all",
+        .draw =
+            name_attestation_method(rules) ? "" : ledger::draw_key_of(verifier).prove(drawn).hex(),
+        .statement = "SYNTHETIC",
+    };
+    return attest.draft(rules);
 }
 
 // Reports activities of all accounts and attests them, so that the programme awards points.
@@ -295,28 +285,25 @@ void earn_points(
         };
         const auto reported = deliver(tool, remote, outbox_entry, {});
         conclude({reported});
-        const bool is_drawn = prove_samples(world.facts.rules);
-        const std::string body = is_drawn ? drawn_verdict_body(world, batch, count, keys.verifier)
-                                          : verdict_body(batch.id, count);
-        const bool has_method = name_attestation_method(world.facts.rules);
-        const std::uint64_t version = has_method ? 3 : is_drawn ? 2 : 1;
-        execute(tool, remote, world.facts, "activity.attest", body, keys.verifier, version);
+        const Draft verdict = acceptance_of(world, batch, count, keys.verifier);
+        execute(tool, remote, world.facts, verdict, keys.verifier);
     }
 }
 
-std::string offer_body(const MixFixture& world, const std::string& programme) {
+Draft load_offer(const MixFixture& world, const std::string& programme) {
     const TimeMs now = std::max(now_ms(), world.facts.time);
-    JsonWriter body;
-    body.open_object().member("offer", world.offer).name("title").open_object();
-    body.member("zh", "压测（合成数据）").member("en", "load, SYNTHETIC").close_object();
-    body.member("programme", programme).amount_member("price", 1).name("stock").null();
-    body.member("opens_at", static_cast<std::uint64_t>(now - 1'000));
-    body.member("closes_at", static_cast<std::uint64_t>(now + offer_life_ms));
-    body.name("limit").null().member("cooldown_s", std::uint64_t{0});
-    body.member("quantity_max", std::uint64_t{1}).member("hold_s_max", std::uint64_t{3'600});
-    body.member("refund_days", std::uint64_t{0});
-    body.member("terms", sha256("SYNTHETIC").hex());
-    return body.close_object().take();
+    const client::OfferTerms terms{
+        .title_zh = "压测（合成数据）",
+        .title_en = "load, SYNTHETIC",
+        .price = 1,
+        .opens_at = now - 1'000,
+        .closes_at = now + offer_life_ms,
+        .quantity_max = 1,
+        .hold_s_max = 3'600,
+        .refund_days = 0,
+        .terms = sha256("SYNTHETIC"),
+    };
+    return client::OfferPublish{world.offer, terms, programme}.draft(client::first_rules);
 }
 
 // Accounts without keys cannot sign a read grant. So their custodian reads them, with its token.
@@ -338,11 +325,7 @@ void count_points(Remote& remote, MixFixture& world, const std::string& programm
             fields.emplace_back("Authorization", "Bearer " + grant);
         }
         const auto state = remote.get_json("/v1/accounts/" + account, fields);
-        for (const JsonValue& purse : list_of(state, "points")) {
-            if (text_of(purse, "programme") == programme) {
-                spender.points = parse_amount(text_of(purse, "available")).value_or(0);
-            }
-        }
+        spender.points = client::read_account(state, world.facts.rules).available_points[programme];
         world.points += spender.points;
     }
 }
@@ -392,17 +375,15 @@ void LoadLoop::attempt(
     send(nodes_[current_], *request, std::move(answered));
 }
 
-std::string reserve_body(const MixFixture& world, const Spender& spender) {
-    JsonWriter body;
-    body.open_object().member("account", spender.account.hex()).member("offer", world.offer);
-    body.member("quantity", std::uint64_t{1}).amount_member("points", 1);
-    body.member("hold_s", std::uint64_t{3'600}).name("instruction");
-    if (world.custodian) {
-        body.string(to_hex(random_bytes(Hash::length)));
-    } else {
-        body.null();
-    }
-    return body.close_object().take();
+Draft reservation_of(const MixFixture& world, const Spender& spender) {
+    const client::RedemptionReserve reserve{
+        .account = spender.account.hex(),
+        .offer = world.offer,
+        .points = 1,
+        .hold_s = 3'600,
+        .instruction = world.custodian ? std::optional(random_digest()) : std::nullopt,
+    };
+    return reserve.draft(client::first_rules);
 }
 
 std::vector<RequestPair> sign_pairs(const MixFixture& world, std::uint64_t pairs, unsigned lines) {
@@ -504,7 +485,7 @@ MixFixture build_fixture(const CliContext& tool, Remote& remote, const MixOption
     open_accounts(remote, world, std::max(1U, options.accounts), keys.operator_);
     tool.log_info(fmt::format("earning points of {}", programme));
     earn_points(tool, remote, world, keys, acts);
-    execute(tool, remote, facts, "offer.publish", offer_body(world, programme), keys.merchant);
+    execute(tool, remote, facts, load_offer(world, programme), keys.merchant);
     count_points(reader, world, programme);
     return world;
 }

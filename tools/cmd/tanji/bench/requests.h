@@ -8,6 +8,7 @@
 #include "ledger/base/crypto.h"
 #include "tools/cmd/tanji/bench/bench.h"
 #include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/commands.h"
 #include "tools/lib/client/remote.h"
 
 #include <algorithm>
@@ -135,8 +136,8 @@ private:
     std::vector<api::HeaderField> fields_;
 };
 
-// The body of a reservation of one unit for one point.
-std::string reserve_body(const MixFixture& world, const Spender& spender);
+// A reservation of one unit for one point.
+Draft reservation_of(const MixFixture& world, const Spender& spender);
 
 // Makes and signs all requests before the measurement begins. Each request has `lines` commands.
 // In a fixture with a custodian they are a group.

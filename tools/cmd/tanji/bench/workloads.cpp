@@ -276,9 +276,8 @@ VerifySample verify_sample(const MixFixture& world) {
     const Spender& spender = world.spenders.front();
     VerifySample sample;
     sample.key = spender.key.public_key();
-    sample.message = dsse_message(
-        one_command, compose("redemption.reserve", world.facts, reserve_body(world, spender))
-    );
+    sample.message =
+        dsse_message(one_command, compose(reservation_of(world, spender), world.facts));
     sample.signature = spender.key.sign(sample.message);
     return sample;
 }
@@ -300,13 +299,8 @@ struct Purchase {
 };
 
 std::string signed_confirmation(const MixFixture& world, const CommandId& id) {
-    JsonWriter command;
-    command.open_object().member("type", "redemption.confirm").member("v", std::uint64_t{2});
-    command.name("body").open_object().member("redemption", id.hex()).amount_member("points", 1);
-    for (const std::string_view absent : {"pickup", "voucher", "sealed", "invoice"}) {
-        command.name(absent).null();
-    }
-    auto payload = complete(command.close_object().close_object().take(), world.facts);
+    const client::RedemptionConfirm confirm{.redemption = id.hex(), .points = 1};
+    auto payload = compose(confirm.draft(newest_rules), world.facts);
     const auto envelope = sign(std::move(payload), std::span(&world.merchant, 1));
     return to_text(envelope);
 }

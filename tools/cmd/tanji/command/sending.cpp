@@ -123,8 +123,7 @@ std::optional<OutboxEntry> sign_draft(
     const SendOptions& send
 ) {
     const auto keys = load_keys(tool, send.other_keys);
-    const auto envelope =
-        sign(compose(draft.type, facts, draft.body, ttl_of(send), draft.version, draft.id), keys);
+    const auto envelope = sign(compose(draft, facts, ttl_of(send)), keys);
     if (!send.envelope.empty()) {
         save_for_others(tool, envelope, send.envelope);
         return std::nullopt;
@@ -161,6 +160,16 @@ std::optional<Delivered> send_command(
     std::uint64_t version
 ) {
     const Draft draft{.type = type, .version = version, .body = std::string(body)};
+    return send_command(tool, remote, facts, draft, send);
+}
+
+std::optional<Delivered> send_command(
+    const CliContext& tool,
+    Remote& remote,
+    const LedgerInfo& facts,
+    const Draft& draft,
+    const SendOptions& send
+) {
     const auto outbox_entry = sign_draft(tool, remote, facts, draft, send);
     if (!outbox_entry) {
         return std::nullopt;
@@ -184,9 +193,13 @@ void dispatch(
     const SendOptions& send,
     std::uint64_t version
 ) {
+    dispatch(tool, {.type = type, .version = version, .body = std::string(body)}, send);
+}
+
+void dispatch(const CliContext& tool, const Draft& draft, const SendOptions& send) {
     Remote remote(tool);
     const auto facts = fetch_ledger_info(remote);
-    outcome_of(send_command(tool, remote, facts, type, body, send, version));
+    outcome_of(send_command(tool, remote, facts, draft, send));
 }
 
 namespace {

@@ -64,14 +64,8 @@ void save_for_others(
     const CliContext& tool, const ledger::Envelope& envelope, const std::string& file
 );
 
-struct Draft {
-    std::string_view type;
-    std::uint64_t version = 1;
-    std::optional<CommandId> id = {};  // if the body depends on it
-    std::string body;
-};
-// Signs it with --key and the other keys. Returns nothing if the envelope was saved for others to
-// sign.
+// Signs a draft with --key and the other keys. Returns nothing if the envelope was saved for others
+// to sign.
 std::optional<OutboxEntry> sign_draft(
     const CliContext& tool,
     Remote& remote,
@@ -88,7 +82,14 @@ std::optional<Delivered> send_draft(
     const Draft& draft,
     const SendOptions& send
 );
-// The same for a new command, whose outcome is printed.
+// The same, and prints the outcome.
+std::optional<Delivered> send_command(
+    const CliContext& tool,
+    Remote& remote,
+    const LedgerInfo& facts,
+    const Draft& draft,
+    const SendOptions& send
+);
 std::optional<Delivered> send_command(
     const CliContext& tool,
     Remote& remote,
@@ -101,6 +102,7 @@ std::optional<Delivered> send_command(
 // Success if it was applied, or saved for others to sign.
 void outcome_of(const std::optional<Delivered>& sent);
 // The same for callers that need no more than the exit status.
+void dispatch(const CliContext& tool, const Draft& draft, const SendOptions& send);
 void dispatch(
     const CliContext& tool,
     std::string_view type,

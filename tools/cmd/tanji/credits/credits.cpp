@@ -185,11 +185,18 @@ void register_retire(Group& top) {
         }
         const auto committed =
             person.empty() ? commitment : commit_to_person(tool, person, send.dry_run);
-        Json body = credit_body(grams);
-        body.add("purpose", purpose).add("beneficiary", or_null(beneficiary));
-        body.add("commitment", or_null(committed)).add("statement", statement);
-        body.add("inventory", or_null(inventory)).add("instruction", or_null(order));
-        dispatch(tool, "credit.retire", body, send, inventory.empty() ? 1 : 2);
+        const client::CreditRetire retire{
+            .account = grams.account,
+            .credit_class = grams.credit_class,
+            .amount = amount,
+            .purpose = purpose,
+            .beneficiary = beneficiary,
+            .commitment = committed,
+            .statement = statement,
+            .inventory = inventory,
+            .instruction = order,
+        };
+        dispatch(tool, retire.draft(), send);
     });
 }
 

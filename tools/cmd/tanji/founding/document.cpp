@@ -5,6 +5,7 @@
 #include "ledger/state/execution/parsed_command.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/lib/base/format.h"
+#include "tools/lib/client/commands.h"
 #include "tools/lib/rides/names.h"
 #include "tools/lib/text/edited_text.h"
 
@@ -221,11 +222,15 @@ Document::Document(const JsonValue& body)
     : plan(read_plan(field(body, "plan"))),
       until(static_cast<TimeMs>(number_of(body, "until"))),
       genesis(genesis_of(plan, body)) {
-    const auto decide = [&](const char* type, const Json& fields, const std::string& subject) {
+    const auto decide = [&](const std::string& type, const Json& fields, const std::string& subject
+                        ) {
         decisions.push_back({type, fields, subject});
         unwrap(
             Exit::usage, ledger::parse_command({command(decisions.back(), 0), {}}, genesis.ledger)
         );
+    };
+    const auto decide_draft = [&](const Draft& draft, const std::string& subject) {
+        decide(std::string(draft.type), Json::raw(draft.body), subject);
     };
     const std::string scheme = plan.json.text_in("scheme");
     decide(
@@ -233,13 +238,12 @@ Document::Document(const JsonValue& body)
         scheme_of(plan).add("recovery_days", field(plan.json, "recovery_days")),
         scheme
     );
-    decide("scheme.review", json_object({{"scheme", scheme}, {"people", 0}}), scheme);
+    decide_draft(client::set_review(scheme, 0), scheme);
     for (std::size_t i = 0; const std::string& text : words_of(plan.json, "factors")) {
-        decide("factors.publish", json_object({{"document", text}}), plan.factors[i++].ref());
+        decide_draft(client::publish_factors(text), plan.factors[i++].ref());
     }
     for (std::size_t i = 0; const std::string& text : words_of(plan.json, "methodologies")) {
-        const Json fields = json_object({{"scheme", scheme}, {"document", text}});
-        decide("methodology.publish", fields, plan.methodologies[i++].ref);
+        decide_draft(client::publish_methodology(scheme, text), plan.methodologies[i++].ref);
     }
     decide("programme.publish", plan.programme, plan.programme.text_in("slug"));
     if (const std::uint64_t days = number_of(plan.json, "history_days"); days > 0) {
@@ -251,17 +255,16 @@ ledger::Envelope Document::command(const Action& action, std::size_t period) con
     const std::string digest =
         sha256(genesis.ledger.view(), Json(plan.json).text() + action.type + action.body.text())
             .hex();
-    const Json payload = json_object({
-        {"type", action.type},
-        {"v", action.type == "key.add" ? 2 : 1},  // version 2 adds a service key
-        {"ledger", genesis.ledger.hex()},
-        {"id", digest.substr(0, 32)},
+    const std::uint64_t version = action.type == "key.add" ? 2 : 1;  // 2 adds a service key
+    const std::string payload = payload_of(
+        {.type = action.type, .version = version, .body = action.body.text()},
+        genesis.ledger,
+        *CommandId::from_hex(digest.substr(0, 32)),
         // Half a day of margin on both sides of the period.
-        {"not_after", until - static_cast<TimeMs>(period) * period_ms + ms_per_day / 2},
-        {"salt", digest.substr(32)},
-        {"body", action.body},
-    });
-    return ledger::sign_command(payload.text(), {});
+        until - static_cast<TimeMs>(period) * period_ms + ms_per_day / 2,
+        *Salt::from_hex(digest.substr(32))
+    );
+    return ledger::sign_command(payload, {});
 }
 
 std::size_t Document::period_at(TimeMs now) const {

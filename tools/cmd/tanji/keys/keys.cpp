@@ -275,21 +275,14 @@ struct KeyHistoryOptions {
 JsonValue::Array signed_since(Remote& remote, const KeyId& key, TimeMs since) {
     const std::string first = fmt::format("/v1/keys/{}/commands?limit=100", key.hex());
     JsonValue::Array found;
-    for (std::string target = first; !target.empty();) {
-        const auto page = remote.get_json(target);
-        const JsonValue* data = page.find("data");
-        if (data == nullptr || data->array() == nullptr) {
-            fail(Exit::unavailable, "{}{} is not a list", remote.url(), target);
-        }
-        for (const JsonValue& command : *data->array()) {
-            if (static_cast<TimeMs>(number_of(command, "time")) < since) {
-                return found;
-            }
-            found.push_back(command);
-        }
-        const std::string next = text_of(page, "next");
-        target = next.empty() ? "" : first + "&cursor=" + query_value(next);
-    }
+    const auto get = [&](const std::string& target) { return remote.get_json(target); };
+    each_page(first, get, [&](const JsonValue::Array& commands) {
+        const auto older = std::ranges::find_if(commands, [&](const JsonValue& command) {
+            return static_cast<TimeMs>(number_of(command, "time")) < since;
+        });
+        found.insert(found.end(), commands.begin(), older);
+        return older == commands.end();
+    });
     return found;
 }
 
@@ -525,15 +518,14 @@ void register_draw_key(Group& keys) {
         }
         const PublicKey drawing = ledger::draw_key_of(key).public_key();
         const std::string verifier = own_member(tool, remote);
-        const Json body = json_object({{"member", verifier}, {"key", to_base64(drawing.view())}});
+        const Draft draft = client::add_draw_key(verifier, drawing);
         if (name_attestation_method(facts.rules)) {  // the founding may have registered it
-            const auto tried =
-                ledger::sign_command(compose("draw_key.add", facts, body.text()), {});
+            const auto tried = ledger::sign_command(compose(draft, facts), {});
             if (simulate(remote, tried).code == name_of(ErrorCode::key_exists)) {
                 return tool.log_info("this is already the sampling key of " + verifier);
             }
         }
-        const auto sent = send_command(tool, remote, facts, "draw_key.add", body, send);
+        const auto sent = send_command(tool, remote, facts, draft, send);
         if (sent && sent->applied() && !send.dry_run) {
             tool.log_info(
                 "it draws from batches that come from now on. Keep this key file: it belongs to it"

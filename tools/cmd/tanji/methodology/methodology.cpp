@@ -365,8 +365,8 @@ void register_publish_methodology(Group& published) {
         }
         const auto document = read_file(file, ledger::document_bytes_max);
         unwrap(Exit::usage, ledger::read_methodology(document));
-        const Json body = json_object({{"scheme", scheme}, {"document", document}});
-        decide(tool, "methodology.publish", body, send);
+        const Draft draft = client::publish_methodology(scheme, document);
+        decide(tool, draft.type, draft.body, send);
     });
 }
 
@@ -377,7 +377,8 @@ void register_publish_factors(Group& published) {
     command.run([&](CliContext& tool) {
         const auto document = read_file(file, ledger::document_bytes_max);
         unwrap(Exit::usage, ledger::read_factor_set(document));
-        decide(tool, "factors.publish", json_object({{"document", document}}), send);
+        const Draft draft = client::publish_factors(document);
+        decide(tool, draft.type, draft.body, send);
     });
 }
 

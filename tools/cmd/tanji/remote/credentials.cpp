@@ -1,7 +1,6 @@
 #include "tools/cmd/tanji/remote/credentials.h"
 
 #include "tools/lib/base/files.h"
-#include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/present_members.h"
 
@@ -10,8 +9,6 @@
 
 namespace tanji::tools {
 namespace {
-
-constexpr std::string_view grant_type = "application/vnd.tanji.read-grant+json";
 
 std::filesystem::path holders_file(const Hash& ledger) {
     return state_folder() / "holders" / ledger.hex();
@@ -84,21 +81,6 @@ Fields member_credential(const CliContext& tool, Remote& remote) {
     return access ? std::move(access->fields) : Fields{};
 }
 
-std::string make_grant(
-    const SigningKey& key,
-    const Hash& ledger,
-    const std::string& account,
-    const std::vector<std::string>& scopes,
-    std::int64_t life_s
-) {
-    Json payload = json_object({{"ledger", ledger.hex()}, {"account", account}, {"scope", scopes}});
-    payload.add("not_after", now_ms() + life_s * 1'000);
-    const auto signature = key.sign(dsse_message(grant_type, payload.text()));
-    return fmt::format(
-        "tg1.{}.{}.{}", to_base64url(payload.text()), key.id().hex(), to_base64url(signature.view())
-    );
-}
-
 std::optional<std::string> account_of_key(const Hash& ledger, const KeyId& key) {
     const auto text = try_read_file(holders_file(ledger));
     if (!text) {
@@ -164,19 +146,7 @@ JsonValue AuthorisedReader::get(const std::string& target) {
 void AuthorisedReader::each(
     const std::string& target, const std::function<void(const JsonValue&)>& take
 ) {
-    const std::string first = target + (target.contains('?') ? "&" : "?") + "limit=500";
-    for (std::string at = first; !at.empty();) {
-        const auto page = get(at);
-        const JsonValue* data = page.find("data");
-        if (data == nullptr || data->array() == nullptr) {
-            fail(Exit::unavailable, "{}{} is not a list", remote_.url(), target);
-        }
-        for (const JsonValue& element : *data->array()) {
-            take(element);
-        }
-        const std::string next = text_of(page, "next");
-        at = next.empty() ? "" : first + "&cursor=" + query_value(next);
-    }
+    each_element(target, std::bind_front(&AuthorisedReader::get, this), take);
 }
 
 }  // namespace tanji::tools

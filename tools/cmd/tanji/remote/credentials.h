@@ -43,16 +43,6 @@ Fields member_credential(const CliContext& tool, Remote& remote);
 inline constexpr std::int64_t grant_ttl_s_max = 15 * 60;
 inline const std::vector<std::string> grant_scopes{"account", "history", "records"};
 
-// A read grant. Anyone who has this text can read the account for `life_s` seconds (docs/api.md,
-// "Reads").
-std::string make_grant(
-    const SigningKey& key,
-    const Hash& ledger,
-    const std::string& account,
-    const std::vector<std::string>& scopes,
-    std::int64_t life_s
-);
-
 // The account last remembered for this key, or nothing: no route of a node tells it. The lists are
 // in `$XDG_STATE_HOME/tanji/holders/<ledger id>`.
 std::optional<std::string> account_of_key(const Hash& ledger, const KeyId& key);

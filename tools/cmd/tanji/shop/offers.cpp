@@ -41,27 +41,16 @@ constexpr std::int64_t hold_s_min = 60;
 constexpr std::int64_t max_refund_days = 3'650;
 constexpr std::size_t max_title_bytes = 128;
 
-// The terms of an offer, as the body of a command has them.
-struct TermsDraft {
+// An offer while the options change it.
+struct TermsDraft : client::OfferTerms {
     std::string offer;
     std::string programme;
     int utc_offset_minutes = 0;
-    std::string title_zh;
-    std::string title_en;
-    Amount price = 0;
-    TimeMs opens_at = 0;
-    TimeMs closes_at = 0;
-    std::string limit = "null";  // JSON
-    std::uint64_t cooldown_s = 0;
-    std::uint64_t quantity_max = 10;
-    std::uint64_t hold_s_max = 900;
-    std::uint64_t refund_days = 7;
-    std::string terms = sha256({}).hex();
     bool pickup = true;
 };
 
 // Reads `2/day`: how many units one account can take in a day, in a month or of the offer.
-std::string read_limit(InputErrors& errors, const std::string& text) {
+client::OfferTerms::Limit read_limit(InputErrors& errors, const std::string& text) {
     constexpr std::array<std::string_view, 3> windows{"day", "month", "offer"};
     const std::size_t slash = std::min(text.find('/'), text.size());
     const auto units = parse_amount(std::string_view(text).substr(0, slash));
@@ -71,9 +60,8 @@ std::string read_limit(InputErrors& errors, const std::string& text) {
             "--limit {}: expected a number of units such as 2/day, 5/month or 1/offer, or none",
             text
         );
-        return "null";
     }
-    return fmt::format(R"({{"units":{},"window":"{}"}})", *units, window);
+    return {.units = static_cast<std::uint64_t>(units.value_or(0)), .window = window};
 }
 
 std::size_t characters_in(std::string_view text) {
@@ -125,7 +113,8 @@ void fill_terms(InputErrors& errors, const OfferTerms& options, TermsDraft& draf
         draft.price = read_count(errors, "--price", options.price);
     }
     if (!options.limit.empty()) {
-        draft.limit = options.limit == "none" ? "null" : read_limit(errors, options.limit);
+        draft.limit = options.limit == "none" ? std::nullopt
+                                              : std::optional(read_limit(errors, options.limit));
     }
     if (!options.until.empty()) {
         draft.closes_at = read_last_day(errors, options.until, draft.utc_offset_minutes);
@@ -145,8 +134,7 @@ void fill_terms(InputErrors& errors, const OfferTerms& options, TermsDraft& draf
         draft.refund_days = static_cast<std::uint64_t>(days.value_or(0));
     }
     if (!options.terms.empty()) {
-        draft.terms =
-            errors.collect([&] { return digest_of(options.terms); }).value_or(Hash{}).hex();
+        draft.terms = errors.collect([&] { return digest_of(options.terms); }).value_or(Hash{});
     }
     if (options.pickup && options.no_pickup) {
         errors.add("--pickup and --no-pickup: choose one of them");
@@ -195,22 +183,6 @@ void choose_programme(
     }
 }
 
-Json terms_json(const TermsDraft& draft) {
-    return json_object({
-        {"offer", draft.offer},
-        {"title", json_object({{"zh", draft.title_zh}, {"en", draft.title_en}})},
-        {"price", json_amount(draft.price)},
-        {"opens_at", draft.opens_at},
-        {"closes_at", draft.closes_at},
-        {"limit", Json::raw(draft.limit)},
-        {"cooldown_s", draft.cooldown_s},
-        {"quantity_max", draft.quantity_max},
-        {"hold_s_max", draft.hold_s_max},
-        {"refund_days", draft.refund_days},
-        {"terms", draft.terms},
-    });
-}
-
 // `拿铁, 200 points, 10 in stock, until 2027-12-20, with a pickup code`
 std::string summary(const CliContext& tool, const TermsDraft& draft, const std::string& stock) {
     const int zone = draft.utc_offset_minutes;
@@ -238,6 +210,7 @@ void send_terms(
     const std::string& said
 ) {
     const auto facts = fetch_ledger_info(remote);
+    command.id = new_id(now_ms());
     const auto sent = send_draft(tool, remote, facts, command, options.send);
     if (sent) {
         print_outcomes(tool, {*sent});
@@ -262,39 +235,18 @@ std::string print_terms(
     );
 }
 
-TermsDraft read_terms_of(const JsonValue& offer) {
-    TermsDraft draft;
-    const JsonValue* title = offer.find("title");
-    const JsonValue* limit = offer.find("limit");
-    draft.offer = text_of(offer, "offer");
-    draft.programme = text_of(offer, "programme");
-    draft.title_zh = title != nullptr ? text_of(*title, "zh") : "";
-    draft.title_en = title != nullptr ? text_of(*title, "en") : "";
-    draft.price = amount_of(offer, "price");
-    draft.opens_at = static_cast<TimeMs>(number_of(offer, "opens_at"));
-    draft.closes_at = static_cast<TimeMs>(number_of(offer, "closes_at"));
-    draft.limit = limit != nullptr ? to_canonical_text(*limit) : "null";
-    draft.cooldown_s = number_of(offer, "cooldown_s");
-    draft.quantity_max = number_of(offer, "quantity_max");
-    draft.hold_s_max = number_of(offer, "hold_s_max");
-    draft.refund_days = number_of(offer, "refund_days");
-    draft.terms = text_of(offer, "terms");
-    draft.pickup = flag_of(offer, "pickup");
-    return draft;
-}
-
 void publish_terms(const CliContext& tool, const OfferTerms& options) {
     InputErrors errors;
-    TermsDraft draft;
+    TermsDraft draft{};
     draft.offer = options.offer;
     if (!ledger::is_offer_id(draft.offer)) {
         errors.add("{} is not an offer: expected merchant.name", draft.offer);
     }
     errors.require(options.title, "--title");
     errors.require(options.price, "--price");
-    if (!options.stock.empty()) {
-        read_count(errors, "--stock", options.stock);
-    }
+    const auto stock = options.stock.empty()
+                           ? std::nullopt
+                           : std::optional(read_count(errors, "--stock", options.stock));
     Remote remote(tool);
     auto programmes = remote.try_list("/v1/programmes");
     auto rules = programmes ? try_call([&] { return fetch_rules(remote); })
@@ -312,48 +264,26 @@ void publish_terms(const CliContext& tool, const OfferTerms& options) {
     draft.closes_at = start_of_day(today + 366, draft.utc_offset_minutes) * tanji::ms_per_s;
     fill_terms(errors, options, draft);
     errors.verdict();
-    draft.pickup = draft.pickup && *rules >= 2;
-    Json body = terms_json(draft);
-    body.add("programme", draft.programme).add("stock", or_null(options.stock));
-    if (*rules >= 2) {
-        body.add("pickup", draft.pickup);
-    }
-    send_terms(
-        tool,
-        remote,
-        {.type = "offer.publish",
-         .version = *rules >= 2 ? 2U : 1U,
-         .id = new_id(now_ms()),
-         .body = body.text()},
-        options,
-        print_terms(tool, options, draft, tr("published"))
-    );
+    draft.pickup = draft.pickup && keep_sales(*rules);
+    const client::OfferPublish publish{draft.offer, draft, draft.programme, stock, draft.pickup};
+    const std::string said = print_terms(tool, options, draft, tr("published"));
+    send_terms(tool, remote, publish.draft(*rules), options, said);
 }
 
 void revise_terms(const CliContext& tool, const OfferTerms& options) {
     Remote remote(tool);
-    const auto offer = remote.get_json("/v1/offers/" + options.offer);
-    const auto programme = remote.get_json("/v1/programmes/" + text_of(offer, "programme"));
+    const client::Offer offer = fetch_offer(remote, options.offer);
+    const auto programme = remote.get_json("/v1/programmes/" + offer.programme);
     InputErrors errors;
-    TermsDraft draft = read_terms_of(offer);
+    TermsDraft draft{offer.terms, options.offer, offer.programme, 0, offer.pickup.value_or(false)};
     draft.utc_offset_minutes = static_cast<int>(number_of(programme, "utc_offset_minutes"));
     fill_terms(errors, options, draft);
     errors.verdict();
-    // Version 1 of the body leaves the pickup code as it is.
-    const bool changes_pickup = options.pickup || options.no_pickup;
-    Json body = terms_json(draft);
-    if (changes_pickup) {
-        body.add("pickup", draft.pickup);
-    }
+    const auto pickup =
+        options.pickup || options.no_pickup ? std::optional(draft.pickup) : std::nullopt;
+    const std::string said = print_terms(tool, options, draft, tr("revised"));
     send_terms(
-        tool,
-        remote,
-        {.type = "offer.revise",
-         .version = changes_pickup ? 2U : 1U,
-         .id = new_id(now_ms()),
-         .body = body.text()},
-        options,
-        print_terms(tool, options, draft, tr("revised"))
+        tool, remote, client::OfferRevise{draft.offer, draft, pickup}.draft(), options, said
     );
 }
 
@@ -435,8 +365,7 @@ void register_restock_offer(Group& offers) {
         if (!units || *units == 0) {
             fail("{} is not a number of units: expected a whole number, at least 1", given_units);
         }
-        const Json body = json_object({{"offer", offer}, {"units", json_amount(*units)}});
-        dispatch(tool, "offer.restock", body, send);
+        dispatch(tool, client::restock_offer(offer, *units), send);
     });
 }
 
@@ -450,7 +379,7 @@ void register_close_offer(Group& offers) {
         if (send.is_final() && !tool.confirm("Close " + offer + " for good?")) {
             fail("not closed: answer y, or add -y in a script");
         }
-        dispatch(tool, "offer.close", json_object({{"offer", offer}}), send);
+        dispatch(tool, client::close_offer(offer), send);
     });
 }
 

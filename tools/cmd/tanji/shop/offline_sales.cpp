@@ -1,5 +1,6 @@
 #include "tools/cmd/tanji/shop/offline_sales.h"
 
+#include "ledger/base/text.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
@@ -29,13 +30,6 @@ OfflineSale read_offline_sale(const std::filesystem::path& file) {
     };
 }
 
-bool has_command(const JsonValue& redemption, const std::string& command) {
-    return !command.empty() &&
-           std::ranges::any_of(list_of(redemption, "steps"), [&](const JsonValue& step) {
-               return text_of(step, "command") == command;
-           });
-}
-
 // Settles one code after the other with the same node.
 class OfflineSettler {
 public:
@@ -53,13 +47,19 @@ public:
         if (!redemption) {
             return unknown(accepted, redemption.error());
         }
-        if (has_command(*redemption, accepted.command)) {
+        if (contains(redemption->commands, accepted.command)) {
             return confirmed(accepted);
         }
-        if (text_of(*redemption, "state") != "reserved") {
+        if (redemption->state != "reserved") {
             return report(accepted, why_not(*redemption));
         }
-        const auto sent = send("redemption.confirm", 2, body_for(accepted, *redemption));
+        const client::RedemptionConfirm confirm{
+            .redemption = accepted.redemption.hex(),
+            .points = std::min(accepted.points, redemption->points),
+            .pickup = pickup_proof(*redemption, parse_presented_code(accepted.code)),
+        };
+        // Rules 1 know no offline sales, and refuse this body.
+        const auto sent = send(confirm.draft(newest_rules));
         sent.applied() ? confirmed(accepted) : report(accepted, refusal_of(sent));
     }
 
@@ -80,22 +80,8 @@ private:
         return delivered.applied();
     }
 
-    static std::string body_for(const OfflineSale& accepted, const JsonValue& redemption) {
-        const Amount reserved = amount_of(redemption, "points");
-        return confirmation_body(
-            redemption,
-            parse_presented_code(accepted.code),
-            {.points = std::min(accepted.points, reserved),
-             .voucher = {},
-             .sealed = {},
-             .invoice = {}}
-        );
-    }
-
-    Delivered send(std::string_view type, std::uint64_t version, std::string body) {
-        const Draft draft{
-            .type = type, .version = version, .id = new_id(now_ms()), .body = std::move(body)
-        };
+    Delivered send(Draft draft) {
+        draft.id = new_id(now_ms());
         const auto sent = send_draft(tool_, counter_.remote, counter_.facts, draft, {});
         return *sent;
     }
@@ -123,7 +109,7 @@ private:
     void report(const OfflineSale& accepted, const CliError& why) {
         Json body = json_object({{"redemption", accepted.redemption.hex()}});
         body.add("points", json_amount(accepted.points)).add("at", accepted.at);
-        const auto sent = send("redemption.unpaid", 1, body.text());
+        const auto sent = send({.type = "redemption.unpaid", .body = body.text()});
         if (sent.code == "time_invalid") {
             return;  // the clock of this machine is ahead: the next call reports it
         }
@@ -256,21 +242,8 @@ void settle_offline_sales(
     }
 }
 
-std::string confirmation_body(
-    const JsonValue& redemption, const PresentedCode& shown, const Confirmation& confirmation
-) {
-    const JsonValue* pickup = redemption.find("pickup");
-    const bool committed = pickup != nullptr && !text_of(*pickup, "commitment").empty();
-    const Json body = json_object({
-        {"redemption", shown.redemption.hex()},
-        {"points", json_amount(confirmation.points)},
-        // A secret without a commitment would be wrong.
-        {"pickup", or_null(shown.secret && committed ? shown.secret->hex() : "")},
-        {"voucher", or_null(confirmation.voucher)},
-        {"sealed", or_null(confirmation.sealed)},
-        {"invoice", or_null(confirmation.invoice)},
-    });
-    return body.text();
+std::string pickup_proof(const client::Redemption& redemption, const PresentedCode& shown) {
+    return shown.secret && redemption.pickup_commitment ? shown.secret->hex() : "";
 }
 
 void accept_offline(

@@ -53,15 +53,7 @@ void settle_offline_sales(
     const CliContext& tool, PosSession& counter, const OfflineSaleStore& list
 );
 
-// The body of redemption.confirm, version 2.
-struct Confirmation {
-    Amount points = 0;
-    std::string voucher;  // commitment
-    std::string sealed;
-    std::string invoice;
-};
-std::string confirmation_body(
-    const JsonValue& redemption, const PresentedCode& shown, const Confirmation& confirmation
-);
+// The secret that a confirmation presents. Empty without a commitment, because it would be wrong.
+std::string pickup_proof(const client::Redemption& redemption, const PresentedCode& shown);
 
 }  // namespace tanji::tools

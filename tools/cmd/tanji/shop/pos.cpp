@@ -45,6 +45,12 @@ std::string minute_text(TimeMs time, int utc_offset_minutes) {
     return time_of_day_text(time / tanji::ms_per_s, utc_offset_minutes, Precision::minutes);
 }
 
+// The field `title` in the user's language.
+std::string title_of(const CliContext& tool, const JsonValue& value) {
+    const JsonValue* title = value.find("title");
+    return title != nullptr ? text_of(*title, tool.language) : std::string();
+}
+
 // What became of the sale in this row.
 std::string fate_of(const CliContext& tool, const JsonValue& sale) {
     const std::string kind = text_of(sale, "kind");
@@ -289,13 +295,14 @@ PosSession open_pos(const CliContext& tool, Remote& remote) {
     return PosSession{.remote = remote, .facts = facts, .access = std::move(access)};
 }
 
-JsonValue fetch_redemption(PosSession& counter, const CommandId& redemption) {
-    return counter.remote.get_json("/v1/redemptions/" + redemption.hex(), counter.access.fields);
+client::Redemption fetch_redemption(PosSession& counter, const CommandId& redemption) {
+    const auto reply =
+        counter.remote.get_json("/v1/redemptions/" + redemption.hex(), counter.access.fields);
+    return client::read_redemption(reply, counter.facts.rules);
 }
 
-std::string title_of(const CliContext& tool, const JsonValue& value) {
-    const JsonValue* title = value.find("title");
-    return title != nullptr ? text_of(*title, tool.language) : std::string();
+client::Offer fetch_offer(Remote& remote, const std::string& offer) {
+    return client::read_offer(remote.get_json("/v1/offers/" + offer), client::first_rules);
 }
 
 std::string clock_text(TimeMs time) {
@@ -306,21 +313,19 @@ std::string clock_text(TimeMs time) {
     return today ? text.substr(date_length + 1) : text;
 }
 
-CliError why_not(const JsonValue& redemption) {
-    const std::string state = text_of(redemption, "state");
-    const auto at = [&](std::string_view member) {
-        return clock_text(static_cast<TimeMs>(number_of(redemption, member)));
-    };
+CliError why_not(const client::Redemption& redemption) {
+    const std::string& state = redemption.state;
     if (state == "expired") {
-        const std::string ended = at("hold_until");
+        const std::string ended = clock_text(redemption.hold_until);
         return make_error(Exit::refused, tr("the hold ended at {}", ended), "reservation_expired");
     }
     if (state == "released") {
         return make_error(Exit::refused, tr("the points were given back"), "redemption_state");
     }
-    const std::uint64_t till = number_of(redemption, "till");
-    const Message sold = till == 0 ? tr("sold at {}", at("sold_at"))
-                                   : tr("sold at {} by till {}", at("sold_at"), till);
+    const std::string at =
+        clock_text(redemption.sold_at.value_or(redemption.confirmed_at.value_or(0)));
+    const Message sold =
+        redemption.till ? tr("sold at {} by till {}", at, *redemption.till) : tr("sold at {}", at);
     return make_error(
         Exit::refused, state == "refunded" ? tr("{}, and refunded", sold) : sold, "redemption_state"
     );

@@ -9,6 +9,7 @@
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/lib/client/remote.h"
+#include "tools/lib/client/replies.h"
 
 #include <optional>
 #include <string>
@@ -37,13 +38,13 @@ struct PosSession {
     MemberAccess access;
 };
 PosSession open_pos(const CliContext& tool, Remote& remote);
-JsonValue fetch_redemption(PosSession& counter, const CommandId& redemption);
+client::Redemption fetch_redemption(PosSession& counter, const CommandId& redemption);
 
-// The field `title` in the user's language.
-std::string title_of(const CliContext& tool, const JsonValue& value);
+client::Offer fetch_offer(Remote& remote, const std::string& offer);
+
 // `10:42`, with the date unless it is today. In the time zone of the ledger.
 std::string clock_text(TimeMs time);
 // `sold at 10:42 by till 2`, or why else the redemption cannot be handed over any more.
-CliError why_not(const JsonValue& redemption);
+CliError why_not(const client::Redemption& redemption);
 
 }  // namespace tanji::tools

@@ -1,15 +1,14 @@
 #include "tools/cmd/tanji/shop/redemptions.h"
 
 #include "ledger/base/crypto.h"
+#include "ledger/base/text.h"
 #include "ledger/carbon/points/offer.h"
 #include "ledger/log/command.h"
-#include "ledger/state/execution/parsed_command.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/cmd/tanji/shop/pos.h"
 #include "tools/cmd/tanji/shop/secrets.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
-#include "tools/lib/client/redemptions.h"
 
 #include <algorithm>
 
@@ -46,10 +45,7 @@ Amount price_of(Remote& remote, const RedeemOptions& options) {
     if (!options.points.empty()) {
         return read_points(options.points);
     }
-    const auto offer = remote.get_json("/v1/offers/" + options.offer);
-    const auto price = parse_amount(text_of(offer, "price"));
-    const Int128 points =
-        static_cast<Int128>(price.value_or(0)) * static_cast<int>(options.quantity);
+    const Int128 points = Int128{fetch_offer(remote, options.offer).terms.price} * options.quantity;
     const auto whole = parse_amount(to_decimal(points));
     if (!whole || *whole == 0) {
         fail(Exit::unavailable, "{} does not say what {} costs", remote.url(), options.offer);
@@ -133,12 +129,10 @@ void print_state(
 // The ledger's outcome, or nothing if the command was not sent.
 using Sent = std::optional<Delivered>;
 
-Sent send_alone(
-    CliContext& tool, std::string_view type, std::string_view body, const SendOptions& send
-) {
+Sent send_alone(CliContext& tool, const Draft& draft, const SendOptions& send) {
     Remote remote(tool);
     const auto facts = fetch_ledger_info(remote);
-    auto sent = send_command(tool, remote, facts, type, body, send);
+    auto sent = send_command(tool, remote, facts, draft, send);
     if (sent) {
         print_state(tool, *sent, send);
     }
@@ -164,15 +158,6 @@ void print_handover_hint(
             voucher.commitment().hex()
         ));
     }
-}
-
-// Writes what version 2 adds to a reservation: the commitment to the pickup secret, and the key for
-// which a voucher is encrypted. Returns the pickup code.
-std::string write_pickup(Json& body, const SigningKey& key, const CommandId& redemption) {
-    const ledger::PickupCode code = pickup_code_of(key, redemption);
-    body.add("pickup", ledger::pickup_commitment(redemption, code.secret).hex());
-    body.add("box", box_key(box_secret(key, redemption)));
-    return to_text(code);
 }
 
 // Prints the outcome. As JSON, the reply has the pickup code as one more field.
@@ -207,16 +192,20 @@ void redeem(CliContext& tool, const RedeemOptions& options) {
     const auto rules = fetch_rules(remote);
     const auto keys = load_keys(tool, {});
     const CommandId id = new_id(std::max(now_ms(), facts.time));
-    Json body = json_object({{"account", account}, {"offer", options.offer}});
-    body.add("quantity", options.quantity).add("points", json_amount(points));
-    body.add("hold_s", *hold_s).add("instruction", or_null(instruction));
-    const std::string code = rules >= 2 ? write_pickup(body, keys.front(), id) : std::string();
-    const Draft draft{
-        .type = "redemption.reserve",
-        .version = rules >= 2 ? 2U : 1U,
-        .id = id,
-        .body = body.text(),
+    const ledger::PickupCode pickup = pickup_code_of(keys.front(), id);
+    const client::RedemptionReserve reserve{
+        .account = account,
+        .offer = options.offer,
+        .quantity = options.quantity,
+        .points = points,
+        .hold_s = static_cast<std::uint64_t>(*hold_s),
+        .instruction = instruction,
+        .pickup = ledger::pickup_commitment(id, pickup.secret),
+        .box = box_key(box_secret(keys.front(), id)),
     };
+    Draft draft = reserve.draft(rules);
+    draft.id = id;
+    const std::string code = keep_sales(rules) ? to_text(pickup) : std::string();
     auto reserved = send_draft(tool, remote, facts, draft, options.send);
     if (reserved) {
         print_reserved(tool, *reserved, options.send, code);
@@ -242,9 +231,8 @@ void register_release_redemption(Group& top) {
     command.run([&](CliContext& tool) {
         const auto shown = parse_presented_code(id);
         const auto instruction = digest_of(given_instruction);
-        Json body = json_object({{"redemption", shown.redemption.hex()}, {"reason", reason}});
-        body.add("instruction", or_null(instruction));
-        outcome_of(send_alone(tool, "redemption.release", body.text(), send));
+        const client::RedemptionRelease release{shown.redemption.hex(), reason, instruction};
+        outcome_of(send_alone(tool, release.draft(), send));
     });
 }
 
@@ -270,27 +258,22 @@ std::optional<OutboxEntry> unanswered_refund(const CommandId& redemption, Amount
     return std::nullopt;
 }
 
-bool refund_by_units(std::uint64_t rules) {
-    return ledger::is_known_command("redemption.refund", 2, rules);
-}
-
 // Says what the cashier may not expect of this refund. Returns whether it deserves a question.
 // `returned` is set if the refund names its units.
 bool warn_of_refund(
     const CliContext& tool,
     Remote& remote,
-    const JsonValue& sale,
+    const client::Redemption& sale,
     Amount points,
     bool returns_stock,
     std::optional<std::uint64_t> returned
 ) {
-    const Amount refunded = amount_of(sale, "refunded");
-    const Amount left = amount_of(sale, "confirmed") - refunded;
+    const Amount refunded = sale.refunded;
+    const Amount left = sale.confirmed - refunded;
     if (points > left) {
         return false;  // the ledger refuses it, and says why
     }
-    const JsonValue* voucher = sale.find("voucher");
-    const auto used = static_cast<TimeMs>(voucher != nullptr ? number_of(*voucher, "used_at") : 0);
+    const TimeMs used = sale.voucher ? sale.voucher->used_at.value_or(0) : 0;
     if (used != 0) {
         tool.log_info(tr("warning: this voucher was used at {}", clock_text(used)));
     }
@@ -299,10 +282,9 @@ bool warn_of_refund(
             "warning: {} points of this purchase were already refunded", with_separators(refunded)
         ));
     }
-    const auto offer = remote.try_json("/v1/offers/" + text_of(sale, "offer"));
-    const JsonValue* stock = offer ? offer->find("stock") : nullptr;
-    const bool has_stock = stock != nullptr && !stock->is_null();
-    const std::uint64_t units = number_of(sale, "quantity");
+    const auto offer = remote.try_json("/v1/offers/" + sale.offer);
+    const bool has_stock = offer && client::read_offer(*offer, client::first_rules).has_stock;
+    const std::uint64_t units = sale.quantity;
     if (has_stock && returned) {
         tool.log_info(
             tr("{} of {} units return to the stock; --units changes that", *returned, units)
@@ -361,33 +343,29 @@ void register_refund_redemption(Group& top) {
         }
         Remote remote(tool);
         const auto facts = fetch_ledger_info(remote);
-        // Null if this key may not read the purchase. The ledger then decides without a warning.
+        // Nothing if this key may not read the purchase. The ledger then decides without a warning.
+        const auto reply = remote.try_json(
+            "/v1/redemptions/" + shown.redemption.hex(), member_credential(tool, remote)
+        );
         const auto sale =
-            remote
-                .try_json(
-                    "/v1/redemptions/" + shown.redemption.hex(), member_credential(tool, remote)
-                )
-                .value_or(JsonValue());
+            reply ? std::optional(client::read_redemption(*reply, facts.rules)) : std::nullopt;
         const bool sends = send.is_final();
         std::optional<std::uint64_t> units;
         if (wanted) {
-            require_rules(facts, refund_by_units, Message("--units", "--units"));
+            require_rules(facts, client::refund_by_units, Message("--units", "--units"));
             units = static_cast<std::uint64_t>(*wanted);
-        } else if (refund_by_units(facts.rules) && !sale.is_null()) {
-            units = stock == "return" ? refunded_units(sale, points) : 0;
+        } else if (client::refund_by_units(facts.rules) && sale) {
+            units = stock == "return" ? sale->refunded_units(points) : 0;
         }
         const bool is_doubtful =
-            warn_of_refund(tool, remote, sale, points, stock == "return", units);
+            sale && warn_of_refund(tool, remote, *sale, points, stock == "return", units);
         if (const auto earlier =
                 sends ? unanswered_refund(shown.redemption, points) : std::nullopt) {
             const Delivered again = deliver(tool, remote, *earlier, delivery_of(send));
             save_receipt(again, send.save);
             // The node refuses a command after its time, also one that it has executed.
             const bool is_old = again.code == "command_expired";
-            const auto is_it = [&](const auto& step) {
-                return text_of(step, "command") == again.id.hex();
-            };
-            if (!is_old || std::ranges::any_of(list_of(sale, "steps"), is_it)) {
+            if (!is_old || (sale && contains(sale->commands, again.id.hex()))) {
                 tool.log_info(
                     tr("this repeats refund {}, whose answer was lost: no second refund is made",
                        again.id.hex())
@@ -402,13 +380,8 @@ void register_refund_redemption(Group& top) {
             !tool.confirm(tr("Refund it anyway?"))) {
             fail(Exit::usage, tr("nothing was refunded"));
         }
-        Json body =
-            json_object({{"redemption", shown.redemption.hex()}, {"points", json_amount(points)}});
-        (units ? body.add("units", *units) : body.add("stock", stock)).add("reason", reason);
-        const Draft draft{
-            .type = "redemption.refund", .version = units ? 2U : 1U, .body = body.text()
-        };
-        const auto sent = send_draft(tool, remote, facts, draft, send);
+        const client::RedemptionRefund refund{shown.redemption.hex(), points, units, stock, reason};
+        const auto sent = send_draft(tool, remote, facts, refund.draft(), send);
         if (sent) {
             conclude_step(tool, *sent, send);
         }
@@ -426,9 +399,8 @@ void confirm_redemption(CliContext& tool, const ConfirmOptions& options) {
     if (!options.send.dry_run) {
         write_file(options.voucher_file, voucher.to_json(), true);
     }
-    Json body = json_object({{"redemption", options.redemption}, {"points", json_amount(points)}});
-    body.add("voucher", voucher.commitment().hex());
-    const auto confirmed = send_alone(tool, "redemption.confirm", body.text(), options.send);
+    const client::RedemptionConfirm confirm{options.redemption, points, voucher.commitment()};
+    const auto confirmed = send_alone(tool, confirm.draft(client::first_rules), options.send);
     if (is_applied(confirmed, options.send)) {
         print_handover_hint(tool, options.voucher_file, voucher, *confirmed);
     }

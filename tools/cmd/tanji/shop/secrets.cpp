@@ -108,8 +108,8 @@ Voucher typed_voucher(const std::string& secret, std::string_view code) {
     return {.redemption = {}, .code = tidied, .salt = voucher_salt(secret, tidied)};
 }
 
-std::string sealed_for_holder(const JsonValue& redemption, const Voucher& voucher) {
-    const auto box = PublicKey::from_base64(text_of(redemption, "box"));
+std::string sealed_for_holder(std::string_view holder_box, const Voucher& voucher) {
+    const auto box = PublicKey::from_base64(holder_box);
     if (!box) {
         return {};
     }

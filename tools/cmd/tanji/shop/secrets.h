@@ -7,7 +7,6 @@
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/ids.h"
-#include "ledger/base/json.h"
 #include "ledger/carbon/points/pickup_code.h"
 #include "tools/cmd/terminal/cli_context.h"
 
@@ -56,7 +55,7 @@ Voucher shop_voucher(const std::string& secret, const std::string& redemption);
 Voucher typed_voucher(const std::string& secret, std::string_view code);
 
 // Encrypts salt and code for the holder's box, as base64. Empty if the redemption has no box.
-std::string sealed_for_holder(const JsonValue& redemption, const Voucher& voucher);
+std::string sealed_for_holder(std::string_view holder_box, const Voucher& voucher);
 // The code, if it was encrypted for this secret and belongs to the commitment.
 std::optional<std::string> opened_code(
     const Hash& secret, std::string_view sealed, std::string_view commitment

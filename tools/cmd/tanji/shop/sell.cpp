@@ -52,13 +52,13 @@ void print_sale(
     const CliContext& tool,
     const Delivered& sale,
     const SendOptions& send,
-    const JsonValue& redemption,
+    const client::Redemption& redemption,
     Amount points
 ) {
     const std::string goods = tool.text(
         tr("{} × {}, {} points",
-           number_of(redemption, "quantity"),
-           title_of(tool, redemption),
+           redemption.quantity,
+           tool.text(redemption.title.value()),
            with_separators(points))
     );
     if (send.dry_run) {
@@ -173,21 +173,20 @@ void sell_under_rules_1(CliContext& tool, const Sale& sale) {
 }
 
 // Refuses a code that the ledger would refuse, because its refusal would stay public.
-void check_code(const JsonValue& redemption, const PresentedCode& shown) {
-    const JsonValue* pickup = redemption.find("pickup");
-    const std::string commitment = pickup != nullptr ? text_of(*pickup, "commitment") : "";
-    if (text_of(redemption, "state") != "reserved") {
+void check_code(const client::Redemption& redemption, const PresentedCode& shown) {
+    const auto& commitment = redemption.pickup_commitment;
+    if (redemption.state != "reserved") {
         throw why_not(redemption);
     }
-    if (!shown.secret && pickup != nullptr && flag_of(*pickup, "demanded")) {
+    if (!shown.secret && redemption.demands_pickup.value()) {
         fail(
             Exit::refused,
             tr("the id alone proves nothing: scan the customer's pickup code"),
             "pickup_missing"
         );
     }
-    if (shown.secret && !commitment.empty() &&
-        ledger::pickup_commitment(shown.redemption, *shown.secret).hex() != commitment) {
+    if (shown.secret && commitment &&
+        ledger::pickup_commitment(shown.redemption, *shown.secret).hex() != *commitment) {
         fail(
             Exit::refused, tr("this is not the code of the customer who reserved"), "pickup_wrong"
         );
@@ -213,13 +212,12 @@ std::optional<Voucher> voucher_for(const Sale& sale) {
 }
 
 // Without a pickup code, anybody can show the id of a redemption.
-void print_proven(const CliContext& tool, const Sale& sale, const JsonValue& redemption) {
-    const JsonValue* pickup = redemption.find("pickup");
-    if (pickup == nullptr || text_of(*pickup, "commitment").empty() || !sale.shown.secret) {
+void print_proven(const CliContext& tool, const Sale& sale, const client::Redemption& redemption) {
+    if (pickup_proof(redemption, sale.shown).empty()) {
         tool.log_info(
             tr("nothing proves who showed this: {0} does not demand a pickup code (tanji offer "
                "revise {0} --pickup)",
-               text_of(redemption, "offer"))
+               redemption.offer)
         );
     }
 }
@@ -239,15 +237,18 @@ void print_voucher(const CliContext& tool, const Voucher& voucher, bool sealed, 
 
 // The same for a sale that the ledger had already.
 void reprint_voucher(
-    const CliContext& tool, const Sale& sale, const JsonValue& redemption, bool is_certified
+    const CliContext& tool,
+    const Sale& sale,
+    const client::Redemption& redemption,
+    bool is_certified
 ) {
-    const JsonValue* given = redemption.find("voucher");
-    if (given == nullptr || given->object() == nullptr) {
+    const auto& given = redemption.voucher;
+    if (!given) {
         return;
     }
     const auto voucher = try_call([&] { return voucher_for(sale); });
-    if (voucher && *voucher && text_of(*given, "commitment") == (*voucher)->commitment().hex()) {
-        print_voucher(tool, **voucher, !text_of(*given, "sealed").empty(), is_certified);
+    if (voucher && *voucher && given->commitment == (*voucher)->commitment().hex()) {
+        print_voucher(tool, **voucher, given->sealed.has_value(), is_certified);
     }
 }
 
@@ -265,7 +266,7 @@ std::optional<Delivered> ask_again(
     if (tool.json) {
         print_outcomes(tool, {delivered});
     } else {
-        print_sale(tool, delivered, send, redemption, amount_of(redemption, "confirmed"));
+        print_sale(tool, delivered, send, redemption, redemption.confirmed);
         reprint_voucher(tool, sale, redemption, flag_of(delivered.outcome, "certified"));
     }
     return delivered;
@@ -282,18 +283,16 @@ void sell_here(const CliContext& tool, PosSession& counter, const Sale& sale) {
     check_code(redemption, sale.shown);
     check_voucher_secret(tool);
     auto voucher = voucher_for(sale);
-    const Confirmation confirmation{
-        .points = sale.points > 0 ? sale.points : amount_of(redemption, "points"),
-        .voucher = voucher ? voucher->commitment().hex() : std::string(),
-        .sealed = voucher ? sealed_for_holder(redemption, *voucher) : std::string(),
+    const client::RedemptionConfirm confirmation{
+        .redemption = sale.shown.redemption.hex(),
+        .points = sale.points > 0 ? sale.points : redemption.points,
+        .voucher = voucher ? std::optional(voucher->commitment()) : std::nullopt,
+        .pickup = pickup_proof(redemption, sale.shown),
+        .sealed = voucher ? sealed_for_holder(redemption.box.value_or(""), *voucher) : "",
         .invoice = sale.options.invoice,
     };
-    const Draft draft{
-        .type = "redemption.confirm",
-        .version = 2,
-        .id = sale.command,
-        .body = confirmation_body(redemption, sale.shown, confirmation),
-    };
+    Draft draft = confirmation.draft(counter.facts.rules);
+    draft.id = sale.command;
     const SendOptions& send = sale.options.confirm.send;
     const auto outbox_entry = sign_draft(tool, counter.remote, counter.facts, draft, send);
     if (!outbox_entry) {
@@ -340,7 +339,7 @@ bool has_accepted(const OfflineSaleStore& list, const CommandId& redemption) {
 void sell_and_settle(CliContext& tool, const Sale& sale) {
     Remote remote(tool);
     const auto rules = fetch_rules(remote);
-    if (rules < 2) {
+    if (!keep_sales(rules)) {
         return sell_under_rules_1(tool, sale);
     }
     auto counter = open_pos(tool, remote);

@@ -16,14 +16,10 @@ namespace {
 
 // --- what the holder of an account does with a purchase ---
 
-JsonValue own_redemption(CliContext& tool, Remote& remote, const CommandId& id) {
+client::Redemption own_redemption(CliContext& tool, Remote& remote, const CommandId& id) {
     auto fields = grant_by_key(tool, remote, {}, "account");
-    return remote.get_json("/v1/redemptions/" + id.hex(), fields);
-}
-
-std::string commitment_in(const JsonValue& redemption) {
-    const JsonValue* pickup = redemption.find("pickup");
-    return pickup != nullptr ? text_of(*pickup, "commitment") : std::string();
+    const auto reply = remote.get_json("/v1/redemptions/" + id.hex(), fields);
+    return client::read_redemption(reply, client::first_rules);
 }
 
 void print_code(const CliContext& tool, const CommandId& redemption, std::string_view code) {
@@ -43,13 +39,12 @@ void register_show_voucher_code(Group& vouchers) {
         const auto keys = load_keys(tool, {});
         Remote remote(tool);
         const auto redemption = own_redemption(tool, remote, shown.redemption);
-        const JsonValue* voucher = redemption.find("voucher");
-        if (voucher == nullptr || voucher->object() == nullptr) {
+        const auto& voucher = redemption.voucher;
+        if (!voucher) {
             fail(Exit::not_found, "this redemption has no voucher");
         }
         const std::string id = shown.redemption.hex();
-        const std::string sealed = text_of(*voucher, "sealed");
-        if (sealed.empty()) {
+        if (!voucher->sealed) {
             fail(
                 Exit::not_found,
                 "the shop has not sent the code: ask for it, tanji voucher ask {}",
@@ -57,7 +52,7 @@ void register_show_voucher_code(Group& vouchers) {
             );
         }
         const auto code = opened_code(
-            box_secret(keys.front(), shown.redemption), sealed, text_of(*voucher, "commitment")
+            box_secret(keys.front(), shown.redemption), *voucher->sealed, voucher->commitment
         );
         if (!code) {
             fail(
@@ -68,14 +63,14 @@ void register_show_voucher_code(Group& vouchers) {
             );
         }
         print_code(tool, shown.redemption, *code);
-        const auto* units = redemption.find("remaining") != nullptr ? "remaining" : "quantity";
-        if (const std::uint64_t quantity = number_of(redemption, units); quantity > 1) {
+        if (const auto quantity = redemption.remaining.value_or(redemption.quantity);
+            quantity > 1) {
             tool.log_info(tr("one code for all {}, used at once", quantity));
         }
-        if (const auto used = number_of(*voucher, "used_at"); used != 0) {
-            const std::string at = clock_text(static_cast<TimeMs>(used));
+        if (voucher->used_at) {
+            const std::string at = clock_text(*voucher->used_at);
             tool.log_info(tr("used at {}", at));
-        } else if (text_of(*voucher, "release") == "waiting") {
+        } else if (voucher->release == "waiting") {
             tool.log_info(tr("the sale is not certified yet: use the code in a moment"));
         }
     });
@@ -130,7 +125,8 @@ Known find_by_code(const CliContext& tool, Remote& remote, const std::string& co
         );
     }
     known.voucher = unwrap(std::move(found));
-    known.title = title_of(tool, remote.get_json("/v1/offers/" + text_of(known.voucher, "offer")));
+    const auto terms = fetch_offer(remote, text_of(known.voucher, "offer")).terms;
+    known.title = tool.text({terms.title_en, terms.title_zh});
     return known;
 }
 
@@ -252,7 +248,7 @@ void register_send_vouchers(Group& vouchers) {
                 continue;
             }
             const auto voucher = pending_voucher(file, each);
-            const auto sealed = sealed_for_holder(each, voucher);
+            const auto sealed = sealed_for_holder(text_of(each, "box"), voucher);
             const Json body = json_object({{"redemption", redemption}, {"sealed", sealed}});
             dispatch(tool, "voucher.send", body, send);
             ++count;
@@ -277,7 +273,7 @@ void register_pickup(Group& top) {
         // A phone without a connection, or without the right to read, still has its code.
         const auto redemption =
             try_call([&] { return own_redemption(tool, remote, shown.redemption); });
-        const std::string commitment = redemption ? commitment_in(*redemption) : std::string();
+        const std::string commitment = redemption ? redemption->pickup_commitment.value_or("") : "";
         if (!redemption && redemption.error().cause == Exit::not_found) {
             throw redemption.error();
         }
@@ -288,7 +284,7 @@ void register_pickup(Group& top) {
                 shown.redemption.hex()
             );
         }
-        if (redemption && text_of(*redemption, "state") != "reserved") {
+        if (redemption && redemption->state != "reserved") {
             throw why_not(*redemption);
         }
         print_code(tool, shown.redemption, to_text(code));
