@@ -186,6 +186,23 @@ describe('rides', () => {
     await havePoints(all, 30, 70);
   });
 
+  test('a reply without the deadline of a batch is an alarm, and its correction waits', async () => {
+    const all = await riders(1);
+    const trip = all[0].trip(10);
+    await results(trip);
+    const [batch] = await issue();
+    await results(withKm(trip, 20));
+    metro.node.intercept = async ({ path }, forward) => {
+      const reply = await forward();
+      return path.endsWith(batch.id) ? { ...reply, body: { ...reply.body, correctable_until: undefined } } : reply;
+    };
+    assert.notDeepEqual(await metro.runJobs(), []);
+    await hears(/malformed Activity: correctable_until is missing/);
+    metro.node.intercept = null;
+    await issue();
+    await havePoints(all, 20);
+  });
+
   test('batches have one district and month, and heavy riders have their own', async () => {
     const all = await riders(2, { days: 30 });
     const [ann, bo] = all;

@@ -60,6 +60,20 @@ describe('shop', () => {
     assert.equal(sent().receipt.certified, true);
   });
 
+  test('a reply that lacks a field stops a new sale, and not the retry of one that was made', async () => {
+    const [made, waiting, key] = [await buyer.buy(), await buyer.buy(), { idempotencyKey: fresh() }];
+    const sale = (await confirm({ code: made.code }, key)).body;
+    shop.node.intercept = async ({ path }, forward) => {
+      const reply = await forward();
+      return path.startsWith('/v1/redemptions/') ? { ...reply, body: { ...reply.body, points: undefined } } : reply;
+    };
+    assert.deepEqual((await confirm({ code: made.code }, key)).body, sale);
+    assert.equal(refusal(await confirm({ code: waiting.code })), '503 node_unavailable');
+    await until(() => shop.log().includes('malformed Redemption: points is missing'));
+    shop.node.intercept = null;
+    await shop.ok(`/v1/redemptions/${waiting.redemption}/release`, {}, { as: 'sell' });
+  });
+
   test('a node that has accepted a grant refuses it with another payload or signature', async () => {
     const path = `/v1/redemptions/${(await sell()).redemption}`;
     const [kind, payload, key, signature] = shop.node.seen.findLast((each) => each.path === path).headers.authorization.split('.');

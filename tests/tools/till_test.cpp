@@ -103,7 +103,7 @@ TEST_F(Till, ACodeIsHandedOverOnlyWhenTheSaleIsCertified) {
     show(
         "confirmed",
         R"("till":1,"confirmed":"200","voucher":{"commitment":")" + voucher.commitment().hex() +
-            R"(","sealed":null,"used_at":null})"
+            R"(","release":"released","sealed":null,"used_at":null})"
     );
     certified = true;
     err.str("");
@@ -344,7 +344,8 @@ TEST_F(OneLineOffer, ARevisionChangesOnlyWhatIsGiven) {
         text_of_command(commands[0]),
         R"(offer.revise {"offer":"shop.latte","title":{"zh":"拿铁","en":"Latte"},"price":"250",)"
         R"("opens_at":1,"closes_at":1895221010000,"limit":{"units":2,"window":"day"},)"
-        R"("cooldown_s":0,"quantity_max":5,"hold_s_max":900,"refund_days":7,"terms":"00"})"
+        R"("cooldown_s":0,"quantity_max":5,"hold_s_max":900,"refund_days":7,"terms":")" +
+            Hash().hex() + R"("})"
     );
     EXPECT_THAT(text_of_command(commands[1]), HasSubstr(R"("price":"200")"));
     EXPECT_THAT(text_of_command(commands[1]), HasSubstr(R"("pickup":true})"));
