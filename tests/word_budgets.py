@@ -7,11 +7,11 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 72_617
+total = 72_767
 budgets = {
     # Everyone
     "README.md": 630,
-    "CHANGELOG.md": 1_680,
+    "CHANGELOG.md": 1_740,
     "docs/README.md": 165,
     "docs/concepts.md": 1_105,
     "docs/tutorial.md": 650,
@@ -63,10 +63,10 @@ budgets = {
     "docs/rules.md": 9_780,
     "docs/formats.md": 8_785,
     # Contributors
-    "docs/architecture.md": 1_615,
+    "docs/architecture.md": 1_695,
     "docs/consensus.md": 2_965,
     "docs/rationale.md": 1_520,
-    "docs/contributing.md": 1_435,
+    "docs/contributing.md": 1_445,
     "tests/ledger/rules/README.md": 805,
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 650,
