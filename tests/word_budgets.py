@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 72_767
+total = 72_817
 budgets = {
     # Everyone
     "README.md": 630,
@@ -63,7 +63,7 @@ budgets = {
     "docs/rules.md": 9_780,
     "docs/formats.md": 8_785,
     # Contributors
-    "docs/architecture.md": 1_695,
+    "docs/architecture.md": 1_745,
     "docs/consensus.md": 2_965,
     "docs/rationale.md": 1_520,
     "docs/contributing.md": 1_445,

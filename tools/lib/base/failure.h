@@ -1,6 +1,6 @@
 // The one error of the libraries and programs in tools/. A Failure is always thrown; try_call()
 // turns it into a value for callers that retry or fall back. Its cause tells a program what to do
-// about it: the command line chooses an cause status by it, and the gateway an HTTP status.
+// about it: the command line chooses an exit status by it, and the gateway an HTTP status.
 
 #pragma once
 

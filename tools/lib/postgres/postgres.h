@@ -1,6 +1,6 @@
 // The PostgreSQL connection of the gateway and the SQL replica: blocking libpq, with prepared
 // statements and binary COPY. It accepts only a server that can write, unless the address sets
-// target_session_attrs. A failure is a Failure. One that a new connection may overcome has
+// target_session_attrs. Errors throw a Failure. One that a new connection may overcome has
 // Cause::unavailable, and a server's error has its SQLSTATE as the code. No message contains the
 // password. Closing the connection rolls back its transaction and releases its locks.
 
