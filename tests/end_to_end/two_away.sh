@@ -91,6 +91,9 @@ tanji membership decide --remove 5 --key city/metro/metro.key \
     --also-key city/wallet/wallet.key --also-key city/registry/registry.key --also-key city/certco/certco.key
 stop ev
 members=(metro wallet registry certco)
+# fsck needs a snapshot, and registry writes its next one in the background.
+has_new_snapshot() { open && [ "$(metric registry snapshot_block)" -gt "$last" ]; }
+await has_new_snapshot
 await_all
 
 found metro wallet registry certco
