@@ -12,6 +12,7 @@
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/log/leaf.h"
+#include "ledger/state/store/schema.h"
 #include "ledger/view.h"
 
 #include <algorithm>
@@ -198,6 +199,7 @@ constexpr std::size_t history_page_lines = 500;
 struct Filter {
     LeafIndex first = 0;  // the first leaf at or after `from`
     LeafIndex end = 0;    // the first leaf at or after `to`
+    const std::string* type = nullptr;
 };
 
 // One line and the leaf that it belongs to.
@@ -214,7 +216,11 @@ Filter read_filter(const Request& request, const ledger::View& view) {
     const auto at = [&](std::uint64_t time) {
         return first_leaf_since(view, static_cast<TimeMs>(time));
     };
-    return {.first = from ? at(*from) : 0, .end = to ? at(*to) : view.head().size};
+    return {
+        .first = from ? at(*from) : 0,
+        .end = to ? at(*to) : view.head().size,
+        .type = request.parameter("type"),
+    };
 }
 
 // `sources` is null unless the caller asked for them.
@@ -270,6 +276,34 @@ private:
     std::optional<ledger::Leaf> leaf_;
 };
 
+// Moves `before` past at most `max` lines whose leaves have another type, and returns their number.
+// It parses nothing, and loads no row of lines.
+std::size_t skip_other_types(
+    const ledger::View& view,
+    const std::string& account,
+    const Filter& filter,
+    HistoryPosition& before,
+    std::size_t max
+) {
+    const std::string wanted = fmt::format(R"("type":"{}")", *filter.type);  // canonical
+    const std::size_t prefix = ledger::schema::history_of(account).size();
+    std::size_t skipped = 0;
+    view.scan_reverse(
+        ledger::schema::history(account, std::min(filter.first, before.first), 0),
+        ledger::schema::history(account, before.first, before.second),
+        [&](ByteView key, ByteView) {
+            const LeafIndex leaf = read_u64(key.substr(prefix));
+            const bool is_new_leaf = skipped == 0 || leaf != before.first;
+            if (is_new_leaf && view.leaf_text(leaf).value_or("").contains(wanted)) {
+                return false;
+            }
+            before = {leaf, read_u32(key.substr(prefix + sizeof leaf))};
+            return ++skipped < max;
+        }
+    );
+    return skipped;
+}
+
 // Adds lines to the page, from `before` backwards. Returns where the next page continues, if there
 // may be more.
 std::optional<HistoryPosition> read_lines(
@@ -282,10 +316,16 @@ std::optional<HistoryPosition> read_lines(
     LineSources* sources
 ) {
     for (std::size_t looked = 0; looked < lines_looked_at_max;) {
-        // One page at first, and twice as much each time that a filter leaves it short.
-        const std::size_t wanted = std::min(
-            {std::max(page.limit(), looked), history_page_lines, lines_looked_at_max - looked}
-        );
+        if (filter.type != nullptr) {
+            looked += skip_other_types(view, account, filter, before, lines_looked_at_max - looked);
+        }
+        if (looked == lines_looked_at_max) {
+            break;
+        }
+        // One page at first, and twice as much each time that `unit` leaves it short.
+        const std::size_t more = std::max(page.limit(), filter.type != nullptr ? 0 : looked);
+        const std::size_t wanted =
+            std::min({more, history_page_lines, lines_looked_at_max - looked});
         const auto places = view.history(account, before, wanted);
         for (const ledger::View::HistoryLine& position : places) {
             if (position.leaf < filter.first) {
@@ -325,8 +365,8 @@ Response list_history(Context& context, const Request& request, const ledger::Vi
         before = std::min(before, HistoryPosition{read_u64(last), read_u32(last.substr(8))});
     }
     const std::string& account = request.path_param("account");
-    const std::string* type = request.parameter("type");
-    if (type == nullptr || *type != "credit.retire") {  // retirements are never pruned
+    if (filter.type == nullptr ||
+        *filter.type != "credit.retire") {  // retirements are never pruned
         page.set_pruned_until(pruned_until(view, account, filter.first));
     }
     LineSources sources(view, context, account);

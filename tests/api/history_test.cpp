@@ -45,6 +45,20 @@ protected:
         sum += number(line, "amount");
         EXPECT_TRUE(sum == number(line, "balance")) << to_canonical_text(line);
     }
+    std::vector<JsonValue> all_lines(const std::string& query) {
+        std::vector<JsonValue> lines;
+        std::string cursor;
+        do {
+            const JsonValue page =
+                json(get("/v1/accounts/" + alice + "/history?" + query + cursor, token_));
+            for (const JsonValue& line : *page.find("data")->array()) {
+                lines.push_back(line);
+            }
+            const std::string* next = page.find("next")->string();
+            cursor = next != nullptr ? "&cursor=" + *next : "";
+        } while (!cursor.empty());
+        return lines;
+    }
     Sums balances() {
         const JsonValue shown = json(get("/v1/accounts/" + alice, token_));
         Sums sums;
@@ -60,22 +74,29 @@ protected:
 
 TEST_F(AccountHistory, AmountsSumToTheBalanceInPagesOfAnySize) {
     for (const std::string limit : {"1", "2", "3", "500"}) {
-        std::vector<JsonValue> lines;
-        std::string cursor;
-        do {
-            const JsonValue page =
-                json(get("/v1/accounts/" + alice + "/history?limit=" + limit + cursor, token_));
-            for (const JsonValue& line : *page.find("data")->array()) {
-                lines.push_back(line);
-            }
-            const std::string* next = page.find("next")->string();
-            cursor = next != nullptr ? "&cursor=" + *next : "";
-        } while (!cursor.empty());
+        const std::vector<JsonValue> lines = all_lines("limit=" + limit);
         Sums sums;
         for (auto line = lines.rbegin(); line != lines.rend(); ++line) {
             add(sums, *line);
         }
         EXPECT_EQ(sums, balances()) << limit;
+    }
+}
+
+TEST_F(AccountHistory, ATypeSelectsExactlyItsLinesInPagesOfAnySize) {
+    std::map<std::string, std::string> by_type = {{"account.close", ""}};
+    for (const JsonValue& line : all_lines("limit=500")) {
+        by_type[line.text_in("type")] += to_canonical_text(line);
+    }
+    ASSERT_GT(by_type.size(), 6U);
+    for (const auto& [type, expected] : by_type) {
+        for (const std::string limit : {"1", "2", "500"}) {
+            std::string found;
+            for (const JsonValue& line : all_lines("type=" + type + "&limit=" + limit)) {
+                found += to_canonical_text(line);
+            }
+            EXPECT_EQ(found, expected) << type << ", " << limit;
+        }
     }
 }
 

@@ -24,6 +24,8 @@ const std::set<std::string> growing_reads = {
     "getEarned",
     // It reads the same rows, because a read of a whole batch is stored once, under that batch.
     "listReads",
+    // No index has an account's lines by type, so it reads the leaf of each line that it skips.
+    "listHistory?type=account.close",
 };
 
 // Requests that do so only on cold caches.
@@ -65,6 +67,7 @@ const std::multimap<std::string, std::string> read_queries = {
     {"listEvents", "account={account}&after=now"},
     {"listEvents", "account={account}&after={before_issue}.0"},
     {"listHistory", ""},
+    {"listHistory", "type=account.close"},
     {"listHistory", "type=activity.attest"},
     {"listHistory", "type=activity.attest&expand=source"},
     {"listLeaves", "from={before_issue}"},
