@@ -799,7 +799,6 @@ void attest_all(
     std::optional<Exit> failed;
     std::string review;
     const std::vector<std::string> waiting = acceptable_batches(tool, remote);
-    remote.retry_rate_limited();
     Remote second(tool, remote);
     const auto prepare = [&](Remote& node, const std::string& batch) {
         AttestOptions named = options;
@@ -881,6 +880,9 @@ void attest(CliContext& tool, const AttestOptions& given) {
         fail("{} is not a batch id: expected 32 hexadecimal digits", given.batch);
     }
     Remote remote(tool);
+    if (given.all) {
+        remote.retry_rate_limited();
+    }
     const auto facts = fetch_ledger_info(remote);
     if (given.all) {
         return attest_all(tool, remote, facts, given);
