@@ -1,4 +1,5 @@
 // Lists of the kit, which come page by page.
+import { useMemo } from 'preact/hooks';
 import type { Page } from '../../../js/src/types.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { say, time } from '../text.js';
@@ -9,10 +10,11 @@ export type Read<T> = (where: { before: string; limit: number }) => Promise<Page
 
 const limit = 20;
 
-async function readPages<T>(read: Read<T>, pages: number): Promise<Page<T>> {
+/** Reads only the pages that `known` lacks, and adds them to it. */
+async function readPages<T>(read: Read<T>, pages: number, known: Page<T>[]): Promise<Page<T>> {
   const all: Page<T> = { data: [], next: '' };
   for (let n = 0; n < pages && all.next !== null; n += 1) {
-    const { data, ...rest } = await read({ before: all.next, limit });
+    const { data, ...rest } = (known[n] ??= await read({ before: all.next, limit }));
     all.data.push(...data);
     Object.assign(all, rest);
   }
@@ -38,7 +40,12 @@ const prunedNote = (until: string): View => html`<p class="w-aside" data-pruned>
 /** The newest lines, and a button for older ones. */
 export function Lines<T>({ name, read, version, rows, empty }: Listed<T>): View {
   const [pages, setPages] = useState(1);
-  const { value, problem } = useAnswer(name, () => told(readPages(read, pages)), version + pages);
+  const known = useMemo((): Page<T>[] => [], [name, version]);
+  const { value, problem } = useAnswer(
+    name,
+    () => told(readPages(read, pages, known)),
+    version + pages,
+  );
   if (problem) return html`<${Problems} problem=${problem} />`;
   if (!value) return Waiting();
   const end = !value.next && value.pruned_until ? prunedNote(time(value.pruned_until)) : null;
