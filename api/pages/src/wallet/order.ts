@@ -154,7 +154,7 @@ function Outcome({
           ${count(overview.points.find((each) => each.programme === programme)?.available ?? 0)}
         </span>`,
       )}
-      ${fact(say('累计减排', 'Saved so far'), say(`仍是 ${total}`, `Still ${total}`))}
+      ${fact(say('累计减排', 'Saved so far'), say(`${total}，兑换不扣减`, `${total}, not spent`))}
       ${proof?.ok &&
         fact(
           say('兑换凭证', 'Receipt'),
