@@ -7,11 +7,11 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 72_817
+total = 72_827
 budgets = {
     # Everyone
     "README.md": 630,
-    "CHANGELOG.md": 1_740,
+    "CHANGELOG.md": 1_745,
     "docs/README.md": 165,
     "docs/concepts.md": 1_105,
     "docs/tutorial.md": 650,
@@ -19,7 +19,7 @@ budgets = {
     "docs/citizens.md": 270,
     "docs/report.md": 270,
     "docs/trust.md": 1_400,
-    "docs/performance.md": 1_010,
+    "docs/performance.md": 1_015,
     "docs/capacity.md": 550,
     "docs/words.md": 750,
     # App developers
