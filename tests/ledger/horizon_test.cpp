@@ -15,9 +15,12 @@ namespace {
 
 class PrunedCity {
 public:
-    explicit PrunedCity(std::uint64_t rules = 4, std::string_view crowd = "crowd 1")
+    explicit PrunedCity(
+        std::uint64_t rules = 4, std::string_view crowd = "crowd 1", int correction_days = 30
+    )
         : script(rules) {
-        run({crowd, "use city.world", "scheme sz-ph correction_days 30", "at 2026-03-03 20:00"});
+        const std::string scheme = fmt::format("scheme sz-ph correction_days {}", correction_days);
+        run({crowd, "use city.world", scheme, "at 2026-03-03 20:00"});
     }
 
     void run(std::initializer_list<std::string_view> lines) {
@@ -187,6 +190,23 @@ TEST(Horizon, IntervalsAndCapsStayUntilTheirYearIsRefused) {
     EXPECT_EQ(city.rows(schema::all_windows), 1U);
     city.run({"at 2028-01-02 09:00", "given rideco open a2", "later 100 days", "drain"});
     EXPECT_EQ(city.rows("i") + city.rows("w") + city.rows(schema::all_known_intervals()), 0U);
+}
+
+TEST(Horizon, ABatchKeepsItsAllocationsUntilItCanNoLongerBeCorrected) {
+    PrunedCity city(4, "crowd 1", 200);
+    city.decide();
+    city.run({
+        "given szmetro submit B1 giant G1 u1 100",
+        "given verico attest B1 accept",
+        "later 100 days",
+        "drain",
+        "later 99 days",
+        "drain",
+        "see u1 allocations 1 lines 0",
+        "later 3 days",
+        "drain",
+        "see u1 allocations 0 pruned 100",
+    });
 }
 
 TEST(Horizon, ABatchThatWaitsBehindTheHorizonCanStillBeDecided) {
