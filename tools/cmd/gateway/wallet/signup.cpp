@@ -209,7 +209,7 @@ void limit_recoveries(Gateway& gateway, std::string_view counter, const std::str
 void freeze_lost(Gateway& gateway, const CosignRequest& request) {
     const std::string evidence = evidence_of(gateway, request.session);
     const std::string id = gateway.mac({"freeze", request.command.id.hex()}).substr(0, 32);
-    const client::AccountFreeze freeze{request.account, Hash::from_hex(evidence).value()};
+    const client::AccountFreeze freeze{request.account, Hash::from_hex(evidence)};
     try {
         gateway.outbox().execute("freeze " + id, request.account, [&] {
             return Submission{
