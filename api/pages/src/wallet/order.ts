@@ -154,7 +154,10 @@ function Outcome({
           ${count(overview.points.find((each) => each.programme === programme)?.available ?? 0)}
         </span>`,
       )}
-      ${fact(say('累计减排', 'Saved so far'), say(`${total}，兑换不扣减`, `${total}, not spent`))}
+      ${fact(
+        say('累计减排', 'Saved so far'),
+        say(`${total}，兑换不扣减`, `${total}, not deducted`),
+      )}
       ${proof?.ok &&
         fact(
           say('兑换凭证', 'Receipt'),
