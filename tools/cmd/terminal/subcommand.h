@@ -1,7 +1,7 @@
 // Declares subcommands and their options. It is a facade over CLI11, whose header adds five seconds
 // to the compile time of each file that includes it. Parsing only fills the options and selects an
-// action; the caller runs it afterwards. The register_*() functions at the end are the list of all
-// subcommand groups.
+// action; the caller runs it afterwards. The register_*() functions at the end are the subcommand
+// groups of `tanji`, which defines them.
 
 #pragma once
 

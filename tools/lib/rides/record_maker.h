@@ -1,8 +1,8 @@
 // Turns source rows into ledger records, and records into batch drafts. A source's user becomes a
 // pseudonymous account (HMAC-SHA-256 under the account salt), and an event becomes a deduplication
 // tag (a keyed hash under the event key), so the ledger can detect double counting without storing
-// either name. Reductions are computed with the node's own evaluator. For the whole pipeline, start
-// with import_run.h.
+// either name. Reductions are computed with the node's own evaluator. The importer and the gateway
+// both use it.
 
 #pragma once
 

@@ -1,4 +1,4 @@
-// The message catalogue of the command line. As with gettext, the English pattern stands in the
+// The message catalogue of the programs. As with gettext, the English pattern stands in the
 // source, and zh.po has its translation. A Message carries both languages until it is printed,
 // because JSON and files get English while the screen may show Chinese. Code never reads a
 // finished message: what a program has to recognise has an error code. tests/catalogue.py compares
