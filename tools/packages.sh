@@ -21,13 +21,13 @@ mutant_packages=("${simulator_packages[@]}" clang-19 lld-19 patch)
 test_packages=(
     "${deb_packages[@]}" "${simulator_packages[@]}"
     clang-19 clang-format-19 clang-tidy-19 libclang-rt-19-dev llvm-19 lld-19
-    python3 python3-seccomp systemd jq curl openssl flake8 mypy gettext zstd
+    python3 python3-cryptography python3-seccomp systemd jq curl openssl flake8 mypy gettext zstd
 )
 # What no step before the tests needs.
 story_packages=(
     golang-go golang-golang-x-mod-dev nginx haproxy prometheus 'chromium | chromium-browser' fonts-noto-cjk
     'chromium-headless-shell | chromium-browser' rclone
-    lintian man-db zsh python3-cryptography 'default-jdk-headless | openjdk-17-jdk-headless' postgresql pgbouncer
+    lintian man-db zsh 'default-jdk-headless | openjdk-17-jdk-headless' postgresql pgbouncer
     dbconfig-sqlite3 glewlwyd
 )
 # What tools/benchmark measures beside Tanji, and what its Go programs are compiled with.
