@@ -88,6 +88,9 @@ std::string scheme_json(const ledger::View& view, const ledger::Scheme& scheme) 
     write_bilingual(out, "title", scheme.title_zh, scheme.title_en);
     out.member("authority", scheme.authority)
         .member("issues", scheme.credits ? "credits" : "points-only");
+    if (scheme.grants) {
+        out.member("grants", true);
+    }
     write_texts(out, "accepts", scheme.accepts);
     out.member("reserve_ppm", static_cast<std::uint64_t>(scheme.reserve_ppm))
         .member("correction_days", static_cast<std::uint64_t>(scheme.correction_days))

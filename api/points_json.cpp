@@ -34,6 +34,21 @@ void write_cap(JsonWriter& out, std::string_view name, Amount cap) {
     }
 }
 
+void write_sponsor_and_rate(JsonWriter& out, const ledger::Programme& programme) {
+    out.member("sponsor", programme.sponsor.empty() ? "provider" : programme.sponsor)
+        .name("rate")
+        .open_object()
+        .amount_member("points", programme.rate_points)
+        .amount_member("grams", programme.rate_grams)
+        .close_object();
+}
+
+void write_earns_from(JsonWriter& out, const ledger::Programme& programme) {
+    if (programme.earns_from != 0) {
+        out.member("earns_from", to_text(civil_from_day(day_of(programme, programme.earns_from))));
+    }
+}
+
 // The signed fields in the order of the command's body, then the position in the log.
 void write_programme(JsonWriter& out, const ledger::Programme& programme) {
     out.member("ref", fmt::format("{}@{}", programme.slug, programme.version))
@@ -44,13 +59,8 @@ void write_programme(JsonWriter& out, const ledger::Programme& programme) {
     out.member("utc_offset_minutes", count(programme.utc_offset_minutes));
     write_texts(out, "schemes", programme.schemes);
     write_members(out, "earners", programme.earners);
-    out.member("sponsor", programme.sponsor.empty() ? "provider" : programme.sponsor)
-        .name("rate")
-        .open_object()
-        .amount_member("points", programme.rate_points)
-        .amount_member("grams", programme.rate_grams)
-        .close_object()
-        .member("delay_days", count(programme.delay_days))
+    write_sponsor_and_rate(out, programme);
+    out.member("delay_days", count(programme.delay_days))
         .member("validity_days", count(programme.validity_days))
         .member("expiry", programme.expires_by_month ? "month" : "day");
     write_cap(out, "cap_day", programme.cap_day);
@@ -62,9 +72,34 @@ void write_programme(JsonWriter& out, const ledger::Programme& programme) {
         .open_object()
         .member("currency", programme.currency)
         .amount_member("micro_per_point", programme.micro_per_point)
-        .close_object()
-        .member("leaf_index", programme.leaf);
+        .close_object();
+    write_earns_from(out, programme);
+    if (!programme.budgets.empty()) {
+        write_objects(out, "budgets", programme.budgets, [&](const ledger::GrantBudget& budget) {
+            out.member("member", budget.member)
+                .amount_member("day", budget.day)
+                .amount_member("month", budget.month);
+        });
+    }
+    out.member("leaf_index", programme.leaf);
     write_time(out, "time", programme.time);
+}
+
+// The newest version with today's earning terms, and those of later days in `coming`.
+void write_present_programme(
+    JsonWriter& out, const ledger::View& view, const ledger::Programme& newest
+) {
+    auto versions = versions_from(view, newest, view.head().time);
+    write_programme(out, with_earning_terms(newest, versions.front()));
+    versions.erase(versions.begin());
+    if (!versions.empty()) {
+        write_objects(out, "coming", versions, [&](const ledger::Programme& each) {
+            out.member("version", std::uint64_t{each.version});
+            write_earns_from(out, each);
+            write_sponsor_and_rate(out, each);
+            out.member("on_revoke", each.take_back ? "take_back" : "keep");
+        });
+    }
 }
 
 void write_limit(JsonWriter& out, const ledger::OfferTerms& terms) {
@@ -207,7 +242,10 @@ void write_supply(
     write_amount_or_null(out, "frozen", is_exact, supply.frozen);
     out.amount_member("redeemed", supply.redeemed);
     write_amount_or_null(out, "expired", is_exact, supply.expired);
-    write_amount_or_null(out, "revoked", is_exact, supply.revoked);
+    write_amount_or_null(out, "revoked", is_exact, supply.revoked - supply.shortfall);
+    if (is_exact && supply.shortfall > 0) {
+        out.amount_member("shortfall", supply.shortfall);
+    }
     out.member("conserved", supply.conserved());
 }
 
@@ -219,7 +257,7 @@ std::string programme_with_supply_json(
 ) {
     JsonWriter out;
     out.open_object();
-    write_programme(out, programme);
+    write_present_programme(out, view, programme);
     out.name("supply").open_object();
     write_supply(out, view, programme.slug, figures);
     out.close_object();

@@ -94,6 +94,9 @@ void write_points(JsonWriter& out, const ledger::View& view, const UsablePoints&
             .amount_member("pending", purse.pending)
             .amount_member("held", purse.held)
             .amount_member("frozen", purse.frozen);
+        if (purse.shortfall > 0) {
+            out.amount_member("shortfall", purse.shortfall);
+        }
         write_days(out, "expiring", days.expiring);
         write_days(out, "becoming_available", days.becoming_available);
     });

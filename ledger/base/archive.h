@@ -199,17 +199,20 @@ inline void CEREAL_LOAD_FUNCTION_NAME(BinaryReader& archive, Texts& value) {
 
 // --- What callers use ---
 
-// A field that newer rules add at the end of a row. It is stored only if it is not zero, so the
-// rows of older rules keep their bytes. Returns whether it is stored. REQUIRES: the row is encoded
-// alone.
-template <typename Archive, std::integral Value>
-bool trailing(Archive& archive, Value& value) {
-    bool is_stored = value != Value{};
+// Fields that newer rules add at the end of a row. They are stored up to the last one that is not
+// zero, so the rows of older rules keep their bytes. Returns whether the first one is stored.
+// REQUIRES: the row is encoded alone.
+template <typename Archive, std::integral Value, std::integral... Later>
+bool trailing(Archive& archive, Value& value, Later&... later) {
+    bool is_stored = ((value != Value{}) || ... || (later != Later{}));
     if constexpr (std::same_as<Archive, BinaryReader>) {
         is_stored = !archive.left().empty();
     }
     if (is_stored) {
         archive(value);
+        if constexpr (sizeof...(later) > 0) {
+            trailing(archive, later...);
+        }
     }
     return is_stored;
 }

@@ -147,6 +147,7 @@ enum class ErrorCode : std::uint8_t {
     draw_not_proven,
     too_many_wrong,
     crowd_too_small,
+    budget_exceeded,
     // credits
     transfer_not_allowed,
     recipient_not_allowed,

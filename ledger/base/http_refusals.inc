@@ -192,7 +192,8 @@ TANJI_CODE(key_not_found, 404, leaf, "密钥不存在", "There is no such key",
 TANJI_CODE(last_key, 409, leaf, "不能移除最后一个密钥", "The last key cannot be removed",
            "Add another key first.")
 TANJI_CODE(settler_not_independent, 403, leaf, "裁定方不独立", "The registrar is not independent",
-           "The registrar that decides may not be the account’s custodian.")
+           "The registrar that decides may not be the account’s custodian, nor the buyer of a "
+           "venue’s credits.")
 TANJI_CODE(account_not_empty, 409, leaf, "账户尚有余额", "The account is not empty",
            "`reason`: holds, credits, points.")
 
@@ -265,13 +266,15 @@ TANJI_CODE(digest_mismatch, 422, leaf, "摘要不符", "The digest does not matc
            "The digest in the header is not that of the published document.")
 TANJI_CODE(programme_not_applicable, 422, leaf, "积分计划不适用",
            "The programme does not cover this scheme or provider",
-           "The programme’s `schemes` or `earners` do not include this scheme or provider.")
+           "The programme’s `schemes` or `earners` do not include this scheme or provider. "
+           "Grants need a programme in which the member has a budget; a shop cannot have one.")
 TANJI_CODE(region_not_covered, 422, leaf, "地区不适用", "The methodology does not cover the region",
            "The header’s region is outside the methodology’s region.")
 TANJI_CODE(period_invalid, 422, leaf, "时段无效", "The period is invalid",
            "Start before end, end not in the future, both in one local year. From rules 3 on, the "
            "end may be in the next one if a record with an event ends there. Version 2 of a batch "
-           "has whole days.")
+           "has whole days. With the reason `rate_changes`, cut the batch at the day that the "
+           "detail names.")
 TANJI_CODE(records_root_mismatch, 422, leaf, "记录根不符",
            "The records do not match the signed root",
            "The records are not the ones that were signed.")
@@ -311,6 +314,9 @@ TANJI_CODE(too_many_wrong, 409, leaf, "错误记录过多", "Too many drawn reco
 TANJI_CODE(crowd_too_small, 409, leaf, "人数过少", "Too few people are behind the figures",
            "Send the records together with those of more days or districts. `reason` is `accounts` "
            "or `half`: one account has more than half.")
+TANJI_CODE(budget_exceeded, 409, leaf, "超出赠分预算", "The grants exceed the member’s budget",
+           "`reason` is `day` or `month`. The batch waits: attest it again when the next period "
+           "begins, or after the governors have raised the budget.")
 
 // --- credits
 TANJI_CODE(transfer_not_allowed, 422, leaf, "不允许转让", "This transfer is not allowed",

@@ -13,7 +13,7 @@
 namespace tanji {
 
 // The newest version that this program knows.
-inline constexpr std::uint64_t newest_rules = 4;
+inline constexpr std::uint64_t newest_rules = 5;
 // The newest version whose results never change any more. A later one is open: only ledgers for
 // trials begin with it, and governors cannot activate it.
 inline constexpr std::uint64_t closed_rules = 4;
@@ -139,6 +139,24 @@ constexpr bool vouch_for_keys(std::uint64_t rules) {
 // Rules 4: an inventory can claim certificate codes with letters, and credits of other registries.
 constexpr bool accept_outside_credits(std::uint64_t rules) {
     return rules >= 4;
+}
+
+// Rules 5: points that a revocation cannot take back become the account's shortfall, which later
+// points settle (ledger/carbon/points/lot.h).
+constexpr bool settle_shortfalls(std::uint64_t rules) {
+    return rules >= 5;
+}
+// Rules 5: members grant points without grams, within budgets (ledger/carbon/activities/grants.h).
+constexpr bool have_grants(std::uint64_t rules) {
+    return rules >= 5;
+}
+// Rules 5: a batch earns at the rate of the day on which its records ended.
+constexpr bool rate_by_activity_day(std::uint64_t rules) {
+    return rules >= 5;
+}
+// Rules 5: a venue can assign its credits to a member, if a registrar cosigns.
+constexpr bool let_venues_sell(std::uint64_t rules) {
+    return rules >= 5;
 }
 
 // --- The version that a ledger needs ---

@@ -1,5 +1,7 @@
 #include "ledger/governance/action.h"
 
+#include "ledger/base/rules.h"
+
 #include <algorithm>
 #include <array>
 
@@ -9,7 +11,8 @@ struct Action::Kind {
     std::string_view type;
     std::string_view threshold;
     Body (*read)(JsonReader& body);
-    std::uint64_t rules = 2;  // the first with which it can be proposed
+    std::uint64_t rules = 2;                     // the first with which it can be proposed
+    Body (*read_2)(JsonReader& body) = nullptr;  // version 2 of the body, from rules 5 on
 };
 
 namespace {
@@ -17,6 +20,11 @@ namespace {
 template <typename Body, typename Type>
 Body read_as(JsonReader& body) {
     return Type::read(body);
+}
+
+template <typename Body, typename Type>
+Body read_2_as(JsonReader& body) {
+    return Type::read_2(body);
 }
 
 }  // namespace
@@ -37,11 +45,19 @@ const Action::Kind* Action::find_kind(std::string_view type, std::uint64_t rules
         {"membership.decide", "membership", read_as<Body, MembershipDecide>},
         {"methodology.publish", "methodology", read_as<Body, MethodologyPublish>},
         {"methodology.withdraw", "methodology", read_as<Body, MethodologyWithdraw>},
-        {"programme.publish", "programme", read_as<Body, ProgrammePublish>},
+        {"programme.publish",
+         "programme",
+         read_as<Body, ProgrammePublish>,
+         2,
+         read_2_as<Body, ProgrammePublish>},
         {"role.end", "role", read_as<Body, EndRole>},
         {"role.grant", "role", read_as<Body, GrantRole>},
         {"role.limit", "role", read_as<Body, LimitRole>, 3},
-        {"scheme.publish", "scheme", read_as<Body, SchemePublish>},
+        {"scheme.publish",
+         "scheme",
+         read_as<Body, SchemePublish>,
+         2,
+         read_2_as<Body, SchemePublish>},
         {"scheme.review", "scheme", read_as<Body, SchemeReview>, 3},
         {"threshold.set", "", read_as<Body, ThresholdSet>},
     }};
@@ -58,10 +74,11 @@ Result<Action> Action::read(const JsonValue& action, std::uint64_t rules) {
     JsonReader in(action, "/body/action", errors);
     Action read;
     read.type_ = in.text("type", 64);
-    in.integer("v", 1, 1);
+    const Kind* kind = find_kind(read.type_, rules);
+    const bool has_version_2 = have_grants(rules) && kind != nullptr && kind->read_2 != nullptr;
+    const std::uint64_t version = in.integer("v", 1, has_version_2 ? 2 : 1);
     const JsonValue* body = in.member("body");
     in.finish();
-    const Kind* kind = find_kind(read.type_, rules);
     if (!errors.any() && kind == nullptr) {
         in.error("type", "cannot be decided by a proposal");
     }
@@ -69,7 +86,7 @@ Result<Action> Action::read(const JsonValue& action, std::uint64_t rules) {
         return errors.refusal();
     }
     JsonReader fields(*body, "/body/action/body", errors);
-    read.body_ = kind->read(fields);
+    read.body_ = version == 2 ? kind->read_2(fields) : kind->read(fields);
     fields.finish();
     if (errors.any()) {
         return errors.refusal();

@@ -124,10 +124,12 @@ bool is_registrar(const Reader& reader, std::string_view member) {
     return std::ranges::find(schemes, member, &Scheme::registrar) != schemes.end();
 }
 
-// Whether the newest version of a programme belongs to the member or is paid by it.
-bool has_programme(const Reader& reader, std::string_view member) {
-    return std::ranges::any_of(find_programmes(reader), [&](const Programme& programme) {
-        return programme.owner == member || programme.sponsor == member;
+// Whether a programme belongs to the member, or is paid by it today or on a coming day.
+bool has_programme(const Execution& execution, std::string_view member) {
+    return std::ranges::any_of(find_programmes(execution.state), [&](const Programme& programme) {
+        const auto versions = versions_from(execution.state, programme, execution.now);
+        return programme.owner == member ||
+               std::ranges::find(versions, member, &Programme::sponsor) != versions.end();
     });
 }
 
@@ -451,7 +453,7 @@ Status MemberRemove::apply(Execution& execution) const {
             ErrorCode::member_in_use, "registrar", "{} is the registrar of a scheme", member
         );
     }
-    if (has_programme(execution.state, member)) {
+    if (has_programme(execution, member)) {
         return refuse_because(
             ErrorCode::member_in_use, "programme", "{} owns or sponsors a programme", member
         );

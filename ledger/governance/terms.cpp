@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <array>
 #include <cassert>
+#include <span>
 #include <utility>
 
 namespace tanji::ledger {
@@ -36,6 +37,8 @@ constexpr std::array<std::string_view, 3> source_statuses = {
     "verified", "secondary", "platform-rule"
 };
 constexpr std::array<std::string_view, 2> issue_kinds = {"credits", "points-only"};
+// From rules 5 on, in version 2 of the body.
+constexpr std::array<std::string_view, 3> issue_kinds_2 = {"credits", "points-only", "grants"};
 constexpr std::uint64_t recovery_days_max = 30;
 
 std::vector<std::string> read_accepted(JsonReader& in) {
@@ -49,6 +52,32 @@ std::vector<std::string> read_accepted(JsonReader& in) {
         accepts.push_back(word);
     }
     return accepts;
+}
+
+Scheme read_scheme_of(JsonReader& in, std::span<const std::string_view> kinds) {
+    Scheme scheme;
+    scheme.scheme = in.slug("scheme");
+    read_bilingual(in, "title", scheme.title_en, scheme.title_zh);
+    scheme.authority = in.text("authority", 256);
+    const std::string_view issues = kinds[in.word("issues", kinds)];
+    scheme.credits = issues == "credits";
+    scheme.grants = issues == "grants";
+    scheme.accepts = read_accepted(in);
+    scheme.reserve_ppm = static_cast<std::int64_t>(in.integer("reserve_ppm", 0, 200'000));
+    scheme.correction_days = static_cast<std::int64_t>(in.integer("correction_days", 0, 36'500));
+    scheme.obligation_days = static_cast<std::int64_t>(in.integer("obligation_days", 0, 36'500));
+    if (!in.is_null("registrar")) {
+        scheme.registrar = in.slug("registrar");
+    }
+    return scheme;
+}
+
+SchemePublish read_scheme_publish(JsonReader& body, std::span<const std::string_view> kinds) {
+    SchemePublish publish;
+    publish.scheme = read_scheme_of(body, kinds);
+    publish.recovery_days =
+        static_cast<std::int64_t>(body.integer("recovery_days", 1, recovery_days_max));
+    return publish;
 }
 
 constexpr std::uint64_t people_max = 3;
@@ -67,27 +96,15 @@ std::vector<std::string_view> governed_actions(std::uint64_t rules) {
 }
 
 Scheme read_scheme(JsonReader& in) {
-    Scheme scheme;
-    scheme.scheme = in.slug("scheme");
-    read_bilingual(in, "title", scheme.title_en, scheme.title_zh);
-    scheme.authority = in.text("authority", 256);
-    scheme.credits = in.word("issues", issue_kinds) == 0;
-    scheme.accepts = read_accepted(in);
-    scheme.reserve_ppm = static_cast<std::int64_t>(in.integer("reserve_ppm", 0, 200'000));
-    scheme.correction_days = static_cast<std::int64_t>(in.integer("correction_days", 0, 36'500));
-    scheme.obligation_days = static_cast<std::int64_t>(in.integer("obligation_days", 0, 36'500));
-    if (!in.is_null("registrar")) {
-        scheme.registrar = in.slug("registrar");
-    }
-    return scheme;
+    return read_scheme_of(in, issue_kinds);
 }
 
 SchemePublish SchemePublish::read(JsonReader& body) {
-    SchemePublish publish;
-    publish.scheme = read_scheme(body);
-    publish.recovery_days =
-        static_cast<std::int64_t>(body.integer("recovery_days", 1, recovery_days_max));
-    return publish;
+    return read_scheme_publish(body, issue_kinds);
+}
+
+SchemePublish SchemePublish::read_2(JsonReader& body) {
+    return read_scheme_publish(body, issue_kinds_2);
 }
 
 Status SchemePublish::apply(Execution& execution) const {
@@ -96,7 +113,7 @@ Status SchemePublish::apply(Execution& execution) const {
         return refuse(ErrorCode::member_unknown, "no member {}", scheme.registrar);
     }
     const auto before = find_scheme(execution.state, scheme.scheme);
-    if (before && before->credits != scheme.credits) {
+    if (before && (before->credits != scheme.credits || before->grants != scheme.grants)) {
         return refuse_at(
             ErrorCode::scheme_invalid, "/body/issues", "what {} issues cannot change", scheme.scheme
         );

@@ -31,6 +31,7 @@ struct SchemePublish : PublicCommand {
     std::int64_t recovery_days = 0;
 
     static SchemePublish read(JsonReader& body);
+    static SchemePublish read_2(JsonReader& body);  // can issue grants
     Status apply(Execution& execution) const;
 };
 

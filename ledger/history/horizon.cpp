@@ -69,7 +69,8 @@ void add_to_lifetime(
     State& state, const std::string& account, const BatchRow& batch, const AllocationRow& given
 ) {
     const auto erasure = find_erasure(state, account);
-    if ((erasure && erasure->leaf > batch.leaves[1]) || (given.grams == 0 && given.points == 0)) {
+    if ((erasure && erasure->leaf > batch.leaves[1]) || batch.is_grant ||
+        (given.grams == 0 && given.points == 0)) {
         return;
     }
     const auto year =

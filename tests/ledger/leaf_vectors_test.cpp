@@ -1,5 +1,6 @@
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/account.h"
+#include "ledger/carbon/points/award.h"
 #include "ledger/carbon/points/lot.h"
 #include "ledger/carbon/points/offer.h"
 #include "ledger/log/merkle.h"

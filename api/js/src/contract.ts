@@ -73,6 +73,11 @@ export interface AccountPoints {
   pending: Amount;
   held: Amount;
   frozen: Amount;
+  /**
+   * Only there if revoked points had been spent or reserved. Later points settle it first, and
+   * `available` is 0 until then. No money is owed
+   */
+  shortfall?: Amount;
   expiring: DayPoints[];
   becoming_available: DayPoints[];
 }
@@ -1287,6 +1292,11 @@ export interface PointsSupply {
   redeemed: Amount;
   expired: Amount | null;
   revoked: Amount | null;
+  /**
+   * Revoked points that accounts have not yet settled, if there are any and the totals are
+   * exact. `revoked` leaves them out, so the other fields add up
+   */
+  shortfall?: Amount;
   conserved: boolean;
 }
 
@@ -1441,6 +1451,7 @@ export type ProblemCode =
   | 'draw_not_proven'
   | 'too_many_wrong'
   | 'crowd_too_small'
+  | 'budget_exceeded'
   | 'transfer_not_allowed'
   | 'recipient_not_allowed'
   | 'insufficient_credits'
@@ -1518,6 +1529,13 @@ export interface Programme {
   on_revoke: 'take_back' | 'keep';
   refund_grace_days: number;
   clearing: { currency: Currency; micro_per_point: Amount };
+  /**
+   * `rate`, `sponsor` and `on_revoke` apply to records that end on or after this local day.
+   * Without it, they apply to all
+   */
+  earns_from?: string;
+  /** The points that members may grant in a local day and month. Only there if there are any */
+  budgets?: { member: Slug; day: Amount; month: Amount }[];
   leaf_index: Index;
   time: Time;
 }
@@ -1557,9 +1575,10 @@ export interface ProgrammePublish {
 export type ProgrammeRef = string;
 
 /**
- * The newest version, all points of the programme, and the unbacked points of each sponsor:
- * those that were spent before they could be revoked. From rules 4 on, `unbacked` lists a
- * sponsor only for that sponsor and the programme's owner
+ * The newest version with today's `rate`, `sponsor` and `on_revoke`, all points of the
+ * programme, and the unbacked points of each sponsor: those that were spent before they could
+ * be revoked. From rules 4 on, `unbacked` lists a sponsor only for that sponsor and the
+ * programme's owner
  */
 export interface ProgrammeView {
   ref: Ref;
@@ -1581,8 +1600,23 @@ export interface ProgrammeView {
   on_revoke: 'take_back' | 'keep';
   refund_grace_days: number;
   clearing: { currency: Currency; micro_per_point: Amount };
+  /**
+   * `rate`, `sponsor` and `on_revoke` apply to records that end on or after this local day.
+   * Without it, they apply to all
+   */
+  earns_from?: string;
+  /** The points that members may grant in a local day and month. Only there if there are any */
+  budgets?: { member: Slug; day: Amount; month: Amount }[];
   leaf_index: Index;
   time: Time;
+  /** The terms of later days, in order. Only there if there are any */
+  coming?: {
+    version: number;
+    earns_from: string;
+    sponsor: 'provider' | Slug;
+    rate: { points: Amount; grams: Amount };
+    on_revoke: 'take_back' | 'keep';
+  }[];
   supply: PointsSupply;
   unbacked: { sponsor: Slug; points: Amount }[];
 }
@@ -2182,6 +2216,11 @@ export interface Scheme {
   title: Bilingual;
   authority: string;
   issues: 'credits' | 'points-only';
+  /**
+   * Only there if the scheme's batches are grants: points without grams. `issues` is then
+   * `points-only`
+   */
+  grants?: true;
   accepts: DocumentStatus[];
   reserve_ppm: Index;
   correction_days: Index;
@@ -2923,12 +2962,12 @@ export interface OfferReviseCommand {
 
 export interface ProgrammePublishCommand {
   type: 'programme.publish';
-  v: 1;
+  v: 1 | 2;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: ProgrammePublish;
+  body: ProgrammePublish | ProgrammePublish2;
 }
 
 export interface ProposalOpenCommand {
@@ -3043,12 +3082,12 @@ export interface RulesActivateCommand {
 
 export interface SchemePublishCommand {
   type: 'scheme.publish';
-  v: 1;
+  v: 1 | 2;
   ledger: Digest;
   id: Id;
   not_after: Time;
   salt: Id;
-  body: SchemePublish;
+  body: SchemePublish | SchemePublish2;
 }
 
 export interface ShopEnrolCommand {
@@ -3703,10 +3742,12 @@ export type Action =
   | { type: 'methodology.publish'; v: 1; body: MethodologyPublish }
   | { type: 'methodology.withdraw'; v: 1; body: MethodologyWithdraw }
   | { type: 'programme.publish'; v: 1; body: ProgrammePublish }
+  | { type: 'programme.publish'; v: 2; body: ProgrammePublish2 }
   | { type: 'role.end'; v: 1; body: RoleEnd }
   | { type: 'role.grant'; v: 1; body: RoleGrant }
   | { type: 'role.limit'; v: 1; body: RoleLimit }
   | { type: 'scheme.publish'; v: 1; body: SchemePublish }
+  | { type: 'scheme.publish'; v: 2; body: SchemePublish2 }
   | { type: 'scheme.review'; v: 1; body: SchemeReview }
   | { type: 'threshold.set'; v: 1; body: ThresholdSet };
 
@@ -4322,6 +4363,47 @@ export interface Earned {
   pruned?: { through: Month; grams: Amount };
 }
 
+/**
+ * From rules 5 on. Signed by governors and by the owner. `earns_from` is a future local day,
+ * and `budgets` allow grants
+ */
+export interface ProgrammePublish2 {
+  slug: Slug;
+  version: number;
+  owner: Slug;
+  title: { zh: string; en: string };
+  utc_offset_minutes: number;
+  schemes: Slug[];
+  earners: 'any' | Slug[];
+  sponsor: 'provider' | Slug;
+  rate: { points: Amount; grams: Amount };
+  delay_days: number;
+  validity_days: number;
+  expiry: 'day' | 'month';
+  cap_day: Amount | null;
+  cap_month: Amount | null;
+  merchants: 'any' | Slug[];
+  on_revoke: 'take_back' | 'keep';
+  refund_grace_days: number;
+  clearing: { currency: Currency; micro_per_point: Amount };
+  earns_from: string | null;
+  budgets: { member: Slug; day: Amount; month: Amount }[];
+}
+
+/** From rules 5 on. Signed by governors. The scheme can issue `grants` */
+export interface SchemePublish2 {
+  scheme: Slug;
+  title: { en: string; zh: string };
+  authority: string;
+  issues: 'credits' | 'points-only' | 'grants';
+  accepts: ('verified' | 'secondary' | 'platform-rule')[];
+  reserve_ppm: number;
+  correction_days: number;
+  obligation_days: number;
+  registrar: Slug | null;
+  recovery_days: number;
+}
+
 /** Each command with its body and with the `result` of the answer to it. */
 export interface Commands {
   'account.close': { body: AccountClose; result: AccountResult };
@@ -4366,7 +4448,7 @@ export interface Commands {
   'offer.publish': { body: OfferPublish | OfferPublish2; result: OfferResult };
   'offer.restock': { body: OfferRestock; result: OfferResult };
   'offer.revise': { body: OfferRevise | OfferRevise2; result: OfferResult };
-  'programme.publish': { body: ProgrammePublish; result: ProgrammeResult };
+  'programme.publish': { body: ProgrammePublish | ProgrammePublish2; result: ProgrammeResult };
   'proposal.open': { body: ProposalOpen; result: PlainResult };
   'proposal.vote': { body: ProposalVote; result: PlainResult };
   'proposal.withdraw': { body: ProposalWithdraw; result: PlainResult };
@@ -4379,7 +4461,7 @@ export interface Commands {
   'role.grant': { body: RoleGrant; result: PlainResult };
   'role.limit': { body: RoleLimit; result: PlainResult };
   'rules.activate': { body: RulesActivate; result: PlainResult };
-  'scheme.publish': { body: SchemePublish; result: PlainResult };
+  'scheme.publish': { body: SchemePublish | SchemePublish2; result: PlainResult };
   'scheme.review': { body: SchemeReview; result: PlainResult };
   'shop.enrol': { body: ShopEnrol; result: PlainResult };
   'threshold.set': { body: ThresholdSet; result: PlainResult };

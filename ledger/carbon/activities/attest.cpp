@@ -5,6 +5,7 @@
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/batch_sample.h"
+#include "ledger/carbon/activities/grants.h"
 #include "ledger/carbon/activities/issue.h"
 #include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/parties/permission.h"
@@ -66,6 +67,29 @@ Result<std::string> find_verifier(const Execution& execution, std::string_view m
         return refuse(ErrorCode::role_missing, "no verifier of {} signed", slug_of(methodology));
     }
     return *verifier;
+}
+
+// Who attests the batch: a verifier, or the grantor of grants. Refuses if there is no such batch.
+Result<std::string> find_attester(
+    const Execution& execution, const CommandId& id, const std::optional<BatchRow>& batch
+) {
+    if (batch && batch->is_grant) {
+        TRY(require_role(execution, batch->provider, Role::provider, slug_of(batch->methodology)));
+        return batch->provider;
+    }
+    if (!signer_with_role(execution, Role::verifier, {})) {
+        const bool member_signed = std::ranges::any_of(execution.signers, [](const Signer& signer) {
+            return signer.row.command;
+        });
+        return refuse(
+            member_signed ? ErrorCode::role_missing : ErrorCode::signatures_insufficient,
+            "no verifier signed"
+        );
+    }
+    if (!batch) {
+        return refuse(ErrorCode::batch_unknown, "no batch {}", id.hex());
+    }
+    return find_verifier(execution, batch->methodology);
 }
 
 // Four-eyes principle: a scheme can require a second person of the verifier to sign. A scheme that
@@ -141,7 +165,10 @@ Status check_verdict(
 }
 
 Status check_independent(
-    const Execution& execution, const std::string& verifier, const BatchRow& batch
+    const Execution& execution,
+    const std::string& verifier,
+    const CommandId& id,
+    const BatchRow& batch
 ) {
     const auto is_tied_to = [&](std::string_view member) {
         return tie_shops_to_acquirers(execution.rules)
@@ -153,7 +180,7 @@ Status check_independent(
             ErrorCode::verifier_not_independent, "{} provided the batch itself", verifier
         );
     }
-    const auto programme = find_programme(execution.state, batch.programme);
+    const auto programme = find_earning_version(execution, id, batch);
     if (programme && is_tied_to(programme->sponsor)) {
         return refuse(
             ErrorCode::verifier_not_independent, "{} owes for the points of the batch", verifier
@@ -211,24 +238,13 @@ Status execute_attestation(
     const ActivityAttest& attest, Execution& execution, const ActivityTools& tools, bool is_dry_run
 ) {
     const CommandId& batch = attest.batch;
-    if (!signer_with_role(execution, Role::verifier, {})) {
-        const bool member_signed = std::ranges::any_of(execution.signers, [](const Signer& signer) {
-            return signer.row.command;
-        });
-        return refuse(
-            member_signed ? ErrorCode::role_missing : ErrorCode::signatures_insufficient,
-            "no verifier signed"
-        );
-    }
     const auto found = find_batch(execution.state, batch);
-    if (!found) {
-        return refuse(ErrorCode::batch_unknown, "no batch {}", batch.hex());
-    }
-    TRY_ASSIGN(const auto verifier, find_verifier(execution, found->methodology));
+    TRY_ASSIGN(const auto verifier, find_attester(execution, batch, found));
     if (found->state != BatchState::submitted) {
         return refuse(ErrorCode::batch_state, "the batch is {}", name_of(found->state));
     }
-    TRY(check_independent(execution, verifier, *found));
+    TRY(found->is_grant ? check_grant_method(attest)
+                        : check_independent(execution, verifier, batch, *found));
     TRY(check_people(execution, attest, found->scheme, verifier));
     TRY(check_verdict_form(execution, attest));
     TRY_ASSIGN(auto editor, BatchEditor::find(execution, tools, batch));

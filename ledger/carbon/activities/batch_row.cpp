@@ -98,6 +98,21 @@ std::optional<BatchRow> find_batch(const Reader& reader, const CommandId& batch)
     return load<BatchRow>(reader, schema::batch(batch));
 }
 
+std::optional<Programme> find_earning_version(
+    const Execution& execution, const CommandId& id, const BatchRow& row
+) {
+    const Reader& reader = execution.state;
+    const auto newest = find_programme(reader, row.programme);
+    if (!newest || !rate_by_activity_day(execution.rules) || row.is_grant) {
+        return newest;
+    }
+    const auto correction = find_correction(reader, id);
+    const std::uint32_t inherited =
+        correction ? find_batch(reader, correction->corrects)->programme_version : 0;
+    return inherited != 0 ? *find_programme(reader, row.programme, inherited)
+                          : version_at(reader, *newest, row.earns_from);
+}
+
 std::vector<std::pair<CommandId, BatchRow>> find_batches(
     const Reader& reader,
     const std::optional<CommandId>& after,

@@ -12,6 +12,7 @@
 #include "ledger/base/time.h"
 #include "ledger/carbon/activities/commands.h"
 #include "ledger/carbon/activities/double_counting.h"
+#include "ledger/carbon/points/programme.h"
 #include "ledger/log/record.h"
 #include "ledger/state/store/overlay.h"
 
@@ -61,6 +62,12 @@ struct BatchRow {
     std::vector<LeafIndex> leaves;  // every leaf that changed it, from the submission on
     // From rules 4 on: the submission of the provider's batch that its header names in `corrects`.
     LeafIndex follows = 0;
+    // From rules 5 on. Whether points that it loses become a shortfall if they were spent: it was
+    // issued under those rules, and so was the batch that it corrects.
+    bool leaves_shortfall = false;
+    bool is_grant = false;  // its scheme issues grants (grants.h)
+    // When the earning terms of its records began. It stands for their times, which are private.
+    TimeMs earns_from = 0;
 
     template <typename Archive>
     void serialize(Archive& archive) {
@@ -73,7 +80,7 @@ struct BatchRow {
         archive(
             submitted_at, issued_at, block, position, live, counted<std::uint16_t>(leaves, 65'535)
         );
-        trailing(archive, follows);
+        trailing(archive, follows, leaves_shortfall, is_grant, earns_from);
     }
 };
 
@@ -130,6 +137,11 @@ struct AllocationRow {
 };
 
 std::optional<BatchRow> find_batch(const Reader& reader, const CommandId& batch);
+// The version of the programme whose earning terms a submitted batch gets if it is issued now. From
+// rules 5 on, that of a correction is the one of the corrected batch. Nothing without a programme.
+std::optional<Programme> find_earning_version(
+    const Execution& execution, const CommandId& id, const BatchRow& row
+);
 // Up to `limit` batches with ids above `after` for which `wanted` returns true, sorted by id.
 std::vector<std::pair<CommandId, BatchRow>> find_batches(
     const Reader& reader,
@@ -230,6 +242,7 @@ public:
     std::vector<StoredResult>& results() { return results_.records; }
     const std::vector<StoredResult>& results() const { return results_.records; }
     const Record& record(std::uint32_t index) const { return batch_->records[index]; }
+    const std::vector<Record>& records() const { return batch_->records; }
     const Methodology& methodology() const { return methodology_; }
     const std::optional<CorrectionRow>& correction() const { return correction_; }
 

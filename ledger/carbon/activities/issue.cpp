@@ -2,14 +2,17 @@
 
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/figures.h"
+#include "ledger/carbon/activities/grants.h"
 #include "ledger/carbon/activities/replacement.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/methodology/cap.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/parties/scheme.h"
-#include "ledger/carbon/points/lot.h"
+#include "ledger/carbon/points/award.h"
+#include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/programme.h"
+#include "ledger/carbon/points/sponsor_book.h"
 #include "ledger/state/store/rows.h"
 #include "ledger/state/store/schema.h"
 
@@ -142,6 +145,10 @@ void give_to_nobody(const Execution& execution, const Scheme& scheme, Allocation
     }
 }
 
+Amount awarded_in_all(const Reader& reader, std::string_view programme) {
+    return find_points(reader, programme).value_or(PointsSupply{}).awarded;
+}
+
 }  // namespace
 
 Amount reserve_of(Amount grams, std::int64_t reserve_ppm) {
@@ -151,7 +158,7 @@ Amount reserve_of(Amount grams, std::int64_t reserve_ppm) {
 // From rules 4 on, only an overflow stops an ordinary batch. The margin covers the whole tonne that
 // a figure can add to the batch's grams.
 bool may_refuse_issue(const Execution& execution, const BatchEditor& batch) {
-    if (!publish_figures(execution.rules) || batch.correction()) {
+    if (!publish_figures(execution.rules) || batch.correction() || batch.row().is_grant) {
         return true;
     }
     constexpr Amount safe = amount_max / 4;
@@ -161,9 +168,11 @@ bool may_refuse_issue(const Execution& execution, const BatchEditor& batch) {
     for (const StoredResult& result : batch.results()) {
         grams += std::max<Amount>(result.micrograms, 0) / micrograms_per_gram + 1;
     }
-    const auto programme = find_programme(state, row.programme);
+    const auto newest = find_programme(state, row.programme);
+    const auto programme =
+        newest ? std::optional(version_at(state, *newest, row.earns_from)) : std::nullopt;
     return grams > safe || (programme && points_for(*programme, grams) > safe) ||
-           find_points(state, row.programme).value_or(PointsSupply{}).awarded > safe ||
+           awarded_in_all(state, row.programme) > safe ||
            find_class(state, row.credit_class).value_or(ClassSupply{}).issued > safe ||
            find_class_figures(state, row.credit_class).value_or(ClassFigures{}).issued > safe;
 }
@@ -177,6 +186,10 @@ Status issue(
 ) {
     exclude(batch, except);
     BatchRow& row = batch.row();
+    row.leaves_shortfall = settle_shortfalls(execution.rules);
+    if (row.is_grant) {
+        return issue_grants(execution, batch, id);
+    }
     const auto scheme = find_scheme(execution.state, row.scheme);
     assert(scheme.has_value());
     Replacement replacement(execution, batch);
@@ -193,13 +206,17 @@ Status issue(
     AnonymitySet crowd;
     std::vector<FreshShare> shares;
     std::vector<std::string> unlisted;
-    // Points are awarded by the version in force now, even if the batch was submitted under an
-    // older one.
-    const auto programme =
-        row.programme.empty() ? std::nullopt : find_programme(execution.state, row.programme);
+    // Caps, delay and expiry are those of the version in force now, even if the batch was submitted
+    // under an older one.
+    const auto earning = find_earning_version(execution, id, row);
+    std::optional<Programme> programme;
+    if (earning) {
+        programme = with_earning_terms(*find_programme(execution.state, row.programme), *earning);
+    }
     const std::optional<Programme>& old_programme = replacement.old_programme();
-    const std::optional<Programme>& rated_by = old_programme ? old_programme : programme;
+    const std::optional<Programme>& rated_by = old_programme ? old_programme : earning;
     row.programme_version = rated_by ? rated_by->version : 0;
+    const Amount awarded_before = awarded_in_all(execution.state, row.programme);
     const Amount issued_before =
         find_class(execution.state, row.credit_class).value_or(ClassSupply{}).issued;
     for (const auto& [account, sum] : sums) {
@@ -251,6 +268,15 @@ Status issue(
             .held = given.held,
             .points = given.points,
         });
+    }
+    if (programme) {
+        count_for_sponsor(
+            execution,
+            row.programme,
+            sponsor_of(*programme, row.provider),
+            &SponsorPoints::awarded,
+            awarded_in_all(execution.state, row.programme) - awarded_before
+        );
     }
     row.state = BatchState::issued;
     row.issued_at = execution.now;

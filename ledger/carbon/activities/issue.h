@@ -14,7 +14,8 @@ Amount reserve_of(Amount grams, std::int64_t reserve_ppm);
 // Frees the records in `except`, and issues grams and points for all others that still count. The
 // micrograms of an account are added up and rounded down once. Sets effects.batch. Refuses with
 // `amount_overflow` if a total would become too large, and under rules 3 with `crowd_too_small`.
-// A correction also replaces its old records (replacement.h).
+// A correction also replaces its old records (replacement.h), and a batch of grants gives only
+// points (grants.h).
 Status issue(
     Execution& execution,
     const ActivityTools& tools,

@@ -3,7 +3,7 @@
 #include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/anonymity_set.h"
-#include "ledger/carbon/points/lot.h"
+#include "ledger/carbon/points/award.h"
 #include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/state/store/schema.h"

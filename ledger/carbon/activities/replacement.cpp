@@ -1,11 +1,12 @@
 #include "ledger/carbon/activities/replacement.h"
 
 #include "ledger/carbon/activities/cap_windows.h"
+#include "ledger/carbon/activities/grants.h"
 #include "ledger/carbon/activities/issue.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/scheme.h"
-#include "ledger/carbon/points/lot.h"
+#include "ledger/carbon/points/award.h"
 #include "ledger/carbon/points/points_book.h"
 #include "ledger/state/store/horizon_row.h"
 #include "ledger/state/store/schema.h"
@@ -53,6 +54,9 @@ Result<CorrectedBatch> CorrectedBatch::find(
     }
     if (row->state != BatchState::issued) {
         return refuse(ErrorCode::batch_state, "the batch is {}", name_of(row->state));
+    }
+    if (row->is_grant) {
+        return refuse_correction_of_grants();
     }
     if (!is_correctable(execution.state, *row)) {
         return refuse(
@@ -172,6 +176,7 @@ Status Replacement::replace_records(const ActivityTools& tools) {
     TRY(check_correction_period(execution_, correction));
     const auto row = find_batch(execution_.state, correction.corrects);
     assert(row.has_value());
+    batch_.row().leaves_shortfall = row->leaves_shortfall;
     if (row->programme_version != 0) {
         old_programme_ = find_programme(execution_.state, row->programme, row->programme_version);
     }
@@ -261,7 +266,12 @@ Result<Amount> Replacement::settle_points(
     const Amount total_grams = share.after.grams + grams;
     Amount points = share.before.points;
     if (total_grams < share.before.grams) {
-        const TakenBack taken = claw_back_points(execution_, old, account, points, total_grams);
+        const ClawbackTerms terms = {
+            .programme = old,
+            .provider = batch_.row().provider,
+            .leaves_shortfall = batch_.row().leaves_shortfall,
+        };
+        const TakenBack taken = claw_back_points(execution_, terms, account, points, total_grams);
         unbacked_ += taken.unbacked;
         share.after.unbacked += taken.unbacked;
         points = taken.points;

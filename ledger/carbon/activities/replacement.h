@@ -43,6 +43,7 @@ public:
     // What the correction's record inherits. Its grams are never fresh (figures.h).
     SourceMemory memory_of(std::uint32_t index) const;
     const CorrectionRow& correction() const { return correction_; }
+    bool has_programme() const { return old_.row().programme_version != 0; }
 
 private:
     // An event, or a subject with the start and the end of its interval.
@@ -71,7 +72,8 @@ public:
     Replacement(Execution& execution, BatchEditor& batch) : execution_(execution), batch_(batch) {}
 
     // Excludes the records whose old ones were revoked, replaced or erased meanwhile, and lets the
-    // others take over. Refuses with `revocation_too_late`.
+    // others take over. The correction inherits `leaves_shortfall`. Refuses with
+    // `revocation_too_late`.
     Status replace_records(const ActivityTools& tools);
     // The accounts of replaced and replacing records that have an allocation in the old batch.
     const std::map<Account, OldShare>& shares() const { return shares_; }

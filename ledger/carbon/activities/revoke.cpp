@@ -6,13 +6,15 @@
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/figures.h"
+#include "ledger/carbon/activities/grants.h"
 #include "ledger/carbon/activities/issue.h"
 #include "ledger/carbon/activities/queued_corrections.h"
 #include "ledger/carbon/activities/replacement.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/permission.h"
 #include "ledger/carbon/parties/scheme.h"
-#include "ledger/carbon/points/lot.h"
+#include "ledger/carbon/points/award.h"
+#include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/state/store/schema.h"
 
@@ -141,13 +143,22 @@ TakeBack lower_allocation(
 
 // Lowers the points that the account has from the batch to what its lower grams still earn.
 TakenBack take_points(
-    Execution& execution, const Programme& programme, const CommandId& batch, const Account& account
+    Execution& execution,
+    const Programme& programme,
+    const BatchRow& row,
+    const CommandId& batch,
+    const Account& account
 ) {
     const Bytes key = schema::allocation(account.text(), batch);
     auto given = load<AllocationRow>(execution.state, key);
     assert(given.has_value());
+    const ClawbackTerms terms = {
+        .programme = programme,
+        .provider = row.provider,
+        .leaves_shortfall = row.leaves_shortfall,
+    };
     const TakenBack taken =
-        claw_back_points(execution, programme, account, given->points, given->grams);
+        claw_back_points(execution, terms, account, given->points, given->grams);
     given->points = taken.points;
     given->unbacked += correct_atomically(execution.rules) ? taken.unbacked : 0;
     save(execution.state, key, *given);
@@ -194,7 +205,8 @@ Status correct_at_once(
     const auto programme = awarding_programme(execution, row);
     Amount unbacked = 0;
     for (const auto& [account, loss] : lost) {
-        unbacked += programme ? take_points(execution, *programme, batch, account).unbacked : 0;
+        unbacked +=
+            programme ? take_points(execution, *programme, row, batch, account).unbacked : 0;
     }
     if (unbacked > 0) {
         const std::string sponsor = sponsor_of(*programme, row.provider);
@@ -225,7 +237,7 @@ Status correct_in_private(
             each.spent = take.held - each.held;
         }
         if (programme) {
-            each.unbacked = take_points(execution, *programme, batch, account).unbacked;
+            each.unbacked = take_points(execution, *programme, row, batch, account).unbacked;
         }
         corrected.emplace(account, each);
     }
@@ -291,6 +303,13 @@ Status ActivityRevoke::apply(Execution& execution, const ActivityTools& tools) c
         .id = batch,
         .state = std::string(name_of(editor.row().state)),
     };
+    if (found->is_grant) {
+        for (const auto& [account, loss] : lost) {
+            revoke_grants(execution, *found, batch, account, loss.micrograms);
+        }
+        editor.save_changes();
+        return {};
+    }
     const CorrectionTerms terms = {
         .credits = scheme->credits,
         .reserve_ppm = scheme->credits ? reserve_ppm_at(execution.state, *scheme, issued) : 0,

@@ -13,6 +13,7 @@
 #include "ledger/carbon/activities/cap_windows.h"
 #include "ledger/carbon/activities/commands.h"
 #include "ledger/carbon/activities/double_counting.h"
+#include "ledger/carbon/activities/grants.h"
 #include "ledger/carbon/activities/replacement.h"
 #include "ledger/carbon/credits/book.h"
 #include "ledger/carbon/parties/account.h"
@@ -43,11 +44,12 @@ public:
     Status check_provider() const;
     Status find_corrected();
     Status find_documents();
-    Status check_programme() const;
+    Status check_programme();
     Status check_obligation() const;
     Status check_period() const;
     Status check_horizon() const;
     Status check_records();
+    Status find_earning_terms();
     Status evaluate();
     Status check_totals() const;
     void count();
@@ -77,6 +79,9 @@ private:
     const DecodedBatch& batch_;
     Evaluator* evaluator_ = nullptr;
     std::optional<CorrectedBatch> corrected_;
+    std::optional<Programme> programme_;  // the newest version
+    bool is_grant_ = false;
+    TimeMs earns_from_ = 0;
     std::set<UserId> unknown_;
     std::set<UserId> closed_;
     std::vector<Evaluated> evaluated_;
@@ -211,6 +216,8 @@ void BatchSubmission::store() {
         .block = execution_.block,
         .position = execution_.position,
         .leaves = {execution_.leaf},
+        .is_grant = is_grant_,
+        .earns_from = earns_from_,
     };
     if (header_.corrects && correct_atomically(execution_.rules)) {
         const auto old = find_batch(execution_.state, *header_.corrects);
@@ -344,16 +351,21 @@ Status BatchSubmission::find_documents() {
     return {};
 }
 
-Status BatchSubmission::check_programme() const {
+Status BatchSubmission::check_programme() {
+    is_grant_ = find_scheme(execution_.state, header_.scheme)->grants;
+    TRY(is_grant_ ? check_grant_header(header_) : Status());
     TRY(corrected_ ? corrected_->check_terms(header_, methodology()) : Status());
     if (!header_.programme) {
         return {};
     }
-    const auto programme = find_programme(execution_.state, *header_.programme);
-    if (!programme) {
+    programme_ = find_programme(execution_.state, *header_.programme);
+    if (!programme_) {
         return refuse(ErrorCode::programme_unknown, "no programme {}", *header_.programme);
     }
-    if (!may_earn(*programme, header_.scheme, header_.provider)) {
+    if (is_grant_ && contains(programme_->schemes, header_.scheme)) {
+        return check_has_budget(*programme_, header_.provider);
+    }
+    if (!may_earn(*programme_, header_.scheme, header_.provider)) {
         return refuse(
             ErrorCode::programme_not_applicable,
             "points of {} cannot be earned in {} with {}",
@@ -519,6 +531,28 @@ Status BatchSubmission::check_records() {
     return {};
 }
 
+// All records must end under one version. Otherwise a month's file that ends on a day of double
+// points would pay double. Grants have no rate, and a correction keeps the terms of its batch.
+Status BatchSubmission::find_earning_terms() {
+    if (!programme_ || programme_->earns_from == 0 || is_grant_ ||
+        (corrected_ && corrected_->has_programme())) {
+        return {};
+    }
+    const auto [first, last] = std::ranges::minmax_element(batch_.records, {}, &Record::end);
+    earns_from_ = version_at(execution_.state, *programme_, last->end * ms_per_s).earns_from;
+    if (first->end * ms_per_s < earns_from_) {
+        return refuse_because(
+            ErrorCode::period_invalid,
+            "rate_changes",
+            "the terms of {} change on {}: send the records that end before that day in a batch of "
+            "their own",
+            programme_->slug,
+            to_text(civil_from_day(day_of(*programme_, earns_from_)))
+        );
+    }
+    return {};
+}
+
 Status BatchSubmission::evaluate() {
     TRY_ASSIGN(auto evaluated, evaluate_records(*evaluator_, batch_.records));
     evaluated_ = std::move(evaluated);
@@ -583,6 +617,7 @@ Status ActivitySubmit::apply(Execution& execution, const ActivityTools& tools) c
              +[](BatchSubmission& s) { return s.check_period(); },
              +[](BatchSubmission& s) { return s.check_horizon(); },
              +[](BatchSubmission& s) { return s.check_records(); },
+             +[](BatchSubmission& s) { return s.find_earning_terms(); },
              +[](BatchSubmission& s) { return s.evaluate(); },
              +[](BatchSubmission& s) { return s.check_totals(); },
          }) {

@@ -1,6 +1,7 @@
 #include "ledger/carbon/activities/unbacked_offset.h"
 
-#include "ledger/carbon/points/lot.h"
+#include "ledger/carbon/points/award.h"
+#include "ledger/carbon/points/points_book.h"
 #include "ledger/state/store/schema.h"
 
 #include <algorithm>

@@ -1,7 +1,8 @@
 // Offsets unbacked points (docs/rules.md, "Replacement"). An allocation remembers the points that
 // its account lost and could not give back. A batch that names the old one in `corrects` counts
 // them as paid, so a ride that is lowered and raised again, or revoked and sent with another date,
-// earns its points once. Other batches ignore them: an account never owes points.
+// earns its points once. Other batches ignore them. Batches of rules 5 have no unbacked points,
+// because they leave a shortfall instead (ledger/carbon/points/lot.h).
 
 #pragma once
 

@@ -55,6 +55,40 @@ CreditLocation held_by(const Account& account) {
 
 constexpr std::array<std::string_view, 2> assign_purposes = {"assign", "donate"};
 
+// A venue also holds citizens' donations, which the ledger cannot tell from its own savings. So a
+// registrar checks each sale, and has to be independent of the buyer and the venue's custodian.
+Status require_registrar_of_sale(const Execution& execution, const CreditAssign& sale) {
+    const Reader& reader = execution.state;
+    const std::string scheme = part_of(sale.credit_class, ClassPart::scheme);
+    const std::string custodian = custodian_of(reader, *find_account(reader, sale.account.text()));
+    std::string involved;
+    for (const Signer& signer : execution.signers) {
+        const std::string& name = signer.row.owner;
+        const auto member = signer.row.command ? find_member(reader, name) : std::nullopt;
+        if (!member || member->grant(Role::registrar, scheme, execution.now) == nullptr) {
+            continue;
+        }
+        if (!are_affiliated(reader, name, sale.to.text()) &&
+            !are_affiliated(reader, name, custodian)) {
+            return {};
+        }
+        involved = name;
+    }
+    if (execution.assume_signed) {
+        return {};
+    }
+    if (!involved.empty()) {
+        return refuse(
+            ErrorCode::settler_not_independent, "{} is the buyer or the venue's custodian", involved
+        );
+    }
+    return refuse(
+        ErrorCode::signatures_insufficient,
+        "a venue sells credits only if a registrar of {} signs",
+        scheme
+    );
+}
+
 constexpr std::array<std::string_view, 1> cancel_reasons = {"obligation"};
 
 // The governors can pay the debt of a suspended member with its own credits.
@@ -129,10 +163,17 @@ void CreditAssign::write_public(
 
 Status CreditAssign::apply(Execution& execution) const {
     TRY(require_own_account(execution, account, instructed));
-    if (!names_user(execution.state, account)) {
+    const bool from_user = names_user(execution.state, account);
+    if (!from_user && (account.is_member() || !let_venues_sell(execution.rules))) {
         return refuse(ErrorCode::account_unknown, "{} is not a user's account", account.text());
     }
     TRY(require_account(execution, to));
+    if (!from_user && purpose != "assign") {
+        return refuse(
+            ErrorCode::recipient_not_allowed,
+            "a venue can assign grams to a member, but not donate them"
+        );
+    }
     const bool to_venue = !to.is_member() && !names_user(execution.state, to);
     if (purpose == "assign" ? !to.is_member() : !to_venue) {
         return refuse(
@@ -151,6 +192,7 @@ Status CreditAssign::apply(Execution& execution) const {
         );
     }
     TRY(require_class(execution, credit_class));
+    TRY(from_user ? Status() : require_registrar_of_sale(execution, *this));
     TRY(require_held(execution, account, credit_class, amount));
     return post_credits(execution, credit_class, held_by(account), held_by(to), amount);
 }

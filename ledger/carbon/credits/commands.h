@@ -29,7 +29,8 @@ struct CreditTransfer {
     Status apply(Execution& execution) const;
 };
 
-// A user gives grams to a member (归集) or to a venue (捐赠).
+// A user gives grams to a member (归集) or to a venue (捐赠). From rules 5 on, a venue can sell its
+// grams to a member.
 struct CreditAssign {
     Account account;
     Account to;

@@ -94,6 +94,13 @@ Status MethodologyPublish::apply(Execution& execution) const {
             "no methodology can be called inventory: the role of verifiers for inventories is"
         );
     }
+    if (of_scheme->grants && methodology.net) {
+        return refuse_because(
+            ErrorCode::methodology_invalid,
+            "document_malformed",
+            "a methodology for grants cannot carry losses over"
+        );
+    }
     TRY(require_next_version(execution, schema::all_methodologies, methodology.ref));
     if (!of_scheme->accepts_status(name_of(methodology.status))) {
         return refuse(

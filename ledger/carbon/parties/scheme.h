@@ -27,6 +27,8 @@ struct Scheme {
     std::int64_t correction_days = 0;  // days after issue in which a batch can be revoked
     std::int64_t obligation_days = 0;  // days until a debtor cannot submit
     std::string registrar;             // member, or empty
+    // From rules 5 on: its records are grants of points, and have no grams. Implies !credits.
+    bool grants = false;
 
     bool accepts_status(std::string_view status) const;
 
@@ -34,6 +36,7 @@ struct Scheme {
     void serialize(Archive& archive) {
         archive(text(scheme), text(title_en), text(title_zh), text(authority), credits);
         archive(texts(accepts), reserve_ppm, correction_days, obligation_days, text(registrar));
+        trailing(archive, grants);
     }
 };
 

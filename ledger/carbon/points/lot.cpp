@@ -4,6 +4,7 @@
 #include "ledger/base/rules.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/carbon/parties/anonymity_set.h"
+#include "ledger/carbon/points/sponsor_book.h"
 #include "ledger/state/store/schema.h"
 
 #include <algorithm>
@@ -104,12 +105,47 @@ Account purse_owner(const LotId& lot) {
     return lot.is_set_aside() ? *Account::parse(lot.sponsor.substr(1)) : lot.account;
 }
 
-// Posts points that were awarded before, which cannot overflow.
-void move_points(
+// Posts points of the lot, and counts those that leave its sponsor's books. Returns how many of
+// them settled a shortfall.
+Result<Amount> post_from_lot(
     Execution& execution, const LotId& lot, PointsBucket from, PointsBucket to, Amount points
 ) {
-    const auto posted = post_points(execution, lot.programme, purse_owner(lot), from, to, points);
-    assert(posted.has_value());
+    TRY_ASSIGN(
+        const auto settled,
+        post_points(execution, lot.programme, purse_owner(lot), from, to, points)
+    );
+    if (!lot.is_set_aside()) {
+        const bool expires = to == PointsBucket::expired;
+        count_for_sponsor(
+            execution,
+            lot.programme,
+            lot.sponsor,
+            expires ? &SponsorPoints::expired : &SponsorPoints::taken,
+            expires || to == PointsBucket::revoked ? points : settled
+        );
+    }
+    return settled;
+}
+
+// The same for points that were awarded before, which cannot overflow.
+Amount move_points(
+    Execution& execution, const LotId& lot, PointsBucket from, PointsBucket to, Amount points
+) {
+    const auto settled = post_from_lot(execution, lot, from, to, points);
+    assert(settled.has_value());
+    return *settled;
+}
+
+// Expires points that were not available. They settle a shortfall first.
+void settle_or_expire(Execution& execution, const LotId& lot, PointsBucket from, Amount points) {
+    const Purse purse = find_purse(execution.state, purse_owner(lot), lot.programme);
+    const Amount settled = std::min(points, purse.shortfall);
+    if (settled > 0) {
+        move_points(execution, lot, from, PointsBucket::available, settled);
+    }
+    if (points > settled) {
+        move_points(execution, lot, from, PointsBucket::expired, points - settled);
+    }
 }
 
 // Moves points to the unspendable lot with the same expiry. `available_at` counts if they are
@@ -132,12 +168,12 @@ void set_aside(
 // Returns points from a redemption to their lot, or to expired if the lot has expired.
 void put_back(Execution& execution, const LotId& id, PointsBucket from, Amount points) {
     if (execution.now >= id.expires_at) {
-        move_points(execution, id, from, PointsBucket::expired, points);
+        settle_or_expire(execution, id, from, points);
         return;
     }
-    move_points(execution, id, from, PointsBucket::available, points);
+    const Amount settled = move_points(execution, id, from, PointsBucket::available, points);
     LotEditor editor(execution.state, id);
-    editor.lot().available += points;
+    editor.lot().available += points - settled;
     editor.save_changes();
 }
 
@@ -151,29 +187,6 @@ Lots lots_in(const Reader& reader, const Bytes& prefix) {
         return true;
     });
     return lots;
-}
-
-// The account's purse, with the awards of today and this month. Older awards do not count towards
-// the caps.
-Purse purse_of_today(
-    const Execution& execution, const Programme& programme, const Account& account
-) {
-    Purse purse = find_purse(execution.state, account, programme.slug);
-    const Day today = day_of(programme, execution.now);
-    if (purse.day != today) {
-        purse.day = today;
-        purse.awarded_day = 0;
-    }
-    const Month this_month = month_of(programme, execution.now);
-    if (purse.month != this_month) {
-        purse.month = this_month;
-        purse.awarded_month = 0;
-    }
-    return purse;
-}
-
-Int128 lowered(Int128 wanted, Amount cap, Amount awarded) {
-    return cap == no_cap ? wanted : std::clamp<Int128>(Int128{cap} - awarded, 0, wanted);
 }
 
 }  // namespace
@@ -240,10 +253,12 @@ Status award(Execution& execution, const Programme& programme, const LotId& lot,
     const TimeMs ready = available_at(programme, execution.now);
     const bool at_once = ready <= execution.now;
     const auto to = at_once ? PointsBucket::available : PointsBucket::pending;
-    TRY(post_points(execution, lot.programme, lot.account, PointsBucket::awarded, to, points));
+    TRY_ASSIGN(
+        const auto settled, post_from_lot(execution, lot, PointsBucket::awarded, to, points)
+    );
     LotEditor editor(execution.state, lot);
     if (at_once) {
-        editor.lot().available += points;
+        editor.lot().available += points - settled;
     } else {
         editor.add_pending(ready, points);
     }
@@ -345,6 +360,42 @@ Amount take_back(
     return points - missing;
 }
 
+void take_back_in_full(
+    Execution& execution,
+    const Account& account,
+    std::string_view programme,
+    std::string_view sponsor,
+    Amount points
+) {
+    if (points == 0) {
+        return;
+    }
+    for (const auto& [id, lot] : lots_of(execution.state, account, programme)) {
+        if (execution.now >= id.expires_at) {
+            expire(execution, id);
+        }
+    }
+    const Amount missing = points - take_back(execution, account, programme, points);
+    Purse purse = find_purse(execution.state, account, programme);
+    const Amount covered = std::min(missing, purse.lapsed);
+    if (covered > 0) {
+        purse.lapsed -= covered;
+        save(execution.state, schema::purse(account.text(), programme), purse);
+    }
+    if (missing > covered) {
+        const auto posted = post_points(
+            execution,
+            programme,
+            account,
+            PointsBucket::available,
+            PointsBucket::revoked,
+            missing - covered
+        );
+        assert(posted.has_value());
+    }
+    count_for_sponsor(execution, programme, sponsor, &SponsorPoints::revoked, points - covered);
+}
+
 void give_up(Execution& execution, const Lots& lots) {
     for (const auto& [id, lot] : lots) {
         if (books_at_once(execution)) {
@@ -370,9 +421,10 @@ void mature(Execution& execution, const LotId& lot, TimeMs available_at) {
     assert(part != editor.lot().pending.end());
     const Amount points = part->points;
     editor.remove_pending(part);
-    editor.lot().available += points;
+    const Amount settled =
+        move_points(execution, lot, PointsBucket::pending, PointsBucket::available, points);
+    editor.lot().available += points - settled;
     editor.save_changes();
-    move_points(execution, lot, PointsBucket::pending, PointsBucket::available, points);
 }
 
 void expire(Execution& execution, const LotId& lot) {
@@ -382,69 +434,11 @@ void expire(Execution& execution, const LotId& lot) {
     editor.clear();
     editor.save_changes();
     if (pending > 0) {
-        move_points(execution, lot, PointsBucket::pending, PointsBucket::expired, pending);
+        settle_or_expire(execution, lot, PointsBucket::pending, pending);
     }
     if (available > 0) {
         move_points(execution, lot, PointsBucket::available, PointsBucket::expired, available);
     }
-}
-
-std::string sponsor_of(const Programme& programme, std::string_view provider) {
-    return programme.sponsor.empty() ? std::string(provider) : programme.sponsor;
-}
-
-Result<Amount> award_points(
-    Execution& execution,
-    const Programme& programme,
-    std::string_view provider,
-    const Account& account,
-    Amount grams
-) {
-    const Purse before = purse_of_today(execution, programme, account);
-    Int128 earned = points_for(programme, grams);
-    earned = lowered(earned, programme.cap_day, before.awarded_day);
-    earned = lowered(earned, programme.cap_month, before.awarded_month);
-    if (earned > amount_max) {
-        return refuse(ErrorCode::amount_overflow, "the points would be out of range");
-    }
-    const auto points = static_cast<Amount>(earned);
-    if (points == 0) {
-        return 0;
-    }
-    const LotId lot = {
-        .account = account,
-        .programme = programme.slug,
-        .expires_at = expires_at(programme, execution.now),
-        .sponsor = sponsor_of(programme, provider),
-    };
-    TRY(award(execution, programme, lot, points));
-    if (publish_figures(execution.rules) && before.awarded_month == 0) {
-        count_earner(execution.state, programme.slug, before.month);
-    }
-    Purse purse = find_purse(execution.state, account, programme.slug);
-    purse.day = before.day;
-    purse.awarded_day = before.awarded_day + points;
-    purse.month = before.month;
-    purse.awarded_month = before.awarded_month + points;
-    save(execution.state, schema::purse(account.text(), programme.slug), purse);
-    return points;
-}
-
-TakenBack claw_back_points(
-    Execution& execution,
-    const Programme& programme,
-    const Account& account,
-    Amount points,
-    Amount grams
-) {
-    if (!programme.take_back) {
-        return {.points = points};
-    }
-    const auto retained =
-        static_cast<Amount>(std::min<Int128>(points, points_for(programme, grams)));
-    const Amount wanted = points - retained;
-    const Amount taken = take_back(execution, account, programme.slug, wanted);
-    return {.points = retained, .unbacked = wanted - taken};
 }
 
 }  // namespace tanji::ledger

@@ -1,7 +1,11 @@
-// Lots (份额): the points of one account with the same expiry and sponsor. This module awards
-// points up to the programme's caps, holds, returns, matures and expires them, and claws them back
-// after a revocation. Lots are stored in the order in which they are spent: first expiring first
-// out (FEFO), then by sponsor in bytewise order. programme.h says when points expire.
+// Lots (份额): the points of one account with the same expiry and sponsor. This module adds
+// points, holds, returns, matures and expires them, and takes them back after a revocation. Lots
+// are stored in the order in which they are spent: first expiring first out (FEFO), then by sponsor
+// in bytewise order. programme.h says when points expire, and award.h how many a batch gives.
+//
+// From rules 5 on, points that become available first settle the account's shortfall, and only the
+// rest enters a lot. That needs no posting of its own: a leaf shows its number of postings, so a
+// second one in a refund would tell the shop that this customer had a revocation.
 
 #pragma once
 
@@ -101,7 +105,8 @@ std::vector<LotPart> hold_points(
     const Lots& lots,
     Amount points
 );
-// held → available, or held → expired for parts that have expired meanwhile.
+// held → available, or held → expired for parts that have expired meanwhile. Those settle a
+// shortfall, too.
 void return_held(
     Execution& execution,
     const Account& account,
@@ -121,6 +126,18 @@ Amount take_back(
     Execution& execution, const Account& account, std::string_view programme, Amount points
 );
 
+// From rules 5 on: takes back exactly that many points of a batch that `sponsor` pays for. What the
+// lots lack is covered by the points that the account has let expire, so nobody owes for points
+// that they never used. The rest becomes its shortfall. The result does not depend on whether the
+// sweep of expired lots is late.
+void take_back_in_full(
+    Execution& execution,
+    const Account& account,
+    std::string_view programme,
+    std::string_view sponsor,
+    Amount points
+);
+
 // Takes all points from lots of an account that closes. They expire at once, or are set aside if
 // public totals have to be k-anonymous.
 void give_up(Execution& execution, const Lots& lots);
@@ -132,34 +149,5 @@ void expire(Execution& execution, const LotId& lot);
 
 // Reads the id of a lot from its key in the store.
 LotId lot_of_key(ByteView key);
-
-// The points that a batch earns, and those that a revocation takes back.
-
-// Awards floor(grams × rate) points, but no more than the caps of the local day and month leave.
-// Returns how many. Refuses with `amount_overflow` if a total would become too large.
-Result<Amount> award_points(
-    Execution& execution,
-    const Programme& programme,
-    std::string_view provider,
-    const Account& account,
-    Amount grams
-);
-
-struct TakenBack {
-    Amount points = 0;    // points that the account keeps from the batch
-    Amount unbacked = 0;  // points already spent; the sponsor bears them
-};
-// Takes back points after a revocation. The account got `points` for the batch and now has only
-// `grams` of it. `programme` must be the version that awarded the points.
-TakenBack claw_back_points(
-    Execution& execution,
-    const Programme& programme,
-    const Account& account,
-    Amount points,
-    Amount grams
-);
-
-// The member that pays for the points of a batch: the programme's sponsor, or else the provider.
-std::string sponsor_of(const Programme& programme, std::string_view provider);
 
 }  // namespace tanji::ledger

@@ -1,7 +1,9 @@
 #include "ledger/carbon/points/points_book.h"
 
+#include "ledger/base/rules.h"
 #include "ledger/state/store/schema.h"
 
+#include <algorithm>
 #include <array>
 #include <cassert>
 
@@ -52,6 +54,14 @@ void change_purse(Purse& purse, PointsBucket bucket, Amount by) {
     }
 }
 
+// Changes `available` and `shortfall` together, which leaves the balance as it is.
+void add_shortfall(Purse& purse, PointsSupply& supply, Amount points) {
+    purse.available += points;
+    purse.shortfall += points;
+    supply.available += points;
+    supply.shortfall += points;
+}
+
 }  // namespace
 
 std::string_view name_of(PointsBucket bucket) {
@@ -67,7 +77,7 @@ bool PointsSupply::conserved() const {
         }
         sum += each;
     }
-    return sum == awarded;
+    return shortfall >= 0 && shortfall <= revoked && sum - shortfall == awarded;
 }
 
 Amount& PointsSupply::operator[](PointsBucket bucket) {
@@ -92,7 +102,7 @@ std::optional<PointsSupply> find_points(const Reader& reader, std::string_view p
     return copy_object<PointsSupply>(reader, schema::points(programme));
 }
 
-Status post_points(
+Result<Amount> post_points(
     Execution& execution,
     std::string_view programme,
     const Account& account,
@@ -102,6 +112,11 @@ Status post_points(
 ) {
     assert(amount > 0 && to != PointsBucket::awarded);
     PointsSupply supply = find_points(execution.state, programme).value_or(PointsSupply{});
+    Purse purse = find_purse(execution.state, account, programme);
+    if (settle_shortfalls(execution.rules) && from == PointsBucket::available &&
+        to == PointsBucket::revoked) {
+        add_shortfall(purse, supply, std::max<Amount>(0, amount - purse.available));
+    }
     if (from == PointsBucket::awarded) {
         if (amount > amount_max - supply.awarded) {  // a leaf cannot contain a larger amount
             return refuse(ErrorCode::amount_overflow, "a counter would be out of range");
@@ -112,10 +127,14 @@ Status post_points(
     }
     supply[to] += amount;  // at most what was ever awarded
     assert(supply[from] >= 0);
-    save_object(execution.state, schema::points(programme), supply);
-    Purse purse = find_purse(execution.state, account, programme);
     change_purse(purse, from, -amount);
     change_purse(purse, to, amount);
+    const Amount settled = to == PointsBucket::available ? std::min(amount, purse.shortfall) : 0;
+    add_shortfall(purse, supply, -settled);
+    if (settle_shortfalls(execution.rules) && to == PointsBucket::expired) {
+        purse.lapsed += amount;
+    }
+    save_object(execution.state, schema::points(programme), supply);
     save(execution.state, schema::purse(account.text(), programme), purse);
     execution.postings.push_back({
         .unit = std::string(programme),
@@ -125,7 +144,7 @@ Status post_points(
         .to_account = owner_of(to, account),
         .amount = amount,
     });
-    return {};
+    return settled;
 }
 
 void segregate_points(

@@ -1,6 +1,7 @@
 // Double-entry bookkeeping for reward points: per programme, the points in each bucket, in total
 // and per account. Every change is a posting, so the awarded total always equals the sum of the
-// other buckets. lot.h stores which lot a point belongs to.
+// other buckets. From rules 5 on, a revocation can overdraw `available`. No stored amount is
+// negative: the overdraft is stored as `shortfall`. lot.h stores which lot a point belongs to.
 
 #pragma once
 
@@ -44,10 +45,16 @@ struct Purse {
     Amount awarded_day = 0;
     std::int64_t month = 0;
     Amount awarded_month = 0;
+    // From rules 5 on. Revoked points that the account had spent or reserved; `available` is 0
+    // until later points have settled them.
+    Amount shortfall = 0;
+    // Points that expired under rules 5, less those that revocations have used up.
+    Amount lapsed = 0;
 
     template <typename Archive>
     void serialize(Archive& archive) {
         archive(pending, available, held, frozen, day, awarded_day, month, awarded_month);
+        trailing(archive, lapsed, shortfall);
     }
 };
 
@@ -61,23 +68,26 @@ struct PointsSupply {
     Amount redeemed = 0;
     Amount expired = 0;
     Amount revoked = 0;
+    Amount shortfall = 0;  // sum over all accounts; `revoked` includes it
 
-    // Whether `awarded` equals the sum of all others and nothing is negative (docs/rules.md,
-    // invariant 5).
+    // Whether `awarded` and `shortfall` add up to all others and nothing is negative
+    // (docs/rules.md, invariant 5).
     bool conserved() const;
     Amount& operator[](PointsBucket bucket);
 
     template <typename Archive>
     void serialize(Archive& archive) {
         archive(awarded, pending, available, held, frozen, redeemed, expired, revoked);
+        trailing(archive, shortfall);
     }
 };
 
 // Moves points of one account from one bucket to another and adds the posting to the execution. It
 // takes only one account, because points cannot be transferred. Refuses with `amount_overflow` if a
-// total would become too large. REQUIRES: amount > 0, and the caller has checked that `from` has
-// that much.
-Status post_points(
+// total would become too large. Returns how many of the points settled the account's shortfall,
+// as all do first that move to `available`. REQUIRES: amount > 0, and `from` has that much, unless
+// the points move from `available` to `revoked` under rules 5.
+Result<Amount> post_points(
     Execution& execution,
     std::string_view programme,
     const Account& account,

@@ -11,6 +11,7 @@
 #include <algorithm>
 #include <array>
 #include <cassert>
+#include <tuple>
 
 namespace tanji::ledger {
 namespace {
@@ -102,6 +103,9 @@ Status require_members(const Execution& execution, const Programme& programme) {
     }
     named.insert(named.end(), programme.earners.begin(), programme.earners.end());
     named.insert(named.end(), programme.merchants.begin(), programme.merchants.end());
+    for (const GrantBudget& budget : programme.budgets) {
+        named.push_back(budget.member);
+    }
     for (const std::string& each : named) {
         if (!find_member(execution.state, each)) {
             return refuse(ErrorCode::member_unknown, "no member {}", each);
@@ -117,11 +121,61 @@ bool keeps_owner(const Execution& execution, const Programme& programme) {
            owner->grant(Role::programme, programme.slug, execution.now) != nullptr;
 }
 
+// A shop's acquirer would pay for its grants.
+Status check_budgets(const Execution& execution, const Programme& programme) {
+    for (const GrantBudget& budget : programme.budgets) {
+        if (find_shop(execution.state, budget.member)) {
+            return refuse(
+                ErrorCode::programme_not_applicable,
+                "{} is a shop, and cannot have a budget for grants",
+                budget.member
+            );
+        }
+    }
+    return {};
+}
+
+// When the earning terms of a new version begin. Without a day, changed terms apply at once, and
+// unchanged ones keep their start: otherwise a new budget would bring a coming rate forward.
+Result<TimeMs> start_of_terms(
+    const ProgrammePublish& publish, const std::optional<Programme>& before, TimeMs now
+) {
+    const Programme& next = publish.programme;
+    if (!publish.earns_from) {
+        const auto terms = [](const Programme& each) {
+            return std::tie(each.rate_points, each.rate_grams, each.sponsor, each.take_back);
+        };
+        return before && terms(*before) == terms(next) ? before->earns_from : 0;
+    }
+    if (!before) {
+        return refuse_at(
+            ErrorCode::time_invalid,
+            "/body/earns_from",
+            "the first version of a programme applies at once"
+        );
+    }
+    const Day first = day_from_civil(*publish.earns_from);
+    if (first <= day_of(next, now)) {
+        return refuse_at(
+            ErrorCode::time_invalid,
+            "/body/earns_from",
+            "earns_from has to be after {}",
+            to_text(civil_from_day(day_of(next, now)))
+        );
+    }
+    return start_of_programme_day(next, first);
+}
+
 }  // namespace
 
 bool may_earn(const Programme& programme, std::string_view scheme, std::string_view provider) {
     return contains(programme.schemes, scheme) &&
            (programme.earners.empty() || contains(programme.earners, provider));
+}
+
+const GrantBudget* budget_of(const Programme& programme, std::string_view member) {
+    const auto found = std::ranges::find(programme.budgets, member, &GrantBudget::member);
+    return found != programme.budgets.end() ? &*found : nullptr;
 }
 
 bool accepts_merchant(const Programme& programme, std::string_view merchant) {
@@ -179,6 +233,32 @@ std::vector<Programme> find_programmes(const Reader& reader) {
     return newest;
 }
 
+Programme version_at(const Reader& reader, const Programme& newest, TimeMs time) {
+    Programme found = newest;
+    while (found.earns_from > time) {  // the first version applies from time 0
+        found = *find_programme(reader, newest.slug, found.version - 1);
+    }
+    return found;
+}
+
+std::vector<Programme> versions_from(const Reader& reader, const Programme& newest, TimeMs time) {
+    std::vector<Programme> versions = {newest};
+    while (versions.back().earns_from > time) {
+        versions.push_back(version_at(reader, versions.back(), versions.back().earns_from - 1));
+    }
+    std::ranges::reverse(versions);
+    return versions;
+}
+
+Programme with_earning_terms(Programme newest, const Programme& earning) {
+    newest.rate_points = earning.rate_points;
+    newest.rate_grams = earning.rate_grams;
+    newest.sponsor = earning.sponsor;
+    newest.take_back = earning.take_back;
+    newest.earns_from = earning.earns_from;
+    return newest;
+}
+
 ProgrammePublish ProgrammePublish::read(JsonReader& body) {
     static constexpr std::array<std::string_view, 2> expiries = {"day", "month"};
     static constexpr std::array<std::string_view, 2> on_revoke = {"take_back", "keep"};
@@ -209,6 +289,30 @@ ProgrammePublish ProgrammePublish::read(JsonReader& body) {
     return {.programme = std::move(programme)};
 }
 
+ProgrammePublish ProgrammePublish::read_2(JsonReader& body) {
+    ProgrammePublish publish = read(body);
+    publish.keeps_budgets = false;
+    if (!body.is_null("earns_from")) {
+        publish.earns_from = parse_date(body.text("earns_from", 10));
+        body.describe("earns_from", FieldKind::other);
+        if (!publish.earns_from) {
+            body.error("earns_from", "is neither null nor a day written YYYY-MM-DD");
+        }
+    }
+    body.each_object("budgets", 0, grant_budgets_max, [&](JsonReader& in) {
+        GrantBudget budget = {
+            .member = in.slug("member"),
+            .day = in.amount("day"),
+            .month = in.amount("month"),
+        };
+        if (budget_of(publish.programme, budget.member) != nullptr) {
+            in.error("member", "is named twice");
+        }
+        publish.programme.budgets.push_back(std::move(budget));
+    });
+    return publish;
+}
+
 Status ProgrammePublish::apply(Execution& execution) const {
     TRY(require_governors(execution, "programme"));
     if (!find_member(execution.state, programme.owner)) {
@@ -235,7 +339,13 @@ Status ProgrammePublish::apply(Execution& execution) const {
             programme.version
         );
     }
+    TRY(check_budgets(execution, programme));
+    TRY_ASSIGN(const auto start, start_of_terms(*this, newest, execution.now));
     Programme stored = programme;
+    stored.earns_from = start;
+    if (keeps_budgets && newest) {
+        stored.budgets = newest->budgets;
+    }
     stored.leaf = execution.leaf;
     stored.time = execution.now;
     save(execution.state, schema::programme(programme.slug, next), stored);

@@ -1,6 +1,7 @@
 // Loyalty programmes (积分计划): how grams become points, when points mature and expire, who pays
 // for them, and where they can be spent (docs/rules.md, "Points"). Every version stays stored, and
-// the newest is in force. Days and months are local, at the programme's fixed UTC offset.
+// the newest is in force. Only its earning terms (rate, sponsor and `take_back`) can begin on a
+// later day. Days and months are local, at the programme's fixed UTC offset.
 
 #pragma once
 
@@ -21,6 +22,19 @@ namespace tanji::ledger {
 
 // Stands for "no cap".
 inline constexpr Amount no_cap = -1;
+
+// The points that a member may grant in a local day and month.
+struct GrantBudget {
+    std::string member;
+    Amount day = 0;
+    Amount month = 0;
+
+    template <typename Archive>
+    void serialize(Archive& archive) {
+        archive(text(member), day, month);
+    }
+};
+inline constexpr std::size_t grant_budgets_max = 100;
 
 // One version of a programme. An empty list of members means `any`.
 struct Programme {
@@ -47,6 +61,10 @@ struct Programme {
     Amount micro_per_point = 0;          // in micro-units of the currency
     LeafIndex leaf = 0;
     TimeMs time = 0;
+    // From rules 5 on. The earning terms apply to records that end at or after this start of a
+    // local day, or to all if it is 0.
+    TimeMs earns_from = 0;
+    std::vector<GrantBudget> budgets = {};
 
     template <typename Archive>
     void serialize(Archive& archive) {
@@ -57,11 +75,17 @@ struct Programme {
         archive(delay_days, validity_days, expires_by_month, cap_day, cap_month);
         archive(texts(merchants), take_back, refund_grace_days, text(currency), micro_per_point);
         archive(leaf, time);
+        bool has_more = earns_from != 0 || !budgets.empty();
+        if (trailing(archive, has_more)) {
+            archive(earns_from, counted<std::uint8_t>(budgets, grant_budgets_max));
+        }
     }
 };
 
 // Whether batches of this scheme and provider can award points.
 bool may_earn(const Programme& programme, std::string_view scheme, std::string_view provider);
+// Null if the member has none.
+const GrantBudget* budget_of(const Programme& programme, std::string_view member);
 // Whether points can be spent with this merchant.
 bool accepts_merchant(const Programme& programme, std::string_view merchant);
 
@@ -88,6 +112,14 @@ std::optional<Programme> find_programme(
 // The newest version of each programme, sorted by slug.
 std::vector<Programme> find_programmes(const Reader& reader);
 
+// The version whose earning terms apply to a record that ends at `time`: the highest one that has
+// begun by then. It never falls as `time` rises. Reads the versions from the newest down to it.
+Programme version_at(const Reader& reader, const Programme& newest, TimeMs time);
+// That version, and then each one that follows it on a later day.
+std::vector<Programme> versions_from(const Reader& reader, const Programme& newest, TimeMs time);
+// The newest version, with the earning terms of another one.
+Programme with_earning_terms(Programme newest, const Programme& earning);
+
 // What a programme did in a local month, from rules 4 on. It is private, like the points supply.
 struct ProgrammeActivity {
     Amount awarded = 0;
@@ -112,8 +144,12 @@ void count_earner(State& state, std::string_view slug, Month month);
 // Publishes the next version of a programme.
 struct ProgrammePublish {
     Programme programme;
+    bool keeps_budgets =
+        true;  // version 1 of the body has none, and keeps those of its predecessor
+    std::optional<Date> earns_from = {};
 
     static ProgrammePublish read(JsonReader& body);
+    static ProgrammePublish read_2(JsonReader& body);  // adds `earns_from` and `budgets`
     bool is_sealed(const Reader&) const { return false; }
     Status apply(Execution& execution) const;
 };

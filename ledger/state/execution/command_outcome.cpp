@@ -80,8 +80,11 @@ CommandOutcome recorded_outcome(const Reader& reader, const CommandId& id, const
 }
 
 Amount balance_of(const Reader& reader, const Account& account, std::string_view unit) {
-    return is_class_unit(unit) ? find_holding(reader, account, unit).held
-                               : find_purse(reader, account, unit).available;
+    if (is_class_unit(unit)) {
+        return find_holding(reader, account, unit).held;
+    }
+    const Purse purse = find_purse(reader, account, unit);
+    return purse.available - purse.shortfall;
 }
 
 Amount change_of_balance(const Line& line, std::string_view account) {

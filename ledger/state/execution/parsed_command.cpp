@@ -159,6 +159,7 @@ constexpr std::array types = {
     CommandType{"offer.revise", read_body<OfferRevise>},
     second_body<OfferRevise>("offer.revise"),
     CommandType{"programme.publish", read_body<ProgrammePublish>},
+    CommandType{"programme.publish", read_body_2<ProgrammePublish>, 2, 5},
     since_rules_2<ProposalOpen>("proposal.open"),
     since_rules_2<ProposalVote>("proposal.vote"),
     since_rules_2<ProposalWithdraw>("proposal.withdraw"),
@@ -175,6 +176,7 @@ constexpr std::array types = {
     since_rules_3<LimitRole>("role.limit"),
     CommandType{"rules.activate", read_body<RulesActivate>},  // leads from rules 1 to 2
     since_rules_2<SchemePublish>("scheme.publish"),
+    CommandType{"scheme.publish", read_body_2<SchemePublish>, 2, 5},
     since_rules_3<SchemeReview>("scheme.review"),
     since_rules_2<ShopEnrol>("shop.enrol"),
     since_rules_2<ThresholdSet>("threshold.set"),

@@ -225,6 +225,13 @@ inline constexpr RowKey<Text, std::int64_t> programme_month{'='};
 // Programme, month: the points that it awarded and ended, from rules 4 on.
 inline constexpr RowKey<Text, std::int64_t> programme_activity{'7', "activity"};
 inline constexpr RowKey<Text> programme_activity_of{'7', "activity"};  // programme
+// From rules 5 on. Programme, sponsor, month: what became of its points. And the prefixes of these
+// rows.
+inline constexpr RowKey<Text, Text, std::int64_t> sponsor_month{'7', "sponsor"};
+inline constexpr RowKey<Text, Text> sponsor_months_of{'7', "sponsor"};
+inline constexpr RowKey<Text> sponsor_months_in{'7', "sponsor"};
+inline constexpr RowKey<> all_sponsor_months{'7', "sponsor"};
+inline constexpr RowKey<Text, Text> budget_use{'7', "budget"};  // programme, member
 // The programme, the month and the two members.
 inline constexpr RowKey<Text, std::int64_t, Text, Text> clearing_month{'&'};
 Bytes clearing_row(ByteView month, std::uint64_t row);       // canonical text, from row 1 on

@@ -17,6 +17,7 @@
 #include "ledger/carbon/points/offer.h"
 #include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/redemption.h"
+#include "ledger/carbon/points/sponsor_book.h"
 #include "ledger/history/horizon.h"
 #include "ledger/history/sales_pruning.h"
 #include "ledger/inventories/inventory.h"
@@ -158,8 +159,10 @@ std::vector<std::string> recount_inventories(const Reader& store) {
 
 class PointsSums {
 public:
-    // The first letters of the keys that it checks.
-    static constexpr ByteView letters = "QuqRWf^";
+    // The prefixes of the keys that it checks.
+    static std::array<Bytes, 8> prefixes() {
+        return {"Q", "u", "q", "R", "W", "f", "^", schema::all_sponsor_months()};
+    }
 
     // Adds (sign 1) or subtracts (sign −1) a row.
     void add(ByteView key, ByteView value, int sign);
@@ -173,6 +176,9 @@ private:
         std::map<PointsBucket, Int128> purses;
         std::map<PointsBucket, Int128> lots;         // pending, available
         std::map<PointsBucket, Int128> redemptions;  // held, redeemed
+        Int128 shortfall = 0;                        // as the supply states it
+        Int128 shortfall_of_purses = 0;
+        Int128 carried_by_sponsors = 0;
     };
     struct Owed {
         Int128 points = 0;
@@ -190,6 +196,7 @@ private:
     void add_supply(ByteView key, ByteView value, int sign);
     void add_purse(ByteView key, ByteView value, int sign);
     void add_lot(ByteView key, ByteView value, int sign);
+    void add_sponsor_month(ByteView key, ByteView value, int sign);
     void add_redemption(ByteView value, int sign);
     void add_pruned(ByteView key, ByteView value, int sign);
     void add_position(ByteView value, int sign);
@@ -241,7 +248,7 @@ void PointsSums::add(ByteView key, ByteView value, int sign) {
         case 'f':
             return add_offer(key, value, sign);
         default:
-            return;
+            return add_sponsor_month(key, value, sign);
     }
 }
 
@@ -256,11 +263,20 @@ void PointsSums::add_supply(ByteView key, ByteView value, int sign) {
     for (const PointsBucket bucket : all_buckets) {
         programmes_[name].supply[bucket] += Int128{sign} * supply[bucket];
     }
+    programmes_[name].shortfall += Int128{sign} * supply.shortfall;
 }
 
 void PointsSums::add_purse(ByteView key, ByteView value, int sign) {
     const auto purse = decoded<Purse>(value);
-    auto& sums = programmes_[last_text(key)].purses;
+    Programme& programme = programmes_[last_text(key)];
+    programme.shortfall_of_purses += Int128{sign} * purse.shortfall;
+    if (purse.shortfall < 0 || purse.lapsed < 0) {
+        broken_.emplace_back("a purse is negative");
+    }
+    if (purse.shortfall > 0 && purse.available > 0) {
+        broken_.emplace_back("a purse has both a shortfall and available points");
+    }
+    auto& sums = programme.purses;
     const std::array<std::pair<PointsBucket, Amount>, 4> all = {{
         {PointsBucket::pending, purse.pending},
         {PointsBucket::available, purse.available},
@@ -285,6 +301,13 @@ void PointsSums::add_lot(ByteView key, ByteView value, int sign) {
     if (lot.empty() || lot.available < 0 || !positive) {
         broken_.emplace_back("a lot is empty or negative");
     }
+}
+
+void PointsSums::add_sponsor_month(ByteView key, ByteView value, int sign) {
+    const ByteView rest = key.substr(schema::all_sponsor_months().size());
+    const std::string programme(rest.substr(0, rest.find('\0')));
+    programmes_[programme].carried_by_sponsors +=
+        Int128{sign} * decoded<SponsorPoints>(value).carried();
 }
 
 void PointsSums::add_redemption(ByteView value, int sign) {
@@ -350,6 +373,12 @@ std::vector<std::string> PointsSums::violations() const {
         }
     };
     for (const auto& [name, sums] : programmes_) {
+        require(sums.shortfall == sums.shortfall_of_purses, "its shortfalls do not add up", name);
+        require(
+            sums.shortfall == sums.carried_by_sponsors,
+            "its sponsors do not carry its shortfall",
+            name
+        );
         for (const PointsBucket bucket :
              {PointsBucket::pending,
               PointsBucket::available,
@@ -479,8 +508,8 @@ void check_holdings(const Reader& store, const State& state) {
 // totals.
 void check_points(const State& state) {
     PointsSums sums;
-    for (const char& letter : PointsSums::letters) {
-        for (const auto& [key, value] : state.changes({&letter, 1})) {
+    for (const Bytes& prefix : PointsSums::prefixes()) {
+        for (const auto& [key, value] : state.changes(prefix)) {
             if (value) {
                 sums.add(key, *value, 1);
             }
@@ -724,8 +753,7 @@ void Recount::check_intervals() {
 
 void Recount::check_points() {
     PointsSums sums;
-    for (const char letter : PointsSums::letters) {
-        const Bytes prefix(1, letter);
+    for (const Bytes& prefix : PointsSums::prefixes()) {
         store_.scan(prefix, schema::end_of(prefix), [&](ByteView key, ByteView value) {
             sums.add(key, value, 1);
             return true;

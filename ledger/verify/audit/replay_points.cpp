@@ -159,7 +159,10 @@ Status PointsReplay::feed_award(const Leaf& leaf, std::string_view programme, Am
 Status PointsReplay::feed_programme(const Leaf& leaf, const JsonValue& body) {
     JsonErrors errors;
     JsonReader in(body, "/body", errors);
-    Programme programme = ProgrammePublish::read(in).programme;
+    // Only version 2 of the body has budgets. The governance replay checks the stated version.
+    const auto read =
+        body.find("budgets") != nullptr ? ProgrammePublish::read_2 : ProgrammePublish::read;
+    Programme programme = read(in).programme;
     if (errors.any()) {
         return errors.refusal();
     }
