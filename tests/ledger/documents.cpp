@@ -102,6 +102,13 @@ const std::vector<TestMethod>& test_methods() {
 }
 
 const TestMethod* find_test_method(std::string_view name) {
+    // Its document is the pack, which needs no factor.
+    static const TestMethod grant = {
+        .word = "grant", .slug = "grant", .scheme = "bonus", .kind = {}, .unit = {}, .factor = {}
+    };
+    if (name == grant.word) {
+        return &grant;
+    }
     const auto& methods = test_methods();
     const auto found = std::ranges::find_if(methods, [&](const TestMethod& each) {
         return each.word == name || each.slug == name;

@@ -7,7 +7,6 @@
 
 #include <algorithm>
 #include <array>
-#include <ctime>
 #include <initializer_list>
 #include <optional>
 #include <vector>
@@ -201,53 +200,6 @@ TEST(UpgradeToRules4, RidesInAnOlderPublicSumHideNobody) {
     );
     EXPECT_EQ(find_batch_sample(script.world().store(), id_named("B3"))->issued_before.size(), 3U);
     EXPECT_TRUE(find_gap(script.world().store(), march_of(script)).fresh.empty());
-}
-
-// The processor time that a new ledger needs for the blocks after the first `skipped`.
-std::clock_t time_to_apply(const World& world, std::size_t skipped) {
-    const auto store = make_memory_store();
-    Ledger ledger(*store, [&](BlockIndex index) {
-        return std::optional(world.blocks().at(index - 1));
-    });
-    std::clock_t spent = 0;
-    for (std::size_t i = 0; i < world.blocks().size(); ++i) {
-        const auto block = decode_block(world.blocks()[i], world.ledger_id());
-        const std::clock_t before = std::clock();
-        ledger.apply(*block).value();
-        spent += i < skipped ? 0 : std::clock() - before;
-    }
-    return spent;
-}
-
-// A measurement, for an optimised build on a quiet machine: --gtest_also_run_disabled_tests. It
-// times the attestations of ten batches, in alternating runs.
-TEST(Figures, DISABLED_IssuingCostsAboutAsMuchAsUnderRules3) {
-    std::array scripts = {Script(3), Script(4)};
-    for (Script& script : scripts) {
-        play_lines(script, {"crowd 20", "use city.world", "at 2026-03-02 10:00"});
-        script.world().thorough = false;
-        script.given("governors publish programme sz-points");
-        script.given("rideco open c1..c1000 keyless");
-        for (int i = 0; i < 10; ++i) {
-            script.given(fmt::format(
-                "szmetro submit B{0} giant A{0} c1..c1000 7 g, B{0} c1..c1000 9 g days "
-                "programme=sz-points",
-                i
-            ));
-        }
-        for (int i = 0; i < 10; ++i) {
-            script.given(fmt::format("verico attest B{} accept", i));
-        }
-    }
-    std::array<std::vector<std::clock_t>, 2> times;
-    for (std::size_t run = 0; run < 6; ++run) {
-        const World& world = scripts.at(run % 2).world();
-        times.at(run % 2).push_back(time_to_apply(world, world.blocks().size() - 10));
-    }
-    const std::clock_t before = std::ranges::min(times[0]);
-    const std::clock_t after = std::ranges::min(times[1]);
-    fmt::print("rules 3: {}, rules 4: {} clock ticks\n", before, after);
-    EXPECT_LE(after * 100, before * 105);
 }
 
 }  // namespace

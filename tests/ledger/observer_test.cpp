@@ -44,6 +44,9 @@ public:
               "member verico verifier:giant"}) {
             script_.line(line);
         }
+        if (have_grants(rules)) {
+            script_.line("use grants.world");
+        }
         script_.line(fmt::format("crowd {}", crowd));
         script_.world().thorough = false;
         script_.line("given governors publish factors");
@@ -101,7 +104,8 @@ public:
     Storyteller(std::uint64_t seed, std::uint64_t rules, std::size_t crowd)
         : random_(seed),
           town_(rules, crowd),
-          crowd_(crowd) {}
+          crowd_(crowd),
+          has_grants_(have_grants(rules)) {}
 
     // Returns the lines that the ledger took.
     Story play(std::size_t lines) {
@@ -131,6 +135,9 @@ private:
     std::string next() {
         const auto open = batches_in(BatchState::submitted);
         const auto issued = batches_in(BatchState::issued);
+        if (has_grants_ && chance(10)) {
+            return grant();
+        }
         const std::uint64_t what = pick(100);
         if (!open.empty() && (what < 35 || open.size() > 2)) {
             return attest(any_of(open));
@@ -144,10 +151,24 @@ private:
 
     std::string programme() {
         return fmt::format(
-            "governors publish programme points owner=szmetro delay_days={} validity_days={}; "
+            "governors publish programme points owner=szmetro delay_days={} validity_days={}{}; "
             "mall offer mall.tea 500 points",
             pick(3),
-            1 + pick(6)
+            1 + pick(6),
+            has_grants_ ? " schemes=sz-ph,bonus budgets=town/9000/90000" : ""
+        );
+    }
+
+    // A bonus for one person, which is sometimes revoked.
+    std::string grant() {
+        const std::string name = fmt::format("G{}", ++grants_);
+        return fmt::format(
+            "town submit {0} grant {0} c{1} {2} days programme=points; "
+            "town attest {0} accept method=program{3}",
+            name,
+            1 + pick(people),
+            1 + pick(5'000),
+            chance(30) ? "; town revoke " + name + " other" : ""
         );
     }
 
@@ -294,7 +315,9 @@ private:
     std::mt19937_64 random_;
     Town town_;
     std::size_t crowd_;
+    bool has_grants_;
     std::uint64_t redemptions_ = 0;
+    std::uint64_t grants_ = 0;
     std::vector<std::string> providers_;        // of B1, B2, …
     std::map<std::string, std::string> rides_;  // as they are reported
 };
@@ -387,6 +410,10 @@ TEST(Observer, FindsNobodyUnderRules3) {
 
 TEST(Observer, FindsNobodyUnderRules4) {
     expect_nobody_found(4);
+}
+
+TEST(Observer, FindsNobodyUnderRules5) {
+    expect_nobody_found(5);
 }
 
 // One commuter's batch of 40 equal rides, attested from a sample with this version of the verdict.

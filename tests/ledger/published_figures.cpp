@@ -45,6 +45,10 @@ void PublishedFigures::read(const View& view) {
             continue;
         }
         const CommandId& id = effects.batch->id;
+        if (find_batch(view, id)->is_grant) {
+            EXPECT_TRUE(effects.figures.empty() && !effects.allocations) << "grants have no grams";
+            continue;
+        }
         if (leaf.type == "activity.submit") {
             batches_[id].records = *view.records(*find_batch(view, id));
             continue;

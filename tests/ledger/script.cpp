@@ -228,6 +228,14 @@ void Script::line(std::string_view whole) {
         in_views_ = true;
         return;
     }
+    if (const Words words = words_of(text);
+        words.size() > 3 && words[1] == "rules" && words[2].ends_with(':')) {
+        const bool has_begun = genesis_.rules >= std::stoull(words[2]);
+        if (has_begun == (words[0] == "from")) {
+            this->line(text.substr(text.find(':') + 1));
+        }
+        return;
+    }
     const auto columns = columns_of(text);
     if (in_views_) {
         for (const std::string& column : columns) {

@@ -56,6 +56,9 @@ Record Script::record_of(const TestMethod& method, const Words& item) {
             record.source = item.at(++i) == "event" ? Source::event : Source::interval;
         }
     }
+    if (method.word == "grant") {
+        record.keys.resize(1);  // the reason
+    }
     record.salt =
         *Salt::from(sha256("record\n", std::to_string(++unnamed_)).view().substr(0, Salt::length));
     return record;

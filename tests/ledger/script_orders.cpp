@@ -2,6 +2,8 @@
 #include "tests/ledger/script.h"
 #include "tests/ledger/script_options.h"
 #include "tests/ledger/script_text.h"
+#include "tests/support/folders.h"
+#include "tests/support/vectors.h"
 
 #include <algorithm>
 
@@ -205,7 +207,9 @@ Order Script::order_publish(const std::string& actor, const Words& words, const 
             method.caps =
                 R"([{"group":"day","per":"account","window":"day","records":null,"micrograms":"500000000"}])";
         }
-        document = methodology_text(method, variant);
+        document = method.word == "grant"
+                       ? *tests::read_file(std::string(tests::data_folder) + "/../packs/grant.json")
+                       : methodology_text(method, variant);
         out.member(
             "scheme", options.has("scheme") ? options.but.at("scheme") : std::string(method.scheme)
         );

@@ -92,6 +92,17 @@ void write_integer(JsonWriter& out, std::string_view name, const std::string& va
     out.name(name).raw(value);
 }
 
+// MEMBER/DAY/MONTH, joined by commas.
+void write_budgets(JsonWriter& out, const std::string& list) {
+    out.name("budgets").open_array();
+    for (const std::string& each : parts_of(list == "none" ? "" : list, ',')) {
+        const auto parts = parts_of(each, '/');
+        out.open_object().member("member", parts.at(0)).member("day", parts.at(1));
+        out.member("month", parts.at(2)).close_object();
+    }
+    out.close_array();
+}
+
 Fields new_offer() {
     return {
         {"opens_at", "2026-03-02"},
@@ -142,6 +153,8 @@ Order Script::order_programme(const Words& words, const Options& options) {
     const std::string& slug = words.at(3);
     const auto newest = find_programme(world_.store(), slug);
     Fields fields = newest ? next_version(*newest) : first_programme();
+    const bool is_version_2 = options.has("earns_from") || options.has("budgets");
+    fields.insert({{"earns_from", "null"}, {"budgets", "none"}});
     for (const auto& [field, value] : options.but) {
         EXPECT_TRUE(fields.contains(field)) << "a programme has no " << field;
         fields[field] = value;
@@ -170,6 +183,11 @@ Order Script::order_programme(const Words& words, const Options& options) {
     write_integer(out, "refund_grace_days", fields["refund_grace_days"]);
     out.name("clearing").open_object().member("currency", fields["currency"]);
     out.member("micro_per_point", fields["micro_per_point"]).close_object();
+    if (is_version_2) {
+        order.version = 2;
+        write_amount_or_null(out, "earns_from", fields["earns_from"]);
+        write_budgets(out, fields["budgets"]);
+    }
     order.body = out.close_object().take();
     return order;
 }

@@ -9,6 +9,7 @@
 #include "ledger/carbon/points/points_book.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/carbon/points/redemption.h"
+#include "ledger/carbon/points/sponsor_book.h"
 #include "ledger/history/horizon.h"
 #include "ledger/log/batch.h"
 #include "ledger/state/execution/parsed_command.h"
@@ -331,6 +332,8 @@ Facts Script::view_of_purse(const std::string& subject, const std::string& progr
     seen["pending"] = std::to_string(purse.pending);
     seen["available"] = std::to_string(purse.available);
     seen["held"] = std::to_string(purse.held);
+    seen["shortfall"] = std::to_string(purse.shortfall);
+    seen["lapsed"] = std::to_string(purse.lapsed);
     std::string lots;
     Amount usable = 0;
     for (const auto& [id, lot] : find_lots(*view, holder)) {
@@ -363,6 +366,12 @@ Facts Script::view_of_programme(const std::string& slug) const {
         seen[std::string(name_of(bucket))] = std::to_string(supply[bucket]);
     }
     seen["version"] = std::to_string(find_programme(*view, slug)->version);
+    seen["shortfall"] = std::to_string(supply.shortfall);
+    for (const auto& [sponsor, month, row] : find_sponsor_months(*view, slug)) {
+        seen[sponsor + "/" + month_text(month)] = fmt::format(
+            "{}:{}:{}:{}:{}", row.awarded, row.granted, row.expired, row.revoked, row.taken
+        );
+    }
     Amount unbacked = 0;
     for (const auto& [sponsor, points] : find_unbacked(*view, slug)) {
         seen[fmt::format("unbacked/{}", sponsor)] = std::to_string(points);
