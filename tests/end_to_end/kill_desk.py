@@ -146,7 +146,8 @@ class Desk:
         return self.signed(row, kind, subject, *self.makers[kind](subject))
 
     def signed(self, row, kind, subject, body, keys, record=None):
-        number, text = self.alliance.sign(kind, body, *keys)
+        version = 3 if kind == "activity.attest" and "method" in body else 1
+        number, text = self.alliance.sign(kind, body, *keys, version=version)
         path = ROUTES[row].format(batch=body.get("batch"), offer=body.get("offer"),
                                   id=body.get("redemption"))
         media = "application/json"

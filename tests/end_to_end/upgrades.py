@@ -1,12 +1,15 @@
 #!/usr/bin/env python3
 """Rolling upgrades of an alliance under load: how long did clients wait, and was anything lost?
 
-    upgrades.py NEW_PROGRAMS OLD_PROGRAMS [--times 10] [--nodes 4] [--seed S]
+    upgrades.py NEW_PROGRAMS OLD_PROGRAMS [--times 10] [--nodes 4] [--seed S] [--vote]
 
 Both are folders with `tanjid` and `tanji`. The old programs found an alliance once. Each upgrade
 begins with a copy of it: clients write and read at all nodes, and the nodes get the new programs one
 after the other, the leader last, as docs/upgrading.md says. Then cluster_check.py compares every
 answer with the tree, `tanji audit` and `tanji verify` check the history, and `tanjid fsck` the folders.
+
+With --vote, the old programs (0.3.0 or later) found the alliance under their latest rules. After the
+upgrade, the governors activate the next rules, which must change no balance, and the load goes on.
 
 A pause is the longest time without an answer to any writer. For comparison, the leader is killed
 afterwards, and an election has to find another one."""
@@ -32,6 +35,7 @@ from alliance import Api  # noqa: E402
 from cluster import Client, Cluster  # noqa: E402
 from cluster_check import Checker  # noqa: E402
 from cluster_load import Book, Clients, Teller  # noqa: E402
+from kill_desk import ANY  # noqa: E402
 from kill_watch import Failed, check  # noqa: E402
 
 QUIET_S = 1.0  # load before the first node stops, between two nodes, and after the last one
@@ -74,18 +78,29 @@ class TimedBook(Book):  # type: ignore[misc]
         return max(after - before for before, after in itertools.pairwise(times))
 
 
+class LaterTeller(Teller):  # type: ignore[misc]
+    """From rules 4 on, an attestation names its method."""
+
+    def attest(self, batch: str) -> tuple[dict[str, Any], list[Any]]:
+        return {"batch": batch, "verdict": "accept", "except": [], "method": "all", "draw": None,
+                "level": "limited", "statement": "SYNTHETIC",
+                "report": self.alliance.draw(32).hex()}, [self.keys["verico"]]
+
+
 class Upgrades:
     def __init__(self, options: argparse.Namespace, folder: pathlib.Path) -> None:
         self.new: pathlib.Path = options.new
         self.seed: int = options.seed
+        self.votes: bool = options.vote
         self.cluster = Cluster(options.old, folder, options.seed, options.nodes)
         self.founded = folder / "founded"
 
     def found(self) -> None:
         """The old programs found the alliance. Its folders are kept as they are then."""
         alliance = self.cluster.alliance
+        alliance.options = ("--rules", "latest") if self.votes else ()
         alliance.start_demo()
-        self.desk = Teller(alliance, random.Random(f"{self.seed}/desk"))
+        self.desk = (LaterTeller if self.votes else Teller)(alliance, random.Random(f"{self.seed}/desk"))
         api = Api(alliance.port)
         self.desk.prologue(api)
         self.desk.open_counters(api)
@@ -116,6 +131,8 @@ class Upgrades:
             clients.over.set()
         clients.stop()
         checker.quiet()  # fails if a command was lost or done twice
+        if self.votes:
+            self.vote(book, checker, number)
         cluster.build = self.new
         checker.verify_receipts()
         checker.audit()
@@ -137,6 +154,34 @@ class Upgrades:
             self.cluster.await_ready()
             waiting.remove(node)
             time.sleep(QUIET_S)
+
+    def balances(self) -> list[tuple[Any, Any]]:
+        """The points and credits of all riders, as each node shows them."""
+        alliance = self.cluster.alliance
+        token = (alliance.data / "keys/wallet.token").read_text().strip()
+        accounts = [each["account"] for each, _ in alliance.holders] + [each for each, _ in self.desk.riders]
+        replies = [Client(node.port, 15).ask("GET", f"/v1/accounts/{account}", Authorization=f"Bearer {token}").json()
+                   for node in self.cluster.nodes for account in accounts]
+        return [(each["points"], each["credits"]) for each in replies]
+
+    def vote(self, book: TimedBook, checker: Checker, number: int) -> None:
+        """The governors activate the next rules, and clients go on under them."""
+        nodes = self.cluster.nodes
+        before, rules = self.balances(), nodes[0].ledger()["rules"] + 1
+        check(any(points for points, _ in before), "nobody has points")
+        command = self.desk.signed(ANY, "rules.activate", None, {"rules": rules, "block": None}, self.desk.governors)
+        reply = Client(nodes[0].port, 15).ask("POST", command.path, command.text, command.media)
+        check(reply.status < 300, f"rules {rules} are not activated: {reply.text}")
+        book.note_sent(command)
+        book.keep(command, reply)
+        checker.quiet()
+        check(all(node.ledger()["rules"] == rules for node in nodes), f"a node lacks rules {rules}")
+        check(self.balances() == before, f"rules {rules} have changed a balance")
+        clients = Clients(self.cluster, book, f"{self.seed}/{number}/voted")
+        time.sleep(3 * QUIET_S)
+        clients.over.set()
+        clients.stop()
+        checker.quiet()
 
     def lose_leader(self, book: TimedBook) -> float:
         """The pause when a leader dies."""
@@ -185,6 +230,7 @@ def main() -> None:
     parser.add_argument("--times", type=int, default=10)
     parser.add_argument("--nodes", type=int, default=4)
     parser.add_argument("--seed", type=int, default=int(time.time()))
+    parser.add_argument("--vote", action="store_true")
     options = parser.parse_args()
     folder = pathlib.Path(tempfile.mkdtemp(prefix="tanji-upgrades-"))
     upgrades = Upgrades(options, folder)
