@@ -396,7 +396,7 @@ target_link_libraries(tanji PRIVATE cli CLI11::CLI11 $<$<CONFIG:Release>:PkgConf
 tanji_library(gateway
     tools/cmd/gateway tools/cmd/gateway/core tools/cmd/gateway/users tools/cmd/gateway/ride_data
     tools/cmd/gateway/links tools/cmd/gateway/wallet tools/cmd/gateway/rides tools/cmd/gateway/verdicts
-    tools/cmd/gateway/shop)
+    tools/cmd/gateway/grants tools/cmd/gateway/shop)
 target_link_libraries(gateway
     PUBLIC terminal rides verify
     PRIVATE postgres http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite

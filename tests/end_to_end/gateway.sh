@@ -18,4 +18,7 @@ if [ $# = 0 ] && [ -z "${TANJI_POSTGRESQL:-}" ]; then
     # ctest's own build of the gateway. In the preset dev it has the sanitizers.
     export TANJI_GATEWAY="${TANJI_GATEWAY:-${TANJI_TEST_PROGRAMS:+$TANJI_TEST_PROGRAMS/../tanji-gateway}}"
 fi
+if [ $# = 0 ]; then
+    "$0" "$TANJI_PROGRAMS" grants
+fi
 exec node --test-reporter=spec ${TANJI_ONLY:+"--test-name-pattern=$TANJI_ONLY"} "$tests/gateway/run.mjs" "$@"

@@ -49,7 +49,8 @@ describe('credentials', () => {
 
   test('a route with a scope takes only a valid key of this gateway with that scope', async () => {
     const leaves = await city.leaves();
-    for (const route of routes((each) => each['x-scope'])) {
+    // No gateway of this city has [grants]; grants.test.mjs checks that scope.
+    for (const route of routes((each) => each['x-scope'] && each['x-scope'] !== 'grants')) {
       const scope = route['x-scope'];
       const having = Object.values(gateways).filter((gateway) => scopesOf(gateway).includes(scope));
       assert.ok(having.length, scope);

@@ -1,6 +1,6 @@
 // Runs test files in one process and on one city (tests/end_to_end/gateway.sh).
 //
-//     node run.mjs [NAME…]       NAME.test.mjs, by default all but wallet_app; or NAME itself if it ends in .mjs
+//     node run.mjs [NAME…]       NAME.test.mjs, by default all but wallet_app and grants; or NAME itself if it ends in .mjs
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { city } from './city.mjs';
@@ -16,8 +16,9 @@ if (names[0]?.endsWith('.mjs')) {
 }
 
 const { after, describe, test } = await import('node:test');
-// wallet_app moves the clock past the deadlines of samples and tokens, so gateway.sh gives it its own city.
-const all = fs.readdirSync(here).filter((file) => file.endsWith('.test.mjs') && file !== 'wallet_app.test.mjs').sort();
+// These move the clock past the deadlines of samples and tokens, so gateway.sh gives each its own city.
+const apart = ['wallet_app.test.mjs', 'grants.test.mjs'];
+const all = fs.readdirSync(here).filter((file) => file.endsWith('.test.mjs') && !apart.includes(file)).sort();
 const files = names.length ? names.map((name) => `${name}.test.mjs`) : all;
 
 describe(`tanji-gateway on ${city.isPostgres ? 'PostgreSQL' : 'SQLite'}${city.isSanitized ? ', under sanitizers' : ''}`, async () => {
@@ -30,7 +31,8 @@ describe(`tanji-gateway on ${city.isPostgres ? 'PostgreSQL' : 'SQLite'}${city.is
 
   test('every route succeeded at least once, and every answer fits the OpenAPI specification', () => {
     assert.deepEqual([...differences], []);
-    assert.deepEqual([...oracle.seen].filter(([, statuses]) => !statuses.has(200)).map(([id]) => id), []);
+    const unused = [...oracle.seen].filter(([, statuses]) => !statuses.has(200)).map(([id]) => id);
+    assert.deepEqual(unused, ['giveGrants', 'getGrant']); // grants.test.mjs has these
   });
 
   test('the public audit of the ledger passes', () => city.tanji(`audit ${city.url} --policy ledger/genesis.json`));

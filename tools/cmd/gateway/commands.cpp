@@ -43,22 +43,36 @@ struct InitOptions {
     std::vector<Part> known_parts;
 };
 
+// Whether the member's roles call for the part. A provider's scope tells grants from rides.
+bool suits_member(const Part& part, const JsonValue& member) {
+    const auto suits = [&](const JsonValue& role) {
+        const std::vector<std::string> scope = words_of(role, "scope");
+        const bool has_grants = contains(scope, "grant");
+        return role.text_in("role") == part.role &&
+               (part.name == "grants" ? has_grants
+                                      : part.name != "rides" || !has_grants || scope.size() > 1);
+    };
+    return std::ranges::any_of(list_of(member, "roles"), suits);
+}
+
 // `present` is the folder's settings, or null if it has none.
 std::vector<Part> parts_for(
     const InitOptions& options, const JsonValue& member, const JsonValue& present
 ) {
     std::vector<Part> parts = options.known_parts;
     std::erase_if(parts, [&](const Part& part) {
-        const bool is_wanted = options.parts.empty()
-                                   ? present.is_null() || present.find(part.name) != nullptr
-                                   : contains(options.parts, part.name);
-        return !is_wanted || !has_role(member, part.role);
+        const bool has_section = present.find(part.name) != nullptr;
+        const bool is_wanted = !options.parts.empty() ? contains(options.parts, part.name)
+                               : present.is_null()    ? suits_member(part, member)
+                                                      : has_section;
+        // A founder has the section of grants before the launch gives it the role.
+        return !is_wanted || !(has_role(member, part.role) || (has_section && part.checks_itself));
     });
     if (parts.empty() || parts.size() < options.parts.size()) {
         tools::fail(
             tools::Cause::usage,
-            tr("{} lacks the role for a part: wallet needs operator, rides provider, verdicts "
-               "verifier, and shop merchant",
+            tr("{} lacks the role for a part: wallet needs operator, rides and grants provider, "
+               "verdicts verifier, and shop merchant",
                options.member)
         );
     }
@@ -87,7 +101,7 @@ JsonValue founding_member(const ledger::Genesis& genesis, const std::string& slu
         return {};
     }
     const Json roles = json_array(member->roles, [](const ledger::RoleGrant& grant) {
-        return json_object({{"role", name_of(grant.role)}});
+        return json_object({{"role", name_of(grant.role)}, {"scope", grant.scope}});
     });
     return json_of(json_object({{"status", "active"}, {"roles", roles}}));
 }
@@ -308,7 +322,7 @@ void register_gateway(tools::Group& top, const std::vector<Part>& parts) {
             &options.parts,
             "only this part, not all that the member's roles allow; can be repeated"
     )
-        .one_of({"wallet", "rides", "verdicts", "shop"});
+        .one_of({"wallet", "rides", "grants", "verdicts", "shop"});
     init.option(
         "--reserve", &options.reserves, "the key may also spend the points of a counter's users"
     );

@@ -37,6 +37,7 @@ int main(int argc, char** argv) {
         gateway::links_part(),
         gateway::rides_part(),
         gateway::verdicts_part(),
+        gateway::grants_part(),
         gateway::wallet_part(),
         gateway::shop_part(),
         gateway::reserve_part(),

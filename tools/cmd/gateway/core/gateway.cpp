@@ -97,7 +97,7 @@ std::vector<Message> Gateway::start() {
     tools::Remote remote(node_->options());
     const JsonValue own = tools::fetch_member(remote, member());
     for (const Part& part : core_->parts) {
-        if (!part.role.empty() && has(part.name)) {
+        if (!part.role.empty() && has(part.name) && !part.checks_itself) {
             check_part(part, *node_, own);
         }
     }

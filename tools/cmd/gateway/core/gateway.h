@@ -46,6 +46,8 @@ struct Part {
     std::function<Files(const JsonValue* section)> files = {};
     // Reads the section and registers. It must not use the node or the database: see on_start().
     std::function<void(Gateway&, FieldReader& section)> add = {};
+    // True: the gateway starts without the role and the command types, and the part warns of them.
+    bool checks_itself = false;
 };
 
 Part shop_part();
@@ -55,6 +57,7 @@ Part wallet_part();
 Part links_part();
 Part rides_part();
 Part verdicts_part();
+Part grants_part();
 
 struct ApiKey {
     std::string name;

@@ -78,6 +78,15 @@ std::optional<User> user_of_login(Gateway& gateway, std::string_view login) {
     return row ? std::optional(user_of_row(*row)) : std::nullopt;
 }
 
+std::vector<std::string> logins_of(Gateway& gateway, const User& user) {
+    std::vector<std::string> logins(user.login.empty() ? 0 : 1, user.login);
+    for (const Row& row :
+         gateway.db().all("SELECT login FROM other_logins WHERE account=$1", {user.account})) {
+        logins.push_back(row.text("login"));
+    }
+    return logins;
+}
+
 std::vector<std::string> login_ways_of(Gateway& gateway, const User& user) {
     std::vector<std::string> ways(user.login.empty() ? 0 : 1, way_of_login(user.login));
     for (const Row& row : added_logins_of(gateway, user)) {

@@ -65,6 +65,8 @@ Session session_of(Gateway& gateway, std::string_view token);
 std::string evidence_of(Gateway& gateway, const Session& session);
 
 std::optional<User> user_of_login(Gateway& gateway, std::string_view login);
+// All logins of the user, also the union login.
+std::vector<std::string> logins_of(Gateway& gateway, const User& user);
 // The ways of the user's logins, beginning with the first.
 std::vector<std::string> login_ways_of(Gateway& gateway, const User& user);
 // The user of a login that has just succeeded, whose union login is then stored. An unknown login

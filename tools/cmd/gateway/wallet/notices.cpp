@@ -4,6 +4,7 @@
 // account, a deficit, a recovery, a closure, pruned notices), a review reads the account itself.
 
 #include "ledger/base/text.h"
+#include "tools/cmd/gateway/grants/grants.h"
 #include "tools/cmd/gateway/links/links.h"
 #include "tools/cmd/gateway/wallet/wallet.h"
 
@@ -100,6 +101,7 @@ void erase_user(Gateway& gateway, const User& user, std::uint64_t asked_ms) {
 }
 
 void delete_user(Gateway& gateway, const User& user) {
+    remember_welcome(gateway, user);
     leave_all_groups(gateway, user.account);
     gateway.db().run("DELETE FROM earned WHERE account=$1", {user.account});
     gateway.db().run("DELETE FROM claims WHERE account=$1", {user.account});
