@@ -11,6 +11,9 @@ BatchSummary add_up_batches(const ledger::View& view) {
     BatchSummary summary;
     find_batches(view, {}, SIZE_MAX, [&](const CommandId&, const ledger::BatchRow& row) {
         ++summary.batches;
+        if (row.is_grant) {
+            return false;
+        }
         ++summary.states.at(static_cast<std::size_t>(row.state));
         summary.records += row.count;
         if (row.issued_at != 0) {

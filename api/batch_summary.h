@@ -15,7 +15,7 @@
 namespace tanji::api {
 
 struct BatchSummary {
-    std::uint64_t batches = 0;
+    std::uint64_t batches = 0;  // the only number that includes batches of grants
     std::uint64_t records = 0;
     std::array<std::uint64_t, 5> states{};  // in the order of BatchState
     // By class and factor set: when the first such batch was issued.

@@ -174,11 +174,14 @@ void write_batch(
         .member("factors", batch.factors)
         .member("class", batch.credit_class)
         .member("count", static_cast<std::uint64_t>(batch.count));
+    if (batch.is_grant) {
+        out.member("grants", true);
+    }
     write_counts(out, batch);
     const auto figure =
         is_limited_to_figures(view, figures) ? find_batch_figure(view, id) : std::nullopt;
-    const bool is_exact = !figure || figure->is_older;
-    const bool has_grams = is_exact || figure->has_own_figure;
+    const bool is_exact = batch.is_grant ? figures == Figures::all : !figure || figure->is_older;
+    const bool has_grams = is_exact || batch.is_grant || figure->has_own_figure;
     out.amount_member(
         "counted_ug", counted_ug(batch, submitted, figures, has_grams ? batch.grams : 0)
     );

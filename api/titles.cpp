@@ -27,6 +27,18 @@ int minutes_in(const JsonValue& document) {
     return minutes;
 }
 
+void read_reasons(Titles::Method& method, const JsonValue& document) {
+    for (const JsonValue& key : *document.find("keys")->array()) {
+        if (text_in(&key, "key") == "reason") {
+            for (const JsonValue& value : *key.find("values")->array()) {
+                method.reasons.push_back(*value.string());
+            }
+            return;
+        }
+        ++method.reason_key;
+    }
+}
+
 }  // namespace
 
 const Titles::Method& Titles::methodology(const std::string& ref) {
@@ -38,6 +50,7 @@ const Titles::Method& Titles::methodology(const std::string& ref) {
         made.zh = text_in(document->find("title"), "zh");
         made.en = text_in(document->find("title"), "en");
         made.utc_offset_minutes = minutes_in(*document);
+        read_reasons(made, *document);
     }
     return it->second;
 }

@@ -6,9 +6,11 @@
 #include "ledger/base/json.h"
 #include "ledger/view.h"
 
+#include <cstddef>
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace tanji::api {
 
@@ -20,6 +22,9 @@ public:
         std::string zh;
         std::string en;
         int utc_offset_minutes = 0;
+        // The values of the key `reason`, which grants have, and its position among the keys.
+        std::vector<std::string> reasons;
+        std::size_t reason_key = 0;
     };
     const Method& methodology(const std::string& ref);
 

@@ -13,6 +13,7 @@
 #include "api/titles.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
+#include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
@@ -181,6 +182,18 @@ Response show_account(const Request& request, const ledger::View& view) {
     return response;
 }
 
+// Marks a batch of grants. For any other, from rules 5 on, writes the rate that awarded its points.
+void write_earning_terms(JsonWriter& out, const ledger::View& view, const ledger::BatchRow& batch) {
+    if (batch.is_grant) {
+        out.member("grants", true);
+    } else if (batch.programme_version != 0 && settle_shortfalls(view.head().rules)) {
+        const auto terms = find_programme(view, batch.programme, batch.programme_version);
+        assert(terms.has_value());
+        out.name("rate").open_object().amount_member("points", terms->rate_points);
+        out.amount_member("grams", terms->rate_grams).close_object();
+    }
+}
+
 // What the account received for a batch, and its records in that batch.
 std::string counted_json(
     RecordCache& cache,
@@ -199,8 +212,11 @@ std::string counted_json(
         .amount_member("grams", allocation.grams)
         .amount_member("reserved", allocation.reserved)
         .amount_member("held", allocation.held)
-        .amount_member("points", allocation.points)
-        .name("records");
+        .amount_member("points", allocation.points);
+    if (batch) {
+        write_earning_terms(out, view, *batch);
+    }
+    out.name("records");
     if (!records) {
         return out.null().close_object().take();  // this node has pruned them
     }
@@ -226,7 +242,8 @@ std::string counted_json(
     return out.close_array().close_object().take();
 }
 
-// Pages by batch, so that a page reads only the batches that it shows.
+// Pages by batch, so that a page reads only the records that it shows. Released readers take every
+// record for an activity, so grants appear only if the request names their batch.
 Response counted_records(Context& context, const Request& request, const ledger::View& view) {
     authorize_account(request, view, "records");
     Page page(request, view);
@@ -248,7 +265,9 @@ Response counted_records(Context& context, const Request& request, const ledger:
         ledger::schema::allocations_of(account),
         CommandId::from(page.after()),
         page.limit() + 1,
-        [](const auto&...) { return true; }
+        [&](const CommandId& id, const ledger::AllocationRow& allocation) {
+            return allocation.grams != 0 || !find_batch(view, id)->is_grant;
+        }
     );
     for (const auto& [id, allocation] : allocations) {
         if (page.wants(id.view())) {
@@ -444,6 +463,9 @@ void write_home_points(JsonWriter& out, const ledger::View& view, const std::str
         out.amount_member("available", purse.available)
             .amount_member("pending", purse.pending)
             .amount_member("held", purse.held);
+        if (purse.shortfall > 0) {
+            out.amount_member("shortfall", purse.shortfall);
+        }
         write_next_days(out, *programme, usable.lots);
         out.close_object();
     }
@@ -513,9 +535,11 @@ public:
         for (const CommandId& id : batches) {
             const BatchRides::Found found = find(id);
             more = more || found == nullptr;
-            if (const auto* rides = found ? find_rides(*found, account_) : nullptr) {
+            const auto* rides = found ? find_rides(*found, account_) : nullptr;
+            const auto batch = rides != nullptr ? find_batch(view_, id) : std::nullopt;
+            if (batch && !batch->is_grant) {
                 out.open_object();
-                write_rides(out, titles_, id, *find_batch(view_, id), rides);
+                write_rides(out, titles_, id, *batch, rides);
                 if (const auto correction = find_correction(view_, id)) {
                     out.member("corrects", correction->corrects.hex());
                 }

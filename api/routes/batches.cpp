@@ -108,10 +108,15 @@ public:
             const bool is_public = grams && figure->has_own_figure;
             write_amount_or_null(out, "reversed", is_public, batch.grams - grams.value_or(0));
             out.name("points_revoked").null();
-        } else {
-            const GramsAndPoints taken = taken_back(figures, id, batch);
+        } else if (figures == Figures::open || !has_private_corrections()) {
+            const GramsAndPoints taken = published_clawback(view_, batch);
             out.amount_member("reversed", taken.grams);
-            out.amount_member("points_revoked", taken.points);
+            write_amount_or_null(out, "points_revoked", !batch.is_grant, taken.points);
+        } else {
+            const Int128 grams = *left(figures, id, batch);
+            const auto points = points_revoked(view_, id, batch, left_.of(view_, id, batch), grams);
+            out.amount_member("reversed", batch.grams - grams);
+            write_amount_or_null(out, "points_revoked", points.has_value(), points.value_or(0));
         }
         out.close_object();
     }
@@ -158,20 +163,12 @@ private:
         return Figures::all;
     }
 
-    GramsAndPoints taken_back(Figures figures, const CommandId& id, const ledger::BatchRow& batch)
-        const {
-        if (figures == Figures::open || !has_private_corrections()) {
-            return published_clawback(view_, batch);
-        }
-        return {
-            .grams = batch.grams - *left(figures, id, batch),
-            .points = batch.points - left_.of(view_, id, batch).points
-        };
-    }
-
     // Nothing if the public figures do not tell.
     std::optional<Int128> left(Figures figures, const CommandId& id, const ledger::BatchRow& batch)
         const {
+        if (batch.is_grant) {
+            return 0;
+        }
         const auto figure = batch.live > 0 ? find_batch_figure(view_, id) : std::nullopt;
         if (figure && figures == Figures::open && (figure->is_changed || !figure->has_own_figure)) {
             return std::nullopt;
@@ -351,7 +348,11 @@ Response show_record(Context& context, const Request& request, const ledger::Vie
     write_later(out, found.result().later);
     RecordLinks(view, found.id, found.batch, found.records.results()).write(out, found.n);
     out.member("state", name_of(found.batch.state));
-    write_reduction(out, view, found);
+    if (found.batch.is_grant) {
+        out.member("grants", true).name("reduction").null();
+    } else {
+        write_reduction(out, view, found);
+    }
     return json_reply(view, out.close_object().take());
 }
 

@@ -258,7 +258,7 @@ Result<std::size_t> visit_earnings(
     const auto batch = changes_grams && leaf.applied && leaf.effects.batch
                            ? find_batch(view, leaf.effects.batch->id)
                            : std::nullopt;
-    if (!batch || batch->issued_at == 0) {
+    if (!batch || batch->issued_at == 0 || batch->is_grant) {
         return 0;
     }
     return EarningsReader(cache, view, index, leaf.effects.batch->id).read(query);

@@ -7,18 +7,25 @@
 #include "api/log_json.h"
 #include "api/routes/batches.h"
 #include "api/routes/handlers.h"
+#include "api/routes/read_access.h"
+#include "api/routes/revocations.h"
 #include "api/titles.h"
 #include "ledger/base/json.h"
+#include "ledger/base/json_fields.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/log/leaf.h"
 #include "ledger/state/store/schema.h"
+#include "ledger/verify/receipt/verification.h"
 #include "ledger/view.h"
 
 #include <algorithm>
 #include <array>
+#include <set>
+#include <span>
 #include <string>
 #include <utility>
+#include <vector>
 
 namespace tanji::api {
 namespace {
@@ -26,7 +33,7 @@ namespace {
 // Says where a line in the history of an account came from: a ride, an offer, a certificate, …
 class LineSources {
 public:
-    LineSources(const ledger::View& view, Context& context, const std::string& account);
+    LineSources(const Request& request, const ledger::View& view, Context& context);
 
     // Writes the field `source` for a line of this leaf.
     void write(JsonWriter& out, const ledger::Leaf& leaf);
@@ -35,13 +42,19 @@ public:
     bool is_over_read_budget() const;
 
 private:
-    void write_batch(JsonWriter& out, const ledger::Leaf& leaf);
+    void write_batch(JsonWriter& out, const CommandId& id, const ledger::BatchRow& batch);
+    void write_grant(JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch);
+    void write_granted(JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch);
+    bool is_revoked_by(const ledger::Leaf& leaf, const ledger::BatchRow& batch, std::size_t record)
+        const;
+    bool shows_reasons();
     std::optional<AccountRides> rides_in(
         const CommandId& id, const ledger::BatchRow& batch, const UserId& user
     );
     void write_redemption(JsonWriter& out, const ledger::Leaf& leaf) const;
     std::optional<CommandId> redemption_of(const ledger::Leaf& leaf) const;
 
+    const Request& request_;
     const ledger::View& view_;
     Context& context_;
     const std::string& account_;
@@ -49,6 +62,7 @@ private:
     std::size_t records_read_ = 0;
     std::optional<CommandId> last_batch_;  // neighbouring lines share it
     std::optional<AccountRides> last_rides_;
+    std::optional<bool> shows_reasons_;
 };
 
 constexpr std::size_t records_per_page_max = 1'000'000;
@@ -96,10 +110,11 @@ std::string_view kind_of(const ledger::Leaf& leaf) {
     return found != source_kinds.end() ? found->second : "other";
 }
 
-LineSources::LineSources(const ledger::View& view, Context& context, const std::string& account)
-    : view_(view),
+LineSources::LineSources(const Request& request, const ledger::View& view, Context& context)
+    : request_(request),
+      view_(view),
       context_(context),
-      account_(account),
+      account_(request.path_param("account")),
       titles_(view) {}
 
 bool LineSources::is_over_read_budget() const {
@@ -108,9 +123,15 @@ bool LineSources::is_over_read_budget() const {
 
 void LineSources::write(JsonWriter& out, const ledger::Leaf& leaf) {
     const std::string_view kind = kind_of(leaf);
+    const bool has_batch = leaf.effects.batch && (kind == "ride" || kind == "correction");
+    const auto batch = has_batch ? find_batch(view_, leaf.effects.batch->id) : std::nullopt;
+    if (batch && batch->is_grant) {
+        write_grant(out, leaf, *batch);
+        return;
+    }
     out.name("source").open_object().member("kind", kind);
-    if (kind == "ride" || kind == "correction") {
-        write_batch(out, leaf);
+    if (batch) {
+        write_batch(out, leaf.effects.batch->id, *batch);
     } else if (kind == "offer" || kind == "refund") {
         write_redemption(out, leaf);
     } else if (kind == "certificate") {
@@ -123,18 +144,91 @@ void LineSources::write(JsonWriter& out, const ledger::Leaf& leaf) {
     out.close_object();
 }
 
-void LineSources::write_batch(JsonWriter& out, const ledger::Leaf& leaf) {
-    const auto id = leaf.effects.batch ? std::optional(leaf.effects.batch->id) : std::nullopt;
-    const auto batch = id ? find_batch(view_, *id) : std::nullopt;
-    if (!batch) {
-        return;
-    }
+void LineSources::write_batch(JsonWriter& out, const CommandId& id, const ledger::BatchRow& batch) {
     const auto user = UserId::from_hex(account_);
     if (user && id != last_batch_) {
         last_batch_ = id;
-        last_rides_ = rides_in(*id, *batch, *user);
+        last_rides_ = rides_in(id, batch, *user);
     }
-    write_rides(out, titles_, *id, *batch, last_rides_ ? &*last_rides_ : nullptr);
+    write_rides(out, titles_, id, batch, last_rides_ ? &*last_rides_ : nullptr);
+}
+
+// Released wallets take every source with a `batch` for rides, and show the title of any other. So
+// a grant has the kind `other`, and its details in an object of their own.
+void LineSources::write_grant(
+    JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch
+) {
+    out.name("source").open_object().member("kind", "other");
+    if (leaf.type == "activity.revoke") {
+        write_bilingual(out, "title", "赠送积分已撤回", "Bonus taken back");
+    } else {
+        write_bilingual(out, "title", "赠送积分", "Bonus points");
+    }
+    out.name("grant").open_object().member("batch", leaf.effects.batch->id.hex());
+    out.member("grantor", batch.provider);
+    titles_.write_member(out, "grantor_name", batch.provider);
+    write_granted(out, leaf, batch);
+    out.close_object().close_object();
+}
+
+// Writes `points` and `reasons` of the account's grants that the leaf issues or revokes.
+void LineSources::write_granted(
+    JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch
+) {
+    const CommandId& id = leaf.effects.batch->id;
+    const auto user = UserId::from_hex(account_);
+    const auto records = user ? context_.records->find(view_, id, batch) : std::nullopt;
+    if (!records) {
+        out.name("points").null().name("reasons").open_array().close_array();
+        return;
+    }
+    records_read_ += batch.count;
+    const Titles::Method& method = titles_.methodology(batch.methodology);
+    const bool revokes = leaf.type == "activity.revoke";
+    Int128 points = 0;
+    std::set<std::string> reasons;
+    for (const std::size_t n : records->indexes_of(*user)) {
+        const ledger::StoredResult& result = records->results().records[n];
+        const bool was_issued =
+            result.micrograms > 0 && result.later != ledger::StoredResult::Later::excluded;
+        if (!was_issued || (revokes && !is_revoked_by(leaf, batch, n))) {
+            continue;
+        }
+        points += result.micrograms;
+        const ledger::Record record = records->at(n);
+        if (method.reason_key < record.keys.size() && shows_reasons()) {
+            reasons.insert(method.reasons.at(record.keys[method.reason_key]));
+        }
+    }
+    out.amount_member("points", points);
+    write_texts(out, "reasons", std::vector(reasons.begin(), reasons.end()));
+}
+
+// A revocation of the whole batch names no records, and leaves out those of earlier revocations.
+bool LineSources::is_revoked_by(
+    const ledger::Leaf& leaf, const ledger::BatchRow& batch, std::size_t record
+) const {
+    const CommandId& id = leaf.effects.batch->id;
+    const bool names_all = ledger::removes_record(leaf, id, batch.count);  // beyond every range
+    if (!names_all) {
+        return ledger::removes_record(leaf, id, record);
+    }
+    for (const LeafIndex index : std::span(batch.leaves).subspan(first_revocation)) {
+        const auto revocation = leaf_at(view_, index);
+        if (revocation && ledger::removes_record(*revocation, id, record)) {
+            return revocation->id == leaf.id;
+        }
+    }
+    return false;
+}
+
+// A reason is part of a record's content, to which custody alone gives no right.
+bool LineSources::shows_reasons() {
+    if (!shows_reasons_) {
+        shows_reasons_ = acting_member(request_, view_).empty() &&
+                         may_read_account(request_, view_, account_, "records").has_value();
+    }
+    return *shows_reasons_;
 }
 
 // Adds nothing to BatchRides: a city has far more attested batches than fit into it.
@@ -369,7 +463,7 @@ Response list_history(Context& context, const Request& request, const ledger::Vi
         *filter.type != "credit.retire") {  // retirements are never pruned
         page.set_pruned_until(pruned_until(view, account, filter.first));
     }
-    LineSources sources(view, context, account);
+    LineSources sources(request, view, context);
     const auto next = read_lines(
         page,
         LineReader(request, view),

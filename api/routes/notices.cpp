@@ -7,7 +7,9 @@
 #include "api/json.h"
 #include "api/routes/read_access.h"
 #include "ledger/base/json_fields.h"
+#include "ledger/base/rules.h"
 #include "ledger/carbon/parties/account.h"
+#include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/points/lot.h"
 #include "ledger/history/horizon.h"
 #include "ledger/state/store/entry_list.h"
@@ -387,6 +389,8 @@ bool NoticeReader::read_lines(NoticeCursor& position, const ledger::Leaf& leaf) 
     }
     ledger::EntryList lines(view_, ledger::schema::lines(position.leaf));
     const std::uint64_t count = leaf.effects.lines->count;
+    const auto batch =
+        leaf.effects.batch ? find_batch(view_, leaf.effects.batch->id) : std::nullopt;
     for (; position.line < count && !lines.at(position.line).empty(); ++position.line) {
         if (lines_ >= lines_max_) {
             return false;
@@ -417,10 +421,23 @@ bool NoticeReader::read_lines(NoticeCursor& position, const ledger::Leaf& leaf) 
                 .kind = leaf.type == "redemption.refund" ? "refund" : "points",
                 .programme = line->unit,
                 .points = line->amount,
+                .settled = settled_by(position, *line),
+                .grantor = batch && batch->is_grant ? batch->provider : "",
             }
         );
     }
     return true;
+}
+
+// How many of the line's points made up for a shortfall. REQUIRES: they became available.
+Amount NoticeReader::settled_by(const NoticeCursor& position, const ledger::Line& line) const {
+    if (!settle_shortfalls(view_.head().rules)) {
+        return 0;
+    }
+    const auto own =
+        view_.history(line.to_account->text(), std::pair(position.leaf, position.line + 1), 1);
+    const bool is_found = !own.empty() && own.front().leaf == position.leaf;
+    return is_found ? std::clamp<Amount>(line.amount - own.front().balance, 0, line.amount) : 0;
 }
 
 // Tells holders without keys what their custodian signed for them.
@@ -521,9 +538,7 @@ bool NoticeReader::read_expiring(NoticeCursor& position, std::uint64_t days) {
     return true;
 }
 
-void NoticeReader::notify(
-    const std::string& id, const std::string& account, TimeMs time, const Points& points
-) {
+NoticeReader::Words NoticeReader::words_of(const Points& points) {
     const ledger::Programme& from = programme(points.programme);
     std::string zh;
     std::string en;
@@ -546,15 +561,35 @@ void NoticeReader::notify(
     } else if (points.kind == "refund") {
         zh = fmt::format("{}退回 {} 分。", from.title_zh, points.points);
         en = fmt::format("{} {} were returned.", points.points, from.title_en);
+    } else if (!points.grantor.empty()) {
+        const auto grantor = find_member(view_, points.grantor);
+        zh = fmt::format("{}赠送您{} {} 分。", grantor->name_zh, from.title_zh, points.points);
+        en = fmt::format(
+            "{} gave you a bonus of {} {}.", grantor->name_en, points.points, from.title_en
+        );
     } else {
         zh = fmt::format("{}到账 {} 分。", from.title_zh, points.points);
         en = fmt::format("{} {} have arrived.", points.points, from.title_en);
     }
+    if (points.settled > 0) {
+        zh += fmt::format("其中 {} 分已用于补足此前扣回的积分。", points.settled);
+        en += fmt::format(" {} of them made up for points taken back earlier.", points.settled);
+    }
+    return {.zh = std::move(zh), .en = std::move(en)};
+}
+
+void NoticeReader::notify(
+    const std::string& id, const std::string& account, TimeMs time, const Points& points
+) {
+    const Words words = words_of(points);
     JsonWriter out;
     out.open_object().member("id", id).member("kind", points.kind).member("account", account);
     write_time(out, "time", time);
-    write_bilingual(out, "text", zh, en);
+    write_bilingual(out, "text", words.zh, words.en);
     out.member("programme", points.programme).amount_member("points", points.points);
+    if (points.settled > 0) {
+        out.amount_member("settled", points.settled);
+    }
     write_time_or_null(out, "expires_at", points.expires_at);
     notices_.push_back(out.close_object().take());
     accounts_.insert(account);

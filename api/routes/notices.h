@@ -83,6 +83,8 @@ private:
         std::string programme;
         Amount points = 0;
         TimeMs expires_at = 0;  // 0 unless it is about that
+        Amount settled = 0;     // the part that made up for a shortfall
+        std::string grantor = {};
     };
 
     struct Words {
@@ -99,6 +101,8 @@ private:
         LeafIndex index, const ledger::Leaf& leaf, const AccountEarnings& earned
     );
     bool read_lines(NoticeCursor& position, const ledger::Leaf& leaf);
+    Amount settled_by(const NoticeCursor& position, const ledger::Line& line) const;
+    Words words_of(const Points& points);
     void notify_of_custodian(
         const NoticeCursor& position, const ledger::Leaf& leaf, const ledger::Line& line
     );

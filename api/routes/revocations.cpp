@@ -7,8 +7,11 @@
 #include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/parties/scheme.h"
+#include "ledger/carbon/points/programme.h"
 #include "ledger/history/horizon.h"
 #include "ledger/log/entry.h"
+#include "ledger/state/store/rows.h"
+#include "ledger/state/store/schema.h"
 
 #include <algorithm>
 #include <cassert>
@@ -75,6 +78,40 @@ Int128 public_remainder(
     return left() + (figure ? figure->revoked : 0);
 }
 
+// The points that accounts still have of a batch of grants. Erased accounts are missing.
+Int128 granted_to_named_accounts(const ledger::View& view, const CommandId& id) {
+    Int128 points = 0;
+    for (const std::string& account : entries_at(view, ledger::schema::unlisted_accounts(id))) {
+        const auto now = account.empty() ? std::nullopt : find_allocation(view, account, id);
+        points += now ? now->points : 0;
+    }
+    return points;
+}
+
+// The revoked records include those of closing accounts, which got nothing, and `left` lacks erased
+// accounts. Each gives an upper bound, and one is exact unless the batch has both.
+std::optional<Int128> grants_revoked(
+    const ledger::View& view,
+    const CommandId& id,
+    const ledger::BatchRow& batch,
+    const Remainder& left
+) {
+    if (batch.live == 0 || batch.leaves.size() <= first_revocation) {
+        return batch.live == 0 ? batch.points : 0;
+    }
+    if (find_pruned_batch(view, id)) {
+        return std::nullopt;
+    }
+    using Later = ledger::StoredResult::Later;
+    Int128 revoked = 0;
+    const ledger::StoredResults results = find_results(view, id);
+    for (const ledger::StoredResult& result : results.records) {
+        const bool is_revoked = result.later == Later::revoked || result.later == Later::freed;
+        revoked += is_revoked ? result.micrograms : 0;
+    }
+    return std::min(revoked, batch.points - left.points);
+}
+
 }  // namespace
 
 std::vector<std::string> allocations_of(const ledger::View& view, const ledger::BatchRow& batch) {
@@ -101,19 +138,22 @@ GramsAndPoints published_clawback(const ledger::View& view, const ledger::BatchR
 }
 
 // Allocations are lowered with each revocation.
-GramsAndPoints remainder_of(
+Remainder remainder_of(
     const ledger::View& view, const CommandId& id, const ledger::BatchRow& batch
 ) {
     if (batch.leaves.size() <= first_revocation) {
         return {.grams = batch.grams, .points = batch.points};
     }
+    if (batch.is_grant) {
+        return {.points = granted_to_named_accounts(view, id)};
+    }
     const auto pruned = find_pruned_batch(view, id).value_or(ledger::PrunedBatch{});
-    GramsAndPoints left{.grams = pruned.grams, .points = pruned.points};
+    Remainder left{.unnamed = {.grams = pruned.grams, .points = pruned.points}};
     for (const std::string& text : allocations_of(view, batch)) {
         if (ledger::is_erased(text)) {
             const ledger::GivenToErased given = ledger::given_to_erased(text);
-            left.grams += given.grams;
-            left.points += given.points;
+            left.unnamed.grams += given.grams;
+            left.unnamed.points += given.points;
             continue;
         }
         const auto given = ledger::read_allocation(text);
@@ -122,10 +162,34 @@ GramsAndPoints remainder_of(
         left.grams += now ? now->grams : 0;
         left.points += now ? now->points : 0;
     }
+    left.grams += left.unnamed.grams;
+    left.points += left.unnamed.points;
     return left;
 }
 
-GramsAndPoints BatchRemainderCache::of(
+std::optional<Int128> points_revoked(
+    const ledger::View& view,
+    const CommandId& id,
+    const ledger::BatchRow& batch,
+    const Remainder& left,
+    Int128 grams
+) {
+    if (batch.is_grant) {
+        return grants_revoked(view, id, batch, left);
+    }
+    const Int128 of_named = batch.points - left.points;
+    const Int128 missing = left.grams - grams;
+    const auto terms = missing > 0 && batch.programme_version != 0
+                           ? find_programme(view, batch.programme, batch.programme_version)
+                           : std::nullopt;
+    if (!terms || !terms->take_back) {
+        return of_named;
+    }
+    const auto kept = static_cast<Amount>(std::max<Int128>(left.unnamed.grams - missing, 0));
+    return of_named + std::max<Int128>(left.unnamed.points - points_for(*terms, kept), 0);
+}
+
+Remainder BatchRemainderCache::of(
     const ledger::View& view, const CommandId& id, const ledger::BatchRow& batch
 ) {
     if (batch.leaves.size() <= first_revocation) {
@@ -138,7 +202,7 @@ GramsAndPoints BatchRemainderCache::of(
             return known->second.left;
         }
     }
-    const GramsAndPoints left = remainder_of(view, id, batch);
+    const Remainder left = remainder_of(view, id, batch);
     const std::lock_guard lock(mutex_);
     known_.insert_or_assign(id, Known{.leaves = batch.leaves.size(), .left = left});
     return left;
@@ -164,7 +228,7 @@ Int128 BatchRemainderCache::public_grams(
 bool Revocations::note(
     const ledger::View& view, const CommandId& id, const ledger::BatchRow& batch
 ) {
-    if (batch.leaves.size() <= first_revocation) {
+    if (batch.is_grant || batch.leaves.size() <= first_revocation) {
         return false;
     }
     Known& known = known_[id];

@@ -36,16 +36,34 @@ struct GramsAndPoints {
 // together with those of other batches.
 GramsAndPoints published_clawback(const ledger::View& view, const ledger::BatchRow& batch);
 
-// What accounts still have of a batch: what it gave, without what was taken back since.
-GramsAndPoints remainder_of(
+// What accounts still have of a batch: what it gave, without what was taken back since. An erased
+// account counts with all that it was given.
+struct Remainder {
+    Int128 grams = 0;
+    Int128 points = 0;
+    GramsAndPoints unnamed = {};  // the part of erased accounts, and of pruned allocations
+};
+Remainder remainder_of(
     const ledger::View& view, const CommandId& id, const ledger::BatchRow& batch
+);
+
+// The points that revocations and corrections took from a batch of which `grams` still count,
+// whether from lots, as a shortfall or as unbacked points. Erased accounts are treated as one that
+// lost the missing grams. If there are several, rounding and caps can make the result too low.
+// Nothing for a partly revoked batch of grants behind the history horizon.
+std::optional<Int128> points_revoked(
+    const ledger::View& view,
+    const CommandId& id,
+    const ledger::BatchRow& batch,
+    const Remainder& left,
+    Int128 grams
 );
 
 // Caches the remainder of each revoked batch, because computing it reads all its accounts.
 // Thread-safe.
 class BatchRemainderCache {
 public:
-    GramsAndPoints of(const ledger::View& view, const CommandId& id, const ledger::BatchRow& batch);
+    Remainder of(const ledger::View& view, const CommandId& id, const ledger::BatchRow& batch);
     // The public remainder: from rules 3 on, corrections that are not public still count.
     Int128 public_grams(
         const ledger::View& view, const CommandId& id, const ledger::BatchRow& batch
@@ -54,7 +72,7 @@ public:
 private:
     struct Known {
         std::size_t leaves = 0;  // of the batch. Each revocation adds one
-        GramsAndPoints left;
+        Remainder left;
     };
     std::mutex mutex_;
     std::map<CommandId, Known> known_;
@@ -69,6 +87,7 @@ struct TakenBack {
 class Revocations {
 public:
     // Reads what is new about a batch. Returns whether it was revoked, in whole or in part.
+    // Ignores batches of grants.
     bool note(const ledger::View& view, const CommandId& id, const ledger::BatchRow& batch);
 
     // The revocations of a batch, oldest first. Together they took what the batch gave and its

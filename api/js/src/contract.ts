@@ -10,6 +10,10 @@ export interface AccountBatch {
   reserved: Amount;
   held: Amount;
   points: Amount;
+  /** Only there for a batch of grants, which is listed only with `batch` */
+  grants?: true;
+  /** From rules 5 on: the rate that awarded the points */
+  rate?: { points: Amount; grams: Amount };
   /** null if this node no longer keeps the records */
   records: {
     index: Index;
@@ -183,6 +187,11 @@ export interface Activity {
   factors: Ref;
   class: string;
   count: Index;
+  /**
+   * Only there for a batch of grants: points without grams. It needs no verifier, and each
+   * counted microgram is one point
+   */
+  grants?: true;
   counts: Counts;
   /** Without a task in the batch, from rules 3 on: `grams` × 10⁶, or 0 while no grams are public */
   counted_ug: SignedAmount;
@@ -210,8 +219,10 @@ export interface Activity {
     /** Includes replaced records. null if `exact` is false and the public figures do not tell */
     reversed: Amount | null;
     /**
-     * Includes points that a correction carried over. null if `exact` is false and the batch was
-     * issued or changed under rules 4
+     * Includes shortfalls, unbacked points and points that a correction carried over. Rounding
+     * and caps can lower it once several accounts are erased or pruned. null if `exact` is false
+     * and the batch was issued or changed under rules 4, and for partly revoked grants behind the
+     * history horizon
      */
     points_revoked: Amount | null;
   };
@@ -888,7 +899,8 @@ export interface FactorsPublish { document: string }
 
 /**
  * One line of an account. `amount` is the change of what the account can spend (held grams or
- * available points), and `balance` is the result. `command` is null for a sweep
+ * available points), and `balance` is the result. `command` is null for a sweep. A negative
+ * `balance` is a shortfall, which later amounts settle first
  */
 export interface HistoryLine {
   leaf_index: Index;
@@ -1794,6 +1806,8 @@ export interface RecordView {
    */
   later?: string | null;
   state: string;
+  /** Only there for a grant. `ug` is then its points, and `reduction` is null */
+  grants?: true;
   reduction: Explanation | null;
   /** In a correction: the record that this one is meant to replace */
   replaces?: RecordLink;
@@ -2284,6 +2298,7 @@ export interface Summary {
     lapsed: Index;
     revoked: Index;
   };
+  /** Without grants, like `batches` */
   records: Index;
   grams: CreditClass;
   points: { programme: Slug } & PointsSupply[];
@@ -2501,6 +2516,11 @@ export interface Home {
     available: Amount;
     pending: Amount;
     held: Amount;
+    /**
+     * Only there if revoked points had been spent or reserved. Later points settle it first, and
+     * `available` is 0 until then. No money is owed
+     */
+    shortfall?: Amount;
     next_available: DayPoints | null;
     next_expiring: DayPoints | null;
   }[];
@@ -2557,6 +2577,19 @@ export interface LineSource {
   merchant_name?: Bilingual | null;
   quantity?: number;
   retirement?: Id;
+  /** Only there if the line gives or revokes grants. `kind` is then `other` */
+  grant?: {
+    batch: Id;
+    grantor: Slug;
+    grantor_name: Bilingual | null;
+    /**
+     * What the entry gave or revoked, pending points included. null if the node has pruned the
+     * records
+     */
+    points: Amount | null;
+    /** The records' values of the key `reason`. Empty without the holder's grant for `records` */
+    reasons: string[];
+  };
 }
 
 /** One purchase of an account */
@@ -3770,6 +3803,8 @@ export interface Notice {
   text: Bilingual;
   programme: Slug | null;
   points: Amount | null;
+  /** Only there if so many of the `points` settled a shortfall */
+  settled?: Amount;
   /** Only for `expiry` */
   expires_at: Time | null;
   /** Only for `earned`, like the next three */
