@@ -20,6 +20,7 @@ export class Books {
   /** Points by their last day. */
   lots = {};
   holds = [];
+  shortfall = 0;
   keptGrams = 0;
 
   issuedIn = (prefix) => sum(this.allocations.filter(({ day }) => day.startsWith(prefix)).map(gramsOf));
@@ -37,10 +38,20 @@ export class Books {
     });
   }
 
+  /** Puts points into a lot, after the shortfall. Returns how many settled that. */
+  #put(day, points) {
+    const settled = Math.min(points, this.shortfall);
+    this.shortfall -= settled;
+    this.lots[day] = (this.lots[day] ?? 0) + points - settled;
+    return settled;
+  }
+
+  /** A loss takes usable points, then expired ones. Returns what a gain settled. */
   #addPoints(points) {
-    const day = dayOf(Date.now() + validityDays * dayMs);
-    if (points > 0) this.lots[day] = (this.lots[day] ?? 0) + points;
-    else this.#take(-points, this.usableLots().reverse());
+    if (points > 0) return this.#put(dayOf(Date.now() + validityDays * dayMs), points);
+    const taken = this.#take(-points, Object.entries(this.lots).sort().reverse());
+    this.shortfall += -points - sum(taken.map(([, part]) => part));
+    return 0;
   }
 
   /** Returns the change in grams. Credits that were given away stay given. */
@@ -61,7 +72,8 @@ export class Books {
 
   issue(trips) {
     this.trips.push(...trips);
-    this.#addPoints(this.#allocate(trips));
+    const settled = this.#addPoints(this.#allocate(trips));
+    trips[0].allocation.settled = settled;
   }
 
   correct(trip, metres) {
@@ -69,7 +81,8 @@ export class Books {
     const left = old.ug - microgramsOf(trip);
     const kept = this.liveTrips(old).length > 1 ? gramsOf({ ug: left }) * 1e6 : 0;
     trip.metres = metres;
-    this.#addPoints(this.#allocate([trip], left - kept) + this.#resize(old, kept));
+    const settled = this.#addPoints(this.#allocate([trip], left - kept) + this.#resize(old, kept));
+    trip.allocation.settled = settled;
   }
 
   cancel(trip) {
@@ -83,7 +96,7 @@ export class Books {
 
   /** Returns the points of the newest reservation. */
   release() {
-    for (const [day, points] of this.holds.pop().parts) this.lots[day] += points;
+    for (const [day, points] of this.holds.pop().parts) this.#put(day, points);
   }
 
   erase() {

@@ -75,6 +75,7 @@ async function compareHome({ app, gateway, books }) {
       [available, held, expiring && [expiring.on, expiring.points]],
       [books.points(), sum(books.holds.map(({ points }) => points)), books.usableLots()[0] ?? null],
     );
+    assert.equal(shown.points[0]?.shortfall ?? 0, books.shortfall);
     let [grams, lit] = [0, 0];
     for (const house of shown.street.houses) {
       [grams, lit] = [grams + house.grams, lit + house.lit];
@@ -110,6 +111,7 @@ async function compareRides({ app, books }) {
   assert.deepEqual(settlement, {
     ...{ rides: books.liveTrips(trip.allocation).length, grams, points: grams, givableGrams },
     ...{ bufferGrams: grams - givableGrams, bufferPercent: 2 },
+    ...{ rate: { points: '1', grams: '1' }, isCapped: false, settledPoints: Math.min(grams, trip.allocation.settled) },
   });
   assert.deepEqual([proof.ok, proof.reason], [true, null]);
 }
@@ -156,7 +158,7 @@ const actions = {
   },
 
   async reserve(me) {
-    const [reward, left] = [await coffeeOf(me), me.books.points() - 200];
+    const [reward, left] = [await coffeeOf(me), me.books.points() - me.books.shortfall - 200];
     assert.deepEqual([reward.missingPoints, reward.pointsAfter], [Math.max(0, -left), Math.max(0, left)]);
     if (left < 0) return false;
     const pickup = await me.app.redeem(reward);

@@ -4,6 +4,7 @@ import { openContext } from './app/context.js';
 import { givingCalls } from './app/giving.js';
 import { orderCalls } from './app/orders.js';
 import { overviewCalls } from './app/overview.js';
+import { pointsCalls } from './app/points.js';
 import { poolingCalls } from './app/pooling.js';
 import { rewardCalls } from './app/rewards.js';
 import { rideCalls } from './app/rides.js';
@@ -15,6 +16,8 @@ export type { Cause, Gift } from './app/giving.js';
 export type { OrderState } from './app/orders.js';
 export { windowGrams } from './app/overview.js';
 export type { House, Overview, Points, Street, Unsent, Waiting } from './app/overview.js';
+export { balanceNote, bonusText, rateText, settledText, shortfallText } from './app/points.js';
+export type { Rate } from './app/points.js';
 export type { Pooling, PoolingOffer } from './app/pooling.js';
 export type { OfferDetails, Pickup, Reward } from './app/rewards.js';
 export { joinDays } from './app/rides.js';
@@ -27,6 +30,7 @@ export function openApp(wallet: Wallet, gateway?: Gateway | null) {
   const context = openContext(wallet, gateway || null);
   return {
     ...overviewCalls(context),
+    ...pointsCalls(context),
     ...rewardCalls(context),
     ...orderCalls(context),
     ...rideCalls(context),

@@ -7,6 +7,7 @@ import type {
   Event,
   NewKey,
   OfferPublish,
+  ProblemCode,
   ResultOf,
 } from '../src/contract.js';
 
@@ -334,6 +335,27 @@ export const reserve: Command = {
     box: null,
   },
 };
+const scheme = {
+  ...{ scheme: 'bonus', title, authority: 'example', accepts: [], reserve_ppm: 0 },
+  ...{ correction_days: 30, obligation_days: 0, registrar: null, recovery_days: 7 },
+};
+export const schemeOfGrants: Command = {
+  ...head,
+  type: 'scheme.publish',
+  v: 2,
+  body: { ...scheme, issues: 'grants' },
+};
+export const withBudgets: Command = {
+  ...head,
+  type: 'programme.publish',
+  v: 2,
+  body: {
+    ...bodies['programme.publish'],
+    earns_from: '2027-01-01',
+    budgets: [{ member: 'metro', day: '1000', month: '20000' }],
+  },
+};
+export const overBudget: ProblemCode = 'budget_exceeded';
 // @ts-expect-error the body is that of another command
 export const wrongBody: Command = {
   ...head,

@@ -30,6 +30,8 @@ export interface Points {
   available: number;
   pending: number;
   held: number;
+  /** Points that were taken back after they were used. Later points settle it first. */
+  shortfall: number;
   /** The next points to expire. `on` is the last day on which they can be spent. */
   expiring: { on: string; points: number } | null;
 }
@@ -131,6 +133,7 @@ const pointsOf = ({
   available,
   pending,
   held,
+  shortfall = '0',
   next_expiring: next,
 }: Home['points'][0]): Points => ({
   programme,
@@ -138,6 +141,7 @@ const pointsOf = ({
   available: Number(available),
   pending: Number(pending),
   held: Number(held),
+  shortfall: Number(shortfall),
   expiring: next && { on: dayBefore(next.on), points: Number(next.points) },
 });
 

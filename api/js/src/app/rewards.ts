@@ -22,7 +22,7 @@ export interface Reward extends Shop {
   offer: Offer;
   title: Bilingual;
   price: number;
-  /** 0 if the balance covers one. */
+  /** 0 if the balance covers one. Includes a shortfall. */
   missingPoints: number;
   pointsAfter: number;
   stock: number | null;
@@ -84,7 +84,8 @@ export function rewardCalls({ wallet, stored, save, fromGateway, memberName }: C
         (each) => each.offer === offer.offer,
       );
       const price = Number(offer.price);
-      const left = Number(purseFor(offer)?.available || 0) - price;
+      const { available = 0, shortfall = 0 } = { ...purseFor(offer) };
+      const left = Number(available) - Number(shortfall) - price;
       return {
         ...{ offer, title: offer.title, merchantName, price },
         missingPoints: Math.max(0, -left),

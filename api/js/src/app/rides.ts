@@ -26,6 +26,7 @@ import {
   nullIf,
   sum,
 } from './context.js';
+import { type Rate, settledBy } from './points.js';
 
 type Row = NonNullable<AccountBatch['records']>[0] & { record: Record };
 
@@ -65,6 +66,12 @@ export interface RideDetail extends Ride {
     rides: number;
     grams: number;
     points: number;
+    /** The part of `points` that made up for a shortfall on arrival. */
+    settledPoints: number;
+    /** That of the ride's day. Null before rules 5, and without a programme. */
+    rate: Rate | null;
+    /** Whether the programme's cap left fewer points than the rate gives. */
+    isCapped: boolean;
     givableGrams: number;
     bufferGrams: number;
     bufferPercent: number;
@@ -81,6 +88,7 @@ export interface RideDetail extends Ride {
 const linesPerRequest = 12;
 const linesPerBatch = 2; // grams and points
 const ridesPerPage = 12;
+const linesPerSkip = 48; // after a page that had only bonuses
 
 function apportion(rows: Row[], issued: number): Map<Row, number> {
   const remainder = ({ ug }: Row) => Number(ug) - gramsOf(ug) * 1e6;
@@ -206,22 +214,28 @@ async function readRide(context: Context, batch: string, index: number): Promise
   );
   const at = rows.findIndex((each) => each.index === index);
   const [row, ride] = [rows[at], rides[at]];
-  if (!allocation || !row || !ride) {
+  if (!allocation || !row || !ride || allocation.grants) {
     throw refuse({
       code: 'batch_state',
       detail: 'This ride has not been credited',
       detail_zh: '这次行程尚未入账',
     });
   }
-  const [proof, verifierName] = await Promise.all([
+  const { rate = null } = allocation;
+  const issue = { leaf_index: activity.leaves[1] || 0, time: activity.issued_at || 0 };
+  const [proof, verifierName, settled] = await Promise.all([
     row.later ? null : proveRide(context, batch, row, allocation),
     verifier ? memberName(verifier) : null,
+    rate && !row.later ? settledBy(context, [issue]) : 0,
   ]);
   const [grams, bufferGrams] = [Number(allocation.grams), Number(allocation.reserved)];
   const ppm = schemes.data.find(({ scheme }) => scheme === activity.scheme)?.reserve_ppm;
+  const points = Number(allocation.points);
+  const earned = rate ? Math.floor((grams * Number(rate.points)) / Number(rate.grams)) : 0;
   const settlement = {
-    ...{ rides: counted, grams, bufferGrams },
-    points: Number(allocation.points),
+    ...{ rides: counted, grams, bufferGrams, points, rate },
+    settledPoints: Math.min(settled, points),
+    isCapped: points < earned && !activity.header?.corrects,
     givableGrams: Number(allocation.held),
     bufferPercent: bufferPercentOf(grams, bufferGrams, ppm),
   };
@@ -255,7 +269,11 @@ export function rideCalls(context: Context) {
     let prunedUntil: number | undefined;
     while (next !== null && !isEnough(rides)) {
       const page: Page<HistoryLine> | null = await wallet
-        .history({ before: next, limit, type: 'activity.attest' })
+        .history({
+          before: next,
+          limit: next === before || seen.size ? limit : linesPerSkip,
+          type: 'activity.attest',
+        })
         .catch(nullIf('pruned'));
       const reads = (page?.data || []).map(async ({ source }) => {
         const { batch, provider = '', methodology = '' } = { ...source };

@@ -124,3 +124,24 @@ export function correctedText(
     records === null ? say('全部剩余记录', 'all remaining records') : countOf(methodology, records);
   return say(`${who}收回了${what}：${zh}。`, `${who} revoked ${what}: ${en}.`);
 }
+
+export const bonusesText = ({ count: records }: Activity): string =>
+  say(`${count(records)} 笔赠送积分`, `${count(records)} ${records === 1 ? 'bonus' : 'bonuses'}`);
+
+export const aboutGrants = (): string =>
+  say(
+    '赠送积分由赠送方出资，不产生减排量，也不计入任何减排统计。数额和原因不公开。',
+    'The grantor pays for bonus points. They save no CO₂, and count in no total of savings. Amounts and reasons are private.',
+  );
+
+export function grantState({ state, count: records, corrections }: Activity): string {
+  const isPartial = corrections && corrections.live < records;
+  const names = {
+    submitted: say('待发放', 'not yet given'),
+    issued: isPartial ? say('部分有效', 'partly valid') : say('已发放', 'given'),
+    rejected: say('已取消', 'cancelled'),
+    lapsed: say('逾期未发放', 'lapsed'),
+    revoked: say('已撤回', 'taken back'),
+  };
+  return names[state];
+}

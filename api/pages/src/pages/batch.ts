@@ -2,6 +2,7 @@
 import type { Activity } from '../../../js/src/contract.js';
 import { countOf, wayOf } from '../activities.js';
 import { factsOf } from '../batch/facts.js';
+import { Grants } from '../batch/grants.js';
 import { type Signed, gramsLeft, issuedGrams, signedOf } from '../batch/steps.js';
 import { type Shown, Sum } from '../batch/sum.js';
 import { daysOf, peopleText } from '../batch/words.js';
@@ -193,6 +194,8 @@ export function Batch({ id }: { id: string }): View {
     check,
     problem,
   } = useJson<Activity>(`v1/activities/${encodeURIComponent(id)}`);
-  const proof = useProof(batch?.leaves.slice(0, entriesShown) ?? []);
+  const entries = batch?.leaves.slice(0, entriesShown) ?? [];
+  const proof = useProof(entries);
+  if (batch?.grants) return html`<${Grants} batch=${batch} proof=${proof} entries=${entries} />`;
   return batch ? html`<${Story} batch=${batch} proof=${proof} />` : Instead({ check, problem });
 }

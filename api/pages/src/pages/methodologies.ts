@@ -1,6 +1,7 @@
 // How an activity becomes grams, and everything that was calculated in this way.
-import type { Document } from '../../../js/src/contract.js';
+import type { Document, Scheme } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
+import { aboutGrants } from '../batch/words.js';
 import type { FactorSet, Methodology, VectorRecord } from '../formula.js';
 import { type Page, askJson } from '../node.js';
 import { BatchList } from '../parts/batch_list.js';
@@ -75,9 +76,18 @@ function Listed({ documents }: { documents: Document[] }): View {
   </ol>`;
 }
 
+/** Tells whether a methodology belongs to a scheme of grants, and so calculates no saving. */
+function useIsForGrants(): (document: Document | null) => boolean {
+  const { value } = useJson<Page<Scheme>>('v1/schemes?limit=500');
+  return (document) =>
+    Boolean(value?.data.some(({ scheme, grants }) => grants && scheme === document?.scheme));
+}
+
 function Methodologies(): View {
   const { value, check, problem } = useJson<Page<Document>>('v1/methodologies?limit=500');
+  const isForGrants = useIsForGrants();
   if (!value) return Instead({ check, problem });
+  const documents = value.data.filter((each) => !isForGrants(each));
   return html`<article>
     <h1>${say('减排量核算方法', 'How savings are calculated')}</h1>
     <p class="soft">
@@ -86,7 +96,7 @@ function Methodologies(): View {
         'Each activity has a public methodology, which cannot change once published. Open one to calculate your own savings.',
       )}
     </p>
-    ${value.data.length ? html`<${Listed} documents=${value.data} />` : html`<${Nothing} />`}
+    ${documents.length ? html`<${Listed} documents=${documents} />` : html`<${Nothing} />`}
   </article>`;
 }
 
@@ -174,6 +184,7 @@ const Examples = (method: Methodology): View => html`<ul>
 function Method({ id }: { id: string }): View {
   const { row, proof, digest } = usePublication('methodologies', id);
   const { value, check, problem } = useDocument<Methodology>('methodologies', id, digest);
+  const isForGrants = useIsForGrants()(row);
   if (!value) return Instead({ check, problem });
   const method = value.json;
   const is = digest ? 'checked' : 'told';
@@ -181,12 +192,14 @@ function Method({ id }: { id: string }): View {
     <section>
       <h1 data-fact data-mark=${is}>${titleOf(method.title)}</h1>
       <p class="soft">${statusName(method.status)} <${Mark} is=${is} full /></p>
-      <${Calculator} method=${method} isProven=${Boolean(digest)} />
+      ${isForGrants
+        ? html`<p>${aboutGrants()}</p>`
+        : html`<${Calculator} method=${method} isProven=${Boolean(digest)} />`}
     </section>
-    <section>
+    ${!isForGrants && html`<section>
       <h2>${say('算例', 'Examples')}</h2>
       <div data-fact data-mark=${is}><${Examples} ...${method} /></div>
-    </section>
+    </section>`}
     <section>
       <h2>${say('依据和说明', 'Sources and notes')}</h2>
       <${FactList} facts=${about(method, row, Boolean(digest))} proof=${proof} />

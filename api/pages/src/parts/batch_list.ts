@@ -2,7 +2,7 @@
 import type { Activity } from '../../../js/src/contract.js';
 import { countOf } from '../activities.js';
 import { gramsLeft } from '../batch/steps.js';
-import { daysOf, publicMass } from '../batch/words.js';
+import { bonusesText, daysOf, grantState, publicMass } from '../batch/words.js';
 import { type Page, askJson, listPath } from '../node.js';
 import { regionName } from '../regions.js';
 import { to } from '../route.js';
@@ -78,7 +78,7 @@ async function readNewest(
 }
 
 function amountOf(batch: Activity): string {
-  if (batch.state === 'submitted') return '–';
+  if (batch.state === 'submitted' || batch.grants) return '–';
   return batch.state === 'issued' ? publicMass(gramsLeft(batch)) : '0';
 }
 
@@ -108,7 +108,7 @@ interface Listed {
   filters?: Filters;
   /** Only those that were submitted since then. */
   from?: number;
-  /** Which of these batches are shown. Without it all are. */
+  /** Which of these batches are shown. Grants save nothing, so only a filter by methodology lists them. */
   keep?: (row: Activity) => boolean;
   /** How many at first. */
   least?: number;
@@ -119,11 +119,13 @@ interface Listed {
 export function BatchList({
   filters = {},
   from = 0,
-  keep = () => true,
+  keep: isWanted = () => true,
   least = 30,
   isPart,
 }: Listed): View {
   const members = useMembers();
+  const keep = (batch: Activity): boolean =>
+    (!batch.grants || Boolean(filters.methodology)) && isWanted(batch);
   const [wanted, setWanted] = useState(least);
   const key = `newest ${JSON.stringify(filters)}`;
   const { value, check, problem } = useAnswer(
@@ -135,15 +137,13 @@ export function BatchList({
     const who = titleOf(members.get(batch.provider), batch.provider);
     const where = regionName(batch.header?.region ?? '');
     const state = batch.state === 'issued' ? '' : stateName(batch.state);
+    const what = batch.grants ? bonusesText(batch) : countOf(batch.methodology, batch.count);
     return {
       link: to('batches', batch.id),
-      title: say(
-        `${daysOf(batch)}，${countOf(batch.methodology, batch.count)}`,
-        `${daysOf(batch)}: ${countOf(batch.methodology, batch.count)}`,
-      ),
+      title: say(`${daysOf(batch)}，${what}`, `${daysOf(batch)}: ${what}`),
       ...{
         amount: amountOf(batch),
-        below: [where, who, state].filter(Boolean).join(' · '),
+        below: [where, who, batch.grants ? grantState(batch) : state].filter(Boolean).join(' · '),
         isOff: batch.state !== 'issued',
       },
     };

@@ -30,9 +30,9 @@ async function findOn(date: string, days: number, verifier: Verifier): Promise<A
     found.push(...page.data);
     cursor = page.next;
   }
-  return found.filter(({ verifier: by, header }) => {
+  return found.filter(({ verifier: by, header, grants }) => {
     const [first, last] = [header?.period_start ?? 0, header?.period_end ?? 0];
-    return by === verifier.member && first * 1000 < from + dayMs && last * 1000 >= from;
+    return !grants && by === verifier.member && first * 1000 < from + dayMs && last * 1000 >= from;
   });
 }
 

@@ -169,6 +169,15 @@ const headerOf = ({ leaf, body }: ProvenLeaf): ActivitySubmit =>
 
 export async function readReview(verifier: Verifier, id: string): Promise<Review> {
   const batch = await verifier.read<Activity>(`/v1/activities/${id}`);
+  if (batch.grants)
+    throw new Refused({
+      status: 409,
+      code: 'batch_state',
+      detail: say(
+        '这是一批赠送积分，无需核查。',
+        'This batch has bonus points, and needs no verifier.',
+      ),
+    });
   const submission = await proveLeaf(batch.leaves[0] ?? 0);
   const header = headerOf(submission);
   if (submission.leaf.id !== batch.id) fail('answer', 'the entry is not that of this batch');

@@ -82,7 +82,7 @@ async function findWaiting(verifier: Verifier): Promise<Found> {
   for (let cursor: string | null = ''; cursor !== null;) {
     const path: string = `/v1/activities?state=submitted&limit=500${cursor && `&cursor=${cursor}`}`;
     const page = await verifier.read<Page<Activity>>(path); // not everybody sees how much it is
-    all.push(...page.data);
+    all.push(...page.data.filter(({ grants }) => !grants)); // their grantor attests them
     cursor = page.next;
   }
   const isIts = ({ methodology }: Activity): boolean =>

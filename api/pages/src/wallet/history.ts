@@ -1,4 +1,5 @@
 // Orders, and everything that changed the account, with where it came from.
+import { type App, balanceNote } from '../../../js/src/app.js';
 import type { HistoryLine, Order } from '../../../js/src/contract.js';
 import type { Wallet } from '../../../js/src/wallet.js';
 import { expiredIn, proveLeaf } from '../proof/leaf.js';
@@ -55,6 +56,29 @@ export function Voucher({ wallet, order }: { wallet: Wallet; order: Order }): Vi
   </small>`;
 }
 
+/** How many of the points that an order returned made up for a shortfall. */
+export function Settled({
+  app,
+  wallet,
+  order: { redemption, refunded },
+}: {
+  app: App;
+  wallet: Wallet;
+  order: Pick<Order, 'redemption' | 'refunded'>;
+}): View {
+  const { value: settled } = useAnswer(`settled ${redemption} ${refunded}`, async () => {
+    const { steps } = await wallet.redemption(redemption);
+    return app.settledBy(steps.filter(({ type }) => /refund|release|expire/.test(type)));
+  });
+  if (!settled) return null;
+  return html`<small data-settled>
+    ${say(
+      `退回的积分中，${count(settled)} 积分补足了此前扣回的积分`,
+      `Of the returned points, ${count(settled)} made up for points taken back earlier`,
+    )}
+  </small>`;
+}
+
 /** Points that had expired change no balance, so the history has no line for them. The log entries of the refunds do. */
 export function Refunded({
   wallet,
@@ -83,7 +107,7 @@ export function Refunded({
   </small>`;
 }
 
-export function Orders({ wallet, overview: { home }, version }: Shown): View {
+export function Orders({ app, wallet, overview: { home }, version }: Shown): View {
   const row = (order: Order): View => html`
     <a href=${to('wallet', 'order', order.redemption)}>
       ${titleOf(order.title, order.offer)}
@@ -96,7 +120,10 @@ export function Orders({ wallet, overview: { home }, version }: Shown): View {
         order.confirmed_at ?? order.reserved_at,
       )}
     </small>
-    ${order.refunded !== '0' && html`<${Refunded} wallet=${wallet} order=${order} />`}
+    ${order.refunded !== '0' && html`
+      <${Refunded} wallet=${wallet} order=${order} />
+      <${Settled} app=${app} wallet=${wallet} order=${order} />
+    `}
     ${order.voucher && html`<${Voucher} wallet=${wallet} order=${order} />`}
   `;
   return html`<${Screen} back="rewards" heading=${say('我的兑换', 'My orders')}>
@@ -121,7 +148,10 @@ function byEntry(lines: HistoryLine[], hasMore: boolean): [HistoryLine, ...Histo
   // A page can end inside an entry, which then waits for the next page.
   const complete = [...entries.values()].slice(0, hasMore ? -1 : undefined);
   // What was reserved before changes nothing when it is collected.
-  return complete.filter((entry) => entry.some(({ amount }) => amount !== '0'));
+  // A pending bonus has no other line that names it.
+  return complete.filter((entry) =>
+    entry.some(({ amount, source }) => amount !== '0' || source?.grant),
+  );
 }
 
 /** One change per unit: a correction takes back the old grams and issues the new ones. */
@@ -161,6 +191,7 @@ function Entries({ wallet, overview: { home }, version, type }: Shown & { type: 
       detail=${stacked(
         detail,
         day || time(lines[0].time),
+        titleOf(balanceNote(lines)),
         link && html`<a href=${link.to}>${link.words}</a>`,
       )}
       end=${netChanges(lines).map(

@@ -10,6 +10,7 @@ import { DemoRide } from './demo.js';
 import { icon, iconFor, picture, pictureFor } from './icons.js';
 import { Row, Screen, Sheet, brand, disc, figure, head, meter, more, ticked } from './layout.js';
 import { canExpire } from './persistence.js';
+import { ComingRate, NewestBonus, Shortfalls } from './points.js';
 import { Drawing, streetOf } from './scenes.js';
 import { type Shown, isKept } from './session.js';
 import {
@@ -347,12 +348,19 @@ function Featured({ app, overview, isNew }: Shown & { isNew: boolean }): View {
 
 export function Home(shown: Shown): View {
   const { overview } = shown;
-  const isNew = !overview.totalGrams && !overview.givableGrams && !overview.points.length;
+  const [points] = overview.points;
+  const hasSaved = overview.totalGrams > 0 || overview.givableGrams > 0;
+  const isNew = !hasSaved && !points;
+  // A welcome bonus gives points before the first card is linked.
+  const needsCard = !hasSaved && overview.me?.links.length === 0;
   return html`<${Screen}
     title=${html`<a href=${to('')}>${brand()}</a>`}
     sky=${html`<${Sky} ...${overview} />`}
   >
-    <${isNew ? FirstSteps : Balances} ...${overview} />
+    ${!isNew && html`<${Balances} ...${overview} />`}
+    <${Shortfalls} ...${shown} />
+    ${(isNew || needsCard) && html`<${FirstSteps} ...${overview} />`}
+    ${points && html`<${ComingRate} ...${shown} programme=${points.programme} />`}
     <${Pickups} ...${shown} />
     <${BackupHint} ...${shown} />
     ${!isNew &&
@@ -361,6 +369,7 @@ export function Home(shown: Shown): View {
         more(say('全部明细', 'All activity'), to('wallet', 'history')),
       )}
     ${!isNew && html`<${Unlinked} ...${overview} />`}
+    ${points && html`<${NewestBonus} ...${shown} />`}
     <${WaitingRides} ...${shown} limit=${2} />
     ${!isNew && !overview.waiting.length && html`<${LastRide} ...${shown} />`}
     <${DemoRide} ...${shown} />

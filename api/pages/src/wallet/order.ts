@@ -9,10 +9,11 @@ import { to } from '../route.js';
 import { count, massText, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useEffect, useLast, useState } from '../view.js';
 import { DemoTill, isDemoCity } from './demo.js';
-import { Refunded, Voucher } from './history.js';
+import { Refunded, Settled, Voucher } from './history.js';
 import { failedProof } from './home.js';
 import { icon, picture, pictureFor } from './icons.js';
 import { Row, Screen, fact, meter, stacked, ticked, useInterval } from './layout.js';
+import { Shortfalls } from './points.js';
 import type { Shown } from './session.js';
 import { parts, pointsText } from './words.js';
 import { told, useWork } from './work.js';
@@ -98,13 +99,9 @@ function PickupCode({
   <//>`;
 }
 
-function Outcome({
-  wallet,
-  overview,
-  version,
-  pickup,
-  order: { state, redemption, proof },
-}: Shown & { pickup: Pickup | null; order: OrderState }): View {
+function Outcome(shown: Shown & { pickup: Pickup | null; order: OrderState }): View {
+  const { app, wallet, overview, version, pickup } = shown;
+  const { state, redemption, proof } = shown.order;
   const {
     id,
     title,
@@ -145,6 +142,11 @@ function Outcome({
       wallet=${wallet}
       order=${{ redemption: id, refunded }}
     />`}
+    ${(refunded !== '0' || state === 'released' || state === 'expired') && html`<${Settled}
+      app=${app}
+      wallet=${wallet}
+      order=${{ redemption: id, refunded }}
+    />`}
     ${withVoucher && html`<${Voucher} wallet=${wallet} order=${withVoucher} />`}
     <dl class="w-sum">
       ${collected && fact(say('领取时间', 'Collected'), time(collected))}
@@ -170,6 +172,7 @@ function Outcome({
           </button>`,
         )}
     </dl>
+    <${Shortfalls} ...${shown} />
     ${state === 'failed' && failedProof(proof?.reason)}
   <//>`;
 }

@@ -8,6 +8,7 @@ import { type View, html, useAnswer, useLast, useState } from '../view.js';
 import { Pickups } from './home.js';
 import { type PictureName, icon, picture, pictureFor } from './icons.js';
 import { Screen, Sheet, fact, figure, go, more, stacked } from './layout.js';
+import { ComingRate, Shortfalls } from './points.js';
 import type { Shown } from './session.js';
 import { dayName, parts, pointsText } from './words.js';
 import { told, useWork } from './work.js';
@@ -195,6 +196,8 @@ export function Rewards(shown: Shown): View {
       ${more(say('我的兑换', 'My orders'), to('wallet', 'orders'))}
     </div>
     <small>${own && notesOn(own)}</small>
+    <${Shortfalls} ...${shown} />
+    ${own && html`<${ComingRate} ...${shown} programme=${own.programme} />`}
     ${points.map(
       (each) =>
         each !== own &&

@@ -5,6 +5,8 @@ import {
   type RideDay,
   type RideDetail,
   joinDays,
+  rateText,
+  settledText,
 } from '../../../js/src/app.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
 import { useQuestion } from '../parts/question.js';
@@ -28,6 +30,7 @@ import {
   head,
   more,
   point,
+  stacked,
   ticked,
 } from './layout.js';
 import { Lines } from './lists.js';
@@ -115,10 +118,24 @@ function Arithmetic({ arithmetic, explanation, methodology }: RideDetail): View 
   `;
 }
 
+function CapNote({ status, grams }: Ride): View {
+  if (status !== 'cut' && status !== 'capped') return null;
+  const counted = gramsText(grams);
+  return html`<p class="w-aside" data-cap>
+    ${say(
+      `方法学对每天或每月可计入的减排设有上限。您已达到上限，本次计入 ${counted}。`,
+      `The methodology limits what counts in a day or month. You reached that limit, so this record counts ${counted}.`,
+    )}
+  </p>`;
+}
+
 const Settlement = ({
   rides,
   grams,
   points,
+  settledPoints,
+  rate,
+  isCapped,
   givableGrams,
   bufferGrams,
   bufferPercent,
@@ -132,7 +149,18 @@ const Settlement = ({
   </small>`}
   <div class="w-ruled" data-settlement>
     <${Row} title=${say('累计减排', 'Saved so far')} end=${html`<b>+${gramsText(grams)}</b>`} />
-    <${Row} title=${say('积分', 'Points')} end=${html`<b>+${count(points)}</b>`} />
+    <${Row}
+      title=${say('积分', 'Points')}
+      end=${html`<b>+${count(points)}</b>`}
+      detail=${rate &&
+        stacked(
+          say(`按当日标准：${rateText(rate).zh}`, `That day's rate: ${rateText(rate).en}`),
+          isCapped
+            ? say('已达积分上限，超出部分不计', 'Fewer, because the points limit was reached')
+            : '',
+          settledPoints ? titleOf(settledText(points, settledPoints)) : '',
+        )}
+    />
     <${Row}
       title=${say('可捐减排量', 'Savings to give')}
       end=${html`<b>+${gramsText(givableGrams)}</b>`}
@@ -293,6 +321,7 @@ export function OneRide(shown: Shown): View {
   return html`<${Screen} back="history" heading=${heading} sky=${sky} foot=${foot}>
     ${proof && !proof.ok && html`<p>${failedProof(proof.reason)}</p>`}
     <${Arithmetic} ...${ride} />
+    <${CapNote} ...${ride} />
     ${settlement && html`<${Settlement} ...${settlement} />`}
     ${isProofOpen && html`<${ProofSheet}
       ride=${ride}

@@ -1,5 +1,5 @@
 // What happened to an account, and where each line of its history came from, in words.
-import type { Ride } from '../../../js/src/app.js';
+import { type Ride, bonusText } from '../../../js/src/app.js';
 import type { HistoryLine, Home, LineSource, Order } from '../../../js/src/contract.js';
 import type { Wallet } from '../../../js/src/wallet.js';
 import { countOf, wayOf } from '../activities.js';
@@ -126,12 +126,17 @@ function ofPurchase(source: LineSource, type: string): Origin {
 
 export function originOf({ source, type }: HistoryLine, wallet: Wallet): Origin {
   const plain = (title: string): Origin => ({ title, detail: '' });
+  if (source?.grant)
+    return { title: titleOf(source.title), detail: titleOf(bonusText(source.grant)) };
   switch (source?.kind) {
     case 'ride':
       return ofRides(source);
     case 'correction': {
       const rides = ofRides(source);
-      return { ...rides, detail: parts(say('更正', 'corrected'), rides.detail) };
+      // `records` counts all that the account has in the batch, of which some may stay.
+      const isCancelled = type === 'activity.revoke' && source.records === 1;
+      const what = isCancelled ? say('撤销', 'cancelled') : say('更正', 'corrected');
+      return { ...rides, detail: parts(what, rides.detail) };
     }
     case 'offer':
     case 'refund':

@@ -1,4 +1,5 @@
-// The account's recent activity: one line for each batch of rides, purchase or certificate, with all that it changed.
+// The account's recent activity: one line for each batch of rides, bonus, purchase or certificate, with all that it changed.
+const { balanceNote, bonusText } = require('tanji-kit/app');
 const { common, commonData } = require('../../page');
 const { dayOf, massOf, numberOf, say, timeOf, titleOf } = require('../../words');
 
@@ -26,11 +27,14 @@ Page({
     const byLeaf = new Map();
     for (const line of data) {
       const { leaf_index: leaf, time, source } = line;
-      if (!source || line.amount === '0') continue; // a sale's points were deducted at its reservation
+      if (!source || (line.amount === '0' && !source.grant)) continue; // a sale's points were deducted at its reservation
       const isBack = source.kind === 'offer' && line.amount[0] !== '-';
-      const title = titleOf(source.title) + (isBack ? say('（退回）', ' (returned)') : '');
-      const shown = byLeaf.get(leaf) || { leaf, title, day: source.day ? dayOf(source.day) : timeOf(time), changes: [] };
-      byLeaf.set(leaf, { ...shown, changes: [...shown.changes, changeOf(line, points)] });
+      const change = line.type === 'activity.revoke' ? say('（撤销）', ' (cancelled)') : say('（更正）', ' (corrected)');
+      const title = titleOf(source.title) + (isBack ? say('（退回）', ' (returned)') : source.kind === 'correction' ? change : '');
+      const notes = [source.grant && bonusText(source.grant), balanceNote(data.filter((each) => each.leaf_index === leaf))];
+      const day = source.day ? dayOf(source.day) : timeOf(time);
+      const shown = byLeaf.get(leaf) || { leaf, title, day, notes: notes.map(titleOf).filter(Boolean), changes: [] };
+      byLeaf.set(leaf, { ...shown, changes: line.amount === '0' ? shown.changes : [...shown.changes, changeOf(line, points)] });
     }
     this.setData({ lines: [...byLeaf.values()] });
   },

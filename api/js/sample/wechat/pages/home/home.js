@@ -1,5 +1,5 @@
 // Home: warnings, the lifetime total with its verification, the street, waiting rides and one reward.
-const { windowGrams } = require('tanji-kit/app');
+const { shortfallText, windowGrams } = require('tanji-kit/app');
 const { inChinese } = require('tanji-kit/proof');
 const { shareSavings } = require('../../canvas');
 const { act, ask, common, commonData, refreshLater } = require('../../page');
@@ -34,6 +34,8 @@ Page({
   ...redeeming,
   data: { ...commonData, windowGrams, totalGrams: 0, unsent: /** @type {object[]} */ ([]) },
 
+  explained: { points: '', texts: /** @type {import('tanji-kit/app').Bilingual[]} */ ([]) },
+
   onLoad() {
     if (!zh) ['Home', 'Rewards', 'Me'].forEach((text, index) => wx.setTabBarItem({ index, text }));
   },
@@ -43,13 +45,28 @@ Page({
     const { app, wallet } = session;
     // The gateway limits failed logins, so a new phone first asks the node whether its key is valid.
     if (!app.last()) await wallet.home();
-    await app.overview();
+    const { points } = await app.overview();
     this.paint(session);
+    this.explain(session, points);
     app.unsent().then((unsent) => this.setData({ unsent: unsent.map(ridesView) }));
     const reward = await app.featured();
     this.rewards = reward ? [reward] : [];
     this.setData({ reward: reward && rewardView(reward) });
     if (isNewestPending(await app.verifyMonth())) refreshLater(this);
+  },
+
+  /**
+   * Adds the cause of a shortfall and a coming rate. Offline, the general explanation stays.
+   * @param {Session} session
+   * @param {import('tanji-kit/app').Points[]} points
+   */
+  async explain({ app }, points) {
+    const [shortfalls, coming] = await Promise.all([
+      Promise.all(points.filter(({ shortfall }) => shortfall).map((each) => app.explainShortfall(each).catch(() => shortfallText(each)))),
+      points[0] && app.comingRate(points[0].programme).catch(() => null),
+    ]);
+    this.explained = { points: JSON.stringify(points), texts: shortfalls };
+    this.setData({ shortfalls: shortfalls.map(titleOf), coming: titleOf(coming) });
   },
 
   /** @param {Session} session */
@@ -60,6 +77,9 @@ Page({
     const { street, verification, me } = overview;
     const [points] = overview.points;
     const next = massOf(street.nextWindowGrams);
+    const shortfalls = this.explained.points === JSON.stringify(overview.points)
+      ? this.explained.texts
+      : overview.points.filter(({ shortfall }) => shortfall).map((each) => shortfallText(each));
     const shown = {
       warnings: overview.home.warnings.map(({ kind, text }) => ({ kind, text: titleOf(text), canObject: !/frozen|closed|disputed/.test(kind) })),
       totalGrams: overview.totalGrams,
@@ -68,6 +88,7 @@ Page({
       houses: street.houses.map(houseView),
       progress: say(`已点亮 ${street.lit} 扇窗，下一扇还差 ${next}`, `Windows lit: ${street.lit}; ${next} to the next`),
       points: numberOf(points ? points.available : 0),
+      shortfalls: shortfalls.map(titleOf),
       givable: massParts(overview.givableGrams),
       month: massParts(overview.monthGrams),
       rank: overview.aheadOfPercent,

@@ -1,4 +1,5 @@
 // The balance of each points programme, the pickups, and all rewards. Visitors can browse it before they sign up.
+const { shortfallText } = require('tanji-kit/app');
 const { common, commonData } = require('../../page');
 const redeeming = require('../../redeeming');
 const { pickupView, rewardView } = require('../../views');
@@ -26,10 +27,11 @@ Page({
   /** @param {Session} session */
   paint({ app, wallet }) {
     const { points = [] } = { ...app.last() };
-    const balances = points.map(({ title, available, expiring }) => ({
-      name: titleOf(title),
-      available: numberOf(available),
-      expiry: expiring ? expiryText(expiring) : '',
+    const balances = points.map((each) => ({
+      name: titleOf(each.title),
+      available: numberOf(each.available),
+      expiry: each.expiring ? expiryText(each.expiring) : '',
+      shortfall: each.shortfall ? titleOf(shortfallText(each)) : '',
     }));
     this.setData({ isVisitor: !wallet.account(), balances, pickups: app.pickups().map(pickupView) });
   },
