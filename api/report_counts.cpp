@@ -18,17 +18,6 @@ namespace {
 // A debt's first k × this many rows must show k customers.
 constexpr std::uint64_t rows_per_customer_max = 50;
 
-// Like ledger::for_each_row, but it can be cancelled.
-template <typename Row>
-void scan_until_stopped(
-    const ledger::View& view, ByteView prefix, const std::stop_token& stop, const auto& visit
-) {
-    view.scan(prefix, ledger::schema::end_of(prefix), [&](ByteView key, ByteView value) {
-        visit(key.substr(prefix.size()), ledger::decoded<Row>(value));
-        return !stop.stop_requested();
-    });
-}
-
 ledger::Month ledger_month(const ledger::View& view, TimeMs time) {
     return month_containing(local_day(time / ms_per_s, view.genesis().utc_offset_minutes));
 }
@@ -101,6 +90,29 @@ BatchTotals batch_totals(const ledger::BatchRow& row) {
     };
 }
 
+struct IssuedGrants {
+    TimeMs time = 0;
+    std::uint64_t records = 0;
+    Amount points = 0;
+};
+
+// `batches` are those of one programme, by the leaf that issued them.
+std::map<ledger::Month, Amount> granted_in_groups(
+    const ledger::View& view, const std::map<LeafIndex, IssuedGrants>& batches
+) {
+    std::map<ledger::Month, Amount> months;
+    IssuedGrants group;
+    for (const auto& [leaf, batch] : batches) {
+        group.records += batch.records;
+        group.points += batch.points;
+        if (group.records >= view.genesis().k_anonymity) {
+            months[ledger_month(view, batch.time)] += group.points;
+            group = {};
+        }
+    }
+    return months;
+}
+
 }  // namespace
 
 ledger::Month month_containing(Day day) {
@@ -131,7 +143,18 @@ ReportCounts count_for_report(
     counts.block = view.head().block;
     counts.opened = count_opened(view, stop);
     Titles titles(view);
+    std::map<std::string, std::map<LeafIndex, IssuedGrants>> grants;
     const auto add = [&](ByteView key, const ledger::BatchRow& row) {
+        if (row.is_grant) {
+            if (row.points > 0) {
+                grants[row.programme][row.leaves.at(1)] = {
+                    .time = row.issued_at,
+                    .records = row.counts[static_cast<std::size_t>(Outcome::counted)],
+                    .points = row.points,
+                };
+            }
+            return;
+        }
         const CommandId id = *CommandId::from(key);
         const bool is_private = has_private_issue(view, id, row);
         if (!is_private && row.points != 0) {
@@ -156,6 +179,9 @@ ReportCounts count_for_report(
         deliveries.by_month[batch.month].add(batch_totals(row));
     };
     scan_until_stopped<ledger::BatchRow>(view, ledger::schema::all_batches, stop, add);
+    for (const auto& [programme, batches] : grants) {
+        counts.granted[programme] = granted_in_groups(view, batches);
+    }
     return counts;
 }
 

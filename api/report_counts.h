@@ -7,6 +7,7 @@
 
 #include "ledger/carbon/points/clearing.h"
 #include "ledger/carbon/points/programme.h"
+#include "ledger/state/store/schema.h"
 #include "ledger/view.h"
 
 #include <algorithm>
@@ -25,6 +26,17 @@
 #include <utility>
 
 namespace tanji::api {
+
+// Like ledger::for_each_row, but it can be cancelled.
+template <typename Row>
+void scan_until_stopped(
+    const ledger::View& view, ByteView prefix, const std::stop_token& stop, const auto& visit
+) {
+    view.scan(prefix, ledger::schema::end_of(prefix), [&](ByteView key, ByteView value) {
+        visit(key.substr(prefix.size()), ledger::decoded<Row>(value));
+        return !stop.stop_requested();
+    });
+}
 
 ledger::Month month_containing(Day day);
 Day first_day_of(ledger::Month month);
@@ -80,7 +92,11 @@ struct ReportCounts {
     std::map<DataSource, Deliveries> deliveries;
     // The points that leaves showed before rules 4, by programme and month of the verdict.
     std::map<std::string, std::map<ledger::Month, Amount>> awarded;
-    std::map<CommandId, Batch> batches;
+    // Granted points by programme and month. Private. They count in groups of k grants or more,
+    // each in the month of its last one, so that no difference of readings or months is a single
+    // grant.
+    std::map<std::string, std::map<ledger::Month, Amount>> granted;
+    std::map<CommandId, Batch> batches;  // without those of grants, like `deliveries`
 };
 
 // Parses only the headers that `earlier` lacks. That may be null.
@@ -112,6 +128,10 @@ public:
         bool is_refreshing = false;
     };
 
+    // Two computations start at least `pause_min` apart.
+    explicit BackgroundCache(std::chrono::milliseconds pause_min = std::chrono::seconds(5))
+        : pause_min_(pause_min) {}
+
     // Starts `compute` if the value is older than `block` and the pause is over. All callers wait
     // for the result only until the deadline of the one that started it.
     Entry get(BlockIndex block, TimeMs now, Clock::time_point deadline, Compute compute) {
@@ -133,7 +153,6 @@ public:
     }
 
 private:
-    static constexpr std::chrono::milliseconds pause_min{5'000};
     static constexpr int pause_factor = 20;
 
     void refresh(
@@ -146,10 +165,11 @@ private:
         const auto took = std::chrono::ceil<std::chrono::milliseconds>(Clock::now() - begin);
         const std::lock_guard lock(mutex_);
         entry_ = {.value = std::move(value), .is_refreshing = false};
-        pause_ = std::max(pause_min, pause_factor * took);
+        pause_ = std::max(pause_min_, pause_factor * took);
         refreshed_.notify_all();
     }
 
+    std::chrono::milliseconds pause_min_;
     std::mutex mutex_;
     std::condition_variable refreshed_;
     Entry entry_;

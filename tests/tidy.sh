@@ -39,8 +39,8 @@ exempt=(
 )
 # Checked although their folder is exempt. Add each new source of those folders.
 checked=(
-    api/{archive,batch_summary,piece_roots,record_list,report_counts}.cpp
-    api/routes/{archived,declarations,earnings,report}.cpp
+    api/{archive,batch_summary,money_books,piece_roots,record_list,report_counts}.cpp
+    api/routes/{archived,declarations,earnings,money,report}.cpp
     node/{clock_guard,listed_debts}.cpp
     node/telemetry/log_files.cpp
     tools/cmd/demo/{city,declarations}.cpp

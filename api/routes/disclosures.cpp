@@ -197,6 +197,14 @@ namespace {
 
 using std::chrono::steady_clock;
 
+// The principal of a token with only the scope `money` has no member.
+std::string logged_member(Context& context, const Request& request) {
+    const Principal& principal = request.principal;
+    const bool is_unnamed = !principal.token_id.empty() && !principal.is_member();
+    const auto holder = is_unnamed ? token_with_scope(context, request, "money") : std::nullopt;
+    return holder ? holder->member : principal.member;
+}
+
 void write_reads(
     Context& context, const Request& request, const Response& response, steady_clock::duration took
 ) {
@@ -207,7 +215,7 @@ void write_reads(
             .method = request.method,
             .peer = request.peer,
             .credential = read.credential,
-            .member = request.principal.member,
+            .member = logged_member(context, request),
             .object = read.object,
             .is_account = read.is_account,
             .purpose = stated_purpose(request),

@@ -3,6 +3,7 @@
 #include "api/http/conditions.h"
 #include "api/http/problem.h"
 #include "api/routes/archived.h"
+#include "api/routes/money.h"
 #include "api/routes/notices.h"
 #include "api/routes/report.h"
 #include "ledger/base/crypto.h"
@@ -359,6 +360,7 @@ Router make_routes(Context& context) {
     add_witness_routes(router, context);
     add_savings_routes(router, context);
     add_report_routes(router, context);
+    add_money_routes(router, context);
     add_page_routes(router, context);
     router.wrap([&context](Handler handler) {
         return with_access_log(context, with_error_replies(std::move(handler)));

@@ -149,6 +149,22 @@ Status check_member_credential(
     return {};
 }
 
+std::optional<MemberReader> token_with_scope(
+    Context& context, const Request& request, std::string_view scope
+) {
+    for (const MemberToken& token : context.service.tokens()) {
+        if (token.id == request.principal.token_id && std::ranges::count(token.scopes, scope) > 0) {
+            return MemberReader{.member = token.member, .credential = token.id};
+        }
+    }
+    return std::nullopt;
+}
+
+bool is_registrar_of(const ledger::Member& member, const ledger::Scheme& scheme, TimeMs now) {
+    return scheme.registrar == member.member ||
+           member.grant(ledger::Role::registrar, scheme.scheme, now) != nullptr;
+}
+
 void charge_grant_to_member(Context& context, const Request& request) {
     if (request.grant.empty() || !request.route->blocking ||
         context.rate_limits.payer_of_grant(request)) {

@@ -11,16 +11,20 @@
 #include "api/json.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/parties/account.h"
+#include "ledger/carbon/parties/member.h"
+#include "ledger/carbon/parties/scheme.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/view.h"
 
 #include <initializer_list>
+#include <optional>
 #include <string>
 #include <string_view>
 
 namespace tanji::api {
 
 struct Context;
+struct MemberReader;
 
 // The member of the request's token, or of a read grant that a service key signed. Such a grant
 // reads whatever the member's token reads. Empty for all other callers.
@@ -32,6 +36,15 @@ Status check_member_credential(
 // If a service key or a till signed the request's read grant, lets its member pay for further
 // requests with that grant.
 void charge_grant_to_member(Context& context, const Request& request);
+
+// The holder of the request's token, if that has the scope. The scopes `report` and `money` put no
+// member into the principal, so no route accepts such a token without this call.
+std::optional<MemberReader> token_with_scope(
+    Context& context, const Request& request, std::string_view scope
+);
+
+// Whether the scheme names the member as its registrar, or the member has that role in it.
+bool is_registrar_of(const ledger::Member& member, const ledger::Scheme& scheme, TimeMs now);
 
 // Refuses with forbidden if the member has left or is suspended: it has no task at all.
 Status check_active(const ledger::View& view, const std::string& member);

@@ -9,6 +9,7 @@
 #include "ledger/base/rules.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/points/points_book.h"
+#include "ledger/carbon/points/sponsor_book.h"
 
 #include <algorithm>
 #include <bit>
@@ -45,17 +46,12 @@ ReportPeriod parse_report_period(const std::string& text) {
     ));
 }
 
-// A token with only the scope `report` has no member in its principal, so no other route accepts
-// it.
 MemberReader report_reader(Context& context, const Request& request, const ledger::View& view) {
     if (!request.grant.empty() || request.principal.may_read) {
         return or_refuse(authorize_member(request, view));
     }
-    for (const MemberToken& token : context.service.tokens()) {
-        if (token.id == request.principal.token_id &&
-            std::ranges::count(token.scopes, "report") > 0) {
-            return {.member = token.member, .credential = token.id};
-        }
+    if (const auto holder = token_with_scope(context, request, "report")) {
+        return *holder;
     }
     throw Refused(refuse(ErrorCode::forbidden, "the token needs the scope `report` or `read`"));
 }
@@ -73,8 +69,7 @@ std::set<std::string> authorize_registrar(
     std::set<std::string> schemes;
     for (const ledger::Scheme& scheme : find_schemes(view)) {
         if (member && admits(request, "scheme", scheme.scheme) &&
-            (scheme.registrar == reader.member ||
-             member->grant(ledger::Role::registrar, scheme.scheme, now) != nullptr)) {
+            is_registrar_of(*member, scheme, now)) {
             schemes.insert(scheme.scheme);
         }
     }
@@ -103,54 +98,90 @@ Day usual_interval(const Deliveries& deliveries) {
     return intervals.empty() ? 1 : intervals[(intervals.size() - 1) / 2];
 }
 
-// The largest step of all versions, or a new version would reveal old totals more exactly.
+// The largest step of all versions, or a new version would reveal old totals more exactly. A
+// version with a later start applies its caps to the rates before it. Grants bypass all caps.
 Int128 points_step(const ledger::View& view, const ledger::Programme& newest) {
     Int128 largest = 1;
+    Int128 uncapped = 0;
     for (std::uint32_t version = 1; version <= newest.version; ++version) {
         const ledger::Programme programme =
             find_programme(view, newest.slug, version).value_or(newest);
-        Int128 share = points_for(programme, step_grams_per_person);
+        const Int128 earlier = programme.earns_from != 0 ? uncapped : 0;
+        uncapped = std::max(earlier, points_for(programme, step_grams_per_person));
+        Int128 share = uncapped;
         for (const Amount cap : {programme.cap_day, programme.cap_month}) {
-            share = cap == ledger::no_cap ? share : std::min<Int128>(share, cap);
+            const bool limits = cap != ledger::no_cap && programme.budgets.empty();
+            share = limits ? std::min<Int128>(share, cap) : share;
         }
         largest = std::max(largest, share);
     }
     return largest * view.genesis().k_anonymity;
 }
 
-// What a programme did under rules 4, rounded down. Without `period`, in all months.
-ledger::ProgrammeActivity rounded_activity(
-    const ledger::View& view, const std::string& slug, const ReportPeriod* period, Int128 step
+// What a programme did from rules 4 on. As in its supply, `awarded` includes grants, and `revoked`
+// includes a shortfall only once it is settled.
+struct ReportedActivity {
+    Int128 awarded = 0;
+    Int128 granted = 0;
+    Int128 expired = 0;
+    Int128 revoked = 0;
+};
+
+// Without `period`, in all months. Grants are rounded apart from other awards. Otherwise a grantor
+// could move the sum across a step, and learn the exact awards.
+ReportedActivity rounded_activity(
+    const ledger::View& view,
+    const ReportCounts& counts,
+    const std::string& slug,
+    const ReportPeriod* period,
+    Int128 step
 ) {
-    ledger::ProgrammeActivity sum;
+    const auto is_wanted = [&](ledger::Month month) {
+        return period == nullptr || period->contains(month);
+    };
+    std::map<ledger::Month, ledger::ProgrammeActivity> months;
     for (const auto& [month, activity] : find_programme_activity(view, slug)) {
-        if (period == nullptr || period->contains(month)) {
+        months[month] = activity;
+    }
+    for (const ledger::SponsorMonth& row : find_sponsor_months(view, slug)) {
+        months[row.month].awarded -= row.points.granted;
+        months[row.month].revoked -= row.points.carried();
+    }
+    ReportedActivity sum;
+    for (const auto& [month, activity] : months) {
+        if (is_wanted(month)) {
             sum.awarded += activity.earners < view.genesis().k_anonymity ? 0 : activity.awarded;
             sum.expired += activity.expired;
             sum.revoked += activity.revoked;
         }
     }
-    for (Amount* amount : {&sum.awarded, &sum.expired, &sum.revoked}) {
-        *amount = static_cast<Amount>(*amount / step * step);
+    if (counts.granted.contains(slug)) {
+        for (const auto& [month, granted] : counts.granted.at(slug)) {
+            sum.granted += is_wanted(month) ? granted : 0;
+        }
     }
+    for (Int128* amount : {&sum.awarded, &sum.granted, &sum.expired, &sum.revoked}) {
+        *amount = *amount / step * step;
+    }
+    sum.awarded += sum.granted;
     return sum;
 }
 
-// Rounds awarded, expired and revoked. What was public before rules 4 stays exact.
-ledger::PointsSupply rounded_supply(
-    const ledger::View& view, const std::string& slug, Int128 step
+// What was public before rules 4 stays exact.
+ReportedActivity rounded_totals(
+    const ledger::View& view, const ReportCounts& counts, const std::string& slug, Int128 step
 ) {
-    ledger::PointsSupply supply = find_points(view, slug).value_or(ledger::PointsSupply{});
-    const auto add = [&](const ledger::ProgrammeActivity& activity, Amount sign) {
-        supply.awarded += sign * activity.awarded;
-        supply.expired += sign * activity.expired;
-        supply.revoked += sign * activity.revoked;
-    };
+    const auto supply = find_points(view, slug).value_or(ledger::PointsSupply{});
+    ReportedActivity totals = rounded_activity(view, counts, slug, nullptr, step);
+    totals.awarded += supply.awarded;
+    totals.expired += supply.expired;
+    totals.revoked += supply.revoked;
     for (const auto& [month, activity] : find_programme_activity(view, slug)) {
-        add(activity, -1);
+        totals.awarded -= activity.awarded;
+        totals.expired -= activity.expired;
+        totals.revoked -= activity.revoked;
     }
-    add(rounded_activity(view, slug, nullptr, step), 1);
-    return supply;
+    return totals;
 }
 
 // The value of k average sales up to that month. The average is rounded up to a power of two, or
@@ -301,7 +332,7 @@ private:
         std::int64_t late_days = 0;
         for (const auto& [ref, row] : documents) {
             auto methodology = ledger::read_methodology(row.document);
-            if (!methodology || !covers(row.scheme)) {
+            if (!methodology || !covers(row.scheme) || find_scheme(view_, row.scheme)->grants) {
                 continue;
             }
             const std::string slug(slug_of(ref));
@@ -368,8 +399,15 @@ private:
         const bool is_private = publish_figures(view_.head().rules);
         const bool is_shown = !is_private || registers(programme);
         const Int128 step = is_private ? points_step(view_, programme) : 1;
-        const auto points = rounded_supply(view_, programme.slug, step);
-        auto in_period = rounded_activity(view_, programme.slug, &period_, step);
+        const auto points = rounded_totals(view_, counts, programme.slug, step);
+        auto in_period = rounded_activity(view_, counts, programme.slug, &period_, step);
+        const Amount redeemed =
+            find_points(view_, programme.slug).value_or(ledger::PointsSupply{}).redeemed;
+        const auto write_granted = [&](Int128 granted) {
+            if (is_shown && granted > 0) {
+                out_.amount_member("granted", granted);
+            }
+        };
         if (counts.awarded.contains(programme.slug)) {
             for (const auto& [month, awarded] : counts.awarded.at(programme.slug)) {
                 in_period.awarded += period_.contains(month) ? awarded : 0;
@@ -379,14 +417,14 @@ private:
         for (const auto& [month, totals] : find_programme_months(view_, programme.slug)) {
             redeemed_in_period += period_.contains(month) ? totals.sold - totals.refunded : 0;
         }
-        const Int128 outstanding =
-            points.awarded - points.redeemed - points.expired - points.revoked;
+        const Int128 outstanding = points.awarded - redeemed - points.expired - points.revoked;
         out_.member("programme", programme.slug).member("currency", programme.currency);
         write_bilingual(out_, "title", programme.title_zh, programme.title_en);
         out_.amount_member("micro_per_point", programme.micro_per_point)
             .amount_member("step", step);
-        out_.name("total").open_object().amount_member("redeemed", points.redeemed);
+        out_.name("total").open_object().amount_member("redeemed", redeemed);
         write_amount_or_null(out_, "awarded", is_shown, points.awarded);
+        write_granted(points.granted);
         write_amount_or_null(out_, "expired", is_shown, points.expired);
         write_amount_or_null(out_, "revoked", is_shown, points.revoked);
         write_amount_or_null(out_, "outstanding", is_shown, std::max<Int128>(outstanding, 0));
@@ -394,6 +432,7 @@ private:
             "redeemed", redeemed_in_period
         );
         write_amount_or_null(out_, "awarded", is_shown, in_period.awarded);
+        write_granted(in_period.granted);
         write_amount_or_null(out_, "expired", is_private && is_shown, in_period.expired);
         write_amount_or_null(out_, "revoked", is_private && is_shown, in_period.revoked);
         out_.close_object();

@@ -100,7 +100,7 @@ Result<Principal> check_member_token(
             return refuse(ErrorCode::token_invalid, "the token has expired");
         }
         const auto has = [&](std::string_view scope) { return contains(token.scopes, scope); };
-        // With only the scope `report`, the caller stays anonymous to all routes but the report.
+        // The scopes `report` and `money` leave the caller anonymous to all routes but their own.
         return Principal{
             .member = has("read") || has("stream") ? token.member : std::string(),
             .token_id = token.id,

@@ -19,7 +19,9 @@
 namespace tanji::node {
 
 // The scopes that a token can have.
-inline constexpr std::array<std::string_view, 3> token_scopes = {"read", "stream", "report"};
+inline constexpr std::array<std::string_view, 4> token_scopes = {
+    "read", "stream", "report", "money"
+};
 
 // Reads the member tokens: one JSON object per line. A missing file means no tokens.
 Result<std::vector<api::MemberToken>> read_tokens(const std::string& file);

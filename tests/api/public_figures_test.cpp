@@ -143,7 +143,7 @@ protected:
             "listProblems",    "getProblem",  "getEvidence",        "getDeclaration",
             "declarationCode", "getAnchor",   "logAnchors",         "getProposal",
             "getOffer",        "getVoucher",  "getRetirement",      "retirementCertificate",
-            "logSavings",      "logSavings2", "cosignedCheckpoint",
+            "logSavings",      "logSavings2", "cosignedCheckpoint", "getMoney",
         };
         const auto asked = targets();
         std::map<std::string, std::string> answered;

@@ -277,7 +277,7 @@ ClusterState SmallNode::cluster() {
 
 std::vector<MemberToken> SmallNode::tokens() const {
     return {
-        token("00000001", 's', "metro", {"read", "stream"}),
+        token("00000001", 's', "metro", {"read", "stream", "money"}),
         token("00000002", 't', "verico", {"read"}),
         token("00000003", 'u', "mall", {"read", "stream"}),
         token("0000000e", 'e', "metro", {"stream"}),

@@ -212,6 +212,11 @@ async function readMonths(stage, bearer) {
   await stage.get(`/v1/programmes/${programme}/months`);
   const { owner } = (await stage.get(`/v1/programmes/${programme}`)).json;
   await stage.get(`/v1/programmes/${programme}/report`, { bearer: stage.alliance.token(owner) });
+  for (const member of [owner, 'metro']) {
+    await stage.get('/v1/money', { bearer: stage.alliance.token(member) });
+  }
+  const verifier = stage.alliance.token('verico');
+  await stage.get('/v1/money', { bearer: verifier, status: 403, code: 'forbidden' });
 }
 
 // Who reads what of redemptions, and what the shop is owed.

@@ -2107,6 +2107,111 @@ export interface Report {
   debts_omitted: Index | null;
 }
 
+export interface Money {
+  /** The reader */
+  member: Slug;
+  /** The node is counting again: repeat the request */
+  refreshing: boolean;
+  counted_at: Time;
+  programmes: MoneyProgramme[];
+  as_of: AsOf;
+}
+
+export interface MoneyProgramme {
+  programme: Slug;
+  title: Bilingual;
+  currency: Currency;
+  micro_per_point: Amount;
+  running_month: Month;
+  /** For the owner and registrars */
+  all: {
+    total: MoneyTotal;
+    /** Oldest first, up to the running month */
+    months: MoneyMonth[];
+    shortfall: MoneyFigure;
+    /** The part of `shortfall` on closed accounts */
+    lost_shortfall: MoneyFigure;
+  } | null;
+  sponsors: MoneySponsor[];
+  /** All clearing months; for a sponsor, its own */
+  debts: MoneyDebt[];
+}
+
+/**
+ * In a sponsor's own answer, `expired`, `taken`, `carried` and `outstanding` are null in the
+ * running month, and their totals end before it
+ */
+export interface MoneySponsor {
+  sponsor: Slug;
+  name: Bilingual | null;
+  total: MoneyTotal;
+  /** Oldest first, up to the running month */
+  months: MoneyMonth[];
+  /** For grants, on the day of `counted_at` */
+  budget: {
+    day: MoneyFigure;
+    day_used: MoneyFigure;
+    month: MoneyFigure;
+    month_used: MoneyFigure;
+  } | null;
+}
+
+/**
+ * awarded + granted = spent + expired + taken + outstanding. Null where older rules did not
+ * store the figure
+ */
+export interface MoneyTotal {
+  /** For activities */
+  awarded: MoneyFigure | null;
+  granted: MoneyFigure | null;
+  /**
+   * By month of the sale, less its refunds, at the price of the sale. Null in months with
+   * pruned sales
+   */
+  spent: MoneyFigure | null;
+  expired: MoneyFigure | null;
+  /** Points of its batches that accounts lost, or that became their shortfall */
+  revoked: MoneyFigure | null;
+  /** Its points that a revocation took, or that settled a shortfall */
+  taken: MoneyFigure | null;
+  /** `revoked` less `taken` */
+  carried: MoneyFigure | null;
+  /** Unspent at the end, including pending and held points */
+  outstanding: MoneyFigure | null;
+}
+
+/** As in `MoneyTotal` */
+export interface MoneyMonth {
+  month: Month;
+  awarded: MoneyFigure | null;
+  granted: MoneyFigure | null;
+  spent: MoneyFigure | null;
+  expired: MoneyFigure | null;
+  revoked: MoneyFigure | null;
+  taken: MoneyFigure | null;
+  carried: MoneyFigure | null;
+  outstanding: MoneyFigure | null;
+}
+
+export interface MoneyFigure {
+  points: SignedAmount;
+  /** Micro-units of the currency, at the present price unless spent */
+  value: SignedAmount;
+}
+
+export interface MoneyDebt {
+  month: Month;
+  debtor: Slug;
+  debtor_name: Bilingual | null;
+  creditor: Slug;
+  creditor_name: Bilingual | null;
+  points: SignedAmount;
+  /** Net micro-units before payments */
+  value: Amount;
+  paid: Amount;
+  state: 'open' | 'closed' | 'paid';
+}
+
 export interface ReportDelivery {
   provider: Slug;
   methodology: Slug;
@@ -2148,6 +2253,11 @@ export interface ReportPoints {
   total: {
     redeemed: Amount;
     awarded: Amount | null;
+    /**
+     * The part of `awarded` that is grants, if not 0. They count in groups of `k` or more, and
+     * are rounded separately
+     */
+    granted?: Amount;
     expired: Amount | null;
     revoked: Amount | null;
     outstanding: Amount | null;
@@ -2156,6 +2266,11 @@ export interface ReportPoints {
   period: {
     redeemed: SignedAmount;
     awarded: Amount | null;
+    /**
+     * The part of `awarded` that is grants, if not 0. They count in groups of `k` or more, and
+     * are rounded separately
+     */
+    granted?: Amount;
     /** Only under rules 4 */
     expired: Amount | null;
     /** Only under rules 4 */
@@ -4526,6 +4641,9 @@ export interface Routes {
   'GET /v1/report': {
     query: { period?: string; scheme?: Slug };
     answer: Report;
+  };
+  'GET /v1/money': {
+    answer: Money;
   };
   'GET /v1/savings': {
     query: { month?: Month };

@@ -37,7 +37,7 @@ TEST(Tokens, AnUnknownScopeIsRefused) {
     const auto write = add_token(file, "metro", {"read", "write"}, next_year);
     ASSERT_FALSE(write);
     EXPECT_EQ(
-        write.error().detail, "there is no scope write; the scopes are: read, stream, report"
+        write.error().detail, "there is no scope write; the scopes are: read, stream, report, money"
     );
     EXPECT_FALSE(std::filesystem::exists(file));
 }

@@ -262,7 +262,11 @@ void DemoNodes::wait_until_ready() {
 void DemoNodes::add_tokens() {
     const std::string tokens = folder_of(0) + "/tokens";
     for (const std::string member : {"ev", "metro", "registry", "verico", "wallet"}) {
-        const auto token = must(add_token(tokens, member, {"read"}, now_ms() + 30 * ms_per_day));
+        std::vector<std::string> scopes = {"read"};
+        if (member != "verico") {
+            scopes.emplace_back("money");
+        }
+        const auto token = must(add_token(tokens, member, scopes, now_ms() + 30 * ms_per_day));
         const std::string name = fmt::format("keys/{}.token", member);
         must(write_file(file(name), token + "\n", 0600, Existing::refuse));
     }

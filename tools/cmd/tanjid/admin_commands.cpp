@@ -421,7 +421,7 @@ void add_token(CLI::App& app, int& status) {
     sub->require_subcommand(1);
     auto* add = sub->add_subcommand("add", "make a token and show it once");
     add->add_option("--member", token->member, "member that reads with it")->required();
-    add->add_option("--scope", token->scopes, "read, stream, report");
+    add->add_option("--scope", token->scopes, "read, stream, report, money");
     add->add_option("--days", token->days, "days until it expires")->check(CLI::Range(1, 365));
     add->callback([&status, token] { status = run_token_add(*token); });
     auto* list = sub->add_subcommand("list", "list the tokens");

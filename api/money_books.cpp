@@ -1,0 +1,310 @@
+#include "api/money_books.h"
+
+#include "api/json.h"
+#include "api/report_counts.h"
+#include "ledger/base/rules.h"
+#include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/parties/account.h"
+#include "ledger/carbon/points/award.h"
+#include "ledger/carbon/points/lot.h"
+#include "ledger/carbon/points/points_book.h"
+#include "ledger/carbon/points/redemption.h"
+#include "ledger/carbon/points/sponsor_book.h"
+#include "ledger/history/sales_pruning.h"
+#include "ledger/state/store/horizon_row.h"
+
+#include <algorithm>
+
+namespace tanji::api {
+namespace {
+
+using MoneyFigure = KnownPoints MoneyFigures::*;
+
+KnownPoints known_sum(KnownPoints one, KnownPoints other) {
+    return one && other ? KnownPoints(*one + *other) : std::nullopt;
+}
+
+KnownPoints known_difference(KnownPoints one, KnownPoints other) {
+    return one && other ? KnownPoints(*one - *other) : std::nullopt;
+}
+
+// Unknown points make the month's figure and the total unknown.
+void enter_points(MoneyBook& book, ledger::Month month, MoneyFigure figure, KnownPoints points) {
+    for (MoneyFigures* figures : {&book.months[month], &book.total}) {
+        figures->*figure = known_sum(figures->*figure, points);
+    }
+}
+
+// From which month on a book has complete figures.
+struct CompleteFrom {
+    ledger::Month losses = INT64_MAX;  // expired, revoked and taken points
+    ledger::Month sales = INT64_MIN;   // the total keeps those that are pruned
+};
+
+// Adds the missing months, and derives what was outstanding after each from what is now.
+void close_book(MoneyBook& book, ledger::Month running, CompleteFrom complete) {
+    book.months.try_emplace(running);
+    KnownPoints outstanding = book.total.outstanding;
+    const ledger::Month first = book.months.begin()->first;
+    for (ledger::Month month = running; month >= first; --month) {
+        MoneyFigures& figures = book.months[month];
+        if (month < complete.losses) {
+            for (const auto loss :
+                 {&MoneyFigures::expired, &MoneyFigures::revoked, &MoneyFigures::taken}) {
+                enter_points(book, month, loss, std::nullopt);
+            }
+        }
+        if (month < complete.sales) {
+            figures.spent.reset();
+        }
+        figures.outstanding = outstanding;
+        for (const KnownPoints& gone : {figures.spent, figures.expired, figures.taken}) {
+            outstanding = known_sum(outstanding, gone);
+        }
+        outstanding = known_difference(outstanding, known_sum(figures.awarded, figures.granted));
+        if (month == running) {
+            book.outstanding_before = outstanding;
+        }
+    }
+}
+
+class MoneyCounter {
+public:
+    MoneyCounter(const ledger::View& view, TimeMs now, std::stop_token stop)
+        : view_(view),
+          now_(now),
+          stop_(std::move(stop)) {}
+
+    std::map<std::string, ProgrammeBooks> count() {
+        for (const ledger::Programme& programme : find_programmes(view_)) {
+            Counted& counted = programmes_[programme.slug];
+            counted.books.programme = programme;
+            counted.books.running = month_of(programme, now_);
+            read_activity(counted);
+            read_sponsor_months(counted);
+        }
+        count_older_awards();
+        count_lots();
+        count_redemptions();
+        count_pruned_sales();
+        count_lost_shortfalls();
+        for (const auto& debt : find_clearing_months(view_)) {
+            programmes_.at(debt.first.programme).books.debts.push_back(debt);
+        }
+        std::map<std::string, ProgrammeBooks> all;
+        for (auto& [slug, counted] : programmes_) {
+            close(counted);
+            all[slug] = std::move(counted.books);
+        }
+        return all;
+    }
+
+private:
+    struct Counted {
+        ProgrammeBooks books;
+        CompleteFrom all;
+        CompleteFrom sponsors;
+
+        // A new version with another zone can leave rows in a month that has not begun.
+        ledger::Month booked_in(ledger::Month month) const {
+            return std::min(month, books.running);
+        }
+        ledger::Month month_at(TimeMs time) const {
+            return booked_in(month_of(books.programme, time));
+        }
+    };
+
+    // After an upgrade, the first month with a row can also have unrecorded days.
+    void read_activity(Counted& counted) const {
+        const auto months = find_programme_activity(view_, counted.books.programme.slug);
+        if (publish_figures(view_.genesis().rules)) {
+            counted.all.losses = INT64_MIN;
+        } else if (!months.empty()) {
+            counted.all.losses = months.front().first + 1;
+        }
+        for (const auto& [stored, activity] : months) {
+            const ledger::Month month = counted.booked_in(stored);
+            MoneyBook& all = counted.books.all;
+            const Amount awarded = month < counted.all.losses ? 0 : activity.awarded;
+            enter_points(all, month, &MoneyFigures::awarded, awarded);
+            enter_points(all, month, &MoneyFigures::expired, activity.expired);
+            enter_points(all, month, &MoneyFigures::revoked, activity.revoked);
+            enter_points(all, month, &MoneyFigures::taken, activity.revoked);
+        }
+    }
+
+    void read_sponsor_months(Counted& counted) const {
+        ProgrammeBooks& books = counted.books;
+        const auto rows = find_sponsor_months(view_, books.programme.slug);
+        if (settle_shortfalls(view_.genesis().rules)) {
+            counted.sponsors.losses = INT64_MIN;
+        } else if (!rows.empty()) {
+            counted.sponsors.losses =
+                std::ranges::min(rows, {}, &ledger::SponsorMonth::month).month + 1;
+        }
+        for (const auto& [sponsor, stored, points] : rows) {
+            const ledger::Month month = counted.booked_in(stored);
+            MoneyBook& own = books.sponsors[sponsor];
+            const Amount awarded = month < counted.sponsors.losses ? 0 : points.awarded;
+            enter_points(own, month, &MoneyFigures::awarded, awarded);
+            enter_points(own, month, &MoneyFigures::expired, points.expired);
+            enter_points(own, month, &MoneyFigures::revoked, points.revoked);
+            enter_points(own, month, &MoneyFigures::taken, points.taken);
+            for (MoneyBook* book : {&own, &books.all}) {
+                enter_points(*book, month, &MoneyFigures::granted, points.granted);
+                enter_points(*book, month, &MoneyFigures::carried, points.carried());
+            }
+            // The programme's activity counts grants as awards, and shortfalls as taken.
+            const Amount granted = month < counted.all.losses ? 0 : points.granted;
+            enter_points(books.all, month, &MoneyFigures::awarded, -granted);
+            enter_points(books.all, month, &MoneyFigures::taken, -points.carried());
+        }
+        for (const ledger::GrantBudget& budget : books.programme.budgets) {
+            books.sponsors.try_emplace(budget.member);
+            books.budget_use[budget.member] =
+                find_budget_use(view_, books.programme, budget.member, now_);
+        }
+    }
+
+    // Awards of the months without complete rows. A correction's points include those that it takes
+    // over from the corrected batch, so what it awarded is unknown.
+    void count_older_awards() {
+        const auto add = [&](ByteView, const ledger::BatchRow& row) {
+            if (row.programme_version == 0 || row.points == 0 || row.is_grant) {
+                return;
+            }
+            Counted& counted = programmes_.at(row.programme);
+            const ledger::Month month = counted.month_at(row.issued_at);
+            const KnownPoints points = row.follows == 0 ? KnownPoints(row.points) : std::nullopt;
+            if (month < counted.all.losses) {
+                enter_points(counted.books.all, month, &MoneyFigures::awarded, points);
+            }
+            if (month < counted.sponsors.losses) {
+                const auto terms = find_programme(view_, row.programme, row.programme_version);
+                MoneyBook& own = counted.books.sponsors[sponsor_of(*terms, row.provider)];
+                enter_points(own, month, &MoneyFigures::awarded, points);
+            }
+        };
+        scan_until_stopped<ledger::BatchRow>(view_, ledger::schema::all_batches, stop_, add);
+    }
+
+    void add_outstanding(const std::string& programme, const std::string& sponsor, Amount points) {
+        *programmes_.at(programme).books.sponsors[sponsor].total.outstanding += points;
+    }
+
+    void count_lots() {
+        const Bytes all_lots(1, ledger::schema::lot.first);
+        const auto add = [&](ByteView key, const ledger::Lot& lot) {
+            const ledger::LotId id = ledger::lot_of_key(all_lots + Bytes(key));
+            if (!id.is_set_aside()) {
+                add_outstanding(id.programme, id.sponsor, lot.available + lot.pending_points());
+            }
+        };
+        scan_until_stopped<ledger::Lot>(view_, all_lots, stop_, add);
+    }
+
+    // Clearing positions would miss what a sponsor sells for its own points.
+    void count_redemptions() {
+        const auto add = [&](ByteView, const ledger::Redemption& redemption) {
+            Counted& counted = programmes_.at(redemption.programme);
+            for (const ledger::LotPart& part : redemption.parts) {
+                if (redemption.is_held()) {
+                    add_outstanding(redemption.programme, part.sponsor, part.points);
+                } else if (redemption.is_redeemed()) {
+                    const ledger::Month month = counted.month_at(redemption.confirmed_at);
+                    const Int128 value = Int128{part.points} * redemption.micro_per_point;
+                    ProgrammeBooks& books = counted.books;
+                    for (MoneyBook* book : {&books.all, &books.sponsors[part.sponsor]}) {
+                        enter_points(*book, month, &MoneyFigures::spent, part.points);
+                        book->months[month].spent_value += value;
+                        book->total.spent_value += value;
+                    }
+                }
+            }
+        };
+        const Bytes all_redemptions(1, ledger::schema::redemption.first);
+        scan_until_stopped<ledger::Redemption>(view_, all_redemptions, stop_, add);
+    }
+
+    // The key is the offer and the sponsor, which is empty in the row for quantities.
+    void count_pruned_sales() {
+        const TimeMs horizon = horizon_of(view_).time;
+        const auto add = [&](ByteView key, const ledger::PrunedSales& sales) {
+            const ByteView sponsor = key.substr(key.find('\0') + 1);
+            if (sales.points == 0) {
+                return;
+            }
+            Counted& counted = programmes_.at(sales.programme);
+            counted.all.sales = counted.sponsors.sales = counted.month_at(horizon) + 1;
+            MoneyBook& own =
+                counted.books.sponsors[std::string(sponsor.substr(0, sponsor.size() - 1))];
+            for (MoneyBook* book : {&counted.books.all, &own}) {
+                *book->total.spent += sales.points;
+                book->total.spent_value += sales.value;
+            }
+        };
+        const Bytes all_pruned(1, ledger::schema::pruned_sales.first);
+        scan_until_stopped<ledger::PrunedSales>(view_, all_pruned, stop_, add);
+    }
+
+    void count_lost_shortfalls() {
+        const auto add = [&](ByteView key, const ledger::AccountGuard& guard) {
+            if (guard.is_closed(now_)) {
+                for (const auto& [slug, purse] :
+                     find_purses(view_, key.substr(0, key.size() - 1))) {
+                    programmes_.at(slug).books.lost_shortfall += purse.shortfall;
+                }
+            }
+        };
+        const Bytes all_guards(1, ledger::schema::account_guard.first);
+        scan_until_stopped<ledger::AccountGuard>(view_, all_guards, stop_, add);
+    }
+
+    // The supply has a programme's totals under all rules.
+    void close(Counted& counted) const {
+        ProgrammeBooks& books = counted.books;
+        const auto supply =
+            find_points(view_, books.programme.slug).value_or(ledger::PointsSupply{});
+        MoneyFigures& total = books.all.total;
+        total.outstanding = supply.pending + supply.available + supply.held + supply.frozen;
+        close_book(books.all, books.running, counted.all);
+        total.awarded = known_difference(supply.awarded, total.granted);
+        total.expired = supply.expired;
+        total.revoked = supply.revoked;
+        total.taken = supply.revoked - supply.shortfall;
+        for (auto& [sponsor, book] : books.sponsors) {
+            close_book(book, books.running, counted.sponsors);
+        }
+    }
+
+    const ledger::View& view_;
+    TimeMs now_;
+    std::stop_token stop_;
+    std::map<std::string, Counted> programmes_;
+};
+
+}  // namespace
+
+MoneyBooks count_money(const ledger::View& view, TimeMs now, const std::stop_token& stop) {
+    JsonWriter as_of;
+    write_as_of(as_of, view, true);
+    return {
+        .counted_at = now,
+        .as_of = as_of.take(),
+        .programmes = MoneyCounter(view, now, stop).count(),
+    };
+}
+
+MoneyBook sponsors_edition(MoneyBook book, ledger::Month running) {
+    MoneyFigures& month = book.months.at(running);
+    for (const auto figure :
+         {&MoneyFigures::expired, &MoneyFigures::taken, &MoneyFigures::carried}) {
+        book.total.*figure = known_difference(book.total.*figure, month.*figure);
+        (month.*figure).reset();
+    }
+    book.total.outstanding = book.outstanding_before;
+    month.outstanding.reset();
+    return book;
+}
+
+}  // namespace tanji::api

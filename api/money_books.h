@@ -1,0 +1,72 @@
+// The exact books behind GET /v1/money: what became of each programme's points, by local month and
+// sponsor, and what members owe each other. Counting scans all batches, lots and redemptions, so it
+// runs in a BackgroundCache. All figures are of one block, and in every book
+//
+//     awarded + granted = spent + expired + taken + outstanding
+//
+// A figure that the state does not determine is unknown, never estimated. The ledger stores
+// expiries and revocations by month from rules 4 on, and by sponsor from rules 5 on.
+
+#pragma once
+
+#include "ledger/carbon/activities/grants.h"
+#include "ledger/carbon/points/clearing.h"
+#include "ledger/carbon/points/programme.h"
+#include "ledger/view.h"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <stop_token>
+#include <string>
+#include <utility>
+#include <vector>
+
+namespace tanji::api {
+
+// Nothing if unknown.
+using KnownPoints = std::optional<Int128>;
+
+// ledger/carbon/points/sponsor_book.h defines `revoked`, `taken` and `carried`.
+struct MoneyFigures {
+    KnownPoints awarded = 0;  // for activities
+    KnownPoints granted = 0;
+    KnownPoints spent = 0;  // in the month of the sale, less its refunds
+    KnownPoints expired = 0;
+    KnownPoints revoked = 0;
+    KnownPoints taken = 0;
+    KnownPoints carried = 0;
+    KnownPoints outstanding = 0;  // at the end; includes pending and held points
+    Int128 spent_value = 0;       // in micro-units, at the price of each sale
+};
+
+struct MoneyBook {
+    std::map<ledger::Month, MoneyFigures> months;  // without gaps, up to the running one
+    MoneyFigures total;
+    KnownPoints outstanding_before;  // when the running month began
+};
+
+struct ProgrammeBooks {
+    ledger::Programme programme;  // the newest version
+    ledger::Month running = 0;
+    MoneyBook all;
+    std::map<std::string, MoneyBook> sponsors;  // includes every member with a budget
+    std::map<std::string, ledger::BudgetUse> budget_use;
+    Int128 lost_shortfall = 0;  // that of closed accounts
+    std::vector<std::pair<ledger::ClearingPair, ledger::ClearingMonth>> debts;
+};
+
+struct MoneyBooks {
+    TimeMs counted_at = 0;
+    std::string as_of;  // the JSON member
+    std::map<std::string, ProgrammeBooks> programmes;
+};
+
+// The result is incomplete if `stop` was requested. REQUIRES: `now` is not before the view's time.
+MoneyBooks count_money(const ledger::View& view, TimeMs now, const std::stop_token& stop);
+
+// The book as its sponsor may see it. Its points expire and are taken because of what single people
+// do with other sponsors' points, so these figures omit the running month.
+MoneyBook sponsors_edition(MoneyBook book, ledger::Month running);
+
+}  // namespace tanji::api

@@ -1,0 +1,232 @@
+#include "api/routes/money.h"
+
+#include "api/clearing_json.h"
+#include "api/json.h"
+#include "api/money_books.h"
+#include "api/points_json.h"
+#include "api/report_counts.h"
+#include "api/routes/read_access.h"
+#include "api/titles.h"
+#include "ledger/carbon/parties/member.h"
+#include "ledger/carbon/parties/scheme.h"
+
+#include <algorithm>
+#include <atomic>
+#include <chrono>
+
+namespace tanji::api {
+namespace {
+
+constexpr std::chrono::hours money_interval{1};
+constexpr std::chrono::milliseconds money_timeout{2'000};  // a request waits this long for a count
+
+enum class MoneyAccess : std::uint8_t { all, own };
+
+// What a member may read, by programme.
+struct MoneyReader {
+    std::string member;
+    std::map<std::string, MoneyAccess> programmes;
+};
+
+// A former named sponsor still pays for the points of its time.
+bool may_sponsor(
+    const ledger::View& view,
+    const ledger::Member& member,
+    const ledger::Programme& newest,
+    TimeMs now
+) {
+    for (std::uint32_t version = newest.version; version > 0; --version) {
+        const ledger::Programme terms = *find_programme(view, newest.slug, version);
+        if (terms.sponsor == member.member || budget_of(terms, member.member) != nullptr ||
+            (terms.sponsor.empty() && member.grant(ledger::Role::provider, "", now) != nullptr)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+// Reads only public state.
+MoneyReader authorize_money(Context& context, const Request& request, const ledger::View& view) {
+    if (request.grant.empty() && request.principal.token_id.empty()) {
+        throw Refused(
+            refuse(ErrorCode::authentication_required, "this endpoint needs a bearer credential")
+        );
+    }
+    const auto token = token_with_scope(context, request, "money");
+    if (!token) {
+        throw Refused(refuse(ErrorCode::forbidden, "this needs a token with the scope `money`"));
+    }
+    MoneyReader reader{.member = token->member, .programmes = {}};
+    const auto member = find_member(view, reader.member);
+    if (!member || is_suspended(view, reader.member)) {
+        throw Refused(refuse(ErrorCode::forbidden, "{} is not an active member", reader.member));
+    }
+    const TimeMs now = std::max(request.received, view.head().time);
+    const auto registers = [&](const std::string& scheme) {
+        return is_registrar_of(*member, *find_scheme(view, scheme), now);
+    };
+    for (const ledger::Programme& programme : find_programmes(view)) {
+        if (programme.owner == reader.member || std::ranges::any_of(programme.schemes, registers)) {
+            reader.programmes[programme.slug] = MoneyAccess::all;
+        } else if (may_sponsor(view, *member, programme, now)) {
+            reader.programmes[programme.slug] = MoneyAccess::own;
+        }
+    }
+    if (reader.programmes.empty()) {
+        throw Refused(refuse(
+            ErrorCode::forbidden,
+            "{} is not the owner, a registrar or a sponsor of any programme",
+            reader.member
+        ));
+    }
+    log_read(request, *token, "money");
+    return reader;
+}
+
+// One programme of an answer.
+class MoneyWriter {
+public:
+    MoneyWriter(JsonWriter& out, const ledger::View& view, const ProgrammeBooks& books)
+        : out_(out),
+          titles_(view),
+          books_(books) {}
+
+    // An empty `sponsor` stands for all.
+    void write(const std::string& sponsor) {
+        const ledger::Programme& programme = books_.programme;
+        out_.open_object().member("programme", programme.slug);
+        write_bilingual(out_, "title", programme.title_zh, programme.title_en);
+        out_.member("currency", programme.currency)
+            .amount_member("micro_per_point", programme.micro_per_point)
+            .member("running_month", month_text(books_.running));
+        write_object_or_null(out_, "all", sponsor.empty(), [&] {
+            write_book(books_.all);
+            write_figure("shortfall", books_.all.total.carried);
+            write_figure("lost_shortfall", books_.lost_shortfall);
+        });
+        out_.name("sponsors").open_array();
+        for (const auto& [name, book] : books_.sponsors) {
+            if (sponsor.empty()) {
+                write_sponsor(name, book);
+            } else if (name == sponsor) {
+                write_sponsor(name, sponsors_edition(book, books_.running));
+            }
+        }
+        out_.close_array().name("debts").open_array();
+        for (const auto& [pair, month] : books_.debts) {
+            if (sponsor.empty() || pair.first == sponsor || pair.second == sponsor) {
+                write_debt(pair, month);
+            }
+        }
+        out_.close_array().close_object();
+    }
+
+private:
+    // Without `value`, at the present price.
+    void write_figure(std::string_view name, KnownPoints points, std::optional<Int128> value = {}) {
+        write_object_or_null(out_, name, points.has_value(), [&] {
+            out_.amount_member("points", *points);
+            out_.amount_member("value", value.value_or(*points * books_.programme.micro_per_point));
+        });
+    }
+
+    void write_figures(const MoneyFigures& figures) {
+        write_figure("awarded", figures.awarded);
+        write_figure("granted", figures.granted);
+        write_figure("spent", figures.spent, figures.spent_value);
+        write_figure("expired", figures.expired);
+        write_figure("revoked", figures.revoked);
+        write_figure("taken", figures.taken);
+        write_figure("carried", figures.carried);
+        write_figure("outstanding", figures.outstanding);
+    }
+
+    void write_book(const MoneyBook& book) {
+        write_object_or_null(out_, "total", true, [&] { write_figures(book.total); });
+        write_objects(out_, "months", book.months, [&](const auto& each) {
+            out_.member("month", month_text(each.first));
+            write_figures(each.second);
+        });
+    }
+
+    void write_sponsor(const std::string& name, const MoneyBook& book) {
+        titles_.write_member(out_.open_object().member("sponsor", name), "name", name);
+        write_book(book);
+        const ledger::GrantBudget* budget = budget_of(books_.programme, name);
+        write_object_or_null(out_, "budget", budget != nullptr, [&] {
+            const ledger::BudgetUse& use = books_.budget_use.at(name);
+            write_figure("day", budget->day);
+            write_figure("day_used", use.in_day);
+            write_figure("month", budget->month);
+            write_figure("month_used", use.in_month);
+        });
+        out_.close_object();
+    }
+
+    void write_debt(const ledger::ClearingPair& pair, const ledger::ClearingMonth& month) {
+        const int sign = month.net_amount() < 0 ? -1 : 1;
+        const std::string& debtor = sign > 0 ? pair.first : pair.second;
+        const std::string& creditor = sign > 0 ? pair.second : pair.first;
+        out_.open_object().member("month", month_text(pair.month));
+        titles_.write_member(out_.member("debtor", debtor), "debtor_name", debtor);
+        titles_.write_member(out_.member("creditor", creditor), "creditor_name", creditor);
+        out_.amount_member("points", sign * (month.first_owes.points - month.second_owes.points))
+            .amount_member("value", sign * month.net_amount())
+            .amount_member("paid", month.paid)
+            .member("state", clearing_state(month, /*is_over=*/false))
+            .close_object();
+    }
+
+    JsonWriter& out_;
+    Titles titles_;
+    const ProgrammeBooks& books_;
+};
+
+struct MoneyCache {
+    BackgroundCache<MoneyBooks> books{money_interval};
+    // Stands for the block: days and months also end on a ledger that writes no blocks.
+    std::atomic<BlockIndex> requests = 0;
+};
+
+Response show_money(Context& context, MoneyCache& cache, const Request& request) {
+    const auto deadline = std::chrono::steady_clock::now() + money_timeout;
+    const ViewPtr view = context.service.local();
+    const MoneyReader reader = authorize_money(context, request, *view);
+    const TimeMs now = std::max(request.received, view->head().time);
+    const auto count = [view, now](const MoneyBooks*, const std::stop_token& stop) {
+        return count_money(*view, now, stop);
+    };
+    const auto books = cache.books.get(++cache.requests, request.received, deadline, count);
+    if (!books.value) {
+        throw Refused(refuse(ErrorCode::overloaded, "this node is still preparing its first report")
+        );
+    }
+    JsonWriter out;
+    out.open_object().member("member", reader.member).member("refreshing", books.is_refreshing);
+    write_time(out, "counted_at", books.value->counted_at);
+    out.name("programmes").open_array();
+    for (const auto& [slug, access] : reader.programmes) {
+        const auto found = books.value->programmes.find(slug);
+        if (found == books.value->programmes.end()) {
+            continue;  // newer than the count
+        }
+        if (access == MoneyAccess::all || found->second.sponsors.contains(reader.member)) {
+            MoneyWriter(out, *view, found->second)
+                .write(access == MoneyAccess::all ? std::string() : reader.member);
+        }
+    }
+    out.close_array().raw(books.value->as_of);
+    return json_reply(*view, out.close_object().take());
+}
+
+}  // namespace
+
+void add_money_routes(Router& router, Context& context) {
+    const auto cache = std::make_shared<MoneyCache>();
+    const auto show = [&context, cache](const RequestPtr& request, const Respond& respond) {
+        respond(show_money(context, *cache, *request));
+    };
+    Routes(router, context).add("getMoney", "/v1/money", {}, show);
+}
+
+}  // namespace tanji::api
