@@ -9,7 +9,7 @@ import { randomBytes } from 'node:crypto';
 import { Alliance, sha256 } from '../../../tests/contract/alliance.mjs';
 import { failures, keepPictures, openBrowser, openPages, settled, show } from './browser.mjs';
 import { checkDeclarations } from './declarations.mjs';
-import { exportLists, readLargeCity, readReport } from './report.mjs';
+import { exportLists, readLargeCity, readMoney, readReport } from './report.mjs';
 
 const [programs, folder] = process.argv.slice(2);
 const alliance = await Alliance.start(programs, folder, '--nodes', '1', '--rules', '4');
@@ -98,6 +98,7 @@ try {
   }
   await readLargeCity(browser, alliance, folder);
   await readReport(browser, alliance, programs, folder, revoked.leaf_index + 1);
+  await readMoney(browser, alliance, folder);
   await exportLists(browser, alliance, folder);
   console.log(`figures: the report, exports, and ${pages.length} pages in two languages`);
   await Promise.all(browser.contexts().map((context) => context.close()));

@@ -37,6 +37,15 @@ async function workbookOf(page, path) {
   return sheets;
 }
 
+/** `columns` names the columns of each sheet that may have only numbers and times. */
+function assertNumbers(book, columns) {
+  for (const [sheet, numbers] of Object.entries(columns)) {
+    for (const row of book[sheet].slice(1)) {
+      for (const n of numbers) assert.match(`${row[n] ?? ''}`, /^[-\d.:T ]*$/, `${sheet}: ${row}`);
+    }
+  }
+}
+
 /** On screen and on paper, where long tables end with one row for the rest. */
 async function assertAddsUp(page) {
   for (const hidden of ['.r-paper', '.noprint']) {
@@ -89,7 +98,7 @@ function largeCity(ledger) {
     points: times(7, (n) => ({ programme: `p${n}`, title: name(n), currency: 'CNY', micro_per_point: '10000', step: '200000', total, period: total })),
     debts: times(60, (n) => ({
       ...{ programme: 'p0', month: '2025-12', debtor: 'm', debtor_name: name(0), creditor: `m${n}`, creditor_name: name(n), currency: 'CNY' },
-      ...{ value: `${random(1e6)}000000`, step: '1000000', state: ['open', 'closed', 'paid'][n % 3] },
+      ...{ value: `${(1 + random(2e4)) * 51_200_000}`, step: '51200000', state: ['open', 'closed', 'paid'][n % 3] },
     })),
     deliveries: times(40, (n) => ({
       ...{ provider: `m${n}`, provider_name: name(n), methodology: ways[n % 7], state: n % 4 ? 'delivered' : 'missing', gaps },
@@ -112,13 +121,19 @@ export async function readLargeCity(browser, { url, facts }, folder) {
   await inspect(window, `${folder}/large-en.pdf`);
   assert.match(await page.innerText('.r-deliveries h2'), /30 of 40/);
   assert.match(await page.innerText('.r-deliveries tbody'), /1,234,567 in batches ending 1 Jan/);
-  assert.match(await page.innerText('.r-points h2'), /outstanding: about ¥280,000,000\.00/);
-  const owed = added(report.debts.filter(({ state }) => state !== 'paid').map(({ value }) => value)) / 10_000;
+  assert.match(await page.innerText('.r-points h2'), /outstanding: about ¥280,000,000(?![.\d])/);
+  assert.match(await page.innerText('.r-points > small:last-child'), /rounded down to a multiple of 200,000 points/);
+  assert.match(await page.innerText('.r-debts > small:last-child'), /in steps of ¥51\.20/);
+  assert.doesNotMatch(await page.innerText('.r-debts table'), /\.\d\d/);
+  const owed = added(report.debts.filter(({ state }) => state !== 'paid').map(({ value }) => Math.floor(value / 1e6)));
   assert.equal(digits(await page.innerText('.r-debts h2')), owed);
   assert.equal(added((await rowsOf(page, '.r-debts tbody tr:not(.noprint, .r-total)')).map((row) => digits(row.at(-1)))), owed);
   const book = await workbookOf(page, `${folder}/large.xlsx`);
   assert.deepEqual([book.Debts, book.Deliveries, book.Details].map(({ length }) => length - 1), [60, 40, 12 * 7 * 38 + 1]);
   assert.equal(book.Summary[3][2], 'Unsigned');
+  assertNumbers(book, { Summary: [1], Points: [2, 3, 5], Debts: [4, 6] });
+  assert.match(book.Debts[1].join(' '), / \d+ CNY 51\.20* Open Rounded down to a multiple of ¥51\.20/);
+  assert.deepEqual(book.Points.slice(1, 3).map((row) => row[6]), ['Rounded down to a multiple of 200,000 points', 'Exact']);
   await page.click('header [lang=zh]');
   await inspect(window, `${folder}/large-zh.pdf`);
 
@@ -152,12 +167,13 @@ export async function readReport(browser, alliance, programs, folder, size) {
   assert.equal(digits(await page.innerText('[data-total]')), Math.round(grams / 1000));
   assert.match(await page.innerText('.r-top [data-source=signed]'), /Signed by \d/);
   assert.match(await page.innerText('.r-debts'), /Only the registrar/);
+  assertNumbers(await workbookOf(page, `${folder}/public.xlsx`), { Summary: [1], Points: [2, 3, 5] });
   await inspect(window, `${folder}/public-en.pdf`);
   await assertAccessible(window);
 
   const add = ['token', 'add', '--data-dir', `${alliance.folder}/node-1`, '--member', 'registry', '--scope', 'report'];
   const [token] = /tm1\.\S+/.exec(execFileSync(`${programs}/tanjid`, add, { encoding: 'utf8', stdio: 'pipe' }));
-  const attempts = [['hello', /No token found/], ['tm1.a.b', /unknown or has expired/], [alliance.token('metro'), /does not belong/], [token, /accounts took part, saving an average of/]];
+  const attempts = [['hello', /No token found/], ['tm1.a.b', /unknown or has expired/], [alliance.token('verico'), /does not belong/], [token, /accounts took part, saving an average of/]];
   for (const [typed, answer] of attempts) {
     await page.fill('[name=token]', typed);
     await page.click('.r-access button');
@@ -168,7 +184,8 @@ export async function readReport(browser, alliance, programs, folder, size) {
   assert.deepEqual(stats.slice(0, 3), [told.accounts.opened, told.accounts.active, told.records]);
   const redeemed = added(told.points.map((each) => each.total.redeemed * each.micro_per_point));
   assert.equal(digits(await page.innerText('.r-total [data-label=Redeemed]')), redeemed / 10_000);
-  assert.doesNotMatch(await page.innerText('.r-points h2'), /¥0\.00/);
+  assert.doesNotMatch(await page.innerText('.r-points h2'), /¥0(\.00)?$/m);
+  assert.equal(await page.locator('[data-exact]').count(), 0);
   const book = await workbookOf(page, `${folder}/report.xlsx`);
   const millionths = (rows, column) => added(rows.map((row) => Math.round(row.at(column) * 1e6)));
   assert.deepEqual([millionths([book.Summary[3]], 1), millionths(book.Details.slice(1), -2)], [Number(grams), Number(grams)]);
@@ -190,6 +207,41 @@ export async function readReport(browser, alliance, programs, folder, size) {
   await show(window, '#/report?period=2026-13');
   assert.equal(await page.innerText('h1'), '报告期无效');
   await window.context.close();
+}
+
+/** The registrar and a sponsor open the exact page. It equals the node's books, and never reaches paper. */
+export async function readMoney(browser, alliance, folder) {
+  for (const [member, locale, width, warning] of [['registry', 'en', 1440, 'Not for publication'], ['metro', 'zh', 390, '不得公开发布']]) {
+    const window = await openPages(browser, alliance.url, { locale, width });
+    const { page } = window;
+    await page.goto(`${alliance.url}/#/report?period=${localDay(Date.now()).slice(0, 7)}`);
+    await page.click('.r-access summary');
+    await page.fill('[name=token]', alliance.token(member));
+    await page.click('.r-access button');
+    await page.click('[data-exact]');
+    assert.equal(await page.innerText('.r-secret b'), warning);
+    assert.equal(await page.locator('[data-total]').isVisible(), false);
+    const { programmes } = await json(`${alliance.url}/v1/money`, { Authorization: `Bearer ${alliance.token(member)}` });
+    const [about, points] = Object.values(await workbookOf(page, `${folder}/money-${locale}.xlsx`));
+    assert.equal(about[0][0], warning);
+    assertNumbers({ points }, { points: [4, 5] });
+    assert.ok(programmes.length > 0);
+    for (const { programme, title, all, sponsors } of programmes) {
+      const told = Object.values((all ?? sponsors[0]).total);
+      const [[, ...cells]] = await rowsOf(page, `[data-programme=${programme}] tbody tr`);
+      const shown = cells.map((cell) => /¥([\d,]+\.\d\d)/.exec(cell)?.[1]).map((yuan) => (yuan ? digits(yuan) : null));
+      assert.deepEqual(shown, told.map((each) => each && each.value / 10_000));
+      const rows = points.filter((row) => row[0] === title[locale]).slice(0, told.length);
+      assert.deepEqual(rows.map((row) => [row[4] || null, Math.round((row[5] ?? 0) * 1e6)]), told.map((each) => [each && each.points, Number(each?.value ?? 0)]));
+    }
+    await page.screenshot({ path: `${folder}/money-${locale}.png`, fullPage: true });
+    await assertAccessible(window);
+    assert.deepEqual(await tooWide(window, 'the exact page'), []);
+    await page.emulateMedia({ media: 'print' });
+    assert.deepEqual([await page.isVisible('.r-money'), await page.isVisible('[data-total]')], [false, true]);
+    assert.deepEqual(window.faults, []);
+    await window.context.close();
+  }
 }
 
 export async function exportLists(browser, { url }, folder) {

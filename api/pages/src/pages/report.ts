@@ -1,5 +1,6 @@
 // The bureau's report for a month, a quarter or a year, on two A4 pages and as a workbook. Everybody sees the public
-// parts. A registrar's token opens the rest; it stays in memory, and never enters the address or the browser's storage.
+// parts. A registrar's token opens the rest, and a `money` token the exact page. A token stays in memory, and never
+// enters the address or the browser's storage.
 import { utf8 } from '../../../js/src/bytes.js';
 import type { Scheme } from '../../../js/src/contract.js';
 import type { Page, Refused } from '../node.js';
@@ -11,6 +12,7 @@ import { useTrust } from '../parts/trust_bar.js';
 import type { SignedCells } from '../proof/savings.js';
 import { regionName } from '../regions.js';
 import { type Model, modelOf } from '../report/model.js';
+import { MoneyPage, moneySheets, notForPublication } from '../report/money.js';
 import { Operations } from '../report/operations.js';
 import {
   addMonths,
@@ -23,7 +25,14 @@ import {
   thisMonth,
 } from '../report/period.js';
 import { Reductions } from '../report/reductions.js';
-import { readReport, readSums } from '../report/sources.js';
+import {
+  type Credential,
+  anonymous,
+  checkToken,
+  readMoney,
+  readReport,
+  readSums,
+} from '../report/sources.js';
 import { sheetsOf } from '../report/workbook.js';
 import { type Place, to, withFilter } from '../route.js';
 import { count, day, say, time, titleOf } from '../text.js';
@@ -34,7 +43,7 @@ import { startOfDay, zoneName } from '../zone.js';
 const pollMs = 2000;
 const tokenFileMax = 10_000;
 
-let sessionToken = '';
+let sessionCredential = anonymous;
 
 /** Like `useAnswer`, and asks again while the answer is incomplete. */
 function usePolled<T>(
@@ -76,8 +85,8 @@ function SignIn({ open }: { open: (token: string) => Promise<void> }): View {
         if (status === 403)
           throw new Error(
             say(
-              '该令牌不属于所选体系的登记机构。',
-              "This token does not belong to the selected scheme's registrar.",
+              '该令牌不属于所选体系的登记机构，也不是出资方的 money 令牌。',
+              "This token does not belong to the selected scheme's registrar, and is not a sponsor's money token.",
             ),
           );
         throw refusal as Error;
@@ -87,8 +96,8 @@ function SignIn({ open }: { open: (token: string) => Promise<void> }): View {
   return html`<details class="r-access noprint">
     <summary>
       ${say(
-        '当前为公开版，登记机构可登录查看完整报告',
-        'Public edition. Registrars sign in for the full report',
+        '当前为公开版，登记机构和出资方可登录查看更多',
+        'Public edition. Registrars and sponsors sign in for more',
       )}
     </summary>
     <form class="fields" onSubmit=${submit}>
@@ -191,18 +200,28 @@ function useTitle(model: Model | null): string {
 }
 
 interface Access {
-  token: string;
+  credential: Credential;
+  isExact: boolean;
   /** Fails if the node refuses this token. */
-  check: (token: string) => Promise<unknown>;
-  keep: (token: string) => void;
+  check: (token: string) => Promise<Credential>;
+  keep: (credential: Credential) => void;
 }
 
-function Access({ token, check, keep }: Access): View {
-  if (!token)
-    return html`<${SignIn} open=${(next: string) => check(next).then(() => keep(next))} />`;
+function Access({ credential, isExact, check, keep }: Access): View {
+  if (!credential.token)
+    return html`<${SignIn} open=${(next: string) => check(next).then(keep)} />`;
+  const edition = credential.opensReport
+    ? say('完整版，含不公开的数据。', 'Full edition, with figures that are not public. ')
+    : say('公开版。', 'Public edition. ');
   return html`<p class="r-access noprint">
-    ${say('完整版，含不公开的数据。', 'Full edition, with figures that are not public. ')}
-    <button class="plain" onClick=${() => keep('')}>${say('退出登录', 'Sign out')}</button>
+    ${!isExact && edition}
+    ${credential.opensMoney && html`<a
+      data-exact
+      href=${withFilter('view', isExact ? '' : 'money')}
+    >
+      ${isExact ? say('返回报告', 'Back to the report') : say('查看精确金额', 'Exact money')}
+    </a>`}
+    <button class="plain" onClick=${() => keep(anonymous)}>${say('退出登录', 'Sign out')}</button>
   </p>`;
 }
 
@@ -246,7 +265,14 @@ function Report({ sums, query }: { sums: SignedCells; query: URLSearchParams }):
   const first = sums.months.map(({ month }) => month).sort()[0] ?? thisMonth();
   const latest = addMonths(thisMonth(), first < thisMonth() ? -1 : 0);
   const [period, scheme] = [query.get('period') ?? latest, query.get('scheme')];
-  const [token, setToken] = useState(sessionToken);
+  const [credential, setCredential] = useState(sessionCredential);
+  const token = credential.opensReport ? credential.token : '';
+  const isExact = credential.opensMoney && query.get('view') === 'money';
+  const money = usePolled(
+    isExact ? credential.token : 'none',
+    async () => (isExact ? readMoney(credential.token) : null),
+    (value) => value?.refreshing ?? false,
+  );
   const answer = usePolled(
     `${period} ${scheme} ${token}`,
     () => readReport(period, scheme, token),
@@ -255,10 +281,9 @@ function Report({ sums, query }: { sums: SignedCells; query: URLSearchParams }):
   const previous = useAnswer(`${period} ${scheme}`, () =>
     readReport(previousPeriod(period), scheme),
   ).value;
-  const schemes = (useJson<Page<Scheme>>('v1/schemes?limit=500').value?.data ?? []).map((each) => [
-    each.scheme,
-    titleOf(each.title, each.scheme),
-  ]);
+  const schemes = (useJson<Page<Scheme>>('v1/schemes?limit=500').value?.data ?? [])
+    .filter(({ grants }) => !grants)
+    .map((each) => [each.scheme, titleOf(each.title, each.scheme)]);
   const [known, founders, exporting] = [useTrust().value, useFounders(), useWork()];
   const model = answer.value && modelOf(answer.value, sums);
 
@@ -272,14 +297,18 @@ function Report({ sums, query }: { sums: SignedCells; query: URLSearchParams }):
   const tag =
     isSyntheticName(known?.genesis.name) &&
     html`<span class="tag">${say('合成数据', 'Synthetic data')}</span>`;
-  const keep = (next: string): void => setToken((sessionToken = next));
+  const keep = (next: Credential): void => setCredential((sessionCredential = next));
+  const exactName = `${say('精确金额', 'Exact money')} - ${notForPublication()}`;
   const save = (): void =>
-    exporting.run(
-      async () => model && saveXlsx(`${title} ${period}`, sheetsOf(model, ledger, signers)),
+    exporting.run(async () =>
+      isExact
+        ? money.value && saveXlsx(exactName, moneySheets(money.value, titleOf(known?.genesis.name)))
+        : model && saveXlsx(`${title} ${period}`, sheetsOf(model, ledger, signers)),
     );
+  const canSave = Boolean(isExact ? money.value : model) && !exporting.isBusy;
   const foot = (page: number): View => pageFoot(sums, ledger, page);
   return html`<article
-    class="r-report ${model && isDense(model) ? 'r-dense' : ''}"
+    class="r-report ${model && isDense(model) ? 'r-dense' : ''} ${isExact ? 'r-exact' : ''}"
     data-period=${model?.report.period}
     data-access=${model?.report.access}
   >
@@ -291,24 +320,29 @@ function Report({ sums, query }: { sums: SignedCells; query: URLSearchParams }):
         <div class="r-tools noprint">
           ${periodPicker(period, first, latest)}
           ${schemes.length > 1 &&
+            !isExact &&
             select('scheme', say('碳普惠体系', 'Scheme'), scheme ?? '', [
               ['', say('全部体系', 'All schemes')],
               ...schemes,
             ])}
-          <button class="quiet" data-xlsx disabled=${!model || exporting.isBusy} onClick=${save}>
+          <button class="quiet" data-xlsx disabled=${!canSave} onClick=${save}>
             ${say('导出 Excel', 'Export XLSX')}
           </button>
-          <button class="quiet" disabled=${!model} onClick=${() => print()}>
+          <button class="quiet" disabled=${!model || isExact} onClick=${() => print()}>
             ${say('打印', 'Print')}
           </button>
         </div>
       </div>
       <${Access}
-        token=${token}
-        check=${(next: string) => readReport(period, scheme, next)}
+        credential=${credential}
+        isExact=${isExact}
+        check=${(next: string) => checkToken(period, scheme, next)}
         keep=${keep}
       />
       ${exporting.fault}
+      ${isExact && html`<div class="r-money noprint">
+        ${money.value ? MoneyPage(money.value, period) : (troubleOf(money) ?? Waiting())}
+      </div>`}
       ${model ? [Reductions(model, previous), foot(1)] : (troubleOf(answer) ?? Waiting())}
     </div>
     ${model && html`<${SecondPage} model=${model} signers=${signers} tag=${tag} foot=${foot(2)} />`}

@@ -49,6 +49,8 @@ export interface Model {
   /** Grams. Null while they cannot be computed. */
   perDay: bigint | null;
   perAccount: bigint | null;
+  /** The grams to which displayed tonnes are rounded. */
+  step: bigint;
   /** Formats grams as tonnes, all with the same decimals. */
   tonnes: (grams: bigint) => string;
 }
@@ -180,7 +182,18 @@ export function modelOf(report: Report, sums: SignedCells): Model {
 
   const isRunning = report.today <= report.to;
   return {
-    ...{ report, sums, isRunning, total, history, cumulative, finished, before, cells: periods[0] },
+    ...{
+      report,
+      sums,
+      step,
+      isRunning,
+      total,
+      history,
+      cumulative,
+      finished,
+      before,
+      cells: periods[0],
+    },
     ...crossTable(periods, sums, total.rounded, step),
     city: regionOver([...new Set(all.map(({ region }) => region ?? ''))]),
     undated: { all: own.rounded + other.rounded, own: own.rounded },

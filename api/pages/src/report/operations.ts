@@ -8,20 +8,23 @@ import { type View, html } from '../view.js';
 import { startOfDay } from '../zone.js';
 import { type Row, type Source, heading, mark, sentences, table, tonnesSource } from './layout.js';
 import { type Model, groupBy } from './model.js';
+import { roundedMoneyText, withoutCents } from './rounding.js';
 
 type Programme = Report['points'][number];
 type Debt = NonNullable<Report['debts']>[number];
 type Delivery = Report['deliveries'][number];
 
 /** One sum for each currency. */
-const moneySum = (all: { currency: string; value: string | bigint }[]): string =>
+const moneySum = (all: { currency: string; value: string | bigint }[], text = moneyText): string =>
   [...groupBy(all, ({ currency }) => currency)]
-    .map(([currency, its]) => moneyText(sum(its.map(({ value }) => value)), currency))
+    .map(([currency, its]) => text(sum(its.map(({ value }) => value)), currency))
     .join(' + ');
 
 // --- Points ---
 
-export const pointKinds = (): [keyof Programme['total'], string][] => [
+export type Kind = Exclude<keyof Programme['total'], 'granted'>;
+
+export const pointKinds = (): [Kind, string][] => [
   ['awarded', say('已发放', 'Awarded')],
   ['redeemed', say('已兑换', 'Redeemed')],
   ['expired', say('已过期', 'Expired')],
@@ -52,14 +55,30 @@ export const whyWithheld = ({ access, k }: Report, step: string): string =>
         `For privacy, awards are shown in steps of ${step} points, from months in which at least ${k} accounts earned, and have not reached the first step`,
       );
 
-function worth(all: Programme[], pointsOf: (programme: Programme) => string | null): string {
+export const isRounded = ({ step }: Programme, kind: Kind): boolean =>
+  step !== '1' && kind !== 'redeemed';
+
+/** The money of a rounded number of points. */
+export const roundedWorth = ({ step, micro_per_point: price }: Programme, points: string): bigint =>
+  withoutCents(BigInt(points) * BigInt(price), BigInt(step) * BigInt(price));
+
+/** With `mark` before a rounded sum. */
+function worth(
+  all: Programme[],
+  kind: Kind,
+  pointsOf = (each: Programme): string | null => each.total[kind],
+  mark = '≈\u00a0',
+): string {
   if (all.some((each) => pointsOf(each) === null)) return '—';
-  return moneySum(
-    all.map((each) => ({
-      currency: each.currency,
-      value: BigInt(pointsOf(each) ?? 0) * BigInt(each.micro_per_point),
-    })),
-  );
+  const values = all.map((each) => ({
+    currency: each.currency,
+    value: isRounded(each, kind)
+      ? roundedWorth(each, pointsOf(each) ?? '0')
+      : BigInt(pointsOf(each) ?? 0) * BigInt(each.micro_per_point),
+  }));
+  return all.some((each) => isRounded(each, kind))
+    ? mark + moneySum(values, roundedMoneyText)
+    : moneySum(values);
 }
 
 function Points(report: Report): View {
@@ -71,8 +90,7 @@ function Points(report: Report): View {
   const kinds = pointKinds().filter(
     ([kind]) => kind !== 'revoked' || points.some(({ total }) => Number(total.revoked)),
   );
-  const totals = (all: Programme[]): Row =>
-    kinds.map(([kind]) => worth(all, ({ total }) => total[kind]));
+  const totals = (all: Programme[]): Row => kinds.map(([kind]) => worth(all, kind));
   const row = (each: Programme): Row => [
     html`
       ${titleOf(each.title, each.programme)}
@@ -80,7 +98,7 @@ function Points(report: Report): View {
     `,
     ...kinds.map(
       ([kind]) => html`
-        ${worth([each], ({ total }) => total[kind])}
+        ${worth([each], kind)}
         <small class="noprint">
           ${each.total[kind] !== null && count(each.total[kind]) + say(' 积分', ' pts')}
         </small>
@@ -93,14 +111,18 @@ function Points(report: Report): View {
     report,
     [...new Set(hidden.map((each) => count(each.step)))].join(say(' 或 ', ' or ')),
   );
-  const step = count(Math.max(...points.map((each) => Number(each.step))));
+  const steps = [
+    ...new Set(points.filter(({ step }) => step !== '1').map((each) => count(each.step))),
+  ].join(say(' 或 ', ' or '));
+  const granted = points.filter(({ total }) => total.granted);
+  const grantedWorth = worth(granted, 'awarded', ({ total }) => total.granted ?? null);
   const source = pointsSource(points);
   const figure =
     (source === 'node' && !isHidden ? say('约合 ', ' about ') : say('折合 ', ' ')) +
-    worth(points, ({ total }) => (isHidden ? total.redeemed : total.outstanding));
+    worth(points, isHidden ? 'redeemed' : 'outstanding', undefined, '');
   const [awarded, redeemed] = [
-    worth(points, ({ period }) => period.awarded),
-    worth(points, ({ period }) => period.redeemed),
+    worth(points, 'awarded', ({ period }) => period.awarded),
+    worth(points, 'redeemed', ({ period }) => period.redeemed),
   ];
   const ofPeriod =
     (isHidden ? '' : say(`发放 ${awarded}、`, `${awarded} awarded, `)) +
@@ -128,9 +150,11 @@ function Points(report: Report): View {
         isHidden && say(`“—”：${why}。`, `Dashes: ${why.toLowerCase()}.`),
         source === 'node' &&
           say(
-            `为保护个人信息，除已兑换外均经取整，取整单位最大为 ${step} 积分。`,
-            `For privacy, all but redeemed points are rounded, in steps of up to ${step} points.`,
+            `“≈”：为保护个人信息，按 ${steps} 积分向下取整；未兑付数由此推算。`,
+            `≈: for privacy, rounded down to a multiple of ${steps} points. Outstanding points are derived from these.`,
           ),
+        granted.length > 0 &&
+          say(`已发放含赠分 ${grantedWorth}。`, `Awards include grants of ${grantedWorth}.`),
       )}
     </small>
   </section>`;
@@ -144,13 +168,38 @@ export const debtState = (state: Debt['state']): string =>
     state
   ];
 
+/** The smallest and the largest, for each currency. */
+function debtSteps(debts: Debt[]): string {
+  const range = ([currency, its]: [string, Debt[]]): string => {
+    const steps = its.map(({ step }) => BigInt(step)).sort((a, b) => Number(a - b));
+    const ends = new Set([steps[0] ?? 0n, steps.at(-1) ?? 0n]);
+    return [...ends].map((step) => moneyText(step, currency)).join(say(' 至 ', ' to '));
+  };
+  return [...groupBy(debts, ({ currency }) => currency)].map(range).join(say('、', ', '));
+}
+
 export const debtsNote = ({ debts, debts_omitted: omitted, k }: Report): string =>
   debts
-    ? say(
-        `金额向下取整，顾客不足 ${k} 户或金额过小的往来不列出（共 ${omitted} 笔）。付款以对账单为准。本表不公开。`,
-        `Rounded down. Small debts and those with fewer than ${k} customers are left out (${omitted}). Pay by the statement. Not public.`,
+    ? sentences(
+        debts.length > 0 &&
+          say(
+            `“≥”：每笔按 ${debtSteps(debts)} 向下取整。`,
+            `≥: each debt is rounded down, in steps of ${debtSteps(debts)}.`,
+          ),
+        say(
+          `顾客不足 ${k} 户或金额过小的往来不列出（共 ${omitted} 笔）。付款以对账单为准。本表不公开。`,
+          `Small debts and those with fewer than ${k} customers are left out (${omitted}). Pay by the statement. Not public.`,
+        ),
       )
     : say('仅登记机构可见。', 'Only the registrar sees this table.');
+
+const debtSum = (debts: Debt[]): string =>
+  moneySum(
+    debts.map(({ currency, value, step }) => ({ currency, value: withoutCents(value, step) })),
+    roundedMoneyText,
+  );
+
+const atLeast = (debts: Debt[]): string => (debts.length ? `≥\u00a0${debtSum(debts)}` : '—');
 
 function Debts(report: Report): View {
   const isUnpaid = ({ state }: Debt): boolean => state !== 'paid';
@@ -161,12 +210,12 @@ function Debts(report: Report): View {
     (a, b) => valueOf(b) - valueOf(a),
   );
   const amounts = (debts: Debt[]): Row => [
-    ...debtStates.map((wanted) => moneySum(debts.filter(({ state }) => state === wanted)) || '—'),
-    html`<b>${moneySum(debts.filter(isUnpaid)) || '—'}</b>`,
+    ...debtStates.map((wanted) => atLeast(debts.filter(({ state }) => state === wanted))),
+    html`<b>${atLeast(debts.filter(isUnpaid))}</b>`,
   ];
   const names = ([debt]: Debt[]): string =>
     `${titleOf(debt?.debtor_name, debt?.debtor)} → ${titleOf(debt?.creditor_name, debt?.creditor)}`;
-  const owed = moneySum(all.filter(isUnpaid));
+  const owed = debtSum(all.filter(isUnpaid));
   const none = report.debts
     ? say('暂无可列示的待结算往来', 'No unpaid debt is large enough to list')
     : say('成员间往来', 'Who owes whom');

@@ -249,7 +249,10 @@ function Participation(model: Model, previous: Report | null): View {
       : null;
   const note = say('按碳账户统计，不等于人数。', 'Accounts, not people.');
   const waitingTonnes = Number(waiting.tonnes)
-    ? say(`，约 ${waiting.tonnes} 吨（未联署）`, `, about ${waiting.tonnes} t (unsigned)`)
+    ? say(
+        `，${waiting.tonnes} 吨（按整吨向下取整，未联署）`,
+        `, ${waiting.tonnes} t (rounded down to tonnes, unsigned)`,
+      )
     : '';
   return html`<section>
     ${perAccount === null
@@ -380,8 +383,8 @@ function Districts(model: Model): View {
         '“No district” was reported citywide, or published only in aggregate.',
       ),
     say(
-      '“—”表示暂无公布数据。末位已作舍入调整，分项之和等于合计。',
-      'A dash: nothing published. Last digits are rounded so that parts add up.',
+      `“—”表示暂无公布数据。减排量按 ${model.tonnes(model.step)} 吨取整，末位经调整，分项之和等于合计。`,
+      `A dash: nothing published. Rounded to ${model.tonnes(model.step)} t, so that parts add up.`,
     ),
   );
   return html`<section class="r-districts">

@@ -1,4 +1,5 @@
-// The report as a workbook: every row, tonnes to the gram, local dates, and beside each figure whether it is signed.
+// The report as a workbook: every row, tonnes to the gram, local dates, and beside each figure whether it is signed
+// or rounded. A column of numbers has no text; a figure that is withheld has an empty cell and a note.
 import type { Report } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
 import type { Cell, Sheet } from '../parts/xlsx.js';
@@ -7,20 +8,27 @@ import { localTime, zoneName } from '../zone.js';
 import { type Source, sourceName, tonnesSource } from './layout.js';
 import { type Model, activityName, activityOf, districtName, districtOf } from './model.js';
 import {
+  type Kind,
   debtState,
   debtsNote,
   deliveryState,
+  isRounded,
   knownPoints,
   pointKinds,
   pointsSource,
   providerName,
+  roundedWorth,
   whyWithheld,
 } from './operations.js';
 import { periodName } from './period.js';
 import { finality } from './reductions.js';
+import { debtRounding, hidesCents, pointsRounding, withoutCents } from './rounding.js';
 
 const whole = (value: Amount | null = null): Cell => (value === null ? null : BigInt(value));
 const micro = (value: Amount | null): Cell => (value === null ? null : { micro: BigInt(value) });
+/** A result of `withoutCents`. */
+const roundedMoney = (value: bigint, step: Amount): Cell =>
+  hidesCents(step) ? value / 1_000_000n : micro(value);
 const gapsText = (gaps: Report['gaps']): string =>
   gaps.map(({ from, to }) => (from === to ? from : `${from} – ${to}`)).join(', ');
 const markName = (): string => say('是否联署', 'Signed by members');
@@ -49,8 +57,8 @@ function summary(model: Model, ledger: string, signers: string): Sheet {
     report.access === 'public' ? say('仅登记机构可见', 'Registrar only') : note;
   const rows: Cell[][] = [
     [say('指标', 'Figure'), say('数值', 'Value'), markName(), say('说明', 'Note')],
-    [say('账本', 'Ledger'), ledger, null, report.scheme],
-    [say('报告期', 'Period'), periodName(report.period), null, finality(model)],
+    [say('账本', 'Ledger'), null, null, [ledger, report.scheme].filter(Boolean).join(' · ')],
+    [say('报告期', 'Period'), null, null, `${periodName(report.period)} · ${finality(model)}`],
     [
       say('核证减排量（吨）', 'Verified reductions (t)'),
       micro(total.grams),
@@ -68,7 +76,12 @@ function summary(model: Model, ledger: string, signers: string): Sheet {
       micro(model.cumulative),
       signed,
     ],
-    [say('日均减排（克）', 'Per day (g)'), model.perDay, signed],
+    [
+      say('日均减排（克）', 'Per day (g)'),
+      model.perDay,
+      signed,
+      say('按整克向下取整', 'Rounded down to whole grams'),
+    ],
     [say('累计开户', 'Accounts'), whole(accounts.opened), log],
     [say('本期新增', 'New accounts'), whole(accounts.new), log],
     [
@@ -85,7 +98,12 @@ function summary(model: Model, ledger: string, signers: string): Sheet {
       say('户均减排（克）', 'Per active account (g)'),
       model.perAccount,
       node,
-      restricted(say('上限', 'Upper bound')),
+      restricted(
+        say(
+          '上限，由取整后的活跃户数推算',
+          'Upper bound, derived from the rounded active accounts',
+        ),
+      ),
     ],
     [say('低碳行为（次）', 'Records'), whole(report.records), log],
     [say('待核证（条）', 'Pending records'), whole(waiting.records), log],
@@ -94,14 +112,14 @@ function summary(model: Model, ledger: string, signers: string): Sheet {
       say('待核证（吨）', 'Pending (t)'),
       whole(waiting.tonnes),
       node,
-      restricted(say('按整吨计', 'Whole tonnes')),
+      restricted(say('按整吨向下取整', 'Rounded down to whole tonnes')),
     ],
-    [say('无数据的日期', 'Days without data'), gapsText(report.gaps), log],
+    [say('无数据的日期', 'Days without data'), null, log, gapsText(report.gaps)],
     [say('往来', 'Debts'), null, node, debtsNote(report)],
     [say('减排量截至', 'Reductions as of'), { time: localTime(sums.time) }, signed, zoneName()],
     [say('账本条数', 'Ledger entries'), whole(sums.size), signed, signers],
   ];
-  return { name: say('摘要', 'Summary'), rows, widths: [26, 40, 22, 70] };
+  return { name: say('摘要', 'Summary'), rows, widths: [26, 20, 22, 90] };
 }
 
 function reductions(model: Model): Sheet[] {
@@ -175,19 +193,31 @@ function operations(report: Report): Sheet[] {
     say('币种', 'Currency'),
     say('取整单位', 'Rounding step'),
   ];
+  const note = say('说明', 'Note');
   const pointRows = points.flatMap((each) => {
-    const row = (name: string, value: string | null, isExact: boolean): Cell[] => [
-      titleOf(each.title, each.programme),
-      name,
-      whole(value) ?? whyWithheld(report, each.step),
-      micro(value && BigInt(value) * BigInt(each.micro_per_point)),
-      each.currency,
-      whole(isExact ? 1 : each.step),
-    ];
+    const price = BigInt(each.micro_per_point);
+    const row = (name: string, value: string | null, kind: Kind): Cell[] => {
+      const figure = [titleOf(each.title, each.programme), name, whole(value)];
+      if (value === null)
+        return [...figure, null, each.currency, null, whyWithheld(report, each.step)];
+      if (!isRounded(each, kind))
+        return [...figure, micro(BigInt(value) * price), each.currency, 1n, say('精确值', 'Exact')];
+      return [
+        ...figure,
+        roundedMoney(roundedWorth(each, value), BigInt(each.step) * price),
+        each.currency,
+        whole(each.step),
+        pointsRounding(each.step, kind === 'outstanding'),
+      ];
+    };
+    const { granted } = each.total;
     return [
-      ...pointKinds().map(([kind, name]) => row(name, each.total[kind], kind === 'redeemed')),
-      row(say('本期发放', 'Awarded in the period'), each.period.awarded, false),
-      row(say('本期兑换', 'Redeemed in the period'), each.period.redeemed, true),
+      ...pointKinds().map(([kind, name]) => row(name, each.total[kind], kind)),
+      ...(granted
+        ? [row(say('已发放中的赠分', 'Grants among the awards'), granted, 'awarded')]
+        : []),
+      row(say('本期发放', 'Awarded in the period'), each.period.awarded, 'awarded'),
+      row(say('本期兑换', 'Redeemed in the period'), each.period.redeemed, 'redeemed'),
     ];
   });
   const debtRows = debts?.map((each) => [
@@ -195,10 +225,11 @@ function operations(report: Report): Sheet[] {
     titleOf(each.creditor_name, each.creditor),
     each.month,
     each.programme,
-    micro(each.value),
+    roundedMoney(withoutCents(each.value, each.step), each.step),
     each.currency,
     micro(each.step),
     debtState(each.state),
+    debtRounding(each.step, each.currency),
   ]);
   const deliveryRows = deliveries.map((each) => [
     providerName(each),
@@ -219,6 +250,7 @@ function operations(report: Report): Sheet[] {
     currency,
     step,
     say('状态', 'State'),
+    note,
   ];
   const deliveryHead = [
     say('报送单位', 'Provider'),
@@ -234,7 +266,7 @@ function operations(report: Report): Sheet[] {
     sheet(
       say('积分', 'Points'),
       pointsSource(points),
-      [programme, say('指标', 'Figure'), say('积分', 'Points'), amount, currency, step],
+      [programme, say('指标', 'Figure'), say('积分', 'Points'), amount, currency, step, note],
       pointRows,
     ),
     ...(debtRows ? [sheet(say('往来', 'Debts'), 'node', debtHead, debtRows)] : []),

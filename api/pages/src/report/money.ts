@@ -1,0 +1,306 @@
+// The exact page for those who pay, and its workbook. Both are marked as not for publication, and neither is part of
+// the printed report: exact points less public grams would reveal unpublished rides.
+import type {
+  Money,
+  MoneyDebt,
+  MoneyFigure,
+  MoneyProgramme,
+  MoneySponsor,
+  MoneyTotal,
+} from '../../../js/src/contract.js';
+import type { Cell, Sheet } from '../parts/xlsx.js';
+import { moneyText } from '../shop/words.js';
+import { count, monthName, say, sum, time, titleOf } from '../text.js';
+import { type View, html } from '../view.js';
+import { localTime, zoneName } from '../zone.js';
+import { type Row, heading, sentences, table } from './layout.js';
+import { debtState } from './operations.js';
+import { monthsOf, periodName } from './period.js';
+
+type Kind = keyof MoneyTotal;
+type Book = Pick<MoneySponsor, 'total' | 'months'>;
+type Budget = NonNullable<MoneySponsor['budget']>;
+
+export const notForPublication = (): string => say('不得公开发布', 'Not for publication');
+
+const kinds = (): [Kind, string][] => [
+  ['awarded', say('行为发放', 'Awarded')],
+  ['granted', say('赠送', 'Granted')],
+  ['spent', say('已兑换', 'Spent')],
+  ['expired', say('已过期', 'Expired')],
+  ['revoked', say('已撤销', 'Revoked')],
+  ['taken', say('已收回', 'Taken back')],
+  ['carried', say('垫付', 'Carried')],
+  ['outstanding', say('未兑付', 'Outstanding')],
+];
+
+const budgetKinds = (): [keyof Budget, string][] => [
+  ['day', say('每日额度', 'Daily budget')],
+  ['day_used', say('当日已用', 'Used today')],
+  ['month', say('每月额度', 'Monthly budget')],
+  ['month_used', say('当月已用', 'Used this month')],
+];
+
+const shortfalls = ({ all }: MoneyProgramme): [string, MoneyFigure][] =>
+  all
+    ? [
+        [say('待补足积分', 'Shortfall'), all.shortfall],
+        [say('其中因销户无法补足', 'Of that, lost with closed accounts'), all.lost_shortfall],
+      ]
+    : [];
+
+const sponsorName = ({ name, sponsor }: MoneySponsor): string => titleOf(name, sponsor);
+const debtorOf = (debt: MoneyDebt): string => titleOf(debt.debtor_name, debt.debtor);
+const creditorOf = (debt: MoneyDebt): string => titleOf(debt.creditor_name, debt.creditor);
+const unpaid = ({ value, paid }: MoneyDebt): bigint => BigInt(value) - BigInt(paid);
+const toDate = (): string => say('累计', 'To date');
+
+const booksOf = ({ all, sponsors }: MoneyProgramme): [string, Book][] => [
+  ...(all ? [[say('全部出资方', 'All sponsors'), all] as [string, Book]] : []),
+  ...sponsors.map((each): [string, Book] => [sponsorName(each), each]),
+];
+
+const basis = (): string =>
+  say(
+    '发放 + 赠送 = 已兑换 + 已过期 + 已收回 + 未兑付；垫付 = 已撤销 − 已收回。已兑换按成交月份和成交时的单价计，已扣除退款；其余按入账月份和现行单价计。',
+    'Awarded + granted = spent + expired + taken back + outstanding. Carried = revoked − taken back. Spent points count in the month and at the price of their sale, less refunds; others in the month of booking, at the present price.',
+  );
+
+const notStored = (): string =>
+  say(
+    '旧版规则未记录该数，或明细已超出保留期',
+    'Not stored under older rules, or past the retention period',
+  );
+
+/** Whether a sponsor gets this figure only for ended months. */
+const waits = ({ all }: MoneyProgramme, kind: Kind): boolean =>
+  !all && ['expired', 'taken', 'carried', 'outstanding'].includes(kind);
+
+// --- The page ---
+
+const figureCell = (figure: MoneyFigure | null, currency: string): View =>
+  figure
+    ? html`
+        ${moneyText(figure.value, currency)}
+        <small>${count(figure.points) + say(' 积分', ' pts')}</small>
+      `
+    : '—';
+
+function Books(programme: MoneyProgramme, period: string): View {
+  const books = booksOf(programme);
+  const row = (name: string, figures: MoneyTotal): Row => [
+    name,
+    ...kinds().map(([kind]) => figureCell(figures[kind], programme.currency)),
+  ];
+  const head = (first: string): string[] => [first, ...kinds().map(([, name]) => name)];
+  const sponsor = say('出资方', 'Sponsor');
+  const ofMonth = (month: string): View => {
+    const rows = books.flatMap(([name, { months }]) =>
+      months.filter((each) => each.month === month).map((each) => row(name, each)),
+    );
+    const its = table({ head: head(sponsor), rows });
+    return its && html`<h3>${monthName(month)}</h3>${its}`;
+  };
+  const months = monthsOf(period).reverse().map(ofMonth).filter(Boolean);
+  return html`
+    <h3>${toDate()}</h3>
+    ${table({ head: head(sponsor), rows: books.map(([name, { total }]) => row(name, total)) })}
+    ${months.length
+      ? months
+      : html`<p>
+          ${say(`${periodName(period)}没有积分往来。`, `No points moved in ${periodName(period)}.`)}
+        </p>`}
+  `;
+}
+
+function Budgets({ sponsors, currency }: MoneyProgramme): View {
+  const rows = sponsors.flatMap((each): Row[] => {
+    const { budget } = each;
+    return budget
+      ? [[sponsorName(each), ...budgetKinds().map(([kind]) => figureCell(budget[kind], currency))]]
+      : [];
+  });
+  const head = [say('赠送方', 'Grantor'), ...budgetKinds().map(([, name]) => name)];
+  const budgets = table({ head, rows });
+  return budgets && html`<h3>${say('赠分额度', 'Budgets for grants')}</h3>${budgets}`;
+}
+
+function Debts({ all: seesAll, debts, currency }: MoneyProgramme, period: string): View {
+  const listed = debts.filter(
+    ({ state, month }) => state !== 'paid' || monthsOf(period).includes(month),
+  );
+  const amounts = (all: MoneyDebt[]): Row =>
+    [all.map(({ value }) => value), all.map(({ paid }) => paid), all.map(unpaid)].map((values) =>
+      moneyText(sum(values), currency),
+    );
+  const debtsTable = table({
+    head: [
+      say('付款方 → 收款方', 'Debtor → creditor'),
+      say('月份', 'Month'),
+      say('状态', 'State'),
+      say('轧差净额', 'Net amount'),
+      say('已付', 'Paid'),
+      say('未付', 'Unpaid'),
+    ],
+    rows: listed.map((debt) => [
+      `${debtorOf(debt)} → ${creditorOf(debt)}`,
+      monthName(debt.month),
+      debtState(debt.state),
+      ...amounts([debt]),
+    ]),
+    // A sponsor's total would add what it owes to what it is owed.
+    totals: seesAll ? [[say('合计', 'Total'), '', '', ...amounts(listed)]] : [],
+  });
+  return (
+    debtsTable &&
+    html`
+      <h3>
+        ${say('成员间往来（本期及未付清的月份）', 'Debts of this period, and all unpaid ones')}
+      </h3>
+      ${debtsTable}
+    `
+  );
+}
+
+function Programme(programme: MoneyProgramme, period: string): View {
+  const { all, sponsors, currency, title } = programme;
+  const name = titleOf(title, programme.programme);
+  const outstanding = all?.total.outstanding;
+  const spent = moneyText(sponsors[0]?.total.spent?.value ?? 0, currency);
+  const price = moneyText(programme.micro_per_point, currency);
+  const hasGaps = booksOf(programme).some(([, { total, months }]) =>
+    [total, ...months.filter(({ month }) => month !== programme.running_month)].some((figures) =>
+      Object.values(figures).includes(null),
+    ),
+  );
+  const finding = outstanding
+    ? say(
+        `${name}：未兑付 ${moneyText(outstanding.value, currency)}`,
+        `${name}: ${moneyText(outstanding.value, currency)} outstanding`,
+      )
+    : say(`${name}：贵方出资的积分已兑换 ${spent}`, `${name}: ${spent} of your points spent`);
+  const note = sentences(
+    say(`现行单价 ${price}/积分。`, `${price} a point.`),
+    ...shortfalls(programme).map(([label, { value, points }]) =>
+      say(
+        `${label} ${moneyText(value, currency)}（${count(points)} 积分）。`,
+        `${label}: ${moneyText(value, currency)} (${count(points)} pts).`,
+      ),
+    ),
+    !all &&
+      say(
+        '已过期、已收回、垫付和未兑付在月份结束后提供，累计数截至上月末。',
+        'Expired, taken back, carried and outstanding points appear once their month has ended; their totals end with last month.',
+      ),
+    hasGaps && say(`“—”：${notStored()}。`, `Dashes: ${notStored().toLowerCase()}.`),
+  );
+  return html`<section data-programme=${programme.programme}>
+    ${heading(finding, null, note)}
+    ${Books(programme, period)}
+    ${Budgets(programme)}
+    ${Debts(programme, period)}
+  </section>`;
+}
+
+export const MoneyPage = ({ programmes, counted_at: at }: Money, period: string): View => html`
+  <p class="r-secret">
+    <b class="r-late">${notForPublication()}</b>
+    ${' '}
+    ${say(
+      `精确数字可能泄露个人的出行或消费。统计于 ${time(at)}，每小时至多更新一次。打印的报告仍为取整后的数字。`,
+      `Exact figures can reveal one person's rides or purchases. Counted at ${time(at)}, and at most once an hour. The printed report stays rounded.`,
+    )}
+  </p>
+  ${programmes.length
+    ? programmes.map((each) => Programme(each, period))
+    : html`<p>${say('贵方尚未出资发放积分。', 'You have not sponsored any points yet.')}</p>`}
+  <small class="r-basis">${basis()}</small>
+`;
+
+// --- The workbook, which has all months ---
+
+function figureRows(programme: MoneyProgramme): Cell[][] {
+  const row = (
+    sponsor: string,
+    month: string,
+    [name, figure]: [string, MoneyFigure | null],
+    note = '',
+  ): Cell[] => [
+    titleOf(programme.title, programme.programme),
+    sponsor,
+    month,
+    name,
+    figure && BigInt(figure.points),
+    figure && { micro: BigInt(figure.value) },
+    programme.currency,
+    note,
+  ];
+  const noteOn = (figures: MoneyTotal, kind: Kind, month?: string): string => {
+    if (month === programme.running_month && waits(programme, kind))
+      return say('月份结束后提供', 'Shown once the month has ended');
+    if (!figures[kind]) return notStored();
+    return !month && waits(programme, kind) ? say('截至上月末', 'Until the end of last month') : '';
+  };
+  const rowsOf = (sponsor: string, figures: MoneyTotal, month?: string): Cell[][] =>
+    kinds().map(([kind, name]) =>
+      row(sponsor, month ?? toDate(), [name, figures[kind]], noteOn(figures, kind, month)),
+    );
+  const budgetRows = (each: MoneySponsor): Cell[][] =>
+    budgetKinds().map(([kind, name]) =>
+      row(sponsorName(each), programme.running_month, [name, each.budget?.[kind] ?? null]),
+    );
+  return [
+    ...booksOf(programme).flatMap(([sponsor, { total, months }]) => [
+      ...rowsOf(sponsor, total),
+      ...months.flatMap((each) => rowsOf(sponsor, each, each.month)),
+    ]),
+    ...shortfalls(programme).map((each) => row(say('全部出资方', 'All sponsors'), toDate(), each)),
+    ...programme.sponsors.filter(({ budget }) => budget).flatMap(budgetRows),
+  ];
+}
+
+const debtRows = ({ title, programme, debts, currency }: MoneyProgramme): Cell[][] =>
+  debts.map((debt) => [
+    titleOf(title, programme),
+    debtorOf(debt),
+    creditorOf(debt),
+    debt.month,
+    BigInt(debt.points),
+    ...[BigInt(debt.value), BigInt(debt.paid), unpaid(debt)].map((micro) => ({ micro })),
+    currency,
+    debtState(debt.state),
+  ]);
+
+export function moneySheets({ programmes, counted_at: at }: Money, ledger: string): Sheet[] {
+  const [programme, month, points, currency] = [
+    say('积分计划', 'Programme'),
+    say('月份', 'Month'),
+    say('积分', 'Points'),
+    say('币种', 'Currency'),
+  ];
+  const figureHead = [
+    ...[programme, say('出资方', 'Sponsor'), month, say('指标', 'Figure'), points],
+    ...[say('金额', 'Amount'), currency, say('说明', 'Note')],
+  ];
+  const debtHead = [
+    ...[programme, say('付款方', 'Debtor'), say('收款方', 'Creditor'), month, points],
+    ...[say('轧差净额', 'Net amount'), say('已付', 'Paid'), say('未付', 'Unpaid')],
+    ...[currency, say('状态', 'State')],
+  ];
+  const marked = (name: string): string =>
+    say(`${name}（不得公开发布）`, `${name} (not for publication)`);
+  return [
+    {
+      name: say('说明', 'About'),
+      widths: [120],
+      rows: [
+        [notForPublication()],
+        [ledger],
+        [`${say('统计于', 'Counted at')} ${localTime(at).replace('T', ' ')} (${zoneName()})`],
+        [basis()],
+      ],
+    },
+    { name: marked(points), rows: [figureHead, ...programmes.flatMap(figureRows)] },
+    { name: marked(say('往来', 'Debts')), rows: [debtHead, ...programmes.flatMap(debtRows)] },
+  ];
+}
