@@ -2,7 +2,8 @@
 
 Each private fact has a pair of people. The first ledger applies it to one of them and the second ledger to the
 other, so the two logs differ only in hashes and times. Under rules 4 the ledgers also differ in the amounts of a
-small batch, a correction, a revocation and an obligation.
+small batch, a correction, a revocation and an obligation. Under rules 5 they differ in the size of a shortfall,
+and in a grant's account, points and reason.
 """
 
 import base64
@@ -42,6 +43,7 @@ JSON, NDJSON = "application/json", "application/x-ndjson"
 # Hashes, signatures and times. Their lengths still count.
 VOLATILE = re.compile(rb"\b[0-9a-f]{64}\b|[A-Za-z0-9+/]{42,}={0,2}|\b1\d{9}(?:\d{3})?\b|\d\d:\d\d:\d\d"
                       rb'|(?<="trace_id":")\w+')
+SIZE = re.compile(rb'size\\":(\d+)')
 # These take no command and read no account: a calculator, and the endpoint for other logs.
 STATELESS = {"/v1/estimate", "/witness/add-checkpoint"}
 
@@ -145,6 +147,8 @@ class Strangers:
         self.nodes = []
         self.commands = []  # the ids of the commands that differ
         self.small_batches = []
+        self.grant_batches = []
+        self.debtors = []  # people with a shortfall
         self.compared = 0
         self.leaks = collections.defaultdict(list)
 
@@ -183,9 +187,10 @@ class Strangers:
         self.commands.append(number)
         return number
 
-    def upload(self, records, number, *keys, corrects=None):
+    def upload(self, records, number, *keys, corrects=None, **fields):
         texts = [compact(each) for each in records]
-        header = {**self.header, "count": len(texts), "records_root": tree_root(texts).hex(), "corrects": corrects}
+        header = {**self.header, "count": len(texts), "records_root": tree_root(texts).hex(), "corrects": corrects,
+                  **fields}
         payload = self.payload("activity.submit", header, 3 if corrects else 2, number)
         return b"\n".join([envelope(payload, *keys), *texts, b""])
 
@@ -197,13 +202,14 @@ class Strangers:
     def found(self):
         members = ("metro", "wallet", "certco", "bar", "pharmacy", "rival")
         roles = ("wallet:registrar", "wallet:programme:green-points", "metro:provider:metro-shenzhen:operator",
-                 "certco:verifier:metro-shenzhen", "bar:merchant", "pharmacy:merchant", "rival:merchant")
+                 "certco:verifier:metro-shenzhen", "bar:merchant", "pharmacy:merchant", "rival:merchant",
+                 "pharmacy:provider:grant:operator")
         self.run("tanjid", "cluster", "new", "--members", members[0], "--guests", ",".join(members[1:]), "--origin",
                  "log.example/city", "--out", "first", "--loopback", "--port", self.port, "--scheme", "sz-ph",
                  "--rules", self.rules, *(word for each in roles for word in ("--role", each)))
         self.keys = {each: SigningKey.read_pem(self.key_file(each)) for each in members}
-        self.tokens = {each: self.run("tanjid", "token", "add", "--member", each, "--data-dir",
-                                      "first/metro/data").strip() for each in members}
+        self.tokens = {each: self.run("tanjid", "token", "add", "--member", each, "--scope", "read", "money",
+                                      "--data-dir", "first/metro/data").strip() for each in members}
         self.start("first")
         self.ledger = self.nodes[0].json("/v1/ledger")["ledger"]
         self.run("tanji", "trust", "add", "first/genesis.json")
@@ -211,6 +217,8 @@ class Strangers:
         self.tanji("publish", "factors", ROOT / "packs/factors.json", by=governors)
         self.tanji("publish", "methodology", ROOT / "packs/metro-shenzhen.json", "--scheme", "sz-ph", by=governors)
         self.tanji("publish", "programme", ROOT / "packs/green-points.json", by=governors)
+        if self.rules > 4:
+            self.allow_grants()
         self.tanji("key", "draw", by="certco")
         for offer in OFFERS:
             self.apply("offer.publish", [{
@@ -218,6 +226,15 @@ class Strangers:
                 "opens_at": 1, "closes_at": int(time.time() + 86_400) * 1000, "limit": None, "cooldown_s": 0,
                 "quantity_max": 1, "hold_s_max": 3_600, "refund_days": 0, "terms": DIGEST, "stock": None,
             }], self.keys[offer.partition(".")[0]])
+
+    def allow_grants(self):
+        scheme = next(body for kind, version, body in sample_bodies() if (kind, version) == ("scheme.publish", 2))
+        self.apply("scheme.publish", [{**scheme, "scheme": "bonus", "accepts": ["platform-rule"], "reserve_ppm": 0}],
+                   *self.keys.values(), version=2)
+        self.tanji("publish", "methodology", ROOT / "packs/grant.json", "--scheme", "bonus", by=" ".join(self.keys))
+        programme = {**json.loads((ROOT / "packs/green-points.json").read_text()), "version": 2, "earns_from": None,
+                     "schemes": ["bonus", "sz-ph"], "budgets": [{"member": "pharmacy", "day": "9000", "month": "9000"}]}
+        self.apply("programme.publish", [programme], *self.keys.values(), version=2)
 
     def start(self, *names):
         self.nodes = [Node(self.programs, self.folder / name, self.port + 3 * side) for side, name in enumerate(names)]
@@ -235,7 +252,7 @@ class Strangers:
         event_keys = [word for each in self.folder.glob("first/event-*.hex") for word in ("--event-key", each)]
         self.tanji("import", "rides.csv", "--methodology", "metro-shenzhen@1", "--region", "440300", "--programme",
                    "green-points", "--account-salt", "salt.hex", *event_keys, "--open-accounts", "--operator-key",
-                   self.key_file("wallet"), by="metro")
+                   self.key_file("wallet"), "--scheme", "sz-ph", by="metro")
         node = self.nodes[0]
         batch, = node.json("/v1/activities")["data"]
         self.batch, self.credit_class = batch["id"], batch["class"]
@@ -292,10 +309,13 @@ class Strangers:
                       body=self.upload(rides, batch, self.keys["metro"], corrects=corrects))
         self.commands.append(batch)
         self.small_batches.append(batch)
+        self.attest(batch, "certco")
+        return batch
+
+    def attest(self, batch, by):
         verdict = {"batch": batch, "verdict": "accept", "except": [], "method": "all", "draw": None,
                    "level": "reasonable", "statement": "All rides are right.", "report": DIGEST}
-        self.apply("activity.attest", [verdict] * 2, self.keys["certco"], version=3)
-        return batch
+        self.apply("activity.attest", [verdict] * 2, self.keys[by], version=3)
 
     def change_amounts(self):
         """A ride is revoked after its grams were given away, so that its provider owes less than a tonne."""
@@ -309,10 +329,38 @@ class Strangers:
         revocation = {"batch": small, "records": [[0, 0]], "reason": "false_data", "free": False, "evidence": None}
         self.revocation = self.apply("activity.revoke", [revocation] * 2, self.keys["metro"])
 
+    def leave_shortfall(self):
+        """Two people spend 50 points and lose their ride. One of them has 4 or 32 points of another ride left."""
+        ride = self.other_rides()[14]
+        self.debtors = [each["account"] for each in self.records[14:16]]
+        self.issue([ride], [(100,), (700,)])
+        for account in self.debtors:
+            self.buy(account)
+        revocation = {"batch": self.batch, "reason": "false_data", "free": False, "evidence": None}
+        self.apply("activity.revoke", [{**revocation, "records": [[14, 15]]}] * 2, self.keys["metro"])
+
+    def give_grant(self):
+        """It settles a part of the shortfall in the first ledger, and goes to an account without one in the second."""
+        ride, batch = self.other_rides()[16], self.new_id()
+        digest = next(each["digest"] for each in self.nodes[0].json("/v1/methodologies")["data"]
+                      if each["ref"] == "grant@1")
+        for node, account, points, reason in zip(self.nodes, (self.debtors[0], ride["account"]), ("7", "3000"),
+                                                 (4, 2)):
+            record = {**ride, "account": account, "inputs": [points], "keys": [reason]}
+            sent = self.upload([record], batch, self.keys["pharmacy"], provider="pharmacy", scheme="bonus",
+                               methodology="grant@1", methodology_digest=digest)
+            node.json("/v1/activities?until=certified", media=NDJSON, body=sent)
+        self.commands.append(batch)
+        self.grant_batches.append(batch)
+        self.attest(batch, "pharmacy")
+
     def diverge(self):
         pairs, self.vouchers = self.pairs, []
         if self.rules > 3:
             self.change_amounts()
+        if self.rules > 4:
+            self.leave_shortfall()
+            self.give_grant()
         self.redemptions = [self.buy(pair[0]) for pair in pairs.values()] + [self.buy(pairs["frozen"][0], False)]
         self.retirements = [
             self.for_holders("credit.retire", [pairs[fact][0]] * 2, amount="100", purpose="voluntary", beneficiary=None,
@@ -339,12 +387,18 @@ class Strangers:
             twice = [{**each, "account": self.eve} if n == 20 + side else each for n, each in enumerate(rides)]
             node.json("/v1/activities?until=certified", body=self.upload(twice, self.waiting, self.keys["metro"]),
                       media=NDJSON)
-        self.people = [pair[0] for pair in pairs.values()]
+        self.people = [pair[0] for pair in pairs.values()] + self.debtors[:1]
 
     # --- the questions ---
 
     def compare(self, topic, target, bearer=None, body=None, media=JSON):
         answers = [node.ask(target, bearer, body, media) for node in self.nodes]
+        deadline = time.monotonic() + READY_WAIT_S
+        # Each node signs its sums on its own timer.
+        while target.startswith("/log/savings") and len({tuple(SIZE.findall(text)) for _, text in answers}) > 1:
+            check(time.monotonic() < deadline, "the nodes sign the sums of different sizes")
+            time.sleep(0.2)
+            answers = [node.ask(target, bearer) for node in self.nodes]
         self.compared += 1
         is_binary = re.match(r"/log/tile/\d", target)
         first, second = ((status, b"#" * len(text) if is_binary else masked(text))
@@ -371,7 +425,7 @@ class Strangers:
         leaves = range(head["size"] - len(self.commands) - 1, head["size"])
         known = {
             "account": [*self.people, self.opened[0], "metro"],
-            "batch": [self.batch, self.waiting, *self.small_batches],
+            "batch": [self.batch, self.waiting, *self.small_batches, *self.grant_batches],
             "id": self.commands, "index": range(head["index"] - len(self.commands) - 2, head["index"] + 1),
             "n": range(2 * len(FACTS)) if "{batch}" in path else leaves, "leaf": leaves[-1:],
             "merchant": ["bar"], "member": ["bar"], "offer": OFFERS, "first": ["bar"], "second": ["metro"],
@@ -405,7 +459,7 @@ class Strangers:
     def probes(self):
         """(type, version, body): each command, aimed at each private object that it can name."""
         aims = {"account": [*self.people, self.opened[0], "metro"], "redemption": self.redemptions,
-                "batch": [self.batch, self.waiting], "voucher": self.vouchers}
+                "batch": [self.batch, self.waiting, *self.grant_batches], "voucher": self.vouchers}
         fitting = {"class": self.credit_class, "offer": OFFERS[0], "points": "50", "amount": "900", "draw": None,
                    "looked": [[0, RIDERS - 1]], "except": [[0, 2], [21, 21]], "records": [[2, 2]]}
         for kind, version, sample in sample_bodies():
@@ -505,6 +559,21 @@ class Strangers:
             results.append(node.json("/v1/commands", body=envelope(leaf["payload"].encode(), self.keys["metro"])))
         check(results[0]["replayed"] and results[0]["result"] == results[1]["result"], f"a retry gets {results}")
 
+    def check_money(self):
+        """The owner reads different books. The grantor's differ only in its own, and a verifier has none."""
+        def books(member):
+            return [node.json("/v1/money", self.tokens[member])["programmes"][0] for node in self.nodes]
+
+        first, second = (each["all"] for each in books("wallet"))
+        check(first != second, f"the owner reads the same books in both ledgers: {first}")
+        check(self.compare("GET /v1/money by certco", "/v1/money", self.tokens["certco"])[0] == 403, "certco reads it")
+        if self.rules > 4:
+            shortfalls = [int(each["shortfall"]["points"]) for each in (first, second)]
+            check(shortfalls == [100 - 4 - 7, 100 - 32], f"the shortfalls are {shortfalls}")
+            own = [[(book["sponsor"], book["total"]["granted"]["points"], book["total"]["taken"]["points"])
+                    for book in each["sponsors"] if not each["all"]] for each in books("pharmacy")]
+            check(own == [[("pharmacy", points, "0")] for points in ("7", "3000")], f"the grantor reads {own}")
+
     def check_log(self):
         """A wallet's key puts no text into the log, alone or in a group."""
         node = self.nodes[0]
@@ -539,6 +608,7 @@ class Strangers:
             self.check_differences()
             if self.rules > 3:
                 self.check_amounts()
+                self.check_money()
             grant, rival = self.grant(), self.tokens["rival"]
             self.read([None, grant, rival])
             self.try_commands([(None, []), (grant, []), (grant, [self.eve_key]), (rival, [self.keys["rival"]])])
@@ -557,6 +627,6 @@ class Strangers:
 
 
 if __name__ == "__main__":
-    for version in sys.argv[2:] or (3, 4):
+    for version in sys.argv[2:] or (3, 4, 5):
         Strangers(sys.argv[1], int(version)).tell()
     print("strangers: ok")
