@@ -45,7 +45,7 @@ checked=(
     node/telemetry/log_files.cpp
     tools/cmd/demo/{city,declarations}.cpp
     tools/cmd/tanji/import/gate_history.cpp
-    tools/cmd/tanji/{command/delivery,credits/pool,reading/doctor}.cpp
+    tools/cmd/tanji/{command/delivery,command/publication,credits/pool,reading/doctor}.cpp
     tools/cmd/tanjid/clock_command.cpp
 )
 is_checked() {

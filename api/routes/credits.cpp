@@ -2,7 +2,8 @@
 // certificates, and emission inventories with the retirements that cover them. A user's retirement
 // is readable by id, with a commitment in place of the account, but is left out of /v1/retirements.
 // The number of an inventory's donors is shown only from the k-anonymity threshold on. From rules 4
-// on, only the registrar reads a class exactly, and only the debtor an obligation.
+// on, only the registrar reads a class exactly, and only the debtor an obligation. From rules 5 on,
+// an inventory shows the cover that may be its owner's own saving.
 
 #include "api/http/conditions.h"
 #include "api/json.h"
@@ -10,6 +11,7 @@
 #include "api/routes/read_access.h"
 #include "api/routes/receipts.h"
 #include "ledger/base/json.h"
+#include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
 #include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/credits/book.h"
@@ -21,6 +23,7 @@
 #include "ledger/inventories/inventory.h"
 #include "ledger/log/entry.h"
 #include "ledger/state/execution/parsed_command.h"
+#include "ledger/verify/audit/savings.h"
 #include "ledger/verify/receipt/retirement_certificate.h"
 
 #include <algorithm>
@@ -366,12 +369,88 @@ std::optional<std::uint64_t> givers(const ledger::View& view, const Inventory& i
                : std::nullopt;
 }
 
+// The retirements that cover the inventory and those that it replaces.
+std::vector<CommandId> all_covering(const ledger::View& view, FoundInventory each) {
+    std::vector<CommandId> covering;
+    for (;;) {
+        std::ranges::copy(find_covering(view, each.id), std::back_inserter(covering));
+        if (each.inventory.replaces.is_zero()) {
+            return covering;
+        }
+        each.id = each.inventory.replaces;
+        each.inventory = *ledger::find_inventory(view, each.id);
+    }
+}
+
+// The classes in which the inventory's owner has grams from a batch that overlaps its period. The
+// owner is never a person, and most owners have no allocations.
+std::set<std::string> own_classes(const ledger::View& view, const Inventory& inventory) {
+    const int offset = view.genesis().utc_offset_minutes;
+    std::set<std::string> classes;
+    for (const auto& [id, allocation] : find_allocations(view, inventory.account)) {
+        const auto batch = allocation.grams > 0 ? find_batch(view, id) : std::nullopt;
+        if (!batch || classes.contains(batch->credit_class) ||
+            local_day(batch->submitted_at / ms_per_s, offset) < inventory.first_day) {
+            continue;
+        }
+        if (const auto leaf = ledger::read_leaf(view.leaf_text(batch->leaves.at(0)).value_or(""))) {
+            const ledger::BatchExtent period = ledger::extent_in(*leaf);
+            const Day first = local_day(period.start, offset);
+            // Its last day is left out, because a meter reading that ends at midnight reaches it.
+            const Day last = std::max(first, local_day(period.end, offset) - 1);
+            if (first <= inventory.last_day && last >= inventory.first_day) {
+                classes.insert(batch->credit_class);
+            }
+        }
+    }
+    return classes;
+}
+
+// Retired amounts are public, so the sum tells only that the owner earned in their classes.
+void write_own_saving(JsonWriter& out, const ledger::View& view, const FoundInventory& found) {
+    const bool can_have = let_venues_sell(view.head().rules) && found.inventory.retired > 0;
+    const auto classes = can_have ? own_classes(view, found.inventory) : std::set<std::string>();
+    if (classes.empty()) {
+        return;
+    }
+    Amount grams = 0;
+    for (const CommandId& id : all_covering(view, found)) {
+        const ledger::Retirement retirement = *find_retirement(view, id);
+        grams += classes.contains(retirement.credit_class) ? retirement.amount : 0;
+    }
+    if (grams > 0) {
+        out.amount_member("own_saving", grams);
+    }
+}
+
+// Names only classes that the holder has, and could test anyway by retiring a gram.
+void write_own_classes(
+    JsonWriter& out, const ledger::View& view, const Inventory& inventory, const std::string& holder
+) {
+    const auto own = own_classes(view, inventory);
+    std::vector<std::string> held;
+    for (const auto& [name, holding] : find_holdings(view, holder)) {
+        if (holding.held > 0 && own.contains(name)) {
+            held.push_back(name);
+        }
+    }
+    write_texts(out, "own_classes", held);
+}
+
 Response show_inventory(const Request& request, const ledger::View& view) {
+    const std::string* holder = request.parameter("holder");
+    if (holder != nullptr) {
+        or_refuse(may_read_account(request, view, *holder, "account"));
+    }
     const FoundInventory found = find_inventory(request, view);
     JsonWriter out;
     out.open_object();
     write_inventory(out, found.id, found.inventory);
     write_number_or_null(out, "givers", givers(view, found.inventory));
+    write_own_saving(out, view, found);
+    if (holder != nullptr) {
+        write_own_classes(out, view, found.inventory, *holder);
+    }
     out.name("filed").raw(filed_body(view, found.inventory));
     return json_reply(view, out.close_object().take());
 }
@@ -379,15 +458,7 @@ Response show_inventory(const Request& request, const ledger::View& view) {
 // The retirements that cover the inventory and those that it replaces, sorted by id. They do not
 // say whose they are if a person retired the grams.
 Response list_covering(const Request& request, const ledger::View& view) {
-    std::vector<CommandId> covering;
-    for (FoundInventory each = find_inventory(request, view);;) {
-        std::ranges::copy(find_covering(view, each.id), std::back_inserter(covering));
-        if (each.inventory.replaces.is_zero()) {
-            break;
-        }
-        each.id = each.inventory.replaces;
-        each.inventory = *ledger::find_inventory(view, each.id);
-    }
+    std::vector<CommandId> covering = all_covering(view, find_inventory(request, view));
     std::ranges::sort(covering);
     Page page(request, view);
     for (const CommandId& id : covering) {
@@ -432,7 +503,7 @@ void add_inventory_routes(Router& router, Context& context) {
     routes.list(
         "listInventories", "/v1/inventories", {"account", "kind", "state"}, list_inventories
     );
-    routes.show("getInventory", "/v1/inventories/{id}", {}, show_inventory);
+    routes.show("getInventory", "/v1/inventories/{id}", {"holder"}, show_inventory);
     routes.list("coveringRetirements", "/v1/inventories/{id}/retirements", {}, list_covering);
     routes.show("inventoryCode", "/v1/inventories/{id}/code", {}, show_inventory_code);
 }

@@ -4321,6 +4321,16 @@ export interface InventoryView {
   time: Time;
   /** How many people gave the account grams in the period. null if they are too few */
   givers: Index | null;
+  /**
+   * From rules 5 on, and only if there are any: the retired grams of classes in which the owner
+   * earned during the period. They may count its saving twice
+   */
+  own_saving?: Amount;
+  /**
+   * Only with `holder`: the classes that it holds, and in which the owner earned during the
+   * period
+   */
+  own_classes?: Class[];
   /** The body of the command that filed it */
   filed: InventoryFile;
 }
@@ -5061,7 +5071,7 @@ export interface Routes {
   };
   'GET /v1/inventories/{id}': {
     path: { id: Id };
-    query: { consistency?: 'linearizable' | 'local' };
+    query: { holder?: Account; consistency?: 'linearizable' | 'local' };
     answer: InventoryView;
   };
   'GET /v1/inventories/{id}/retirements': {

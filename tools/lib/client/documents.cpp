@@ -3,6 +3,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/client/factor_gaps.h"
 #include "tools/lib/client/present_members.h"
 
 #include <algorithm>
@@ -29,8 +30,7 @@ std::string load_text(Remote* remote, std::string_view route, const std::string&
 }
 
 // The factor sets of which the node has no newer version.
-std::vector<std::string> current_factors(Remote& remote) {
-    auto listed = remote.get_list("/v1/factors");
+std::vector<std::string> current_factors(const JsonValue::Array& listed) {
     std::vector<std::string> current;
     for (const JsonValue& entry : listed) {
         const JsonValue* const superseded = entry.find("superseded");
@@ -39,6 +39,35 @@ std::vector<std::string> current_factors(Remote& remote) {
         }
     }
     return current;
+}
+
+// Goes back to earlier versions whose factors apply on the day, while the ledger accepts them. A
+// factor that a version has dropped for good is no reason to do so.
+ledger::FactorSet version_for_day(
+    Remote& remote,
+    const JsonValue::Array& listed,
+    ledger::FactorSet chosen,
+    const ledger::Methodology& methodology,
+    Day day
+) {
+    const std::string slug(slug_of(chosen.ref()));
+    for (int version = version_of(chosen.ref()) - 1; version > 0; --version) {
+        const std::string ref = fmt::format("{}@{}", slug, version);
+        const bool is_accepted = std::ranges::any_of(listed, [&](const JsonValue& entry) {
+            const auto superseded = static_cast<TimeMs>(number_of(entry, "superseded"));
+            return text_of(entry, "ref") == ref &&
+                   ledger_now_ms() <= superseded + ledger::factor_grace_ms;
+        });
+        if (!is_accepted) {
+            break;
+        }
+        auto older = load_factors(&remote, ref);
+        const auto gaps = factor_gaps(older, chosen, methodology, day, day);
+        if (std::ranges::any_of(gaps, &FactorGap::is_filled_later)) {
+            chosen = std::move(older);
+        }
+    }
+    return chosen;
 }
 
 }  // namespace
@@ -57,12 +86,16 @@ ledger::FactorSet load_factors(Remote* remote, const std::string& ref_or_file) {
 }
 
 ledger::FactorSet choose_factors(
-    Remote& remote, const std::string& ref_or_file, const ledger::Methodology& methodology
+    Remote& remote,
+    const std::string& ref_or_file,
+    const ledger::Methodology& methodology,
+    std::optional<Day> day
 ) {
     if (!ref_or_file.empty()) {
         return load_factors(&remote, ref_or_file);
     }
-    const auto current = current_factors(remote);
+    const auto listed = remote.get_list("/v1/factors");
+    const auto current = current_factors(listed);
     std::optional<ledger::FactorSet> chosen;
     std::string names;
     for (const std::string& ref : current) {
@@ -82,7 +115,12 @@ ledger::FactorSet choose_factors(
             methodology.ref
         );
     }
-    return *std::move(chosen);
+    return day ? version_for_day(remote, listed, *std::move(chosen), methodology, *day)
+               : *std::move(chosen);
+}
+
+Day today_under(const ledger::Methodology& methodology) {
+    return local_day(ledger_now_ms() / ms_per_s, methodology.utc_offset_minutes);
 }
 
 ledger::Genesis load_genesis(Remote& remote) {
@@ -106,7 +144,9 @@ std::string choose_scheme(
     std::vector<std::string> known;
     if (const auto schemes = remote.try_list("/v1/schemes")) {
         for (const JsonValue& each : *schemes) {
-            known.push_back(text_of(each, "scheme"));
+            if (!flag_of(each, "grants")) {
+                known.push_back(text_of(each, "scheme"));
+            }
         }
     } else {
         for (const ledger::Scheme& each : genesis.schemes) {

@@ -11,6 +11,7 @@
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/client/remote.h"
 
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,15 +23,21 @@ namespace tanji::tools {
 ledger::Methodology load_methodology(Remote* remote, const std::string& ref_or_file);
 ledger::FactorSet load_factors(Remote* remote, const std::string& ref_or_file);
 // The same, or if `ref_or_file` is empty the node's newest set with the factors of the methodology.
-// Fails if sets of several names have them.
+// Fails if sets of several names have them. If the newest set has a factor only from a later day
+// than `day`, returns the newest accepted one that has it then.
 ledger::FactorSet choose_factors(
-    Remote& remote, const std::string& ref_or_file, const ledger::Methodology& methodology
+    Remote& remote,
+    const std::string& ref_or_file,
+    const ledger::Methodology& methodology,
+    std::optional<Day> day = {}
 );
+// The present day in the methodology's time zone.
+Day today_under(const ledger::Methodology& methodology);
 ledger::Genesis load_genesis(Remote& remote);
 
 // The member that the genesis file lists for this key, or empty.
 std::string owner_of(const ledger::Genesis& genesis, const KeyId& key);
-// Returns `scheme`, or the ledger's only scheme if `scheme` is empty.
+// Returns `scheme`, or the ledger's only scheme for activities if `scheme` is empty.
 std::string choose_scheme(
     Remote& remote, const ledger::Genesis& genesis, const std::string& scheme
 );

@@ -5,7 +5,7 @@ import { Instead, Mark } from '../parts/marks.js';
 import { linkTo, useMembers } from '../parts/names.js';
 import { regionName } from '../regions.js';
 import { to } from '../route.js';
-import { type Bilingual, count, say } from '../text.js';
+import { type Bilingual, count, massText, say } from '../text.js';
 import { type View, html, useJson } from '../view.js';
 import { SourceBars } from './bars.js';
 import { CorrectedBy } from './corrected.js';
@@ -129,6 +129,12 @@ function Proven({ inventory, names }: { inventory: InventoryView; names: Names }
         ${say(
           `逾期完成：应于${dateName(due)}前抵消。`,
           `Completed late: the deadline was ${dateName(due)}.`,
+        )}
+      </p>`}
+      ${inventory.own_saving && html`<p data-own-saving>
+        ${say(
+          `抵消量中有 ${massText(inventory.own_saving)}可能来自本单位同期的减排，而该减排已体现在上述排放量中。`,
+          `${massText(inventory.own_saving)} of the offsets may be the owner’s own saving in this period, which has already lowered these emissions.`,
         )}
       </p>`}
       <p>${verifiedBy(verifier, names)} <${Mark} is=${isFiled} /></p>

@@ -2,6 +2,7 @@
 import type { Proposal } from '../../../js/src/contract.js';
 import { actionTitle } from '../action_titles.js';
 import { listPath } from '../node.js';
+import { ProposedChanges } from '../parts/changes.js';
 import { Contradiction, FactList, Sources, useProof } from '../parts/facts.js';
 import { Filters } from '../parts/filters.js';
 import { Instead } from '../parts/marks.js';
@@ -133,6 +134,7 @@ function OneProposal({ id }: { id: string }): View {
     <h1>${titleText(proposal)}</h1>
     <p class="big">${stateText(proposal.state)}</p>
     <${FactList} facts=${facts} proof=${proof} />
+    <${ProposedChanges} proposal=${proposal} />
     <details class="opens">
       <summary>${say('提案原文', 'The proposal in full')}</summary>
       <${FactList} facts=${exact} proof=${proof} />

@@ -8,6 +8,7 @@
 #include "tools/cmd/tanji/alliance/member.h"
 #include "tools/cmd/tanji/check/proven.h"
 #include "tools/cmd/tanji/command/envelope_view.h"
+#include "tools/cmd/tanji/command/publication.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/keys/keys.h"
 #include "tools/cmd/tanji/remote/day_option.h"
@@ -132,37 +133,6 @@ Changes key_ended(Remote& remote, const JsonValue& body) {
     return {{"key " + id, now, "not valid any more"}};
 }
 
-// The element of a list whose field has this value.
-JsonValue element_of(
-    Remote& remote, const std::string& list, std::string_view field, const std::string& value
-) {
-    const auto all = remote.try_list(list);
-    const auto wanted = [&](const JsonValue& each) { return text_of(each, field) == value; };
-    const auto found =
-        all ? std::ranges::find_if(*all, wanted) : JsonValue::Array::const_iterator{};
-    return all && found != all->end() ? *found : JsonValue{};
-}
-
-// Only the fields that change.
-Changes scheme_changed(Remote& remote, const JsonValue& body) {
-    const JsonValue before = element_of(remote, "/v1/schemes", "scheme", text_of(body, "scheme"));
-    Changes changes;
-    for (const JsonMember& member : *body.object()) {
-        std::string now = plain(before.find(member.name));
-        std::string then = plain(&member.value);
-        // The node writes both titles in another order.
-        const bool is_title = member.name == "title" && before.find("title") != nullptr;
-        const bool is_same =
-            is_title ? text_of(*before.find("title"), "en") == text_of(member.value, "en") &&
-                           text_of(*before.find("title"), "zh") == text_of(member.value, "zh")
-                     : now == then;
-        if (!is_same) {
-            changes.push_back({member.name, std::move(now), std::move(then)});
-        }
-    }
-    return changes;
-}
-
 Changes threshold_changed(Remote& remote, const JsonValue& body) {
     const std::string action = text_of(body, "action");
     const auto terms = remote.try_json("/v1/ledger");
@@ -208,7 +178,7 @@ Changes document_published(Remote& remote, const std::string& list, const std::s
             now = known.substr(0, known.find('@')) == ref.substr(0, ref.find('@')) ? known : now;
         }
     }
-    return {{"newest version", std::move(now), ref}};
+    return {{"newest version", std::move(now), is_ref(ref) ? ref : nothing}};
 }
 
 Changes nodes_changed(Remote& remote, const JsonValue& body) {
@@ -268,9 +238,6 @@ std::vector<Change> changes_by(Remote& remote, const JsonValue& action) {
     }
     if (type == "key.revoke") {
         return key_ended(remote, *body);
-    }
-    if (type == "scheme.publish") {
-        return scheme_changed(remote, *body);
     }
     if (type == "threshold.set") {
         return threshold_changed(remote, *body);
@@ -406,12 +373,13 @@ void print_standing(const CliContext& tool, const JsonValue& standing, std::ostr
 void print_proposal(
     const CliContext& tool, Remote& remote, const FetchedProposal& seen, std::ostream& out
 ) {
+    remote.retry_rate_limited();
     const int zone = try_call([&] { return zone_of_ledger(remote); }).value_or(0);
     out << action_summary(tool, seen.action, zone) << "\n\n";
     const auto changes = changes_by(remote, seen.action);
+    // What holds now says nothing about a proposal that has ended.
+    const bool is_open = text_of(seen.standing, "state") == "open";
     if (!changes.empty()) {
-        // What holds now says nothing about a proposal that has ended.
-        const bool is_open = text_of(seen.standing, "state") == "open";
         std::vector<std::vector<std::string>> rows;
         rows.push_back(
             is_open ? std::vector<std::string>{"WHAT", "NOW", "THEN"}
@@ -430,12 +398,25 @@ void print_proposal(
     }
     print_standing(tool, seen.standing, out);
     const std::string type = text_of(seen.action, "type");
-    const bool is_document = type.ends_with(".publish") && type != "scheme.publish";
-    // A document is part of what is decided. With -v everything is shown as it would be executed.
-    if (const JsonValue* body = seen.action.find("body");
-        is_document || changes.empty() || tool.verbose) {
-        out << '\n' << type << ' ';
-        out << (body != nullptr ? body_text(*body) : std::string()) << '\n';
+    const JsonValue* body = seen.action.find("body");
+    if (body == nullptr || body->object() == nullptr) {
+        return;
+    }
+    // A scheme has no versions, so only its present terms can be compared.
+    const auto compared = is_open || type != "scheme.publish"
+                              ? publication_changes(tool, remote, type, *body)
+                              : std::nullopt;
+    if (tool.verbose || (!compared && (type.ends_with(".publish") || changes.empty()))) {
+        out << '\n' << type << ' ' << body_text(*body) << '\n';
+    }
+    if (compared) {
+        out << '\n' << *compared << '\n';
+        out << (tool.verbose ? "" : tool.text(tr("-v shows the full text")) + "\n");
+    }
+    if (is_open) {
+        for (const Message& warning : publication_warnings(remote, type, *body)) {
+            out << tool.text(tr("warning: {}", warning)) << '\n';
+        }
     }
 }
 

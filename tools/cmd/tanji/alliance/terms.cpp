@@ -7,6 +7,7 @@
 
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
+#include "tools/cmd/tanji/command/publication.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/remote/day_option.h"
 #include "tools/cmd/tanji/remote/print.h"
@@ -221,7 +222,7 @@ JsonValue present_scheme(Remote& remote, const std::string& name) {
     for (const JsonValue& each : schemes) {
         known.push_back(text_of(each, "scheme"));
         if (known.back() == name) {
-            return each;
+            return scheme_as_published(each);
         }
     }
     const auto like = closest_match(name, known);
@@ -301,8 +302,9 @@ void change(JsonValue::Object& scheme, const std::string& pair) {
     *place = std::move(changed);
 }
 
-// The body of scheme.publish. The node shows more than that about a scheme.
-std::string body_of(const JsonValue& scheme) {
+// The node shows more about a scheme than the fields of scheme.publish.
+Draft scheme_draft(const JsonValue& scheme) {
+    const bool has_grants = text_of(scheme, "issues") == "grants";
     JsonWriter out;
     out.open_object();
     for (const SchemeField& field : scheme_fields) {
@@ -314,12 +316,12 @@ std::string body_of(const JsonValue& scheme) {
     const auto json = parse_json(body);
     JsonErrors errors;
     JsonReader in(*json, "", errors);
-    ledger::SchemePublish::read(in);
+    has_grants ? ledger::SchemePublish::read_2(in) : ledger::SchemePublish::read(in);
     in.finish();
     if (errors.any()) {
         fail("{}", errors.refusal().error().detail);
     }
-    return body;
+    return {.type = "scheme.publish", .version = has_grants ? 2U : 1U, .body = std::move(body)};
 }
 
 void register_publish_scheme(Group& schemes) {
@@ -344,8 +346,7 @@ void register_publish_scheme(Group& schemes) {
             errors.collect([&] { change(*fields, pair); });
         }
         errors.verdict();
-        const auto body = body_of(scheme);
-        decide(tool, "scheme.publish", body, send);
+        publish(tool, scheme_draft(scheme), send);
     });
 }
 

@@ -487,7 +487,8 @@ LoadRules read_rules(Remote& remote, const BenchOptions& options, const SigningK
     const auto genesis = load_genesis(remote);
     auto methodology = load_methodology(&remote, options.methodology);
     rules.methodology = std::move(methodology);
-    rules.factors = choose_factors(remote, options.factors, rules.methodology);
+    rules.factors =
+        choose_factors(remote, options.factors, rules.methodology, today_under(rules.methodology));
     if (rules.methodology.by_interval) {
         fail("the load consists of events: choose a methodology that counts events");
     }

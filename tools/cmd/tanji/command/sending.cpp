@@ -207,12 +207,11 @@ namespace {
 // The ledger's clock may be behind this one, and accepts 30 days at most.
 constexpr TimeMs proposal_ms_max = 30 * ms_per_day - 300'000;
 
-std::string proposal_body(
-    std::string_view type, std::string_view body, const LedgerInfo& facts, unsigned days
-) {
+std::string proposal_body(const Draft& draft, const LedgerInfo& facts, unsigned days) {
     const TimeMs open_ms = std::min(days * ms_per_day, proposal_ms_max);
     const TimeMs until = std::max(now_ms(), facts.time) + open_ms;
-    const Json action = json_object({{"type", type}, {"v", 1}, {"body", Json::raw(body)}});
+    const Json action =
+        json_object({{"type", draft.type}, {"v", draft.version}, {"body", Json::raw(draft.body)}});
     return json_object({{"action", action}, {"expires_at", until}}).text();
 }
 
@@ -225,17 +224,22 @@ void require_rules(const LedgerInfo& facts, bool (*gate)(std::uint64_t), const M
 }
 
 void decide(
-    const CliContext& tool, std::string_view type, std::string_view body, const SendOptions& send
+    const CliContext& tool,
+    std::string_view type,
+    std::string_view body,
+    const SendOptions& send,
+    std::uint64_t version
 ) {
+    const Draft draft{.type = type, .version = version, .body = std::string(body)};
     if (!send.propose) {
         SendOptions deciding = send;
         deciding.is_decision = true;
-        return dispatch(tool, type, body, deciding);
+        return dispatch(tool, draft, deciding);
     }
     Remote remote(tool);
     const auto facts = fetch_ledger_info(remote);
     const auto opened = send_command(
-        tool, remote, facts, "proposal.open", proposal_body(type, body, facts, send.days), send
+        tool, remote, facts, "proposal.open", proposal_body(draft, facts, send.days), send
     );
     if (opened && opened->applied() && !send.dry_run) {
         tool.log_info(fmt::format(

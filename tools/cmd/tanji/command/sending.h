@@ -124,7 +124,11 @@ JsonValue read_object(const std::string& file);
 // Sends a decision of governors. With --propose it opens a proposal instead, on which they vote. If
 // the given keys are too few, nothing is sent.
 void decide(
-    const CliContext& tool, std::string_view type, std::string_view body, const SendOptions& send
+    const CliContext& tool,
+    std::string_view type,
+    std::string_view body,
+    const SendOptions& send,
+    std::uint64_t version = 1
 );
 
 }  // namespace tanji::tools

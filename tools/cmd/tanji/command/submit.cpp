@@ -3,6 +3,7 @@
 #include "ledger/log/envelope.h"
 #include "ledger/state/execution/parsed_command.h"
 #include "tools/cmd/tanji/command/envelope_view.h"
+#include "tools/cmd/tanji/command/publication.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
@@ -343,6 +344,77 @@ Opened open_envelope(const CliContext& tool, const std::string& file) {
     return Opened{std::move(envelope), std::move(view)};
 }
 
+// Cosigning works without a node, and the full text has been shown.
+void review_if_publication(const CliContext& tool, const EnvelopeView& view) {
+    const std::string& type = view.command.type;
+    if (!type.ends_with(".publish") || !view.governors) {
+        return;
+    }
+    CliContext brief = tool;
+    brief.timeout_s = std::min(tool.timeout_s, 5U);
+    const auto facts = try_call([&] {
+        Remote remote(brief);
+        return fetch_ledger_info(remote);
+    });
+    if (facts && facts->ledger == view.command.ledger) {
+        review_publication(brief, type, view.command.body);
+    }
+}
+
+// A venue's credits of one class also contain citizens' donations, which only its history tells
+// apart. Reading that needs the venue's read grant in --token-file.
+void explain_sale_to_registrar(const CliContext& tool, const JsonValue& sale) {
+    const std::string account = text_of(sale, "account");
+    tool.log_info(
+        tr("if this is a venue's sale, check as registrar that it sells its own savings, and no "
+           "donations of citizens")
+    );
+    const auto history = Remote(tool).try_list(fmt::format(
+        "/v1/accounts/{}/history?unit={}", query_value(account), query_value(text_of(sale, "class"))
+    ));
+    if (!history) {
+        tool.log_info(
+            tr("to see its donations, add --token-file with what the venue gets from: tanji grant "
+               "{} --scope history",
+               query_value(account))
+        );
+        return;
+    }
+    Int128 earned = 0;
+    Int128 donated = 0;
+    Int128 sold = 0;
+    for (const JsonValue& line : *history) {
+        const Int128 amount = parse_signed(text_of(line, "amount")).value_or(0);
+        const std::string type = text_of(line, "type");
+        earned += type.starts_with("activity.") ? amount : 0;
+        donated += type == "credit.assign" && amount > 0 ? amount : 0;
+        sold -= type == "credit.assign" && amount < 0 ? amount : 0;
+    }
+    tool.log_info(
+        tr("its history of this class: {} g earned, {} g received as donations, {} g sold",
+           with_separators(earned),
+           with_separators(donated),
+           with_separators(sold))
+    );
+    if (amount_of(sale, "amount") > earned - sold) {
+        tool.log_info(tr("warning: {}", tr("this sale exceeds what it has earned and not yet sold"))
+        );
+    }
+}
+
+bool signs_sale_as_registrar(
+    const CliContext& tool, const EnvelopeView& view, const std::string& member
+) {
+    const JsonValue& body = view.command.body;
+    if (view.command.type != "credit.assign" || text_of(body, "purpose") != "assign" ||
+        text_of(body, "to") == member) {
+        return false;
+    }
+    Remote remote(tool);
+    const auto found = try_call([&] { return read_member(fetch_member(remote, member)).member; });
+    return found && found->grant(ledger::Role::registrar, {}, ledger_now_ms()) != nullptr;
+}
+
 // Says as whom the user signs. A governed command needs governors. If a key signs that the ledger
 // does not know, the ledger refuses the whole command, and the other signatures are lost. So such a
 // key is refused here, unless no node says so.
@@ -371,6 +443,9 @@ void check_who_signs(const CliContext& tool, const EnvelopeView& view, const Sig
     }
     if (!owner.empty()) {
         tool.log_info("you sign as " + owner);
+        if (signs_sale_as_registrar(tool, view, owner)) {
+            explain_sale_to_registrar(tool, view.command.body);
+        }
     }
 }
 
@@ -467,6 +542,7 @@ void cosign(CliContext& tool, const SubmitOptions& options) {
     auto& [envelope, view] = opened;
     if (tool.is_interactive() || (!tool.quiet && !tool.json)) {
         tool.err << to_text(view);
+        review_if_publication(tool, view);
     }
     view.check(options.file);
     const auto keys = load_keys(tool, options.send.other_keys);
@@ -497,6 +573,7 @@ void show_envelope(const CliContext& tool, const std::string& file) {
         return;
     }
     tool.out << to_text(opened.view);
+    review_if_publication(tool, opened.view);
     if (try_call([&] { return opened.view.check(file); })) {
         tool.log_info(next_step(opened.view, file));
     }

@@ -81,6 +81,30 @@ std::string proposal_of(const CliContext& tool, const std::string& account, Amou
     return tool.text(tr("Better retire {} g: a round number belongs to no ride. ", round));
 }
 
+// Whether the inventory's owner earned in the class during its period. The node tells only a caller
+// that may read the retiring account.
+bool is_own_saving(const CliContext& tool, const std::string& inventory, const GramOptions& grams) {
+    Remote remote(tool);
+    const std::string target = "/v1/inventories/" + query_value(inventory);
+    const auto plain = remote.try_json(target);
+    if (!plain || !UserId::from_hex(text_of(*plain, "account"))) {
+        return false;  // a member has no activities
+    }
+    const auto asked = try_call([&] {
+        const Fields grant = UserId::from_hex(grams.account) || !tool.token_file.empty()
+                                 ? grant_by_key(tool, remote, grams.account, "account")
+                                 : access_of_member(tool, remote).fields;
+        return remote.get_json(target + "?holder=" + grams.account, grant);
+    });
+    if (!asked) {
+        tool.log_info(
+            tr("not checked whether these grams are the owner's own saving: {}",
+               asked.error().translatable())
+        );
+    }
+    return asked && std::ranges::count(words_of(*asked, "own_classes"), grams.credit_class) > 0;
+}
+
 // The commitment to a name given with --person. The name is kept on this machine before anything is
 // sent, because the commitment cannot be opened without it.
 std::string commit_to_person(const CliContext& tool, const std::string& person, bool dry_run) {
@@ -110,6 +134,12 @@ void register_transfer(Group& top) {
     command.run([&](CliContext& tool) {
         Json body = credit_body(grams, &to);
         body.add("memo", or_null(memo)).add("instruction", or_null(digest_of(instruction)));
+        if (UserId::from_hex(grams.account)) {
+            tool.log_info(
+                tr("only members transfer credits. A user or a venue uses tanji assign, which the "
+                   "buyer signs too; for a venue so does a registrar, from rules 5 on")
+            );
+        }
         dispatch(tool, "credit.transfer", body, send);
     });
 }
@@ -174,6 +204,15 @@ void register_retire(Group& top) {
         }
         const Amount amount = read_grams(grams);
         const auto order = digest_of(instruction);
+        if (!inventory.empty() && is_own_saving(tool, inventory, grams)) {
+            // Not log_info(): -q must not hide the reason for the question.
+            const Message doubt =
+                tr("the inventory's owner earned credits of {} in its period. Its emissions are "
+                   "already lower by that saving, so this may count it twice. The inventory will "
+                   "be marked in public",
+                   grams.credit_class);
+            tool.err << tool.text(tr("warning: {}", doubt)) << '\n';
+        }
         const std::string warning =
             warning_of(tool, grams.account, beneficiary) + proposal_of(tool, grams.account, amount);
         if (send.dry_run && !warning.empty()) {
@@ -347,7 +386,7 @@ void register_credits(Group& top) {
     register_assign(
         top,
         "assign",
-        "assign a user's credits to a member",
+        "assign a user's credits to a member, or sell a venue's with a registrar's key",
         "--to shop --amount 500g \\\n      --also-key shop.pem"
     );
     register_assign(

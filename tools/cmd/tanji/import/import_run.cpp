@@ -380,6 +380,7 @@ private:
                 return;
             }
             ++rejected;
+            lacks_factor_ = lacks_factor_ || row.reason == "factor_missing";
             rejected_gate_rows_ += has_card ? 1U : 0U;
             if (has_card && !row.is_unpaired()) {
                 gates_.retain_rides(row.card);
@@ -446,6 +447,15 @@ private:
                 reused_
             );
         }
+        if (const std::string& ref = setup_.factors->ref(); lacks_factor_ && version_of(ref) > 1) {
+            warnings_->add(
+                "{} has no factor for some rows. The ledger accepts an earlier version for 30 days "
+                "after it was replaced: import the file again with --factors {}@{}",
+                ref,
+                slug_of(ref),
+                version_of(ref) - 1
+            );
+        }
         if (record_pool_) {
             record_pool_->warn(*warnings_);
         }
@@ -458,7 +468,13 @@ private:
                       is_correction() ? earlier_->to_revoke() : BatchRecords(), *setup_.programme()
                   )
                 : 0;
-        if (spenders > 0) {
+        if (spenders > 0 && settle_shortfalls(setup_.rules.ledger_rules)) {
+            warnings_->add(
+                "{} accounts hold fewer points than their old records earned. Their next points "
+                "make up for spent ones, unless the old batch was issued before rules 5",
+                spenders
+            );
+        } else if (spenders > 0) {
             warnings_->add(
                 "{} accounts hold fewer points than their old records earned. Spent or expired "
                 "points are not taken back, and a replacement earns its points in full",
@@ -794,7 +810,8 @@ private:
     std::uint64_t rejected_gate_rows_ = 0;  // whose card is known
     std::uint64_t stuck_ = 0;               // records that could not move to a closed account
     std::uint64_t reused_ = 0;  // rows that differ from an earlier one with their number
-    std::uint64_t late_ = 0;    // records that the ledger takes no more
+    bool lacks_factor_ = false;
+    std::uint64_t late_ = 0;  // records that the ledger takes no more
 };
 
 }  // namespace

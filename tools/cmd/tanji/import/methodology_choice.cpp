@@ -112,6 +112,11 @@ ledger::Methodology prompt_one(
     return fitting[line - 1];
 }
 
+// Grants are points without grams, which a gateway sends.
+bool is_for_grants(const ledger::Methodology& methodology) {
+    return methodology.kind == "points.grant";
+}
+
 std::vector<ledger::Methodology> all_methodologies() {
     std::vector<ledger::Methodology> all;
     for (const BuiltinMap& document : ready_documents()) {
@@ -149,6 +154,7 @@ KnownMethodologies known_methodologies(Remote& remote) {
             known.all.push_back(load_methodology(&remote, text_of(entry, "ref")));
         }
     }
+    std::erase_if(known.all, is_for_grants);
     return known;
 }
 
@@ -211,6 +217,7 @@ std::vector<ledger::Methodology> shipped_methodologies() {
             *same = std::move(each);
         }
     }
+    std::erase_if(newest, is_for_grants);
     return newest;
 }
 

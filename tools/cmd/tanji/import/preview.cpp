@@ -165,20 +165,25 @@ void Preview::show(const ImportedRecord& imported, const SourceRow& source) {
     if (first_.size() < shown_rows) {
         first_.push_back({imported, visible(source.subject, name_bytes)});
     }
-    OpenBatch& batch = open_[imported.year];
+    const std::pair place(imported.year, terms_at(record.end));
+    OpenBatch& batch = open_[place];
     batch.expected.add(imported);
     batch.rows.push_back(imported.row);
     batch.end = std::max(batch.end, record.end);
     if (batch.rows.size() >= batch_) {
         close(batch);
-        open_.erase(imported.year);
+        open_.erase(place);
     }
+}
+
+const ledger::Programme* Preview::terms_at(TimeS end) const {
+    return setup_ != nullptr ? setup_->terms_at(end) : nullptr;
 }
 
 void Preview::close(const OpenBatch& batch) {
     grams_ += batch.expected.sum();
-    if (setup_ != nullptr && setup_->programme() != nullptr) {
-        points_ += batch.expected.points(*setup_->programme());
+    if (const ledger::Programme* const terms = terms_at(batch.end)) {
+        points_ += batch.expected.points(*terms);
     }
     if (batch.expected.accounts() > 0) {
         min_people_seen_ = std::min<std::uint64_t>(min_people_seen_, batch.expected.accounts());
@@ -221,12 +226,13 @@ void Preview::drop_known(const ImportedRecord& record) {
 }
 
 void Preview::subtract(const ImportedRecord& record) {
-    if (dropped_.accounts() >= batch_) {  // bounds the memory
+    const ledger::Programme* const terms = terms_at(record.record.end);
+    if (dropped_[terms].accounts() >= batch_) {  // bounds the memory
         grams_ = expected_grams();
         points_ = setup_ == nullptr ? 0 : expected_points();
-        dropped_ = {};
+        dropped_.clear();
     }
-    dropped_.add(record);
+    dropped_[terms].add(record);
     micrograms_ -= record.corrects ? 0 : counted_in(record);
     for (FirstRecord& first : first_) {
         first.imported.required = first.imported.required && first.imported.row != record.row;
@@ -234,15 +240,20 @@ void Preview::subtract(const ImportedRecord& record) {
 }
 
 Amount Preview::expected_grams() const {
-    return micrograms_ == 0 ? 0 : std::max<Amount>(0, grams_ - dropped_.sum());
+    Amount grams = grams_;
+    for (const auto& [terms, dropped] : dropped_) {
+        grams -= dropped.sum();
+    }
+    return micrograms_ == 0 ? 0 : std::max<Amount>(0, grams);
 }
 
 // REQUIRES: show_points() was called.
 Int128 Preview::expected_points() const {
-    const auto* const programme = setup_->programme();
-    return programme == nullptr || micrograms_ == 0
-               ? 0
-               : std::max<Int128>(0, points_ - dropped_.points(*programme));
+    Int128 points = points_;
+    for (const auto& [terms, dropped] : dropped_) {
+        points -= terms != nullptr ? dropped.points(*terms) : 0;
+    }
+    return micrograms_ == 0 ? 0 : std::max<Int128>(0, points);
 }
 
 void Preview::reject(std::uint32_t file, const RejectedRow& row) {
@@ -251,7 +262,7 @@ void Preview::reject(std::uint32_t file, const RejectedRow& row) {
 }
 
 void Preview::finish() {
-    for (const auto& [year, batch] : open_) {
+    for (const auto& [place, batch] : open_) {
         close(batch);
     }
 }

@@ -19,6 +19,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace tanji::tools {
@@ -111,6 +112,8 @@ private:
     };
 
     void subtract(const ImportedRecord& record);
+    // Null if no points are shown or earned.
+    const ledger::Programme* terms_at(TimeS end) const;
     void close(const OpenBatch& batch);
     Amount expected_grams() const;
     Int128 expected_points() const;
@@ -126,8 +129,8 @@ private:
 
     const ImportRules& rules_;
     const std::vector<std::string>& files_;
-    std::size_t batch_;              // most records in one
-    std::map<int, OpenBatch> open_;  // by year
+    std::size_t batch_;                                                   // most records in one
+    std::map<std::pair<int, const ledger::Programme*>, OpenBatch> open_;  // by year and terms
     Zone zone_;
     SeenTags letters_{250'000};  // of the names, without signs, blanks and capitals
     SuspiciousRides rides_;
@@ -144,7 +147,8 @@ private:
     std::uint64_t people_ = 0;
     std::vector<Int128> sums_;  // of the inputs, without repeated events
     Amount grams_ = 0;
-    ExpectedGrams dropped_;  // they are part of grams_ and points_
+    // By terms. They are part of grams_ and points_.
+    std::map<const ledger::Programme*, ExpectedGrams> dropped_;
     const ImportSetup* setup_ = nullptr;
     Int128 points_ = 0;
     std::uint64_t min_people_seen_ = UINT64_MAX;

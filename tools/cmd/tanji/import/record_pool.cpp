@@ -480,31 +480,48 @@ void RecordPool::build_parts(const std::function<void(BuiltPart)>& emit) {
             }
         }
         for (const auto& part : parts) {
-            emit(build_part(group, part));
+            for (BuiltPart& built : build_by_terms(group, part)) {
+                emit(std::move(built));
+            }
         }
     }
 }
 
-RecordPool::BuiltPart RecordPool::build_part(
+std::vector<RecordPool::BuiltPart> RecordPool::build_by_terms(
     const PartitionGroup& group, const std::vector<Slice>& part
 ) {
-    BuiltPart built;
-    std::vector<PooledRecord>& records = built.records;
-    records.reserve(records_in_batch_);
-    People people;
-    People with_old;  // the ledger also counts what it had before when it takes a batch
+    std::map<TimeMs, std::vector<PooledRecord>> by_start;
     for (const Slice& slice : part) {
         partitions_.read(slice, [&](PooledRecord pooled) {
-            const UserId& account = pooled.imported.record.account;
-            if (plan_.held_back.contains({slice.partition, account})) {
-                return;
+            const ledger::Record& record = pooled.imported.record;
+            if (!plan_.held_back.contains({slice.partition, record.account})) {
+                const ledger::Programme* const terms = setup_.terms_at(record.end);
+                by_start[terms != nullptr ? terms->earns_from : 0].push_back(std::move(pooled));
             }
-            if (has_threshold()) {
-                people[account] += pooled.weight();
-                with_old[account] += pooled.imported.required ? pooled.imported.micrograms : 0;
-            }
-            records.push_back(std::move(pooled));
         });
+    }
+    std::vector<BuiltPart> built;
+    built.reserve(by_start.size());
+    for (auto& [start, records] : by_start) {
+        built.push_back(build_part(group, std::move(records)));
+    }
+    return built;
+}
+
+RecordPool::BuiltPart RecordPool::build_part(
+    const PartitionGroup& group, std::vector<PooledRecord> of_part
+) {
+    BuiltPart built;
+    built.records = std::move(of_part);
+    std::vector<PooledRecord>& records = built.records;
+    People people;
+    People with_old;  // the ledger also counts what it had before when it takes a batch
+    for (const PooledRecord& pooled : records) {
+        if (has_threshold()) {
+            const UserId& account = pooled.imported.record.account;
+            people[account] += pooled.weight();
+            with_old[account] += pooled.imported.required ? pooled.imported.micrograms : 0;
+        }
     }
     // Only possible if few people have very many records.
     if (has_threshold() && !rules_.is_k_anonymous(people)) {

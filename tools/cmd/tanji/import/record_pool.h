@@ -152,7 +152,11 @@ private:
     struct BuiltPart;
     // These two run during send_part(). They alone use `partitions_`, and change nothing else.
     void build_parts(const std::function<void(BuiltPart)>& emit);
-    BuiltPart build_part(const PartitionGroup& group, const std::vector<Slice>& part);
+    // A part has a batch for each of the programme's terms under which its records end.
+    std::vector<BuiltPart> build_by_terms(
+        const PartitionGroup& group, const std::vector<Slice>& part
+    );
+    BuiltPart build_part(const PartitionGroup& group, std::vector<PooledRecord> of_part);
     void send_part(BuiltPart& part);
 
     const CliContext& tool_;

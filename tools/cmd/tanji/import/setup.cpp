@@ -157,7 +157,10 @@ void set_up_documents(const ImportOptions& options, Remote& remote, ImportSetup&
     ));
     setup.is_published = setup.is_published && (!options.dry_run || is_ref(options.methodology));
     setup.factors = std::make_unique<ledger::FactorSet>(load_or_ship(
-        try_call([&] { return choose_factors(remote, options.factors, *setup.methodology); }),
+        try_call([&] {
+            const Day today = today_under(*setup.methodology);
+            return choose_factors(remote, options.factors, *setup.methodology, today);
+        }),
         options,
         [&] { return shipped_factors(*setup.methodology); }
     ));
@@ -349,6 +352,34 @@ void inherit_methodology(Remote& remote, const MapTitle& about, ImportOptions& o
 
 // Which programme awards points for the batches of an import.
 
+void read_rate(const JsonValue& rate, ledger::Programme& programme) {
+    programme.rate_points = amount_of(rate, "points");
+    programme.rate_grams = std::max<Amount>(1, amount_of(rate, "grams"));
+}
+
+// Walks back from the newest version, as the ledger does, until the terms began before `oldest`.
+std::vector<ledger::Programme> load_dated_terms(
+    Remote& remote, const ledger::Programme& newest, TimeMs oldest
+) {
+    std::vector<ledger::Programme> terms;
+    for (ledger::Programme each = newest; each.version > 0; --each.version) {
+        const auto shown =
+            remote.get_json(fmt::format("/v1/programmes/{}@{}", each.slug, each.version));
+        const auto from = parse_date(text_of(shown, "earns_from"));
+        const auto zone = static_cast<int>(number_of(shown, "utc_offset_minutes"));
+        each.earns_from = from ? start_of_day(day_from_civil(*from), zone) * ms_per_s : 0;
+        const JsonValue* const rate = shown.find("rate");
+        if (rate != nullptr && (terms.empty() || each.earns_from < terms.back().earns_from)) {
+            read_rate(*rate, each);
+            terms.push_back(each);
+        }
+        if (each.earns_from <= oldest) {
+            break;
+        }
+    }
+    return terms;
+}
+
 // A dry run does not always know the scheme and the provider.
 std::vector<ledger::Programme> programmes_for(Remote& remote, const ledger::BatchHeader& header) {
     std::vector<ledger::Programme> found;
@@ -365,9 +396,8 @@ std::vector<ledger::Programme> programmes_for(Remote& remote, const ledger::Batc
             programme.slug = text_of(listed, "slug");
             programme.title_en = text_of(*title, "en");
             programme.title_zh = text_of(*title, "zh");
-            programme.rate_points = parse_amount(text_of(*rate, "points")).value_or(0);
-            programme.rate_grams =
-                std::max<Amount>(1, parse_amount(text_of(*rate, "grams")).value_or(1));
+            programme.version = static_cast<std::uint32_t>(number_of(listed, "version"));
+            read_rate(*rate, programme);
         }
     }
     return found;
@@ -448,6 +478,15 @@ const ledger::Programme* ImportSetup::programme() const {
     const auto found =
         std::ranges::find(programmes, header.programme.value_or(""), &ledger::Programme::slug);
     return found == programmes.end() ? nullptr : &*found;
+}
+
+const ledger::Programme* ImportSetup::terms_at(TimeS end) const {
+    for (const ledger::Programme& each : dated_terms) {
+        if (each.earns_from <= end * ms_per_s || &each == &dated_terms.back()) {
+            return &each;
+        }
+    }
+    return programme();
 }
 
 bool is_released_format(std::string_view format) {
@@ -549,6 +588,11 @@ void choose_programme(
     }
     if (!options.programme.empty()) {
         setup.header.programme = options.programme;
+    }
+    if (setup.programme() != nullptr && rate_by_activity_day(setup.facts->rules)) {
+        // A late record can join a newer batch for as long again (batch_plan.h).
+        const TimeMs reach = (2 * setup.methodology->report_within_days + 2) * ms_per_day;
+        setup.dated_terms = load_dated_terms(remote, *setup.programme(), ledger_now_ms() - reach);
     }
 }
 

@@ -41,6 +41,12 @@ struct ImportSetup {
 
     // The programme of the header. Null if there is none, or if it is not among these.
     const ledger::Programme* programme() const;
+
+    // The versions of that programme under which records can still end, the newest first. Each has
+    // only its rate and `earns_from`. Empty before rules 5.
+    std::vector<ledger::Programme> dated_terms;
+    // The terms of a record that ends then. Null like programme().
+    const ledger::Programme* terms_at(TimeS end) const;
 };
 
 // `csv` and `citibike`, which import as release 274a3bb did.

@@ -12,6 +12,7 @@
 #include "ledger/carbon/points/offer.h"
 #include "ledger/carbon/points/programme.h"
 #include "ledger/log/record.h"
+#include "tools/cmd/tanji/command/publication.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/cmd/terminal/subcommand.h"
@@ -21,6 +22,7 @@
 #include "tools/lib/client/remote.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <string>
 #include <vector>
@@ -39,11 +41,11 @@ struct CheckOptions {
 
 // Reads a command body with the ledger's own code.
 template <typename Body>
-Body read_body(const std::string& text) {
+Body read_body(const std::string& text, Body (*read)(JsonReader&) = Body::read) {
     const auto value = unwrap(Exit::usage, parse_json(text));
     JsonErrors errors;
     JsonReader reader(value, "", errors);
-    Body body = Body::read(reader);
+    Body body = read(reader);
     reader.finish();
     if (errors.any()) {
         fail(Exit::usage, errors.refusal().error());
@@ -65,8 +67,28 @@ std::string check_factors(const std::string& text) {
     return fmt::format("{}, {} rows", factors.ref(), factors.rows().size());
 }
 
+// A file with `earns_from` or `budgets` becomes version 2 of the body, which needs both. One
+// without `budgets` keeps those that `present_budgets` returns.
+Draft programme_draft(const JsonValue& file, const std::function<Json()>& present_budgets) {
+    const bool has_start = file.find("earns_from") != nullptr;
+    const bool has_budgets = file.find("budgets") != nullptr;
+    Json body = file;
+    if (has_start && !has_budgets) {
+        body.add("budgets", present_budgets());
+    } else if (has_budgets && !has_start) {
+        body.add("earns_from", nullptr);
+    }
+    const std::uint64_t version = has_start || has_budgets ? 2 : 1;
+    return {.type = "programme.publish", .version = version, .body = body.text()};
+}
+
 std::string check_programme(const std::string& text) {
-    auto body = read_body<ledger::ProgrammePublish>(text);
+    using ledger::ProgrammePublish;
+    const Draft draft =
+        programme_draft(unwrap(Exit::usage, parse_json(text)), [] { return Json::raw("[]"); });
+    const auto body = read_body(
+        draft.body, draft.version == 2 ? ProgrammePublish::read_2 : ProgrammePublish::read
+    );
     return fmt::format("programme {}@{}", body.programme.slug, body.programme.version);
 }
 
@@ -123,7 +145,9 @@ struct Documents {
 Documents load_documents(CliContext& tool, const ComputeOptions& options) {
     Remote remote(tool);
     auto methodology = load_methodology(&remote, options.methodology);
-    auto factors = choose_factors(remote, options.factors, methodology);
+    const auto date = parse_date(options.date);
+    const Day day = date ? day_from_civil(*date) : today_under(methodology);
+    auto factors = choose_factors(remote, options.factors, methodology, day);
     return Documents{std::move(methodology), std::move(factors)};
 }
 
@@ -365,8 +389,7 @@ void register_publish_methodology(Group& published) {
         }
         const auto document = read_file(file, ledger::document_bytes_max);
         unwrap(Exit::usage, ledger::read_methodology(document));
-        const Draft draft = client::publish_methodology(scheme, document);
-        decide(tool, draft.type, draft.body, send);
+        publish(tool, client::publish_methodology(scheme, document), send);
     });
 }
 
@@ -377,8 +400,7 @@ void register_publish_factors(Group& published) {
     command.run([&](CliContext& tool) {
         const auto document = read_file(file, ledger::document_bytes_max);
         unwrap(Exit::usage, ledger::read_factor_set(document));
-        const Draft draft = client::publish_factors(document);
-        decide(tool, draft.type, draft.body, send);
+        publish(tool, client::publish_factors(document), send);
     });
 }
 
@@ -387,7 +409,15 @@ void register_publish_programme(Group& published) {
     const auto& file = command.required("FILE");
     const auto& send = command.include(add_decision_options);
     command.run([&](CliContext& tool) {
-        decide(tool, "programme.publish", Json(read_object(file)), send);
+        const JsonValue programme = read_object(file);
+        const auto present_budgets = [&] {
+            const std::string target = "/v1/programmes/" + query_value(text_of(programme, "slug"));
+            auto present = Remote(tool).try_json(target);
+            const bool is_first = !present && present.error().cause == Exit::not_found;
+            return is_first ? Json::raw("[]")
+                            : Json(list_of(unwrap(std::move(present)), "budgets"));
+        };
+        publish(tool, programme_draft(programme, present_budgets), send);
     });
 }
 

@@ -4,6 +4,7 @@
 #include "tools/cmd/tanji/activities/activities.h"
 #include "tools/cmd/tanji/activities/row_list.h"
 #include "tools/cmd/tanji/check/check.h"
+#include "tools/cmd/tanji/command/publication.h"
 #include "tools/cmd/tanji/command/submit.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/cmd/tanji/remote/print.h"
@@ -159,7 +160,7 @@ constexpr std::array<Kind, 24> kinds{{
     {"redemption", "/v1/redemptions/", "/v1/redemptions"},
     {"retirement", "/v1/retirements/", "/v1/retirements"},
     {"sample", "/v1/activities/", ""},
-    {"scheme", "", "/v1/schemes"},
+    {"scheme", "/", "/v1/schemes"},  // taken from the list
     {"voucher", "/v1/vouchers/", ""},
 }};
 
@@ -244,6 +245,61 @@ void print_source_row(const CliContext& tool, const std::string& record) {
     }
 }
 
+void show_scheme(const CliContext& tool, const std::string& name) {
+    for (const JsonValue& each : Remote(tool).get_list("/v1/schemes")) {
+        if (text_of(each, "scheme") == name) {
+            return tool.json ? tool.print(to_canonical_text(each))
+                             : print_value(tool, scheme_as_published(each), "");
+        }
+    }
+    fail(Exit::not_found, tr("there is no scheme {}", name), "not_found");
+}
+
+// `1 points for 2 g, which is 100.00 CNY a tonne`. `terms` has the rate.
+Message rate_and_price(const JsonValue& programme, const JsonValue& terms) {
+    const JsonValue* rate = terms.find("rate");
+    const JsonValue* clearing = programme.find("clearing");
+    if (rate == nullptr || clearing == nullptr || amount_of(*rate, "grams") == 0) {
+        return {};
+    }
+    const Amount points = amount_of(*rate, "points");
+    const Amount grams = amount_of(*rate, "grams");
+    constexpr Int128 price_max = Int128{amount_max} * amount_max / grams_per_tonne;
+    const Int128 price = Int128{points} * amount_of(*clearing, "micro_per_point");
+    return tr(
+        "{} for every {} g, which is {} {} a tonne",
+        points == 1 ? tr("1 point") : tr("{} points", with_separators(points)),
+        with_separators(grams),
+        price <= price_max ? exact_money(price * grams_per_tonne / grams) : "∞",
+        text_of(*clearing, "currency")
+    );
+}
+
+void print_rates(const CliContext& tool, const JsonValue& programme, bool is_present) {
+    const Message rate = rate_and_price(programme, programme);
+    tool.out << '\n';
+    tool.print(is_present ? tr("today: {}", rate) : rate);
+    for (const JsonValue& coming : list_of(programme, "coming")) {
+        tool.print(
+            tr("from {}: {}", text_of(coming, "earns_from"), rate_and_price(programme, coming))
+        );
+    }
+}
+
+void print_shortfalls(const CliContext& tool, const JsonValue& account) {
+    for (const JsonValue& purse : list_of(account, "points")) {
+        if (const Amount shortfall = amount_of(purse, "shortfall"); shortfall > 0) {
+            tool.out << '\n';
+            tool.print(
+                tr("Points of {} were revoked after they were spent or reserved. The next {} "
+                   "points make up for them. No money is owed.",
+                   text_of(purse, "programme"),
+                   with_separators(shortfall))
+            );
+        }
+    }
+}
+
 void show(CliContext& tool, const ShowOptions& options) {
     const auto kind = find_kind(options.kind, true);
     const bool alone = !kind.one.ends_with('/');
@@ -256,6 +312,9 @@ void show(CliContext& tool, const ShowOptions& options) {
     }
     if (kind.name == "envelope") {
         return show_envelope(tool, options.id);
+    }
+    if (kind.name == "scheme") {
+        return show_scheme(tool, options.id);
     }
     if (kind.name == "sample") {
         return show_sample(tool, options.id, options.draw_key);
@@ -280,6 +339,10 @@ void show(CliContext& tool, const ShowOptions& options) {
         tool.print(text);
     } else if (kind.name == "account") {
         print_account(tool, *value);
+        print_shortfalls(tool, *value);
+    } else if (kind.name == "programme") {
+        print_value(tool, *value, "");
+        print_rates(tool, *value, !is_ref(options.id));
     } else {
         print_value(tool, *value, "");
     }
@@ -313,6 +376,9 @@ void list(CliContext& tool, const ShowOptions& options) {
     }
     all.resize(std::min<std::size_t>(all.size(), options.limit));
     if (!tool.json) {
+        if (kind.name == "scheme") {
+            std::ranges::transform(all, all.begin(), scheme_as_published);
+        }
         print_list(tool, all);
         return;
     }

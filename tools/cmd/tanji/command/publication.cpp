@@ -1,0 +1,416 @@
+#include "tools/cmd/tanji/command/publication.h"
+
+#include "ledger/base/rules.h"
+#include "ledger/carbon/methodology/catalogue.h"
+#include "tools/lib/client/documents.h"
+#include "tools/lib/client/factor_gaps.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+namespace tanji::tools {
+namespace {
+
+// The differences between two JSON values.
+
+// to_indented() escapes the line breaks within texts, so the others are its own.
+std::string on_one_line(const JsonValue* value) {
+    if (value == nullptr) {
+        return "–";
+    }
+    std::string line;
+    bool is_indent = false;
+    for (const char c : to_indented(*value)) {
+        if (!is_indent || c != ' ') {
+            is_indent = c == '\n';
+            line += is_indent ? ' ' : c;
+        }
+    }
+    return line;
+}
+
+std::string path_step(const std::string& name) {
+    constexpr std::string_view plain = "abcdefghijklmnopqrstuvwxyz0123456789_-";
+    return !name.empty() && name.find_first_not_of(plain) == std::string::npos
+               ? name
+               : to_indented({name});
+}
+
+// The rows of a list by their names. Nothing unless each begins with a text of its own.
+std::optional<JsonValue> rows_by_name(const JsonValue& list) {
+    if (list.array() == nullptr) {
+        return std::nullopt;
+    }
+    JsonValue::Object rows;
+    std::set<std::string> names;
+    for (const JsonValue& row : *list.array()) {
+        const bool has_fields = row.object() != nullptr && !row.object()->empty();
+        const std::string* name = has_fields ? row.object()->front().value.string() : nullptr;
+        if (name == nullptr || !names.insert(*name).second) {
+            return std::nullopt;
+        }
+        rows.push_back({*name, row});
+    }
+    return JsonValue{std::move(rows)};
+}
+
+// The names of the rows that both have, in the order of the first.
+JsonValue common_order(const JsonValue& rows, const JsonValue& others) {
+    JsonValue::Array names;
+    for (const JsonMember& row : *rows.object()) {
+        if (others.find(row.name) != nullptr) {
+            names.push_back({row.name});
+        }
+    }
+    return {std::move(names)};
+}
+
+class JsonComparison {
+public:
+    // A value that is missing is null.
+    void compare(const std::string& path, const JsonValue* before, const JsonValue* after) {
+        if (before != nullptr && after != nullptr && compare_parts(path, *before, *after)) {
+            return;
+        }
+        compare_whole(path, before, after);
+    }
+
+    std::vector<std::string> take() { return std::move(lines_); }
+
+private:
+    void compare_whole(const std::string& path, const JsonValue* before, const JsonValue* after) {
+        const std::string old_text = on_one_line(before);
+        const std::string new_text = on_one_line(after);
+        if (old_text != new_text) {
+            lines_.push_back(fmt::format("{}: {} → {}", path, old_text, new_text));
+        }
+    }
+
+    // False if the values have no parts that correspond.
+    bool compare_parts(const std::string& path, const JsonValue& before, const JsonValue& after) {
+        if (before.object() != nullptr && after.object() != nullptr) {
+            compare_members(path.empty() ? "" : path + ".", "", before, after);
+            return true;
+        }
+        const auto old_rows = rows_by_name(before);
+        const auto new_rows = rows_by_name(after);
+        if (!old_rows || !new_rows) {
+            return false;
+        }
+        compare_members(path + "[", "]", *old_rows, *new_rows);
+        const JsonValue old_order = common_order(*old_rows, *new_rows);
+        const JsonValue new_order = common_order(*new_rows, *old_rows);
+        compare_whole(path + " (order)", &old_order, &new_order);
+        return true;
+    }
+
+    void compare_members(
+        const std::string& prefix,
+        const std::string& suffix,
+        const JsonValue& before,
+        const JsonValue& after
+    ) {
+        const auto path_of = [&](const JsonMember& member) {
+            return prefix + path_step(member.name) + suffix;
+        };
+        for (const JsonMember& member : *after.object()) {
+            compare(path_of(member), before.find(member.name), &member.value);
+        }
+        for (const JsonMember& member : *before.object()) {
+            if (after.find(member.name) == nullptr) {
+                compare(path_of(member), &member.value, nullptr);
+            }
+        }
+    }
+
+    std::vector<std::string> lines_;
+};
+
+// The previous version.
+
+// Replaces or appends a field. REQUIRES: an object.
+void put_field(JsonValue& object, const std::string& name, JsonValue value) {
+    auto& members = std::get<JsonValue::Object>(object.value);
+    const auto found = std::ranges::find(members, name, &JsonMember::name);
+    if (found == members.end()) {
+        members.push_back({name, std::move(value)});
+    } else {
+        found->value = std::move(value);
+    }
+}
+
+// Empty for a first version. A proposal's document is unchecked, so `ref` may be any text.
+std::string previous_ref(const std::string& ref) {
+    return is_ref(ref) && version_of(ref) > 1
+               ? fmt::format("{}@{}", slug_of(ref), version_of(ref) - 1)
+               : std::string();
+}
+
+std::string previous_programme(const JsonValue& body) {
+    return previous_ref(fmt::format("{}@{}", text_of(body, "slug"), number_of(body, "version")));
+}
+
+// Fails if the node does not list it.
+JsonValue listed_under(
+    Remote& remote, const std::string& list, std::string_view field, const std::string& name
+) {
+    for (const JsonValue& each : remote.get_list(list)) {
+        if (text_of(each, field) == name) {
+            return each;
+        }
+    }
+    fail(Exit::not_found, Message(name));
+}
+
+struct BodyVersions {
+    std::string previous_name;
+    JsonValue before;
+    JsonValue after;
+};
+
+// Drops what the node adds to a signed body, and what a body may leave as it is.
+JsonValue only_fields_of(const JsonValue& body, const JsonValue& shown) {
+    JsonValue::Object fields;
+    for (const JsonMember& member : *body.object()) {
+        if (const JsonValue* value = shown.find(member.name)) {
+            fields.push_back({member.name, *value});
+        }
+    }
+    return {std::move(fields)};
+}
+
+BodyVersions programme_versions(Remote& remote, const JsonValue& body, const std::string& ref) {
+    JsonValue before = only_fields_of(body, remote.get_json("/v1/programmes/" + ref));
+    if (body.find("budgets") != nullptr) {  // the node omits these fields if they are empty
+        put_field(before, "budgets", {list_of(before, "budgets")});
+        if (text_of(body, "earns_from").empty() || before.find("earns_from") == nullptr) {
+            put_field(before, "earns_from", {});
+        }
+    }
+    return {ref, std::move(before), body};
+}
+
+// Fails if the node does not show the previous version.
+std::optional<BodyVersions> versions_of_body(
+    Remote& remote, std::string_view type, const JsonValue& body
+) {
+    if (type == "scheme.publish") {
+        const std::string name = text_of(body, "scheme");
+        const auto listed = listed_under(remote, "/v1/schemes", "scheme", name);
+        return BodyVersions{name, only_fields_of(body, scheme_as_published(listed)), body};
+    }
+    if (type == "programme.publish") {
+        const std::string ref = previous_programme(body);
+        return ref.empty() ? std::nullopt : std::optional(programme_versions(remote, body, ref));
+    }
+    const bool is_methodology = type == "methodology.publish";
+    const JsonValue document = parse_json(text_of(body, "document")).value_or(JsonValue());
+    const std::string ref = previous_ref(text_of(document, is_methodology ? "methodology" : "set"));
+    if (ref.empty() || (!is_methodology && type != "factors.publish")) {
+        return std::nullopt;
+    }
+    const std::string list = is_methodology ? "/v1/methodologies" : "/v1/factors";
+    BodyVersions versions{ref, only_fields_of(body, listed_under(remote, list, "ref", ref)), body};
+    put_field(versions.before, "document", remote.get_json(list + "/" + ref));
+    put_field(versions.after, "document", document);
+    return versions;
+}
+
+// Warnings.
+
+std::string text_at(const JsonValue& object, std::string_view name, std::string_view inner) {
+    const JsonValue* found = object.find(name);
+    return found != nullptr ? text_of(*found, inner) : std::string();
+}
+
+std::vector<std::string> earning_terms_in(const JsonValue& programme) {
+    return {
+        text_at(programme, "rate", "points"),
+        text_at(programme, "rate", "grams"),
+        text_of(programme, "sponsor"),
+        text_of(programme, "on_revoke"),
+    };
+}
+
+void warn_of_programme(Remote& remote, const JsonValue& body, std::vector<Message>& warnings) {
+    const std::string ref = previous_programme(body);
+    if (ref.empty()) {
+        return;
+    }
+    const JsonValue before = remote.get_json("/v1/programmes/" + ref);
+    const auto old_price = parse_amount(text_at(before, "clearing", "micro_per_point"));
+    const auto new_price = parse_amount(text_at(body, "clearing", "micro_per_point"));
+    if (old_price && new_price && old_price != new_price) {
+        warnings.push_back(
+            tr("micro_per_point changes the value of all saved points at once, from {} to {} a "
+               "point. To change only what new rides earn, change rate",
+               exact_money(*old_price),
+               exact_money(*new_price))
+        );
+    }
+    const std::string from = text_of(body, "earns_from");
+    if (from.empty() && earning_terms_in(before) == earning_terms_in(body)) {
+        return;
+    }
+    if (from.empty()) {
+        warnings.push_back(tr(
+            "the new rate, sponsor or on_revoke also applies to late files and waiting batches. "
+            "From rules 5 on, \"earns_from\": \"YYYY-MM-DD\" limits it to rides from that day on"
+        ));
+    }
+    const JsonValue present = remote.get_json("/v1/programmes/" + text_of(body, "slug"));
+    for (const JsonValue& coming : list_of(present, "coming")) {
+        if (text_of(coming, "earns_from") >= from) {
+            warnings.push_back(
+                tr("this cancels the terms that version {} sets from {} on",
+                   number_of(coming, "version"),
+                   text_of(coming, "earns_from"))
+            );
+        }
+    }
+}
+
+// When each withdrawn methodology ends, whether the governors signed or voted.
+std::map<std::string, TimeS> withdrawals(Remote& remote) {
+    std::map<std::string, TimeS> ends;
+    const auto add = [&](const JsonValue& action) {
+        const JsonValue* body = action.find("body");
+        if (body != nullptr && text_of(action, "type") == "methodology.withdraw") {
+            ends[text_of(*body, "methodology")] = static_cast<TimeS>(number_of(*body, "from"));
+        }
+    };
+    for (const JsonValue& each : remote.try_list("/v1/decisions").value_or(JsonValue::Array())) {
+        if (text_of(each, "type") == "methodology.withdraw") {
+            const auto leaf =
+                remote.get_json(fmt::format("/v1/leaves/{}", number_of(each, "leaf_index")));
+            add(parse_json(text_at(leaf, "value", "payload")).value_or(JsonValue()));
+        }
+    }
+    for (const JsonValue& each :
+         remote.try_list("/v1/proposals?state=executed").value_or(JsonValue::Array())) {
+        if (const JsonValue* action = each.find("action")) {
+            add(*action);
+        }
+    }
+    return ends;
+}
+
+void warn_of_factors(Remote& remote, const JsonValue& body, std::vector<Message>& warnings) {
+    constexpr Day days_ahead = 366;
+    const auto new_set = ledger::read_factor_set(text_of(body, "document"));
+    const std::string ref = new_set ? previous_ref(new_set->ref()) : "";
+    if (ref.empty()) {
+        return;
+    }
+    const auto old_set =
+        unwrap(Exit::unavailable, ledger::read_factor_set(remote.get_text("/v1/factors/" + ref)));
+    const auto ends = withdrawals(remote);
+    const TimeMs now = ledger_now_ms();
+    for (const JsonValue& listed : remote.get_list("/v1/methodologies")) {
+        const auto methodology = load_methodology(&remote, text_of(listed, "ref"));
+        const int zone = methodology.utc_offset_minutes;
+        const Day today = local_day(now / ms_per_s, zone);
+        const auto end = ends.find(methodology.ref);
+        const Day last = end != ends.end()
+                             ? std::min(today + days_ahead, local_day(end->second - 1, zone))
+                             : today + days_ahead;
+        const Day first = today - methodology.report_within_days;
+        for (const FactorGap& gap : factor_gaps(old_set, *new_set, methodology, first, last)) {
+            const std::string from = to_text(civil_from_day(gap.first));
+            warnings.push_back(tr(
+                "{} lacks the factor {} of {} {}. Those days need {}, which is accepted only until "
+                "{} if this is published now",
+                new_set->ref(),
+                gap.factor,
+                methodology.ref,
+                gap.last == today + days_ahead
+                    ? tr("from {} on", from)
+                    : tr("from {} to {}", from, to_text(civil_from_day(gap.last))),
+                ref,
+                local_time_text(now + ledger::factor_grace_ms)
+            ));
+        }
+    }
+}
+
+}  // namespace
+
+std::vector<std::string> json_changes(const JsonValue& before, const JsonValue& after) {
+    JsonComparison comparison;
+    comparison.compare("", &before, &after);
+    return comparison.take();
+}
+
+std::optional<std::string> publication_changes(
+    const CliContext& tool, Remote& remote, std::string_view type, const JsonValue& body
+) {
+    const auto versions =
+        try_call([&] { return versions_of_body(remote, type, body); }).value_or(std::nullopt);
+    if (!versions) {
+        return std::nullopt;
+    }
+    const auto lines = json_changes(versions->before, versions->after);
+    std::string text = tool.text(
+        tr("changes from {}, as the node shows it: {}", versions->previous_name, lines.size())
+    );
+    for (const std::string& line : lines) {
+        text += "\n  " + line;
+    }
+    return text;
+}
+
+std::vector<Message> publication_warnings(
+    Remote& remote, std::string_view type, const JsonValue& body
+) {
+    std::vector<Message> warnings;
+    const auto checked = try_call([&] {
+        if (type == "programme.publish") {
+            warn_of_programme(remote, body, warnings);
+        } else if (type == "factors.publish") {
+            warn_of_factors(remote, body, warnings);
+        }
+    });
+    // The ledger refuses a version whose predecessor is missing.
+    if (!checked && checked.error().cause != Exit::not_found) {
+        warnings.push_back(tr("its effects were not checked: {}", checked.error().translatable()));
+    }
+    return warnings;
+}
+
+bool review_publication(const CliContext& tool, std::string_view type, const JsonValue& body) {
+    Remote remote(tool);
+    remote.retry_rate_limited();
+    if (const auto changes = publication_changes(tool, remote, type, body)) {
+        tool.log_info(*changes);
+    }
+    const auto warnings = publication_warnings(remote, type, body);
+    for (const Message& warning : warnings) {
+        tool.log_info(tr("warning: {}", warning));
+    }
+    return !warnings.empty();
+}
+
+void publish(const CliContext& tool, const Draft& draft, const SendOptions& send) {
+    Remote remote(tool);
+    const std::uint64_t rules = fetch_ledger_info(remote).rules;
+    if (draft.version > 1 && !have_grants(rules)) {
+        fail("earns_from, budgets and grants need rules 5: this ledger has rules {}", rules);
+    }
+    const bool has_warned =
+        review_publication(tool, draft.type, unwrap(Exit::usage, parse_json(draft.body)));
+    if (has_warned && !send.dry_run && tool.is_interactive() && !tool.confirm(tr("Sign this?"))) {
+        fail("nothing was sent");
+    }
+    decide(tool, draft.type, draft.body, send, draft.version);
+}
+
+JsonValue scheme_as_published(JsonValue scheme) {
+    if (flag_of(scheme, "grants")) {
+        put_field(scheme, "issues", {std::string("grants")});
+    }
+    return scheme;
+}
+
+}  // namespace tanji::tools

@@ -1,0 +1,45 @@
+// Reviews the publication of a factor set, methodology, programme or scheme before a governor signs
+// it: the values that differ from the previous version, and effects that are easy to overlook. The
+// previous version is the node's, and is not verified.
+
+#pragma once
+
+#include "ledger/base/json.h"
+#include "tools/cmd/tanji/command/sending.h"
+#include "tools/cmd/terminal/cli_context.h"
+#include "tools/lib/client/remote.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tanji::tools {
+
+// A line for each value that differs: `rows[metro].value: "46700" → "40000"`. Rows are matched by
+// their first field, and a new order is a change. Nothing is shortened, and characters that a
+// terminal would obey are escaped. The order of an object's fields is ignored.
+std::vector<std::string> json_changes(const JsonValue& before, const JsonValue& after);
+
+// A heading and these lines for the body of a command. Nothing for other types, for a first
+// version, and if the node does not show the previous one: the caller then shows the whole body.
+std::optional<std::string> publication_changes(
+    const CliContext& tool, Remote& remote, std::string_view type, const JsonValue& body
+);
+
+// What would happen to waiting records and saved points if the body were published now.
+std::vector<Message> publication_warnings(
+    Remote& remote, std::string_view type, const JsonValue& body
+);
+
+// Prints the changes and warnings to stderr. Returns whether there was a warning.
+bool review_publication(const CliContext& tool, std::string_view type, const JsonValue& body);
+
+// Reviews the draft and passes it to decide(). An interactive user confirms warnings. Fails for
+// version 2 of a body before rules 5.
+void publish(const CliContext& tool, const Draft& draft, const SendOptions& send);
+
+// A listed scheme with `issues` as it was published. The API shows grants as `points-only`.
+JsonValue scheme_as_published(JsonValue scheme);
+
+}  // namespace tanji::tools

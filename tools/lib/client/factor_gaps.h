@@ -1,0 +1,32 @@
+// Finds the days on which a new version of a factor set lacks a factor that its predecessor has.
+// Rows that are published before their `valid_from` leave such a gap.
+
+#pragma once
+
+#include "ledger/base/time.h"
+#include "ledger/carbon/methodology/factor_set.h"
+#include "ledger/carbon/methodology/methodology.h"
+
+#include <string>
+#include <vector>
+
+namespace tanji::tools {
+
+struct FactorGap {
+    std::string factor;  // its name in the methodology
+    Day first = 0;       // the earliest and the latest day that is uncovered for some keys
+    Day last = 0;
+    bool is_filled_later = false;  // the new set has a row for it that begins after `first`
+};
+
+// At most one gap for each factor, among the days from `first` to `last` on which the methodology
+// is valid.
+std::vector<FactorGap> factor_gaps(
+    const ledger::FactorSet& old_set,
+    const ledger::FactorSet& new_set,
+    const ledger::Methodology& methodology,
+    Day first,
+    Day last
+);
+
+}  // namespace tanji::tools
