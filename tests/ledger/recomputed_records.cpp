@@ -5,12 +5,37 @@
 #include "ledger/carbon/methodology/catalogue.h"
 #include "ledger/carbon/methodology/factor_set.h"
 #include "ledger/log/batch.h"
+#include "ledger/verify/audit/replay.h"
 #include "ledger/verify/audit/replay_leaf.h"
 #include "tests/ledger/result_texts.h"
+
+#include <algorithm>
 
 #include <gtest/gtest.h>
 
 namespace tanji::ledger::test {
+namespace {
+
+// The batches of grants, as far as the public audit accepts the leaves. Most logs have none, and
+// are not replayed.
+std::map<CommandId, GrantTerms> grants_in(std::span<const Leaf> leaves, const Genesis& genesis) {
+    std::map<CommandId, GrantTerms> grants;
+    const auto has_scheme = [](const Leaf& leaf) { return leaf.payload.contains(R"("grants")"); };
+    if (std::ranges::none_of(leaves, has_scheme)) {
+        return grants;
+    }
+    Replay replay(genesis);
+    for (auto leaf = leaves.begin(); leaf != leaves.end() && replay.feed(*leaf); ++leaf) {
+    }
+    for (const auto& [id, batch] : replay.batches()) {
+        if (batch.grant) {
+            grants.emplace(id, *batch.grant);
+        }
+    }
+    return grants;
+}
+
+}  // namespace
 
 const Methodology& ViewedBatches::methodology(const std::string& ref) {
     auto& known = methodologies_[ref];
@@ -60,12 +85,16 @@ Status audit_records(
     std::uint64_t* figures
 ) {
     RecordsReplay replay(batches, sha256("a secret"));
-    std::uint64_t rules = batches.first_rules();
+    std::uint64_t rules = batches.genesis().rules;
+    const auto grants = grants_in(leaves, batches.genesis());
     for (LeafIndex index = 0; index < leaves.size(); ++index) {
         const Leaf& leaf = leaves[index];
         rules += leaf.type == "rules.activate" && leaf.applied ? 1U : 0U;  // tests name no block
         if (leaf.type != "activity.submit" || !leaf.applied) {
-            if (auto fed = replay.feed(leaf, rules); !fed) {
+            const auto found =
+                leaf.effects.batch ? grants.find(leaf.effects.batch->id) : grants.end();
+            const auto grant = found != grants.end() ? std::optional(found->second) : std::nullopt;
+            if (auto fed = replay.feed(leaf, rules, grant); !fed) {
                 return fed;
             }
             continue;

@@ -23,7 +23,7 @@ public:
     Result<std::vector<std::string>> allocations(const CommandId& batch) override;
 
     const Methodology& methodology(const std::string& ref);
-    std::uint64_t first_rules() const { return view_.genesis().rules; }
+    const Genesis& genesis() const { return view_.genesis(); }
 
     // Replies that differ from what the ledger has, by batch.
     std::map<CommandId, std::vector<Record>> false_records;

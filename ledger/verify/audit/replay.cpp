@@ -1,7 +1,9 @@
 #include "ledger/verify/audit/replay.h"
 
 #include "ledger/base/crypto.h"
+#include "ledger/base/json_fields.h"
 #include "ledger/base/rules.h"
+#include "ledger/carbon/credits/commands.h"
 #include "ledger/carbon/methodology/methodology.h"
 #include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/carbon/parties/member.h"
@@ -62,6 +64,36 @@ Status check_sums(const Leaf& leaf, const Reader& state, std::uint64_t rules) {
         return inconsistent("it has {} accounts, and {} are needed", *effects.accounts, min);
     }
     return {};
+}
+
+// When the earning terms began that are in force at some time of the batch's period.
+std::vector<TimeMs> starts_of_terms(const Reader& state, const BatchHeader& header) {
+    const auto newest = find_programme(state, header.programme.value_or(""));
+    std::vector<TimeMs> starts;
+    if (newest) {
+        for (const Programme& each :
+             versions_from(state, *newest, header.period_start * ms_per_s)) {
+            if (each.earns_from <= header.period_end * ms_per_s) {
+                starts.push_back(each.earns_from);
+            }
+        }
+    }
+    return starts;
+}
+
+// The members that signed the leaf, and had the role then.
+std::vector<std::string> signers_as(
+    const Reader& state, const Leaf& leaf, Role role, std::string_view scope
+) {
+    const Signed signing(state, leaf);
+    std::vector<std::string> members;
+    for (const Signer& signer : signing.execution.signers) {
+        const auto member = find_member(state, signer.row.owner);
+        if (signer.row.command && member && member->grant(role, scope, leaf.time) != nullptr) {
+            members.push_back(member->member);
+        }
+    }
+    return members;
 }
 
 }  // namespace
@@ -183,6 +215,13 @@ Status Replay::feed_applied(const Leaf& leaf) {
         rules_.emplace(leaves_, rules);
     }
     TRY(feed_effects(leaf));
+    const auto& changed = leaf.effects.batch;
+    if (const auto batch = changed ? batches_.find(changed->id) : batches_.end();
+        batch != batches_.end() && batch->second.grant) {
+        return leaf.type.starts_with("activity.")
+                   ? check_has_no_grams(leaf.effects)
+                   : inconsistent("{} cannot change a batch of grants", leaf.type);
+    }
     const auto id = batch_lowered_by(leaf);
     const auto lowered = id ? batches_.find(*id) : batches_.end();
     if (id && lowered == batches_.end()) {
@@ -245,6 +284,9 @@ Status Replay::feed_open(const Leaf& leaf, const Command& command) {
     if (leaf.type == "activity.revoke") {
         return feed_revoke(leaf, command);
     }
+    if (leaf.type == "credit.assign") {
+        return check_venue_sale(leaf);
+    }
     if (leaf.type == "methodology.publish") {
         return feed_document(leaf, command.body, methodologies_);
     }
@@ -268,10 +310,32 @@ Status Replay::feed_action(const Leaf& leaf, const JsonValue& action) {
         return feed_document(leaf, body, factor_sets_);
     }
     if (type == "programme.publish") {
-        return points_.feed_programme(leaf, body);
+        return points_.feed_programme(leaf, body, number_of(action, "v"));
     }
     return leaf.effects.obligation ? feed_obligation(leaf, -moved(leaf, "held", "reversed"))
                                    : Status();
+}
+
+// Only a venue assigns credits in an open leaf. This does not follow who the venue's custodian is,
+// so it compares the registrar with the buyer alone.
+Status Replay::check_venue_sale(const Leaf& leaf) const {
+    const Reader& state = governance_.state();
+    TRY_ASSIGN(const auto sale, read_body<CreditAssign>(leaf));
+    if (!let_venues_sell(governance_.rules()) || sale.account.is_member() || !sale.to.is_member() ||
+        sale.purpose != "assign") {
+        return inconsistent("only a venue's sale to a member is open, and it needs rules 5");
+    }
+    const std::string buyer = sale.to.text();
+    if (!signed_by(state, leaf, buyer)) {
+        return inconsistent("its buyer {} did not sign it", buyer);
+    }
+    const std::string scheme = part_of(sale.credit_class, ClassPart::scheme);
+    const bool independent = std::ranges::any_of(
+        signers_as(state, leaf, Role::registrar, scheme),
+        [&](const std::string& registrar) { return !are_affiliated(state, registrar, buyer); }
+    );
+    return independent ? Status()
+                       : inconsistent("no independent registrar of {} signed it", scheme);
 }
 
 Status Replay::feed_genesis(const Leaf& leaf) const {
@@ -385,20 +449,12 @@ Status Replay::feed_attest(const Leaf& leaf, const Command& command) {
     if (batch.state != "submitted") {
         return inconsistent("batch {} was already {}", id->hex(), batch.state);
     }
-    const Signed signing(governance_.state(), leaf);
-    const auto is_provider = [&](const std::string& member) {
-        return tie_shops_to_acquirers(governance_.rules())
-                   ? are_affiliated(governance_.state(), member, batch.provider)
-                   : member == batch.provider;
-    };
-    const bool independent =
-        std::ranges::any_of(signing.execution.signers, [&](const Signer& signer) {
-            const auto member = find_member(governance_.state(), signer.row.owner);
-            return signer.row.command && member && !is_provider(member->member) &&
-                   member->grant(Role::verifier, slug_of(batch.methodology), leaf.time) != nullptr;
-        });
-    if (!independent) {
-        return inconsistent("no independent verifier of {} signed it", batch.methodology);
+    if (batch.grant) {
+        const Reader& state = governance_.state();
+        TRY(check_grant_verdict(state, leaf, batch.provider, slug_of(batch.methodology)));
+        batch.grant = grant_terms(state, batch.programme, batch.provider, leaf.time);
+    } else {
+        TRY(check_independent(leaf, batch));
     }
     TRY(check_draw(leaf, command, batch));
     const bool rejected = command.body.text_in("verdict") == "reject";
@@ -413,6 +469,33 @@ Status Replay::feed_attest(const Leaf& leaf, const Command& command) {
         return feed_replaced(leaf, batch);
     }
     return rejected || publish_figures(governance_.rules()) ? Status() : feed_issue(leaf, batch);
+}
+
+// The verifier is neither the provider nor the sponsor. If the period spans a change of sponsor,
+// the log does not show which one the batch has, and the verifier has to be independent of one of
+// them.
+Status Replay::check_independent(const Leaf& leaf, Batch& batch) const {
+    const Reader& state = governance_.state();
+    const std::uint64_t rules = governance_.rules();
+    std::vector<std::string> sponsors;
+    for (const TimeMs start : batch.earns_from) {
+        const Programme newest = *find_programme(state, batch.programme);
+        sponsors.push_back(version_at(state, newest, start).sponsor);
+    }
+    const Batch* old = batch.replaces ? &batches_.at(*batch.replaces) : nullptr;
+    batch.sponsors = old != nullptr && !old->sponsors.empty() ? old->sponsors : sponsors;
+    const auto& owing = rate_by_activity_day(rules) ? batch.sponsors : sponsors;
+    for (const auto& verifier :
+         signers_as(state, leaf, Role::verifier, slug_of(batch.methodology))) {
+        const auto is_tied = [&](const std::string& member) {
+            return tie_shops_to_acquirers(rules) ? are_affiliated(state, verifier, member)
+                                                 : verifier == member;
+        };
+        if (!is_tied(batch.provider) && (owing.empty() || !std::ranges::all_of(owing, is_tied))) {
+            return {};
+        }
+    }
+    return inconsistent("no independent verifier of {} signed it", batch.methodology);
 }
 
 Status Replay::feed_replaced(const Leaf& leaf, const Batch& batch) {
@@ -640,9 +723,14 @@ Status Replay::feed_submit(const Leaf& leaf) {
         );
     }
     Batch batch;
+    const Reader& alliance = governance_.state();
+    if (const auto scheme = find_scheme(alliance, header.scheme); scheme && scheme->grants) {
+        TRY(check_grant_submission(alliance, header));
+        batch.grant.emplace();
+    }
     if (header.replaces) {
         const auto old = batches_.find(*header.corrects);
-        if (old == batches_.end() || old->second.state != "issued" ||
+        if (old == batches_.end() || old->second.state != "issued" || old->second.grant ||
             old->second.provider != header.provider || header.count > old->second.count) {
             return inconsistent("{} has no issued batch that it could correct", header.provider);
         }
@@ -654,6 +742,7 @@ Status Replay::feed_submit(const Leaf& leaf) {
     batch.scheme = header.scheme;
     batch.methodology = header.methodology;
     batch.programme = header.programme.value_or("");
+    batch.earns_from = starts_of_terms(alliance, header);
     batch.classes = possible_classes(header, rules);
     batch.counted_ug = leaf.effects.counted_ug;
     batch.count = header.count;

@@ -19,6 +19,7 @@
 #include "ledger/log/leaf.h"
 #include "ledger/verify/audit/replay_figures.h"
 #include "ledger/verify/audit/replay_governance.h"
+#include "ledger/verify/audit/replay_grants.h"
 #include "ledger/verify/audit/replay_points.h"
 
 #include <array>
@@ -28,6 +29,7 @@
 #include <set>
 #include <span>
 #include <string>
+#include <vector>
 
 namespace tanji::ledger {
 
@@ -66,6 +68,10 @@ public:
         std::optional<CommandId> replaces;  // the batch that it corrects in one step
         Amount grams = 0;                   // grams at issue, until rules 3
         Amount revoked = 0;                 // grams revoked since, under rules 1 and 2
+        // When the earning terms began that its records can have. Their times are private.
+        std::vector<TimeMs> earns_from;
+        std::vector<std::string> sponsors;  // of those terms at its issue; empty for `provider`
+        std::optional<GrantTerms> grant;    // of a batch of grants; final once it is issued
     };
 
     // REQUIRES: `genesis` belongs to the log and outlives this object.
@@ -139,6 +145,8 @@ private:
     Status feed_action(const Leaf& leaf, const JsonValue& action);
     Status feed_submit(const Leaf& leaf);
     Status feed_attest(const Leaf& leaf, const Command& command);
+    Status check_independent(const Leaf& leaf, Batch& batch) const;
+    Status check_venue_sale(const Leaf& leaf) const;
     Status check_draw(const Leaf& leaf, const Command& command, const Batch& batch);
     Status feed_revoke(const Leaf& leaf, const Command& command);
     Status feed_document(const Leaf& leaf, const JsonValue& body, Documents& documents);

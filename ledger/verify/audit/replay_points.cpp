@@ -95,8 +95,8 @@ Status PointsReplay::feed(const Leaf& leaf, std::uint64_t rules) {
         return inconsistent("{} cannot change debts between members", leaf.type);
     }
     if (leaf.type == "programme.publish") {
-        const auto command = read_command(leaf.payload);
-        return command ? feed_programme(leaf, command->body) : std::unexpected(command.error());
+        TRY_ASSIGN(const auto command, read_command(leaf.payload));
+        return feed_programme(leaf, command.body, command.version);
     }
     if (leaf.type.starts_with("offer.")) {
         return feed_offer(leaf);
@@ -156,12 +156,12 @@ Status PointsReplay::feed_award(const Leaf& leaf, std::string_view programme, Am
 }
 
 // Whether the governors and the owner agreed is checked with the other decisions.
-Status PointsReplay::feed_programme(const Leaf& leaf, const JsonValue& body) {
+Status PointsReplay::feed_programme(
+    const Leaf& leaf, const JsonValue& body, std::uint64_t version
+) {
     JsonErrors errors;
     JsonReader in(body, "/body", errors);
-    // Only version 2 of the body has budgets. The governance replay checks the stated version.
-    const auto read =
-        body.find("budgets") != nullptr ? ProgrammePublish::read_2 : ProgrammePublish::read;
+    const auto read = version == 2 ? ProgrammePublish::read_2 : ProgrammePublish::read;
     Programme programme = read(in).programme;
     if (errors.any()) {
         return errors.refusal();

@@ -39,8 +39,8 @@ public:
     void skip_debts() { has_all_debts_ = false; }
     // Checks that the leaf of an issue awards exactly `points` of the batch's programme.
     Status feed_award(const Leaf& leaf, std::string_view programme, Amount points) const;
-    // Takes a programme that the leaf publishes, from the body of the command.
-    Status feed_programme(const Leaf& leaf, const JsonValue& body);
+    // Takes a programme that the leaf publishes, from the body of the command and its version.
+    Status feed_programme(const Leaf& leaf, const JsonValue& body, std::uint64_t version);
 
     // From rules 4 on, only `held` and `redeemed` are kept up to date.
     const std::map<std::string, PointsSupply, std::less<>>& supply() const { return supply_; }

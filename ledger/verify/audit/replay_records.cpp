@@ -108,8 +108,17 @@ void RecordsReplay::leave_out(
     LeafIndex index, const CommandId& id, const BatchHeader& header, const Methodology& methodology
 ) {
     cells_.emplace(id, cell_of_submission(header, methodology.utc_offset_minutes));
+    note_unread(index, header.scheme, methodology);
+}
+
+void RecordsReplay::note_unread(
+    LeafIndex index, const std::string& scheme, const Methodology& methodology
+) {
     unread_.insert(index);
-    unread_schemes_.insert(header.scheme);
+    unread_schemes_.insert(scheme);
+    for (const Cap& cap : methodology.caps) {
+        unread_caps_.emplace(scheme, cap.group);
+    }
 }
 
 Result<bool> RecordsReplay::feed_submit(
@@ -123,9 +132,13 @@ Result<bool> RecordsReplay::feed_submit(
         leave_out(index, leaf.id, header, methodology);
         return false;
     };
-    // All batches of a scheme share its caps, and losses are carried over from batch to batch.
-    if ((!methodology.caps.empty() || methodology.net) && unread_schemes_.contains(header.scheme) &&
+    // The batches of a scheme share each group of caps, and carry losses over to each other.
+    const bool has_unknown_caps = std::ranges::any_of(methodology.caps, [&](const Cap& cap) {
+        return unread_caps_.contains({header.scheme, cap.group});
+    });
+    if ((has_unknown_caps || (methodology.net && unread_schemes_.contains(header.scheme))) &&
         !pruned_schemes_.contains(header.scheme)) {
+        left_out_by_caps_ += has_unknown_caps ? header.count : 0;
         return skip();
     }
     // It is no longer known what an erased record left of a cap that several people share. The
@@ -155,6 +168,7 @@ Result<bool> RecordsReplay::feed_submit(
             erased_people_.insert(computed.records[i].account);
         }
     }
+    batch.erased_records = computed.erased;
     batch.leaf = index;
     batch.header = header;
     batch.methodology = &methodology;
@@ -413,16 +427,19 @@ Status RecordsReplay::compare_results(const Leaf& leaf, const RecomputedBatch& c
     return inconsistent("it has {} results for {} records", told.size(), computed.results.size());
 }
 
-Status RecordsReplay::feed(const Leaf& leaf, std::uint64_t rules) {
+Status RecordsReplay::feed(
+    const Leaf& leaf, std::uint64_t rules, const std::optional<GrantTerms>& grant
+) {
     if (!leaf.applied) {
         return {};
     }
     if (leaf.type == "activity.attest") {
-        return feed_attest(leaf, rules);
+        return feed_attest(leaf, rules, grant);
     }
     if (leaf.type == "activity.revoke") {
         TRY_ASSIGN(const Grams lowered, feed_revoke(leaf));
-        return publish_figures(rules) ? check_figures(leaf, lowered, std::nullopt) : Status();
+        return publish_figures(rules) && !grant ? check_figures(leaf, lowered, std::nullopt)
+                                                : Status();
     }
     if (leaf.type == "backlog.book") {
         return check_figures(leaf, std::nullopt, std::nullopt);
@@ -502,7 +519,9 @@ Status RecordsReplay::feed_lapse(const Leaf& leaf) {
     return {};
 }
 
-Status RecordsReplay::feed_attest(const Leaf& leaf, std::uint64_t rules) {
+Status RecordsReplay::feed_attest(
+    const Leaf& leaf, std::uint64_t rules, const std::optional<GrantTerms>& grant
+) {
     TRY_ASSIGN(const auto attest, read_body<ActivityAttest>(leaf));
     if (attest.verdict == ActivityAttest::Verdict::reject) {
         return free_all_records(attest.batch);
@@ -519,6 +538,14 @@ Status RecordsReplay::feed_attest(const Leaf& leaf, std::uint64_t rules) {
         found->second.shares = shares_of(opened.records, opened.results);
     }
     Batch* batch = found != batches_.end() ? &found->second : nullptr;
+    if (grant && batch == nullptr) {
+        budgets_.skip(*grant);
+        return {};
+    }
+    if (grant) {
+        ++grants_;
+        return budgets_.feed(leaf, *grant, std::exchange(batch->shares, {}), batch->erased_records);
+    }
     const std::string slug(
         slug_of(part_of(cells_.at(attest.batch).credit_class, ClassPart::methodology))
     );
@@ -648,8 +675,7 @@ Status RecordsReplay::forget(const CommandId& id) {
     if (found == batches_.end()) {
         return {};
     }
-    unread_.insert(found->second.leaf);
-    unread_schemes_.insert(found->second.header.scheme);
+    note_unread(found->second.leaf, found->second.header.scheme, *found->second.methodology);
     TRY_ASSIGN(const auto opened, open(id, found->second));
     for (std::uint32_t i = 0; i < opened.records.size(); ++i) {
         if (holds_its_source(opened.results[i])) {

@@ -3,7 +3,7 @@
 // and refuses the first leaf that differs. From rules 4 on it also replays corrections and each
 // cell's unpublished grams, and compares the figures with them. Batches that the auditor may not
 // read are left out, with the batches and figures that depend on them. Of erased records only the
-// hashes are compared.
+// hashes are compared. Grants have no grams, and are compared with their budgets instead.
 
 #pragma once
 
@@ -14,6 +14,7 @@
 #include "ledger/carbon/methodology/cap.h"
 #include "ledger/log/leaf.h"
 #include "ledger/verify/audit/recomputed_batch.h"
+#include "ledger/verify/audit/replay_grants.h"
 
 #include <cstdint>
 #include <map>
@@ -66,13 +67,17 @@ public:
     // all the same, with the ledger's word on where a cap was reached.
     void note_pruned(const std::string& scheme) { pruned_schemes_.insert(scheme); }
     // Takes any other leaf. Only those that change a batch matter. `rules` are those under which it
-    // was executed.
-    Status feed(const Leaf& leaf, std::uint64_t rules);
+    // was executed, and `grant` is that of its batch in Replay.
+    Status feed(const Leaf& leaf, std::uint64_t rules, const std::optional<GrantTerms>& grant);
 
     // Whether this batch was recomputed.
     bool has(const CommandId& batch) const { return batches_.contains(batch); }
     // How many figures were recomputed.
     std::uint64_t figures() const { return figures_; }
+    // How many issued batches of grants were compared with their budgets.
+    std::uint64_t grants() const { return grants_; }
+    // How many readable records were left out, because they share a cap with others that were.
+    std::uint64_t left_out_by_caps() const { return left_out_by_caps_; }
 
 private:
     using Grams = std::optional<Int128>;  // nothing if they depend on records that are not known
@@ -89,6 +94,7 @@ private:
         const Methodology* methodology = nullptr;
         std::vector<AccountShare> shares;  // only until it is attested
         std::set<UserId> erased;           // people who had their records erased
+        std::size_t erased_records = 0;
         // Results that differ from those in RecomputedBatch.
         std::map<std::uint32_t, StoredResult> changed;
         // Allocations that may differ from the sum of the account's valid records.
@@ -105,6 +111,7 @@ private:
     };
 
     // Submission.
+    void note_unread(LeafIndex index, const std::string& scheme, const Methodology& methodology);
     Result<std::vector<Conflict>> reported_conflicts(
         const Leaf& leaf, const RecomputedBatch& computed
     );
@@ -121,7 +128,9 @@ private:
     Status compare_results(const Leaf& leaf, const RecomputedBatch& computed);
 
     // Attestation, revocation and lapse.
-    Status feed_attest(const Leaf& leaf, std::uint64_t rules);
+    Status feed_attest(
+        const Leaf& leaf, std::uint64_t rules, const std::optional<GrantTerms>& grant
+    );
     Result<Grams> feed_revoke(const Leaf& leaf);
     Result<Grams> replace(const Leaf& leaf, Batch& batch);
     static Int128 lower(Opened& opened, AccountSums& lost, AccountSums* returned);
@@ -162,13 +171,17 @@ private:
     std::set<std::pair<LeafIndex, std::uint64_t>> erased_;  // records: submission and index
     std::set<UserId> erased_people_;
     std::set<std::string, std::less<>> unread_schemes_;
+    std::set<std::pair<std::string, std::string>> unread_caps_;  // scheme and group
     std::set<std::string, std::less<>> pruned_schemes_;
     // Methodologies of which a batch was left out and issued.
     std::set<std::string, std::less<>> unknown_losses_;
     std::map<CommandId, FigureCell> cells_;  // of all batches
     std::map<FigureCell, Grams> gaps_;       // since each cell's last `crowd`
     std::map<std::string, Int128> tonnes_;   // published, by class
+    BudgetReplay budgets_;
     std::uint64_t figures_ = 0;
+    std::uint64_t grants_ = 0;
+    std::uint64_t left_out_by_caps_ = 0;
 };
 
 }  // namespace tanji::ledger

@@ -123,6 +123,7 @@ std::vector<RecordsAudit::Step> RecordsAudit::steps_of(
         if (const auto& batch = leaf.effects.batch) {
             const ledger::Replay::Batch& known = replay.batches().at(batch->id);
             step.readable = known.submitted >= first_kept_ && may_read(batch->id, known);
+            step.grant = known.grant;
         }
         if (leaf.type == "activity.submit") {
             step.header = *ledger::header_in(leaf);
@@ -152,7 +153,7 @@ void RecordsAudit::take_step(const Step& step, Read read) {
         if (const auto& batch = step.leaf->effects.batch; batch && replay_.has(batch->id)) {
             nodes_.front().ready = std::move(read.allocations);
         }
-        const auto fed = replay_.feed(*step.leaf, step.rules);
+        const auto fed = replay_.feed(*step.leaf, step.rules, step.grant);
         if (!fed) {
             failed_at(step.index, step.leaf->type, step.leaf->id, fed.error());
         }

@@ -90,6 +90,8 @@ public:
     std::uint64_t recomputed() const { return recomputed_; }
     std::uint64_t left_out() const { return left_out_; }
     std::uint64_t figures_recomputed() const { return replay_.figures(); }
+    std::uint64_t grants_checked() const { return replay_.grants(); }
+    std::uint64_t left_out_by_caps() const { return replay_.left_out_by_caps(); }
 
 private:
     // A leaf that submits or changes a batch.
@@ -99,6 +101,7 @@ private:
         std::uint64_t rules = 0;                    // under which it was made
         std::optional<ledger::BatchHeader> header;  // of a submission
         bool readable = false;                      // whether the token may read the batch
+        std::optional<ledger::GrantTerms> grant = {};
     };
     // What a step needs from the node.
     struct Read {

@@ -36,6 +36,22 @@ std::uint64_t figures_recomputed_by(const Audited& audited) {
     return audited.records != nullptr ? audited.records->figures_recomputed() : 0;
 }
 
+std::uint64_t grants_checked_by(const Audited& audited) {
+    return audited.records != nullptr ? audited.records->grants_checked() : 0;
+}
+
+std::uint64_t left_out_by_caps(const Audited& audited) {
+    return audited.records != nullptr ? audited.records->left_out_by_caps() : 0;
+}
+
+// The batches of grants that were issued.
+std::uint64_t grants_in(const ledger::Replay& replay) {
+    return static_cast<std::uint64_t>(std::ranges::count_if(replay.batches(), [](const auto& each) {
+        const ledger::Replay::Batch& batch = each.second;
+        return batch.grant && (batch.state == "issued" || batch.state == "revoked");
+    }));
+}
+
 // By how much the retirements of a class exceed its figures.
 Amount excess_of(const ledger::ClassSupply& totals) {
     return std::max<Amount>(0, -(totals.held + totals.reserved));
@@ -64,6 +80,9 @@ Facts facts_of(const Audited& audited) {
         replay.draws() > 0 ? count("drawn", replay.draws()) : Fact{.name = "drawn", .value = {}},
         count("recomputed", recomputed),
         count("left_out", replay.records() - recomputed),
+        count("left_out_by_caps", left_out_by_caps(audited)),
+        count("grants_checked", grants_checked_by(audited)),
+        count("grants_unchecked", grants_in(replay) - grants_checked_by(audited)),
         count("figures", replay.figures()),
         count("figures_recomputed", figures_recomputed_by(audited)),
         count("before", before != nullptr ? before->size : 0),
@@ -152,6 +171,15 @@ void print_records(const CliContext& tool, const Audited& audited) {
     if (recomputed < audited.replay.records()) {
         const char* why = audited.records == nullptr ? "audit_private" : "audit_left_out";
         tool.out << "    " << phrase(why, facts, tool.language) << '\n';
+    }
+    if (left_out_by_caps(audited) > 0) {
+        tool.out << "  ? " << phrase("audit_left_out_by_caps", facts, tool.language) << '\n';
+    }
+    if (grants_checked_by(audited) > 0) {
+        tool.tick(true, phrase("audit_grants", facts, tool.language));
+    }
+    if (grants_checked_by(audited) < grants_in(audited.replay)) {
+        tool.out << "    " << phrase("audit_grants_unchecked", facts, tool.language) << '\n';
     }
 }
 
@@ -321,6 +349,13 @@ void print_audit(const CliContext& tool, const Audited& audited) {
         out.member("batches", std::uint64_t{replay.batches().size()});
         out.member("signed_savings", audited.savings).member("signed_savings_2", audited.savings_2);
         out.member("records", replay.records()).member("records_recomputed", recomputed);
+        if (left_out_by_caps(audited) > 0) {
+            out.member("records_left_out_by_caps", left_out_by_caps(audited));
+        }
+        if (const std::uint64_t grants = grants_in(replay); grants > 0) {
+            out.member("grant_batches", grants);
+            out.member("grant_batches_checked", grants_checked_by(audited));
+        }
         if (has_figures(replay)) {
             out.member("figures", replay.figures());
             out.member("figures_recomputed", figures_recomputed_by(audited));
