@@ -46,6 +46,7 @@ checked=(
     tools/cmd/demo/{city,declarations}.cpp
     tools/cmd/tanji/import/gate_history.cpp
     tools/cmd/tanji/{command/delivery,command/publication,credits/pool,reading/doctor}.cpp
+    tools/cmd/tanji/activities/attest_all.cpp
     tools/cmd/tanjid/clock_command.cpp
 )
 is_checked() {

@@ -15,6 +15,7 @@
 #include "ledger/carbon/methodology/evaluate.h"
 #include "ledger/carbon/methodology/factor_set.h"
 #include "ledger/carbon/methodology/methodology.h"
+#include "ledger/carbon/parties/scheme.h"
 #include "ledger/log/record.h"
 #include "ledger/view.h"
 
@@ -29,6 +30,7 @@ namespace {
 struct Documents {
     ledger::Methodology methodology;
     ledger::FactorSet factors;
+    bool grants = false;  // a microgram is a point, and gives no grams
 };
 
 // Refuses documents that are not published.
@@ -48,6 +50,7 @@ Documents find_documents(
     return {
         .methodology = or_refuse(ledger::read_methodology(document->document)),
         .factors = or_refuse(ledger::read_factor_set(table->document)),
+        .grants = find_scheme(view, document->scheme).value_or(ledger::Scheme{}).grants,
     };
 }
 
@@ -104,7 +107,7 @@ public:
             out_.open_object()
                 .member("account", account)
                 .amount_member("ug", micrograms)
-                .amount_member("grams", ledger::sum_up(micrograms).grams)
+                .amount_member("grams", documents_.grants ? 0 : ledger::sum_up(micrograms).grams)
                 .close_object();
         }
         return out_.close_array()
@@ -341,7 +344,9 @@ std::string estimate(const ledger::View& view, const JsonValue& body) {
         .member("factors", factors)
         .member("eligible", explained.required)
         .amount_member("ug", explained.micrograms)
-        .amount_member("grams", floor_div(explained.micrograms, micrograms_per_gram))
+        .amount_member(
+            "grams", documents.grants ? 0 : floor_div(explained.micrograms, micrograms_per_gram)
+        )
         .name("reduction");
     ledger::write(out, explained);
     return out.close_object().take();

@@ -224,6 +224,15 @@ Amount Recheck::grams_without(const std::vector<std::pair<std::uint32_t, std::ui
     return grams_of(by_account);
 }
 
+Int128 Recheck::points_without(const std::vector<std::pair<std::uint32_t, std::uint32_t>>& excepted
+) const {
+    Int128 points = 0;
+    for (const RecheckedRecord& record : records) {
+        points += is_in(excepted, record.index) ? 0 : record.said;
+    }
+    return points;
+}
+
 Recheck recheck(Remote& remote, const std::string& batch, const JsonValue& header) {
     auto stored = read_records(remote, batch, "tanji attest");
     auto methodology = load_methodology(&remote, text_of(header, "methodology"));

@@ -78,6 +78,9 @@ struct Recheck {
     // The grams that are issued without the excepted records, rounded down once per account.
     Amount grams_without(const std::vector<std::pair<std::uint32_t, std::uint32_t>>& excepted
     ) const;
+    // The same for a batch of grants, in which each microgram is a point.
+    Int128 points_without(const std::vector<std::pair<std::uint32_t, std::uint32_t>>& excepted
+    ) const;
 };
 
 // Reads the records and documents of a batch and recomputes it. Needs a token that may read

@@ -227,7 +227,10 @@ std::vector<Waiting> waiting_for(
     // From rules 3 on, the amount that a batch would issue is not public.
     const Fields reader = member_credential(tool, remote);
     auto batches = remote.get_list("/v1/activities?state=submitted", reader);
-    std::erase_if(batches, [&](const JsonValue& batch) { return !may_attest(*member, batch); });
+    const auto grants = schemes_of_grants(remote);  // only their providers attest them
+    std::erase_if(batches, [&](const JsonValue& batch) {
+        return !may_attest(*member, batch) || grants.contains(text_of(batch, "scheme"));
+    });
     return with_days(remote, std::move(batches));
 }
 
@@ -286,6 +289,9 @@ void show_sample(const CliContext& tool, const std::string& batch, const std::st
     }
     Remote remote(tool);
     auto facts = read_batch_facts(tool, remote, batch);
+    if (has_grants(facts)) {
+        fail("a batch of grants has no sample: use --method all or --method program");
+    }
     const auto draw = draw_from(tool, remote, facts, {.file = draw_key});
     auto records = read_records(remote, batch, "tanji show sample");
     const auto sample = draw ? first_sample(*draw, records) : draw_sample_of(remote, batch);

@@ -23,6 +23,11 @@ std::string amount_text(const JsonValue& result, std::string_view member) {
     return with_separators(parse_signed(text_of(result, member)).value_or(0));
 }
 
+Int128 correction_sum(const JsonValue& facts, std::string_view name) {
+    const JsonValue* sums = facts.find("corrections");
+    return sums == nullptr ? 0 : parse_signed(text_of(*sums, name)).value_or(0);
+}
+
 // From rules 4 on, a reader without a task in the batch gets only its public figures.
 bool hides_amounts(const JsonValue& facts) {
     return facts.find("exact") != nullptr && !flag_of(facts, "exact");
@@ -91,13 +96,42 @@ void print_revoked(
     );
 }
 
+// What the accounts have lost between two of the node's replies about a batch, from rules 5 on.
+std::string lost_in_full(const JsonValue& before, const JsonValue& after) {
+    if (has_grants(before)) {
+        const Int128 points =
+            correction_sum(after, "points_revoked") - correction_sum(before, "points_revoked");
+        return with_separators(points) + " points (spent points become a shortfall)";
+    }
+    return lost_between(before, after, false).english +
+           " (spent points become a shortfall, unless the batch was issued before rules 5)";
+}
+
 }  // namespace
+
+std::set<std::string> schemes_of_grants(Remote& remote) {
+    std::set<std::string> schemes;
+    for (const JsonValue& scheme : remote.try_list("/v1/schemes").value_or(JsonValue::Array())) {
+        if (flag_of(scheme, "grants")) {
+            schemes.insert(text_of(scheme, "scheme"));
+        }
+    }
+    return schemes;
+}
+
+bool has_grants(const JsonValue& facts) {
+    return flag_of(facts, "grants");
+}
 
 JsonValue read_batch_facts(const CliContext& tool, Remote& remote, const std::string& batch) {
     if (!CommandId::from_hex(batch)) {
         fail("{} is not a batch id: expected 32 hexadecimal digits", batch);
     }
     auto facts = remote.get_json("/v1/activities/" + batch, member_credential(tool, remote));
+    auto* members = std::get_if<JsonValue::Object>(&facts.value);
+    if (members != nullptr && schemes_of_grants(remote).contains(text_of(facts, "scheme"))) {
+        members->push_back({"grants", {true}});
+    }
     const JsonValue& said = header_of(facts);
     if (!tool.quiet && !tool.json) {
         const std::string counted = text_of(facts, "counted_ug");
@@ -108,8 +142,9 @@ JsonValue read_batch_facts(const CliContext& tool, Remote& remote, const std::st
             {"methodology", text_of(said, "methodology")},
             {"records", with_separators(static_cast<std::int64_t>(number_of(said, "count")))},
             {"counted",
-             hides_amounts(facts)
-                 ? "not public"
+             hides_amounts(facts) ? "not public"
+             : has_grants(facts)
+                 ? with_separators(micrograms.value_or(0)) + " points"
                  : with_separators(micrograms.value_or(0) / tanji::micrograms_per_gram) +
                        " g at most"},
             {"state", text_of(facts, "state")}
@@ -125,7 +160,10 @@ JsonValue read_batch_facts(const CliContext& tool, Remote& remote, const std::st
     return facts;
 }
 
-std::string issued_text(const JsonValue& result) {
+std::string issued_text(const JsonValue& result, bool is_grant) {
+    if (is_grant) {
+        return amount_text(result, "points") + " points";
+    }
     std::string text = amount_text(result, "grams") + " g";
     if (const std::string points = amount_text(result, "points"); points != "0") {
         text += " and " + points + " points";
@@ -166,7 +204,10 @@ void revoke(CliContext& tool, const RevokeOptions& options) {
     if (is_private && !options.send.dry_run) {
         const auto after =
             remote.try_json("/v1/activities/" + options.batch, member_credential(tool, remote));
-        lost = after && !hides_amounts(*after) ? lost_between(batch, *after, true).english : lost;
+        if (after && !hides_amounts(*after)) {
+            lost = settle_shortfalls(facts.rules) ? lost_in_full(batch, *after)
+                                                  : lost_between(batch, *after, true).english;
+        }
     }
     print_revoked(tool, *revoked, debtor, lost);
     conclude({*revoked});
@@ -242,10 +283,7 @@ std::string clawback_text(Remote& remote, const JsonValue& facts) {
 Message lost_between(
     const JsonValue& before, const JsonValue& after, bool is_private, std::optional<Int128> fall
 ) {
-    const auto sum = [](const JsonValue& facts, std::string_view name) {
-        const JsonValue* sums = facts.find("corrections");
-        return sums == nullptr ? 0 : parse_signed(text_of(*sums, name)).value_or(0);
-    };
+    const auto sum = correction_sum;
     const Int128 points = sum(after, "points_revoked") - sum(before, "points_revoked");
     const bool is_bound = is_private && !fall && points > 0;
     const std::string grams = with_separators(sum(after, "reversed") - sum(before, "reversed"));
@@ -337,7 +375,10 @@ std::optional<Draw> draw_from(
     };
 }
 
-void print_recheck(const CliContext& tool, const Recheck& checked) {
+void print_recheck(const CliContext& tool, const Recheck& checked, bool is_grant) {
+    const auto amount = [&](Int128 micrograms) {
+        return is_grant ? with_separators(micrograms) + " points" : micrograms_text(micrograms);
+    };
     std::vector<std::vector<std::string>> rows{
         {"RECORD", "OUTCOME", "AS KEPT", "RECOMPUTED", "DIFFERENCE"}
     };
@@ -346,11 +387,11 @@ void print_recheck(const CliContext& tool, const Recheck& checked) {
         rows.push_back(
             {std::to_string(record.index),
              record.outcome,
-             micrograms_text(record.said),
-             micrograms_text(record.made),
+             amount(record.said),
+             amount(record.made),
              record.agrees ? "–"
              : more == 0   ? "outcome"
-                           : micrograms_text(more)}
+                           : amount(more)}
         );
     };
     std::size_t shown = 0;
@@ -388,6 +429,9 @@ void print_recheck(const CliContext& tool, const Recheck& checked) {
             checked.sample.empty() ? "" : fmt::format("; {} are the sample", checked.sample.size())
         )
     );
+    if (is_grant) {
+        return;  // it has neither grams nor rides
+    }
     if (checked.reduction_reported) {
         report_check(
             *checked.reduction_reported == checked.reduction_recomputed,

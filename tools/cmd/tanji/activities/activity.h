@@ -19,11 +19,16 @@
 
 namespace tanji::tools {
 
+// The schemes that issue grants.
+std::set<std::string> schemes_of_grants(Remote& remote);
+
 // Reads a batch and prints the facts that a member should see before it signs.
 JsonValue read_batch_facts(const CliContext& tool, Remote& remote, const std::string& batch);
+// Whether a batch from read_batch_facts() is one of grants.
+bool has_grants(const JsonValue& facts);
 
 // The `result` of an outcome in words: `52 503 g and 52 503 points`.
-std::string issued_text(const JsonValue& result);
+std::string issued_text(const JsonValue& result, bool is_grant);
 
 // The clawbacks from an issued batch: `records 0-2 on 2026-12-23, false_data`. Empty if nothing
 // was. `facts` is the node's reply about the batch. Leaves out the amounts, which are not always
@@ -55,6 +60,6 @@ std::optional<Draw> draw_from(
 );
 
 // Prints the sampled records, all records that differ, and the sums.
-void print_recheck(const CliContext& tool, const Recheck& checked);
+void print_recheck(const CliContext& tool, const Recheck& checked, bool is_grant);
 
 }  // namespace tanji::tools

@@ -4,6 +4,8 @@
 // report; a generated report is salted, and saved before the verdict is sent. From rules 4 on it
 // names its method, which says that people checked records only if the verifier says so.
 
+#include "tools/cmd/tanji/activities/attest.h"
+
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/base/rules.h"
@@ -20,30 +22,13 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <future>
 #include <iterator>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace tanji::tools {
-namespace {
-
-// What a verdict is based on.
-struct Findings {
-    std::uint64_t sampled = 0;       // number of reviewed records
-    std::optional<Draw> draw;        // from rules 3 on; from rules 4 on only for a sample
-    IndexRanges looked;              // then these are the records
-    IndexRanges wrong;               // and these of them were wrong
-    std::optional<Recheck> checked;  // empty if the verifier checked without this program
-    std::string error;               // why the records could not be recomputed
-    bool is_supposed = false;        // unchecked: allows a dry run, but no signature
-};
-
-}  // namespace
-
 using Says = ledger::SampleResult::Says;
 
 namespace {
@@ -179,7 +164,7 @@ Findings read_batch(
         findings.sampled = findings.checked->sample.size();
     }
     if (!tool.quiet && !tool.json) {
-        print_recheck(tool, *findings.checked);
+        print_recheck(tool, *findings.checked, findings.is_grant);
     }
     if (!options.reject && differing(*findings.checked).size() > tanji::ranges_max) {
         fail(
@@ -247,6 +232,7 @@ Findings gather_findings(
 ) {
     const JsonValue& header = header_of(batch);
     Findings findings;
+    findings.is_grant = has_grants(batch);
     if (options.method.empty() || options.method == "sample") {
         findings.draw = draw_from(
             tool, remote, batch, {.file = options.draw_key, .is_lost = options.has_no_draw}
@@ -268,7 +254,7 @@ Findings gather_findings(
         return accept_own_findings(tool, options, number_of(header, "count"), std::move(findings));
     }
     findings = read_batch(tool, remote, options, header, std::move(findings));
-    if (options.method == "program" && !options.reject) {
+    if (options.method == "program" && !options.reject && !findings.is_grant) {
         check_no_review_is_due(remote, options, findings);
     }
     return findings;
@@ -278,17 +264,6 @@ Findings gather_findings(
 // would reveal the batch's total.
 IndexRanges published_wrong(const AttestOptions& options, const Findings& findings) {
     return options.reject && options.method == "sample" ? IndexRanges() : findings.wrong;
-}
-
-// What people checked, as far as the verifier said so.
-Message review_of(const AttestOptions& options, const Findings& findings) {
-    if (options.method == "program" || (options.method.empty() && options.looked.empty())) {
-        return tr("The verifier reports no check by a person.");
-    }
-    return options.method.empty()       ? tr("Records looked at: {}.", findings.sampled)
-           : options.reject             ? tr("The verifier's staff rejected the batch.")
-           : options.method == "sample" ? tr("People checked every record of the random sample.")
-                                        : tr("People checked every record.");
 }
 
 // The public statement of what the verifier did and found, in Chinese and English.
@@ -338,7 +313,8 @@ void write(JsonWriter& out, const RecheckedRecord& record) {
         .close_object();
 }
 
-std::string report_text(const AttestOptions& options, const Recheck& checked) {
+std::string report_text(const AttestOptions& options, const Findings& findings) {
+    const Recheck& checked = *findings.checked;
     JsonWriter out = begin_report(options.batch);
     if (!options.method.empty()) {
         out.member("method", options.method);
@@ -350,11 +326,14 @@ std::string report_text(const AttestOptions& options, const Recheck& checked) {
     if (checked.reduction_reported) {
         out.amount_member("reduction_signed_ug", *checked.reduction_reported);
     }
-    out.amount_member("reduction_recomputed_ug", checked.reduction_recomputed)
-        .amount_member("grams_kept", checked.grams_reported)
-        .amount_member("grams_recomputed", checked.grams_recomputed)
-        .name("sample")
-        .open_array();
+    if (findings.is_grant) {
+        out.amount_member("points_kept", checked.points_without({}));
+    } else {
+        out.amount_member("reduction_recomputed_ug", checked.reduction_recomputed)
+            .amount_member("grams_kept", checked.grams_reported)
+            .amount_member("grams_recomputed", checked.grams_recomputed);
+    }
+    out.name("sample").open_array();
     for (const std::uint32_t index : checked.sample) {
         if (index < checked.records.size()) {
             write(out, checked.records[index]);
@@ -379,29 +358,14 @@ std::string_view verdict_of(const AttestOptions& options) {
     return options.accept ? "accept" : options.reject ? "reject" : "accept_except";
 }
 
-// The report that the verdict refers to: the verifier's own, or one made from the recomputation.
-struct Report {
-    Hash digest;
-    std::string text;  // empty if the verifier has its own report
-};
-
 Report report_of(const AttestOptions& options, const Findings& findings) {
     auto own = digest_of(options.evidence);
     if (own) {
         return Report{.digest = *own, .text = {}};
     }
-    std::string text = findings.checked ? report_text(options, *findings.checked)
+    std::string text = findings.checked ? report_text(options, findings)
                                         : report_text(options.batch, findings.error);
     return Report{.digest = sha256(text), .text = std::move(text)};
-}
-
-// Saves the report before the ledger refers to it. Each attempt writes a file of its own.
-void save_report(const CliContext& tool, const std::string& batch, const Report& report) {
-    const auto folder = state_folder() / "reports";
-    const auto file = folder / fmt::format("{}-{}.json", batch, report.digest.hex().substr(0, 16));
-    make_folder(folder);
-    write_file(file, report.text, true);
-    tool.log_info("report, keep it: " + file.string());
 }
 
 std::string question(const AttestOptions& options, const Findings& findings) {
@@ -410,9 +374,13 @@ std::string question(const AttestOptions& options, const Findings& findings) {
                                         : "Accept the batch without records " + options.except;
     if (!options.reject && findings.checked) {
         const auto except = parse_ranges(options.except).value_or(IndexRanges{});
-        text += fmt::format(
-            ": {} g are issued", with_separators(findings.checked->grams_without(except))
-        );
+        const Recheck& checked = *findings.checked;
+        text +=
+            findings.is_grant
+                ? fmt::format(
+                      ": {} points are granted", with_separators(checked.points_without(except))
+                  )
+                : fmt::format(": {} g are issued", with_separators(checked.grams_without(except)));
     }
     if (!options.method.empty()) {
         const std::string review = review_of(options, findings).english;
@@ -429,7 +397,11 @@ std::string question(const AttestOptions& options, const Findings& findings) {
 // Prints what the verdict issued, or would issue. From rules 4 on its outcome has no sums, but the
 // verifier may read them from the batch.
 void print_issued(
-    const CliContext& tool, Remote& remote, const std::string& batch, const Delivered& attested
+    const CliContext& tool,
+    Remote& remote,
+    const std::string& batch,
+    const Delivered& attested,
+    bool is_grant
 ) {
     const JsonValue* result = attested.outcome.find("result");
     if (!attested.applied() || result == nullptr || tool.json) {
@@ -437,44 +409,15 @@ void print_issued(
     }
     const bool simulated = flag_of(attested.outcome, "simulated");
     if (!text_of(*result, "grams").empty()) {
-        tool.log_info((simulated ? "it would issue " : "issued: ") + issued_text(*result));
+        tool.log_info(
+            (simulated ? "it would issue " : "issued: ") + issued_text(*result, is_grant)
+        );
     } else if (!simulated && text_of(*result, "state") == "issued") {
         const auto after =
             remote.try_json("/v1/activities/" + batch, member_credential(tool, remote));
         if (after && flag_of(*after, "exact")) {
-            tool.log_info("issued: " + issued_text(*after));
+            tool.log_info("issued: " + issued_text(*after, is_grant));
         }
-    }
-}
-
-// The ledger itself excludes a record of an accepted correction if it can no longer replace the old
-// one. `except` are those that the verifier excluded.
-void warn_of_unreplaced(
-    const CliContext& tool, Remote& remote, const std::string& batch, const IndexRanges& except
-) {
-    const auto facts = remote.try_json("/v1/activities/" + batch);
-    if (!facts || text_of(*facts, "corrects").empty()) {
-        return;
-    }
-    const auto& leaves = list_of(*facts, "leaves");
-    if (leaves.size() < 2 || leaves[1].integer() == nullptr) {
-        return;
-    }
-    const auto leaf = remote.try_json(fmt::format("/v1/leaves/{}", *leaves[1].integer()));
-    const JsonValue* effect = leaf ? &*leaf : nullptr;
-    for (const std::string_view name : {"value", "effects", "replaced"}) {
-        effect = effect != nullptr ? effect->find(name) : nullptr;
-    }
-    const std::uint64_t accepted =
-        number_of(header_of(*facts), "count") - number_of_records(except);
-    if (effect != nullptr && number_of(*effect, "records") < accepted) {
-        const Message warning = tr(
-            "warning: batch {}: {} records were left out, because their old records were revoked, "
-            "replaced or erased meanwhile, or their accounts are closing",
-            batch,
-            accepted - number_of(*effect, "records")
-        );
-        tool.err << tool.text(warning) << '\n';
     }
 }
 
@@ -589,6 +532,12 @@ std::uint64_t reviewers_for(Remote& remote, const JsonValue& batch) {
 
 // A verdict with too few signatures would be refused, and the refusal stays public forever.
 void check_people(const AttestOptions& options, const JsonValue& batch, std::uint64_t needed) {
+    if (options.method == "program" && needed > 0 && has_grants(batch)) {
+        fail(
+            "{} requires a review by people. If they checked all grants, say so with --method all",
+            text_of(batch, "scheme")
+        );
+    }
     if (options.method == "program" && needed > 0) {
         fail(
             "{} requires a review by people. If they checked the records of tanji show sample, or "
@@ -630,6 +579,9 @@ AttestOptions adapted(AttestOptions options, const JsonValue& batch, std::uint64
     if (options.sampled > 0) {
         fail("this batch needs to know how it was checked: --method sample, all or program");
     }
+    if (options.method.empty() && has_grants(batch) && options.reject) {
+        options.method = "all";
+    }
     if (options.method.empty()) {
         const IndexRanges looked = parse_ranges(options.looked).value_or(IndexRanges{});
         const bool is_all =
@@ -637,6 +589,9 @@ AttestOptions adapted(AttestOptions options, const JsonValue& batch, std::uint64
         options.method = is_all                                      ? "all"
                          : options.reject || !options.looked.empty() ? "sample"
                                                                      : "program";
+    }
+    if (options.method == "sample" && has_grants(batch)) {
+        fail("a batch of grants has no sample: use --method all or --method program");
     }
     if (options.method == "program" && options.level == "reasonable") {
         fail("reasonable assurance needs a review by people: --method sample or --method all");
@@ -661,13 +616,59 @@ void check_objections(
     }
 }
 
-// A verdict that is ready to be signed.
-struct PreparedVerdict {
-    AttestOptions options;
-    Findings findings;
-    Report report;
-    Draft draft;
-};
+}  // namespace
+
+Message review_of(const AttestOptions& options, const Findings& findings) {
+    if (findings.is_grant) {
+        return options.method == "program" ? tr("The grantor reports no check by a person.")
+               : options.reject            ? tr("The grantor's staff rejected the batch.")
+                                           : tr("The grantor's staff checked every grant.");
+    }
+    if (options.method == "program" || (options.method.empty() && options.looked.empty())) {
+        return tr("The verifier reports no check by a person.");
+    }
+    return options.method.empty()       ? tr("Records looked at: {}.", findings.sampled)
+           : options.reject             ? tr("The verifier's staff rejected the batch.")
+           : options.method == "sample" ? tr("People checked every record of the random sample.")
+                                        : tr("People checked every record.");
+}
+
+void save_report(const CliContext& tool, const std::string& batch, const Report& report) {
+    const auto folder = state_folder() / "reports";
+    const auto file = folder / fmt::format("{}-{}.json", batch, report.digest.hex().substr(0, 16));
+    make_folder(folder);
+    write_file(file, report.text, true);
+    tool.log_info("report, keep it: " + file.string());
+}
+
+void warn_of_unreplaced(
+    const CliContext& tool, Remote& remote, const std::string& batch, const IndexRanges& except
+) {
+    const auto facts = remote.try_json("/v1/activities/" + batch);
+    if (!facts || text_of(*facts, "corrects").empty()) {
+        return;
+    }
+    const auto& leaves = list_of(*facts, "leaves");
+    if (leaves.size() < 2 || leaves[1].integer() == nullptr) {
+        return;
+    }
+    const auto leaf = remote.try_json(fmt::format("/v1/leaves/{}", *leaves[1].integer()));
+    const JsonValue* effect = leaf ? &*leaf : nullptr;
+    for (const std::string_view name : {"value", "effects", "replaced"}) {
+        effect = effect != nullptr ? effect->find(name) : nullptr;
+    }
+    const std::uint64_t accepted =
+        number_of(header_of(*facts), "count") - number_of_records(except);
+    if (effect != nullptr && number_of(*effect, "records") < accepted) {
+        const Message warning = tr(
+            "warning: batch {}: {} records were left out, because their old records were revoked, "
+            "replaced or erased meanwhile, or their accounts are closing",
+            batch,
+            accepted - number_of(*effect, "records")
+        );
+        tool.err << tool.text(warning) << '\n';
+    }
+}
 
 PreparedVerdict prepare_verdict(
     const CliContext& tool, Remote& remote, const LedgerInfo& facts, const AttestOptions& given
@@ -689,190 +690,6 @@ void confirm_signing(const CliContext& tool, const SendOptions& send, const std:
         fail("not signed: answer y, or add -y in a script");
     }
 }
-
-// A refusal stays public, and one wrong key would leave one for each batch. A node that cannot tell
-// is no reason to stop.
-std::optional<CommandReply> refusal_of_verdict(
-    const CliContext& tool,
-    Remote& remote,
-    const AttestOptions& options,
-    const ledger::Envelope& verdict
-) {
-    const auto tried = try_call([&] { return simulate(remote, verdict); });
-    if (!tried || tried->applied() || tried->outcome.is_null()) {
-        return std::nullopt;
-    }
-    Message cause(tried->detail, tried->detail_zh);
-    if (tried->code == "signatures_insufficient" && !options.method.empty() &&
-        options.method != "program") {
-        cause +=
-            tr(". --method {} needs a person's key: a service key signs only --method program",
-               options.method);
-    }
-    tool.err
-        << tool.text(tr(
-               "{}; nothing was sent, because a refusal stays public for ever (--anyway sends it)",
-               cause
-           ))
-        << '\n';
-    return CommandReply{static_cast<std::uint64_t>(tried->status), tried->code, tried->detail};
-}
-
-struct DraftVerdict {
-    Draft draft;
-    std::size_t records = 0;
-};
-
-// Sends the verdicts as groups, each within the 1 MiB that a node takes. One block issues all
-// records of a group while other commands wait, so their number is limited too. A dry run simulates
-// each verdict.
-std::vector<CommandReply> send_verdicts(
-    const CliContext& tool,
-    Remote& remote,
-    const LedgerInfo& facts,
-    const AttestOptions& options,
-    std::span<const DraftVerdict> drafts
-) {
-    const SendOptions& send = options.send;
-    constexpr std::size_t payload_bytes_of_group = 600'000;
-    constexpr std::size_t records_of_group = 10'000;
-    const auto keys = load_keys(tool, send.other_keys);
-    std::vector<const SigningKey*> colleagues;  // they sign each verdict alone
-    for (const SigningKey& key : std::span(keys).subspan(1)) {
-        colleagues.push_back(&key);
-    }
-    std::vector<const SigningKey*> signers = colleagues;
-    signers.insert(signers.begin(), &keys.front());
-    std::vector<CommandReply> replies;
-    std::vector<ledger::Envelope> group;
-    std::vector<std::size_t> places;  // of the group's replies
-    std::size_t bytes = 0;
-    std::size_t grouped_records = 0;
-    for (const auto& [draft, records] : drafts) {
-        std::string payload = compose(draft.type, facts, draft.body, ttl_of(send), draft.version);
-        if (send.dry_run) {
-            const auto tried = simulate(
-                remote, ledger::sign_command(payload, {}), member_credential(tool, remote)
-            );
-            replies.push_back({static_cast<std::uint64_t>(tried.status), tried.code, tried.detail});
-            continue;
-        }
-        const auto refusal =
-            send.anyway
-                ? std::nullopt
-                : refusal_of_verdict(tool, remote, options, ledger::sign_command(payload, signers));
-        if (!refusal) {
-            bytes += payload.size();
-            grouped_records += records;
-            group.push_back(ledger::sign_command(payload, colleagues));
-            places.push_back(replies.size());
-        }
-        replies.push_back(refusal.value_or(CommandReply{}));
-        const bool is_full = bytes > payload_bytes_of_group || grouped_records >= records_of_group;
-        if (!group.empty() && (is_full || replies.size() == drafts.size())) {
-            auto sent = sign_and_send_many(remote, facts, group, keys.front());
-            for (std::size_t i = 0; i < places.size(); ++i) {
-                replies[places[i]] = std::move(sent.at(i));
-            }
-            places.clear();
-            group.clear();
-            bytes = 0;
-            grouped_records = 0;
-        }
-    }
-    return replies;
-}
-
-// Accepts each waiting batch that passes its checks. The others keep waiting, and fail the command
-// at its end.
-void attest_all(
-    const CliContext& tool, Remote& remote, const LedgerInfo& facts, const AttestOptions& options
-) {
-    if (tool.token_file.empty()) {
-        fail("--all recomputes the records: give the verifier's token with --token-file");
-    }
-    CliContext brief = tool;
-    brief.quiet = true;
-    std::vector<std::string> batches;
-    std::vector<Report> reports;
-    std::vector<DraftVerdict> drafts;
-    std::optional<Exit> failed;
-    std::string review;
-    const std::vector<std::string> waiting = acceptable_batches(tool, remote);
-    Remote second(tool, remote);
-    const auto prepare = [&](Remote& node, const std::string& batch) {
-        AttestOptions named = options;
-        named.batch = batch;
-        return try_call([&] { return prepare_verdict(brief, node, facts, named); });
-    };
-    std::future<Caught<PreparedVerdict>> ahead;  // another thread recomputes every second batch
-    for (std::size_t i = 0; i < waiting.size(); ++i) {
-        const std::string& batch = waiting[i];
-        if (i % 2 == 0 && i + 1 < waiting.size()) {
-            ahead = std::async(std::launch::async, prepare, std::ref(second), waiting[i + 1]);
-        }
-        auto made = i % 2 == 0 ? prepare(remote, batch) : ahead.get();
-        if (!made) {
-            tool.err << batch << ": " << to_text(made.error()) << '\n';
-            failed = failed.value_or(made.error().cause);
-            continue;
-        }
-        const Recheck& checked = *made->findings.checked;
-        tool.log_info(fmt::format(
-            "{}: {} records recomputed, {} g{}",
-            batch,
-            checked.records.size(),
-            with_separators(checked.grams_recomputed),
-            checked.doubles.empty() ? ""
-                                    : fmt::format("; {} could be double", checked.doubles.size())
-        ));
-        review = made->options.method.empty()
-                     ? review
-                     : " " + review_of(made->options, made->findings).english;
-        batches.push_back(batch);
-        reports.push_back(std::move(made->report));
-        drafts.push_back({std::move(made->draft), checked.records.size()});
-    }
-    if (!drafts.empty()) {
-        confirm_signing(
-            tool, options.send, fmt::format("Accept {} batches.{} Sign?", drafts.size(), review)
-        );
-    }
-    for (std::size_t i = 0; i < reports.size() && !options.send.dry_run; ++i) {
-        if (!reports[i].text.empty()) {
-            save_report(tool, batches[i], reports[i]);
-        }
-    }
-    const auto replies = send_verdicts(tool, remote, facts, options, drafts);
-    std::vector<std::vector<std::string>> rows{{"BATCH", "OUTCOME"}};
-    for (std::size_t i = 0; i < replies.size(); ++i) {
-        const std::string outcome = !replies[i].applied()  ? replies[i].code
-                                    : options.send.dry_run ? "would be issued"
-                                                           : "issued";
-        rows.push_back({batches[i], outcome});
-        if (replies[i].applied() && !options.send.dry_run) {
-            warn_of_unreplaced(tool, remote, batches[i], {});
-        }
-        if (tool.json) {
-            tool.print(json_object({{"batch", batches[i]},
-                                    {"outcome", replies[i].applied() ? "applied" : "refused"},
-                                    {"code", or_null(replies[i].code)}}
-            ).text());
-        }
-        failed = replies[i].applied() ? failed : failed.value_or(Exit::refused);
-    }
-    if (!tool.json && !replies.empty()) {
-        tool.out << to_table(rows);
-    }
-    if (failed) {
-        fail(*failed, "some batches were not accepted");
-    }
-    if (replies.empty()) {
-        tool.log_info("no batch can be accepted now");
-    }
-}
-
-}  // namespace
 
 void attest(CliContext& tool, const AttestOptions& given) {
     check_words(given);
@@ -900,7 +717,7 @@ void attest(CliContext& tool, const AttestOptions& given) {
         return;
     }
     print_outcomes(tool, {*sent});
-    print_issued(tool, remote, options.batch, *sent);
+    print_issued(tool, remote, options.batch, *sent, findings.is_grant);
     if (sent->applied() && !options.reject && !options.send.dry_run) {
         warn_of_unreplaced(tool, remote, options.batch, findings.wrong);
     }

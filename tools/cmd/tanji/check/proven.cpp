@@ -28,6 +28,7 @@ namespace {
 constexpr std::size_t key_id_digits = 32;  // a signer of 64 digits is a commitment
 constexpr std::size_t commitment_digits = 64;
 constexpr Int128 micrograms_per_gram = 1'000'000;
+constexpr std::string_view grant_kind = "points.grant";  // the event of the pack `grant`
 
 // The fields of a command that are shown. The others are long texts and digests.
 constexpr std::array<std::string_view, 24> shown_fields{
@@ -232,8 +233,14 @@ private:
         proven_.subject = "record";
         day("day", record->end);
         text("record", fmt::to_string(part->n));
-        measured(*header, *record);
-        result(shown.front().receipt);
+        const auto methodology = methodology_of(*header);
+        const bool is_grant = names_grants(*header, methodology ? &*methodology : nullptr);
+        if (is_grant) {
+            text("act", act_text(grant_kind, language_));
+        } else {
+            measured(*header, *record);
+        }
+        result(shown.front().receipt, is_grant);
         if (shown.size() > 1) {
             signer("verifier", shown[1].verdict.leaf);
             if (const auto attest = command_of(shown[1])) {
@@ -286,7 +293,7 @@ private:
         return std::nullopt;
     }
 
-    void result(const Receipt& receipt) {
+    void result(const Receipt& receipt, bool is_grant) {
         const ReceiptPart* part = part_of(receipt, ReceiptPart::Kind::result);
         const auto result = part != nullptr && part->text ? ledger::read_result(*part->text)
                                                           : Result<ledger::RecordResult>();
@@ -296,7 +303,10 @@ private:
         const bool counts = result->outcome == Outcome::counted || result->outcome == Outcome::cut;
         text("outcome", std::string(name_of(result->outcome)));
         text("not_counted", counts ? "" : std::string(name_of(result->outcome)));
-        if (counts) {
+        if (counts && is_grant) {
+            number("points", result->ug);
+            text("quantity", tr("{} points", with_commas(to_decimal(result->ug))).in(language_));
+        } else if (counts) {
             add("micrograms", to_decimal(result->ug), Fact::As::number);
             number("grams", result->ug / micrograms_per_gram);
         }
@@ -400,6 +410,11 @@ Proven proven_by(
     std::string_view language
 ) {
     return FactCollector(trust, documents, language).collect(shown);
+}
+
+bool names_grants(const ledger::BatchHeader& header, const ledger::Methodology* methodology) {
+    return methodology != nullptr ? methodology->kind == grant_kind
+                                  : slug_of(header.methodology) == "grant";
 }
 
 std::string day_of(const Trust& trust, TimeS time) {

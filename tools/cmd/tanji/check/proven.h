@@ -6,6 +6,8 @@
 #pragma once
 
 #include "ledger/base/json.h"
+#include "ledger/carbon/methodology/methodology.h"
+#include "ledger/log/batch.h"
 #include "ledger/verify/receipt/receipt.h"
 #include "ledger/verify/receipt/verification.h"
 #include "tools/cmd/tanji/check/anchor_check.h"
@@ -46,6 +48,10 @@ Proven proven_by(
     std::span<const std::string> documents,
     std::string_view language
 );
+
+// Whether a batch is worded as grants. A receipt does not show what its scheme issues, so this goes
+// by the kind of its methodology, or by the name if that is null.
+bool names_grants(const ledger::BatchHeader& header, const ledger::Methodology* methodology);
 
 // The local day of a time, as YYYY-MM-DD.
 std::string day_of(const Trust& trust, TimeS time);

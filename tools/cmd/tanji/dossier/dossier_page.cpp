@@ -232,7 +232,9 @@ private:
             .member("factors", header->factors)
             .member("from_day", day_of(dossier_.trust, header->period_start))
             .member("to_day", day_of(dossier_.trust, header->period_end - 1));
-        if (const auto methodology = ledger::read_methodology(dossier_.methodology)) {
+        const auto methodology = ledger::read_methodology(dossier_.methodology);
+        flag("is_grant", names_grants(*header, methodology ? &*methodology : nullptr));
+        if (methodology) {
             const ledger::Title& title = methodology->title;
             out_.member("activity", act_text(methodology->kind, language_))
                 .member("method_title", Message(title.en, title.zh).in(language_));

@@ -1,0 +1,62 @@
+// The steps of a verdict on one batch, which `tanji attest --all` (attest_all.cpp) repeats.
+
+#pragma once
+
+#include "tools/cmd/tanji/activities/activities.h"
+#include "tools/cmd/tanji/activities/activity.h"
+#include "tools/cmd/tanji/command/sending.h"
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace tanji::tools {
+
+// What a verdict is based on.
+struct Findings {
+    std::uint64_t sampled = 0;       // number of reviewed records
+    std::optional<Draw> draw;        // from rules 3 on; from rules 4 on only for a sample
+    IndexRanges looked;              // then these are the records
+    IndexRanges wrong;               // and these of them were wrong
+    std::optional<Recheck> checked;  // empty if the verifier checked without this program
+    std::string error;               // why the records could not be recomputed
+    bool is_supposed = false;        // unchecked: allows a dry run, but no signature
+    bool is_grant = false;           // the batch is one of grants, and its provider attests it
+};
+
+// The report that the verdict refers to: the verifier's own, or one made from the recomputation.
+struct Report {
+    Hash digest;
+    std::string text;  // empty if the verifier has its own report
+};
+
+// A verdict that is ready to be signed.
+struct PreparedVerdict {
+    AttestOptions options;
+    Findings findings;
+    Report report;
+    Draft draft;
+};
+// Reads and checks the batch `given.batch`. Fails if the findings do not allow the verdict.
+PreparedVerdict prepare_verdict(
+    const CliContext& tool, Remote& remote, const LedgerInfo& facts, const AttestOptions& given
+);
+
+// What people checked, as far as the verifier said so.
+Message review_of(const AttestOptions& options, const Findings& findings);
+void confirm_signing(const CliContext& tool, const SendOptions& send, const std::string& asked);
+// Saves the report before the ledger refers to it. Each attempt writes a file of its own.
+void save_report(const CliContext& tool, const std::string& batch, const Report& report);
+// The ledger itself excludes a record of an accepted correction if it can no longer replace the old
+// one. `except` are those that the verifier excluded.
+void warn_of_unreplaced(
+    const CliContext& tool, Remote& remote, const std::string& batch, const IndexRanges& except
+);
+
+// Accepts each waiting batch that passes its checks. The others keep waiting, and fail the command
+// at its end.
+void attest_all(
+    const CliContext& tool, Remote& remote, const LedgerInfo& facts, const AttestOptions& options
+);
+
+}  // namespace tanji::tools
