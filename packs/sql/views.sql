@@ -24,15 +24,19 @@ SELECT time, (file->>'rules')::integer AS rules, (file->>'utc_offset_minutes')::
 FROM tanji.entries, tanji.parse(body->>'genesis') AS file
 WHERE leaf = 0;
 
--- Methodologies and programmes, whether published directly or by a proposal.
-CREATE OR REPLACE VIEW tanji.publications AS
-SELECT leaf, type, body FROM tanji.entries WHERE type IN ('methodology.publish', 'programme.publish')
+-- Methodologies, programmes and schemes, whether published directly or by a proposal.
+CREATE OR REPLACE VIEW tanji.terms AS
+SELECT leaf, type, body FROM tanji.entries WHERE type IN ('methodology.publish', 'programme.publish', 'scheme.publish')
 UNION ALL
 SELECT leaf, body#>>'{action,type}', body#>'{action,body}'
 FROM tanji.entries
-WHERE type = 'proposal.open' AND body#>>'{action,type}' IN ('methodology.publish', 'programme.publish') AND id IN (
+WHERE type = 'proposal.open'
+    AND body#>>'{action,type}' IN ('methodology.publish', 'programme.publish', 'scheme.publish') AND id IN (
     SELECT effects#>>'{proposal,id}' FROM tanji.entries
     WHERE type IN ('proposal.open', 'proposal.vote') AND effects#>>'{proposal,state}' = 'executed');
+
+CREATE OR REPLACE VIEW tanji.publications AS
+SELECT leaf, type, body FROM tanji.terms WHERE type <> 'scheme.publish';
 
 CREATE OR REPLACE VIEW tanji.methodologies AS
 SELECT DISTINCT doc->>'methodology' AS methodology, doc#>>'{title,en}' AS title_en, doc#>>'{title,zh}' AS title_zh,
@@ -40,6 +44,7 @@ SELECT DISTINCT doc->>'methodology' AS methodology, doc#>>'{title,en}' AS title_
 FROM tanji.publications, tanji.parse(body->>'document') AS doc
 WHERE type = 'methodology.publish';
 
+-- Batches of activities. Grants are none, and what a scheme issues never changes.
 CREATE OR REPLACE VIEW tanji.batches AS
 WITH zones AS MATERIALIZED (SELECT methodology, utc_offset_minutes FROM tanji.methodologies)
 SELECT id, leaf, body->>'scheme' AS scheme, body->>'provider' AS provider, body->>'methodology' AS methodology,
@@ -48,7 +53,8 @@ SELECT id, leaf, body->>'scheme' AS scheme, body->>'provider' AS provider, body-
     tanji.local_day(to_timestamp((body->>'period_end')::bigint), utc_offset_minutes) AS last_day,
     (body->>'count')::integer AS records, (effects->>'accounts')::integer AS accounts
 FROM tanji.entries LEFT JOIN zones ON methodology = body->>'methodology'
-WHERE type = 'activity.submit';
+WHERE type = 'activity.submit' AND body->>'scheme' NOT IN (
+    SELECT body->>'scheme' FROM tanji.terms WHERE type = 'scheme.publish' AND body->>'issues' = 'grants');
 
 -- The cells of the signed sums, version 2.
 CREATE OR REPLACE VIEW tanji.reductions AS
@@ -105,7 +111,7 @@ FROM span, generate_series(
 CREATE OR REPLACE VIEW tanji.points AS
 WITH programmes AS MATERIALIZED (
     SELECT DISTINCT ON (1) body->>'slug' AS programme, (body->>'utc_offset_minutes')::integer AS zone
-    FROM tanji.publications WHERE type = 'programme.publish' ORDER BY 1, leaf DESC
+    FROM tanji.publications WHERE type = 'programme.publish' ORDER BY 1, (body->>'version')::integer DESC
 ), logged AS MATERIALIZED (
     SELECT unit AS programme, to_char(tanji.local_day(time, zone), 'YYYY-MM') AS month,
         sum(amount) FILTER (WHERE "from" = 'awarded') AS awarded,
