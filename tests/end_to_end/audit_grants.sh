@@ -117,7 +117,7 @@ curl -s "$TANJI_NODE/v1/recompute" -H "Authorization: Bearer $(cat metro.token)"
     -d "{\"batch\":\"$grants\"}" -H 'Tanji-Purpose: audit' >said
 has '"ug":"1100000","grams":"0"'
 said 0 revoke "$grants" --records 1 --token-file metro.token --yes --until certified
-has 'taken back: [^g]+ points \(spent'
+has 'taken back: 500.000 points \(spent'
 
 said 0 trust add city/genesis.json
 said 0 receipt "$grants" --record 0 --token-file metro.token --save grant.json
