@@ -2,7 +2,7 @@
 // `program` unless a stop condition holds. It never rejects: a stopped batch waits for a person,
 // who is told once. All waiting batches of a provider are examined before any is signed, so that
 // splitting a day into batches hides neither a person's total nor a deviation. A verdict needs no
-// outbox row, because a batch takes only one.
+// outbox row, because a batch takes only one. It ignores grants, which their grantor attests.
 //
 //     checked    recomputed; signed as soon as nothing holds it
 //     stopped    only people decide it
@@ -11,6 +11,7 @@
 #include "ledger/carbon/methodology/factor_set.h"
 #include "ledger/carbon/methodology/methodology.h"
 #include "tools/cmd/gateway/verdicts/monthly_sample.h"
+#include "tools/lib/rides/zone.h"
 #include "tools/lib/verify/objections.h"
 #include "tools/lib/verify/recheck.h"
 #include "tools/lib/verify/sampling.h"
@@ -103,8 +104,10 @@ public:
             "/v1/activities?state=submitted&provider=" + limits_.provider,
             [&](const JsonValue& each) {
                 const client::Batch batch = client::read_batch(each, gateway_.node().rules());
-                waiting.emplace(batch.block, batch);
-                ids.insert(batch.id);
+                if (!is_grant(batch)) {
+                    waiting.emplace(batch.block, batch);
+                    ids.insert(batch.id);
+                }
             }
         );
         for (const char* const state : {"checked", "stopped"}) {
@@ -132,6 +135,21 @@ private:
         std::int64_t record = -1;  // one of the person's; -1 if the share only subtracts
     };
     using Shares = std::map<std::pair<Day, std::int64_t>, Share>;
+
+    // The days on which people of a batch seem to exceed the limit.
+    struct OverLimit {
+        std::set<Day> days;
+    };
+
+    bool is_grant(const client::Batch& batch) {
+        const std::string scheme = text_of(batch.header, "scheme");
+        if (!issues_grants_.contains(scheme)) {
+            gateway_.node().each("/v1/schemes", [&](const JsonValue& each) {
+                issues_grants_[text_of(each, "scheme")] = each.find("grants") != nullptr;
+            });
+        }
+        return issues_grants_[scheme];
+    }
 
     std::vector<std::string> batches_in(std::string_view state) {
         std::vector<std::string> ids;
@@ -202,6 +220,47 @@ private:
                 add_share(shares, text_of(record, "account"), end, {.ug = -*ug});
             }
         });
+    }
+
+    // The totals still have the records that were revoked or excluded. Reading those is costly, so
+    // it happens only for days on which someone seems to exceed the limit.
+    void learn_removed(const std::set<Day>& days) {
+        const TimeMs from = start_of_day(*days.begin(), tools::ledger_zone()) * ms_per_s;
+        std::vector<client::Batch> batches;
+        gateway_.node().each(
+            fmt::format("/v1/activities?provider={}&from={}", limits_.provider, from),
+            [&](const JsonValue& each) {
+                batches.push_back(client::read_batch(each, gateway_.node().rules()));
+            }
+        );
+        for (const client::Batch& batch : batches) {
+            const auto day = [&](std::string_view field) {
+                return day_of(static_cast<TimeS>(number_of(batch.header, field)));
+            };
+            const auto first = days.lower_bound(day("period_start") - 1);
+            // The program excludes no record, and a revocation adds a leaf.
+            if (first == days.end() || *first > day("period_end") ||
+                !db_.one(
+                    "SELECT id FROM verdict_batches WHERE id = $1 AND state = 'issued' "
+                    "AND (month IS NULL OR $2 > 2)",
+                    {batch.id, batch.leaves.size()}
+                ) ||
+                !searched_.insert(batch.id).second) {
+                continue;
+            }
+            each_record_line(gateway_, batch.id, [&](const JsonValue& line) {
+                const JsonValue& record = member_of(line, "record");
+                const std::string later = text_of(line, "later");
+                const auto ug = parse_signed(text_of(member_of(line, "result"), "ug"));
+                // If a correction is excluded, the old record stays.
+                const bool is_removed = later == "revoked" || later == "freed" ||
+                                        (later == "excluded" && !batch.corrects);
+                if (is_removed && record.find("end") != nullptr && ug) {
+                    const auto end = static_cast<TimeS>(number_of(record, "end"));
+                    add_share(removed_, text_of(record, "account"), end, {.ug = *ug});
+                }
+            });
+        }
     }
 
     std::string document(std::string_view kind, const std::string& ref) {
@@ -280,27 +339,46 @@ private:
         return found;
     }
 
-    // Counts what is issued, and what the program is about to sign.
-    std::optional<VerdictStop> exceeded_grams(const std::string& id, const Shares& shares) {
-        const auto most = db_.one(
-            "SELECT n.day, n.person, COALESCE(p.ug, 0) + (SELECT SUM(o.ug) FROM verdict_shares o "
+    // Counts what is issued, and what the program is about to sign. Unless `is_final`, it throws
+    // OverLimit where removed records could change the result.
+    std::optional<VerdictStop> exceeded_grams(
+        const std::string& id, const Shares& shares, bool is_final
+    ) {
+        const std::vector<Row> totals = db_.all(
+            "SELECT * FROM (SELECT n.day, n.person, p.ug AS issued, COALESCE(p.ug, 0) + (SELECT "
+            "SUM(o.ug) FROM verdict_shares o "
             "CROSS JOIN verdict_batches b WHERE o.day = n.day AND o.person = n.person "
             "AND b.id = o.batch AND b.state = 'checked') AS ug FROM verdict_shares n "
             "LEFT JOIN verdict_people p ON p.day = n.day AND p.person = n.person "
-            "WHERE n.batch = $1 AND n.ug > 0 ORDER BY 3 DESC LIMIT 1",
-            {id}
+            "WHERE n.batch = $1 AND n.ug > 0) AS totals WHERE ug >= $2 ORDER BY ug DESC",
+            {id, (limits_.grams_a_person_and_day + 1) * ug_in_gram}
         );
-        if (!most || most->integer("ug") / ug_in_gram <= limits_.grams_a_person_and_day) {
-            return std::nullopt;
+        std::set<Day> days;
+        for (const Row& total : totals) {
+            if (total.integer("issued") > 0) {
+                days.insert(total.integer("day"));
+            }
         }
-        return VerdictStop{
-            "daily_grams",
-            tr("the person of record {} has {} g on {}, and the limit is {} g",
-               shares.at({most->integer("day"), most->integer("person")}).record,
-               most->integer("ug") / ug_in_gram,
-               to_text(civil_from_day(most->integer("day"))),
-               limits_.grams_a_person_and_day)
-        };
+        if (!is_final && !days.empty()) {
+            throw OverLimit{std::move(days)};
+        }
+        for (const Row& total : totals) {
+            const std::pair key(total.integer("day"), total.integer("person"));
+            const Int128 removed = std::min<Int128>(removed_[key].ug, total.integer("issued"));
+            const auto grams =
+                static_cast<std::int64_t>((total.integer("ug") - removed) / ug_in_gram);
+            if (grams > limits_.grams_a_person_and_day) {
+                return VerdictStop{
+                    "daily_grams",
+                    tr("the person of record {} has {} g on {}, and the limit is {} g",
+                       shares.at(key).record,
+                       grams,
+                       to_text(civil_from_day(key.first)),
+                       limits_.grams_a_person_and_day)
+                };
+            }
+        }
+        return std::nullopt;
     }
 
     void examine(const client::Batch& batch) {
@@ -320,7 +398,7 @@ private:
              {"drawable_ug", tools::json_amount(ug)}}
         );
         const TimeMs submitted = batch.submitted_at.value();
-        db_.transaction([&] {
+        const auto store = [&](bool is_final) {
             db_.run(
                 "INSERT INTO verdict_batches (id, provider, state, submitted, ug, report) "
                 "VALUES ($1, $2, 'checked', $3, $4, $5)",
@@ -336,10 +414,16 @@ private:
                     {id, share.record, key.first, key.second}
                 );
             }
-            if (const auto why = found ? found : exceeded_grams(id, shares)) {
+            if (const auto why = found ? found : exceeded_grams(id, shares, is_final)) {
                 stop({id}, "stopped", *why);
             }
-        });
+        };
+        try {
+            db_.transaction([&] { store(false); });
+        } catch (const OverLimit& over) {  // a transaction must not ask the node
+            learn_removed(over.days);
+            db_.transaction([&] { store(true); });
+        }
     }
 
     DayFigures issued_on(Day day) {
@@ -478,6 +562,7 @@ private:
             return;
         }
         const bool is_own = batch.method == "program" && batch.verifier == gateway_.member();
+        const bool counts = batch.issued_at && !is_grant(batch);  // 0.3.0 also stored grants
         db_.transaction([&] {
             // After a lost database session, another instance may be settling it too.
             db_.lock("verdict " + id);
@@ -486,7 +571,7 @@ private:
                 )) {
                 return;
             }
-            if (!batch.issued_at) {
+            if (!counts) {
                 db_.run("DELETE FROM verdict_batches WHERE id = $1", {id});
                 db_.run("DELETE FROM verdict_sources WHERE batch = $1", {id});
             } else {
@@ -525,6 +610,9 @@ private:
     Database& db_;
     VerdictLimits limits_;
     std::map<std::string, std::string> documents_;
+    std::map<std::string, bool> issues_grants_;  // by scheme
+    std::set<std::string> searched_;  // the batches whose removed records are in the next member
+    Shares removed_;
 };
 
 // Deletes the daily totals to which these records of a batch have added.
