@@ -197,7 +197,8 @@ std::variant<ImportedRecord, RejectedRow> RecordMaker::make(
     if (!erase_on_request(rules_.ledger_rules)) {
         record.salt = record_salt(rules_.account_salt, record.tag, row.line);
     }
-    if (auto refused = evaluate(made)) {
+    if (auto refused = evaluate(made);
+        refused && !(rules_.keeps_uncovered && refused->reason == "factor_missing")) {
         return *std::move(refused);
     }
     made.repeated = !methodology.by_interval && !seen_.insert(record.tag);

@@ -94,6 +94,7 @@ struct ImportRules {
     TimeS latest_end = 0;            // later records lie in the future; 0: the time is unknown
     TimeMs horizon = 0;     // the latest time that the history horizon reaches during the import
     bool corrects = false;  // its rows may replace older records
+    bool keeps_uncovered = false;  // a record without its factor is made, with 0 micrograms
 
     // The event key for a record that ends then. Null if it is not known.
     const std::string* event_key(int year, TimeS end) const;

@@ -8,23 +8,31 @@
 #include "tools/lib/rides/names.h"
 #include "tools/lib/rides/row_reader.h"
 #include "tools/lib/rides/table_map.h"
+#include "tools/lib/rides/zone.h"
 
+#include <algorithm>
 #include <map>
+#include <tuple>
 
 namespace tanji::gateway {
 namespace {
 
 constexpr TimeS ride_rules_life_s = 10;
 
-void load_ride_map(const RideSettings& settings, tools::Remote& remote, RideRules& rules) {
+void load_ride_map(
+    Gateway& gateway, const RideSettings& settings, tools::Remote& remote, RideRules& rules
+) {
     const std::string name = settings.map.filename().string();
     const tools::BuiltinMap* const builtin = tools::find_builtin_map(name);
     std::error_code error;
-    rules.map_text = builtin != nullptr && !std::filesystem::exists(settings.map, error)
-                         ? std::string(builtin->text)
-                         : tools::read_text_file(settings.map, 64UZ * 1024);
+    const bool is_builtin = builtin != nullptr && !std::filesystem::exists(settings.map, error);
+    rules.map_text =
+        is_builtin ? std::string(builtin->text) : tools::read_text_file(settings.map, 64UZ * 1024);
     const tools::MapTitle about = tools::unwrap(name, tools::read_map_title(rules.map_text));
-    const std::string ref = settings.methodology.empty() ? about.methodology : settings.methodology;
+    std::string ref = settings.methodology.empty() ? about.methodology : settings.methodology;
+    if (is_slug(settings.methodology)) {
+        ref = about.methodology.starts_with(ref + '@') ? about.methodology : ref + "@1";
+    }
     if (!is_ref(ref)) {
         tools::fail("rides.methodology or the map must name a methodology of the ledger");
     }
@@ -52,6 +60,22 @@ void load_ride_map(const RideSettings& settings, tools::Remote& remote, RideRule
     if (!methodology.discounts_ppm.contains(rules.import.quality)) {
         tools::fail("rides.quality must be a quality that {} has", ref);
     }
+    rules.versions = is_ref(settings.methodology) ? std::vector{methodology}
+                                                  : alike_versions(remote, methodology);
+    std::erase_if(rules.versions, [&](const ledger::Methodology& each) {
+        return !each.covers(region) || !each.discounts_ppm.contains(rules.import.quality);
+    });
+    for (const ledger::Methodology& each : rules.versions) {
+        if (gateway.marked(withdrawal_mark(each.ref))) {
+            rules.withdrawn.insert(each.ref);
+        }
+    }
+    // The version in the provider's own map holds while it is in force. Then the newest follows.
+    const bool is_own = settings.methodology.empty() && !is_builtin;
+    std::ranges::sort(rules.versions, {}, [&](const ledger::Methodology& each) {
+        const bool is_held = is_own && each.ref == ref;
+        return std::tuple(rules.withdrawn.contains(each.ref), !is_held, -version_of(each.ref));
+    });
 }
 
 // Files that are no key of the ledger are ignored: next year's may arrive before its digest.
@@ -78,11 +102,13 @@ RideRulesPtr load_ride_rules(Gateway& gateway, const RideSettings& settings) {
     remote.retry_rate_limited();
     const auto rules = std::make_shared<RideRules>();
     rules->loaded_at = now();
-    load_ride_map(settings, remote, *rules);
+    load_ride_map(gateway, settings, remote, *rules);
     const std::string& ref = rules->methodology.ref;
-    rules->factors = choose_factors(remote, settings.factors, rules->methodology);
+    rules->factors = settings.factors.empty()
+                         ? accepted_factor_sets(remote, rules->versions.front(), clock_ms())
+                         : std::vector{load_factors(&remote, settings.factors)};
     rules->import.methodology = &rules->methodology;
-    rules->import.factors = &rules->factors;
+    rules->import.factors = &rules->factors.front();
     rules->import.ledger_rules = gateway.node().ledger().rules;
     rules->import.account_salt = "unused";  // the link names the account
     const ledger::Genesis genesis = load_genesis(remote);
@@ -112,8 +138,13 @@ const std::string* RideRules::event_key(TimeS start, TimeS end) const {
 }
 
 std::int64_t RideRules::days_left(TimeS start, TimeS end) const {
-    return counted_day(methodology, start, end) + methodology.report_within_days -
+    return counted_day(methodology, start, end) + versions.front().report_within_days -
            local_day(now(), methodology.utc_offset_minutes);
+}
+
+TimeS RideRules::kept_since() const {
+    return now() -
+           std::max(correction_days, versions.front().report_within_days + 1) * tools::day_s;
 }
 
 std::optional<Message> RideRules::table_fault() const try {
@@ -142,8 +173,28 @@ void RideSetup::invalidate() {
     rules_.reset();
 }
 
+std::string withdrawal_mark(const std::string& methodology) {
+    return "rides.withdrawn " + methodology;
+}
+
+std::vector<client::Batch> batches_since(Gateway& gateway, TimeS since) {
+    constexpr TimeS tolerance_s = 300;
+    tools::Remote remote(gateway.node().options());  // without a credential, the list is cheaper
+    remote.retry_rate_limited();
+    const std::string list = fmt::format(
+        "/v1/activities?provider={}&from={}",
+        gateway.member(),
+        std::max<TimeS>(since - tolerance_s, 0) * ms_per_s
+    );
+    std::vector<client::Batch> batches;
+    for (const JsonValue& each : remote.get_list(list)) {
+        batches.push_back(client::read_batch(each, gateway.node().rules()));
+    }
+    return batches;
+}
+
 std::int64_t report_within_days(Gateway& gateway) {
-    return gateway.state<RideSetup>().rules(gateway)->methodology.report_within_days;
+    return gateway.state<RideSetup>().rules(gateway)->versions.front().report_within_days;
 }
 
 }  // namespace tanji::gateway

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "tools/cmd/gateway/core/gateway.h"
+#include "tools/cmd/gateway/ride_data/ride_documents.h"
 #include "tools/lib/rides/record_maker.h"
 #include "tools/lib/rides/table_map.h"
 
@@ -13,7 +14,9 @@
 #include <memory>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <string>
+#include <vector>
 
 namespace tanji::gateway {
 
@@ -33,9 +36,12 @@ struct RideSettings {
 };
 
 struct RideRules {
-    ledger::Methodology methodology;
-    ledger::FactorSet factors;
-    tools::ImportRules import;  // refers to both
+    ledger::Methodology methodology;  // the version for which the map was read
+    // What rides may use, in the order of preference.
+    std::vector<ledger::Methodology> versions;
+    std::vector<ledger::FactorSet> factors;
+    std::set<std::string> withdrawn;  // the versions with a withdrawal_mark()
+    tools::ImportRules import;        // refers to `methodology` and the first factor set
     tools::TableMapPtr map;
     std::string map_text;
     ledger::BatchHeader header;  // without what follows from the records
@@ -46,6 +52,8 @@ struct RideRules {
     const std::string* event_key(TimeS start, TimeS end) const;
     // For how many more days the ledger accepts the ride; 0 on the last one.
     std::int64_t days_left(TimeS start, TimeS end) const;
+    // Rides that ended earlier can be neither reported nor, as a rule, corrected.
+    TimeS kept_since() const;
     // Why a table of distances that the map names cannot be read. It quotes no ride.
     std::optional<Message> table_fault() const;
 };
@@ -65,6 +73,13 @@ private:
     std::mutex mutex_;
     RideRulesPtr rules_;
 };
+
+// Nodes do not list withdrawals. This mark records that the ledger has refused a version, which
+// then comes last.
+std::string withdrawal_mark(const std::string& methodology);
+
+// The provider's batches that were submitted since then, also by other programs.
+std::vector<client::Batch> batches_since(Gateway& gateway, TimeS since);
 
 // Of the provider's methodology. REQUIRES: outside a transaction, because it may ask a node.
 std::int64_t report_within_days(Gateway& gateway);

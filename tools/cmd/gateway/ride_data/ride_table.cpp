@@ -28,7 +28,10 @@ std::vector<std::string_view> ride_schema() {
     // While a correction waits, `old_batch` and `old_n` name the record that still counts.
     // `micrograms_before` are those of the values that the ledger got before the correction.
     // `ride_batches` has the batches and revocations of this database, and adopted batches.
-    return {R"(
+    // `charged` is what `counted` uses of the methodology's caps, as of the batch's `leaves`.
+    // `capped` is NULL unless a cap withheld some; see rides/capped_rides.h.
+    return {
+        R"(
 CREATE TABLE rides (tag TEXT PRIMARY KEY, link TEXT, ended BIGINT NOT NULL, number TEXT,
     micrograms BIGINT NOT NULL, wanted TEXT, sent TEXT, counted TEXT, cancelled BIGINT NOT NULL,
     state TEXT NOT NULL, batch TEXT, n BIGINT, old_batch TEXT, old_n BIGINT,
@@ -43,7 +46,13 @@ CREATE TABLE gate_entries (link TEXT, entered BIGINT, station TEXT NOT NULL,
 CREATE TABLE ride_files (digest TEXT PRIMARY KEY, read_at BIGINT NOT NULL);
 CREATE TABLE ride_batches (id TEXT PRIMARY KEY, state TEXT NOT NULL, is_own BIGINT NOT NULL,
     sent_at BIGINT NOT NULL, correctable_until BIGINT NOT NULL DEFAULT 0);
-CREATE INDEX ride_batches_by_state ON ride_batches (state, sent_at))"};
+CREATE INDEX ride_batches_by_state ON ride_batches (state, sent_at))",
+        R"(
+ALTER TABLE rides ADD COLUMN charged BIGINT NOT NULL DEFAULT 0;
+ALTER TABLE rides ADD COLUMN capped BIGINT;
+CREATE INDEX rides_capped ON rides (capped) WHERE capped IS NOT NULL;
+ALTER TABLE ride_batches ADD COLUMN leaves BIGINT NOT NULL DEFAULT 0)"
+    };
 }
 
 void delete_unsent_rides(Database& db, const std::string& link) {
@@ -99,6 +108,19 @@ LinkRides rides_of_link(Database& db, const std::string& link) {
         found.last_delivery = parse_amount(mark->text("value")).value_or(0);
     }
     return found;
+}
+
+std::vector<Row> rides_of_account(Database& db, const std::string& account) {
+    const std::string sql = for_rides_of_link(
+        "SELECT tag, ended, state, sent, counted, batch, charged, capped,"
+        " (SELECT correctable_until FROM ride_batches WHERE id = batch) AS correctable_until,"
+        " (SELECT id FROM links WHERE id = link AND links.ended IS NULL) AS live FROM rides"
+    );
+    std::vector<Row> rides;
+    for (const Row& link : db.all("SELECT id FROM links WHERE account = $1", {account})) {
+        std::ranges::move(db.all(sql, {link.text("id")}), std::back_inserter(rides));
+    }
+    return rides;
 }
 
 std::string ride_values(const ledger::Record& record) {

@@ -52,7 +52,11 @@ inline constexpr std::string_view delivery_mark = "rides.delivered";
 inline constexpr std::string_view erase_ride_sql =
     "UPDATE rides SET state = 'erased', ended = $2, link = NULL, number = NULL, micrograms = 0,"
     " wanted = NULL, sent = NULL, counted = NULL, batch = NULL, n = NULL, old_batch = NULL,"
-    " old_n = NULL, micrograms_before = 0";
+    " old_n = NULL, micrograms_before = 0, charged = 0, capped = NULL";
+
+// The rides of all its links, each with its batch's `correctable_until`, and with `live` unless the
+// link has ended.
+std::vector<Row> rides_of_account(Database& db, const std::string& account);
 
 // A record as the columns `wanted`, `sent` and `counted` have it. It begins with the account.
 std::string ride_values(const ledger::Record& record);

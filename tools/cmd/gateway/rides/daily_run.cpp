@@ -7,6 +7,7 @@
 #include "tools/cmd/gateway/links/links.h"
 #include "tools/cmd/gateway/ride_data/ride_rules.h"
 #include "tools/cmd/gateway/ride_data/ride_table.h"
+#include "tools/cmd/gateway/rides/capped_rides.h"
 #include "tools/lib/client/compose.h"
 #include "tools/lib/rides/closed_accounts.h"
 #include "tools/lib/rides/zone.h"
@@ -39,7 +40,7 @@ std::int64_t release_rides(
         "UPDATE rides SET state = CASE WHEN wanted = sent AND rejections + $2 > 1 THEN 'wrong'"
         " ELSE 'new' END, rejections = CASE WHEN wanted = sent THEN rejections + $2 ELSE 0 END,"
         " sent = NULL, batch = COALESCE(old_batch, batch), n = COALESCE(old_n, n),"
-        " old_batch = NULL, old_n = NULL"
+        " old_batch = NULL, old_n = NULL, capped = capped * 0"
         " WHERE batch = $1 AND n BETWEEN $3 AND $4 AND state = 'sent' RETURNING state",
         {batch, rejections, first, last}
     );
@@ -160,6 +161,8 @@ struct RideGroup {
     std::string old_batch;  // that it corrects or revokes
     std::string region;     // empty for a revocation
     Date month;
+    std::size_t documents = 0;  // the evaluator's choice
+    TimeS terms = 0;            // the start of the programme's earning terms
     // The verifier may stop these for a person, and other rides must not wait with them.
     bool is_heavy = false;
     bool is_resent = false;
@@ -177,19 +180,21 @@ constexpr std::string_view claim_rides_sql =
 
 class RideRun {
 public:
-    RideRun(Gateway& gateway, RideRulesPtr rules)
-        : gateway_(gateway),
-          db_(gateway.db()),
-          rules_(std::move(rules)),
-          maker_(rules_->import) {}
+    explicit RideRun(Gateway& gateway) : gateway_(gateway), db_(gateway.db()) { load_rules(); }
 
     void adopt_batches(TimeS since);
-    // False if rides changed under it, or became due in another way. Then another pass is needed.
-    bool send_all();
+    void send_in_passes();
+    void resend(Resends resends);
 
 private:
     struct RidesChanged {};
 
+    void load_rules();
+    EarningPeriods read_periods() const;
+    // False if rides changed under it, or became due in another way. Then another pass is needed.
+    bool send_all();
+    bool changes_terms(const Row& row, const ledger::Record& wanted) const;
+    bool needs_new_plan(const Answer& refusal, const RideGroup& group);
     void adopt(const std::string& id);
     std::set<std::pair<std::string, Day>> heavy_riders() const;
     void send(const RideGroup& group, DueRides rides);
@@ -198,7 +203,7 @@ private:
     std::string upload(
         const std::string& id,
         const std::vector<tools::ImportedRecord>& records,
-        const std::string& region,
+        const RideGroup& group,
         const ledger::BatchHeader& header
     ) const;
     void revoke(const std::string& batch, std::span<const DueRide> rides);
@@ -210,22 +215,16 @@ private:
     Gateway& gateway_;
     Database& db_;
     RideRulesPtr rules_;
-    tools::RecordMaker maker_;
+    std::optional<RideEvaluator> maker_;
+    EarningPeriods periods_;
+    Resends resends_;
+    std::set<std::string> unrevocable_;  // tags of records that count nothing
     bool is_complete_ = true;
 };
 
 // A batch with one of the due rides was submitted after that ride ended.
 void RideRun::adopt_batches(TimeS since) {
-    constexpr TimeS tolerance_s = 300;
-    tools::Remote remote(gateway_.node().options());  // without a credential, the list is cheaper
-    remote.retry_rate_limited();
-    const std::string list = fmt::format(
-        "/v1/activities?provider={}&from={}",
-        gateway_.member(),
-        std::max<TimeS>(since - tolerance_s, 0) * ms_per_s
-    );
-    for (const JsonValue& each : remote.get_list(list)) {
-        const client::Batch batch = client::read_batch(each, gateway_.node().rules());
+    for (const client::Batch& batch : batches_since(gateway_, since)) {
         const std::string& id = batch.id;
         if ((batch.state == "submitted" || batch.state == "issued") &&
             slug_of(batch.methodology) == slug_of(rules_->methodology.ref) &&
@@ -286,8 +285,55 @@ std::set<std::pair<std::string, Day>> RideRun::heavy_riders() const {
     return heavy;
 }
 
+void RideRun::load_rules() {
+    maker_.reset();
+    rules_ = gateway_.state<RideSetup>().rules(gateway_);
+    maker_.emplace(rules_->import, rules_->versions, rules_->factors);
+}
+
+EarningPeriods RideRun::read_periods() const {
+    tools::Remote remote(gateway_.node().options());
+    remote.retry_rate_limited();
+    return {remote, *rules_->header.programme, rules_->kept_since()};
+}
+
+void RideRun::send_in_passes() {
+    constexpr int passes_max = 5;
+    for (int pass = 0; pass < passes_max && !send_all(); ++pass) {
+    }
+}
+
+// After a crash, the next run finds these rides unchanged, and then finds their room again.
+void RideRun::resend(Resends resends) {
+    resends_ = std::move(resends);
+    db_.transaction([&] {
+        for (const auto& [tag, expected] : resends_) {
+            db_.run("UPDATE rides SET state = 'new' WHERE tag = $1 AND state = 'issued'", {tag});
+        }
+    });
+    send_in_passes();
+    db_.transaction([&] {
+        for (const auto& [tag, expected] : resends_) {
+            db_.run(
+                "UPDATE rides SET capped = $2 WHERE tag = $1 AND state = 'sent'", {tag, expected}
+            );
+        }
+    });
+}
+
+// A correction keeps its batch's terms, so such a ride is revoked and sent anew, if that is
+// possible.
+bool RideRun::changes_terms(const Row& row, const ledger::Record& wanted) const {
+    const std::string& tag = row.text("tag");
+    return periods_.start_of(ride_record(tag, row.text("counted")).end) !=
+               periods_.start_of(wanted.end) &&
+           rules_->days_left(wanted.start, wanted.end) >= 1 && !unrevocable_.contains(tag);
+}
+
 bool RideRun::send_all() {
     is_complete_ = true;
+    load_rules();
+    periods_ = read_periods();
     const ledger::Methodology& methodology = rules_->methodology;
     const std::size_t line_bytes =
         320 + 22 * methodology.inputs.size() + 6 * methodology.keys.size();
@@ -295,6 +341,7 @@ bool RideRun::send_all() {
         std::min(ledger::batch_records_max, (ledger::ndjson_bytes_max - 65'536) / line_bytes);
     const auto heavy = heavy_riders();
     std::map<RideGroup, DueRides> open;
+    std::set<Day> uncovered;
     for (std::optional<SqlValues> after = SqlValues{0, ""}; after && !gateway_.is_stopping();) {
         std::map<std::string_view, DueRides> settled;
         for (const Row& row : db_.all(
@@ -312,7 +359,8 @@ bool RideRun::send_all() {
                 forget_rides(db_, row.text("link"), row.integer("erased"));
                 continue;
             }
-            if (ride.wanted == row.text("counted")) {
+            const bool has_room = resends_.contains(ride.tag) && !row.is_null("live");
+            if (ride.wanted == row.text("counted") && !(has_room && is_counted)) {
                 settled[is_counted ? "issued" : "cancelled"].push_back(std::move(ride));
                 continue;
             }
@@ -322,18 +370,31 @@ bool RideRun::send_all() {
                     is_complete_ = is_complete_ && !is_counted;
                     continue;
                 }
-                const ledger::Record record = ride_record(ride.tag, ride.wanted);
+                tools::ImportedRecord made;
+                const ledger::Record& record = made.record = ride_record(ride.tag, ride.wanted);
                 if (!is_counted && rules_->days_left(record.start, record.end) < 0) {
                     settled["too_late"].push_back(std::move(ride));
                     continue;
                 }
-                group.region = record.region;
-                group.month = civil_from_day(counted_day(methodology, record.start, record.end));
-                group.month.day = 1;
-                group.is_resent = !is_counted && !row.is_null("batch");
-                group.is_heavy = heavy.contains(
-                    {record.account.hex(), local_day(record.end, methodology.utc_offset_minutes)}
-                );
+                const Day day = counted_day(methodology, record.start, record.end);
+                const auto documents = maker_->evaluate(made);
+                if (!documents) {
+                    uncovered.insert(day);
+                    continue;
+                }
+                if (!is_counted || !changes_terms(row, record)) {
+                    group.region = record.region;
+                    group.month = civil_from_day(day);
+                    group.month.day = 1;
+                    group.documents = *documents;
+                    group.terms = periods_.start_of(record.end);
+                    group.is_resent = !is_counted && !row.is_null("batch");
+                    group.is_heavy =
+                        !has_room && heavy.contains(
+                                         {record.account.hex(),
+                                          local_day(record.end, methodology.utc_offset_minutes)}
+                                     );
+                }
             }
             DueRides& rides = open[group];
             rides.push_back(std::move(ride));
@@ -347,6 +408,17 @@ bool RideRun::send_all() {
     }
     for (auto& [group, rides] : open) {
         send(group, std::move(rides));
+    }
+    if (!uncovered.empty()) {
+        gateway_.alarm(
+            "factor_missing",
+            "",
+            tr("rides of {} to {} wait, because no factor set that the gateway may use covers "
+               "them. "
+               "The governors must publish one before their deadline",
+               to_text(civil_from_day(*uncovered.begin())),
+               to_text(civil_from_day(*uncovered.rbegin())))
+        );
     }
     need(!gateway_.is_stopping(), 503, "stopping", tr("the gateway is stopping"));
     return is_complete_;
@@ -398,22 +470,41 @@ bool RideRun::keep_correctable(const client::Batch& old, DueRides& rides) {
 std::string RideRun::upload(
     const std::string& id,
     const std::vector<tools::ImportedRecord>& records,
-    const std::string& region,
+    const RideGroup& group,
     const ledger::BatchHeader& header
 ) const {
     tools::BatchDraft draft;
-    draft.region = region;
+    draft.region = group.region;
     draft.imported = {records.front()};  // it names the corrected batch
     for (const tools::ImportedRecord& each : records) {
         draft.records.push_back(each.record);
     }
     tools::draw_salts(draft.records);
-    const ledger::BatchHeader complete = header_of(draft, rules_->import, header);
+    const ledger::BatchHeader complete =
+        header_of(draft, maker_->documents(group.documents), header);
     std::string lines = gateway_.node().command(id, client::submit_batch(complete));
     for (const ledger::Record& record : draft.records) {
         append_text(lines += '\n', record);
     }
     return lines;
+}
+
+// Whether the refusal reveals a version of the programme, or a withdrawal of the methodology, that
+// this pass did not know.
+bool RideRun::needs_new_plan(const Answer& refusal, const RideGroup& group) {
+    if (text_of(refusal.json, "reason") == "rate_changes") {
+        return read_periods() != periods_;
+    }
+    if (refusal.code() != "methodology_not_valid") {
+        return false;
+    }
+    const std::string& ref = maker_->documents(group.documents).methodology->ref;
+    if (!gateway_.marked(withdrawal_mark(ref))) {
+        gateway_.mark(withdrawal_mark(ref), "");
+        gateway_.state<RideSetup>().invalidate();
+    }
+    // A second refusal of that version is an alarm, once the rules are up to date.
+    return gateway_.state<RideSetup>().rules(gateway_)->withdrawn != rules_->withdrawn;
 }
 
 void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, DueRides rides) {
@@ -423,7 +514,7 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
         tools::ImportedRecord& made = records.emplace_back();
         made.record = ride_record(ride.tag, ride.wanted);
         made.corrects = CommandId::from_hex(group.old_batch);
-        maker_.evaluate(made);  // sets `required`; the dry run names what is wrong
+        maker_->evaluate(made);  // sets `required`; the dry run names what is wrong
     }
     const auto drop = [&](const auto& is_dropped) {
         std::size_t kept = 0;
@@ -446,7 +537,7 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
     bool has_searched = false;
     while (!rides.empty() && !gateway_.is_stopping()) {
         const std::string id = tools::new_id(now() * ms_per_s).hex();
-        std::string body = upload(id, records, group.region, header);
+        std::string body = upload(id, records, group, header);
         const Answer tried = try_out(target, body);
         const std::size_t index = std::min(number_of(tried.json, "index"), rides.size() - 1);
         const auto unqualified =
@@ -475,13 +566,16 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
             restate({&rides[index], 1}, "wrong");
             drop([&](std::size_t i) { return i == index; });
         } else if (!tried.ok()) {
+            if (needs_new_plan(tried, group)) {
+                throw RidesChanged{};
+            }
             alarm_refusal(tried);
             return;
         } else if (std::cmp_greater(ineligible(tried), unqualified) &&
                    !std::exchange(has_searched, true)) {
             tools::ClosedAccounts closed;
             closed.search(records, [&](const std::vector<tools::ImportedRecord>& part) {
-                const Answer answer = try_out(target, upload(id, part, group.region, header));
+                const Answer answer = try_out(target, upload(id, part, group, header));
                 return answer.ok() ? std::optional(ineligible(answer)) : std::nullopt;
             });
             std::set<UserId> accounts;
@@ -516,7 +610,7 @@ void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
     std::vector<SqlValues> tags;
     for (const DueRide& ride : rides) {
         records.push_back(static_cast<std::uint32_t>(ride.n));
-        tags.push_back({ride.tag});
+        tags.push_back({ride.tag, ride.wanted});
     }
     const std::string id = tools::new_id(now() * ms_per_s).hex();
     const client::ActivityRevoke revocation{
@@ -524,19 +618,29 @@ void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
     };
     std::string body = gateway_.node().command(id, revocation.draft());
     const Answer tried = try_out("/v1/commands", body);
+    // The next pass sends those that are still wanted.
+    is_complete_ = is_complete_ && std::ranges::all_of(rides, [](const DueRide& ride) {
+                       return ride.wanted.empty();
+                   });
     if (tried.code() == "index_invalid" && rides.size() > 1) {
         revoke(batch, rides.first(rides.size() / 2));
         revoke(batch, rides.subspan(rides.size() / 2));
     } else if (tried.code() == "index_invalid" || tried.code() == "batch_state") {
-        restate(rides, "cancelled");
+        for (const DueRide& ride : rides) {
+            if (ride.wanted.empty()) {
+                restate({&ride, 1}, "cancelled");
+            } else {
+                unrevocable_.insert(ride.tag);
+            }
+        }
     } else if (!tried.ok()) {
         alarm_refusal(tried);
     } else {
         const auto claim = [&] {
             const std::vector<Row> claimed = run_in_bulk(
                 db_,
-                "UPDATE rides SET state = 'revoking' WHERE tag IN ({}) AND state || '' = 'new'"
-                " AND wanted IS NULL RETURNING tag",
+                "UPDATE rides SET state = 'revoking' FROM (VALUES {}) AS v WHERE tag = v.column1"
+                " AND state || '' = 'new' AND COALESCE(wanted, '') = v.column2 RETURNING tag",
                 {},
                 tags
             );
@@ -661,22 +765,28 @@ void send_due_rides(Gateway& gateway) {
     follow_ride_verdicts(gateway);
     const auto oldest =
         db.one("SELECT ended FROM rides WHERE state = 'new' ORDER BY ended LIMIT 1");
-    if (!oldest) {
-        return;
+    RideSetup& setup = gateway.state<RideSetup>();
+    setup.invalidate();
+    RideRun run(gateway);
+    if (oldest) {
+        learn_endings(gateway);
+        run.adopt_batches(oldest->integer("ended"));
+        follow_ride_verdicts(gateway);
     }
-    learn_endings(gateway);
-    RideRun run(gateway, gateway.state<RideSetup>().rules(gateway));
-    run.adopt_batches(oldest->integer("ended"));
-    follow_ride_verdicts(gateway);
-    constexpr int passes_max = 5;
-    for (int pass = 0; pass < passes_max && !run.send_all(); ++pass) {
+    learn_charges(gateway, *setup.rules(gateway));
+    if (oldest) {
+        run.send_in_passes();
+    }
+    if (Resends resends = find_resends(db, *setup.rules(gateway)); !resends.empty()) {
+        learn_endings(gateway);
+        run.resend(std::move(resends));
     }
 }
 
 void delete_old_rides(Gateway& gateway) {
     const RideRulesPtr rules = gateway.state<RideSetup>().rules(gateway);
-    const std::int64_t report_days = rules->methodology.report_within_days + 1;
-    const TimeS before = now() - std::max(rules->correction_days, report_days) * tools::day_s;
+    const std::int64_t report_days = rules->versions.front().report_within_days + 1;
+    const TimeS before = rules->kept_since();
     Database& db = gateway.db();
     while (!gateway.is_stopping() &&
            db.run(

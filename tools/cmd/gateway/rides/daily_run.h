@@ -1,6 +1,8 @@
 // Reconciles the ledger with the table `rides`: it submits new rides in batches by district and
 // month, changed ones as atomic corrections of their old batches, revokes cancelled ones, and
-// applies the verdicts. Every command gets a dry run, and enters the outbox in the transaction that
+// applies the verdicts. A batch has one factor set and one version of methodology and earning
+// terms (ride_documents.h). Rides that a cap has cut are resent when there is room again
+// (capped_rides.h). Every command gets a dry run, and enters the outbox in the transaction that
 // claims its rides. So a crash at any point sends no ride twice. After a restored backup, the run
 // adopts the batches that the database has forgotten. Memory is bounded by the open batches.
 

@@ -77,17 +77,20 @@ std::tuple<std::string, TimeS, TimeS> ride_times_key(const std::string& link, co
     return {link, ride.end, ride.start};
 }
 
+tools::ImportRules ending_by_now(tools::ImportRules rules) {
+    rules.latest_end = now() + ride_clock_tolerance_s;
+    return rules;
+}
+
 }  // namespace
 
 RideIntake::RideIntake(Gateway& gateway, RideRulesPtr rules, From from, Report report)
     : gateway_(gateway),
       rules_(std::move(rules)),
-      import_(rules_->import),
-      maker_(import_),
+      import_(ending_by_now(rules_->import)),
+      maker_(import_, rules_->versions, rules_->factors),
       from_(from),
-      report_(std::move(report)) {
-    import_.latest_end = now() + ride_clock_tolerance_s;
-}
+      report_(std::move(report)) {}
 
 void RideIntake::add(tools::SourceRow row, bool reinstates) {
     Reported ride{.row = std::move(row), .reinstates = reinstates, .card = {}, .tag = {}};

@@ -66,7 +66,7 @@ private:
     Gateway& gateway_;
     RideRulesPtr rules_;
     tools::ImportRules import_;
-    tools::RecordMaker maker_;
+    RideEvaluator maker_;
     From from_;
     Report report_;
 

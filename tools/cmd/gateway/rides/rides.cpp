@@ -2,6 +2,7 @@
 // from a request or from the inbox, and daily_run.h takes them to the ledger. The deadline of an
 // event key and a day without rides are alarms, because nothing else would fail in time.
 
+#include "ledger/base/rules.h"
 #include "tools/cmd/gateway/links/links.h"
 #include "tools/cmd/gateway/ride_data/ride_table.h"
 #include "tools/cmd/gateway/rides/daily_run.h"
@@ -234,6 +235,12 @@ void add_rides(Gateway& gateway, FieldReader& in) {
         // Only a warning, because links and the other parts work without the key.
         if (rules->event_key(now(), now()) == nullptr) {
             log(tr("warning: {}", event_key_lack(civil_from_day(today()).year))
+                    .in(gateway.language()));
+        }
+        if (const std::uint64_t version = gateway.node().rules(); !settle_shortfalls(version)) {
+            log(tr("warning: under rules {}, points that were spent are paid again if their ride "
+                   "is cancelled and reported again. Rules 5 prevent that",
+                   version)
                     .in(gateway.language()));
         }
         const std::string& programme = setup.settings.programme;
