@@ -103,3 +103,90 @@ export class Books {
     Object.assign(this, { keptGrams: this.keptGrams + this.issuedIn(''), trips: [], allocations: [] });
   }
 }
+
+/** One account's points under rules 5, from "Points" and "Shortfall" in docs/rules.md. Days are numbers. */
+export class Purse {
+  /** Each has points, its last day, and while it is pending the day `from`. Oldest first. */
+  lots = [];
+  shortfall = 0;
+  held = 0;
+  /** Net of refunds. */
+  spent = 0;
+  /** Less those that a revocation has used up. */
+  expired = 0;
+  granted = 0;
+
+  /** `terms` has delay_days, validity_days and refund_grace_days. */
+  constructor(terms, today) {
+    Object.assign(this, { terms, today });
+  }
+
+  #lotsIn = (isPending) => this.lots.filter(({ from }) => Boolean(from) === isPending).sort((a, b) => a.last - b.last);
+  available = () => sum(this.#lotsIn(false).map(({ points }) => points));
+  pending = () => sum(this.#lotsIn(true).map(({ points }) => points));
+
+  /** Returns the parts that it took. */
+  #take(points, lots) {
+    return lots.map((lot) => {
+      const taken = Math.min(lot.points, points);
+      points -= taken;
+      lot.points -= taken;
+      return { points: taken, last: lot.last };
+    });
+  }
+
+  #receive({ points, last }) {
+    const settled = Math.min(points, this.shortfall);
+    this.shortfall -= settled;
+    this.lots.push({ points: points - settled, last });
+  }
+
+  /** An award, or if negative a loss. */
+  change(points) {
+    const [from, last] = [this.today + this.terms.delay_days, this.today + this.terms.validity_days];
+    if (points >= 0) return from > this.today ? this.lots.push({ points, last, from }) : this.#receive({ points, last });
+    const taken = this.#take(-points, [...this.#lotsIn(false), ...this.#lotsIn(true)].reverse());
+    const rest = -points - sum(taken.map((part) => part.points));
+    this.shortfall += Math.max(0, rest - this.expired);
+    this.expired = Math.max(0, this.expired - rest);
+  }
+
+  /** A grant, or if negative its revocation. */
+  grant(points) {
+    this.granted += points;
+    this.change(points);
+  }
+
+  /** Returns the parts of the purchase, for the next three methods. */
+  reserve(points) {
+    this.held += points;
+    return this.#take(points, this.#lotsIn(false));
+  }
+
+  /** REQUIRES: it is still the day of the reservation. */
+  release(parts) {
+    this.held -= sum(parts.map(({ points }) => points));
+    for (const part of parts) this.#receive(part);
+  }
+
+  confirm(parts) {
+    const points = sum(parts.map((part) => part.points));
+    this.held -= points;
+    this.spent += points;
+  }
+
+  refund(parts, points) {
+    this.spent -= points;
+    for (const part of this.#take(points, parts.toReversed()).reverse()) {
+      this.#receive({ ...part, last: part.last < this.today ? this.today + this.terms.refund_grace_days : part.last });
+    }
+  }
+
+  nextDay() {
+    this.today++;
+    const due = this.lots.filter(({ from }) => from === this.today);
+    this.expired += sum(this.lots.filter(({ last }) => last < this.today).map(({ points }) => points));
+    this.lots = this.lots.filter((lot) => lot.last >= this.today && !due.includes(lot));
+    for (const lot of due) this.#receive(lot);
+  }
+}

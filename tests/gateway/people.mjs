@@ -125,7 +125,7 @@ export async function submit(accounts, metres, { endMs = Date.now(), methodology
       ...changes,
     }),
   );
-  const documentOf = async (kind) => (await city.get(`/v1/${kind}`)).data.find(({ ref }) => ref === methodologyRef || ref.startsWith('public-factors'));
+  const documentOf = async (kind) => (await city.get(`/v1/${kind}`)).data.find(({ ref, superseded }) => ref === methodologyRef || (ref.startsWith('public-factors') && !superseded));
   const [methodology, factors] = [await documentOf('methodologies'), await documentOf('factors')];
   const body = {
     ...{ provider: 'metro', scheme: 'sz-ph', programme: 'green-points', rank: 'operator', region: '440300', corrects: null },

@@ -1,6 +1,6 @@
 // Runs test files in one process and on one city (tests/end_to_end/gateway.sh).
 //
-//     node run.mjs [NAME…]       NAME.test.mjs, by default all but wallet_app and grants; or NAME itself if it ends in .mjs
+//     node run.mjs [NAME…]       NAME.test.mjs, by default all but those of `apart`; or NAME itself if it ends in .mjs
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { city } from './city.mjs';
@@ -16,8 +16,9 @@ if (names[0]?.endsWith('.mjs')) {
 }
 
 const { after, describe, test } = await import('node:test');
-// These move the clock past the deadlines of samples and tokens, so gateway.sh gives each its own city.
-const apart = ['wallet_app.test.mjs', 'grants.test.mjs'];
+// These move the clock past the deadlines of samples and tokens, or change what rides earn. gateway.sh gives them
+// cities of their own.
+const apart = ['documents', 'grants', 'points', 'wallet_app'].map((name) => `${name}.test.mjs`);
 const all = fs.readdirSync(here).filter((file) => file.endsWith('.test.mjs') && !apart.includes(file)).sort();
 const files = names.length ? names.map((name) => `${name}.test.mjs`) : all;
 
