@@ -259,8 +259,8 @@ void RideRun::adopt(const std::string& id) {
         if (!run_in_bulk(db_, sql, {id}, rows).empty()) {
             db_.run(
                 "INSERT INTO ride_batches (id, state, is_own, sent_at)"
-                " VALUES ($1, 'submitted', 0, $2) ON CONFLICT (id) DO UPDATE SET state = "
-                "'submitted'",
+                " VALUES ($1, 'submitted', 0, $2) ON CONFLICT (id) DO UPDATE"
+                " SET state = 'submitted', leaves = 0",
                 {id, now()}
             );
         }
