@@ -4,6 +4,7 @@
 #include "tests/ledger/methodology_support.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 // Tests the documents that ship with the product (packs/README.md).
@@ -23,12 +24,20 @@ const std::vector<std::string> shipped = {
     "second-hand",
     "shared-bike-jjj",
     "walking-jjj",
+    "grant",
+    "bus-shenzhen-2",
+    "ev-driving-2",
+    "household-electricity-3",
+    "metro-shenzhen-2",
+    "second-hand-2",
+    "shared-bike-jjj-2",
+    "walking-jjj-2",
 };
-const std::vector<std::string> shipped_programmes = {"green-points", "ride-points"};
+const std::vector<std::string> shipped_programmes = {"city-points", "green-points", "ride-points"};
 
 // A set with the factors that the test vectors of a methodology state.
 FactorSet factors_for(const std::string& methodology) {
-    const char* const name = methodology.ends_with("-gb") ? "factors-gb.json" : "factors-3.json";
+    const char* const name = methodology.ends_with("-gb") ? "factors-gb.json" : "factors-4.json";
     auto set = read_factor_set(read_file(packs() / name));
     EXPECT_TRUE(set) << set.error().detail << set.error().pointer;
     return set ? std::move(*set) : FactorSet{};
@@ -49,16 +58,18 @@ TEST(Packs, EveryShippedDocumentIsListedHere) {
     }
     std::set<std::string> expected(shipped.begin(), shipped.end());
     expected.insert(shipped_programmes.begin(), shipped_programmes.end());
-    expected.insert({"factors", "factors-2", "factors-3", "factors-gb", "factors-gb-2"});
+    expected.insert({"factors", "factors-2", "factors-3", "factors-4", "factors-gb", "factors-gb-2"}
+    );
     EXPECT_EQ(found, expected);
 }
 
 TEST(Packs, EveryMethodologyPassesItsTestVectors) {
     for (const std::string& name : shipped) {
         const Methodology methodology = shipped_methodology(name);
-        const bool is_second = name.ends_with("-2");
+        const bool is_later = name.ends_with("-2") || name.ends_with("-3");
         EXPECT_EQ(
-            methodology.ref, is_second ? name.substr(0, name.size() - 2) + "@2" : name + "@1"
+            methodology.ref,
+            is_later ? name.substr(0, name.size() - 2) + "@" + name.back() : name + "@1"
         );
         EXPECT_EQ(methodology.report_within_days, 31);
         EXPECT_EQ(methodology.settle_days, 0);
@@ -114,7 +125,10 @@ TEST(Packs, TestVectorsUseTheFactorsOfTheShippedSet) {
 // A new version has all rows of the one before, so that old records give the same grams.
 TEST(Packs, ANewVersionOfFactorsKeepsTheOldOnes) {
     const std::vector<std::pair<std::string, std::string>> versions = {
-        {"factors", "factors-2"}, {"factors-2", "factors-3"}, {"factors-gb", "factors-gb-2"}
+        {"factors", "factors-2"},
+        {"factors-2", "factors-3"},
+        {"factors-3", "factors-4"},
+        {"factors-gb", "factors-gb-2"}
     };
     for (const auto& [old_name, new_name] : versions) {
         const auto before = read_factor_set(read_file(packs() / (old_name + ".json")));
@@ -139,6 +153,57 @@ TEST(Packs, AMethodologyFindsTheSetWithItsFactors) {
     EXPECT_FALSE(has_factors_for(*china, shipped_methodology("ev-session-gb")));
     EXPECT_FALSE(has_factors_for(*china, shipped_methodology("household-electricity-2")));
     EXPECT_TRUE(has_factors_for(*regions, shipped_methodology("household-electricity-2")));
+}
+
+// Providers cannot resend each other's rides, so no two activities may share a cap.
+TEST(Packs, EachActivityHasItsOwnCapsPerAccount) {
+    using GramsByWindow = std::map<CapWindow, Amount>;
+    const GramsByWindow usual = {{CapWindow::day, 5'000}, {CapWindow::month, 100'000}};
+    const std::map<std::string, GramsByWindow> expected = {
+        {"bus-shenzhen-2", usual},
+        {"ev-driving-2", usual},
+        {"household-electricity-3", usual},
+        {"metro-shenzhen-2", usual},
+        {"second-hand-2", {{CapWindow::month, 100'000}}},
+        {"shared-bike-jjj-2", usual},
+        {"walking-jjj-2", {{CapWindow::day, 1'040}}},
+    };
+    std::map<std::string, std::string> user_of_group;
+    for (const auto& [name, limits] : expected) {
+        const Methodology methodology = shipped_methodology(name);
+        GramsByWindow found;
+        for (const Cap& cap : methodology.caps) {
+            EXPECT_EQ(cap.per, CapPer::account) << name;
+            EXPECT_EQ(user_of_group.emplace(cap.group, name).first->second, name);
+            found[cap.window] = cap.micrograms.value_or(0) / 1'000'000;
+        }
+        EXPECT_EQ(found, limits) << name;
+        EXPECT_TRUE(std::ranges::all_of(methodology.factors, &FactorBinding::latest)) << name;
+    }
+}
+
+TEST(Packs, OneSetPaysTheOldAndTheNewFactorAcrossAChange) {
+    std::string text = read_file(packs() / "factors-4.json");
+    text.insert(
+        text.find(R"({"row":"sz-metro")"),
+        R"({"row":"sz-metro-2027","quantity":"reduction.transport",)"
+        R"("where":{"region":"440300","mode":"metro"},"year":2027,"unit":"ug/m","value":"40000",)"
+        R"("rounded":"exact","gas":"CO2","published":"invented","valid_from":"2027-07-01",)"
+        R"("valid_to":null,"source":"sz-transit","status":"verified"},)"
+    );
+    const auto set = read_factor_set(text);
+    ASSERT_TRUE(set) << set.error().detail;
+    const Methodology metro = shipped_methodology("metro-shenzhen-2");
+    Evaluator evaluator(metro, *set);
+    const auto grams_on = [&](const Date& date) {
+        const std::array<Amount, 1> metres = {10'000};
+        const auto ride =
+            evaluator.evaluate({.inputs = metres, .keys = {}, .day = day_from_civil(date)});
+        return ride ? ride->micrograms / 1'000'000 : -1;
+    };
+    EXPECT_EQ(grams_on({2027, 6, 30}), 467);
+    EXPECT_EQ(grams_on({2027, 7, 1}), 400);
+    EXPECT_EQ(grams_on({2028, 1, 1}), 400);
 }
 
 TEST(Packs, MadeUpNumbersAreLabelled) {

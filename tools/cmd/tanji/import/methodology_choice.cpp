@@ -33,6 +33,23 @@ constexpr auto activity_kinds = std::to_array<ActivityKind>({
     {"ev.day", "days of electric vehicles"},
 });
 
+// A preview without a node takes these packs only by name or for want of another, so that it gives
+// the results of release 0.3.0.
+constexpr auto later_packs = std::to_array<std::string_view>({
+    "bus-shenzhen@2",
+    "ev-driving@2",
+    "grant@1",
+    "household-electricity@3",
+    "metro-shenzhen@2",
+    "public-factors-core@4",
+    "second-hand@2",
+    "shared-bike-jjj@2",
+    "walking-jjj@2",
+});
+int preference_of(std::string_view ref) {
+    return std::ranges::count(later_packs, ref) > 0 ? 0 : version_of(ref);
+}
+
 constexpr int of_column = 3;  // a word in the name of a column says more than one in a cell
 constexpr std::size_t values_read = 200;
 
@@ -208,6 +225,9 @@ ledger::Methodology choose_methodology(
 std::vector<ledger::Methodology> shipped_methodologies() {
     std::vector<ledger::Methodology> newest;
     for (ledger::Methodology& each : all_methodologies()) {
+        if (preference_of(each.ref) == 0) {
+            continue;
+        }
         const auto same = std::ranges::find_if(newest, [&](const ledger::Methodology& other) {
             return slug_of(other.ref) == slug_of(each.ref);
         });
@@ -235,7 +255,7 @@ ledger::FactorSet shipped_factors(const ledger::Methodology& methodology) {
     for (const BuiltinMap& document : ready_documents()) {
         auto read = ledger::read_factor_set(document.text);
         if (read && ledger::has_factors_for(*read, methodology) &&
-            (!newest || version_of(read->ref()) > version_of(newest->ref()))) {
+            (!newest || preference_of(read->ref()) > preference_of(newest->ref()))) {
             newest = *std::move(read);
         }
     }
