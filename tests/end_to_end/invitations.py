@@ -80,7 +80,7 @@ def plans():
     assert refused("invite", "the example's origin").count("\n") == 4, "the template has no other fault"
     for old, new, says in [
         ('["few-voters"]', "[]", "few-voters: with fewer than three"),
-        ('"metro-shenzhen"', '"bike-demo"', "demo-methodology"),
+        ('"metro-shenzhen", "metro-shenzhen-2"', '"bike-demo"', "demo-methodology"),
         ("", "k_anonymity = 3\n", "small-k"),
         ("", "history_days = 100\n", "short-history"),
         ('"operator"]', '"operator", "provider"], carrier = "X"', "own-registrar"),
@@ -110,17 +110,17 @@ def plans():
         ("", "recovery_day = 2\n", "/recovery_day"),
         ("", "recovery_days = -1\n", "/recovery_days"),
         ("Shenzhen Trial", "\\u001b[2J", "/name_en"),
-        ('"metro-shenzhen"', '"household-electricity"', "no meter readings"),
+        ('"metro-shenzhen", "metro-shenzhen-2"', '"household-electricity"', "no meter readings"),
         ("深圳试点", " ", "name_zh is missing"),
         ('["merchant"]', "[]", "/members/cafe/roles"),
         ("深圳市", "北京市", "does not apply"),
         ("log.example", "https://log.example", "origin must be"),
         ('"sz-ph"', "“sz-ph”", "plan.toml, line 5"),
-        ('["factors"]', '["factors-2"]', "earlier versions"),
-        ('["factors"]', '["factors-gb"]', "has the factors of"),
-        ("green-points", "ride-points", "no member ev"),
-        ("green-points", "factors", "version 1 of a points programme"),
-        ("green-points", "blue-points", "neither a built-in pack"),
+        ('"factors", ', "", "earlier versions"),
+        (', "factors-4"', "", "has the factors of metro-shenzhen@2"),
+        ("", 'programme = "ride-points"\n', "no member ev"),
+        ("", 'programme = "factors"\n', "version 1 of a points programme"),
+        ("", 'programme = "blue-points"\n', "neither a built-in pack"),
     ]:
         plan(old, new)
         refused("invite", says)
@@ -181,7 +181,7 @@ def invitations():
 
 def approvals():
     before = files()
-    assert "每积分价值 0.01 元" in refused("approve founding.json --dir city --lang zh", "未签署")
+    assert "每积分价值 0.0001 元" in refused("approve founding.json --dir city --lang zh", "未签署")
     refused(approve("nowhere"), "join first")
     assert files() == before
     refused(f"approve {changed('founding.json', 'SZMC', 'XX')} --yes --dir city", "was changed")
@@ -317,6 +317,7 @@ def import_beside_the_gateway():
     keys = [f"--event-key={key}" for key in Path("metro/gateway/event-keys").glob("*.hex")]
     size = get("ledger")["size"]
     words = ("tanji import day.csv --map metro/gateway/rides.toml --account-salt metro/member/salt.hex --yes "
+             "--methodology metro-shenzhen@2 "
              f"--key metro/member/metro.key --open-accounts --node http://127.0.0.1:{PORTS['8400']}")
     said = subprocess.run(words.split() + keys, capture_output=True, text=True).stderr
     assert "gateway's inbox instead" in said and "with --operator-key" in said, said
@@ -362,7 +363,7 @@ def late_launches():
         set_clock(day)
         with subprocess.Popen("tanjid start -c city/node.toml --set log.level=error".split() + RATE) as node:
             try:
-                found(LAUNCH + " --timeout 600", "methodology.publish metro-shenzhen@1")
+                found(LAUNCH + " --timeout 600", "methodology.withdraw metro-shenzhen@1")
                 sizes.add(get("ledger")["size"])
                 assert get("schemes")["data"][0]["recovery_days"] == 1
                 for member in MEMBERS[:3]:

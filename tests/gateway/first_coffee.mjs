@@ -53,8 +53,8 @@ try {
   await page.click('[data-redeem]');
   console.log(await page.textContent('[data-code]'));
   await shows(page, '[data-ended=certified]');
-  await shows(page, '[data-balance=green-points]', /^360$/);
-  console.log(await page.textContent('[data-balance=green-points]'));
+  await shows(page, '[data-balance=city-points]', /^360$/);
+  console.log(await page.textContent('[data-balance=city-points]'));
 } catch (error) {
   console.error(error, page.url(), await page.innerText('body'), faults);
   process.exitCode = 1;

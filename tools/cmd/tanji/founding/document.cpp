@@ -3,6 +3,7 @@
 #include "ledger/governance/terms.h"
 #include "ledger/log/checkpoint.h"
 #include "ledger/state/execution/parsed_command.h"
+#include "tools/cmd/tanji/founding/costs.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/commands.h"
@@ -55,11 +56,43 @@ Json scheme_of(const Plan& plan) {
     });
 }
 
+// Version 2 of scheme.publish, which a genesis file cannot express.
+Json grant_scheme_of(const Plan& plan) {
+    const std::string registrar = plan.with_role("registrar").front();
+    return json_object({
+        {"scheme", plan.grant_scheme()},
+        {"title", bilingual({"Bonus points", "赠送积分"})},
+        {"authority", plan.member(registrar).name.chinese},
+        {"issues", "grants"},
+        {"accepts", std::array{"platform-rule"}},
+        {"reserve_ppm", 0},
+        {"correction_days", field(plan.json, "correction_days")},
+        {"obligation_days", 90},
+        {"registrar", registrar},
+        {"recovery_days", field(plan.json, "recovery_days")},
+    });
+}
+
+// Version 2 of programme.publish.
+Json budgeted_programme(const Plan& plan) {
+    const Json budgets = json_array(plan.terms.budgets, [](const ledger::GrantBudget& each) {
+        return json_object(
+            {{"member", each.member},
+             {"day", json_amount(each.day)},
+             {"month", json_amount(each.month)}}
+        );
+    });
+    return Json(plan.programme).add("earns_from", nullptr).add("budgets", budgets);
+}
+
 Json member_of(
     const Plan& plan, const PlannedMember& member, const PublicKey& key, const Json& time
 ) {
     std::map<std::string, std::set<std::string>> scopes;
     scopes["registrar"] = {plan.json.text_in("scheme")};
+    if (plan.has_grants()) {
+        scopes["registrar"].insert(plan.grant_scheme());
+    }
     scopes["programme"] = {plan.programme.text_in("slug")};
     for (const ledger::Methodology& each : plan.methodologies) {
         scopes["verifier"].emplace(slug_of(each.ref));
@@ -74,6 +107,13 @@ Json member_of(
         const Json rank = role == "provider" ? Json(member.settings.at("rank")) : nullptr;
         return lasting({{"role", role}, {"scope", scopes[role]}, {"rank", rank}});
     };
+    std::vector<Json> roles;
+    std::ranges::transform(member.roles, std::back_inserter(roles), grant);
+    if (member.grants()) {
+        roles.push_back(
+            lasting({{"role", "provider"}, {"scope", std::array{"grant"}}, {"rank", "operator"}})
+        );
+    }
     const Json purposes =
         Json::raw(member.governs() ? R"(["command","governor"])" : R"(["command"])");
     return json_object({
@@ -81,7 +121,7 @@ Json member_of(
         {"name", bilingual(member.name)},
         {"region", field(plan.json, "city")},
         {"keys", std::array{lasting({{"purposes", purposes}, {"public", key}})}},
-        {"roles", json_array(member.roles, grant)},
+        {"roles", roles},
     });
 }
 
@@ -113,7 +153,7 @@ ledger::Genesis genesis_of(const Plan& plan, const JsonValue& body) {
         }
     }
     Json thresholds = json_object({});
-    for (const std::string_view action : ledger::governed_actions(closed_rules)) {
+    for (const std::string_view action : ledger::governed_actions(plan.rules())) {
         thresholds.add(
             action, action == "programme" || action == "scheme" ? "majority" : "two-thirds"
         );
@@ -124,7 +164,7 @@ ledger::Genesis genesis_of(const Plan& plan, const JsonValue& body) {
         {"origin", origin},
         {"time", field(body, "time")},
         {"suite", "ed25519-sha256"},
-        {"rules", closed_rules},
+        {"rules", plan.rules()},
         {"utc_offset_minutes", 480},
         {"members", members},
         {"draw_keys", draw_keys},
@@ -222,9 +262,11 @@ Document::Document(const JsonValue& body)
     : plan(read_plan(field(body, "plan"))),
       until(static_cast<TimeMs>(number_of(body, "until"))),
       genesis(genesis_of(plan, body)) {
-    const auto decide = [&](const std::string& type, const Json& fields, const std::string& subject
-                        ) {
-        decisions.push_back({type, fields, subject});
+    const auto decide = [&](const std::string& type,
+                            const Json& fields,
+                            const std::string& subject,
+                            std::uint64_t version = 1) {
+        decisions.push_back({type, fields, subject, version});
         unwrap(
             Exit::usage, ledger::parse_command({command(decisions.back(), 0), {}}, genesis.ledger)
         );
@@ -243,9 +285,26 @@ Document::Document(const JsonValue& body)
         decide_draft(client::publish_factors(text), plan.factors[i++].ref());
     }
     for (std::size_t i = 0; const std::string& text : words_of(plan.json, "methodologies")) {
-        decide_draft(client::publish_methodology(scheme, text), plan.methodologies[i++].ref);
+        const ledger::Methodology& each = plan.methodologies[i++];
+        decide_draft(client::publish_methodology(scheme, text), each.ref);
+        if (plan.withdraws(each)) {
+            const std::string reason = "replaced by " + plan.newest(slug_of(each.ref));
+            decide(
+                "methodology.withdraw",
+                json_object({{"methodology", each.ref}, {"reason", reason}}),
+                each.ref
+            );
+        }
     }
-    decide("programme.publish", plan.programme, plan.programme.text_in("slug"));
+    if (plan.has_grants()) {
+        const std::string grants = plan.grant_scheme();
+        decide("scheme.publish", grant_scheme_of(plan), grants, 2);
+        decide_draft(client::set_review(grants, 0), grants);
+        decide_draft(client::publish_methodology(grants, builtin_pack("grant")), "grant@1");
+        decide("programme.publish", budgeted_programme(plan), plan.terms.slug, 2);
+    } else {
+        decide("programme.publish", plan.programme, plan.terms.slug);
+    }
     if (const std::uint64_t days = number_of(plan.json, "history_days"); days > 0) {
         decide("history.set", json_object({{"days", days}}), std::to_string(days));
     }
@@ -255,13 +314,17 @@ ledger::Envelope Document::command(const Action& action, std::size_t period) con
     const std::string digest =
         sha256(genesis.ledger.view(), Json(plan.json).text() + action.type + action.body.text())
             .hex();
-    const std::uint64_t version = action.type == "key.add" ? 2 : 1;  // 2 adds a service key
+    // Half a day of margin on both sides of the period.
+    const TimeMs not_after = until - static_cast<TimeMs>(period) * period_ms + ms_per_day / 2;
+    Json body = action.body;
+    if (action.type == "methodology.withdraw") {
+        body.add("from", not_after / ms_per_s);
+    }
     const std::string payload = payload_of(
-        {.type = action.type, .version = version, .body = action.body.text()},
+        {.type = action.type, .version = action.version, .body = body.text()},
         genesis.ledger,
         *CommandId::from_hex(digest.substr(0, 32)),
-        // Half a day of margin on both sides of the period.
-        until - static_cast<TimeMs>(period) * period_ms + ms_per_day / 2,
+        not_after,
         *Salt::from_hex(digest.substr(32))
     );
     return ledger::sign_command(payload, {});
@@ -332,6 +395,9 @@ std::string Document::in_words(std::string_view language) const {
                                       : tr("sells for points")
             );
         }
+        if (member.grants()) {
+            detail(tr("gives bonus points, which need no verifier"));
+        }
         detail(member.governs() ? tr("votes on decisions") : tr("has no vote"));
         if (!member.node.empty()) {
             detail(tr("runs a node at {}, which stores all private records", member.node));
@@ -352,6 +418,14 @@ std::string Document::in_words(std::string_view language) const {
     };
     for (const ledger::Methodology& each : plan.methodologies) {
         publish(each.ref, each.title, each.digest);
+        if (plan.withdraws(each)) {
+            list("document_list", Message("    ") + tr("is withdrawn within a week of the launch"));
+        }
+    }
+    if (plan.has_grants()) {
+        const auto grant = unwrap(Exit::usage, ledger::read_methodology(builtin_pack("grant")));
+        publish(grant.ref, grant.title, grant.digest);
+        values["grant_scheme"] = plan.grant_scheme();
     }
     for (const ledger::FactorSet& each : plan.factors) {
         publish(each.ref(), each.title(), each.digest());
@@ -359,6 +433,7 @@ std::string Document::in_words(std::string_view language) const {
     for (const auto& [name, risk] : plan.risks) {
         list("risk_list", risk);
     }
+    values["costs"] = describe_costs(plan, genesis.time).in(language);
     values["city"] = region_text(values["city"]).in(language);
     values["ledger"] = genesis.ledger.hex();
     values["rules"] = std::to_string(genesis.rules);

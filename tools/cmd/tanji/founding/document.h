@@ -36,7 +36,11 @@ struct Action {
     std::string type;
     Json body;
     std::string subject;  // for people
+    std::uint64_t version = 1;
 };
+
+// The version of key.add that adds a service key.
+inline constexpr std::uint64_t service_key_version = 2;
 
 // A command expires within seven days, so members sign a copy for each period. The copies share
 // their ID, and the ledger executes at most one.
@@ -48,7 +52,8 @@ struct Document {
     // Fails unless genesis file and commands are well-formed.
     explicit Document(const JsonValue& body);
 
-    // Without signatures. Period 0 is the last. The ID depends on the whole plan.
+    // Without signatures. Period 0 is the last. The ID depends on the whole plan. A withdrawal
+    // begins when its copy expires, because the ledger refuses a time in the past.
     ledger::Envelope command(const Action& action, std::size_t period) const;
     // Fails if the document has expired.
     std::size_t period_at(TimeMs now) const;

@@ -4,6 +4,7 @@
 
 #include "tools/cmd/tanji/command/delivery.h"
 #include "tools/cmd/tanji/founding/commands.h"
+#include "tools/cmd/tanji/founding/costs.h"
 #include "tools/cmd/tanji/founding/document.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/compose.h"
@@ -88,6 +89,10 @@ void invite(CliContext& tool, const Initiator& self) {
                 "warning: {} has no login, so citizens can sign up only at its counter", member.slug
             ));
         }
+    }
+    tool.log_info(describe_costs(plan, now_ms()));
+    for (const Message& warning : plan.warnings) {
+        tool.log_info(tr("warning: {}", warning));
     }
     tool.print(
         tr("initiator's fingerprint: {}", read_signed(file, "invitation").signer_fingerprint())
@@ -255,7 +260,7 @@ void launch(CliContext& tool, const Initiator& self) {
     std::vector<Action> actions = document.decisions;
     for (const auto& [slug, approval] : approvals) {
         if (const JsonValue* request = approval.find("service_key")) {
-            actions.push_back({"key.add", *request, slug});
+            actions.push_back({"key.add", *request, slug, service_key_version});
         }
     }
     tool.node = fmt::to_string(fmt::join(document.plan.node_urls(), ","));

@@ -564,6 +564,9 @@ std::string review(const Machine& machine, const SignedFile& founding, const Doc
             tool.print(tr("changed since your invitation: {}", name));
         }
     }
+    for (const Message& warning : document.plan.warnings) {
+        tool.print(tr("warning: {}", warning));
+    }
     tool.print(tr("document's fingerprint: {}", founding.fingerprint()));
     tool.out.flush();
     if (!tool.confirm(
@@ -608,7 +611,10 @@ void approve(const CliContext& tool, const Machine& machine) {
              machine.gateway}
         );
         actions.push_back(
-            {"key.add", parsed(read_file(machine.gateway / "gateway.request.json")), slug}
+            {"key.add",
+             parsed(read_file(machine.gateway / "gateway.request.json")),
+             slug,
+             service_key_version}
         );
         approval.add("service_key", actions.back().body);
     }

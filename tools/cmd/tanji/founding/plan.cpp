@@ -20,6 +20,9 @@ namespace {
 constexpr std::size_t plan_bytes_max = 32 * 1024;  // also of each document
 constexpr std::string_view plan_defaults = R"({"k_anonymity":20,"recovery_days":1,
     "correction_days":90,"history_days":400,"issuance":"daily","accept_risks":[]})";
+constexpr std::string_view priced_programme = "city-points";
+constexpr std::uint64_t yuan_per_tonne_max = 1'000'000;
+constexpr std::uint64_t grant_yuan_max = 1'000'000'000;
 constexpr std::array<std::string_view, 2> issuances{"daily", "immediate"};
 constexpr std::array plan_roles{
     "registrar", "programme", "operator", "provider", "verifier", "merchant"
@@ -49,12 +52,36 @@ bool is_proxy_network(const std::string& text) {
     return parse_ip_prefix(text).value_or(0) > 0;
 }
 
+void require_valid(const JsonErrors& errors) {
+    if (errors.any()) {
+        fail(
+            "the plan is invalid: {}",
+            make_error(Exit::usage, errors.refusal().error()).translatable()
+        );
+    }
+}
+
 Message read_names(JsonReader& in) {
     Message name{in.text("name_en", 128), in.text("name_zh", 128)};
     if (table::trimmed(name.english).empty() || table::trimmed(name.chinese).empty()) {
         in.error(table::trimmed(name.english).empty() ? "name_en" : "name_zh", "is missing");
     }
     return name;
+}
+
+// TOML's fractions and negative numbers arrive as strings, so one message covers all mistakes.
+Amount read_yuan(JsonReader& in, const std::string& owner, const char* name, std::uint64_t max) {
+    const JsonValue* value = in.member(name);
+    const std::uint64_t* yuan = value != nullptr ? value->integer() : nullptr;
+    if (yuan == nullptr || *yuan == 0 || *yuan > max) {
+        fail(
+            "{}{} must be a whole number of yuan from 1 to {}, without quotation marks",
+            owner,
+            name,
+            max
+        );
+    }
+    return static_cast<Amount>(*yuan);
 }
 
 PlannedMember read_member(JsonReader& in, const JsonMember& json) {
@@ -85,6 +112,12 @@ PlannedMember read_member(JsonReader& in, const JsonMember& json) {
     if (json.value.find("front_proxies") != nullptr) {
         in.elements("front_proxies", 0, 256);
         member.front_proxies = words_of(json.value, "front_proxies");
+    }
+    if (json.value.find("grant_yuan_day") != nullptr ||
+        json.value.find("grant_yuan_month") != nullptr) {
+        const std::string owner = fmt::format("members.{}.", member.slug);
+        member.grant_yuan_day = read_yuan(in, owner, "grant_yuan_day", grant_yuan_max);
+        member.grant_yuan_month = read_yuan(in, owner, "grant_yuan_month", grant_yuan_max);
     }
     return member;
 }
@@ -137,9 +170,10 @@ void check_carrier(const PlannedMember& member) {
 
 void complete_provider(Plan& plan, PlannedMember& member) {
     Values& settings = member.settings;
-    settings.emplace(
-        "methodology", plan.methodologies.size() == 1 ? plan.methodologies[0].ref : ""
-    );
+    const std::string first = plan.newest(slug_of(plan.methodologies[0].ref));
+    const bool has_one = std::cmp_equal(version_of(first), plan.methodologies.size());
+    std::string& named = settings.emplace("methodology", has_one ? first : "").first->second;
+    named = named.contains('@') ? named : plan.newest(named);
     settings.emplace("rank", "operator");
     settings.emplace("map", "rides.toml");
     const auto used =
@@ -148,7 +182,7 @@ void complete_provider(Plan& plan, PlannedMember& member) {
         fail(
             "{} needs one of the plan's methodologies, such as methodology = \"{}\"",
             member.slug,
-            plan.methodologies[0].ref
+            first
         );
     }
     if (used->by_interval) {
@@ -259,6 +293,9 @@ void read_documents(Plan& plan) {
         const auto& each =
             plan.methodologies.emplace_back(unwrap(Exit::usage, ledger::read_methodology(text)));
         check_order(each.ref);
+        if (plan.has_price() && slug_of(each.ref) == "grant") {
+            fail("remove grant from methodologies: a member's grant_yuan_day adds it");
+        }
         if (!each.covers(plan.json.text_in("city"))) {
             fail("{} does not apply in {}", each.ref, region_text(plan.json.text_in("city")));
         }
@@ -283,6 +320,59 @@ void read_documents(Plan& plan) {
     }
 }
 
+ledger::Programme read_terms(const JsonValue& programme) {
+    JsonErrors errors;
+    JsonReader in(programme, "/programme", errors);
+    ledger::Programme terms = ledger::ProgrammePublish::read(in).programme;
+    in.finish();
+    require_valid(errors);
+    return terms;
+}
+
+// The rate stays, and a point gets the value that gives the plan's price.
+void adopt_price(Plan& plan) {
+    ledger::Programme& terms = plan.terms;
+    const std::uint64_t yuan = number_of(plan.json, "yuan_per_tonne");
+    const Int128 micro = Int128{yuan} * terms.rate_grams;
+    if (micro % terms.rate_points != 0 || micro / terms.rate_points > amount_max) {
+        fail(
+            "at {} yuan a tonne and {} points for {} g, a point is not worth a whole number of "
+            "micro-yuan: change yuan_per_tonne or the programme's rate",
+            yuan,
+            terms.rate_points,
+            terms.rate_grams
+        );
+    }
+    terms.currency = "CNY";
+    terms.micro_per_point = static_cast<Amount>(micro / terms.rate_points);
+    const Json clearing = json_object(
+        {{"currency", terms.currency}, {"micro_per_point", json_amount(terms.micro_per_point)}}
+    );
+    auto& fields = std::get<JsonValue::Object>(plan.programme.value);
+    std::ranges::find(fields, "clearing", &JsonMember::name)->value = parsed(clearing);
+}
+
+// Converts the budgets to points, rounding down.
+void adopt_budgets(Plan& plan) {
+    for (const PlannedMember& member : plan.members | std::views::filter(&PlannedMember::grants)) {
+        if (!plan.has_price()) {
+            fail("{}: a budget for grants needs yuan_per_tonne in the plan", member.slug);
+        }
+        const auto points = [&](Amount yuan) {
+            return yuan * 1'000'000 / plan.terms.micro_per_point;
+        };
+        if (member.grant_yuan_day > member.grant_yuan_month || points(member.grant_yuan_day) == 0) {
+            fail(
+                "{}: grant_yuan_day must buy at least one point, and not exceed grant_yuan_month",
+                member.slug
+            );
+        }
+        plan.terms.budgets.push_back(
+            {member.slug, points(member.grant_yuan_day), points(member.grant_yuan_month)}
+        );
+    }
+}
+
 // The pack's owner and scheme are examples, which the plan replaces.
 void adopt_programme(Plan& plan) {
     plan.programme = parsed(plan.json.text_in("programme"));
@@ -293,7 +383,11 @@ void adopt_programme(Plan& plan) {
         if (name == "owner") {
             value = {plan.with_role("programme").front()};
         } else if (name == "schemes") {
-            value = parsed(Json(std::array{plan.json.text_in("scheme")}));
+            std::vector schemes{plan.json.text_in("scheme")};
+            if (plan.has_grants()) {
+                schemes.push_back(plan.grant_scheme());
+            }
+            value = parsed(Json(schemes));
         } else if (name == "sponsor" && plan.programme.text_in(name) != "provider") {
             plan.member(plan.programme.text_in(name));
         } else if (name == "earners" || name == "merchants") {
@@ -302,9 +396,46 @@ void adopt_programme(Plan& plan) {
             });
         }
     }
+    plan.terms = read_terms(plan.programme);
+    if (plan.has_price()) {
+        adopt_price(plan);
+    }
+    adopt_budgets(plan);
+}
+
+// Release 0.3.0 did not know these risks, so they only warn about its plans.
+void check_cost_risks(Plan& plan) {
+    const auto add = [&](const char* name, const Message& risk) {
+        if (plan.has_price() || contains(words_of(plan.json, "accept_risks"), name)) {
+            plan.risks.emplace(name, risk);
+        } else {
+            plan.warnings.push_back(with_subject(name, risk));
+        }
+    };
+    if (plan.terms.currency == "CNY" && plan.price().exceeds(high_yuan_per_tonne)) {
+        add("high-price",
+            tr("points cost {} yuan a tonne; above {}, a ride can earn more than its fare",
+               exact_money(plan.price().micro_per_tonne()),
+               high_yuan_per_tonne));
+    }
+    const bool caps_points =
+        plan.terms.cap_day != ledger::no_cap || plan.terms.cap_month != ledger::no_cap;
+    for (const ledger::Methodology& each : plan.methodologies) {
+        if (!caps_points && each.caps.empty() && !plan.withdraws(each)) {
+            add("no-caps", tr("nothing limits what one account earns with {}", each.ref));
+        }
+    }
 }
 
 void check_risks(Plan& plan) {
+    check_cost_risks(plan);
+    if (are_open(plan.rules())) {
+        plan.warnings.push_back(
+            tr("rules {} are still open. Their results may change, and then later releases cannot "
+               "go on with this ledger. Use it for trials only",
+               plan.rules())
+        );
+    }
     if (number_of(plan.json, "k_anonymity") < 20) {
         plan.risks.emplace(
             "small-k", tr("public totals of fewer than 20 accounts can reveal a person's rides")
@@ -337,16 +468,36 @@ void inline_packs(JsonValue& names, const fs::path& folder) {
     if (auto* list = std::get_if<JsonValue::Array>(&names.value)) {
         std::ranges::for_each(*list, [&](JsonValue& name) { inline_packs(name, folder); });
     } else if (auto* name = std::get_if<std::string>(&names.value)) {
-        const auto pack = std::ranges::find(ready_documents(), *name, &BuiltinMap::name);
-        if (pack == ready_documents().end() && !name->ends_with(".json")) {
-            fail("{} is neither a built-in pack nor a .json file", *name);
-        }
         *name = name->ends_with(".json") ? read_text(folder / *name, plan_bytes_max)
-                                         : std::string(pack->text);
+                                         : builtin_pack(*name);
     }
 }
 
 }  // namespace
+
+std::string builtin_pack(std::string_view name) {
+    const auto pack = std::ranges::find(ready_documents(), name, &BuiltinMap::name);
+    if (pack == ready_documents().end()) {
+        fail("{} is neither a built-in pack nor a .json file", name);
+    }
+    return std::string(pack->text);
+}
+
+std::string Plan::newest(std::string_view slug) const {
+    std::string ref;
+    for (const ledger::Methodology& each : methodologies) {
+        ref = slug_of(each.ref) == slug ? each.ref : ref;
+    }
+    return ref;
+}
+
+bool Plan::withdraws(const ledger::Methodology& methodology) const {
+    const auto reports_with_it = [&](const PlannedMember& each) {
+        return each.is("provider") && each.settings.at("methodology") == methodology.ref;
+    };
+    return has_price() && newest(slug_of(methodology.ref)) != methodology.ref &&
+           std::ranges::none_of(members, reports_with_it);
+}
 
 const PlannedMember& Plan::member(const std::string& slug) const {
     const auto found = std::ranges::find(members, slug, &PlannedMember::slug);
@@ -388,6 +539,9 @@ Plan read_plan(const JsonValue& json) {
     in.integer("k_anonymity", 1, 1'000'000);
     in.elements("factors", 1, 32);
     in.elements("methodologies", 1, 32);
+    if (plan.has_price() || json.find("programme") == nullptr) {
+        read_yuan(in, "", "yuan_per_tonne", yuan_per_tonne_max);
+    }
     in.document("programme", plan_bytes_max);
     in.integer("recovery_days", 1, 30);
     in.integer("correction_days", 0, 36'500);
@@ -410,12 +564,7 @@ Plan read_plan(const JsonValue& json) {
         }
     });
     in.finish();
-    if (errors.any()) {
-        fail(
-            "the plan is invalid: {}",
-            make_error(Exit::usage, errors.refusal().error()).translatable()
-        );
-    }
+    require_valid(errors);
     read_documents(plan);
     check_members(plan);
     adopt_programme(plan);
@@ -431,6 +580,9 @@ Plan parse_plan(std::string_view source, const fs::path& file) try {
     text << toml::json_formatter(written);
     JsonValue json = unwrap(Exit::usage, parse_tolerant_json(text.str()));
     auto& fields = std::get<JsonValue::Object>(json.value);
+    if (json.find("yuan_per_tonne") != nullptr && json.find("programme") == nullptr) {
+        fields.push_back({"programme", {std::string(priced_programme)}});
+    }
     for (auto& [name, value] : fields) {
         if (name == "factors" || name == "methodologies" || name == "programme") {
             inline_packs(value, file.parent_path());

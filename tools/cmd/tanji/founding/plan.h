@@ -2,14 +2,19 @@
 // becomes self-contained JSON, with defaults filled in and packs inlined, which invitations and the
 // founding document carry. Every member validates it again, because its values reach settings
 // files.
+//
+// A plan without `yuan_per_tonne` was written for release 0.3.0. It must give the same genesis file
+// and commands as there, because members may have approved them already.
 
 #pragma once
 
 #include "ledger/base/json_fields.h"
 #include "ledger/base/text.h"
 #include "ledger/carbon/methodology/catalogue.h"
+#include "ledger/carbon/points/programme.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/json_builder.h"
+#include "tools/lib/client/price.h"
 
 #include <map>
 
@@ -26,12 +31,15 @@ struct PlannedMember {
     std::uint64_t port = 0;
     std::map<std::string, std::string> settings;  // those of its gateway that are set
     std::vector<std::string> front_proxies;       // the networks of a WAF or load balancer
+    Amount grant_yuan_day = 0;                    // its budget for grants, or 0
+    Amount grant_yuan_month = 0;
 
+    bool grants() const { return grant_yuan_day > 0; }
     bool is(std::string_view role) const { return contains(roles, role); }
     // Merchants do not vote, or absent shops could block every decision.
     bool governs() const { return !node.empty() || roles.size() > 1 || !is("merchant"); }
     bool has_gateway() const {
-        return is("operator") || is("provider") || is("verifier") ||
+        return is("operator") || is("provider") || is("verifier") || grants() ||
                (is("merchant") && !url.empty());
     }
     std::string local(unsigned offset) const { return fmt::format("127.0.0.1:{}", port + offset); }
@@ -48,8 +56,20 @@ struct Plan {
     std::vector<ledger::FactorSet> factors;
     std::vector<ledger::Methodology> methodologies;
     JsonValue programme;                        // the body of programme.publish
+    ledger::Programme terms;                    // the same, parsed
     std::multimap<std::string, Message> risks;  // by their name in accept_risks
+    std::vector<Message> warnings;              // these need no acceptance
 
+    bool has_price() const { return json.find("yuan_per_tonne") != nullptr; }
+    // Never the newest version, because every release must derive the same ledger from a plan.
+    std::uint64_t rules() const { return has_price() ? 5 : 4; }
+    Price price() const { return {terms.rate_points, terms.rate_grams, terms.micro_per_point}; }
+    bool has_grants() const { return std::ranges::any_of(members, &PlannedMember::grants); }
+    std::string grant_scheme() const { return json.text_in("scheme") + "-grants"; }
+    // The plan's last version of this methodology, or empty.
+    std::string newest(std::string_view slug) const;
+    // Whether the launch publishes this version only because versions cannot be skipped.
+    bool withdraws(const ledger::Methodology& methodology) const;
     const PlannedMember& member(const std::string& slug) const;
     std::vector<std::string> with_role(std::string_view role) const;
     std::vector<std::string> node_urls() const;
@@ -58,6 +78,9 @@ struct Plan {
 // Both fail if the plan is invalid, or has a risk that it does not accept.
 Plan read_plan(const JsonValue& json);
 Plan load_plan(const fs::path& file);
+
+// The text of a built-in pack. Fails if there is none.
+std::string builtin_pack(std::string_view name);
 
 // The operator that the map fixes, if `carrier` is another. It is part of each ride's identifier,
 // so the gateway and `tanji import` would both be paid for one ride.

@@ -1,0 +1,233 @@
+#!/usr/bin/env python3
+"""What `tanji found` says that a plan costs, and what it launches: tests/end_to_end/priced_plans.py PROGRAMS"""
+import contextlib
+import datetime
+import json
+import os
+import struct
+import subprocess
+import sys
+import tempfile
+import time
+import urllib.request
+from pathlib import Path
+
+HERE = Path(__file__).resolve().parent
+PACKS = HERE / "../../packs"
+PORT = int(subprocess.check_output([sys.executable, HERE / "ports.py", "15"]))
+MEMBERS = ("city", "metro", "certco")
+PRICED = """factors = ["factors", "factors-2", "factors-3", "factors-4"]
+methodologies = ["metro-shenzhen", "metro-shenzhen-2"]
+yuan_per_tonne = 100
+"""
+RELEASED = 'factors = ["factors"]\nmethodologies = ["metro-shenzhen"]\nprogramme = "green-points"\n'
+BUDGET = "grant_yuan_day = 500\ngrant_yuan_month = 5000\n"
+
+
+def tanji(words, *says, status=0):
+    done = subprocess.run(["tanji", *words.split()], stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                          stderr=subprocess.STDOUT, text=True)
+    said = done.stdout.replace("\u202f", ",")
+    assert done.returncode == status and all(each in said for each in says), (words, says, done.returncode, said)
+    return said
+
+
+def plan(terms, city="", metro="", risks=()):
+    Path("plan.toml").write_text(f"""name_en = "Trial"
+name_zh = "试点"
+origin = "log.example/trial"
+city = "深圳市"
+scheme = "sz-ph"
+recovery_days = 2
+correction_days = 60
+accept_risks = {json.dumps(["few-voters", *risks])}
+{terms}
+[members]
+metro = {{ name_en = "Metro", name_zh = "地铁", roles = ["provider"], carrier = "SZMC", port = {PORT + 3}{metro} }}
+certco = {{ name_en = "Certco", name_zh = "核查中心", roles = ["verifier"], port = {PORT + 4} }}
+[members.city]
+name_en = "City"
+name_zh = "市平台"
+roles = ["registrar", "programme", "operator"]
+node = "127.0.0.1:{PORT + 1}"
+port = {PORT}
+{city}""")
+
+
+def invite(*says, status=0, **terms):
+    plan(**terms)
+    return tanji("found invite", *says, status=status)
+
+
+def changed_pack(name, old, new):
+    text = (PACKS / f"{name}.json").read_text()
+    assert old in text, old
+    Path(f"{name}.json").write_text(text.replace(old, new))
+    return f"{name}.json"
+
+
+def set_clock(seconds_ahead):
+    with open(os.environ["TANJI_TEST_CLOCK"], "r+b") as file:
+        file.write(struct.pack("<q", seconds_ahead * 10**9))
+
+
+def get(path):
+    with urllib.request.urlopen(f"http://127.0.0.1:{PORT}/v1/{path}") as reply:
+        return json.load(reply)
+
+
+def decide(kind, body):
+    fields = [f"{name}={value if isinstance(value, str) else json.dumps(value)}" for name, value in body.items()
+              if value is not None]
+    keys = "--key city/member/city.key --also-key metro/member/metro.key".split()
+    subprocess.run(["tanji", "send", kind, *fields, *keys, "--yes"], stdout=subprocess.DEVNULL, check=True)
+
+
+def findings():
+    """Without those about the shop and the gateways, which this story does not start."""
+    said = subprocess.run("tanji doctor --json".split(), stdout=subprocess.PIPE, cwd="metro").stdout
+    ignored = ("merchant", "offer", "gateway", "unchecked")
+    return [each for each in json.loads(said)["findings"] if each["code"] not in ignored]
+
+
+@contextlib.contextmanager
+def launched(folder, *says, **terms):
+    os.mkdir(folder)
+    with contextlib.chdir(folder):
+        invite(**terms)
+        for member in MEMBERS:
+            tanji(f"found join {member}.invitation.json --member {member} --dir {member}")
+        tanji("found assemble " + " ".join(f"{member}.reply.json" for member in MEMBERS))
+        for member in MEMBERS:
+            tanji(f"found approve founding.json --yes --dir {member}", *says)
+        launch = "found launch --timeout 600 " + " ".join(f"{member}.approval.json" for member in MEMBERS)
+        start = "tanjid start -c city/node.toml --set log.level=error --set rate.ip=[1000,1000]"
+        with subprocess.Popen(start.split()) as node:
+            try:
+                tanji(launch)
+                size = get("ledger")["size"]
+                tanji(launch)
+                assert get("ledger")["size"] == size, "a second launch adds nothing"
+                yield
+            finally:
+                node.terminate()
+
+
+def costs():
+    invite("A tonne of CO₂ costs 100.00.", "metro-shenzhen@2: a typical ride of 12 km saves 560 g, and costs 0.056.",
+           "2,400,000 to 3,200,000, if each saves 24 to 32 kg", "28,000,000, if each rides 12 km twice a day",
+           "120,000,000 at most", "pays for the rides that it reports: metro", "rules 5 are still open",
+           "city may give bonus points at its own cost: 500.00 a day (5,000,000 points), and 5000.00 a month",
+           terms=PRICED, city=BUDGET)
+    tanji("found invite --lang zh", "每吨 CO₂：100.00", "每次费用 0.056", "最多 120,000,000", "每天最多 500.00")
+    wuhan = changed_pack("factors-4", '"46700"', '"78400"')
+    invite("saves 940 g, and costs 0.094.", "47,000,000, if", terms=PRICED.replace('"factors-4"', f'"{wuhan}"'))
+    more = PRICED.replace('-2"]', '-2", "bus-shenzhen", "bus-shenzhen-2", "second-hand", "second-hand-2"]')
+    invite('such as methodology = "metro-shenzhen@2"', status=2, terms=more)
+    invite("6 km saves 161 g", "second-hand@2: its first example saves 51903 g", "360,000,000 at most", terms=more,
+           metro=', methodology = "metro-shenzhen"')
+    sponsored = changed_pack("city-points", '"provider"', '"city"')
+    invite("city pays for all rides", terms=PRICED + f'programme = "{sponsored}"')
+
+
+def refusals():
+    for price in ("0", "-1", "62.5", '"100"', "true", "nan", "1000001"):
+        invite("yuan_per_tonne must be a whole number of yuan", status=2, terms=PRICED.replace("100", price))
+    invite("yuan_per_tonne must be", status=2, terms=PRICED.replace("yuan_per_tonne = 100", ""))
+    thirds = "programme = " + json.dumps(changed_pack("city-points", '"points":"1"', '"points":"3"'))
+    invite("not worth a whole number of micro-yuan", status=2, terms=PRICED + thirds)
+    invite("costs 99.00.", terms=PRICED.replace("100", "99") + thirds)
+    assert "high-price" not in invite(terms=PRICED.replace("100", "2000"))
+    invite("high-price: points cost 2001.00 yuan a tonne", status=2, terms=PRICED.replace("100", "2001"))
+    invite(terms=PRICED.replace("100", "2001"), risks=["high-price"])
+    invite("no-caps", status=2, terms=PRICED, metro=', methodology = "metro-shenzhen@1"')
+    invite("no cap limits", terms=PRICED.replace(', "metro-shenzhen-2"', ""), risks=["no-caps"])
+    invite("remove grant from methodologies", status=2, terms=PRICED.replace('-2"]', '-2", "grant"]'))
+    for budget, says in [("grant_yuan_day = 5", "members.city.grant_yuan_month must be"),
+                         (BUDGET.replace("500\n", "0.5\n"), "members.city.grant_yuan_day must be"),
+                         (BUDGET.replace("5000", "499"), "not exceed grant_yuan_month")]:
+        invite(says, status=2, terms=PRICED, city=budget)
+    invite("needs yuan_per_tonne", status=2, terms=RELEASED, city=BUDGET)
+
+
+def a_plan_of_release_0_3_0():
+    says = ("costs 10000.00.", "costs 5.60.", "240,000,000 to 320,000,000", "12,000,000,000 at most",
+            "warning: high-price")
+    assert "still open" not in invite(*says, terms=RELEASED)
+    with launched("released", *says, terms=RELEASED):
+        assert get("ledger")["rules"] == 4
+        assert [each["scheme"] for each in get("schemes")["data"]] == ["sz-ph"]
+        assert [each["ref"] for each in get("methodologies")["data"]] == ["metro-shenzhen@1"]
+        pack = json.loads((PACKS / "green-points.json").read_text()) | {"owner": "city"}
+        assert pack.items() <= get("programmes/green-points").items()
+        assert [(each["code"], each["blocks"]) for each in findings()] == [
+            ("programme_caps", False), ("high_price", False), ("paid_again", False)], findings()
+
+
+def a_priced_plan():
+    says = ("rules version 5", "rules 5 are still open", "costs 0.056.", "500.00 a day", "is withdrawn within a week")
+    with launched("priced", *says, terms=PRICED, city=BUDGET):
+        assert get("ledger")["rules"] == 5
+        programme = get("programmes/city-points")
+        assert programme.items() >= {
+            "schemes": ["sz-ph", "sz-ph-grants"], "cap_day": None, "cap_month": None,
+            "clearing": {"currency": "CNY", "micro_per_point": "100"},
+            "budgets": [{"member": "city", "day": "5000000", "month": "50000000"}]}.items(), programme
+        grants = get("schemes")["data"][1]
+        assert grants.items() >= {"grants": True, "accepts": ["platform-rule"], "reviewers": 0, "recovery_days": 2,
+                                  "correction_days": 60}.items(), grants
+        schemes = {each["ref"]: each["scheme"] for each in get("methodologies")["data"]}
+        assert schemes == {"grant@1": "sz-ph-grants", "metro-shenzhen@1": "sz-ph", "metro-shenzhen@2": "sz-ph"}
+        assert ("provider", ["grant"], "operator") in [
+            (each["role"], each["scope"], each["rank"]) for each in get("members/city")["roles"]]
+        withdrawn, = (each for each in get("methodologies")["data"] if "withdrawn_from" in each)
+        assert withdrawn["ref"] == "metro-shenzhen@1" and withdrawn["withdrawn_from"] / 1000 < time.time() + 7 * 86_400
+        assert 'methodology = "metro-shenzhen@2"' in Path("metro/gateway/gateway.toml").read_text()
+        assert not findings(), findings()
+        an_import_takes_the_capped_version()
+        the_doctor_sees_a_coming_price(programme)
+        the_doctor_counts_neither_grants_nor_withdrawn_versions()
+
+
+def an_import_takes_the_capped_version():
+    day = datetime.date.today() - datetime.timedelta(days=2)
+    Path("day.csv").write_text(f"card,number,start,end,distance_m\n880011,A1,{day} 08:00,{day} 10:30,170000\n")
+    keys = " ".join(f"--event-key={key}" for key in Path("metro/gateway/event-keys").glob("*.hex"))
+    words = (f"import day.csv --map metro/gateway/rides.toml --account-salt metro/member/salt.hex {keys} --yes "
+             "--key metro/member/metro.key --open-accounts --operator-key city/member/city.key")
+    tanji(words, "metro-shenzhen@1, which this ledger has withdrawn", status=2)
+    tanji(words + " --methodology metro-shenzhen@2")
+    assert [each["scheme"] for each in get("activities")["data"]] == ["sz-ph"]
+
+
+def the_doctor_sees_a_coming_price(programme):
+    day = str(datetime.date.today() + datetime.timedelta(days=9))
+    body = {name: programme[name] for name in json.loads((PACKS / "city-points.json").read_text())}
+    body |= {"version": 2, "rate": {"points": "21", "grams": "1"}, "earns_from": day, "budgets": []}
+    decide("programme.publish", body)
+    finding, = findings()
+    assert not finding["blocks"] and f"city-points from {day} pays 2100.00 yuan a tonne" in finding["problem"]
+
+
+def the_doctor_counts_neither_grants_nor_withdrawn_versions():
+    end = int(time.time()) + 3_600
+    for ref in ("metro-shenzhen@1", "metro-shenzhen@2"):
+        decide("methodology.withdraw", {"methodology": ref, "from": end, "reason": "wrong"})
+    set_clock(7_200)
+    finding = findings()[0]
+    assert finding["code"] == "methodology" and "--scheme sz-ph " in finding["commands"][0], finding
+
+
+with tempfile.TemporaryDirectory() as work:
+    os.environ["PATH"] = f"{Path(sys.argv[1]).resolve()}:{os.environ['PATH']}"
+    os.environ.update(TANJI_DRAIN_DELAY_S="0", TANJI_NODE=f"http://127.0.0.1:{PORT}", HOME=work, XDG_CONFIG_HOME=work,
+                      XDG_STATE_HOME=work)
+    os.chdir(work)
+    costs()
+    refusals()
+    a_plan_of_release_0_3_0()
+    subprocess.run(["cc", "-shared", "-fPIC", "-o", "clock.so", HERE / "chaos_clock.c", "-ldl"], check=True)
+    Path("clock").write_bytes(bytes(8))
+    os.environ.update(LD_PRELOAD=f"{work}/clock.so", TANJI_TEST_CLOCK=f"{work}/clock")
+    a_priced_plan()
+print("priced plans: ok")

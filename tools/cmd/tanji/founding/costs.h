@@ -1,0 +1,14 @@
+// What a plan costs those who pay for its points: a tonne, a typical ride, a million riders for a
+// year, and the budgets for grants. Rides are computed with the ledger's evaluator, from the plan's
+// own documents. Every figure assumes that all points are spent.
+
+#pragma once
+
+#include "tools/cmd/tanji/founding/plan.h"
+
+namespace tanji::tools::founding {
+
+// A heading and indented lines. `time` selects the factors.
+Message describe_costs(const Plan& plan, TimeMs time);
+
+}  // namespace tanji::tools::founding

@@ -1,0 +1,29 @@
+// What a points programme pays for a tonne of CO₂. `tanji found` and `tanji doctor` warn of the
+// same price.
+
+#pragma once
+
+#include "ledger/base/amount.h"
+
+#include <algorithm>
+
+namespace tanji::tools {
+
+// The highest rate that a city's scheme is known to have paid. Carbon markets pay less than 100.
+inline constexpr Amount high_yuan_per_tonne = 2'000;
+
+struct Price {
+    Amount points = 1;  // for this many grams
+    Amount grams = 1;
+    Amount micro_per_point = 0;
+
+    bool exceeds(Amount per_tonne) const {
+        return Int128{points} * micro_per_point > Int128{per_tonne} * grams;
+    }
+    // Rounds down, and saturates instead of overflowing. REQUIRES: grams > 0.
+    Int128 micro_per_tonne() const {
+        return std::min(Int128{points} * micro_per_point, Int128{1} << 100) * 1'000'000 / grams;
+    }
+};
+
+}  // namespace tanji::tools
