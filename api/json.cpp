@@ -255,7 +255,9 @@ std::string retirement_json(
     return out.close_object().take();
 }
 
-std::string document_json(std::string_view ref, const ledger::DocumentRow& row) {
+std::string document_json(
+    std::string_view ref, const ledger::DocumentRow& row, std::optional<TimeS> withdrawn_from
+) {
     JsonWriter out;
     out.open_object().member("ref", ref);
     // The document was checked when it was published, so a missing field is simply optional: null.
@@ -273,6 +275,9 @@ std::string document_json(std::string_view ref, const ledger::DocumentRow& row) 
         .member("leaf_index", row.leaf)
         .member("time", unsigned_time(row.time));
     write_time_or_null(out, "superseded", row.superseded);
+    if (withdrawn_from) {
+        write_time(out, "withdrawn_from", *withdrawn_from * ms_per_s);
+    }
     return out.close_object().take();
 }
 

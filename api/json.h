@@ -95,7 +95,9 @@ void write_retirement(
 );
 // Whether a user retired the grams, and not a member or venue.
 bool is_of_user(const ledger::View& view, const ledger::Retirement& retirement);
-std::string document_json(std::string_view ref, const ledger::DocumentRow& row);
+std::string document_json(
+    std::string_view ref, const ledger::DocumentRow& row, std::optional<TimeS> withdrawn_from
+);
 
 // The field `counts`: the number of records with each outcome.
 void write_counts(JsonWriter& out, const ledger::BatchRow& batch);

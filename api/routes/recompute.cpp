@@ -362,7 +362,9 @@ Response list_documents(
     Page page(request, view);
     for (const auto& [ref, row] : documents) {
         if (page.wants(ref)) {
-            page.add(document_json(ref, row));
+            // Under older rules the answer stays as it was released.
+            const bool shows_end = !row.scheme.empty() && have_grants(view.head().rules);
+            page.add(document_json(ref, row, shows_end ? withdrawn_from(view, ref) : std::nullopt));
         }
     }
     return page.reply();

@@ -789,6 +789,8 @@ export interface Document {
   leaf_index: Index;
   time: Time;
   superseded: Time | null;
+  /** Only for a withdrawn methodology, from rules 5 on. Activities that end later do not count */
+  withdrawn_from?: Time;
 }
 
 export interface Envelope {

@@ -310,6 +310,18 @@ std::string methodology_for_map(
     const CliContext& tool, Remote& remote, const std::string& named, const std::string& file
 ) {
     const auto found = try_call([&] { return load_methodology(&remote, named); });
+    // The version without caps, which `tanji found` withdraws, would still take earlier rides.
+    // Ledgers that began before rules 5 keep accepting such an import.
+    const auto is_withdrawn = [&](const JsonValue& each) {
+        return text_of(each, "ref") == named && each.find("withdrawn_from") != nullptr &&
+               have_grants(load_genesis(remote).rules);
+    };
+    if (found && is_ref(named) &&
+        std::ranges::any_of(
+            remote.try_list("/v1/methodologies").value_or(JsonValue::Array()), is_withdrawn
+        )) {
+        fail("the map names {}, which this ledger has withdrawn. Choose with --methodology", named);
+    }
     if (found || found.error().cause != Exit::not_found || !is_ref(named)) {
         return named;
     }
