@@ -52,7 +52,7 @@ ride_and_sell() {
     kill "$node" && wait "$node"  # `token add` knows a new member only after a minute or a restart
     start_one_node -c node.toml
     (umask 077 && openssl rand -hex 32 >salt.hex && tanjid token add --member verifier --data-dir data >bearer 2>said)
-    said 0 import rides.csv --methodology metro-shenzhen@1 --region 440300 --programme green-points --yes \
+    said 0 import rides.csv --methodology metro-shenzhen@1 --region 440300 --programme city-points --yes \
         --account-salt salt.hex --event-key "event-${1%%-*}.hex" --key metro.key --open-accounts --operator-key metro.key
     if [ "$(tanji status --json | jq .rules)" -ge 3 ]; then
         said 0 show batch "$(tanji list batch --json | jq -r .id)"
@@ -82,15 +82,15 @@ has 'cannot find .* no answer in time'
 begin 1 "$year-06-15 12:00"
 finds 3 "rules? event_key $bare"
 follow true
-finds 0 'rules?'
+finds 0 'rules? paid_again?'
 ride_and_sell "$year-06-15"
 
 begin 3 "$year-12-31 20:00"
 finds 3 "rules? event_key event_key? $bare"
 follow .blocks
-finds 3 'rules? event_key? sampling_key'
+finds 3 'rules? event_key? sampling_key paid_again?'
 follow .blocks
-finds 0 'rules? event_key?'
+finds 0 'rules? event_key? paid_again?'
 ride_and_sell "$year-12-31"
 
 begin 4 "$year-01-01 03:00"  # still December in UTC
@@ -98,18 +98,18 @@ said 3 doctor --lang zh
 has '还没有商户'
 finds 3 "event_key? event_key $bare wallet_gateway?"
 follow '.code != "wallet_gateway"'
-finds 0 'sampling_key? wallet_gateway?'
+finds 0 'sampling_key? paid_again? wallet_gateway?'
 follow '.code == "sampling_key"'
 ride_and_sell "$year-01-01" --method sample
-finds 3 'wallet_gateway? gateway' --gateway "http://127.0.0.1:$((port + 3))"
+finds 3 'paid_again? wallet_gateway? gateway' --gateway "http://127.0.0.1:$((port + 3))"
 
 said 0 publish methodology packs/bus-shenzhen.json --scheme sz-ph --key metro.key
-finds 0 'factors? provider? verifier? wallet_gateway?'
+finds 0 'factors? provider? verifier? paid_again? wallet_gateway?'
 said 0 role grant metro provider:bus-shenzhen:operator --key metro.key
 said 0 role grant metro verifier:bus-shenzhen --key metro.key
 said 0 member suspend merchant --reason closed --key metro.key
 said 0 methodology withdraw metro-shenzhen@1 --from "$year-01-02" --reason wrong --key metro.key --propose
 set_clock "$year-01-02 03:00"
-finds 3 'factors verifier merchant offer wallet_gateway?'
+finds 3 'factors verifier merchant offer paid_again? wallet_gateway?'
 has factors-2.json
 echo "doctor: ok"

@@ -1,7 +1,8 @@
 // `tanji doctor` lists what a ledger lacks before a ride earns points and a merchant sells for
 // them, who must act, and the commands, in an order that works. It needs no credential, and
 // verifies nothing. One complete methodology suffices: the gaps of others are then warnings.
-// Members' private files are left to `tanji-gateway check`.
+// It also warns of terms that cost riders points or sponsors money. Members' private files are left
+// to `tanji-gateway check`.
 
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
@@ -9,9 +10,11 @@
 #include "tools/cmd/tanji/reading/reading.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/base/format.h"
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/present_members.h"
+#include "tools/lib/client/price.h"
 
 #include <algorithm>
 #include <chrono>
@@ -64,6 +67,7 @@ public:
             check_event_keys();
             check_methodologies();
             check_offers();
+            check_terms();
             check_gateways(gateways);
         }
         report();
@@ -134,10 +138,13 @@ private:
     }
     // Founders often grant roles for documents that they publish later.
     std::string planned_scope(Role role, const std::string& fallback) const {
-        const Names names = holders(role);
-        const Names scope =
-            names.empty() ? names : members_.at(names[0]).member.grant(role, {}, now_)->scope;
-        return scope.empty() ? fallback : scope[0];
+        for (const std::string& name : holders(role)) {
+            const Names& scope = members_.at(name).member.grant(role, {}, now_)->scope;
+            if (scope != Names{"grant"}) {
+                return scope.empty() ? fallback : scope[0];
+            }
+        }
+        return fallback;
     }
     void ask_to_admit(const std::string& role) {
         findings_.back().problem += tr("; admit one, or use tanji role grant");
@@ -254,8 +261,11 @@ private:
     }
 
     void check_methodologies() {
+        // Grants reward no ride, and their provider attests them itself.
         for (const JsonValue& each : remote_.get_list("/v1/schemes")) {
-            reviewers_.emplace(text_of(each, "scheme"), number_of(each, "reviewers"));
+            if (!flag_of(each, "grants")) {
+                reviewers_.emplace(text_of(each, "scheme"), number_of(each, "reviewers"));
+            }
         }
         if (reviewers_.empty()) {
             note("scheme", tr("there is no scheme; adapt this example"));
@@ -287,12 +297,17 @@ private:
             note("factors", tr("there are no emission factors"));
             ask_governors("publish factors " + next_factors);
         }
-        const auto published = remote_.get_list("/v1/methodologies");
+        auto published = remote_.get_list("/v1/methodologies");
+        std::erase_if(published, [&](const JsonValue& each) {
+            return !reviewers_.contains(text_of(each, "scheme"));
+        });
         const auto first = std::ssize(findings_);
         bool is_complete = false;
         for (const JsonValue& each : published) {
             const auto method = load_methodology(&remote_, text_of(each, "ref"));
-            if (withdrawn.contains(method.ref) || !method.is_valid_on(today_)) {
+            const std::uint64_t end = number_of(each, "withdrawn_from");  // from rules 5 on
+            if (withdrawn.contains(method.ref) || (end > 0 && std::cmp_less_equal(end, now_)) ||
+                !method.is_valid_on(today_)) {
                 continue;
             }
             const auto own = std::views::drop(std::ssize(findings_));
@@ -365,7 +380,7 @@ private:
             }
         }
         if (programmes_.empty() && !governors_.empty()) {
-            const std::string slug = planned_scope(Role::programme, "green-points");
+            const std::string slug = planned_scope(Role::programme, "city-points");
             const Names owners = holders(Role::programme, slug);
             const std::string owner = owners.empty() ? governors_[0] : owners[0];
             const bool cosigns = governors_.size() == 1 && owner != governors_[0];
@@ -377,7 +392,7 @@ private:
             note("programme", tr("there is no points programme; adapt this example"));
             const auto edit =
                 fmt::format(R"(.slug="{}" | .owner="{}" | .schemes=["{}"])", slug, owner, scheme);
-            ask("jq -c '" + edit + "' " + pack("green-points") + " >programme.json");
+            ask("jq -c '" + edit + "' " + pack("city-points") + " >programme.json");
             ask_governors("publish programme programme.json" + also);
         } else if (sponsors.empty()) {
             note("programme", tr("no programme rewards the providers of {}", scheme));
@@ -411,6 +426,60 @@ private:
         );
         note("offer", tr("no offer is open and in stock for the points that riders earn"));
         ask(command, merchants.empty() ? Names{name} : merchants);
+    }
+
+    void check_terms() {
+        for (const JsonValue& each : programmes_) {
+            const std::string slug = text_of(each, "slug");
+            if (!part(each, "cap_day").is_null() || !part(each, "cap_month").is_null()) {
+                const Message problem =
+                    tr("the caps of {} count by the day of issue, so a late file costs riders "
+                       "points. Move providers to methodologies with caps, then publish the "
+                       "programme without its own",
+                       slug);
+                note("programme_caps", problem, false);
+                ask_governors("publish methodology FILE --scheme SCHEME");
+                ask_governors("publish programme FILE");
+            }
+            check_price(each, each, Message(slug));
+            for (const JsonValue& coming : list_of(each, "coming")) {
+                check_price(each, coming, tr("{} from {}", slug, text_of(coming, "earns_from")));
+            }
+        }
+        if (!programmes_.empty() && !settle_shortfalls(rules_)) {
+            const Message problem =
+                tr("under rules {}, points that were spent before a ride is cancelled or corrected "
+                   "may be paid again; rules 5 prevent that",
+                   rules_);
+            note("paid_again", problem, false);
+            if (settle_shortfalls(closed_rules)) {
+                ask("tanji rules activate latest --key GOVERNOR.key", governors_);
+            } else {
+                findings_.back().problem += tr(", but this release cannot activate them yet");
+                findings_.back().who.insert(governors_.begin(), governors_.end());
+            }
+        }
+    }
+
+    // `earning` has the rate: today's or a coming one.
+    void check_price(const JsonValue& programme, const JsonValue& earning, const Message& name) {
+        const JsonValue rate = part(earning, "rate");
+        const JsonValue clearing = part(programme, "clearing");
+        const Price price{
+            .points = amount_of(rate, "points"),
+            .grams = std::max<Amount>(1, amount_of(rate, "grams")),
+            .micro_per_point = amount_of(clearing, "micro_per_point"),
+        };
+        if (text_of(clearing, "currency") == "CNY" && price.exceeds(high_yuan_per_tonne)) {
+            const Message problem =
+                tr("{} pays {} yuan a tonne; above {}, a ride can earn more than its fare. Lower "
+                   "its rate: a lower micro_per_point would devalue the points that people saved",
+                   name,
+                   exact_money(price.micro_per_tonne()),
+                   high_yuan_per_tonne);
+            note("high_price", problem, false);
+            ask_governors("publish programme FILE");
+        }
     }
 
     void check_gateways(const Names& given) {
@@ -537,7 +606,10 @@ private:
                     each.blocks ? tr("to do: {}", each.problem) : tr("warning: {}", each.problem)
                 );
                 tool_.print(tr("  who acts: {}", fmt::format("{}", fmt::join(each.who, ", "))));
-                tool_.print(fmt::format("    {}\n", fmt::join(each.commands, "\n    ")));
+                for (const std::string& command : each.commands) {
+                    tool_.print("    " + command);
+                }
+                tool_.print("");
             }
             tool_.print(
                 is_ready ? tr("the ledger is ready for rides and sales")
