@@ -9,6 +9,7 @@ import subprocess
 import sys
 import tempfile
 import time
+import tomllib
 import urllib.request
 from pathlib import Path
 
@@ -184,9 +185,21 @@ def a_priced_plan():
         assert withdrawn["ref"] == "metro-shenzhen@1" and withdrawn["withdrawn_from"] / 1000 < time.time() + 7 * 86_400
         assert 'methodology = "metro-shenzhen@2"' in Path("metro/gateway/gateway.toml").read_text()
         assert not findings(), findings()
+        the_gateway_can_grant()
         an_import_takes_the_capped_version()
         the_doctor_sees_a_coming_price(programme)
         the_doctor_counts_neither_grants_nor_withdrawn_versions()
+
+
+def the_gateway_can_grant():
+    types = {each for key in get("members/city")["keys"] for each in key.get("types") or []}
+    assert types >= {"activity.submit", "activity.attest", "activity.revoke"}, types
+    settings = tomllib.loads(Path("city/gateway/gateway.toml").read_text())
+    assert settings["grants"] == {"programme": "city-points", "secret": "grant.secret"}
+    assert "grants" in settings["api_key"][0]["scopes"]
+    assert "grant.secret" in Path("city.secrets.txt").read_text()
+    assert not Path("metro/gateway/grant.secret").exists() and "grant" not in Path("metro.secrets.txt").read_text()
+    subprocess.run(["tanji-gateway", "check"], cwd="city/gateway", check=True)
 
 
 def an_import_takes_the_capped_version():

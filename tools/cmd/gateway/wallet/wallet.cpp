@@ -61,7 +61,11 @@ policy = "privacy-policy.txt"
 )";
 
 constexpr std::string_view policy_example =
-    "请用您的用户协议和隐私政策替换本文。\nReplace this text with your terms and privacy policy.\n";
+    "请用您的用户协议和隐私政策替换本文。\nReplace this text with your terms and privacy policy.\n"
+    "\n如赠送新人积分，请保留下句。Keep the next sentence if you give a welcome bonus.\n"
+    "为防止重复领取新人积分，账户注销后，我们会将登录标识的带密钥哈希值保留一年。\n"
+    "To prevent a second welcome bonus, we keep a keyed hash of your login for a year after you "
+    "close your account.\n";
 
 void add_wallet(Gateway& gateway, FieldReader& in) {
     WalletPolicy& policy = gateway.state<WalletPolicy>();

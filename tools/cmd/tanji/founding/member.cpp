@@ -80,6 +80,9 @@ Values settings_of(const Plan& plan, const PlannedMember& self) {
     for (const std::string& role : self.roles) {
         values["if_" + role] = "";
     }
+    if (self.grants()) {
+        values["if_grants"] = "";
+    }
     std::vector<std::string> nodes = plan.node_urls();
     set("origins", nodes);
     if (!self.node.empty()) {
@@ -315,6 +318,9 @@ struct Machine {
         secret(gateway / "gateway.key", SigningKey::generate().to_pem());
         secret(gateway / "gateway.secret");
         secret(gateway / "token.secret");
+        if (self.grants()) {
+            secret(gateway / "grant.secret");
+        }
         secret(own / "api-key", "tk1." + to_base64url(random_bytes(32)));
         values["api_key"] = sha256(read_token_file(own / "api-key")).hex();
         if (self.is("provider")) {
