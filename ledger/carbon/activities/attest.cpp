@@ -243,9 +243,9 @@ Status execute_attestation(
     if (found->state != BatchState::submitted) {
         return refuse(ErrorCode::batch_state, "the batch is {}", name_of(found->state));
     }
-    TRY(found->is_grant ? check_grant_method(attest)
-                        : check_independent(execution, verifier, batch, *found));
+    TRY(found->is_grant ? Status() : check_independent(execution, verifier, batch, *found));
     TRY(check_people(execution, attest, found->scheme, verifier));
+    TRY(found->is_grant ? check_grant_method(attest) : Status());
     TRY(check_verdict_form(execution, attest));
     TRY_ASSIGN(auto editor, BatchEditor::find(execution, tools, batch));
     TRY(check_verdict(execution, attest, editor, editor.row()));
