@@ -74,6 +74,12 @@ struct Row {
         if (terms.cap_day != none || terms.cap_month != none) {
             text += fmt::format(" caps day {} month {}", terms.cap_day, terms.cap_month);
         }
+        if (act.version == 2) {
+            text += " earns from " + (act.earns_from ? date_text(*act.earns_from) : "none");
+            for (const auto& [member, budget] : terms.budgets) {
+                text += fmt::format(" budget {} {}/{}", member, budget.day, budget.month);
+            }
+        }
         return text + fmt::format(
                           " merchants {} {} grace {} micro {}",
                           joined(terms.merchants, "any"),
@@ -81,6 +87,9 @@ struct Row {
                           terms.grace_days,
                           terms.micro_per_point
                       );
+    }
+    std::string operator()(const PublishMethod& act) const {
+        return "publish methodology " + act.method;
     }
     std::string operator()(const Submit& act) const {
         std::string text = fmt::format(
@@ -95,7 +104,8 @@ struct Row {
             act.corrects.empty() ? "" : " corrects " + act.corrects
         );
         for (const Event& event : act.events) {
-            text += fmt::format(" {} {} {},", event.event, event.account, event.much);
+            text += fmt::format(" {} {} {}", event.event, event.account, event.much);
+            text += event.ends_early == 0 ? "," : fmt::format(" {} s early,", event.ends_early);
         }
         return text;
     }
@@ -234,6 +244,18 @@ struct Type {
     }
 };
 
+struct Version {
+    std::uint64_t operator()(const Attest& body) const { return version_of(body); }
+    std::uint64_t operator()(const AddKey& body) const { return body.key.types.empty() ? 1 : 2; }
+    std::uint64_t operator()(const auto& body) const {
+        if constexpr (requires { body.version; }) {
+            return static_cast<std::uint64_t>(body.version);
+        } else {
+            return 1;
+        }
+    }
+};
+
 }  // namespace
 
 bool same_bytes(const Act& a, const Act& b) {
@@ -266,21 +288,11 @@ bool is_in(const Ranges& ranges, std::size_t index) {
 }
 
 std::uint64_t version_of(const Act& act) {
-    return std::visit(
-        [](const auto& body) -> std::uint64_t {
-            using Kind = std::decay_t<decltype(body)>;
-            if constexpr (std::is_same_v<Kind, Attest>) {
-                return version_of(body);
-            } else if constexpr (std::is_same_v<Kind, AddKey>) {
-                return body.key.types.empty() ? 1 : 2;
-            } else if constexpr (requires { body.version; }) {
-                return static_cast<std::uint64_t>(body.version);
-            } else {
-                return 1;
-            }
-        },
-        act.body
-    );
+    return std::visit(Version(), act.body);
+}
+
+std::uint64_t version_of(const Action& action) {
+    return std::visit(Version(), action);
 }
 
 std::string row_of(const Act& act) {

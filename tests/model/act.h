@@ -8,6 +8,7 @@
 #include "tests/model/act_sales.h"
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -27,6 +28,11 @@ struct Open {
     bool operator==(const Open&) const = default;
 };
 
+struct Budget {  // the points that a member may grant
+    Amount day = 0;
+    Amount month = 0;
+    bool operator==(const Budget&) const = default;
+};
 struct ProgrammeTerms {
     std::string slug;
     std::uint32_t version = 1;
@@ -46,11 +52,21 @@ struct ProgrammeTerms {
     bool take_back = true;
     std::int64_t grace_days = 0;
     Amount micro_per_point = 0;
+    std::map<std::string, Budget> budgets;  // only version 2 of the body states them
+    TimeMs begins = 0;                      // of the earning terms; the model sets it
     bool operator==(const ProgrammeTerms&) const = default;
 };
 struct PublishProgramme {
     ProgrammeTerms terms;
+    int version = 1;                              // of the body
+    std::optional<std::int64_t> earns_from = {};  // version 2: a local day
     bool operator==(const PublishProgramme&) const = default;
+};
+// One of those that the city does not begin with.
+struct PublishMethod {
+    static constexpr std::string_view type = "methodology.publish";
+    std::string method;
+    bool operator==(const PublishMethod&) const = default;
 };
 
 // What governors can decide by votes.
@@ -94,6 +110,8 @@ struct Event {
     std::string event;  // of an interval: its subject, `@`, and the start of its batch
     std::string account;
     Amount much = 0;  // a loss is negative
+    // It ends so many seconds before its batch. Not the first event, and not under caps.
+    std::int64_t ends_early = 0;
     bool operator==(const Event&) const = default;
 };
 struct Submit {
@@ -284,6 +302,7 @@ using Body = std::variant<
     Vouch,
     ReviewScheme,
     Rename,
+    PublishMethod,
     ActivateRules>;
 
 struct Act {
@@ -306,6 +325,7 @@ bool same_bytes(const Act& a, const Act& b);
 std::string type_of(const Act& act);
 std::string type_of(const Action& action);
 std::uint64_t version_of(const Act& act);
+std::uint64_t version_of(const Action& action);
 // The act as one line of text, without its time.
 std::string row_of(const Act& act);
 // 2026-11-21 10:00:00.000 at +08:00.

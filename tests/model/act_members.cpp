@@ -113,9 +113,13 @@ std::string text_of(const RevokeKey& act) {
 
 std::string text_of(const PublishScheme& act) {
     return fmt::format(
-        "publish scheme {} {} reserve {} correction {} obligation {} registrar {} recovery {}",
+        "publish scheme {} in version {} {} reserve {} correction {} obligation {} registrar {} "
+        "recovery {}",
         act.scheme,
-        act.credits ? "credits" : "points-only",
+        act.version,
+        act.grants    ? "grants"
+        : act.credits ? "credits"
+                      : "points-only",
         act.reserve_ppm,
         act.correction_days,
         act.obligation_days,

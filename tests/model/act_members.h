@@ -111,6 +111,8 @@ struct PublishScheme {
     std::int64_t obligation_days = 0;
     std::string registrar;
     std::int64_t recovery_days = 7;
+    int version = 1;
+    bool grants = false;  // in place of credits or points; version 1 cannot say so
     bool operator==(const PublishScheme&) const = default;
 };
 struct SetThreshold {

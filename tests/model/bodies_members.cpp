@@ -130,7 +130,8 @@ void write_fields(JsonWriter& out, const AddDrawKey& body) {
 void write_fields(JsonWriter& out, const PublishScheme& body) {
     out.member("scheme", body.scheme);
     put_title(out);
-    out.member("authority", "test").member("issues", body.credits ? "credits" : "points-only");
+    out.member("authority", "test");
+    out.member("issues", body.grants ? "grants" : body.credits ? "credits" : "points-only");
     put_list_of(out, "accepts", {"verified"});
     out.member("reserve_ppm", natural(body.reserve_ppm));
     out.member("correction_days", natural(body.correction_days));

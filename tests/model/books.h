@@ -118,6 +118,10 @@ struct BatchState {
     bool has_own_figure = false;
     bool is_changed = false;  // since its issue
     Amount first_serial = 0;  // under rules 4
+    bool is_grant = false;
+    bool was_over_budget = false;
+    bool leaves_shortfall = false;  // it was issued under rules 5, and so was what it corrects
+    TimeMs earns_at = 0;            // the time that chooses its earning terms
 
     bool any_live() const;
     bool any_live_of(const std::string& account) const;
@@ -195,6 +199,22 @@ struct Totals {  // totals of a programme that cannot be recounted
 struct ProgrammeMonthState {
     Totals points;
     std::uint64_t earners = 0;
+};
+
+// What an account has in a programme besides lots and holds.
+struct PurseState {
+    Amount shortfall = 0;
+    Amount lapsed = 0;
+    // The rules need neither of these. They complete the account's history.
+    Amount expired_before = 0;  // under rules 1 to 4
+    Amount waived = 0;          // lost, and borne by a sponsor
+};
+struct SponsorSums {
+    Amount awarded = 0;
+    Amount granted = 0;
+    Amount expired = 0;
+    Amount revoked = 0;
+    Amount taken = 0;
 };
 
 struct OfferState {
@@ -281,6 +301,7 @@ struct Books {
     std::map<std::string, std::vector<DrawKey>> draw_keys;  // of verifiers, the oldest first
     std::map<std::string, CityScheme> schemes;
     std::map<std::string, std::string> thresholds;
+    std::set<std::string> methods;                  // published after the founding
     std::map<std::string, std::int64_t> withdrawn;  // methodologies, from when on
     std::map<std::string, ProposalState> proposals;
     std::map<std::string, AccountState> accounts;
@@ -294,6 +315,10 @@ struct Books {
     using Purse = std::pair<std::string, std::string>;  // (account, programme)
     std::map<Purse, std::map<LotKey, Lot>> lots;
     std::map<Purse, std::vector<AwardEvent>> awards;
+    std::map<Purse, PurseState> purses;
+    std::map<Purse, std::vector<AwardEvent>> granted;  // by the member that granted
+    // By programme, sponsor and month.
+    std::map<std::tuple<std::string, std::string, int>, SponsorSums> sponsor_months;
     std::set<std::pair<Purse, LotKey>> late_lots;  // expired, and wait for a crowd
     // By provider, class, programme and sponsor.
     std::map<std::array<std::string, 4>, Waitings> waiting;
@@ -337,6 +362,17 @@ struct Books {
     const ProgrammeTerms& newest(const std::string& programme) const {
         return programmes.at(programme).back();
     }
+    // The highest version that has begun at this time.
+    const ProgrammeTerms& terms_at(const std::string& programme, TimeMs time) const;
+    // The version by which a submitted batch earns if it is issued now. REQUIRES: a programme.
+    const ProgrammeTerms& earning_terms(const BatchState& batch) const;
+    // The member that pays for the points of an issued batch.
+    std::string sponsor_of(const BatchState& batch) const;
+    // Whether it is a programme's sponsor today or on a coming day.
+    bool sponsors(const std::string& member) const;
+    // What the member has granted in the programme's present day and month.
+    Budget budget_used(const std::string& member, const std::string& programme) const;
+    Amount shortfall_of(const Purse& purse) const;
     bool waits_for_crowds() const { return rules == 3 && city_crowd > 1; }
     // The last moment at which an issued batch can be revoked or corrected.
     TimeMs correctable_until(const BatchState& batch) const;

@@ -9,7 +9,7 @@
 namespace tanji::model {
 namespace {
 
-// A role for rides also covers the methodologies of rules 4.
+// A role for rides also covers the methodologies of later rules.
 std::vector<std::string> slugs_of(const std::vector<std::string>& words) {
     std::vector<std::string> slugs;
     for (const std::string& word : words) {
@@ -18,6 +18,9 @@ std::vector<std::string> slugs_of(const std::vector<std::string>& words) {
     if (reaches_rules_4() && std::ranges::count(words, "ride") > 0) {
         slugs.push_back(city_method("bike").slug);
         slugs.push_back(city_method("meter").slug);
+    }
+    if (reaches_rules_5() && std::ranges::count(words, "ride") > 0) {
+        slugs.push_back(city_method("gift").slug);
     }
     std::ranges::sort(slugs);
     return slugs;
@@ -91,7 +94,8 @@ const std::vector<CityScheme>& city_schemes() {
 }
 
 const CityScheme& city_scheme(std::string_view name) {
-    return *std::ranges::find(city_schemes(), name, &CityScheme::name);
+    static const CityScheme gift = {.name = "gift", .credits = false, .grants = true};
+    return name == gift.name ? gift : *std::ranges::find(city_schemes(), name, &CityScheme::name);
 }
 
 const std::vector<CityMethod>& city_methods() {
@@ -144,7 +148,24 @@ const std::vector<CityMethod>& city_methods() {
 }
 
 const CityMethod& city_method(std::string_view word) {
-    return *std::ranges::find(city_methods(), word, &CityMethod::word);
+    static const std::vector<CityMethod> of_grants = {
+        {.word = "gift",
+         .slug = "gift",
+         .scheme = "gift",
+         .micrograms = 1,
+         .unit = "piece",
+         .factor_mode = ""},
+        {.word = "net-gift",
+         .slug = "net-gift",
+         .scheme = "gift",
+         .micrograms = city_power_factor,
+         .unit = "Wh",
+         .factor_mode = "household-electricity",
+         .is_meter = true},
+    };
+    return *std::ranges::find(
+        word.ends_with("gift") ? of_grants : city_methods(), word, &CityMethod::word
+    );
 }
 
 std::string class_of(const CityMethod& method, std::int64_t period_start, std::string_view region) {

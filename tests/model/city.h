@@ -19,25 +19,33 @@ inline std::size_t city_crowd = 1;
 inline bool wants_crowds() {
     return city_rules >= 3 && city_crowd > 1;
 }
-// Whether the governors of a city that begins with older rules activate rules 4.
+// Whether the governors of a city that begins with older rules activate later ones, and the last
+// that they activate.
 inline bool city_upgrades = false;
+inline std::uint64_t city_last_rules = 4;
 // Such cities have more methodologies and commands. The others keep what each seed plays.
 inline bool reaches_rules_4() {
     return city_rules >= 4 || city_upgrades;
 }
+inline bool reaches_rules_5() {
+    return city_rules >= 5 || (city_upgrades && city_last_rules >= 5);
+}
 
-// The city begins with these rules and this crowd until the end of the test.
+// The city begins with these rules and this crowd until the end of the test. It upgrades if
+// `last_rules` are later ones.
 class Under {
 public:
-    explicit Under(std::uint64_t rules, std::size_t crowd = 1, bool upgrades = false)
+    explicit Under(std::uint64_t rules, std::size_t crowd = 1, std::uint64_t last_rules = 0)
         : before_(std::exchange(city_rules, rules)) {
         city_crowd = crowd;
-        city_upgrades = upgrades;
+        city_upgrades = last_rules > rules;
+        city_last_rules = last_rules;
     }
     ~Under() {
         city_rules = before_;
         city_crowd = 1;
         city_upgrades = false;
+        city_last_rules = 4;
     }
     Under(const Under&) = delete;
     Under& operator=(const Under&) = delete;
@@ -80,6 +88,7 @@ struct CityScheme {
     std::string registrar = "registry";
     std::int64_t recovery_days = 7;
     std::int64_t reviewers = 1;
+    bool grants = false;
 };
 const std::vector<CityScheme>& city_schemes();  // ascending
 const CityScheme& city_scheme(std::string_view name);
@@ -98,6 +107,8 @@ struct CityMethod {
     Amount cap_micrograms = none;
 };
 const std::vector<CityMethod>& city_methods();
+// Also the two of the scheme `gift`, which governors publish under rules 5: `gift` counts a
+// microgram a piece, and `net-gift` carries losses.
 const CityMethod& city_method(std::string_view word);
 
 // The city's factors, and the only row of them that inventories name: for a Wh.

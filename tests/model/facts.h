@@ -42,6 +42,15 @@ Facts sale_facts(const ledger::View& view, const Books& named, bool all);
 Facts figure_facts(const Books& books, bool all);
 Facts figure_facts(const ledger::View& view, const Books& named, bool all);
 
+// What rules 5 add: shortfalls, the months of sponsors, starts of earning terms, and budgets. The
+// balances include them.
+Facts money_facts(const Books& books);
+Facts money_facts(const ledger::View& view, const Books& named);
+
+// Checks the ledger's purses against what the accounts have earned and spent in all commands so
+// far. It uses none of the model's lots, shortfalls or lapsed points. Empty if all is right.
+std::string check_accounts(const ledger::View& view, const Books& history);
+
 // A record's result, in the words of both.
 std::string result_text(std::string_view outcome, Fate fate, Amount micrograms);
 

@@ -102,7 +102,7 @@ void add_offers(const ledger::View& view, Facts& facts) {
 }  // namespace
 
 Facts balances(const ledger::View& view, const Books& named) {
-    Facts facts;
+    Facts facts = money_facts(view, named);
     facts["leaves"] = std::to_string(view.head().size);
     for (const auto& [name, account] : named.accounts) {
         add_account(view, name, facts);

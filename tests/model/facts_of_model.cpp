@@ -116,7 +116,7 @@ void add_offers(const Books& books, Facts& facts) {
 }  // namespace
 
 Facts balances(const Books& books) {
-    Facts facts;
+    Facts facts = money_facts(books);
     facts["leaves"] = std::to_string(books.leaves);
     std::map<std::string, Amount> held;
     for (const auto& [key, grams] : books.held) {

@@ -326,7 +326,16 @@ Generator::Draft Generator::draft_any() {
     if (flavour_ == Flavour::crowded && blocks_ < crowd_until) {
         return draft_offer();
     }
+    if (flavour_ == Flavour::backlog && books().rules >= 5 && books().sweep_room == 0) {
+        return draft_overdraft();  // meets lots that the sweep has left
+    }
     // Before the step, the ledger has to refuse these.
+    if (reaches_rules_5() && chance(books().rules >= 5 ? 50 : 3)) {
+        return draft_under_rules_5();
+    }
+    if (reaches_rules_5() && books().rules < 5 && chance(15)) {
+        return draft_spending();  // for revocations after the step
+    }
     if (reaches_rules_4() && chance(books().rules >= 4 ? 45 : 2)) {
         return draft_under_rules_4();
     }

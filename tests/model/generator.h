@@ -23,7 +23,8 @@ public:
     };
     // The next block. The model has already executed it.
     Block next();
-    // In a city that upgrades, the governors activate rules 4 after so many blocks.
+    // In a city that upgrades, the governors take a step after so many blocks. From an upgrade to
+    // rules 4, the one to rules 5 takes as many more.
     void upgrade_after(std::uint64_t blocks) { upgrade_after_ = blocks; }
 
 private:
@@ -101,6 +102,18 @@ private:
     Draft draft_rename();
     void add_letters(ClaimGreen& body);
     Draft draft_credits(const std::string& name);
+
+    Draft draft_under_rules_5();
+    Draft draft_terms();
+    Draft draft_dated_batch();
+    Draft draft_grant_step();
+    Draft draft_grants();
+    Draft draft_grant_verdict(const std::string& name);
+    Draft draft_spending();
+    Draft draft_overdraft();
+    Draft draft_settlement();
+    Draft draft_venue_sale();
+    Draft draft_sponsor_step();
 
     Draft draft_party();
     Draft as_decision(const Action& action);

@@ -189,6 +189,9 @@ Generator::Draft Generator::draft_attest() {
     } else {
         body.verdict = "accept";
     }
+    if (batch != books().batches.end() && batch->second.is_grant && chance(80)) {
+        return draft_grant_verdict(body.batch);
+    }
     const std::string verifier = chance(90) ? "verico" : chance(70) ? "fund" : any_member();
     body.draw = choose_draw(body, verifier);
     return books().rules >= 4 ? with_method(body, verifier) : Draft(body, {verifier});

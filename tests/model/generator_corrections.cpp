@@ -152,6 +152,7 @@ Generator::Draft Generator::draft_replacement() {
             continue;
         }
         Event event = record.event;
+        event.ends_early = 0;
         const std::uint64_t how = body.method == old.method ? pick(10) : 0;
         event.much = how < 4   ? choose_much(body.method)
                      : how < 7 ? event.much + between(event.much > 0 ? -1 : 0, 1)
@@ -164,6 +165,7 @@ Generator::Draft Generator::draft_replacement() {
         const auto first = std::ranges::find_if(old.records, &RecordState::is_replaceable);
         body.events.push_back((first == old.records.end() ? old.records.front() : *first).event);
         body.events.back().much = choose_much(body.method);
+        body.events.back().ends_early = 0;
     }
     std::ranges::shuffle(body.events, random_);
     return {body, {chance(98) ? body.provider : wrong_hand()}};

@@ -234,7 +234,7 @@ Remove Generator::choose_removal() {
 
 PublishScheme Generator::choose_scheme() {
     const CityScheme& scheme = any_of(books().schemes).second;
-    return {
+    PublishScheme body = {
         .scheme = scheme.name,
         .credits = chance(95) ? scheme.credits : !scheme.credits,
         .reserve_ppm = between(0, 200'000),
@@ -245,6 +245,11 @@ PublishScheme Generator::choose_scheme() {
                                   : "m-99",
         .recovery_days = between(1, 30),
     };
+    if (books().rules >= 5 && chance(scheme.grants ? 90 : 50)) {
+        body.version = 2;
+        body.grants = !body.credits && chance(scheme.grants ? 90 : 10);
+    }
+    return body;
 }
 
 NewKey Generator::new_key(const std::string& member, bool shop) {

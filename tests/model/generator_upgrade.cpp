@@ -1,5 +1,5 @@
-// Generates the step to rules 4, and what they add for members: service keys, vouching, reviews by
-// a program, and new names.
+// Generates the steps to later rules, and what rules 4 add for members: service keys, vouching,
+// reviews by a program, and new names.
 #include "tests/model/calendar.h"
 #include "tests/model/generator.h"
 
@@ -10,7 +10,8 @@
 namespace tanji::model {
 
 bool Generator::is_upgrading() const {
-    return city_upgrades && books().rules < 4 && blocks_ > upgrade_after_;
+    const std::uint64_t steps = books().rules == 4 && city_rules < 4 ? 2 : 1;
+    return city_upgrades && books().rules < city_last_rules && blocks_ > steps * upgrade_after_;
 }
 
 Act Generator::draft_upgrade() {

@@ -75,7 +75,8 @@ std::string lifetime_total(const ledger::Reader& store, const std::string& accou
     }
     const auto erasure = find_erasure(store, account);
     for (const auto& [id, allocation] : find_allocations(store, account)) {
-        if (!erasure || find_batch(store, id)->leaves.at(1) > erasure->leaf) {
+        const ledger::BatchRow batch = find_batch(store, id).value();
+        if (!batch.is_grant && (!erasure || batch.leaves.at(1) > erasure->leaf)) {
             grams += allocation.grams;
             points += allocation.points;
         }
@@ -279,7 +280,7 @@ private:
         const std::int64_t day = batch.version == 3 ? days_[batch.corrects] : batch.start / 86'400;
         days_[name] = day;
         for (Event& event : batch.events) {
-            if (event.event.front() == 'e' &&
+            if ((event.event.front() == 'e' || event.event.front() == 'g') &&
                 std::abs(days_.try_emplace(event.event, day).first->second - day) > 1) {
                 event.event += fmt::format("/{}", day);
             }
@@ -357,6 +358,9 @@ private:
             const auto next = settings_.upper_bound(books().now);
             ASSERT_NE(next, settings_.begin()) << "a sweep before the setting counts";
             EXPECT_LE(horizon.time, books().now - std::prev(next)->second * day_ms);
+            for (const auto& [name, value] : money_facts(*swept_.view(), books())) {
+                ++counts_["swept beside " + name.substr(0, name.find(' '))];
+            }
         }
         horizon_ = horizon;
     }
@@ -436,7 +440,7 @@ private:
         }
         for (const auto& [key, value] : dump(swept_.store())) {
             // Rules 3 leave freed tags, and allocations without grams.
-            const bool may_stay = city_upgrades && (key.front() == 'e' || key.front() == 'A');
+            const bool may_stay = city_rules < 4 && (key.front() == 'e' || key.front() == 'A');
             ASSERT_TRUE(may_stay || !emptied_kinds.contains(key.front()))
                 << testing::PrintToString(key);
         }
@@ -471,7 +475,7 @@ TEST(Horizon, ChangesNoBalanceAndNoTotal) {
         fmt::print("TANJI_FROM={}\n", seed);
         std::fflush(stdout);
         const bool upgrades = seed % 2 == 0;
-        const Under rules(upgrades ? 3 : 4, seed % 3 == 0 ? 1 : 3, upgrades);
+        const Under rules(upgrades ? 3 : 4, seed % 3 == 0 ? 1 : 3, 4);
         Twins(seed, counts).play();
     }
     ASSERT_FALSE(HasFailure());
@@ -492,6 +496,23 @@ TEST(Horizon, ChangesNoBalanceAndNoTotal) {
           "voucher.use",
           "clearing.close"}) {
         EXPECT_GT(counts[what], 0U) << what;
+    }
+}
+
+// The ledger without a horizon keeps the accounts' invariant in the model's tests.
+TEST(Horizon, ChangesNoShortfallAndNoBudget) {
+    Counts counts;
+    const std::uint64_t from = setting("TANJI_FROM", 1);
+    const std::uint64_t end = from + setting("TANJI_LEDGERS", 1);
+    for (std::uint64_t seed = from; seed < end && !HasFailure(); ++seed) {
+        fmt::print("TANJI_FROM={}\n", seed);
+        std::fflush(stdout);
+        const Under rules(seed % 2 == 0 ? 5 : 4, seed % 3 == 0 ? 1 : 3, 5);
+        Twins(seed, counts).play();
+    }
+    ASSERT_FALSE(HasFailure());
+    for (const char* what : {"shortfall", "lapsed", "sponsor", "granted"}) {
+        EXPECT_GT(counts[fmt::format("swept beside {}", what)], 0U) << what;
     }
 }
 

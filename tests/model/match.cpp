@@ -92,6 +92,10 @@ public:
                 fmt::format("after the block of {}\n{}", time_text(block.at), text)
             );
         }
+        if (std::string fault = reaches_rules_5() ? check_accounts(*target_.view(), books) : "";
+            !fault.empty()) {
+            return differs(number, "account: " + fault.substr(0, fault.find(':')), fault);
+        }
         for (const std::string& violation :
              all ? target_.violations() : std::vector<std::string>()) {
             return differs(number, "recount", violation);

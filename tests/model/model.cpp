@@ -42,6 +42,9 @@ bool malformed(const Body& body) {
     if (const auto* rekey = std::get_if<Rekey>(&body)) {
         return (rekey->add.empty() && rekey->remove.empty()) || rekey->remove.size() > 3;
     }
+    if (const auto* scheme = std::get_if<PublishScheme>(&body)) {
+        return scheme->grants && scheme->version == 1;
+    }
     if (const auto* add = std::get_if<AddKey>(&body)) {
         return !std::ranges::includes(service_types(), add->key.types);
     }
@@ -55,6 +58,11 @@ bool needs_rules_4(const Act& act) {
         type == "key.add" || type == "redemption.refund" || type == "inventory.green";
     return type == "account.vouch" || type == "member.rename" ||
            version_of(act) > (had_one_version ? 1U : 2U);
+}
+
+bool needs_rules_5(const Act& act) {
+    const std::string type = type_of(act);
+    return (type == "scheme.publish" || type == "programme.publish") && version_of(act) == 2;
 }
 
 }  // namespace
@@ -86,7 +94,8 @@ void Model::reach(const std::string& what, bool is_reached) {
 }
 
 std::string Model::apply(const Act& act) {
-    if (malformed(act.body) || (books_.rules < 4 && needs_rules_4(act))) {
+    if (malformed(act.body) || (books_.rules < 4 && needs_rules_4(act)) ||
+        (books_.rules < 5 && needs_rules_5(act))) {
         return "command_malformed";
     }
     if (const auto known = books_.commands.find(act.name); known != books_.commands.end()) {
@@ -132,6 +141,8 @@ std::string Model::run(const Act& act) {
                 return attest(signers, each);
             } else if constexpr (std::is_same_v<Kind, AddDrawKey>) {
                 return add_draw_key(signers, each);
+            } else if constexpr (std::is_same_v<Kind, PublishMethod>) {
+                return publish_method(signers, each);
             } else if constexpr (std::is_same_v<Kind, Vouch>) {
                 return vouch(signers, each);
             } else if constexpr (std::is_same_v<Kind, ActivateRules>) {
@@ -210,7 +221,7 @@ std::string Model::open(const Signers& signers, const Open& act) {
 }
 
 std::string Model::publish(const Signers& signers, const PublishProgramme& act) {
-    const ProgrammeTerms& terms = act.terms;
+    ProgrammeTerms terms = act.terms;
     if (!decided(signers, "programme") || !signed_by(signers, terms.owner)) {
         return "signatures_insufficient";
     }
@@ -222,13 +233,19 @@ std::string Model::publish(const Signers& signers, const PublishProgramme& act) 
     if (!terms.sponsor.empty()) {
         named.push_back(terms.sponsor);
     }
+    if (act.version == 1) {
+        terms.budgets.clear();
+    }
+    for (const auto& [member, budget] : terms.budgets) {
+        named.push_back(member);
+    }
     for (const std::string& member : named) {
         if (!books_.members.contains(member)) {
             return "member_unknown";
         }
     }
     for (const std::string& scheme : terms.schemes) {
-        if (scheme != "ant" && scheme != "sz-ph") {
+        if (!books_.schemes.contains(scheme)) {
             return "scheme_unknown";
         }
     }
@@ -240,6 +257,30 @@ std::string Model::publish(const Signers& signers, const PublishProgramme& act) 
     }
     if (terms.version != (first ? 1 : before->second.size() + 1)) {
         return "version_not_next";
+    }
+    for (const auto& [member, budget] : terms.budgets) {
+        if (!books_.members.at(member).acquirer.empty()) {
+            return "programme_not_applicable";
+        }
+    }
+    if (act.earns_from && (first || *act.earns_from <= day_at(books_.now, terms.offset_minutes))) {
+        return "time_invalid";
+    }
+    terms.begins = act.earns_from ? start_of(*act.earns_from, terms.offset_minutes) : 0;
+    if (!first) {
+        const ProgrammeTerms& old = before->second.back();
+        const auto earning = [](const ProgrammeTerms& each) {
+            return std::tie(each.rate_points, each.rate_grams, each.sponsor, each.take_back);
+        };
+        if (!act.earns_from && earning(terms) == earning(old)) {
+            terms.begins = old.begins;
+            reach("coming_start_inherited", old.begins > books_.now);
+        }
+        reach("coming_version_overtaken", old.begins > books_.now && terms.begins < old.begins);
+        if (act.version == 1) {
+            terms.budgets = old.budgets;
+            reach("budgets_kept", !old.budgets.empty());
+        }
     }
     books_.programmes[terms.slug].push_back(terms);
     return "ok";
@@ -261,6 +302,9 @@ std::string Model::grams(const Signers& signers, const Grams& act) {
     if (!exists(act.account)) {
         return "account_unknown";
     }
+    const bool venue_gives = (act.verb == "assign" || act.verb == "donate") &&
+                             books_.accounts.contains(act.account) &&
+                             books_.accounts.at(act.account).venue;
     // Governors pay the obligations of a suspended member with what it has.
     const bool in_its_place = act.verb == "cancel" && books_.members.contains(act.account) &&
                               (!is_present(act.account) || books_.is_suspended(act.account));
@@ -271,6 +315,9 @@ std::string Model::grams(const Signers& signers, const Grams& act) {
     }
     if (const std::string open = check_open(act.account); open != "ok") {
         return open;
+    }
+    if (venue_gives && (books_.rules < 5 || act.verb == "donate")) {
+        return books_.rules < 5 ? "account_unknown" : "recipient_not_allowed";
     }
     if (act.verb == "assign" && !signed_by(signers, act.to)) {
         return "signatures_insufficient";
@@ -287,7 +334,30 @@ std::string Model::grams(const Signers& signers, const Grams& act) {
     if (std::string covers = check_cover(act); covers != "ok") {
         return covers;
     }
-    return books_.classes.contains(act.credit_class) ? move_grams(act) : "class_unknown";
+    if (!books_.classes.contains(act.credit_class)) {
+        return "class_unknown";
+    }
+    if (!venue_gives) {
+        return move_grams(act);
+    }
+    const std::string checked = check_venue_sale(signers, act);
+    const std::string outcome = checked == "ok" ? move_grams(act) : checked;
+    reach("venue_sale_" + outcome);
+    return outcome;
+}
+
+std::string Model::check_venue_sale(const Signers& signers, const Grams& act) const {
+    const std::string scheme = act.credit_class.substr(0, act.credit_class.find(':'));
+    std::string outcome = "signatures_insufficient";
+    for (const std::string& signer : signers) {
+        const std::string member = member_of(signer);
+        if (outcome != "ok" && books_.has_role(member, "registrar", scheme)) {
+            const bool is_tied = books_.are_tied(member, act.to) ||
+                                 books_.are_tied(member, books_.accounts.at(act.account).custodian);
+            outcome = is_tied ? "settler_not_independent" : "ok";
+        }
+    }
+    return outcome;
 }
 
 std::string Model::move_grams(const Grams& act) {

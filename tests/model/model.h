@@ -28,6 +28,7 @@ enum class Mistake {
     suspended_signs,      // a suspended member can still sign
     any_secret,           // a till can show any pickup secret
     refund_backdated,     // a refund is booked in the month of its sale
+    lapsed_forgotten,     // an account owes for points that it let expire
 };
 
 // Puts in the figures that signers of a closing would state now. A command that was executed keeps
@@ -261,7 +262,31 @@ private:
     );
     void book_corrections(const BatchState& batch, const std::map<std::string, Waiting>& corrected);
     void sweep_lots_of_crowds();
-    Amount take_back(const std::string& account, const std::string& programme, Amount points);
+    // Takes what unexpired lots have of these points of the batch, and returns how many.
+    Amount take_back(const BatchState& batch, const std::string& account, Amount points);
+
+    void lose_in_full(const BatchState& batch, const std::string& account, Amount points);
+    // Returns the points that are left after the shortfall.
+    Amount settle(const Books::Purse& purse, const std::string& sponsor, Amount points);
+    void expire(const Books::Purse& purse, const std::string& sponsor, Amount points);
+    // The caller removes the lot.
+    void expire_lot(const Books::Purse& purse, const LotKey& key, const Lot& lot);
+    // How many of these points bypass the programme's caps.
+    Amount uncapped_part(const Books::Purse& purse, Int128 points) const;
+    void count_for(
+        const std::string& programme,
+        const std::string& sponsor,
+        Amount SponsorSums::* sum,
+        Amount points
+    );
+
+    std::string publish_method(const Signers& signers, const PublishMethod& act);
+    std::string check_programme(const Submit& body) const;
+    // Sets when the batch earns. False if its records end under two versions.
+    bool date_earnings(BatchState& batch);
+    std::string check_attester(const Signers& signers, const BatchState* batch) const;
+    std::string issue_grants(const std::string& name, BatchState batch);
+    std::string check_venue_sale(const Signers& signers, const Grams& act) const;
 
     bool past(TimeMs expires) const;
     std::vector<Part> take(const std::string& account, const std::string& programme, Amount points);

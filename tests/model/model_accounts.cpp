@@ -38,6 +38,7 @@ std::string Model::change_account(const Act& act, const std::string& name) {
         close != nullptr && close->forfeit) {
         for (auto& [purse, lots] : books_.lots) {
             if (purse.first == name) {
+                reach("closes_with_shortfall", books_.shortfall_of(purse) > 0);
                 give_up(purse.second, name, lots);
             }
         }
@@ -72,16 +73,16 @@ void Model::give_up(
         }
         if (books_.waits_for_crowds()) {
             Lot& aside = books_.lots[{purse_aside(account), programme}][key];
+            Amount& given_up = books_.purses[{account, programme}].expired_before;
             aside.available += lot.available;
+            given_up += lot.available;
             for (const auto& [available_at, points] : lot.pending) {
+                given_up += points;
                 aside.pending[available_at] += points;
             }
             continue;
         }
-        books_.totals[programme].expired += lot.available;
-        for (const auto& [available_at, points] : lot.pending) {
-            books_.totals[programme].expired += points;
-        }
+        expire_lot({account, programme}, key, lot);
     }
     std::erase_if(lots, [&](const auto& each) { return can_give_up(each.first); });
 }

@@ -183,6 +183,27 @@ void Model::count_records(BatchState& batch) const {
     }
 }
 
+std::string Model::check_programme(const Submit& body) const {
+    const std::string& scheme = city_method(body.method).scheme;
+    const bool is_grant = city_scheme(scheme).grants;
+    const std::string inherited =
+        body.version == 3 ? books_.batches.at(body.corrects).programme : "";
+    if (!inherited.empty() && body.programme != inherited) {
+        return "programme_not_applicable";
+    }
+    if (body.programme.empty()) {
+        return is_grant ? "programme_not_applicable" : "ok";
+    }
+    if (!books_.programmes.contains(body.programme)) {
+        return "programme_unknown";
+    }
+    const ProgrammeTerms& terms = books_.newest(body.programme);
+    const bool may_give = is_grant
+                              ? terms.budgets.contains(body.provider)
+                              : terms.earners.empty() || has_word(terms.earners, body.provider);
+    return has_word(terms.schemes, scheme) && may_give ? "ok" : "programme_not_applicable";
+}
+
 std::string Model::submit(const Act& act, const Submit& body) {
     const CityMethod& method = city_method(body.method);
     const TimeMs now = books_.now;
@@ -194,7 +215,13 @@ std::string Model::submit(const Act& act, const Submit& body) {
     }
     const bool replaces = body.version == 3;
     if (std::string old = replaces ? check_corrected(body) : "ok"; old != "ok") {
+        const auto named = books_.batches.find(body.corrects);
+        reach("grant_not_corrected", old == "batch_state" && named->second.is_grant);
         return old;
+    }
+    const bool is_grant = city_scheme(method.scheme).grants;
+    if (is_grant && !books_.methods.contains(body.method)) {
+        return "methodology_unknown";
     }
     const auto withdrawn = books_.withdrawn.find(body.method);
     if (withdrawn != books_.withdrawn.end() && body.end > withdrawn->second) {
@@ -204,19 +231,13 @@ std::string Model::submit(const Act& act, const Submit& body) {
         city_method(books_.batches.at(body.corrects).method).is_meter != method.is_meter) {
         return "methodology_not_valid";  // its deficits would be lost
     }
-    const std::string inherited = replaces ? books_.batches.at(body.corrects).programme : "";
-    if (!inherited.empty() && body.programme != inherited) {
-        return "programme_not_applicable";
+    if (is_grant && !body.corrects.empty()) {
+        reach("grant_corrects_nothing");
+        return "batch_state";
     }
-    if (!body.programme.empty()) {
-        if (!books_.programmes.contains(body.programme)) {
-            return "programme_unknown";
-        }
-        const ProgrammeTerms& terms = books_.newest(body.programme);
-        if (!has_word(terms.schemes, method.scheme) ||
-            (!terms.earners.empty() && !has_word(terms.earners, body.provider))) {
-            return "programme_not_applicable";
-        }
+    if (std::string programme = check_programme(body); programme != "ok") {
+        reach("grant_" + programme, is_grant);
+        return programme;
     }
     const auto debt = books_.debts.find({body.provider, method.scheme});
     if (debt != books_.debts.end() && books_.shown_debt(body.provider, method.scheme) > 0 &&
@@ -231,6 +252,7 @@ std::string Model::submit(const Act& act, const Submit& body) {
     batch.method = body.method;
     batch.credit_class = class_of(method, body.start, books_.rules < 3 ? body.region : "440300");
     batch.programme = body.programme;
+    batch.is_grant = is_grant;
     batch.leaf = books_.leaves;
     batch.submitted = now;
     batch.submitted_under = books_.rules;
@@ -261,6 +283,9 @@ std::string Model::submit(const Act& act, const Submit& body) {
     if (replaces && !match_records(batch)) {
         return "record_invalid";
     }
+    if (!date_earnings(batch)) {
+        return "period_invalid";
+    }
     count_records(batch);
     if (std::ranges::none_of(batch.records, &RecordState::has_event)) {
         return "activity_conflict";
@@ -283,30 +308,53 @@ std::string Model::submit(const Act& act, const Submit& body) {
     return "ok";
 }
 
-std::string Model::attest(const Signers& signers, const Attest& act) {
+// `batch` is null if it is unknown.
+std::string Model::check_attester(const Signers& signers, const BatchState* batch) const {
+    if (batch != nullptr && batch->is_grant) {
+        if (!signed_by(signers, batch->provider)) {
+            return "signatures_insufficient";
+        }
+        return books_.has_role(batch->provider, "provider", city_method(batch->method).slug)
+                   ? "ok"
+                   : "role_missing";
+    }
     const std::string verifier = member_of(signers.front());
     if (!books_.has_role(verifier, "verifier")) {
         return "role_missing";  // it is not a verifier of any methodology
     }
-    if (!books_.batches.contains(act.batch)) {
+    if (batch == nullptr) {
         return "batch_unknown";
     }
-    BatchState batch = books_.batches[act.batch];
-    if (!books_.has_role(verifier, "verifier", city_method(batch.method).slug)) {
-        return "role_missing";
+    return books_.has_role(verifier, "verifier", city_method(batch->method).slug) ? "ok"
+                                                                                  : "role_missing";
+}
+
+std::string Model::attest(const Signers& signers, const Attest& act) {
+    const auto found = books_.batches.find(act.batch);
+    const BatchState* known = found == books_.batches.end() ? nullptr : &found->second;
+    if (std::string attester = check_attester(signers, known); attester != "ok") {
+        reach("grant_needs_its_provider", known != nullptr && known->is_grant);
+        return attester;
     }
+    BatchState batch = found->second;
+    const std::string verifier = batch.is_grant ? batch.provider : member_of(signers.front());
     if (batch.state != "submitted") {
         return "batch_state";
     }
-    const std::string sponsor =
-        batch.programme.empty() ? "" : books_.newest(batch.programme).sponsor;
+    const std::string sponsor = batch.programme.empty() ? "" : books_.earning_terms(batch).sponsor;
     const auto is_tied = [&](const std::string& member) {
         return books_.rules < 3 ? verifier == member : books_.are_tied(verifier, member);
     };
-    if (is_tied(batch.provider) || is_tied(sponsor)) {
+    if (!batch.is_grant && !batch.programme.empty()) {
+        const bool is_newest = is_tied(books_.newest(batch.programme).sponsor);
+        reach("verifier_sponsors_only_the_batch", is_tied(sponsor) && !is_newest);
+        reach("verifier_sponsors_only_the_newest", !is_tied(sponsor) && is_newest);
+    }
+    if (!batch.is_grant && (is_tied(batch.provider) || is_tied(sponsor))) {
         return "verifier_not_independent";
     }
     if (std::string method = check_method(signers, batch, act); method != "ok") {
+        reach("grant_" + method, batch.is_grant);
         return method;
     }
     std::string draw = check_draw(batch, act, verifier);
@@ -404,8 +452,10 @@ std::optional<std::map<std::string, Amount>> Model::earnings(
         for (const auto& [old, paid] : offsets(batch, account, full)) {
             full -= paid;
         }
-        const Int128 points =
-            batch.leaving.contains(account) ? 0 : within_caps(terms, account, full);
+        const Amount uncapped = uncapped_part({account, batch.programme}, full);
+        const Int128 points = batch.leaving.contains(account)
+                                  ? 0
+                                  : uncapped + within_caps(terms, account, full - uncapped);
         awarded += points;
         if (awarded > amount_max) {
             return std::nullopt;
@@ -423,7 +473,8 @@ std::string Model::issue(const std::string& name, BatchState batch, const Ranges
     batch.issued_under = books_.rules;
     batch.reserve_ppm = terms.reserve_ppm;
     batch.correction_days = terms.correction_days;
-    batch.version = batch.programme.empty() ? 0 : books_.newest(batch.programme).version;
+    batch.version = batch.programme.empty() ? 0 : books_.earning_terms(batch).version;
+    batch.leaves_shortfall = books_.rules >= 5;
     for (const auto& [id, account] : books_.accounts) {
         if (account.keys.is_leaving()) {
             batch.leaving.insert(id);
@@ -431,6 +482,14 @@ std::string Model::issue(const std::string& name, BatchState batch, const Ranges
     }
     for (std::size_t i = 0; i < batch.records.size(); ++i) {
         batch.records[i].fate = is_in(except, i) ? Fate::excluded : Fate::nothing;
+    }
+    if (batch.is_grant) {
+        return issue_grants(name, std::move(batch));
+    }
+    if (books_.rules >= 5 && batch.version != 0 && batch.corrects.empty()) {
+        reach("earns_by_earlier_version", batch.version < books_.newest(batch.programme).version);
+        reach("earns_by_dated_version", books_.earning_terms(batch).begins != 0);
+        reach("waited_for_rules_5", batch.submitted_under < 5);
     }
     std::optional<Replacement> replacement;
     if (!batch.corrects.empty()) {
@@ -533,6 +592,14 @@ std::string Model::revoke(const Signers& signers, const Revoke& act) {
     }
     for (auto& [account, row] : lost) {
         Share& share = after[account];
+        if (batch.is_grant) {
+            const Amount less = share.points - std::min(share.points, share.micrograms);
+            share.points -= less;
+            lose_in_full(batch, account, less);
+            reach("grant_revoked_under_keep", less > 0 && !books_.earning_terms(batch).take_back);
+            reach("one_of_two_grants_revoked", less > 0 && share.points > 0);
+            continue;
+        }
         row.unbacked = correct_points(batch, account, share.grams, share.points);
         share.unbacked += books_.rules >= 4 ? row.unbacked : 0;
     }
@@ -548,7 +615,9 @@ std::string Model::revoke(const Signers& signers, const Revoke& act) {
             add_unbacked(batch, row.unbacked);
         }
     }
-    report_revocation(batch, fell);
+    if (!batch.is_grant) {
+        report_revocation(batch, fell);
+    }
     return "ok";
 }
 

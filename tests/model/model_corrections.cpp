@@ -85,14 +85,19 @@ Amount Model::correct_points(
     }
     const Amount less = points - static_cast<Amount>(full);
     points -= less;
-    return less - take_back(account, batch.programme, less);
+    if (batch.leaves_shortfall) {
+        lose_in_full(batch, account, less);
+        return 0;
+    }
+    const Amount spent = less - take_back(batch, account, less);
+    books_.purses[{account, batch.programme}].waived += spent;
+    reach("unbacked_under_rules_5", books_.rules >= 5 && spent > 0);
+    return spent;
 }
 
 void Model::add_unbacked(const BatchState& batch, Amount points) {
     if (points != 0 && mistake_ != Mistake::unbacked_forgotten) {
-        const ProgrammeTerms& terms = books_.programmes.at(batch.programme).at(batch.version - 1);
-        const std::string& sponsor = terms.sponsor.empty() ? batch.provider : terms.sponsor;
-        books_.unbacked[{batch.programme, sponsor}] += points;
+        books_.unbacked[{batch.programme, books_.sponsor_of(batch)}] += points;
     }
 }
 

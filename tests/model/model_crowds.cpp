@@ -213,11 +213,7 @@ void Model::sweep_lots_of_crowds() {
         }
         any = true;
         for (const auto& [purse, key] : due[programme]) {
-            const Lot& lot = books_.lots[purse][key];
-            books_.totals[programme].expired += lot.available;
-            for (const auto& [available_at, points] : lot.pending) {
-                books_.totals[programme].expired += points;
-            }
+            expire_lot(purse, key, books_.lots[purse][key]);
             books_.lots[purse].erase(key);
             books_.late_lots.erase({purse, key});
         }

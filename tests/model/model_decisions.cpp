@@ -74,6 +74,10 @@ std::string Model::propose(const Act& act, const OpenProposal& body) {
     if (voters.empty()) {
         return "signatures_insufficient";
     }
+    const bool is_version_2 = version_of(body.action) == 2;
+    if (is_version_2 && books_.rules < 5) {
+        return "action_invalid";
+    }
     if (body.expires_at <= books_.now || body.expires_at > books_.now + proposal_ms) {
         return "time_invalid";
     }
@@ -92,6 +96,7 @@ std::string Model::propose(const Act& act, const OpenProposal& body) {
     if (std::string outcome = foresee(body.action); outcome != "ok") {
         return outcome;
     }
+    reach("proposal_of_version_2", is_version_2);
     proposal.votes = ballots(act.signers, body.action, true);
     count_votes(proposal);
     books_.proposals[act.name] = std::move(proposal);
@@ -269,8 +274,9 @@ std::string Model::publish_scheme(const Signers& signers, const PublishScheme& a
     if (!is_present(act.registrar) || books_.is_suspended(act.registrar)) {
         return "member_unknown";
     }
-    CityScheme& scheme = books_.schemes[act.scheme];
-    if (scheme.credits != act.credits) {
+    const CityScheme first = {.name = act.scheme, .credits = act.credits, .grants = act.grants};
+    CityScheme& scheme = books_.schemes.try_emplace(act.scheme, first).first->second;
+    if (scheme.credits != act.credits || scheme.grants != act.grants) {
         return "scheme_invalid";
     }
     scheme.reserve_ppm = act.reserve_ppm;

@@ -73,10 +73,13 @@ std::string Model::check_method(const Signers& signers, const BatchState& batch,
         return "review_required";
     }
     const auto people = std::ranges::count_if(signers, [&](const std::string& signer) {
-        return member_of(signer) == member_of(signers.front());
+        return member_of(signer) == (batch.is_grant ? batch.provider : member_of(signers.front()));
     });
     if (people < reviewers) {
         return "signatures_insufficient";
+    }
+    if (batch.is_grant && has_draw(act)) {
+        return "draw_not_proven";
     }
     return (version_of(act) == 1) == (batch.submitted_under < 3) ? "ok" : "draw_not_proven";
 }

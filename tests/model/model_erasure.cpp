@@ -74,6 +74,10 @@ void Model::erase_past(const std::string& name) {
     account.erased = books_.now;
     account.erased_leaf = books_.leaves;
     account.erasure_due = true;
+    for (const auto& [purse, state] : books_.purses) {
+        reach("erased_with_shortfall", purse.first == name && state.shortfall > 0);
+        reach("erased_with_lapsed", purse.first == name && state.lapsed > 0);
+    }
     for (auto& [id, batch] : books_.batches) {
         for (RecordState& record : batch.records) {
             record.erased = record.erased || record.event.account == name;

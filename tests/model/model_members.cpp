@@ -145,10 +145,12 @@ std::string Model::check_duties(const Remove& act) const {
     const bool registers = std::ranges::any_of(books_.schemes, [&](const auto& scheme) {
         return scheme.second.registrar == act.member;
     });
-    const bool bound = std::ranges::any_of(books_.programmes, [&](const auto& programme) {
-        const ProgrammeTerms& terms = programme.second.back();
-        return terms.owner == act.member || terms.sponsor == act.member;
-    });
+    const bool bound =
+        std::ranges::any_of(
+            books_.programmes,
+            [&](const auto& programme) { return programme.second.back().owner == act.member; }
+        ) ||
+        books_.sponsors(act.member);
     if (act.member == city_members().front().name || registers || bound) {
         return "member_in_use";  // the first member of the city has the node
     }
@@ -188,6 +190,10 @@ std::string Model::remove(const Signers& signers, const Remove& act) {
         return "member_state";
     }
     if (std::string outcome = check_duties(act); outcome != "ok") {
+        const bool is_newest = std::ranges::any_of(books_.programmes, [&](const auto& programme) {
+            return programme.second.back().sponsor == act.member;
+        });
+        reach("sponsor_of_earlier_version_stays", !is_newest && books_.sponsors(act.member));
         return outcome;
     }
     if (books_.governors() == std::set{act.member}) {

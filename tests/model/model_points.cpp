@@ -115,8 +115,10 @@ void Model::sweep_pending(int& room) {
         --room;
         any = true;
         Lot& lot = books_.lots[what.purse][what.lot];
-        lot.available += lot.pending[std::get<0>(key)];
-        lot.pending.erase(std::get<0>(key));
+        const Amount points = lot.pending.extract(std::get<0>(key)).mapped();
+        reach("maturity_settles", books_.shortfall_of(what.purse) > 0);
+        lot.available += settle(what.purse, what.lot.sponsor, points);
+        drop_if_empty(books_.lots[what.purse], what.lot);
     }
     books_.leaves += any ? 1 : 0;
 }
@@ -137,12 +139,7 @@ void Model::sweep_lots(int& room) {
         }
         --room;
         any = true;
-        const Lot& lot = books_.lots[what.purse][what.lot];
-        Totals& totals = books_.totals[what.purse.second];
-        totals.expired += lot.available;
-        for (const auto& [available_at, points] : lot.pending) {
-            totals.expired += points;
-        }
+        expire_lot(what.purse, what.lot, books_.lots[what.purse][what.lot]);
         books_.lots[what.purse].erase(what.lot);
     }
     books_.leaves += any ? 1 : 0;
@@ -214,21 +211,37 @@ void Model::award(const BatchState& batch, const std::string& account, Amount po
         .expires = start_of(
             terms.by_month ? month_of_day(last_day).next_month : last_day + 1, terms.offset_minutes
         ),
-        .sponsor = terms.sponsor.empty() ? batch.provider : terms.sponsor
+        .sponsor = books_.rules >= 5       ? books_.sponsor_of(batch)
+                   : terms.sponsor.empty() ? batch.provider
+                                           : terms.sponsor
     };
-    Lot& lot = books_.lots[{account, batch.programme}][key];
+    const Books::Purse purse = {account, batch.programme};
+    const Amount counted = batch.is_grant ? 0 : points - uncapped_part(purse, points);
+    reach("award_bypasses_cap", !batch.is_grant && within_caps(terms, account, points) < points);
+    Lot& lot = books_.lots[purse][key];
     if (terms.delay_days == 0) {
-        lot.available += points;
+        reach(batch.is_grant ? "grant_settles" : "award_settles", books_.shortfall_of(purse) > 0);
+        lot.available += settle(purse, key.sponsor, points);
+        drop_if_empty(books_.lots[purse], key);
     } else {
         lot.pending[start_of(today + terms.delay_days, terms.offset_minutes)] += points;
     }
     books_.totals[batch.programme].awarded += points;
+    count_for(
+        batch.programme,
+        key.sponsor,
+        batch.is_grant ? &SponsorSums::granted : &SponsorSums::awarded,
+        points
+    );
+    if (counted == 0) {
+        return;
+    }
     std::vector<AwardEvent>& awards = books_.awards[{account, batch.programme}];
     const int month = month_number(today);
     if (books_.rules >= 4 && (awards.empty() || awards.back().month != month)) {
         ++books_.programme_months[{batch.programme, month}].earners;
     }
-    awards.push_back({.day = today, .month = month, .points = points});
+    awards.push_back({.day = today, .month = month, .points = counted});
 }
 
 // What a programme's totals have gained since the last call belongs to this month.
@@ -280,15 +293,18 @@ std::vector<Part> Model::take(
     return parts;
 }
 
-Amount Model::take_back(const std::string& account, const std::string& programme, Amount points) {
+Amount Model::take_back(const BatchState& batch, const std::string& account, Amount points) {
+    const std::string& programme = batch.programme;
     std::map<LotKey, Lot>& lots = books_.lots[{account, programme}];
     Amount left = points;
     // Where crowds are wanted, the points go on in a purse that nobody can use.
     std::map<LotKey, Lot> unused;
     std::map<LotKey, Lot>& aside =
         books_.waits_for_crowds() ? books_.lots[{purse_aside(account), programme}] : unused;
-    const auto take_from = [&](Amount& there) {
+    const auto take_from = [&](const LotKey& key, Amount& there) {
         const Amount taken = std::min(left, there);
+        count_for(programme, key.sponsor, &SponsorSums::taken, taken);
+        count_for(programme, books_.sponsor_of(batch), &SponsorSums::revoked, taken);
         there -= taken;
         left -= taken;
         return taken;
@@ -297,14 +313,14 @@ Amount Model::take_back(const std::string& account, const std::string& programme
         if (!past(lot->first.expires)) {
             std::map<TimeMs, Amount>& pending = lot->second.pending;
             for (auto each = pending.rbegin(); each != pending.rend(); ++each) {
-                aside[lot->first].pending[each->first] += take_from(each->second);
+                aside[lot->first].pending[each->first] += take_from(lot->first, each->second);
             }
             std::erase_if(pending, [](const auto& each) { return each.second == 0; });
         }
     }
     for (auto lot = lots.rbegin(); lot != lots.rend(); ++lot) {
         if (!past(lot->first.expires)) {
-            aside[lot->first].available += take_from(lot->second.available);
+            aside[lot->first].available += take_from(lot->first, lot->second.available);
         }
     }
     for (auto& [key, lot] : aside) {

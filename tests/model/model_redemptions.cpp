@@ -26,12 +26,21 @@ std::vector<Part> slice(const std::vector<Part>& parts, Amount points, bool firs
 
 // Returns held points to their lots. Points of expired lots are lost.
 void Model::give_back(const RedemptionState& redemption, const std::vector<Part>& parts) {
+    const Books::Purse purse = {redemption.account, redemption.programme};
     for (const Part& part : parts) {
+        const Amount left = settle(purse, part.sponsor, part.points);
+        if (left < part.points) {
+            reach(redemption.state == "reserved" ? "release_settles" : "refund_settles");
+            reach("expired_return_settles", past(part.expires));
+            reach(
+                "first_of_two_sponsors_settles", left > 0 && part.sponsor != parts.back().sponsor
+            );
+        }
         if (past(part.expires)) {
-            books_.totals[redemption.programme].expired += part.points;
-        } else {
-            const LotKey key = {.expires = part.expires, .sponsor = part.sponsor};
-            books_.lots[{redemption.account, redemption.programme}][key].available += part.points;
+            expire(purse, part.sponsor, left);
+        } else if (left > 0) {
+            books_.lots[purse][{.expires = part.expires, .sponsor = part.sponsor}].available +=
+                left;
         }
     }
 }

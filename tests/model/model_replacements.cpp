@@ -42,7 +42,7 @@ std::string Model::check_corrected(const Submit& body) const {
         return "signatures_insufficient";
     }
     // Older rules do not keep the records of a batch that gave nothing.
-    if (old.state != "issued" || (old.issued_under < 4 && old.shares.empty())) {
+    if (old.state != "issued" || old.is_grant || (old.issued_under < 4 && old.shares.empty())) {
         return "batch_state";
     }
     return books_.now > books_.correctable_until(old) ? "revocation_too_late" : "ok";
@@ -85,6 +85,7 @@ Replacement Model::plan_replacement(BatchState& batch) const {
     BatchState& old = plan.old = books_.batches.at(batch.corrects);
     batch.inherited_deadline = books_.correctable_until(old);
     batch.version = old.version != 0 ? old.version : batch.version;
+    batch.leaves_shortfall = old.leaves_shortfall;
     std::map<std::string, Amount> replaced;  // micrograms, for the accounts of old and new records
     for (RecordState& record : batch.records) {
         RecordState& before = old.records[record.replaces];
@@ -133,7 +134,7 @@ Int128 Model::worth_of(
     const Amount grams = batch.shares.at(account).grams;
     return replacement != nullptr && replacement->old.version != 0
                ? points_of_gain(*replacement, account, grams)
-               : points_for(books_.newest(batch.programme), grams);
+               : points_for(books_.earning_terms(batch), grams);
 }
 
 std::map<std::string, Amount> Model::offsets(
@@ -165,6 +166,7 @@ Amount Model::book_offsets(
         BatchState& old = books_.batches.at(name);
         (name == batch.corrects ? replacement->kept : old.shares).at(account).unbacked -= paid;
         add_unbacked(old, -paid);
+        books_.purses[{account, old.programme}].waived -= paid;
         reach("unbacked_offset");
         sum += paid;
     }
@@ -187,6 +189,10 @@ void Model::carry_points(BatchState& batch, Replacement& replacement) {
             kept.unbacked += spent;
             reach("correction_takes_points", total < before.points);
             reach("correction_of_spent_points", spent > 0);
+            reach(
+                "correction_leaves_shortfall",
+                total < before.points && books_.shortfall_of({account, old.programme}) > 0
+            );
             reach("correction_keeps_points", total > points_for(terms, grams));
         } else if (grams > before.grams) {
             reach("correction_awards_points", added.points > 0);

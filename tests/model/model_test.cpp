@@ -1,3 +1,4 @@
+#include "tests/model/calendar.h"
 #include "tests/model/city.h"
 #include "tests/model/match.h"
 #include "tests/model/target.h"
@@ -10,13 +11,14 @@
 #include <string_view>
 #include <utility>
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 // Random commands against a model that was written from the docs alone. Every result, balance
 // and lot must match. TANJI_MODEL_SEED plays one seed again, TANJI_MODEL_RULES under other rules,
-// TANJI_MODEL_CROWD with so many people behind a public sum, and TANJI_MODEL_UPGRADE=1 with a step
-// from these rules to rules 4.
-// TANJI_MODEL_COMMANDS continues until that many commands were played (tests/model/run).
+// TANJI_MODEL_CROWD with so many people behind a public sum, and TANJI_MODEL_UPGRADE=4 or 5 with
+// the steps from these rules to those. TANJI_MODEL_COMMANDS continues until that many commands were
+// played (tests/model/run).
 namespace tanji::model {
 namespace {
 
@@ -137,22 +139,126 @@ TEST(FiguresAtOnce, ModelAndLedgerAgreeAboutEverything) {
 }
 
 TEST(UpgradeFromRules3, ModelAndLedgerAgreeAboutEverything) {
-    const Under rules(3, 3, true);
+    const Under rules(3, 3, 4);
     Target();
     play_until_reached(11'000, 3'000, "waiting_correction_booked issued_older replaced_older");
 }
 
 TEST(UpgradeFromRules2, ModelAndLedgerAgreeAboutEverything) {
-    const Under rules(2, 3, true);
+    const Under rules(2, 3, 4);
     Target();
     play_until_reached(12'000, 1'500, "issued_older replaced_older");
+}
+
+TEST(Shortfalls, ModelAndLedgerAgreeAboutEverything) {
+    const Under rules(5, 3);
+    Target();
+    play_until_reached(
+        13'000,
+        7'500,
+        "shortfall lapsed_covers lapsed_covers_part award_settles grant_settles maturity_settles "
+        "release_settles refund_settles expired_return_settles expiring_pending_settles "
+        "first_of_two_sponsors_settles award_bypasses_cap correction_leaves_shortfall "
+        "closes_with_shortfall erased_with_shortfall erased_with_lapsed "
+        "granted grant_beside_named_sponsor grant_above_cap grant_of_a_gram grant_to_closing "
+        "grant_uses_whole_budget grant_over_day grant_over_month grant_waited "
+        "revocation_refills_nothing grant_revoked_under_keep one_of_two_grants_revoked "
+        "grant_not_corrected grant_corrects_nothing grant_programme_not_applicable "
+        "grant_needs_its_provider grant_draw_not_proven grant_review_required budgets_kept "
+        "rate_changes earns_by_dated_version earns_by_earlier_version coming_start_inherited "
+        "coming_version_overtaken verifier_sponsors_only_the_batch "
+        "verifier_sponsors_only_the_newest sponsor_of_earlier_version_stays proposal_of_version_2 "
+        "venue_sale_ok venue_sale_signatures_insufficient venue_sale_settler_not_independent",
+        {"methodology.publish methodology_invalid",
+         "programme.publish programme_not_applicable",
+         "programme.publish time_invalid"}
+    );
+}
+
+// More lots expire at once than a block sweeps, and the same block revokes all their batches.
+TEST(LateSweep, LeavesNoShortfall) {
+    const Under rules(5);
+    constexpr int people = 68;
+    constexpr int days = 15;
+    std::vector<Act> acts;
+    const auto add = [&](int day, std::string name, std::vector<std::string> signers, Body body) {
+        const TimeMs at = city_founded + day * day_ms;
+        acts.push_back(
+            {.block = static_cast<std::uint64_t>(day) + 1,
+             .at = at,
+             .name = std::move(name),
+             .not_after = at,
+             .signers = std::move(signers),
+             .body = std::move(body)}
+        );
+    };
+    std::vector<std::string> governors;
+    for (const CityMember& member : city_members()) {
+        governors.push_back(member.name);
+    }
+    ProgrammeTerms terms;
+    terms.slug = "city";
+    terms.owner = "rideco";
+    terms.schemes = {"ant"};
+    terms.validity_days = days;
+    add(0, "programme", governors, PublishProgramme{.terms = terms});
+    for (int i = 0; i < people; ++i) {
+        const std::string account = fmt::format("u{}", i);
+        add(0, account, {"rideco"}, Open{.account = account, .keyless = true});
+    }
+    for (int day = 1; day <= days; ++day) {
+        const std::int64_t end = (city_founded + day * day_ms) / 1'000;
+        Submit batch = {
+            .provider = "rideco",
+            .method = "coin",
+            .programme = "city",
+            .start = end - 1,
+            .end = end,
+            .events = {},
+        };
+        for (int i = 0; i < people; ++i) {
+            batch.events.push_back(
+                {.event = fmt::format("e{}/{}", day, i), .account = fmt::format("u{}", i), .much = 1
+                }
+            );
+        }
+        const std::string name = fmt::format("B{}", day);
+        add(day, name, {"rideco"}, batch);
+        add(day, "accept " + name, {"verico"}, Attest{.batch = name, .verdict = "accept"});
+    }
+    for (int day = 1; day <= days; ++day) {
+        const std::string name = fmt::format("B{}", day);
+        add(2 * days + 2, "revoke " + name, {"rideco"}, Revoke{.batch = name, .records = {}});
+    }
+    Report report = play(acts);
+    EXPECT_FALSE(report.difference) << report.difference.value_or(Difference()).text;
+    EXPECT_EQ(report.outcomes["case revocation_before_sweep"], people * days - 1'000U);
+    EXPECT_EQ(report.outcomes["case lapsed_covers"], 1U * people * days);
+    EXPECT_EQ(report.outcomes["case shortfall"], 0U);
+}
+
+TEST(UpgradeFromRules4, ModelAndLedgerAgreeAboutEverything) {
+    const Under rules(4, 1, 5);
+    Target();
+    play_until_reached(
+        14'000,
+        3'000,
+        "unbacked_under_rules_5 waited_for_rules_5 shortfall granted",
+        {"programme.publish command_malformed"}
+    );
+}
+
+TEST(UpgradeFromRules3To5, ModelAndLedgerAgreeAboutEverything) {
+    const Under rules(3, 3, 5);
+    Target();
+    play_until_reached(15'000, 1'500, "shortfall");
 }
 
 TEST(ChosenSeed, ModelAndLedgerAgreeAboutEverything) {
     const Under chosen(
         from_environment("TANJI_MODEL_RULES", default_rules),
         from_environment("TANJI_MODEL_CROWD", 1),
-        from_environment("TANJI_MODEL_UPGRADE", 0) != 0
+        from_environment("TANJI_MODEL_UPGRADE", 0)
     );
     Target();
     // With this seed, a till refunds in a programme whose days are not those of the city.
@@ -181,6 +287,7 @@ struct Canary {
     Mistake mistake;
     std::uint64_t seed;  // finds the difference soon and shortens it quickly
     const char* name;
+    std::uint64_t rules = default_rules;
 };
 
 // Scenarios cannot be very short, because the fifth version of a programme needs the four before
@@ -190,6 +297,7 @@ constexpr std::size_t short_story = 40;
 class Canaries : public ::testing::TestWithParam<Canary> {};
 
 TEST_P(Canaries, AWrongRuleIsFoundAndShownInAShortScenario) {
+    const Under rules(GetParam().rules);
     Target();
     const Mistake mistake = GetParam().mistake;
     const std::uint64_t first = from_environment("TANJI_MODEL_SEED", GetParam().seed);
@@ -222,7 +330,8 @@ INSTANTIATE_TEST_SUITE_P(
         Canary{Mistake::removal_at_once, 1, "RemovalAtOnce"},
         Canary{Mistake::suspended_signs, 1, "SuspendedSigns"},
         Canary{Mistake::any_secret, 6, "AnySecret"},
-        Canary{Mistake::refund_backdated, 1, "RefundBackdated"}
+        Canary{Mistake::refund_backdated, 1, "RefundBackdated"},
+        Canary{Mistake::lapsed_forgotten, 1, "LapsedForgotten", 5}
     ),
     [](const auto& each) { return std::string(each.param.name); }
 );

@@ -1,4 +1,4 @@
-// The model's step to rules 4, and the sweep that books what waited for a crowd under rules 3.
+// The model's steps to later rules, and the sweep that books what waited for a crowd under rules 3.
 // A city of rules 2 passes through rules 3 in one block that has no other command.
 #include "tests/ledger/world.h"
 #include "tests/model/city.h"
@@ -34,6 +34,9 @@ void Model::begin_next_rules() {
                 books_.schemes.at(city_method(batch.method).scheme).correction_days;
         }
         return;
+    }
+    if (books_.rules == 5) {
+        return;  // nothing is converted
     }
     for (auto& [name, supply] : books_.classes) {
         supply.issued_before = supply.issued;

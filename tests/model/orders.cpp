@@ -39,7 +39,37 @@ std::string caps_of(const CityMethod& method) {
     return fmt::format("[{}]", fmt::join(caps, ","));
 }
 
+// Like packs/grant.json, but without a key, and a grant may have no points.
+std::string grant_document() {
+    std::vector<std::string> vectors;
+    for (const int points : {1, 2, 3}) {
+        vectors.push_back(fmt::format(
+            R"({{"vector":"n {0}","factors":{{}},"records":[{{"account":"a","subject":null,)"
+            R"("day":"2026-03-02","inputs":{{"much":"{0}"}},"keys":{{}},"quality":"A",)"
+            R"("outcome":"counted","micrograms":"{0}"}}],"grams":{{"a":"0"}}}})",
+            points
+        ));
+    }
+    return R"({"tanji":"methodology/1","methodology":"gift@1","title":{"en":"gift","zh":"测试"},)"
+           R"("status":"verified","note":"SYNTHETIC","regions":["440300"],)"
+           R"("utc_offset_minutes":480,"valid_from":null,"valid_to":null,)"
+           R"("sources":[{"source":"s","title":"test","locator":"here","status":"verified"}],)"
+           R"("event":{"kind":"points.grant","by":"event","tolerance_s":0,)"
+           R"("reporters":["operator"]},)"
+           R"("handling":{"report_within_days":31,"settle_days":0,"attest_within_days":60},)"
+           R"("inputs":[{"input":"much","unit":"piece","min":"0","max":"9000000",)"
+           R"("meaning":"test"}],"keys":[],"factors":[],)"
+           R"("parameters":[{"parameter":"one","unit":"ug/piece","value":"1","source":"s"}],)"
+           R"("require":null,"baseline":{"product":[{"input":"much"},{"parameter":"one"}]},)"
+           R"("project":null,"leakage":null,"negative":"zero",)"
+           R"("quality":[{"quality":"A","discount_ppm":0}],"caps":[],"vectors":[)" +
+           fmt::format("{}]}}", fmt::join(vectors, ","));
+}
+
 std::string document_of(const CityMethod& method) {
+    if (method.word == "gift") {
+        return grant_document();
+    }
     const auto* row = ledger::test::find_test_method(method.factor_mode);
     const std::string caps = caps_of(method);
     const ledger::test::TestMethod document = {
@@ -146,6 +176,21 @@ struct Bodies {
         out.member("refund_grace_days", natural(terms.grace_days));
         out.name("clearing").open_object().member("currency", "CNY");
         out.amount_member("micro_per_point", terms.micro_per_point).close_object();
+        if (body.version == 1) {
+            return;
+        }
+        out.name("earns_from");
+        body.earns_from ? out.string(date_text(*body.earns_from)) : out.null();
+        out.name("budgets").open_array();
+        for (const auto& [member, budget] : terms.budgets) {
+            out.open_object().member("member", member).amount_member("day", budget.day);
+            out.amount_member("month", budget.month).close_object();
+        }
+        out.close_array();
+    }
+    void operator()(const PublishMethod& body) const {
+        const CityMethod& method = city_method(body.method);
+        out.member("scheme", method.scheme).member("document", document_of(method));
     }
     void operator()(const Submit& body) const;
     void operator()(const Attest& body) const {
@@ -174,7 +219,7 @@ struct Bodies {
     }
     void operator()(const OpenProposal& body) const {
         out.name("action").open_object().member("type", type_of(body.action));
-        out.member("v", std::uint64_t{1}).name("body").open_object();
+        out.member("v", version_of(body.action)).name("body").open_object();
         std::visit(*this, body.action);
         out.close_object().close_object().member("expires_at", natural(body.expires_at));
     }
@@ -234,7 +279,7 @@ void Bodies::operator()(const Submit& body) const {
         record.tag = tag_of(event, method);
         record.source = method.is_meter ? ledger::Source::interval : ledger::Source::event;
         record.start = body.start;
-        record.end = body.end;
+        record.end = body.end - event.ends_early;
         record.region = body.region;
         record.inputs = {std::max<Amount>(event.much, 0)};
         if (method.is_meter) {

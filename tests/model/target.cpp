@@ -24,9 +24,10 @@ std::string code_of(const Result<ledger::CommandOutcome>& outcome) {
 
 // The city with its documents, made only once for each version of the rules and crowd.
 std::unique_ptr<const Target>& foundation() {
-    static std::map<std::tuple<std::uint64_t, std::size_t, bool>, std::unique_ptr<const Target>>
-        made;
-    return made[{city_rules, city_crowd, city_upgrades}];
+    static std::
+        map<std::tuple<std::uint64_t, std::size_t, bool, bool>, std::unique_ptr<const Target>>
+            made;
+    return made[{city_rules, city_crowd, city_upgrades, reaches_rules_5()}];
 }
 
 }  // namespace
