@@ -411,6 +411,8 @@ private:
             .obligation_days = any_of(days),
             .registrar = "registry",
             .recovery_days = 7,
+            .version = scheme.grants ? 2 : 1,
+            .grants = scheme.grants,
         };
     }
 
@@ -432,10 +434,13 @@ void add_step_to_rules_3(Story& story, std::uint64_t seed) {
     moment.events.push_back({.kind = Kind::rules_3});
 }
 
-// The model's generator takes the steps to rules 4 itself, so that people use the new commands.
-Story draw_story_of_rules_4(std::uint64_t seed) {
-    model::city_rules = std::array<std::uint64_t, 4>{4, 3, 4, 2}.at(seed / 4 % 4);
-    model::city_upgrades = model::city_rules < 4;
+// The model's generator takes the steps to rules 4 and 5 itself, so that people use the new
+// commands.
+Story draw_story_of_later_rules(std::uint64_t seed) {
+    const std::uint64_t last = seed % first_horizon_seed >= first_rules_5_seed ? 5 : 4;
+    model::city_rules = last - std::array<std::uint64_t, 4>{0, 1, 0, 2}.at(seed / 4 % 4);
+    model::city_last_rules = last;
+    model::city_upgrades = model::city_rules < last;
     model::city_crowd = seed % 5 == 0 ? 1 : 3;
     Author author(seed);
     Story story = seed % 7 == 0  ? author.write_outages()
@@ -450,7 +455,7 @@ Story draw_story_of_rules_4(std::uint64_t seed) {
 
 Story draw_story(std::uint64_t seed) {
     if (seed >= first_rules_4_seed) {
-        return draw_story_of_rules_4(seed);
+        return draw_story_of_later_rules(seed);
     }
     model::city_upgrades = false;
     const bool is_eventful = seed >= first_eventful_seed;

@@ -15,7 +15,10 @@ inline constexpr std::uint64_t first_upgrading_seed = 3'000'000;
 inline constexpr std::uint64_t first_outage_seed = 4'000'000;
 // From this seed on, ledgers begin with rules 4 or move to them. Lives are of all three kinds.
 inline constexpr std::uint64_t first_rules_4_seed = 5'000'000;
-// A third of those lives have a history horizon, and all from this seed on.
+// The same with rules 5.
+inline constexpr std::uint64_t first_rules_5_seed = 6'000'000;
+// A third of those lives have a history horizon, and all from this seed on. Here, too, the first
+// 6,000,000 end with rules 4.
 inline constexpr std::uint64_t first_horizon_seed = 10'000'000'000;
 
 // From then on, this process plays the model's city under the rules of the story.

@@ -11,6 +11,7 @@
 #include "ledger/carbon/points/programme.h"
 #include "ledger/carbon/points/redemption.h"
 #include "ledger/carbon/points/sale.h"
+#include "ledger/carbon/points/sponsor_book.h"
 #include "ledger/governance/proposals.h"
 #include "ledger/governance/terms.h"
 #include "ledger/log/merkle.h"
@@ -152,6 +153,8 @@ void read_points(const ledger::View& view) {
         [[maybe_unused]] const auto supply = find_points(view, programme.slug);
         [[maybe_unused]] const auto unbacked = find_unbacked(view, programme.slug);
         [[maybe_unused]] const auto months = find_programme_months(view, programme.slug);
+        [[maybe_unused]] const auto sponsors = find_sponsor_months(view, programme.slug);
+        [[maybe_unused]] const auto terms = versions_from(view, programme, 0);
     }
     [[maybe_unused]] const auto positions = find_positions(view);
     for (const auto& [pair, month] : find_clearing_months(view)) {

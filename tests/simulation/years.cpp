@@ -1,5 +1,7 @@
 #include "tests/simulation/years.h"
 
+#include "ledger/carbon/points/points_book.h"
+#include "ledger/carbon/points/sponsor_book.h"
 #include "ledger/erasure/erased_history.h"
 #include "ledger/state/store/schema.h"
 #include "ledger/verify/audit/invariants.h"
@@ -253,9 +255,24 @@ private:
         return "";
     }
 
+    // Shows whether the stories reach what rules 5 add.
+    void count_money(const ledger::Reader& state) {
+        auto& counts = life_.counts();
+        for (const ledger::Programme& programme : find_programmes(state)) {
+            const auto supply = find_points(state, programme.slug);
+            counts["rules 5: programmes with a shortfall"] +=
+                supply && supply->shortfall > 0 ? 1U : 0U;
+            counts["rules 5: dated versions"] += versions_from(state, programme, 0).size() - 1;
+            for (const ledger::SponsorMonth& month : find_sponsor_months(state, programme.slug)) {
+                counts["rules 5: months with grants"] += month.points.granted > 0 ? 1U : 0U;
+            }
+        }
+    }
+
     std::string everything_can_be_read() {
         const Member& node = *life_.nodes().front();
         life_.archivist().count(node.store(), life_.counts());
+        count_money(node.store());
         if (std::string fault = read_everything(*node.view(), life_.archivist().leaves());
             !fault.empty()) {
             return fault;

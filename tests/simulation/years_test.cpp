@@ -190,6 +190,7 @@ void show(const std::map<std::string, std::uint64_t>& sums) {
 constexpr std::uint64_t ordinary_seed = 1'000'000;
 constexpr std::uint64_t ordinary_lives = 68;
 constexpr std::uint64_t rules_4_lives = 32;
+constexpr std::uint64_t rules_5_lives = 16;
 constexpr std::uint64_t parts = 4;
 
 class Years : public testing::TestWithParam<std::uint64_t> {};
@@ -227,6 +228,21 @@ TEST_P(YearsOfRules4, PassWithoutStoppingAnAlliance) {
     }
 }
 INSTANTIATE_TEST_SUITE_P(Rules4, YearsOfRules4, testing::Range(std::uint64_t{0}, parts));
+
+TEST(YearsOfRules5, PassWithoutStoppingAnAlliance) {
+    std::map<std::string, std::uint64_t> sums;
+    for (std::uint64_t life = 0; life < rules_5_lives; ++life) {
+        EXPECT_TRUE(goes_on(first_rules_5_seed + life, sums)) << repeat(first_rules_5_seed + life);
+    }
+    show(sums);
+    for (const char* what :
+         {"executed rules.activate",
+          "rules 5: programmes with a shortfall",
+          "rules 5: dated versions",
+          "rules 5: months with grants"}) {
+        EXPECT_GT(sums[what], 0U) << what;
+    }
+}
 
 // Seeds that once found a fault. The file says which one.
 TEST(YearsAgain, ThatOnceStoppedAnAllianceDoNotStopIt) {
