@@ -7,50 +7,51 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 72_827
+total = 77_115
 budgets = {
     # Everyone
     "README.md": 630,
-    "CHANGELOG.md": 1_745,
+    "CHANGELOG.md": 1_945,
     "docs/README.md": 165,
-    "docs/concepts.md": 1_105,
+    "docs/concepts.md": 1_155,
     "docs/tutorial.md": 650,
     "docs/city-year.md": 755,
-    "docs/citizens.md": 270,
-    "docs/report.md": 270,
-    "docs/trust.md": 1_400,
+    "docs/citizens.md": 335,
+    "docs/report.md": 540,
+    "docs/trust.md": 1_475,
     "docs/performance.md": 1_015,
     "docs/capacity.md": 550,
-    "docs/words.md": 750,
+    "docs/words.md": 765,
     # App developers
-    "docs/replica.md": 605,
+    "docs/replica.md": 625,
     "docs/quickstart.md": 550,
-    "docs/api.md": 2_595,
-    "api/js/README.md": 1_705,
+    "docs/api.md": 2_700,
+    "api/js/README.md": 1_760,
     # Data providers
-    "docs/importing.md": 1_935,
+    "docs/importing.md": 1_985,
     "docs/maps.md": 950,
-    "docs/methodologies.md": 700,
-    "packs/README.md": 650,
+    "docs/methodologies.md": 815,
+    "packs/README.md": 715,
     # Merchants, verifiers and auditors
     "docs/operating/merchants.md": 1_150,
     "docs/operating/verifier.md": 910,
-    "docs/auditing.md": 1_780,
+    "docs/auditing.md": 1_900,
     "docs/declarations.md": 865,
-    "docs/neutral.md": 690,
+    "docs/neutral.md": 835,
     # Gateways
-    "docs/gateway.md": 1_540,
-    "docs/gateway/provider.md": 1_195,
+    "docs/gateway.md": 1_550,
+    "docs/gateway/grants.md": 655,
+    "docs/gateway/provider.md": 1_425,
     "docs/gateway/shop.md": 755,
-    "docs/gateway/verifier.md": 685,
+    "docs/gateway/verifier.md": 695,
     "docs/gateway/wallet.md": 1_155,
     # Governing members
-    "docs/founding.md": 1_010,
+    "docs/founding.md": 1_285,
     "docs/founding-by-hand.md": 1_005,
-    "docs/operating/governance.md": 1_160,
+    "docs/operating/governance.md": 1_495,
     # Node operators
     "docs/operating.md": 200,
-    "docs/operating/deployment.md": 1_312,
+    "docs/operating/deployment.md": 1_350,
     "docs/operating/monitoring.md": 1_085,
     "docs/operating/log-events.md": 930,
     "docs/operating/backup.md": 950,
@@ -58,18 +59,18 @@ budgets = {
     "docs/operating/storage.md": 935,
     "docs/operating/recovery.md": 2_000,
     "docs/operating/anchors.md": 1_500,
-    "docs/upgrading.md": 1_835,
+    "docs/upgrading.md": 1_990,
     # Specification
-    "docs/rules.md": 9_780,
-    "docs/formats.md": 8_785,
+    "docs/rules.md": 10_820,
+    "docs/formats.md": 8_790,
     # Contributors
-    "docs/architecture.md": 1_745,
+    "docs/architecture.md": 1_755,
     "docs/consensus.md": 2_965,
-    "docs/rationale.md": 1_520,
-    "docs/contributing.md": 1_445,
-    "tests/ledger/rules/README.md": 805,
+    "docs/rationale.md": 1_615,
+    "docs/contributing.md": 1_470,
+    "tests/ledger/rules/README.md": 840,
     "tests/consensus/scenarios/README.md": 600,
-    "tests/simulation/README.md": 650,
+    "tests/simulation/README.md": 670,
 }
 per_release = 608
 

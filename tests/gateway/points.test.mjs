@@ -9,8 +9,9 @@
 import assert from 'node:assert/strict';
 import { before, describe, test } from 'node:test';
 import { Purse, microgramsOf, sum } from './books.mjs';
-import { city, fresh, metro, sha256, shop } from './city.mjs';
+import { city, fresh, metro, sha256, shop, wallet } from './city.mjs';
 import { advanceTo, capGrams, dateOf, deliver, haveBalances, nights, pointsOf, publishCaps, publishFactors, publishRate, riders, timesOn, today, trip } from './governors.mjs';
+import { allowGrants } from './granting.mjs';
 import { freshCard, report } from './people.mjs';
 
 const setting = (name, usual) => Number(process.env[`TANJI_${name}`] ?? usual);
@@ -18,13 +19,20 @@ const [firstSeed, seeds, steps] = [setting('SEED', 1), setting('SEEDS', 2), sett
 const providers = ['metro', 'bike'];
 const price = 200;
 const rateMax = 3;
+const budget = 1_000_000;
+const withGrants = { schemes: ['bonus', 'sz-ph'], budgets: [{ member: 'wallet', day: `${budget}`, month: `${budget}` }] };
 
 const reserve = (me, cups) => me.buy('shop.coffee', cups);
 const confirm = ({ code }) => shop.ok('/v1/redemptions/confirm', { code });
 const refund = ({ redemption }, points) => shop.ok(`/v1/redemptions/${redemption}/refund`, { points });
 const release = (me, { redemption }) => city.apply('redemption.release', { redemption, reason: 'cancelled', instruction: null }, me.key);
 
-/** One random history. Each person has a `purse`, `holds`, `sales`, and `changes`, which bound the rounding. */
+async function sendGrant(grant, expected) {
+  assert.deepEqual((await wallet.ok('/v1/grants', { grants: [grant] }, { as: 'grants' })).results, [expected]);
+  assert.deepEqual(await wallet.runJobs('grants'), []);
+}
+
+/** One random history. Each person has a `purse`, `holds`, `sales`, `grants`, and `changes`, which bound the rounding. */
 class History {
   /** Each has owner, provider, day, metres, number, times, isValid, and the `grams` that count. */
   rides = [];
@@ -34,7 +42,7 @@ class History {
 
   constructor(seed) {
     Object.assign(this, { seed, isExact: seed % 2 === 1 });
-    this.terms = { delay_days: seed % 4 < 2 ? 0 : 1, validity_days: 3, expiry: 'day', refund_grace_days: 1 };
+    this.terms = { ...withGrants, delay_days: seed % 4 < 2 ? 0 : 1, validity_days: 3, expiry: 'day', refund_grace_days: 1 };
   }
 
   below = (count) => parseInt(sha256(`${this.seed} ${this.#draws++}`).slice(0, 8), 16) % count;
@@ -130,6 +138,20 @@ class History {
       return this.tell(ride);
     },
 
+    grant: async (me) => {
+      const grant = { id: fresh(), account: me.account, points: 100 * (1 + this.below(20)), reason: 'goodwill', time: new Date(Date.now()).toISOString() };
+      me.grants.push(grant);
+      me.purse.grant(grant.points);
+      await sendGrant(grant, 'accepted');
+      if (this.below(2)) await sendGrant(grant, 'known');
+    },
+
+    revokeGrant: (me, grant = me.grants.shift()) => {
+      if (!grant) return false;
+      me.purse.grant(-grant.points);
+      return sendGrant({ ...grant, revoked: true }, 'revoking');
+    },
+
     reserve: async (me) => {
       const cups = Math.min(10, Math.floor((me.purse.available() - this.tolerance(me)) / price));
       if (cups < 1) return false;
@@ -199,7 +221,7 @@ class History {
     for (const rate of [rateMax + 1, 1]) await publishRate(rate, null, this.terms);
     this.people = await riders(6, { providers });
     for (const [n, me] of this.people.entries()) {
-      Object.assign(me, { purse: new Purse(this.terms, today()), holds: [], sales: [], changes: 0, partner: this.people[n ^ 1] });
+      Object.assign(me, { purse: new Purse(this.terms, today()), holds: [], sales: [], grants: [], changes: 0, partner: this.people[n ^ 1] });
     }
     for (let step = 1; step <= steps; step++) {
       // One person of each pair acts, so the order of a night's batches does not matter to the books.
@@ -218,7 +240,8 @@ describe('points are paid exactly once', () => {
   before(async () => {
     await publishCaps();
     await publishFactors();
-    await publishRate(1);
+    await allowGrants(wallet, budget, budget);
+    await publishRate(1, null, withGrants);
     await metro.restart({ rides: { methodology: 'metro-shenzhen' } });
   });
 
