@@ -20,16 +20,18 @@ namespace {
 
 using MoneyFigure = KnownPoints MoneyFigures::*;
 
-KnownPoints known_sum(KnownPoints one, KnownPoints other) {
+KnownPoints known_sum(const KnownPoints& one, const KnownPoints& other) {
     return one && other ? KnownPoints(*one + *other) : std::nullopt;
 }
 
-KnownPoints known_difference(KnownPoints one, KnownPoints other) {
+KnownPoints known_difference(const KnownPoints& one, const KnownPoints& other) {
     return one && other ? KnownPoints(*one - *other) : std::nullopt;
 }
 
 // Unknown points make the month's figure and the total unknown.
-void enter_points(MoneyBook& book, ledger::Month month, MoneyFigure figure, KnownPoints points) {
+void enter_points(
+    MoneyBook& book, ledger::Month month, MoneyFigure figure, const KnownPoints& points
+) {
     for (MoneyFigures* figures : {&book.months[month], &book.total}) {
         figures->*figure = known_sum(figures->*figure, points);
     }

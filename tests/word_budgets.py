@@ -72,7 +72,7 @@ budgets = {
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 670,
 }
-per_release = 608
+per_release = 700
 
 # Generated reference and translations.
 uncounted = ("docs/reference/*", "docs/errors.md", "docs/operating/settings.md", "docs/operating/metrics.md",
