@@ -33,7 +33,7 @@ describe(`tanji-gateway on ${city.isPostgres ? 'PostgreSQL' : 'SQLite'}${city.is
   test('every route succeeded at least once, and every answer fits the OpenAPI specification', () => {
     assert.deepEqual([...differences], []);
     const unused = [...oracle.seen].filter(([, statuses]) => !statuses.has(200)).map(([id]) => id);
-    assert.deepEqual(unused, ['giveGrants', 'getGrant']); // grants.test.mjs has these
+    assert.deepEqual(unused, ['getGrant', 'giveGrants']); // grants.test.mjs has these
   });
 
   test('the public audit of the ledger passes', () => city.tanji(`audit ${city.url} --policy ledger/genesis.json`));
