@@ -36,14 +36,17 @@ public:
     LineSources(const Request& request, const ledger::View& view, Context& context);
 
     // Writes the field `source` for a line of this leaf.
-    void write(JsonWriter& out, const ledger::Leaf& leaf);
+    void write(JsonWriter& out, const ledger::Leaf& leaf, const ledger::Line& line);
 
     // Whether it has read so many records that the page should end here.
     bool is_over_read_budget() const;
 
 private:
     void write_batch(JsonWriter& out, const CommandId& id, const ledger::BatchRow& batch);
-    void write_grant(JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch);
+    void write_grant(
+        JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch, Amount points
+    );
+    bool reads_reasons_in(const ledger::BatchRow& batch);
     void write_granted(JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch);
     bool is_revoked_by(const ledger::Leaf& leaf, const ledger::BatchRow& batch, std::size_t record)
         const;
@@ -60,12 +63,14 @@ private:
     const std::string& account_;
     Titles titles_;
     std::size_t records_read_ = 0;
+    std::size_t read_for_reasons_ = 0;
     std::optional<CommandId> last_batch_;  // neighbouring lines share it
     std::optional<AccountRides> last_rides_;
     std::optional<bool> shows_reasons_;
 };
 
 constexpr std::size_t records_per_page_max = 1'000'000;
+constexpr std::size_t records_for_reasons_max = 20'000;
 
 // What each type of leaf does to an account. Clients choose their words and pictures by it.
 constexpr auto source_kinds = std::to_array<std::pair<std::string_view, std::string_view>>({
@@ -121,12 +126,12 @@ bool LineSources::is_over_read_budget() const {
     return records_read_ >= records_per_page_max;
 }
 
-void LineSources::write(JsonWriter& out, const ledger::Leaf& leaf) {
+void LineSources::write(JsonWriter& out, const ledger::Leaf& leaf, const ledger::Line& line) {
     const std::string_view kind = kind_of(leaf);
     const bool has_batch = leaf.effects.batch && (kind == "ride" || kind == "correction");
     const auto batch = has_batch ? find_batch(view_, leaf.effects.batch->id) : std::nullopt;
     if (batch && batch->is_grant) {
-        write_grant(out, leaf, *batch);
+        write_grant(out, leaf, *batch, line.amount);
         return;
     }
     out.name("source").open_object().member("kind", kind);
@@ -156,19 +161,35 @@ void LineSources::write_batch(JsonWriter& out, const CommandId& id, const ledger
 // Released wallets take every source with a `batch` for rides, and show the title of any other. So
 // a grant has the kind `other`, and its details in an object of their own.
 void LineSources::write_grant(
-    JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch
+    JsonWriter& out, const ledger::Leaf& leaf, const ledger::BatchRow& batch, Amount points
 ) {
+    const bool revokes = leaf.type == "activity.revoke";
     out.name("source").open_object().member("kind", "other");
-    if (leaf.type == "activity.revoke") {
-        write_bilingual(out, "title", "赠送积分已撤回", "Bonus taken back");
+    if (revokes) {
+        write_bilingual(out, "title", "赠送积分已扣回", "Bonus taken back");
     } else {
         write_bilingual(out, "title", "赠送积分", "Bonus points");
     }
     out.name("grant").open_object().member("batch", leaf.effects.batch->id.hex());
     out.member("grantor", batch.provider);
     titles_.write_member(out, "grantor_name", batch.provider);
-    write_granted(out, leaf, batch);
+    // An issue has one line for each account. A revocation can have several, and is rare.
+    if (revokes || reads_reasons_in(batch)) {
+        write_granted(out, leaf, batch);
+    } else {
+        out.amount_member("points", points).name("reasons").open_array().close_array();
+    }
     out.close_object().close_object();
+}
+
+// A reason costs its whole batch, so a page has those of small batches and of its first large ones.
+bool LineSources::reads_reasons_in(const ledger::BatchRow& batch) {
+    const bool is_large = batch.count > ledger::entries_per_row;
+    if (!shows_reasons() || (is_large && read_for_reasons_ >= records_for_reasons_max)) {
+        return false;
+    }
+    read_for_reasons_ += is_large ? batch.count : 0;
+    return true;
 }
 
 // Writes `points` and `reasons` of the account's grants that the leaf issues or revokes.
@@ -337,7 +358,7 @@ std::string line_json(
         out.member("signed_for_holder", *custodian);
     }
     if (sources != nullptr) {
-        sources->write(out, leaf);
+        sources->write(out, leaf, entry.line);
     }
     return out.close_object().take();
 }

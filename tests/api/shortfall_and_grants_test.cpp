@@ -71,7 +71,7 @@ protected:
     void submit_grants(int n, const std::vector<Bonus>& bonuses) {
         Batch made{.id = id_of(n), .envelope = {}, .records = {}};
         for (const Bonus& bonus : bonuses) {
-            const auto serial = static_cast<std::uint32_t>(++commands_);
+            const auto serial = ++records_;
             made.records.push_back(record({'1', bonus.account, bonus.points, 0, serial}));
             made.records.back().keys = {bonus.reason};
         }
@@ -154,6 +154,7 @@ private:
 
     const std::string pack_ = read_pack();
     int commands_ = 200;
+    std::uint32_t records_ = 200;
 };
 
 TEST_F(RulesFiveRoutes, HomeHasAShortfallOnlyUntilItIsSettled) {
@@ -252,6 +253,28 @@ TEST_F(RulesFiveRoutes, TheHistoryNamesTheGrantorAndTellsOnlyTheHolderTheReason)
     const std::string reasons = "data/2/source/grant/reasons";
     EXPECT_EQ(at(own("/history?expand=source", "history"), reasons), "[]");
     EXPECT_EQ(at(get("/v1/accounts/" + alice + "/history?expand=source", token_), reasons), "[]");
+}
+
+TEST_F(RulesFiveRoutes, AHistoryPageReadsOnlyItsFirstLargeBatchesForReasons) {
+    const auto give_among = [&](int n, std::size_t records) {
+        std::vector<Bonus> bonuses(records, {bob, 1});
+        bonuses[0] = {alice, n};
+        bonuses[1] = {alice, 100};
+        give(n, bonuses);
+    };
+    give_among(20, 2);
+    give_among(21, ledger::entries_per_row + 1);
+    give_among(22, 10'000);
+    give_among(23, 10'000);
+    const Response history = own("/history?expand=source");
+    const auto grant_of = [&](int line) {
+        const std::string source = fmt::format("data/{}/source/grant/", line);
+        return at(history, source + "points") + at(history, source + "reasons");
+    };
+    EXPECT_EQ(grant_of(0), R"("123"["welcome"])");
+    EXPECT_EQ(grant_of(1), R"("122"["welcome"])");
+    EXPECT_EQ(grant_of(2), R"("121"[])");
+    EXPECT_EQ(grant_of(3), R"("120"["welcome"])");
 }
 
 TEST_F(RulesFiveRoutes, ThePublicReadsNoAmountOfABatchOfGrants) {
