@@ -64,9 +64,6 @@ void close_book(MoneyBook& book, ledger::Month running, CompleteFrom complete) {
             outstanding = known_sum(outstanding, gone);
         }
         outstanding = known_difference(outstanding, known_sum(figures.awarded, figures.granted));
-        if (month == running) {
-            book.outstanding_before = outstanding;
-        }
     }
 }
 
@@ -298,14 +295,9 @@ MoneyBooks count_money(const ledger::View& view, TimeMs now, const std::stop_tok
 }
 
 MoneyBook sponsors_edition(MoneyBook book, ledger::Month running) {
-    MoneyFigures& month = book.months.at(running);
-    for (const auto figure :
-         {&MoneyFigures::expired, &MoneyFigures::taken, &MoneyFigures::carried}) {
-        book.total.*figure = known_difference(book.total.*figure, month.*figure);
-        (month.*figure).reset();
+    for (MoneyFigures* figures : {&book.months.at(running), &book.total}) {
+        figures->expired = figures->taken = figures->carried = figures->outstanding = std::nullopt;
     }
-    book.total.outstanding = book.outstanding_before;
-    month.outstanding.reset();
     return book;
 }
 

@@ -43,7 +43,6 @@ struct MoneyFigures {
 struct MoneyBook {
     std::map<ledger::Month, MoneyFigures> months;  // without gaps, up to the running one
     MoneyFigures total;
-    KnownPoints outstanding_before;  // when the running month began
 };
 
 struct ProgrammeBooks {
@@ -66,7 +65,7 @@ struct MoneyBooks {
 MoneyBooks count_money(const ledger::View& view, TimeMs now, const std::stop_token& stop);
 
 // The book as its sponsor may see it. Its points expire and are taken because of what single people
-// do with other sponsors' points, so these figures omit the running month.
+// do with other sponsors' points, so these figures are unknown in the running month and the total.
 MoneyBook sponsors_edition(MoneyBook book, ledger::Month running);
 
 }  // namespace tanji::api

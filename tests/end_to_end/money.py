@@ -86,7 +86,7 @@ class Story(City):
         self.tanji("publish", "methodology", self.save("bike.json", json.dumps(methodology)), "--scheme", "sz-ph",
                    by=GOVERNORS)
         if self.rules > 4:
-            self.command("scheme.publish", GOVERNORS, 2, scheme="bonus", title={"zh": "赠分", "en": "Grants"},
+            self.command("scheme.publish", GOVERNORS, 2, scheme="bonus", title={"zh": "赠送积分", "en": "Grants"},
                          authority="SYNTHETIC", issues="grants", accepts=["platform-rule"], reserve_ppm=0,
                          correction_days=365, obligation_days=90, registrar=None, recovery_days=7)
             self.tanji("publish", "methodology", ROOT / "packs/grant.json", "--scheme", "bonus", by=GOVERNORS)
@@ -181,9 +181,8 @@ class Story(City):
         total = self.figures(sponsor, self.months)
         months = [{"month": month, **self.figures(sponsor, [month])} for month in self.months]
         if is_own:
-            ended = self.figures(sponsor, self.months[:-1])
-            total.update({name: ended[name] for name in FOR_ENDED_MONTHS})
-            months[-1].update(dict.fromkeys(FOR_ENDED_MONTHS))
+            for figures in (total, months[-1]):
+                figures.update(dict.fromkeys(FOR_ENDED_MONTHS))
         if sponsor and self.rules < 5:
             for figures in (total, *months):
                 figures.update(dict.fromkeys(("expired", "revoked", "taken")))

@@ -25,11 +25,11 @@ export const notForPublication = (): string => say('不得公开发布', 'Not fo
 
 const kinds = (): [Kind, string][] => [
   ['awarded', say('行为发放', 'Awarded')],
-  ['granted', say('赠送', 'Granted')],
+  ['granted', say('赠送积分', 'Granted')],
   ['spent', say('已兑换', 'Spent')],
   ['expired', say('已过期', 'Expired')],
   ['revoked', say('已撤销', 'Revoked')],
-  ['taken', say('已收回', 'Taken back')],
+  ['taken', say('已扣回', 'Taken back')],
   ['carried', say('垫付', 'Carried')],
   ['outstanding', say('未兑付', 'Outstanding')],
 ];
@@ -52,7 +52,8 @@ const shortfalls = ({ all }: MoneyProgramme): [string, MoneyFigure][] =>
 const sponsorName = ({ name, sponsor }: MoneySponsor): string => titleOf(name, sponsor);
 const debtorOf = (debt: MoneyDebt): string => titleOf(debt.debtor_name, debt.debtor);
 const creditorOf = (debt: MoneyDebt): string => titleOf(debt.creditor_name, debt.creditor);
-const unpaid = ({ value, paid }: MoneyDebt): bigint => BigInt(value) - BigInt(paid);
+const unpaid = ({ value, paid, state }: MoneyDebt): bigint =>
+  state === 'paid' ? 0n : BigInt(value) - BigInt(paid);
 const toDate = (): string => say('累计', 'To date');
 
 const booksOf = ({ all, sponsors }: MoneyProgramme): [string, Book][] => [
@@ -62,8 +63,8 @@ const booksOf = ({ all, sponsors }: MoneyProgramme): [string, Book][] => [
 
 const basis = (): string =>
   say(
-    '发放 + 赠送 = 已兑换 + 已过期 + 已收回 + 未兑付；垫付 = 已撤销 − 已收回。已兑换按成交月份和成交时的单价计，已扣除退款；其余按入账月份和现行单价计。',
-    'Awarded + granted = spent + expired + taken back + outstanding. Carried = revoked − taken back. Spent points count in the month and at the price of their sale, less refunds; others in the month of booking, at the present price.',
+    '未兑付 = 上月末未兑付（累计数从零起算）+ 行为发放 + 赠送积分 − 已兑换 − 已过期 − 已扣回；垫付 = 已撤销 − 已扣回。已兑换按成交月份和成交时的单价计，已扣除退款；其余按入账月份和现行单价计。往来中不足 0.01 的尾差无法支付，不计入未付。',
+    'Outstanding = the previous month’s outstanding (zero for “To date”) + awarded + granted − spent − expired − taken back. Carried = revoked − taken back. Spent points count in the month and at the price of their sale, less refunds; others in the month of booking, at the present price. A debt’s remainder below 0.01 cannot be paid, and does not count as unpaid.',
   );
 
 const notStored = (): string =>
@@ -72,9 +73,13 @@ const notStored = (): string =>
     'Not stored under older rules, or past the retention period',
   );
 
-/** Whether a sponsor gets this figure only for ended months. */
-const waits = ({ all }: MoneyProgramme, kind: Kind): boolean =>
-  !all && ['expired', 'taken', 'carried', 'outstanding'].includes(kind);
+/** Whether a sponsor lacks this figure because it includes the running month. Without `month`, of the total. */
+const waits = (
+  { all, running_month: running }: MoneyProgramme,
+  kind: Kind,
+  month = running,
+): boolean =>
+  !all && month === running && ['expired', 'taken', 'carried', 'outstanding'].includes(kind);
 
 // --- The page ---
 
@@ -122,7 +127,7 @@ function Budgets({ sponsors, currency }: MoneyProgramme): View {
   });
   const head = [say('赠送方', 'Grantor'), ...budgetKinds().map(([, name]) => name)];
   const budgets = table({ head, rows });
-  return budgets && html`<h3>${say('赠分额度', 'Budgets for grants')}</h3>${budgets}`;
+  return budgets && html`<h3>${say('赠送额度', 'Budgets for grants')}</h3>${budgets}`;
 }
 
 function Debts({ all: seesAll, debts, currency }: MoneyProgramme, period: string): View {
@@ -169,8 +174,8 @@ function Programme(programme: MoneyProgramme, period: string): View {
   const spent = moneyText(sponsors[0]?.total.spent?.value ?? 0, currency);
   const price = moneyText(programme.micro_per_point, currency);
   const hasGaps = booksOf(programme).some(([, { total, months }]) =>
-    [total, ...months.filter(({ month }) => month !== programme.running_month)].some((figures) =>
-      Object.values(figures).includes(null),
+    [{ ...total, month: undefined }, ...months].some((figures) =>
+      kinds().some(([kind]) => !figures[kind] && !waits(programme, kind, figures.month)),
     ),
   );
   const finding = outstanding
@@ -189,8 +194,8 @@ function Programme(programme: MoneyProgramme, period: string): View {
     ),
     !all &&
       say(
-        '已过期、已收回、垫付和未兑付在月份结束后提供，累计数截至上月末。',
-        'Expired, taken back, carried and outstanding points appear once their month has ended; their totals end with last month.',
+        '已过期、已扣回、垫付和未兑付仅提供已结束的月份，因此本月和累计数显示“—”。',
+        'Expired, taken back, carried and outstanding points appear only for ended months, so this month and the totals have dashes.',
       ),
     hasGaps && say(`“—”：${notStored()}。`, `Dashes: ${notStored().toLowerCase()}.`),
   );
@@ -236,10 +241,9 @@ function figureRows(programme: MoneyProgramme): Cell[][] {
     note,
   ];
   const noteOn = (figures: MoneyTotal, kind: Kind, month?: string): string => {
-    if (month === programme.running_month && waits(programme, kind))
-      return say('月份结束后提供', 'Shown once the month has ended');
-    if (!figures[kind]) return notStored();
-    return !month && waits(programme, kind) ? say('截至上月末', 'Until the end of last month') : '';
+    if (waits(programme, kind, month))
+      return say('仅提供已结束的月份', 'Shown only for ended months');
+    return figures[kind] ? '' : notStored();
   };
   const rowsOf = (sponsor: string, figures: MoneyTotal, month?: string): Cell[][] =>
     kinds().map(([kind, name]) =>
