@@ -293,23 +293,6 @@ void write_inventory(JsonWriter& out, const CommandId& id, const Inventory& inve
     out.amount_member("outside", inventory.outside()).member("credits", inventory.credits);
 }
 
-Response list_inventories(const Request& request, const ledger::View& view) {
-    Page page(request, view);
-    const auto wanted = [&](const Inventory& inventory) {
-        return admits(request, "account", inventory.account) &&
-               admits(request, "kind", inventory.kind) &&
-               admits(request, "state", name_of(inventory.state));
-    };
-    const auto after = CommandId::from(page.after());
-    for (const auto& [id, inventory] : find_inventories(view, after, page.limit(), wanted)) {
-        JsonWriter out;
-        out.open_object();
-        write_inventory(out, id, inventory);
-        page.add(out.close_object().text(), id.view());
-    }
-    return page.reply();
-}
-
 struct FoundInventory {
     CommandId id;
     Inventory inventory;
@@ -382,12 +365,16 @@ std::vector<CommandId> all_covering(const ledger::View& view, FoundInventory eac
     }
 }
 
+using OwnersAllocations = std::vector<std::pair<CommandId, ledger::AllocationRow>>;
+
 // The classes in which the inventory's owner has grams from a batch that overlaps its period. The
 // owner is never a person, and most owners have no allocations.
-std::set<std::string> own_classes(const ledger::View& view, const Inventory& inventory) {
+std::set<std::string> own_classes(
+    const ledger::View& view, const Inventory& inventory, const OwnersAllocations& allocations
+) {
     const int offset = view.genesis().utc_offset_minutes;
     std::set<std::string> classes;
-    for (const auto& [id, allocation] : find_allocations(view, inventory.account)) {
+    for (const auto& [id, allocation] : allocations) {
         const auto batch = allocation.grams > 0 ? find_batch(view, id) : std::nullopt;
         if (!batch || classes.contains(batch->credit_class) ||
             local_day(batch->submitted_at / ms_per_s, offset) < inventory.first_day) {
@@ -407,27 +394,32 @@ std::set<std::string> own_classes(const ledger::View& view, const Inventory& inv
 }
 
 // Retired amounts are public, so the sum tells only that the owner earned in their classes.
-void write_own_saving(JsonWriter& out, const ledger::View& view, const FoundInventory& found) {
-    const bool can_have = let_venues_sell(view.head().rules) && found.inventory.retired > 0;
-    const auto classes = can_have ? own_classes(view, found.inventory) : std::set<std::string>();
-    if (classes.empty()) {
-        return;
+// Returns the number of allocations and retirements that it read.
+std::size_t write_own_saving(
+    JsonWriter& out, const ledger::View& view, const FoundInventory& found
+) {
+    if (!let_venues_sell(view.head().rules) || found.inventory.retired == 0) {
+        return 0;
     }
+    const auto allocations = find_allocations(view, found.inventory.account);
+    const auto classes = own_classes(view, found.inventory, allocations);
+    const auto covering = classes.empty() ? std::vector<CommandId>() : all_covering(view, found);
     Amount grams = 0;
-    for (const CommandId& id : all_covering(view, found)) {
+    for (const CommandId& id : covering) {
         const ledger::Retirement retirement = *find_retirement(view, id);
         grams += classes.contains(retirement.credit_class) ? retirement.amount : 0;
     }
     if (grams > 0) {
         out.amount_member("own_saving", grams);
     }
+    return allocations.size() + covering.size();
 }
 
 // Names only classes that the holder has, and could test anyway by retiring a gram.
 void write_own_classes(
     JsonWriter& out, const ledger::View& view, const Inventory& inventory, const std::string& holder
 ) {
-    const auto own = own_classes(view, inventory);
+    const auto own = own_classes(view, inventory, find_allocations(view, inventory.account));
     std::vector<std::string> held;
     for (const auto& [name, holding] : find_holdings(view, holder)) {
         if (holding.held > 0 && own.contains(name)) {
@@ -435,6 +427,31 @@ void write_own_classes(
         }
     }
     write_texts(out, "own_classes", held);
+}
+
+// The page ends early once `own_saving` has cost many rows.
+Response list_inventories(const Request& request, const ledger::View& view) {
+    constexpr std::size_t rows_read_max = 2'000;
+    std::size_t rows_read = 0;
+    Page page(request, view);
+    const auto wanted = [&](const Inventory& inventory) {
+        return admits(request, "account", inventory.account) &&
+               admits(request, "kind", inventory.kind) &&
+               admits(request, "state", name_of(inventory.state));
+    };
+    const auto after = CommandId::from(page.after());
+    for (const auto& [id, inventory] : find_inventories(view, after, page.limit(), wanted)) {
+        JsonWriter out;
+        out.open_object();
+        write_inventory(out, id, inventory);
+        rows_read += write_own_saving(out, view, {.id = id, .inventory = inventory});
+        page.add(out.close_object().text(), id.view());
+        if (rows_read >= rows_read_max) {
+            page.set_next_key(id.view());
+            break;
+        }
+    }
+    return page.reply();
 }
 
 Response show_inventory(const Request& request, const ledger::View& view) {

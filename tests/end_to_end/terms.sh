@@ -203,6 +203,7 @@ has 'warning: .* may count it twice'
 said 0 "${covering[@]}" --account shop --key city/shop/shop.key --yes
 has 'warning: .* may count it twice'
 answers "inventories/$id" '.own_saving == "1000000"'
+answers inventories '.data[0].own_saving == "1000000"'
 inventory 2028-03-01 2028-03-14
 said 0 "${covering[@]}" --account $firm --key firm.key --yes
 lacks 'warning|not checked'

@@ -2141,7 +2141,7 @@ export interface MoneyProgramme {
 
 /**
  * In a sponsor's own answer, `expired`, `taken`, `carried` and `outstanding` are null in the
- * running month, and their totals end before it
+ * running month and in the total, which includes it
  */
 export interface MoneySponsor {
   sponsor: Slug;
@@ -2704,7 +2704,10 @@ export interface LineSource {
      * records
      */
     points: Amount | null;
-    /** The records' values of the key `reason`. Empty without the holder's grant for `records` */
+    /**
+     * The records' values of the key `reason`. Empty without the holder's grant for `records`,
+     * and for large batches once the page has read 20,000 records of them
+     */
     reasons: string[];
   };
 }
@@ -4281,6 +4284,11 @@ export interface Inventory {
   state: 'filed' | 'neutral' | 'replaced';
   /** By when everything has to be covered: a year after the last day */
   due: string;
+  /**
+   * From rules 5 on, and only if there are any: the retired grams of classes in which the owner
+   * earned during the period. They may count its saving twice
+   */
+  own_saving?: Amount;
   replaces: Id | null;
   replaced_by: Id | null;
   /** The leaf that filed it */

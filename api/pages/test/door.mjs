@@ -164,6 +164,25 @@ async function retire(inventory) {
   tanji('certificate', (await send(envelope)).command, '--save', at('certificate.json'));
 }
 
+/** Rules 3 know no own saving, so the test adds it to the node's answers. */
+async function showsOwnSaving(browser, id) {
+  const window = await open(browser, '#/verify', { locale: 'en', serviceWorkers: 'block' });
+  const { page, context } = window;
+  await context.route(/\/v1\/inventories(\/\w+)?(\?|$)/, async (route) => {
+    const json = await (await route.fetch()).json();
+    for (const each of json.data ?? [json]) each.own_saving = '500';
+    await route.fulfill({ json });
+  });
+  const mark = /500 g of the offsets may be the owner’s own saving/;
+  await show(window, '#/inventories');
+  assert.match(await page.innerText('main'), mark);
+  await show(window, `#/inventory/${id}/sheet`);
+  assert.match(await page.innerText('.door'), mark);
+  const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
+  assert.equal(pdf.match(/\/Type\s*\/Page\b/g).length, 1);
+  await context.close();
+}
+
 /** What a scanner reads from a picture of the print. */
 async function printSheet(browser, id) {
   // What A4 has within its margins, and 100 dots an inch in place of the 96 of a screen.
@@ -187,6 +206,7 @@ async function printSheet(browser, id) {
   }, `data:image/png;base64,${picture.toString('base64')}`);
   assert.deepEqual(window.faults, []);
   await page.emulateMedia({ media: 'screen' });
+  await showsOwnSaving(browser, id);
   await window.context.route('**/v1/inventories/*/code', (route) => route.fulfill({ status: 404, json: { status: 404, code: 'not_found', detail: 'any words' } }));
   await page.reload();
   await page.getByText('暂无可打印的证明').waitFor();

@@ -15,6 +15,8 @@ export interface Cause {
   to: string;
   verifier: string | null;
   isNeutral: boolean;
+  /** The cover that may be the owner's own saving, and so count twice. Only there if there is any. */
+  ownSavingGrams?: number;
   emittedGrams: number;
   coveredGrams: number;
   missingGrams: number;
@@ -71,6 +73,7 @@ function causeOf(inventory: Inventory, givable: number): Cause {
     },
     kind: inventory.kind === 'event' ? 'event' : 'place',
     isNeutral: !missingGrams,
+    ...(inventory.own_saving && { ownSavingGrams: Number(inventory.own_saving) }),
     lit: missingGrams ? Math.floor(coveredGrams / windowGrams) : windows,
     amounts: (amounts.length ? amounts : [hundreds(maxGrams)]).filter(Boolean),
   };

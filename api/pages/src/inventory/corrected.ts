@@ -26,8 +26,8 @@ export const Today = ({ id }: { id: string }): View =>
   nodeAddress()
     ? html`<p>
         ${say(
-          '本证明打印后，清单可能已更正。',
-          'It may have been corrected since the sheet was printed.',
+          '本证明打印后，清单可能已更正。二维码不显示抵消量是否含本单位自身的减排。',
+          'It may have been corrected since the sheet was printed. The code does not say whether the offsets include the owner’s own saving.',
         )}
         ${' '}
         <a href=${to('inventory', id)}>${say('查看最新状态', 'View current status')}</a>

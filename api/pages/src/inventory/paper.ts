@@ -15,7 +15,7 @@ import {
 import { type View, html } from '../view.js';
 import { formatted, longDate } from '../zone.js';
 import { tonnesText } from './sums.js';
-import { coveredText, periodName } from './words.js';
+import { coveredText, ownSavingText, periodName } from './words.js';
 
 export interface Shown extends Pick<
   Inventory,
@@ -29,6 +29,8 @@ export interface Shown extends Pick<
   signers: string[];
   /** When it was filed, which is when the verifier signed. The code does not say it. */
   filed?: number;
+  /** As the node reports it. The code does not say it. */
+  ownSaving?: string | undefined;
   /** What the holder says beside the figures. It is too long for the code. */
   said?: Pick<InventoryFile, 'boundary' | 'left_out'>;
 }
@@ -98,6 +100,7 @@ export function DoorSheet({ of, names, onPaper, isSynthetic, children }: Paper):
     return [nameOf(of.verifier), ...(of.filed ? [dayOf(of.filed)] : [])].join(say('，', ', '));
   };
   const isNeutral = of.state === 'neutral';
+  const { ownSaving } = of;
   const saidOf = (text?: string | null): unknown =>
     text ? html`<bdi>${startOf(text)}</bdi>` : each(() => say('未说明', 'Not stated'));
   const inInventory = each(() => say('详见排放清单', 'See the inventory'));
@@ -128,6 +131,9 @@ export function DoorSheet({ of, names, onPaper, isSynthetic, children }: Paper):
       </p>
       <p>${each(() => emittedOf(of))}</p>
     </div>
+    ${ownSaving && html`<p class="own-saving" data-own-saving>
+      ${each(() => ownSavingText(ownSaving))}
+    </p>`}
     <dl class="facts">
       ${rows.map(
         ([name, shown]) => html`<div data-fact data-mark="checked">

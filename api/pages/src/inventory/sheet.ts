@@ -35,7 +35,7 @@ async function pagesOf({ leaf }: CompactVerdict): Promise<string | null> {
 async function read(id: string): Promise<Printable | 'no_code'> {
   const { policy } = await trust();
   const path = `v1/inventories/${encodeURIComponent(id)}`;
-  const { leaf_index: index } = await askJson<Inventory>(path);
+  const { leaf_index: index, own_saving: ownSaving } = await askJson<Inventory>(path);
   const answer = await ask(`${path}/code`, 'text/plain').catch((error: unknown) => {
     if (error instanceof Refused && error.problem.code === 'not_found') return null; // although the inventory exists
     throw error;
@@ -51,7 +51,7 @@ async function read(id: string): Promise<Printable | 'no_code'> {
   const place = `${verdict.receipts[0]?.checkpoint?.origin} ${verdict.index}`;
   return {
     text,
-    shown: { ...shown, filed: first.time, said: body as unknown as InventoryFile },
+    shown: { ...shown, ownSaving, filed: first.time, said: body as unknown as InventoryFile },
     pages: await pagesOf(verdict),
     place,
   };

@@ -1,6 +1,6 @@
 // What inventories are about, in words.
 import type { Inventory, InventoryFile } from '../../../js/src/contract.js';
-import { type Amount, type Bilingual, languageNow, say, sum, titleOf } from '../text.js';
+import { type Amount, type Bilingual, languageNow, massText, say, sum, titleOf } from '../text.js';
 import { localTime, longDate } from '../zone.js';
 import { type Source, gramsOf, percent, tonnesText } from './sums.js';
 
@@ -82,6 +82,13 @@ export function coveredText(covered: Covered): string {
     ? say('已抵消不到 1%', 'less than 1 % offset')
     : say(`已抵消 ${share}%`, `${share} % offset`);
 }
+
+/** Goes with every claim of cover for which the node reports `own_saving`. */
+export const ownSavingText = (grams: Amount): string =>
+  say(
+    `抵消量中有 ${massText(grams)}可能是本单位同期的减排，或被重复计算`,
+    `${massText(grams)} of the offsets may be the owner’s own saving, counted twice`,
+  );
 
 export const isLate = (due: string, at: number): boolean => localTime(at).slice(0, 10) > due;
 

@@ -89,6 +89,7 @@ export function yearSheets(name: string, year: string, all: CompanyYear): Sheet[
           say('范围', 'It is about'),
           say('没有算的', 'Left out'),
           say('外部碳信用抵消（克）', 'External credits (g)'),
+          say('抵消量中可能的自身减排（克）', 'Possibly own saving among the offsets (g)'),
         ],
         ...inventories.map((each): Cell[] => [
           each.id,
@@ -104,6 +105,7 @@ export function yearSheets(name: string, year: string, all: CompanyYear): Sheet[
           each.filed.boundary,
           each.filed.left_out,
           BigInt(each.outside),
+          each.own_saving ? BigInt(each.own_saving) : null,
         ]),
       ],
     },

@@ -6,7 +6,7 @@ import { SourceBars } from '../inventory/bars.js';
 import { entriesOf, factsOf } from '../inventory/proven.js';
 import { massParts, tonnesText } from '../inventory/sums.js';
 import { amountShown } from '../inventory/units.js';
-import { coveredText, periodName } from '../inventory/words.js';
+import { coveredText, ownSavingText, periodName } from '../inventory/words.js';
 import {
   type CompanyYear,
   change,
@@ -123,6 +123,10 @@ function Year({ name, year, all }: { name: string; year: string; all: CompanyYea
         <b>${figure}<span>${unit}</span></b> <span>${say('二氧化碳排放', 'of CO₂ emitted')}</span>
       </p>
       <p class="big">${coveredText(now)} <${Mark} is=${is} /></p>
+      ${now.inventories.map(
+        ({ title, own_saving: grams }) =>
+          grams && html`<p data-own-saving><bdi>${title}</bdi> · ${ownSavingText(grams)}</p>`,
+      )}
       <p class="below"><button onClick=${store}>${say('导出 Excel', 'Save as XLSX')}</button></p>
     </section>
     <${Repeated} ...${all} />

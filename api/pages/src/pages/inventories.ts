@@ -2,7 +2,7 @@
 import type { Inventory } from '../../../js/src/contract.js';
 import { Targets } from '../declaration/related.js';
 import { InventoryForm } from '../inventory/form.js';
-import { periodName, standing, verifiedBy } from '../inventory/words.js';
+import { ownSavingText, periodName, standing, verifiedBy } from '../inventory/words.js';
 import { SignSecond } from '../inventory/second.js';
 import { tonnesText } from '../inventory/sums.js';
 import { listPath } from '../node.js';
@@ -29,6 +29,10 @@ const fields = (): Field<Inventory>[] => [
     name: say('外部碳信用抵消（克）', 'Offset by external credits (g)'),
     plain: ({ outside }) => outside,
   },
+  {
+    name: say('抵消量中可能的自身减排（克）', 'Possibly own saving among the offsets (g)'),
+    plain: ({ own_saving: grams }) => grams ?? '',
+  },
 ];
 
 function Inventories({ query }: Place): View {
@@ -39,9 +43,12 @@ function Inventories({ query }: Place): View {
     link: to('inventory', each.id),
     title: html`<bdi>${each.title}</bdi>`,
     amount: tonnesText(each.emitted),
-    below: [periodName(each.from, each.to), standing(each), verifiedBy(each.verifier, names)].join(
-      ' · ',
-    ),
+    below: [
+      periodName(each.from, each.to),
+      standing(each),
+      ...(each.own_saving ? [ownSavingText(each.own_saving)] : []),
+      verifiedBy(each.verifier, names),
+    ].join(' · '),
     isOff: each.state === 'replaced',
   });
   return html`<article>

@@ -17,12 +17,14 @@ import { fieldsOf, told, useWork } from './work.js';
 
 type Giving = Shown & { cause: Cause; thank: (gift: Gift) => void };
 
-const remainder = ({ missingGrams, isNeutral }: Cause): string =>
+const remainder = ({ missingGrams, isNeutral, ownSavingGrams }: Cause): string =>
   missingGrams
     ? say(`还差 ${massText(missingGrams)}`, `${massText(missingGrams)} to go`)
-    : isNeutral
-      ? say('已实现碳中和', 'Carbon neutral')
-      : say('已全部抵消', 'Fully offset');
+    : ownSavingGrams
+      ? say('已全部抵消，可能含自身减排', 'Fully offset, possibly with its own saving')
+      : isNeutral
+        ? say('已实现碳中和', 'Carbon neutral')
+        : say('已全部抵消', 'Fully offset');
 
 /** With `grams` 0, the sheet asks for the amount. */
 function Confirm({
