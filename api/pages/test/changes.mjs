@@ -1,10 +1,11 @@
 #!/usr/bin/env node
-// The page of a proposal lists the values that a new factor set changes, and escapes marks of direction:
+// The page of a proposal lists the values that a new factor set changes, escapes marks of direction, and warns of
+// what a new programme does to saved points and announced rates:
 //
 //     node test/changes.mjs PROGRAMS FOLDER
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
-import { writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
 import { openBrowser, openPages, settled } from './browser.mjs';
@@ -14,30 +15,61 @@ const alliance = await Alliance.start(programs, folder, '--rules', 'latest', '--
 const { url } = alliance;
 const get = async (path) => (await fetch(`${url}/v1/${path}`)).json();
 
+async function propose(kind, document) {
+  await writeFile(`${folder}/next.json`, JSON.stringify(document));
+  const env = { ...process.env, HOME: folder, XDG_STATE_HOME: `${folder}/state`, TANJI_NODE: url, LC_ALL: 'C.UTF-8' };
+  const words = ['publish', kind, 'next.json', '--propose', '--yes', '--key', `${alliance.folder}/keys/metro.key`];
+  const { stderr } = await promisify(execFile)(`${programs}/tanji`, words, { env, cwd: folder });
+  return /proposal vote (\w+)/.exec(stderr)[1];
+}
+
 async function proposeFactors() {
   const { data } = await get('factors');
   const { ref } = data.findLast((each) => each.ref.startsWith('public-factors-core@'));
   const set = await get(`factors/${ref}`);
   set.set = ref.replace(/\d+$/, (version) => Number(version) + 1);
   Object.assign(set.rows.find(({ row }) => row === 'sz-metro'), { value: '40000', published: '\u202e40' });
-  await writeFile(`${folder}/next.json`, JSON.stringify(set));
-  const env = { ...process.env, HOME: folder, XDG_STATE_HOME: `${folder}/state`, TANJI_NODE: url, LC_ALL: 'C.UTF-8' };
-  const words = ['publish', 'factors', 'next.json', '--propose', '--key', `${alliance.folder}/keys/metro.key`];
-  const { stderr } = await promisify(execFile)(`${programs}/tanji`, words, { env, cwd: folder });
-  return /proposal vote (\w+)/.exec(stderr)[1];
+  return propose('factors', set);
 }
+
+const dayIn = (days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10);
+
+async function proposeProgramme(now) {
+  const fields = Object.keys(JSON.parse(await readFile(new URL('../../../packs/green-points.json', import.meta.url))));
+  const body = Object.fromEntries(fields.map((name) => [name, now[name]]));
+  const clearing = { currency: 'CNY', micro_per_point: '70000' };
+  return propose('programme', { ...body, version: now.version + 1, clearing, earns_from: dayIn(5), budgets: now.budgets ?? [] });
+}
+
+const reversed = (value) =>
+  Array.isArray(value) ? value.map(reversed)
+  : value && typeof value === 'object' ? Object.fromEntries(Object.entries(value).reverse().map(([name, each]) => [name, reversed(each)]))
+  : value;
 
 const browser = await openBrowser();
 try {
   const proposal = await proposeFactors();
-  const window = await openPages(browser, url, { locale: 'en' });
+  const window = await openPages(browser, url, { locale: 'en', serviceWorkers: 'block' });
+  const alter = (path, change) =>
+    window.context.route(path, async (route) => route.fulfill({ json: change(await (await route.fetch()).json()) }));
+  await alter('**/v1/factors/*', reversed);
   await window.page.goto(`${url}/#/proposals/${proposal}`);
   await settled(window);
   const changes = window.page.locator('[data-changes]');
   const text = (await changes.innerText()).replace(/\s+/g, ' ');
-  assert.match(text, /document\.rows\[sz-metro\]\.value "46700" → "40000"/);
+  assert.match(text, /document\.rows\[sz-metro\]\.value "46700" ug\/m → "40000" ug\/m/);
   assert.match(text, /→ "\\u202e40"/);
   assert.equal(await changes.locator('dt').count(), 3);
+
+  const programme = await get('programmes/green-points');
+  const coming = [3, 9].map((days) => ({ version: days, earns_from: dayIn(days), rate: programme.rate }));
+  await alter('**/v1/programmes/green-points', (shown) => ({ ...shown, coming }));
+  await window.page.goto(`${url}/#/proposals/${await proposeProgramme(programme)}`);
+  await changes.locator('.note').first().waitFor();
+  const [price, waiting, ...cancelled] = await changes.locator('.note').allInnerTexts();
+  assert.match(price, /All saved points change their value at once, from [\d.]+ CNY to 0\.07 CNY/);
+  assert.match(waiting, new RegExp(`Only the rate, .* wait until ${dayIn(5)}`));
+  assert.deepEqual(cancelled, [`This cancels the rate that version 9 announced from ${dayIn(9)} on.`]);
   assert.deepEqual(window.faults, []);
   console.log('changes: a proposal shows the old and the new values');
 } finally {

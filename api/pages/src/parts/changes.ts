@@ -3,6 +3,7 @@
 import type { Proposal } from '../../../js/src/contract.js';
 import { askJson } from '../node.js';
 import { say } from '../text.js';
+import { ProgrammeWarnings } from './programme_warnings.js';
 import { type View, html, useAnswer } from '../view.js';
 
 type Fields = Record<string, unknown>;
@@ -19,30 +20,58 @@ const textOf = (value: unknown): string =>
         (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`,
       );
 
-/** An object's fields, or a list's rows if each begins with a text of its own. */
-function partsOf(value: unknown): Map<string, unknown> | null {
-  if (!Array.isArray(value)) return isObject(value) ? new Map(Object.entries(value)) : null;
-  const rows = new Map<string, unknown>();
-  for (const row of value as unknown[]) {
-    const name = isObject(row) ? Object.values(row)[0] : null;
-    if (typeof name !== 'string' || rows.has(name)) return null;
-    rows.set(name, row);
-  }
-  return rows;
+const rowNames = 'row member vector input factor parameter key quality group name source'.split(
+  ' ',
+);
+
+/** The field whose text tells the rows of each list apart. */
+function namingField(lists: unknown[][]): string | undefined {
+  const names = (rows: unknown[], field: string) =>
+    rows.map((row) => isObject(row) && row[field]).filter((name) => typeof name === 'string');
+  return rowNames.find((field) =>
+    lists.every((rows) => new Set(names(rows, field)).size === rows.length),
+  );
 }
 
+/** The fields of two objects, or the named rows of two lists. */
+function partsOf(both: unknown[]): Map<string, unknown>[] {
+  if (both.every(isObject)) return both.map((each) => new Map(Object.entries(each)));
+  const lists = both as Fields[][];
+  const field = both.every(Array.isArray) && namingField(lists);
+  return field ? lists.map((rows) => new Map(rows.map((row) => [String(row[field]), row]))) : [];
+}
+
+/** JSON that does not depend on the order of an object's members. */
+const canonical = (value: unknown): string =>
+  JSON.stringify(value, (_, each: unknown) =>
+    isObject(each)
+      ? Object.fromEntries(
+          Object.keys(each)
+            .sort()
+            .map((name) => [name, each[name]]),
+        )
+      : each,
+  );
+
 const wholeChange = (path: string, before: unknown, after: unknown): string[][] =>
-  textOf(before) === textOf(after) ? [] : [[path, textOf(before), textOf(after)]];
+  canonical(before) === canonical(after) ? [] : [[path, textOf(before), textOf(after)]];
+
+/** A factor's value with its unit. */
+const valueText = (row: Map<string, unknown>): string =>
+  `${textOf(row.get('value'))} ${textOf(row.get('unit')).slice(1, -1)}`;
 
 /** Path, old value and new value. A new order of rows is a change, and nothing is shortened. */
 function changesOf(path: string, before: unknown, after: unknown): string[][] {
-  const [old, next] = [partsOf(before), partsOf(after)];
+  const [old, next] = partsOf([before, after]);
   const isList = Array.isArray(after);
-  if (!old || !next || Array.isArray(before) !== isList) return wholeChange(path, before, after);
+  if (!old || !next) return wholeChange(path, before, after);
   const changes = [...new Set([...next.keys(), ...old.keys()])].flatMap((name) => {
     const step = /^[a-z0-9_-]+$/.test(name) ? name : textOf(name);
     const inner = isList ? `${path}[${step}]` : path ? `${path}.${step}` : step;
-    return changesOf(inner, old.get(name), next.get(name));
+    const found = changesOf(inner, old.get(name), next.get(name));
+    const isFactor =
+      name === 'value' && [old, next].every((row) => typeof row.get('unit') === 'string');
+    return isFactor && found.length ? [[inner, valueText(old), valueText(next)]] : found;
   });
   const order = (rows: typeof old) => [...rows.keys()].filter((at) => old.has(at) && next.has(at));
   return isList
@@ -95,6 +124,9 @@ export function ProposedChanges({ proposal }: { proposal: Proposal }): View {
   return html`<section data-changes>
     <h2>${say('与上一版本相比的变更', 'Changes from the previous version')}</h2>
     ${changes.length === 0 && html`<p>${say('无变更。', 'Nothing changes.')}</p>`}
+    ${proposal.action.type === 'programme.publish' && html`<${ProgrammeWarnings}
+      proposal=${proposal}
+    />`}
     <dl class="facts">
       ${changes.map(
         ([path, before, after]) => html`<div>
