@@ -314,7 +314,7 @@ TANJI_CODE(too_many_wrong, 409, leaf, "错误记录过多", "Too many drawn reco
 TANJI_CODE(crowd_too_small, 409, leaf, "人数过少", "Too few people are behind the figures",
            "Send the records together with those of more days or districts. `reason` is `accounts` "
            "or `half`: one account has more than half.")
-TANJI_CODE(budget_exceeded, 409, leaf, "超出赠分预算", "The grants exceed the member’s budget",
+TANJI_CODE(budget_exceeded, 409, leaf, "超出赠送额度", "The grants exceed the member’s budget",
            "`reason` is `day` or `month`. The batch waits: attest it again when the next period "
            "begins, or after the governors have raised the budget.")
 

@@ -202,7 +202,7 @@ describe('bonuses and shortfalls in the wallet', { skip }, () => {
     await revoke('bike', welcome);
     const general = 'Some points were taken back after you used or reserved them. Your next 190 points make up for it. You owe no money.';
     assert.equal(await explained(), general);
-    await sees('history/all', '.w-entries li', { zh: /赠送积分已撤回.*一点心意/, en: /Bonus taken back.*goodwill/ }, 'revoked');
+    await sees('history/all', '.w-entries li', { zh: /赠送积分已扣回.*一点心意/, en: /Bonus taken back.*goodwill/ }, 'revoked');
     await me.wallet.erase();
     await city.advance(1);
     assert.equal(await explained(), general);
@@ -214,6 +214,12 @@ describe('bonuses and shortfalls in the wallet', { skip }, () => {
     await publishProgramme(() => ({ earns_from: next }));
     const { zh, en } = dayNames(day);
     await sees('', '[data-coming]', { zh: `${zh}当天，减排可得双倍积分`, en: `On ${en}, savings earn double points` }, 'coming');
+    await publishProgramme(() => ({ rate: { points: '2', grams: '1' } }));
+    await publishProgramme(() => ({ rate: { points: '1', grams: '1' }, earns_from: day }));
+    assert.deepEqual(await app.comingRate('green-points'), {
+      zh: `今天积分更高：每克 2 积分。${zh}起为每克 1 积分`,
+      en: `Today savings earn more: 2 points per gram. From ${en}, they earn 1 point per gram`,
+    });
     // Changed terms without a day apply at once, so later tests earn as before.
     for (const both of ['2', '1']) await publishProgramme(() => ({ rate: { points: both, grams: both } }));
     assert.equal(await app.comingRate('green-points'), null);

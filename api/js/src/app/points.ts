@@ -83,7 +83,7 @@ export function balanceNote(entry: HistoryLine[]): Bilingual | null {
   return pending.to === 'pending'
     ? { zh: `${number(bonus)} 积分即将到账`, en: `${pointsText(bonus)} pending` }
     : {
-        zh: `共撤回 ${number(bonus)} 积分，含尚未到账的积分`,
+        zh: `共扣回 ${number(bonus)} 积分，含尚未到账的积分`,
         en: `${pointsText(bonus)} in all, pending ones included`,
       };
 }
@@ -136,7 +136,7 @@ async function causeOf(context: Context, programme: string): Promise<Bilingual |
   );
   const [line, ...others] = causesIn(data) || [];
   if (!line || others.some(({ leaf_index }) => leaf_index !== line.leaf_index)) return null;
-  if (line.source?.grant) return { zh: '一笔赠送积分已撤回', en: 'A bonus was taken back' };
+  if (line.source?.grant) return { zh: '一笔赠送积分已扣回', en: 'A bonus was taken back' };
   const day = await dayOfRecord(context, line);
   if (!day) return null;
   const { zh, en } = dayText(day);
@@ -184,6 +184,12 @@ function comingText({ rate, coming = [] }: ProgrammeView, lastDay: string): Bili
       ? { zh: `${from.zh}当天`, en: `On ${from.en}` }
       : { zh: `${from.zh}至${to.zh}`, en: `From ${from.en} to ${to.en}` };
   const [then, today] = [rateText(next.rate), rateText(rate)];
+  if (valueOf(next.rate) < valueOf(rate)) {
+    return {
+      zh: `今天积分更高：${today.zh}。${when.zh}为${then.zh}`,
+      en: `Today savings earn more: ${today.en}. ${when.en}, they earn ${then.en}`,
+    };
+  }
   return valueOf(next.rate) === 2 * valueOf(rate)
     ? { zh: `${when.zh}，减排可得双倍积分`, en: `${when.en}, savings earn double points` }
     : {

@@ -159,7 +159,8 @@ async function readBatch(context: Context, batch: string, provider: string, meth
       canDispute: Boolean(gateway && !later && linkTo(context, provider)),
     };
   });
-  return { allocation, rows, rides, counted: grams.size };
+  const capped = rows.filter((row) => row.outcome === 'capped' && !row.later && !grams.has(row));
+  return { allocation, rows, rides, counted: grams.size + capped.length };
 }
 
 async function proveRide(

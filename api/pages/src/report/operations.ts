@@ -154,7 +154,7 @@ function Points(report: Report): View {
             `≈: for privacy, rounded down to a multiple of ${steps} points. Outstanding points are derived from these.`,
           ),
         granted.length > 0 &&
-          say(`已发放含赠分 ${grantedWorth}。`, `Awards include grants of ${grantedWorth}.`),
+          say(`已发放含赠送积分 ${grantedWorth}。`, `Awards include grants of ${grantedWorth}.`),
       )}
     </small>
   </section>`;

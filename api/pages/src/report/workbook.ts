@@ -214,7 +214,7 @@ function operations(report: Report): Sheet[] {
     return [
       ...pointKinds().map(([kind, name]) => row(name, each.total[kind], kind)),
       ...(granted
-        ? [row(say('已发放中的赠分', 'Grants among the awards'), granted, 'awarded')]
+        ? [row(say('已发放中的赠送积分', 'Grants among the awards'), granted, 'awarded')]
         : []),
       row(say('本期发放', 'Awarded in the period'), each.period.awarded, 'awarded'),
       row(say('本期兑换', 'Redeemed in the period'), each.period.redeemed, 'redeemed'),
