@@ -14,7 +14,7 @@ import type { Points } from './overview.js';
 export type Rate = ProgrammeView['rate'];
 
 /** A log entry. */
-interface Step {
+export interface Step {
   leaf_index: number;
   time: number;
 }
