@@ -53,7 +53,7 @@ try {
   await page.click('[data-redeem]');
   console.log(await page.textContent('[data-code]'));
   await shows(page, '[data-ended=certified]');
-  await shows(page, '[data-balance=city-points]', /^360$/);
+  await shows(page, '[data-balance=city-points]', /^60$/);
   console.log(await page.textContent('[data-balance=city-points]'));
 } catch (error) {
   console.error(error, page.url(), await page.innerText('body'), faults);
