@@ -135,6 +135,7 @@ def refusals():
     for price in ("0", "-1", "62.5", '"100"', "true", "nan", "1000001"):
         invite("yuan_per_tonne must be a whole number of yuan", status=2, terms=PRICED.replace("100", price))
     invite("yuan_per_tonne must be", status=2, terms=PRICED.replace("yuan_per_tonne = 100", ""))
+    invite("yuan_per_ton is not a known", status=2, terms=PRICED.replace("per_tonne", "per_ton"))
     thirds = "programme = " + json.dumps(changed_pack("city-points", '"points":"1"', '"points":"3"'))
     invite("not worth a whole number of micro-yuan", status=2, terms=PRICED + thirds)
     invite("costs 99.00.", terms=PRICED.replace("100", "99") + thirds)
@@ -144,7 +145,8 @@ def refusals():
     invite("no-caps", status=2, terms=PRICED, metro=', methodology = "metro-shenzhen@1"')
     invite("no cap limits", terms=PRICED.replace(', "metro-shenzhen-2"', ""), risks=["no-caps"])
     invite("remove grant from methodologies", status=2, terms=PRICED.replace('-2"]', '-2", "grant"]'))
-    for budget, says in [("grant_yuan_day = 5", "members.city.grant_yuan_month must be"),
+    for budget, says in [("grant_yuan_day = 5", "city needs both grant_yuan_day and grant_yuan_month"),
+                         (BUDGET.replace("month", "mnth"), "grant_yuan_mnth is not a known"),
                          (BUDGET.replace("500\n", "0.5\n"), "members.city.grant_yuan_day must be"),
                          (BUDGET.replace("5000", "499"), "not exceed grant_yuan_month")]:
         invite(says, status=2, terms=PRICED, city=budget)

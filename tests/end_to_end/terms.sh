@@ -60,27 +60,38 @@ voted() {
     answers "proposals/$proposal" '.state == "executed"'
 }
 
+# from_manual FILE: writes it with the line that the governance page has for it.
+from_manual() {
+    eval "$(sed -z 's/\n    |/ |/g' "$here/../../docs/operating/governance.md" | grep -E "^newest\(\)|>$1\$")"
+}
+# shellcheck disable=SC2034  # the page's lines use it
+programme=green-points
+
 # A day of double points.
+from_manual double.json
+from_manual usual.json
 voted publish programme double.json
 has '^  rate.points: "1" → "2"$'
-has '^  earns_from: null → "2028-03-12"$'
+has '^  earns_from: null → "2028-03-12" .*other changes apply at once'
 lacks 'validity_days|warning'
 said 0 proposal show "$proposal" -v
 has '"validity_days": 365'
 said 0 publish programme usual.json "${governors[@]}"
 
 # Grants.
+from_manual grants.json
+from_manual budget.json
 voted scheme publish grants.json
-said 0 scheme review grants --people 0 "${governors[@]}"
-said 0 publish methodology "$packs/grant.json" --scheme grants "${governors[@]}"
+said 0 scheme review sz-ph-grants --people 0 "${governors[@]}"
+said 0 publish methodology "$packs/grant.json" --scheme sz-ph-grants "${governors[@]}"
 said 0 role grant metro provider:grant:operator "${governors[@]}"
 voted publish programme budget.json
 has '^  budgets\[metro\]: – → .*"day": "50000"'
 lacks 'earns_from|warning'
-voted scheme publish grants --set correction_days=30
-has '^  correction_days: 90 → 30$'
+voted scheme publish sz-ph-grants --set correction_days=30
+has '^  correction_days: 365 → 30$'
 lacks issues
-said 0 show scheme grants
+said 0 show scheme sz-ph-grants
 has '^issues +grants$'
 
 jq '.version = 5 | .earns_from = "2028-04-01" | .rate.grams = "4" | del(.budgets)' budget.json >april.json
@@ -90,7 +101,10 @@ said 0 show programme green-points
 has '^today: 1 point for every 1 g, which is 10000.00 CNY a tonne$'
 has '^from 2028-03-12: 2 points for every 1 g, which is 20000.00 CNY a tonne$'
 has '^from 2028-04-01: .* 2500.00 CNY a tonne$'
-jq '.version = 6 | .clearing.micro_per_point = "100"' budget.json >cheap.json
+tanji show programme green-points --json >today.json
+said 2 publish programme today.json "${governors[@]}"
+has 'could cancel the coming ones.*show programme green-points@5 --json'
+jq '.version = 6 | .clearing.micro_per_point = "100" | del(.earns_from)' budget.json >cheap.json
 said 0 publish programme cheap.json "${governors[@]}" --dry-run
 has 'warning: micro_per_point changes the value of all saved points'
 has 'warning: .* also applies to late files and waiting batches.*earns_from'
@@ -108,7 +122,7 @@ said 0 publish factors next.json "${metro[@]}" --envelope factors.envelope
 has 'lacks the factor .* of metro-shenzhen@1 from 2028-0.-.. to 2028-03-19.*core@2.*until 2028-04-09'
 lacks 'office-electricity'
 said 0 cosign factors.envelope --key city/certco/certco.key
-has '^  document.rows\[sz-metro\].value: "46700" → "40000"$'
+has '^  document.rows\[sz-metro\].value: "46700" → "40000" \(unit "ug/m"\)$'
 voted publish factors next.json
 has '^changes from public-factors-core@2, as the node shows it: 3$'
 has 'warning: .* lacks the factor'
@@ -153,6 +167,10 @@ first=$(tanji list batch --json | jq -rs 'min_by(.leaves[0]).id')
 said 0 revoke "$first" --reason wrong_method "${metro[@]}" --yes
 said 0 show account $rider --key rider.key
 has 'The next 467 points make up for them. No money is owed'
+said 0 show account $rider --key rider.key --lang zh
+has '待补足积分为 467'
+said 0 show programme green-points --lang zh
+has '^今日：每 1 克得 1 积分'
 
 # A firm's saving.
 printf '%s\n' '单位名称,电表号,上次抄表时间,本次抄表时间,上年同月用电量(千瓦时),本月用电量(千瓦时),区域电网' \
@@ -208,3 +226,26 @@ inventory 2028-03-01 2028-03-14
 said 0 "${covering[@]}" --account $firm --key firm.key --yes
 lacks 'warning|not checked'
 answers "inventories/$id" '.retired == "500000" and (has("own_saving") | not)'
+
+# A version that starts from one whose day has passed.
+halt
+set_clock 2028-04-02
+start city
+newest | jq '.version += 1 | .rate.grams = "5"' >past.json
+said 1 publish programme past.json "${governors[@]}"
+has 'warning: earns_from 2028-04-01 is not after today'
+newest | jq '.version += 1 | .budgets[0] |= {month: "9", day, member}' >next.json
+said 0 publish programme next.json "${governors[@]}"
+has '^  budgets\[metro\].month: "500000" → "9"$'
+has 'warning: the daily budget of metro exceeds its monthly one'
+lacks 'earns_from|no grants'
+tanji doctor --json >findings.json || true
+jq -e 'all(.findings[]; .code != "grant_scheme")' findings.json >/dev/null || fail "doctor misses the scheme of grants"
+
+# A version from another file drops the scheme of grants, and keeps the budgets.
+jq '.version = 7' green-points.json >next.json
+voted publish programme next.json
+has 'warning: this drops the scheme sz-ph-grants at once'
+has 'warning: no grants can be paid'
+tanji doctor >said 2>&1 || true
+has 'warning: no grants can be paid: green-points has budgets'

@@ -22,11 +22,11 @@ TEST(JsonChanges, NameChangedAddedAndRemovedRows) {
     EXPECT_THAT(
         changes_between(
             R"({"rows":[{"row":"bus","value":"1"},{"row":"metro","value":"2"},{"row":"tram"}]})",
-            R"({"rows":[{"row":"bike"},{"row":"bus","value":"1"},{"value":"x"}],"note":null})"
+            R"({"rows":[{"row":"bike"},{"row":"bus","value":"1"},{"row":"x"}],"note":null})"
         ),
         testing::ElementsAre(
             R"(rows[bike]: – → { "row": "bike" })",
-            R"(rows[x]: – → { "value": "x" })",
+            R"(rows[x]: – → { "row": "x" })",
             R"(rows[metro]: { "row": "metro", "value": "2" } → –)",
             R"(rows[tram]: { "row": "tram" } → –)",
             "note: – → null"
@@ -46,6 +46,16 @@ TEST(JsonChanges, IgnoreTheOrderOfFieldsButNotOfRows) {
             R"({"difference":[{"input":"b"},{"input":"a"}]})"
         ),
         testing::ElementsAre(R"(difference (order): ["a", "b"] → ["b", "a"])")
+    );
+}
+
+TEST(JsonChanges, MatchRowsWhateverTheOrderOfTheirFields) {
+    EXPECT_THAT(
+        changes_between(
+            R"({"budgets":[{"member":"city","month":"9"}],"unnamed":[{"a":1,"b":2}]})",
+            R"({"budgets":[{"month":"8","member":"city"}],"unnamed":[{"b":2,"a":1}]})"
+        ),
+        testing::ElementsAre(R"(budgets[city].month: "9" → "8")")
     );
 }
 

@@ -288,7 +288,10 @@ Message lost_between(
     const bool is_bound = is_private && !fall && points > 0;
     const std::string grams = with_separators(sum(after, "reversed") - sum(before, "reversed"));
     const std::string taken = with_separators(std::min(points, fall.value_or(points)));
-    return is_bound ? tr("{} g and up to {} points (spent points are not taken back)", grams, taken)
+    return is_bound ? tr("{} g and up to {} points (batches issued before rules 5 leave spent "
+                         "points alone)",
+                         grams,
+                         taken)
                     : tr("{} g and {} points", grams, taken);
 }
 

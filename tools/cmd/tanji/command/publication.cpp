@@ -6,6 +6,7 @@
 #include "tools/lib/client/factor_gaps.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 #include <utility>
@@ -38,7 +39,29 @@ std::string path_step(const std::string& name) {
                : to_indented({name});
 }
 
-// The rows of a list by their names. Nothing unless each begins with a text of its own.
+// The text that names a row, whatever the order of its fields. Null if it has none.
+const std::string* name_of_row(const JsonValue& row) {
+    constexpr std::array fields{
+        "row",
+        "member",
+        "vector",
+        "group",
+        "parameter",
+        "factor",
+        "input",
+        "key",
+        "quality",
+        "source"
+    };
+    for (const char* field : fields) {
+        if (const JsonValue* name = row.find(field)) {
+            return name->string();
+        }
+    }
+    return nullptr;
+}
+
+// The rows of a list by their names. Nothing unless each has a name of its own.
 std::optional<JsonValue> rows_by_name(const JsonValue& list) {
     if (list.array() == nullptr) {
         return std::nullopt;
@@ -46,8 +69,7 @@ std::optional<JsonValue> rows_by_name(const JsonValue& list) {
     JsonValue::Object rows;
     std::set<std::string> names;
     for (const JsonValue& row : *list.array()) {
-        const bool has_fields = row.object() != nullptr && !row.object()->empty();
-        const std::string* name = has_fields ? row.object()->front().value.string() : nullptr;
+        const std::string* name = name_of_row(row);
         if (name == nullptr || !names.insert(*name).second) {
             return std::nullopt;
         }
@@ -88,7 +110,7 @@ private:
         }
     }
 
-    // False if the values have no parts that correspond.
+    // False if the values have to be compared as wholes.
     bool compare_parts(const std::string& path, const JsonValue& before, const JsonValue& after) {
         if (before.object() != nullptr && after.object() != nullptr) {
             compare_members(path.empty() ? "" : path + ".", "", before, after);
@@ -97,7 +119,11 @@ private:
         const auto old_rows = rows_by_name(before);
         const auto new_rows = rows_by_name(after);
         if (!old_rows || !new_rows) {
-            return false;
+            const auto same = [](const auto& a, const auto& b) {
+                return json_changes(a, b).empty();
+            };
+            return before.array() != nullptr && after.array() != nullptr &&
+                   std::ranges::equal(*before.array(), *after.array(), same);
         }
         compare_members(path + "[", "]", *old_rows, *new_rows);
         const JsonValue old_order = common_order(*old_rows, *new_rows);
@@ -116,7 +142,11 @@ private:
             return prefix + path_step(member.name) + suffix;
         };
         for (const JsonMember& member : *after.object()) {
+            const std::size_t count = lines_.size();
             compare(path_of(member), before.find(member.name), &member.value);
+            if (member.name == "value" && lines_.size() > count && after.find("unit") != nullptr) {
+                lines_.back() += fmt::format(" (unit {})", on_one_line(after.find("unit")));
+            }
         }
         for (const JsonMember& member : *before.object()) {
             if (after.find(member.name) == nullptr) {
@@ -234,12 +264,41 @@ std::vector<std::string> earning_terms_in(const JsonValue& programme) {
     };
 }
 
+// `before` is null for a first version.
+void warn_of_grants(
+    Remote& remote, const JsonValue& before, const JsonValue& body, std::vector<Message>& warnings
+) {
+    JsonValue after = body;
+    if (body.find("budgets") == nullptr && body.object() != nullptr) {
+        put_field(after, "budgets", {list_of(before, "budgets")});
+    }
+    if (const auto problem = unusable_budgets(remote, after)) {
+        warnings.push_back(*problem);
+    }
+    for (const JsonValue& budget : list_of(body, "budgets")) {
+        if (amount_of(budget, "day") > amount_of(budget, "month")) {
+            warnings.push_back(
+                tr("the daily budget of {} exceeds its monthly one",
+                   path_step(text_of(budget, "member")))
+            );
+        }
+    }
+}
+
 void warn_of_programme(Remote& remote, const JsonValue& body, std::vector<Message>& warnings) {
     const std::string ref = previous_programme(body);
+    const JsonValue before = ref.empty() ? JsonValue() : remote.get_json("/v1/programmes/" + ref);
+    warn_of_grants(remote, before, body, warnings);
     if (ref.empty()) {
         return;
     }
-    const JsonValue before = remote.get_json("/v1/programmes/" + ref);
+    for (const std::string& scheme : words_of(before, "schemes")) {
+        if (std::ranges::count(words_of(body, "schemes"), scheme) == 0) {
+            warnings.push_back(
+                tr("this drops the scheme {} at once: its new batches earn no points", scheme)
+            );
+        }
+    }
     const auto old_price = parse_amount(text_at(before, "clearing", "micro_per_point"));
     const auto new_price = parse_amount(text_at(body, "clearing", "micro_per_point"));
     if (old_price && new_price && old_price != new_price) {
@@ -259,6 +318,16 @@ void warn_of_programme(Remote& remote, const JsonValue& body, std::vector<Messag
             "the new rate, sponsor or on_revoke also applies to late files and waiting batches. "
             "From rules 5 on, \"earns_from\": \"YYYY-MM-DD\" limits it to rides from that day on"
         ));
+    }
+    const auto zone = static_cast<int>(number_of(before, "utc_offset_minutes"));
+    const auto start = parse_date(from);
+    if (start && day_from_civil(*start) <= local_day(ledger_now_ms() / ms_per_s, zone)) {
+        warnings.push_back(
+            tr("earns_from {} is not after today, so the ledger will refuse this. Name a later "
+               "day, or null to change the terms at once",
+               from)
+        );
+        return;
     }
     const JsonValue present = remote.get_json("/v1/programmes/" + text_of(body, "slug"));
     for (const JsonValue& coming : list_of(present, "coming")) {
@@ -357,6 +426,10 @@ std::optional<std::string> publication_changes(
     );
     for (const std::string& line : lines) {
         text += "\n  " + line;
+        if (line.starts_with("earns_from: ")) {
+            text +=
+                tool.text(tr(" (for rate, sponsor and on_revoke; other changes apply at once)"));
+        }
     }
     return text;
 }
@@ -404,6 +477,34 @@ void publish(const CliContext& tool, const Draft& draft, const SendOptions& send
         fail("nothing was sent");
     }
     decide(tool, draft.type, draft.body, send, draft.version);
+}
+
+JsonValue with_inherited_start(Remote& remote, JsonValue programme) {
+    const std::string ref = previous_programme(programme);
+    const std::string from = text_of(programme, "earns_from");
+    if (!ref.empty() && !from.empty()) {
+        const JsonValue before = remote.try_json("/v1/programmes/" + ref).value_or(JsonValue());
+        if (text_of(before, "earns_from") == from &&
+            earning_terms_in(before) == earning_terms_in(programme)) {
+            put_field(programme, "earns_from", {});
+        }
+    }
+    return programme;
+}
+
+std::optional<Message> unusable_budgets(Remote& remote, const JsonValue& programme) {
+    const auto issues_its_grants = [&](const JsonValue& scheme) {
+        return flag_of(scheme, "grants") &&
+               std::ranges::count(words_of(programme, "schemes"), text_of(scheme, "scheme")) > 0;
+    };
+    if (list_of(programme, "budgets").empty() ||
+        std::ranges::any_of(remote.get_list("/v1/schemes"), issues_its_grants)) {
+        return std::nullopt;
+    }
+    return tr(
+        "no grants can be paid: {} has budgets, but lists no scheme that issues grants",
+        path_step(text_of(programme, "slug"))
+    );
 }
 
 JsonValue scheme_as_published(JsonValue scheme) {

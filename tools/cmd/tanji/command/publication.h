@@ -17,7 +17,7 @@
 namespace tanji::tools {
 
 // A line for each value that differs: `rows[metro].value: "46700" → "40000"`. Rows are matched by
-// their first field, and a new order is a change. Nothing is shortened, and characters that a
+// their names, and a new order is a change. Nothing is shortened, and characters that a
 // terminal would obey are escaped. The order of an object's fields is ignored.
 std::vector<std::string> json_changes(const JsonValue& before, const JsonValue& after);
 
@@ -38,6 +38,13 @@ bool review_publication(const CliContext& tool, std::string_view type, const Jso
 // Reviews the draft and passes it to decide(). An interactive user confirms warnings. Fails for
 // version 2 of a body before rules 5.
 void publish(const CliContext& tool, const Draft& draft, const SendOptions& send);
+
+// Sets `earns_from` to null if it and the earning terms are those of the previous version. The
+// ledger then keeps that start, whereas it would refuse a day that has begun.
+JsonValue with_inherited_start(Remote& remote, JsonValue programme);
+
+// The problem, if the programme has budgets but no scheme of grants.
+std::optional<Message> unusable_budgets(Remote& remote, const JsonValue& programme);
 
 // A listed scheme with `issues` as it was published. The API shows grants as `points-only`.
 JsonValue scheme_as_published(JsonValue scheme);

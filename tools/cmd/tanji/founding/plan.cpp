@@ -113,12 +113,12 @@ PlannedMember read_member(JsonReader& in, const JsonMember& json) {
         in.elements("front_proxies", 0, 256);
         member.front_proxies = words_of(json.value, "front_proxies");
     }
-    if (json.value.find("grant_yuan_day") != nullptr ||
-        json.value.find("grant_yuan_month") != nullptr) {
+    const auto budget = [&](const char* name) -> Amount {
         const std::string owner = fmt::format("members.{}.", member.slug);
-        member.grant_yuan_day = read_yuan(in, owner, "grant_yuan_day", grant_yuan_max);
-        member.grant_yuan_month = read_yuan(in, owner, "grant_yuan_month", grant_yuan_max);
-    }
+        return json.value.find(name) != nullptr ? read_yuan(in, owner, name, grant_yuan_max) : 0;
+    };
+    member.grant_yuan_day = budget("grant_yuan_day");
+    member.grant_yuan_month = budget("grant_yuan_month");
     return member;
 }
 
@@ -141,6 +141,9 @@ void check_member(const PlannedMember& member, bool is_on_one_machine) {
     }
     if (member.settings.contains("oidc_issuer") != member.settings.contains("oidc_client")) {
         fail("{} needs both oidc_issuer and oidc_client", slug);
+    }
+    if ((member.grant_yuan_day == 0) != (member.grant_yuan_month == 0)) {
+        fail("{} needs both grant_yuan_day and grant_yuan_month", slug);
     }
 }
 
@@ -539,10 +542,12 @@ Plan read_plan(const JsonValue& json) {
     in.integer("k_anonymity", 1, 1'000'000);
     in.elements("factors", 1, 32);
     in.elements("methodologies", 1, 32);
-    if (plan.has_price() || json.find("programme") == nullptr) {
+    if (plan.has_price()) {
         read_yuan(in, "", "yuan_per_tonne", yuan_per_tonne_max);
     }
-    in.document("programme", plan_bytes_max);
+    if (json.find("programme") != nullptr) {
+        in.document("programme", plan_bytes_max);
+    }
     in.integer("recovery_days", 1, 30);
     in.integer("correction_days", 0, 36'500);
     in.integer("history_days", number_of(json, "history_days") == 0 ? 0 : 90, 36'500);
@@ -564,7 +569,10 @@ Plan read_plan(const JsonValue& json) {
         }
     });
     in.finish();
-    require_valid(errors);
+    require_valid(errors);  // first, so that a misspelt key is named
+    if (json.find("programme") == nullptr) {
+        fail("yuan_per_tonne must be in the plan");
+    }
     read_documents(plan);
     check_members(plan);
     adopt_programme(plan);

@@ -22,6 +22,7 @@
 #include "tools/lib/client/remote.h"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <map>
 #include <string>
@@ -68,8 +69,22 @@ std::string check_factors(const std::string& text) {
 }
 
 // A file with `earns_from` or `budgets` becomes version 2 of the body, which needs both. One
-// without `budgets` keeps those that `present_budgets` returns.
-Draft programme_draft(const JsonValue& file, const std::function<Json()>& present_budgets) {
+// without `budgets` keeps those that `present_budgets` returns. What the node adds to a
+// version when it shows it is ignored.
+Draft programme_draft(JsonValue file, const std::function<Json()>& present_budgets) {
+    if (file.find("coming") != nullptr) {
+        fail(
+            "this file has today's rate, and could cancel the coming ones. Start from: tanji show "
+            "programme {} --json",
+            text_of(file, "ref")
+        );
+    }
+    std::erase_if(std::get<JsonValue::Object>(file.value), [](const JsonMember& member) {
+        constexpr std::array<std::string_view, 5> added{
+            "ref", "leaf_index", "time", "supply", "unbacked"
+        };
+        return std::ranges::count(added, member.name) > 0;
+    });
     const bool has_start = file.find("earns_from") != nullptr;
     const bool has_budgets = file.find("budgets") != nullptr;
     Json body = file;
@@ -409,10 +424,11 @@ void register_publish_programme(Group& published) {
     const auto& file = command.required("FILE");
     const auto& send = command.include(add_decision_options);
     command.run([&](CliContext& tool) {
-        const JsonValue programme = read_object(file);
+        Remote remote(tool);
+        const JsonValue programme = with_inherited_start(remote, read_object(file));
         const auto present_budgets = [&] {
             const std::string target = "/v1/programmes/" + query_value(text_of(programme, "slug"));
-            auto present = Remote(tool).try_json(target);
+            auto present = remote.try_json(target);
             const bool is_first = !present && present.error().cause == Exit::not_found;
             return is_first ? Json::raw("[]")
                             : Json(list_of(unwrap(std::move(present)), "budgets"));

@@ -7,6 +7,7 @@
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "ledger/carbon/methodology/catalogue.h"
+#include "tools/cmd/tanji/command/publication.h"
 #include "tools/cmd/tanji/reading/reading.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
@@ -439,6 +440,10 @@ private:
                        slug);
                 note("programme_caps", problem, false);
                 ask_governors("publish methodology FILE --scheme SCHEME");
+                ask_governors("publish programme FILE");
+            }
+            if (const auto problem = unusable_budgets(remote_, each)) {
+                note("grant_scheme", *problem, false);
                 ask_governors("publish programme FILE");
             }
             check_price(each, each, Message(slug));
