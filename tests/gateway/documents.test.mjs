@@ -244,4 +244,21 @@ describe('caps', () => {
     assert.equal((await nights()).length, 2);
     await haveBalances(all, cap);
   });
+
+  test('a capped rider is replayed only after a change, and a revoked ride cannot return after its deadline', async () => {
+    const all = await riders(1);
+    const [first, second] = [60, 30].map((km) => trip(all[0], km));
+    const replayed = () => metro.sql(`SELECT account FROM cap_checks WHERE account = '${all[0].account}'`);
+    await tell(first, second);
+    await nights();
+    assert.deepEqual(await replayed(), []);
+    // A replay would take this for room, and resend the capped ride.
+    await metro.sql(`UPDATE rides SET charged = charged / 2 WHERE link = '${all[0].links.metro}'`);
+    assert.deepEqual(await nights(), []);
+    await tell(cancelled(first));
+    await nights();
+    await advanceTo(today() + 32);
+    assert.deepEqual(await tell({ ...first, cancelled: false }), ['too_late']);
+    await haveBalances(all, 1401);
+  });
 });

@@ -29,7 +29,8 @@ std::vector<std::string_view> ride_schema() {
     // `micrograms_before` are those of the values that the ledger got before the correction.
     // `ride_batches` has the batches and revocations of this database, and adopted batches.
     // `charged` is what `counted` uses of the methodology's caps, as of the batch's `leaves`.
-    // `capped` is NULL unless a cap withheld some; see rides/capped_rides.h.
+    // `capped` is NULL unless a cap withheld some. For it and `cap_checks`, see
+    // rides/capped_rides.h.
     return {
         R"(
 CREATE TABLE rides (tag TEXT PRIMARY KEY, link TEXT, ended BIGINT NOT NULL, number TEXT,
@@ -50,7 +51,7 @@ CREATE INDEX ride_batches_by_state ON ride_batches (state, sent_at))",
         R"(
 ALTER TABLE rides ADD COLUMN charged BIGINT NOT NULL DEFAULT 0;
 ALTER TABLE rides ADD COLUMN capped BIGINT;
-CREATE INDEX rides_capped ON rides (capped) WHERE capped IS NOT NULL;
+CREATE TABLE cap_checks (account TEXT PRIMARY KEY);
 ALTER TABLE ride_batches ADD COLUMN leaves BIGINT NOT NULL DEFAULT 0)"
     };
 }
@@ -84,6 +85,19 @@ void forget_rides(Database& db, const std::string& link, TimeS until) {
 void move_rides(Database& db, const std::string& link, const std::string& successor) {
     db.run("UPDATE gate_entries SET link = $2 WHERE link = $1", {link, successor});
     db.run(for_rides_of_link("UPDATE rides SET link = $2"), {link, successor});
+    db.run(
+        "INSERT INTO cap_checks SELECT account FROM links WHERE id = $1 ON CONFLICT DO NOTHING",
+        {successor}
+    );
+}
+
+std::string recheck_caps_sql(std::string_view column, std::string_view source) {
+    return fmt::format(
+        "INSERT INTO cap_checks SELECT substr({0}, 1, 32) FROM {1} AND {0} IS NOT NULL"
+        " ON CONFLICT DO NOTHING RETURNING account",
+        column,
+        source
+    );
 }
 
 LinkRides rides_of_link(Database& db, const std::string& link) {

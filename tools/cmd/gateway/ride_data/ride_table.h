@@ -54,6 +54,10 @@ inline constexpr std::string_view erase_ride_sql =
     " wanted = NULL, sent = NULL, counted = NULL, batch = NULL, n = NULL, old_batch = NULL,"
     " old_n = NULL, micrograms_before = 0, charged = 0, capped = NULL";
 
+// A statement that enters accounts into `cap_checks`: those in the column `sent` or `counted` of
+// the rows that `source` selects. It is what follows FROM, and ends in a WHERE clause.
+std::string recheck_caps_sql(std::string_view column, std::string_view source);
+
 // The rides of all its links, each with its batch's `correctable_until`, and with `live` unless the
 // link has ended.
 std::vector<Row> rides_of_account(Database& db, const std::string& account);

@@ -48,8 +48,11 @@ bool begins_before(
 
 // Replays the account's windows, and then corrects its capped rides in the order of their ends.
 Resends resends_of_account(
-    Database& db, const std::string& account, RideEvaluator& evaluator, TimeS kept_since
+    std::vector<Row> rides, const std::string& account, RideEvaluator& evaluator, TimeS kept_since
 ) {
+    if (std::ranges::all_of(rides, [](const Row& ride) { return ride.is_null("capped"); })) {
+        return {};
+    }
     tools::ImportedRecord made;
     const auto evaluate = [&](const Row& ride, std::string_view column) {
         made = {};
@@ -57,7 +60,6 @@ Resends resends_of_account(
         const auto choice = ride.is_null(column) ? std::nullopt : evaluator.evaluate(made);
         return choice ? evaluator.documents(*choice).methodology : nullptr;
     };
-    std::vector<Row> rides = rides_of_account(db, account);
     std::ranges::sort(rides, {}, [](const Row& ride) {
         return std::tuple(ride.integer("ended"), ride.text("tag"));
     });
@@ -118,7 +120,14 @@ void learn_charges(Gateway& gateway, const RideRules& rules) {
             continue;
         }
         const std::vector<SqlValues> rows = read_charges(gateway.node(), batch.id);
+        const std::string recheck = recheck_caps_sql(
+            "counted",
+            "(VALUES {}) AS v CROSS JOIN rides WHERE tag = v.column1 AND batch || '' = $1"
+            " AND (charged > CAST(v.column2 AS BIGINT) OR (v.column3 = '1' AND (capped IS NULL"
+            " OR (SELECT leaves FROM ride_batches WHERE id = $1) = 0)))"
+        );
         db.transaction([&] {
+            run_in_bulk(db, recheck, {batch.id}, rows);
             run_in_bulk(
                 db,
                 "UPDATE rides SET charged = CAST(v.column2 AS BIGINT), capped = CASE"
@@ -139,13 +148,24 @@ void learn_charges(Gateway& gateway, const RideRules& rules) {
 
 Resends find_resends(Database& db, const RideRules& rules) {
     RideEvaluator evaluator(rules.import, rules.versions, rules.factors);
+    const auto is_changing = [](const Row& ride) {
+        return !ride.is_null("counted") &&
+               (ride.text("state") == "new" || ride.text("state") == "revoking");
+    };
     Resends resends;
+    std::vector<SqlValues> done;
     for (const Row& row :
-         db.all("SELECT substr(counted, 1, 32) AS account FROM rides WHERE capped IS NOT NULL"
-                " AND state || '' = 'issued' EXCEPT"
+         db.all("SELECT account FROM cap_checks EXCEPT"
                 " SELECT substr(counted, 1, 32) FROM rides WHERE old_batch IS NOT NULL")) {
-        resends.merge(resends_of_account(db, row.text("account"), evaluator, rules.kept_since()));
+        const std::string& account = row.text("account");
+        const std::vector<Row> rides = rides_of_account(db, account);
+        Resends found = resends_of_account(rides, account, evaluator, rules.kept_since());
+        if (found.empty() && std::ranges::none_of(rides, is_changing)) {
+            done.push_back({account});
+        }
+        resends.merge(found);
     }
+    run_in_bulk(db, "DELETE FROM cap_checks WHERE account IN ({}) RETURNING account", {}, done);
     return resends;
 }
 

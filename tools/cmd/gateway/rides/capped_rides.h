@@ -2,10 +2,13 @@
 // The ledger charges caps in the order of submission, and never revisits a record. So after a
 // decrease, only a correction with the same values gives such a ride what is now left.
 //
-// The ledger shows no window's use, so this adds up the column `charged` of an account's rides. It
-// compares states and not events, so neither the cause of a decrease nor a crash matters. Records
-// of other senders in the same window cause a correction that gains nothing; `capped` then keeps
-// the expected result, and the ride is resent only when that changes.
+// The ledger shows no window's use, so this adds up the column `charged` of an account's rides.
+// Records of other senders in the same window cause a correction that gains nothing; `capped` then
+// keeps the expected result, and the ride is resent only when that changes.
+//
+// Only the accounts in `cap_checks` are replayed. An account enters before or with each change that
+// can make room, and with a newly capped ride. It leaves when a replay finds nothing left to do, so
+// a crash loses nothing.
 
 #pragma once
 

@@ -36,6 +36,10 @@ std::int64_t release_rides(
     std::int64_t last = ledger::batch_records_max
 ) {
     const int rejections = setback == Setback::wrong ? 2 : setback == Setback::rejected ? 1 : 0;
+    db.all(
+        recheck_caps_sql("sent", "rides WHERE batch = $1 AND n BETWEEN $2 AND $3"),
+        {batch, first, last}
+    );
     const std::vector<Row> released = db.all(
         "UPDATE rides SET state = CASE WHEN wanted = sent AND rejections + $2 > 1 THEN 'wrong'"
         " ELSE 'new' END, rejections = CASE WHEN wanted = sent THEN rejections + $2 ELSE 0 END,"
@@ -99,6 +103,10 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
         for (const std::int64_t n : record_indexes(batch.erased)) {
             db.run(fmt::format("{} WHERE batch = $1 AND n = $3", erase_ride_sql), {id, now(), n});
         }
+        db.all(recheck_caps_sql("counted", "rides WHERE batch = $1"), {id});  // corrections
+        run_in_bulk(
+            db, recheck_caps_sql("sent", "rides WHERE batch = $1 AND n IN ({})"), {id}, conflicts
+        );
         const std::vector<Row> lost = run_in_bulk(
             db,
             "UPDATE rides SET state = 'conflict', wanted = NULL, sent = NULL, micrograms = 0"
@@ -430,6 +438,11 @@ void RideRun::send(const RideGroup& group, DueRides rides) try {
     }
     ledger::BatchHeader header = rules_->header;
     if (!group.old_batch.empty()) {
+        std::vector<SqlValues> tags;
+        for (const DueRide& ride : rides) {
+            tags.push_back({ride.tag});
+        }
+        run_in_bulk(db_, recheck_caps_sql("counted", "rides WHERE tag IN ({})"), {}, tags);
         const client::Batch old = gateway_.node().read_batch(group.old_batch);
         if (!keep_correctable(old, rides)) {
             return;

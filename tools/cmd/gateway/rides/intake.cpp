@@ -187,7 +187,9 @@ void RideIntake::store_page() {
     stored_.clear();
     for (const Row& ride : run_in_bulk(
              db,
-             "SELECT tag, link, wanted, state, cancelled,"
+             "SELECT tag, link, wanted, state, cancelled, CASE WHEN state = 'revoking' OR"
+             " (COALESCE(sent, counted) IS NULL AND (wanted IS NULL OR state <> 'new'))"
+             " THEN 1 ELSE 0 END AS dropped,"
              " (SELECT card FROM links WHERE id = link) AS card FROM rides WHERE tag IN ({})",
              {},
              tags
@@ -198,6 +200,7 @@ void RideIntake::store_page() {
             .wanted = ride.text("wanted"),
             .state = ride.text("state"),
             .is_cancelled = ride.integer("cancelled") != 0,
+            .is_dropped = ride.integer("dropped") != 0,
         };
     }
     load_times(links);
@@ -422,6 +425,10 @@ std::string_view RideIntake::want(const Reported& ride, const Row& link, const S
     std::string wanted = ride_values(imported.record);
     if (stored != nullptr && stored->wanted == wanted) {
         return "known";
+    }
+    if (stored != nullptr && stored->is_dropped &&
+        rules_->days_left(ride.row.start, ride.row.end) < 1) {
+        return "too_late";
     }
     if (has_twin(ride, link)) {
         return refuse(

@@ -48,6 +48,7 @@ private:
         std::string wanted;
         std::string state = {};
         bool is_cancelled = false;
+        bool is_dropped = false;  // neither on the ledger nor due, so it can only be sent anew
     };
 
     std::string tag_of(const tools::SourceRow& row) const;
