@@ -195,7 +195,8 @@ def a_priced_plan():
 
 def the_gateway_can_grant():
     types = {each for key in get("members/city")["keys"] for each in key.get("types") or []}
-    assert types >= {"activity.submit", "activity.attest", "activity.revoke"}, types
+    assert types >= {"activity.submit", "activity.attest"}, types
+    assert "activity.revoke" not in types, "the city is a registrar"
     settings = tomllib.loads(Path("city/gateway/gateway.toml").read_text())
     assert settings["grants"] == {"programme": "city-points", "secret": "grant.secret"}
     assert "grants" in settings["api_key"][0]["scopes"]

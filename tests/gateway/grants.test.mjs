@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { afterEach, describe, test } from 'node:test';
 import { chat, city, fresh, policyText, request, sha256, shop, wallet, weChat } from './city.mjs';
-import { addGrantKey, addGrantRole, addGrantScheme, addGrantSection, changeProgramme, setBudget, setReview } from './granting.mjs';
+import { addGrantKey, addGrantRole, addGrantScheme, addGrantSection, changeProgramme, governors, setBudget, setReview } from './granting.mjs';
 import { person } from './people.mjs';
 import { differences } from './specification.mjs';
 
@@ -85,6 +85,17 @@ describe('grants', () => {
     assert.match((await wallet.refusal({ grants: { secret: 'gateway.secret' } })).output, /made with another `grants.secret`/);
   });
 
+  test("init names the ledger's only programme", async () => {
+    const out = `${city.folder}/${fresh()}`;
+    wallet.node.intercept = async (asked, forward) => {
+      const reply = await forward();
+      return asked.path.startsWith('/v1/programmes') ? { ...reply, body: JSON.parse(JSON.stringify(reply.body).replaceAll('green-points', 'city-points')) } : reply;
+    };
+    await wallet.run(`init --member wallet --out ${out} --node ${wallet.node.url}`);
+    wallet.node.intercept = null;
+    assert.match(fs.readFileSync(`${out}/gateway.toml`, 'utf8'), /^programme = "city-points"/m);
+  });
+
   test("a list that is sent twice, across crashes and a lost database, pays once at the grantor's cost", async () => {
     await changeProgramme({ sponsor: 'metro' });
     const buyer = await atCounter();
@@ -158,7 +169,7 @@ describe('grants', () => {
     await pay();
     assert.deepEqual([await states(first, second, extra), await pointsOf(account)], [['revoked', 'issued', 'waiting'], 400]);
     assert.equal(await city.leaves(), leaves + 1);
-    assert.ok(chat.of('wallet').some((line) => line.includes('budget is used up: 1000 points a day')));
+    assert.ok(chat.of('wallet').some((line) => /1 grants with 1 points wait .* 1000 points a day/.test(line)));
     assert.deepEqual([await give(first, withdrawn), await revoke(first)], [['known', 'known'], ['revoked']]);
     await newDay(1000);
     assert.equal(await pointsOf(account), 401);
@@ -287,6 +298,30 @@ describe('grants', () => {
     assert.deepEqual([alarms('grants_foreign').length, await pointsOf(account)], [1, 1]);
   });
 
+  test('a revocation that overtakes its grant still stops it', async () => {
+    const late = grant(await open(), 5);
+    assert.deepEqual([await revoke(late), await give(late), await states(late)], [['not_found'], ['revoked'], ['revoked']]);
+  });
+
+  test("a month's budget may wait, and the grants of a removed API key are held", async () => {
+    await newDay(1000, 3000);
+    await city.advance(11);
+    const account = await open();
+    const rows = [1, 2, 3, 4].map(() => grant(account, 1000));
+    assert.deepEqual(await give(...rows), ['accepted', 'accepted', 'accepted', 'queue_full']);
+    assert.deepEqual([await give(grant(account, 1), rows[0]), await give(grant(account, 7))], [['queue_full', 'known'], ['accepted']]);
+    await wallet.restart({ api_key: wallet.defaults.api_key.map((key) => (key.name === 'grants' ? { ...key, name: 'successor' } : key)) });
+    await newDay();
+    assert.deepEqual([await states(...rows.slice(0, 3)), await pointsOf(account)], [['held', 'held', 'held'], 0]);
+    assert.match(alarms('grants_held')[0], /4 grants with 3007 points are held, because no API key named grants /);
+    assert.deepEqual(await give(rows[0]), ['known']);
+    await pay();
+    assert.equal(await pointsOf(account), 1000);
+    await wallet.restart();
+    await pay();
+    assert.equal(await pointsOf(account), 3007);
+  });
+
   const welcome = async ({ account }) => (await give(grant(account, 100, { reason: 'welcome' })))[0];
   let returned;
 
@@ -313,10 +348,11 @@ describe('grants', () => {
   test("grants wait for the month's budget beyond the reporting period and over New Year", async () => {
     const newYear = Date.parse(`${new Date().getUTCFullYear() + 1}-01-01T00:00:00+08:00`);
     await city.advance((newYear - Date.now()) / 1000 - 3 * day);
-    await newDay(1000, 1000);
+    await newDay(1000, 3000);
     const account = await open();
     const rows = [1, 2, 3].map(() => grant(account, 1000, { time: timeOf(Date.now() - 30 * day * 1000) }));
     await give(...rows);
+    await setBudget(1000, 1000);
     const paid = [];
     for (const days of [0, 1, 1, 1, 31]) {
       await city.advance(days * day);
@@ -337,5 +373,39 @@ describe('grants', () => {
     await wallet.runJobs('grants_retention');
     assert.equal(await welcome(returned), 'accepted');
     assert.deepEqual([...differences], []);
+  });
+
+  test("a registrar's gateway grants without the right to revoke, and asks its staff", async () => {
+    await city.apply('role.grant', { member: 'wallet', role: 'registrar', scope: ['sz-ph'], rank: null, until: null }, governors);
+    assert.match(await wallet.run('check'), /wallet is a registrar/);
+    const out = `${city.folder}/${fresh()}`;
+    fs.mkdirSync(out);
+    fs.copyFileSync(`${wallet.folder}/granting.key`, `${out}/old.key`);
+    fs.writeFileSync(`${out}/gateway.toml`, 'key = "old.key"\n[grants]\n');
+    await wallet.run(`init --member wallet --out ${out}`);
+    const { types } = JSON.parse(fs.readFileSync(`${out}/gateway.request.json`)).key;
+    assert.deepEqual(types.filter((type) => type.startsWith('activity.')), ['activity.attest', 'activity.submit']);
+    wallet.key = await city.addServiceKey('wallet', `${wallet.folder}/narrow.key`, types);
+    wallet.defaults.key = 'narrow.key';
+    await wallet.restart();
+    assert.match(await wallet.run('check'), /ready to run/);
+
+    const account = await open();
+    const [kept, taken, forgotten, alone] = [1, 2, 3, 4].map((points) => grant(account, points));
+    for (const batch of [[kept, taken, forgotten], [alone]]) {
+      await give(...batch);
+      await pay();
+    }
+    await revoke(taken, alone);
+    await pay();
+    assert.deepEqual(await states(taken, alone), ['revoking', 'revoking']);
+    for (const line of alarms('grants_need_person').slice(-2)) await city.tanji(line.match(/tanji (revoke .*) --key FILE/)[1], { by: 'wallet' });
+    await pay();
+    assert.deepEqual(await states(kept, taken, alone), ['issued', 'revoked', 'revoked']);
+    await revoke(forgotten);
+    await city.advance(91 * day);
+    await pay();
+    assert.match(alarms('grants_need_person').at(-1), /stay paid/);
+    assert.deepEqual(await states(forgotten), ['issued']);
   });
 });

@@ -129,12 +129,9 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
     const std::filesystem::path file = folder / "gateway.toml";
     const JsonValue present =
         exists(file) ? settings_from_toml(tools::read_file(file, 1024 * 1024), file) : JsonValue();
-    const std::vector<Part> parts = parts_for(
-        options,
-        genesis ? founding_member(*genesis, options.member)
-                : tools::fetch_member(remote, options.member),
-        present
-    );
+    const JsonValue member = genesis ? founding_member(*genesis, options.member)
+                                     : tools::fetch_member(remote, options.member);
+    const std::vector<Part> parts = parts_for(options, member, present);
     const auto write_new = [&](const std::string& name, std::string_view content) {
         if (!exists(folder / name)) {
             tools::save_file(folder / name, content, true);
@@ -167,10 +164,22 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
             write_new(name, content);
         }
     }
-    constexpr std::string_view placeholder = "{member}";
-    for (auto at = settings.find(placeholder); at != std::string::npos;
-         at = settings.find(placeholder)) {
-        settings.replace(at, placeholder.size(), options.member);
+    // A registrar's key could revoke any member's batches. Only rides cannot do without the type.
+    if (has_role(member, "registrar") && present.find("rides") == nullptr &&
+        std::ranges::count(parts, "rides", &Part::name) == 0) {
+        types.erase("activity.revoke");
+    }
+    const auto fill = [&](std::string_view placeholder, const std::string& value) {
+        for (auto at = settings.find(placeholder); at != std::string::npos;
+             at = settings.find(placeholder, at + value.size())) {
+            settings.replace(at, placeholder.size(), value);
+        }
+    };
+    fill("{member}", options.member);
+    if (!genesis) {
+        if (const auto programmes = remote.get_list("/v1/programmes"); programmes.size() == 1) {
+            fill("\"green-points\"", Json(programmes.front().text_in("slug")).text());
+        }
     }
     if (present.is_null()) {  // otherwise a new secret would hide the loss of the old one
         write_new("gateway.secret", to_hex(random_bytes(32)) + "\n");

@@ -101,6 +101,13 @@ std::vector<Message> Gateway::start() {
             check_part(part, *node_, own);
         }
     }
+    if (has_role(own, "registrar") && node_->may_sign("activity.revoke")) {
+        warn(
+            tr("{} is a registrar, so a thief of the gateway's key could revoke any member's "
+               "batches. Unless you report rides, replace the key: tanji-gateway init --key FILE",
+               member())
+        );
+    }
     for (const auto& [digest, key] : core_->api_keys) {
         if (has("wallet") && contains(key.scopes, "reserve") &&
             !node_->may_sign("redemption.reserve")) {
@@ -195,6 +202,12 @@ std::string Gateway::mac(std::initializer_list<std::string_view> words) const {
 
 std::string Gateway::token_mac(std::initializer_list<std::string_view> words) const {
     return mac_of_words(core_->token_secret, words);
+}
+
+bool Gateway::has_api_key(std::string_view name, std::string_view scope) const {
+    return std::ranges::any_of(core_->api_keys, [&](const auto& each) {
+        return each.second.name == name && contains(each.second.scopes, scope);
+    });
 }
 
 std::optional<std::string> Gateway::marked(std::string_view name) {

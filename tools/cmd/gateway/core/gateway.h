@@ -170,6 +170,9 @@ public:
     // The same under `token_secret`, which the operator may replace.
     std::string token_mac(std::initializer_list<std::string_view> words) const;
 
+    // Whether the settings have an API key with this name and scope.
+    bool has_api_key(std::string_view name, std::string_view scope) const;
+
     std::optional<std::string> marked(std::string_view name);
     void mark(std::string_view name, std::string_view value);
     // When this database was first used, in ledger time.

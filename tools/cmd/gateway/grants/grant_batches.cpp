@@ -17,6 +17,7 @@ constexpr TimeS grant_day_s = 86'400;
 constexpr TimeS runs_between_comparisons = 5;  // the node reads all batches to list a member's
 constexpr std::size_t probed_grants_max = 100;
 constexpr std::size_t batch_time_digits = 12;
+constexpr std::ptrdiff_t alarm_ranges_max = 100;  // the command must fit into a chat message
 
 constexpr std::string_view grant_run_mark = "grants.run";
 constexpr std::string_view grant_list_mark = "grants.list";
@@ -79,7 +80,9 @@ private:
     void attest(const std::string& id);
     bool settle(const std::string& id);
     void revoke(const std::string& id);
+    void ask_staff_to_revoke(const std::string& id, const tools::IndexRanges& records);
 
+    void hold_orphans();
     Amount budget_left();
     bool send(bool with_lists);
     Upload upload(std::span<const Row> grants) const;
@@ -308,13 +311,17 @@ void GrantRun::revoke(const std::string& id) {
          )) {
         records.push_back(static_cast<std::uint32_t>(grant.integer("n")));
     }
+    const bool may_sign = node_.may_sign("activity.revoke");
+    const auto most = may_sign ? static_cast<std::ptrdiff_t>(ranges_max) : alarm_ranges_max;
     for (tools::IndexRanges left = tools::ranges_of(records); !left.empty();) {
-        const auto rest = left.begin() + std::min<std::ptrdiff_t>(std::ssize(left), ranges_max);
+        const auto rest = left.begin() + std::min(std::ssize(left), most);
         const client::ActivityRevoke revocation{
             .batch = id, .records = tools::IndexRanges(left.begin(), rest), .reason = "other"
         };
         left.erase(left.begin(), rest);
-        if (const Answer answer = execute(revocation.draft()); !answer.ok()) {
+        if (!may_sign) {
+            ask_staff_to_revoke(id, *revocation.records);
+        } else if (const Answer answer = execute(revocation.draft()); !answer.ok()) {
             alarm_refusal(answer);
             if (answer.code() == "revocation_too_late") {
                 db_.run("UPDATE grants SET revokes = 0 WHERE batch = $1", {id});
@@ -325,7 +332,61 @@ void GrantRun::revoke(const std::string& id) {
     settle(id);
 }
 
+void GrantRun::ask_staff_to_revoke(const std::string& id, const tools::IndexRanges& records) {
+    std::string list;
+    for (const auto& [first, last] : records) {
+        list += fmt::format("{}{}-{}", list.empty() ? "" : ",", first, last);
+    }
+    Message text =
+        tr("the gateway's key may not revoke grants, so staff of {} must run: tanji revoke {} "
+           "--records {} --reason other --key FILE",
+           node_.member(),
+           id,
+           list);
+    if (db_.one(
+            "SELECT id FROM grant_batches WHERE id = $1 AND revocable_until <= $2", {id, now()}
+        )) {
+        db_.run("UPDATE grants SET revokes = 0 WHERE batch = $1", {id});
+        text = tr("grants of batch {} stay paid, because nobody revoked them in time", id);
+    }
+    gateway_.alarm("grants_need_person", text.english, text);
+}
+
 // --- Sending ---
+
+// Holds the waiting grants of API keys that have lost the scope, and releases them if it returns.
+// A new `received` starts the retention period.
+void GrantRun::hold_orphans() {
+    for (const Row& key : db_.all("SELECT DISTINCT api_key FROM grants WHERE state = 'waiting'")) {
+        if (!key.is_null("api_key") && !gateway_.has_api_key(key.text("api_key"), "grants")) {
+            db_.run(
+                "UPDATE grants SET state = 'held', received = $2 WHERE state = 'waiting' AND "
+                "api_key = $1",
+                {key.text("api_key"), now()}
+            );
+        }
+    }
+    for (const Row& held :
+         db_.all("SELECT api_key, COUNT(*) AS n, CAST(SUM(points) AS BIGINT) AS points FROM grants"
+                 " WHERE state = 'held' GROUP BY api_key")) {
+        const std::string& name = held.text("api_key");
+        if (gateway_.has_api_key(name, "grants")) {
+            db_.run(
+                "UPDATE grants SET state = 'waiting' WHERE state = 'held' AND api_key = $1", {name}
+            );
+        } else {
+            gateway_.alarm(
+                "grants_held",
+                name,
+                tr("{} grants with {} points are held, because no API key named {} has the scope "
+                   "grants. Send the genuine ones again with another key",
+                   held.integer("n"),
+                   held.integer("points"),
+                   name)
+            );
+        }
+    }
+}
 
 // Batches that wait for their attestation have their part reserved.
 Amount GrantRun::budget_left() {
@@ -534,6 +595,7 @@ void GrantRun::run() {
          db_.all("SELECT DISTINCT batch FROM grants WHERE revokes = 1 AND state = 'issued'")) {
         revoke(batch.text("batch"));
     }
+    hold_orphans();
     const auto waits_above = [&](Amount points) {
         return db_.one(
             "SELECT tag FROM grants WHERE state = 'waiting' AND points > $1 LIMIT 1", {points}
@@ -551,11 +613,17 @@ void GrantRun::run() {
     }
     follow();
     if (waits_above(budget_left())) {
+        const auto waiting = db_.one(
+            "SELECT COUNT(*) AS n, CAST(SUM(points) AS BIGINT) AS points FROM grants"
+            " WHERE state = 'waiting'"
+        );
         gateway_.alarm(
             "grants_over_budget",
             "",
-            tr("grants wait for the next day or month, because the budget is used up: {} points a "
-               "day and {} a month",
+            tr("{} grants with {} points wait for the next day or month, because the budget is "
+               "used up: {} points a day and {} a month",
+               waiting.value().integer("n"),
+               waiting.value().integer("points"),
                terms_->day_budget,
                terms_->month_budget)
         );

@@ -96,7 +96,7 @@ void load_grant_rights(NodeClient& node, GrantTerms& terms) {
         );
     }
     for (const std::string& type : grant_command_types()) {
-        if (!node.may_sign(type)) {
+        if (!node.may_sign(type) && type != "activity.revoke") {  // staff can revoke instead
             terms.flaws.push_back(tr(
                 "the key may not sign {}: tanji-gateway init --key FILE makes one that may", type
             ));

@@ -60,7 +60,7 @@ private:
     GrantTermsPtr terms_;
 };
 
-// What the gateway's key has to sign.
+// What the gateway's key signs.
 const std::vector<std::string>& grant_command_types();
 
 }  // namespace tanji::gateway

@@ -21,11 +21,13 @@ constexpr std::size_t grant_id_bytes_max = 128;
 // A grant is `waiting`, then `sent` as record `n` of `batch`, and then settled in one of the other
 // states of GET /v1/grants. A batch is `sending` while it is in the outbox, and then has the
 // ledger's state; `issued_at` is NULL until its verdict. A welcome has `account` until that is
-// `closed`.
+// `closed`. A waiting grant is `held` while the settings lack its `api_key`. A row with 0 points is
+// a revocation that came before its grant.
 constexpr std::string_view grant_tables = R"(
 CREATE TABLE grants (tag TEXT PRIMARY KEY, account TEXT, points BIGINT NOT NULL, reason TEXT,
     received BIGINT NOT NULL, is_listed BIGINT NOT NULL, state TEXT NOT NULL, batch TEXT, n BIGINT,
-    revokes BIGINT NOT NULL DEFAULT 0);
+    revokes BIGINT NOT NULL DEFAULT 0, api_key TEXT);
+CREATE INDEX grants_held ON grants (api_key) WHERE state = 'held';
 CREATE INDEX grants_waiting ON grants (is_listed, received) WHERE state = 'waiting';
 CREATE INDEX grants_to_revoke ON grants (batch) WHERE revokes = 1;
 CREATE INDEX grants_by_batch ON grants (batch, n);
@@ -94,6 +96,11 @@ std::string_view revoke_grant(Gateway& gateway, const Grant& grant) {
     const std::string tag = tag_of_grant(gateway, grant);
     const auto row = find_grant(gateway, tag);
     if (!row) {
+        db.run(
+            "INSERT INTO grants (tag, points, received, is_listed, state) VALUES ($1, 0, $2, 0, "
+            "'revoked')",
+            {tag, now()}
+        );
         return "not_found";
     }
     const std::string& state = row->text("state");
@@ -152,6 +159,18 @@ TimeS read_deed_time(FieldReader& in) {
     return time;
 }
 
+// Lists and single grants each have a month's budget of room, so that a list blocks no apology.
+// REQUIRES: inside a transaction.
+Amount room_for_grants(Database& db, const GrantTerms& terms, bool is_listed) {
+    db.lock("grants");
+    const auto waiting = db.one(
+        "SELECT CAST(COALESCE(SUM(points), 0) AS BIGINT) AS n FROM grants"
+        " WHERE state = 'waiting' AND is_listed = $1",
+        {is_listed}
+    );
+    return terms.month_budget - waiting.value().integer("n");
+}
+
 Json take_grants(Gateway& gateway, const Call& call) {
     FieldReader body = call.fields();
     const std::size_t count = list_of(call.body, "grants").size();
@@ -178,17 +197,19 @@ Json take_grants(Gateway& gateway, const Call& call) {
         named.grant.reason = in.word("reason", terms->pack.keys.at(0).values);
         named.grant.time = read_deed_time(in);
         named.grant.is_listed = count > 1;
+        named.grant.api_key = call.key->name;
     }
     body.finish();
     restore_grants_once(gateway);
     std::vector<std::string_view> results;
     gateway.db().transaction([&] {
         results.clear();
+        Amount room = terms ? room_for_grants(gateway.db(), *terms, count > 1) : 0;
         for (NamedGrant& named : grants) {
             results.push_back(
                 !named.find_account(gateway) ? "account_unknown"
                 : named.is_revoked           ? revoke_grant(gateway, named.grant)
-                                             : give_grant(gateway, *terms, named.grant)
+                                             : give_grant(gateway, *terms, named.grant, room)
             );
         }
     });
@@ -277,12 +298,20 @@ GrantTermsPtr need_grant_terms(Gateway& gateway) {
     return terms;
 }
 
-std::string_view give_grant(Gateway& gateway, const GrantTerms& terms, const Grant& grant) {
+std::string_view give_grant(
+    Gateway& gateway, const GrantTerms& terms, const Grant& grant, Amount& room
+) {
     Database& db = gateway.db();
     db.lock("grants");
     const std::string tag = tag_of_grant(gateway, grant);
     if (const auto known = db.one("SELECT points FROM grants WHERE tag = $1", {tag})) {
-        return known->integer("points") == grant.points ? "known" : "conflict";
+        if (known->integer("points") != grant.points) {
+            return known->integer("points") == 0 ? "revoked" : "conflict";
+        }
+        db.run(
+            "UPDATE grants SET api_key = $2 WHERE tag = $1 AND api_key <> $2", {tag, grant.api_key}
+        );
+        return "known";
     }
     const int offset = terms.pack.utc_offset_minutes;
     if (local_day(now(), offset) - local_day(grant.time, offset) >
@@ -302,6 +331,9 @@ std::string_view give_grant(Gateway& gateway, const GrantTerms& terms, const Gra
     if (user && user->is_closing) {
         return "account_closed";
     }
+    if (grant.points > room) {
+        return "queue_full";
+    }
     if (user && grant.reason == "welcome") {
         if (was_welcomed(gateway, *user)) {
             return "already_welcomed";
@@ -309,10 +341,11 @@ std::string_view give_grant(Gateway& gateway, const GrantTerms& terms, const Gra
         store_welcome(gateway, *user, tag);
     }
     db.run(
-        "INSERT INTO grants (tag, account, points, reason, received, is_listed, state)"
-        " VALUES ($1, $2, $3, $4, $5, $6, 'waiting')",
-        {tag, grant.account, grant.points, grant.reason, now(), grant.is_listed}
+        "INSERT INTO grants (tag, account, points, reason, received, is_listed, state, api_key)"
+        " VALUES ($1, $2, $3, $4, $5, $6, 'waiting', $7)",
+        {tag, grant.account, grant.points, grant.reason, now(), grant.is_listed, grant.api_key}
     );
+    room -= grant.points;
     return "accepted";
 }
 

@@ -20,6 +20,7 @@ struct Grant {
     std::string reason;
     TimeS time = 0;          // of the deed
     bool is_listed = false;  // it waits for the hourly batch, and behind single grants
+    std::string api_key;     // the name of the key that requested it
 };
 
 struct GrantTerms;
@@ -29,7 +30,10 @@ std::shared_ptr<const GrantTerms> need_grant_terms(Gateway& gateway);
 
 // Returns a result of POST /v1/grants, and stores the grant only with `accepted`. REQUIRES: inside
 // a transaction; the account is a user's ID, the reason is the pack's, and the points are positive.
-std::string_view give_grant(Gateway& gateway, const GrantTerms& terms, const Grant& grant);
+// `room` is how many more points may wait, and an accepted grant lowers it.
+std::string_view give_grant(
+    Gateway& gateway, const GrantTerms& terms, const Grant& grant, Amount& room
+);
 
 // If the user had a welcome grant, keeps keyed hashes of the logins for a year. REQUIRES: inside
 // the transaction that deletes a closed account's user, before its logins are deleted.
