@@ -40,7 +40,7 @@ programme() {
         .budgets = [{member: "metro", day: "1200000", month: "2000000"}] | '"$1" "$packs/green-points.json" |
         propose programme.publish
 }
-jq -n '{scheme: "bonus", title: {en: "Bonus", zh: "赠分"}, authority: "metro", issues: "grants",
+jq -n '{scheme: "bonus", title: {en: "Bonus", zh: "赠送积分"}, authority: "metro", issues: "grants",
     accepts: ["platform-rule"], reserve_ppm: 0, correction_days: 30, obligation_days: 30, registrar: null,
     recovery_days: 7}' | propose scheme.publish
 programme .

@@ -1,5 +1,5 @@
-// Grants (赠分), from rules 5 on: points without grams, such as a sign-up bonus or an apology. A
-// grant is a record in a batch of a scheme that issues grants, so deduplication, erasure, pruning
+// Grants (赠送积分), from rules 5 on: points without grams, such as a sign-up bonus or an apology.
+// A grant is a record in a batch of a scheme that issues grants, so deduplication, erasure, pruning
 // and revocation are those of activities. Each counted microgram is one point, whatever the
 // programme's rate and caps. The grantor attests the batch itself and always sponsors its points,
 // within a budget that the governors vote. No credit, figure or count of earners changes.

@@ -101,10 +101,12 @@ std::vector<Message> Gateway::start() {
             check_part(part, *node_, own);
         }
     }
-    if (has_role(own, "registrar") && node_->may_sign("activity.revoke")) {
+    // Rides cannot do without the type.
+    if (has_role(own, "registrar") && has("grants") && !has("rides") &&
+        node_->may_sign("activity.revoke")) {
         warn(
             tr("{} is a registrar, so a thief of the gateway's key could revoke any member's "
-               "batches. Unless you report rides, replace the key: tanji-gateway init --key FILE",
+               "batches. Replace the key: tanji-gateway init --key FILE",
                member())
         );
     }

@@ -227,7 +227,7 @@ void GrantRun::attest(const std::string& id) {
     if (answer.code() == "budget_exceeded") {
         // The budget has shrunk since the batch was cut. Its grants go into smaller batches.
         verdict.verdict = "reject";
-        verdict.statement = "本批次超出预算。\nThe batch exceeds the budget.";
+        verdict.statement = "本批次超出额度。\nThe batch exceeds the budget.";
         answer = execute(verdict.draft(node_.rules()));
         compare();
     }
