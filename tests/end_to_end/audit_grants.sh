@@ -132,12 +132,13 @@ said 0 audit "$TANJI_NODE"
 has '1 batches of grants were not compared with their budgets'
 said 0 audit "$TANJI_NODE" --token-file metro.token
 has '5 records recomputed'
+lacks 'A registrar of'
 has '1 batches of grants recomputed'
 said 0 audit "$TANJI_NODE" --token-file certco.token
-has '\? this token may read 2 of them, but they share caps'
+has 'roles do not cover all batches'
 tanji audit "$TANJI_NODE" --token-file certco.token --json |
-    jq -c '[.records_recomputed, .records_left_out_by_caps, .grant_batches, .grant_batches_checked]' >said
-has '^\[2,2,1,0\]$'
+    jq -c '[.records_recomputed, .records_recomputed_in_part, .grant_batches, .grant_batches_checked]' >said
+has '^\[4,2,1,1\]$'
 curl -sf "$TANJI_NODE/v1/savings" | jq -e '[.data[].class | split(":")[0]] == ["sz-ph"]' >/dev/null ||
     fail "the savings count grants"
 

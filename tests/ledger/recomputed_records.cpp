@@ -10,6 +10,7 @@
 #include "tests/ledger/result_texts.h"
 
 #include <algorithm>
+#include <array>
 
 #include <gtest/gtest.h>
 
@@ -82,7 +83,8 @@ Status audit_records(
     ViewedBatches& batches,
     const std::set<CommandId>& unreadable,
     std::uint64_t* recomputed,
-    std::uint64_t* figures
+    std::uint64_t* figures,
+    std::uint64_t* in_part
 ) {
     RecordsReplay replay(batches, sha256("a secret"));
     std::uint64_t rules = batches.genesis().rules;
@@ -119,6 +121,9 @@ Status audit_records(
             *recomputed += *fed ? count : 0;
         }
     }
+    if (in_part != nullptr) {
+        *in_part = replay.in_part();
+    }
     if (figures != nullptr) {
         *figures = replay.figures();
     }
@@ -127,8 +132,20 @@ Status audit_records(
 
 void expect_records_agree(const View& view) {
     ViewedBatches batches(view);
-    const auto agreed = audit_records(leaves_of(view), batches);
+    const std::vector<Leaf> leaves = leaves_of(view);
+    const auto agreed = audit_records(leaves, batches);
     EXPECT_TRUE(agreed) << agreed.error().detail;
+    std::array<std::set<CommandId>, 2> halves;
+    std::size_t submitted = 0;
+    for (const Leaf& leaf : leaves) {
+        if (leaf.type == "activity.submit" && leaf.applied) {
+            halves.at(submitted++ % 2).insert(leaf.id);
+        }
+    }
+    for (std::size_t i = 0; submitted > 1 && i < halves.size(); ++i) {
+        const auto partly = audit_records(leaves, batches, halves.at(i));
+        EXPECT_TRUE(partly) << "without half " << i << ": " << partly.error().detail;
+    }
 }
 
 }  // namespace tanji::ledger::test

@@ -35,17 +35,19 @@ private:
 };
 
 // Audits all leaves. `unreadable` are batches that the auditor may not read. The counters
-// get the records and figures that were recomputed.
+// get the records and figures that were recomputed, and the records among them with unknown caps.
 Status audit_records(
     std::span<const Leaf> leaves,
     ViewedBatches& batches,
     const std::set<CommandId>& unreadable = {},
     std::uint64_t* recomputed = nullptr,
-    std::uint64_t* figures = nullptr
+    std::uint64_t* figures = nullptr,
+    std::uint64_t* in_part = nullptr
 );
 std::vector<Leaf> leaves_of(const View& view);
 
-// Checks that an audit with the records of all batches gives the same results and grams.
+// Checks that an audit with the records of all batches gives the same results and grams, and that
+// one without every second batch raises no alarm.
 void expect_records_agree(const View& view);
 
 }  // namespace tanji::ledger::test

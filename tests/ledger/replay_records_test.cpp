@@ -113,30 +113,6 @@ TEST_F(RecordsReplayTest, LeavesOutWhatItMayNotRead) {
     EXPECT_EQ(recomputed, 2U);
 }
 
-TEST_F(RecordsReplayTest, RecomputesWhatSharesACapWithAPrunedBatch) {
-    script.given(
-        "taxapp submit C1 invoice I1 u1 1 2026-03-02, I2 u1 1 2026-03-02, I3 u1 1 2026-03-02"
-    );
-    script.given(
-        "taxapp submit C2 invoice I4 u1 1 2026-03-02, I5 u1 1 2026-03-02, I6 u1 1 2026-03-02"
-    );
-    view = script.world().view();
-    leaves = leaves_of(*view);
-    ViewedBatches batches(*view);
-    const Leaf& pruned = *of_type("activity.submit").at(2);
-    const Leaf& kept = *of_type("activity.submit").at(3);
-    ASSERT_EQ(kept.effects.counts->capped, 1U);
-    const BatchHeader header = *header_in(kept);
-    const Methodology& methodology = batches.methodology(header.methodology);
-    RecordsReplay replay(batches, sha256("a secret"));
-    replay.leave_out(1, pruned.id, *header_in(pruned), methodology);
-    replay.note_pruned(header.scheme);
-    const auto fed =
-        replay.feed_submit(2, kept, header, methodology, *batches.records(kept.id, header));
-    ASSERT_TRUE(fed) << fed.error().detail;
-    EXPECT_TRUE(*fed);
-}
-
 // The loss of a batch that the auditor may not read lowers what an earlier batch gives.
 TEST_F(RecordsReplayTest, FindsTooManyGramsWhereItDoesNotKnowTheLosses) {
     script.given("utility submit M1 power H u1 11300 9000 2026-03-02");

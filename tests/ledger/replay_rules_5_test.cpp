@@ -257,7 +257,7 @@ TEST_F(AuditOfRules5, AVenuesSaleNeedsItsBuyerAndAnotherRegistrar) {
     );
 }
 
-TEST_F(AuditOfRules5, LeavesOutOnlyBatchesThatShareACapWithAnUnreadOne) {
+TEST_F(AuditOfRules5, RecomputesBatchesThatShareACapWithAnUnreadOne) {
     script.given("governors publish giant version=2 capped");
     script.given("governors publish walk");
     script.given("szmetro submit W1 walk A u1 1000 m 08:00-08:10 days");
@@ -265,7 +265,7 @@ TEST_F(AuditOfRules5, LeavesOutOnlyBatchesThatShareACapWithAnUnreadOne) {
     script.given("szmetro submit R giant R1 u1 400 g, R2 u1 400 g days methodology=giant@2");
     unreadable = {id_named("old"), id_named("W1")};
     EXPECT_EQ(verdict(), "ok");
-    EXPECT_EQ(recomputed, 2U);
+    EXPECT_EQ(recomputed, 3U);
 }
 
 }  // namespace

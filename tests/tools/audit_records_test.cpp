@@ -59,6 +59,7 @@ TEST_F(AuditRecordsTest, RecordsThatTheTokenMayNotReadAreLeftOut) {
     const auto audited = audit_with(403, "forbidden");
     ASSERT_TRUE(audited) << audited.error().message;
     EXPECT_THAT(out.str(), HasSubstr("3 records were not recomputed, because this token may not"));
+    EXPECT_THAT(out.str(), HasSubstr("A registrar of their scheme"));
     EXPECT_EQ(requests.size(), 1U) << "one question is enough for all batches of a provider";
 }
 
@@ -67,6 +68,7 @@ TEST_F(AuditRecordsTest, RecordsThatCanNoLongerBeCorrectedAreLeftOutOneByOne) {
     const auto audited = audit_with(403, "forbidden", "task_ended");
     ASSERT_TRUE(audited) << audited.error().message;
     EXPECT_THAT(out.str(), HasSubstr("3 records were not recomputed, because this token may not"));
+    EXPECT_THAT(out.str(), Not(HasSubstr("A registrar of their scheme")));
     EXPECT_GT(requests.size(), 1U);
 }
 

@@ -40,10 +40,10 @@ CountsEffect count_outcomes(std::span<const StoredResult> results) {
     };
 }
 
-bool is_capped_by_subject(const Methodology& methodology) {
-    return std::ranges::any_of(methodology.caps, [](const Cap& cap) {
-        return cap.per == CapPer::subject;
-    });
+std::vector<WindowKey> windows_of_record(const Methodology& methodology, const Record& record) {
+    return windows_of(
+        methodology, record.account.hex(), record.tag.hex(), date_of(methodology, record)
+    );
 }
 
 // The outcome of an erased record is unknown.
@@ -108,17 +108,52 @@ void RecordsReplay::leave_out(
     LeafIndex index, const CommandId& id, const BatchHeader& header, const Methodology& methodology
 ) {
     cells_.emplace(id, cell_of_submission(header, methodology.utc_offset_minutes));
-    note_unread(index, header.scheme, methodology);
+    note_unread(index, methodology);
+    mark_period(header, methodology, "");
 }
 
-void RecordsReplay::note_unread(
-    LeafIndex index, const std::string& scheme, const Methodology& methodology
-) {
+void RecordsReplay::note_unread(LeafIndex index, const Methodology& methodology) {
     unread_.insert(index);
-    unread_schemes_.insert(scheme);
-    for (const Cap& cap : methodology.caps) {
-        unread_caps_.emplace(scheme, cap.group);
+    unread_slugs_.emplace(slug_of(methodology.ref));
+}
+
+// Marks each window as unknown that a record of this account can use, or of any if it is empty.
+void RecordsReplay::mark_period(
+    const BatchHeader& header, const Methodology& methodology, std::string_view account
+) {
+    const Day first = local_day(header.period_start, methodology.utc_offset_minutes);
+    const Day last = counted_day(methodology, header.period_start, header.period_end);
+    for (Day day = first; day <= last; ++day) {
+        const auto keys = windows_of(methodology, account, "", civil_from_day(day));
+        unknown_windows_[header.scheme].insert(keys.begin(), keys.end());
     }
+}
+
+// Marks the windows of a record as unknown. An erased one shows at most its account.
+void RecordsReplay::mark_record(const Batch& batch, const Record& record) {
+    if (record.is_erased()) {
+        const std::string account = record.account.is_zero() ? "" : record.account.hex();
+        mark_period(batch.header, *batch.methodology, account);
+        return;
+    }
+    const auto keys = windows_of_record(*batch.methodology, record);
+    unknown_windows_[batch.header.scheme].insert(keys.begin(), keys.end());
+}
+
+bool RecordsReplay::has_unknown_window(const Batch& batch, const Record& record) const {
+    const auto found = unknown_windows_.find(batch.header.scheme);
+    if (found == unknown_windows_.end() || found->second.empty()) {
+        return false;
+    }
+    return std::ranges::any_of(windows_of_record(*batch.methodology, record), [&](WindowKey key) {
+        const bool is_marked = found->second.contains(key);
+        key.who.clear();
+        return is_marked || found->second.contains(key);
+    });
+}
+
+bool RecordsReplay::has_unknown_losses(const Batch& batch) const {
+    return batch.methodology->net && unknown_losses_.contains(slug_of(batch.methodology->ref));
 }
 
 Result<bool> RecordsReplay::feed_submit(
@@ -128,50 +163,37 @@ Result<bool> RecordsReplay::feed_submit(
     const Methodology& methodology,
     RecomputedBatch computed
 ) {
-    const auto skip = [&] {
-        leave_out(index, leaf.id, header, methodology);
-        return false;
-    };
-    // The batches of a scheme share each group of caps, and carry losses over to each other.
-    const bool has_unknown_caps = std::ranges::any_of(methodology.caps, [&](const Cap& cap) {
-        return unread_caps_.contains({header.scheme, cap.group});
-    });
-    if ((has_unknown_caps || (methodology.net && unread_schemes_.contains(header.scheme))) &&
-        !pruned_schemes_.contains(header.scheme)) {
-        left_out_by_caps_ += has_unknown_caps ? header.count : 0;
-        return skip();
-    }
-    // It is no longer known what an erased record left of a cap that several people share. The
-    // results of batches of rules 1 and 2 cannot be proven without it.
-    if (computed.erased > 0 &&
-        (!computed.has_salts || methodology.net || is_capped_by_subject(methodology))) {
-        return skip();
-    }
     Batch batch;
+    batch.erased_records = computed.erased;
+    batch.leaf = index;
+    batch.header = header;
+    batch.methodology = &methodology;
+    cells_.emplace(leaf.id, cell_of_submission(header, methodology.utc_offset_minutes));
     std::optional<Opened> old;
-    if (header.replaces) {
-        // An erased record does not show which one it replaces.
-        if (computed.erased > 0 || !has(*header.corrects)) {
-            return skip();
-        }
+    // An erased record does not show which one it replaces.
+    if (header.replaces && computed.erased == 0 && has(*header.corrects)) {
         TRY_ASSIGN(auto opened, open(*header.corrects, batches_.at(*header.corrects)));
         TRY_ASSIGN(const bool is_matched, match_old_records(batch, opened, computed));
-        if (!is_matched) {
-            return skip();
+        if (is_matched) {
+            old.emplace(std::move(opened));
         }
-        old.emplace(std::move(opened));
+    }
+    // The results of batches of rules 1 and 2 cannot be proven without their erased records.
+    if ((header.replaces && !old) || (computed.erased > 0 && !computed.has_salts)) {
+        note_unread(index, methodology);
+        for (const Record& record : computed.records) {
+            mark_record(batch, record);
+        }
+        TRY(header.replaces ? check_unmatched_correction(batch, leaf, computed) : Status());
+        return false;
     }
     for (std::uint32_t i = 0; i < computed.records.size(); ++i) {
         if (computed.records[i].is_erased()) {
             erased_.emplace(index, i);
             batch.erased.insert(computed.records[i].account);
-            erased_people_.insert(computed.records[i].account);
+            mark_record(batch, computed.records[i]);
         }
     }
-    batch.erased_records = computed.erased;
-    batch.leaf = index;
-    batch.header = header;
-    batch.methodology = &methodology;
     const std::vector<StoredResult> alone = computed.results;
     TRY(old ? Status() : claim(batch, leaf, computed));
     TRY(find_closed_accounts(leaf, computed));
@@ -179,7 +201,7 @@ Result<bool> RecordsReplay::feed_submit(
     for (const std::uint32_t i : batch.replaces) {
         free_caps(*old, i);
     }
-    TRY(apply_caps(batch, leaf, computed));
+    TRY_ASSIGN(const auto unsure, apply_caps(batch, leaf, computed, windows_[header.scheme]));
     for (const std::uint32_t i : batch.replaces) {
         WindowMap& windows = windows_[old->batch.header.scheme];
         raise_windows(
@@ -198,8 +220,25 @@ Result<bool> RecordsReplay::feed_submit(
     TRY(compare_results(leaf, computed));
     batch.shares = shares_of(computed.records, computed.results);
     batches_.emplace(leaf.id, std::move(batch));
-    cells_.emplace(leaf.id, cell_of_submission(header, methodology.utc_offset_minutes));
+    if (computed.erased > 0 && methodology.net) {  // an erased loss changes later grams
+        TRY(forget(leaf.id));
+        return false;
+    }
+    const bool lacks_losses = methodology.net && unread_slugs_.contains(slug_of(methodology.ref));
+    in_part_ += lacks_losses ? header.count : unsure;
     return true;
+}
+
+// Compares the results of a correction whose old records are not known. They may be all that its
+// windows hold, so it meets the caps by itself.
+Status RecordsReplay::check_unmatched_correction(
+    const Batch& batch, const Leaf& leaf, RecomputedBatch& computed
+) {
+    WindowMap empty;
+    TRY(find_closed_accounts(leaf, computed));
+    TRY(apply_caps(batch, leaf, computed, empty));
+    computed.results_root = results_root(computed);
+    return compare_results(leaf, computed);
 }
 
 // Finds the old record for each record of a correction. False if that needs an erased one.
@@ -342,63 +381,46 @@ Status RecordsReplay::find_closed_accounts(const Leaf& leaf, RecomputedBatch& co
     return {};
 }
 
-// Erased or pruned records have used up a part of a person's caps. Only the ledger knows how much,
-// so this takes its word where it says that a cap was reached. That can only lower what the
-// person's other records give. Returns what they give at most, by record.
-Result<std::map<std::uint32_t, Amount>> RecordsReplay::reported_caps(
-    const Batch& batch, const Leaf& leaf, const RecomputedBatch& computed
+// Only the ledger knows how much of an unknown window is used, so this takes its word where it says
+// that a record got less than its evaluation. The known records must still fit under the caps.
+// Returns how many records have such a window.
+Result<std::uint64_t> RecordsReplay::apply_caps(
+    const Batch& batch, const Leaf& leaf, RecomputedBatch& computed, Windows& windows
 ) {
-    const CountsEffect counts = leaf.effects.counts.value_or(CountsEffect{});
-    const bool follows_pruned =
-        pruned_schemes_.contains(batch.header.scheme) && counts.cut + counts.capped > 0;
-    const auto is_unsure = [&](const Record& record) {
-        return !record.is_erased() && (follows_pruned || erased_people_.contains(record.account));
-    };
-    std::map<std::uint32_t, Amount> max;
-    if (std::ranges::none_of(computed.records, is_unsure)) {
-        return max;
-    }
-    TRY_ASSIGN(const auto told, reported_results(leaf));
-    for (std::uint32_t i = 0; i < std::min(told.size(), computed.results.size()); ++i) {
-        const RecordResult& stated = told[i];
-        const bool is_capped = stated.outcome == Outcome::cut || stated.outcome == Outcome::capped;
-        if (is_unsure(computed.records[i]) && is_capped && stated.ug >= 0 &&
-            stated.ug < computed.results[i].micrograms) {
-            max.emplace(i, static_cast<Amount>(stated.ug));
-        }
-    }
-    return max;
-}
-
-Status RecordsReplay::apply_caps(const Batch& batch, const Leaf& leaf, RecomputedBatch& computed) {
     const Methodology& methodology = *batch.methodology;
-    if (methodology.caps.empty()) {
-        return {};
-    }
-    TRY_ASSIGN(const auto max, reported_caps(batch, leaf, computed));
-    WindowMap& windows = windows_[batch.header.scheme];
-    for (std::uint32_t i = 0; i < computed.records.size(); ++i) {
+    const CountsEffect counts = leaf.effects.counts.value_or(CountsEffect{});
+    std::vector<RecordResult> told;
+    std::uint64_t unsure = 0;
+    for (std::uint32_t i = 0; !methodology.caps.empty() && i < computed.records.size(); ++i) {
         StoredResult& result = computed.results[i];
         if (!has_outcome(result, Outcome::counted)) {
             continue;
         }
         const Record& record = computed.records[i];
-        const auto told = max.find(i);
+        const bool is_unsure = result.micrograms > 0 && has_unknown_window(batch, record);
+        unsure += is_unsure ? 1U : 0U;
+        if (is_unsure && unsure == 1 && counts.cut + counts.capped > 0) {
+            TRY_ASSIGN(auto results, reported_results(leaf));
+            told = std::move(results);
+        }
+        const bool is_lowered =
+            is_unsure && i < told.size() && told[i].ug >= 0 && told[i].ug < result.micrograms &&
+            (told[i].outcome == Outcome::cut || told[i].outcome == Outcome::capped);
         Charged charged = charge(
             methodology,
-            told == max.end() ? result.micrograms : told->second,
+            is_lowered ? static_cast<Amount>(told[i].ug) : result.micrograms,
             record.account.hex(),
             record.tag.hex(),
             date_of(methodology, record),
             windows
         );
-        if (told != max.end()) {
+        if (is_lowered) {
             charged.outcome = charged.micrograms > 0 ? Outcome::cut : Outcome::capped;
         }
         result.outcome = static_cast<std::uint8_t>(charged.outcome);
         result.micrograms = charged.micrograms;
     }
-    return {};
+    return unsure;
 }
 
 Status RecordsReplay::compare_results(const Leaf& leaf, const RecomputedBatch& computed) {
@@ -549,10 +571,8 @@ Status RecordsReplay::feed_attest(
     const std::string slug(
         slug_of(part_of(cells_.at(attest.batch).credit_class, ClassPart::methodology))
     );
-    const bool has_unknown_losses =
-        batch != nullptr && batch->methodology->net && unknown_losses_.contains(slug);
     Grams lowered;
-    if (batch != nullptr && leaf.effects.replaced && !has_unknown_losses) {
+    if (batch != nullptr && leaf.effects.replaced && !has_unknown_losses(*batch)) {
         TRY_ASSIGN(auto replaced, replace(leaf, *batch));
         lowered = replaced;
     }
@@ -561,7 +581,7 @@ Status RecordsReplay::feed_attest(
         unknown_losses_.insert(slug);
         TRY(forget(attest.batch));
         TRY(forget(batch_lowered_by(leaf).value_or(attest.batch)));
-    } else if (has_unknown_losses) {
+    } else if (has_unknown_losses(*batch)) {
         TRY(check_issue_limit(leaf, attest.batch, *batch));
     } else {
         TRY_ASSIGN(auto grams, check_issue(leaf, attest.batch, *batch, rules));
@@ -576,7 +596,7 @@ Status RecordsReplay::feed_attest(
 Result<RecordsReplay::Grams> RecordsReplay::replace(const Leaf& leaf, Batch& batch) {
     using Later = StoredResult::Later;
     const ReplacedEffect& effect = *leaf.effects.replaced;
-    if (!has(effect.batch)) {
+    if (!has(effect.batch) || has_unknown_losses(batches_.at(effect.batch))) {
         return Grams();
     }
     TRY_ASSIGN(auto old, open(effect.batch, batches_.at(effect.batch)));
@@ -668,18 +688,23 @@ Int128 RecordsReplay::lower(Opened& opened, AccountSums& lost, AccountSums* retu
     return grams;
 }
 
-// Treats a batch as left out from now on, because a correction changed it in an unknown way. Its
-// records are read again only to free their sources: later conflicts are the ledger's word.
+// Treats a batch as left out from now on, because its changes cannot be followed. Its records are
+// read again only to free their sources and caps: later conflicts and cuts are the ledger's word.
 Status RecordsReplay::forget(const CommandId& id) {
     const auto found = batches_.find(id);
     if (found == batches_.end()) {
         return {};
     }
-    note_unread(found->second.leaf, found->second.header.scheme, *found->second.methodology);
+    note_unread(found->second.leaf, *found->second.methodology);
     TRY_ASSIGN(const auto opened, open(id, found->second));
     for (std::uint32_t i = 0; i < opened.records.size(); ++i) {
         if (holds_its_source(opened.results[i])) {
             free_source(opened, i);
+        }
+        const StoredResult::Later later = opened.results[i].later;
+        if (later == StoredResult::Later::nothing || later == StoredResult::Later::revoked) {
+            free_caps(opened, i);
+            mark_record(opened.batch, opened.records[i]);
         }
     }
     batches_.erase(found);
@@ -918,8 +943,7 @@ Result<RecordsReplay::Grams> RecordsReplay::feed_revoke(const Leaf& leaf) {
         });
     };
     using Later = StoredResult::Later;
-    const Methodology& methodology = *opened.batch.methodology;
-    bool is_known = !methodology.net || !unknown_losses_.contains(slug_of(methodology.ref));
+    bool is_known = !has_unknown_losses(opened.batch);
     AccountSums lost;
     for (std::uint32_t i = 0; i < opened.records.size(); ++i) {
         is_known = is_known && !(opened.records[i].is_erased() && is_named(i));

@@ -2,8 +2,10 @@
 // caps and each account's grams), compares the results with the Merkle roots in the public leaves,
 // and refuses the first leaf that differs. From rules 4 on it also replays corrections and each
 // cell's unpublished grams, and compares the figures with them. Batches that the auditor may not
-// read are left out, with the batches and figures that depend on them. Of erased records only the
-// hashes are compared. Grants have no grams, and are compared with their budgets instead.
+// read are left out, with the figures that depend on them. Of erased records only the hashes are
+// compared. The cap windows that either can have used are unknown: there the ledger may give a
+// record less than its evaluation, but the known records must fit under the caps. Grants have no
+// grams, and are compared with their budgets instead.
 
 #pragma once
 
@@ -23,6 +25,7 @@
 #include <set>
 #include <span>
 #include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -48,7 +51,7 @@ public:
     RecordsReplay(BatchReader& reader, const Hash& secret);
 
     // Takes an activity.submit that was applied. REQUIRES: `methodology` outlives this object.
-    // Returns false if the batch depends on one that was left out, and leaves it out.
+    // Returns false if its grams depend on unknown records, and then leaves it out.
     Result<bool> feed_submit(
         LeafIndex index,
         const Leaf& leaf,
@@ -63,9 +66,6 @@ public:
         const BatchHeader& header,
         const Methodology& methodology
     );
-    // Says that batches of this scheme are behind the history horizon. Later ones are recomputed
-    // all the same, with the ledger's word on where a cap was reached.
-    void note_pruned(const std::string& scheme) { pruned_schemes_.insert(scheme); }
     // Takes any other leaf. Only those that change a batch matter. `rules` are those under which it
     // was executed, and `grant` is that of its batch in Replay.
     Status feed(const Leaf& leaf, std::uint64_t rules, const std::optional<GrantTerms>& grant);
@@ -76,8 +76,8 @@ public:
     std::uint64_t figures() const { return figures_; }
     // How many issued batches of grants were compared with their budgets.
     std::uint64_t grants() const { return grants_; }
-    // How many readable records were left out, because they share a cap with others that were.
-    std::uint64_t left_out_by_caps() const { return left_out_by_caps_; }
+    // How many of the recomputed records have an unknown cap window, or follow unknown losses.
+    std::uint64_t in_part() const { return in_part_; }
 
 private:
     using Grams = std::optional<Int128>;  // nothing if they depend on records that are not known
@@ -111,7 +111,13 @@ private:
     };
 
     // Submission.
-    void note_unread(LeafIndex index, const std::string& scheme, const Methodology& methodology);
+    void note_unread(LeafIndex index, const Methodology& methodology);
+    void mark_period(
+        const BatchHeader& header, const Methodology& methodology, std::string_view account
+    );
+    void mark_record(const Batch& batch, const Record& record);
+    bool has_unknown_window(const Batch& batch, const Record& record) const;
+    bool has_unknown_losses(const Batch& batch) const;
     Result<std::vector<Conflict>> reported_conflicts(
         const Leaf& leaf, const RecomputedBatch& computed
     );
@@ -121,10 +127,12 @@ private:
         Batch& batch, const Opened& old, const RecomputedBatch& computed
     );
     Status find_closed_accounts(const Leaf& leaf, RecomputedBatch& computed);
-    Result<std::map<std::uint32_t, Amount>> reported_caps(
-        const Batch& batch, const Leaf& leaf, const RecomputedBatch& computed
+    Status check_unmatched_correction(
+        const Batch& batch, const Leaf& leaf, RecomputedBatch& computed
     );
-    Status apply_caps(const Batch& batch, const Leaf& leaf, RecomputedBatch& computed);
+    Result<std::uint64_t> apply_caps(
+        const Batch& batch, const Leaf& leaf, RecomputedBatch& computed, Windows& windows
+    );
     Status compare_results(const Leaf& leaf, const RecomputedBatch& computed);
 
     // Attestation, revocation and lapse.
@@ -169,10 +177,9 @@ private:
     std::map<CommandId, Batch> batches_;
     std::set<LeafIndex> unread_;
     std::set<std::pair<LeafIndex, std::uint64_t>> erased_;  // records: submission and index
-    std::set<UserId> erased_people_;
-    std::set<std::string, std::less<>> unread_schemes_;
-    std::set<std::pair<std::string, std::string>> unread_caps_;  // scheme and group
-    std::set<std::string, std::less<>> pruned_schemes_;
+    std::set<std::string, std::less<>> unread_slugs_;
+    // By scheme. Of these, `windows_` has a lower bound. An empty `who` stands for everybody.
+    std::map<std::string, std::set<WindowKey>> unknown_windows_;
     // Methodologies of which a batch was left out and issued.
     std::set<std::string, std::less<>> unknown_losses_;
     std::map<CommandId, FigureCell> cells_;  // of all batches
@@ -181,7 +188,7 @@ private:
     BudgetReplay budgets_;
     std::uint64_t figures_ = 0;
     std::uint64_t grants_ = 0;
-    std::uint64_t left_out_by_caps_ = 0;
+    std::uint64_t in_part_ = 0;
 };
 
 }  // namespace tanji::ledger

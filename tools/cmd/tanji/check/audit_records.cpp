@@ -159,9 +159,6 @@ void RecordsAudit::take_step(const Step& step, Read read) {
         }
         return;
     }
-    if (step.index < first_kept_) {
-        replay_.note_pruned(step.header->scheme);
-    }
     // Members read a batch only until its corrections end (docs/api.md, "Tasks").
     const bool has_ended =
         read.batch && !*read.batch && read.batch->error().code == ErrorCode::forbidden;
@@ -174,19 +171,20 @@ void RecordsAudit::take_step(const Step& step, Read read) {
     }
     if (!step.readable || has_ended || is_pruned) {
         replay_.leave_out(step.index, step.leaf->id, *step.header, methodology);
-        left_out_ += step.header->count;
+        refused_ += !step.readable && step.index >= first_kept_ ? step.header->count : 0;
         return;
     }
     if (!*read.batch) {
         failed_at(step.index, step.leaf->type, step.leaf->id, read.batch->error());
     }
+    const std::size_t erased = (*read.batch)->erased;
     const auto fed = replay_.feed_submit(
         step.index, *step.leaf, *step.header, methodology, std::move(**read.batch)
     );
     if (!fed) {
         failed_at(step.index, step.leaf->type, step.leaf->id, fed.error());
     }
-    (*fed ? recomputed_ : left_out_) += step.header->count;
+    recomputed_ += *fed ? step.header->count - erased : 0;
 }
 
 void RecordsAudit::take(std::span<const Leaf> leaves, const ledger::Replay& replay) {

@@ -88,10 +88,11 @@ public:
     void finish(const ledger::Replay& replay) const;
 
     std::uint64_t recomputed() const { return recomputed_; }
-    std::uint64_t left_out() const { return left_out_; }
+    // How many records the node refused because of the token's roles.
+    std::uint64_t refused() const { return refused_; }
     std::uint64_t figures_recomputed() const { return replay_.figures(); }
     std::uint64_t grants_checked() const { return replay_.grants(); }
-    std::uint64_t left_out_by_caps() const { return replay_.left_out_by_caps(); }
+    std::uint64_t recomputed_in_part() const { return replay_.in_part(); }
 
 private:
     // A leaf that submits or changes a batch.
@@ -137,7 +138,7 @@ private:
     LeafIndex first_kept_ = 0;  // the first leaf after that time
     LeafIndex next_ = 0;
     std::uint64_t recomputed_ = 0;
-    std::uint64_t left_out_ = 0;
+    std::uint64_t refused_ = 0;
 };
 
 }  // namespace tanji::tools

@@ -40,8 +40,8 @@ std::uint64_t grants_checked_by(const Audited& audited) {
     return audited.records != nullptr ? audited.records->grants_checked() : 0;
 }
 
-std::uint64_t left_out_by_caps(const Audited& audited) {
-    return audited.records != nullptr ? audited.records->left_out_by_caps() : 0;
+std::uint64_t recomputed_in_part_by(const Audited& audited) {
+    return audited.records != nullptr ? audited.records->recomputed_in_part() : 0;
 }
 
 // The batches of grants that were issued.
@@ -80,7 +80,8 @@ Facts facts_of(const Audited& audited) {
         replay.draws() > 0 ? count("drawn", replay.draws()) : Fact{.name = "drawn", .value = {}},
         count("recomputed", recomputed),
         count("left_out", replay.records() - recomputed),
-        count("left_out_by_caps", left_out_by_caps(audited)),
+        count("in_full", recomputed - recomputed_in_part_by(audited)),
+        count("in_part", recomputed_in_part_by(audited)),
         count("grants_checked", grants_checked_by(audited)),
         count("grants_unchecked", grants_in(replay) - grants_checked_by(audited)),
         count("figures", replay.figures()),
@@ -168,12 +169,15 @@ void print_records(const CliContext& tool, const Audited& audited) {
     if (recomputed > 0) {
         tool.tick(true, phrase("audit_records", facts, tool.language));
     }
+    if (recomputed_in_part_by(audited) > 0) {
+        tool.out << "  ? " << phrase("audit_in_part", facts, tool.language) << '\n';
+    }
     if (recomputed < audited.replay.records()) {
         const char* why = audited.records == nullptr ? "audit_private" : "audit_left_out";
         tool.out << "    " << phrase(why, facts, tool.language) << '\n';
     }
-    if (left_out_by_caps(audited) > 0) {
-        tool.out << "  ? " << phrase("audit_left_out_by_caps", facts, tool.language) << '\n';
+    if (audited.records != nullptr && audited.records->refused() > 0) {
+        tool.out << "    " << phrase("audit_other_token", facts, tool.language) << '\n';
     }
     if (grants_checked_by(audited) > 0) {
         tool.tick(true, phrase("audit_grants", facts, tool.language));
@@ -349,8 +353,8 @@ void print_audit(const CliContext& tool, const Audited& audited) {
         out.member("batches", std::uint64_t{replay.batches().size()});
         out.member("signed_savings", audited.savings).member("signed_savings_2", audited.savings_2);
         out.member("records", replay.records()).member("records_recomputed", recomputed);
-        if (left_out_by_caps(audited) > 0) {
-            out.member("records_left_out_by_caps", left_out_by_caps(audited));
+        if (recomputed_in_part_by(audited) > 0) {
+            out.member("records_recomputed_in_part", recomputed_in_part_by(audited));
         }
         if (const std::uint64_t grants = grants_in(replay); grants > 0) {
             out.member("grant_batches", grants);
