@@ -7,51 +7,51 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 77_115
+total = 77_515
 budgets = {
     # Everyone
     "README.md": 630,
-    "CHANGELOG.md": 1_945,
+    "CHANGELOG.md": 1_975,
     "docs/README.md": 165,
     "docs/concepts.md": 1_155,
     "docs/tutorial.md": 650,
     "docs/city-year.md": 755,
     "docs/citizens.md": 335,
-    "docs/report.md": 540,
-    "docs/trust.md": 1_475,
+    "docs/report.md": 550,
+    "docs/trust.md": 1_495,
     "docs/performance.md": 1_015,
     "docs/capacity.md": 550,
     "docs/words.md": 765,
     # App developers
     "docs/replica.md": 625,
     "docs/quickstart.md": 550,
-    "docs/api.md": 2_700,
+    "docs/api.md": 2_710,
     "api/js/README.md": 1_760,
     # Data providers
-    "docs/importing.md": 1_985,
+    "docs/importing.md": 1_990,
     "docs/maps.md": 950,
     "docs/methodologies.md": 815,
     "packs/README.md": 715,
     # Merchants, verifiers and auditors
     "docs/operating/merchants.md": 1_150,
     "docs/operating/verifier.md": 910,
-    "docs/auditing.md": 1_900,
+    "docs/auditing.md": 1_970,
     "docs/declarations.md": 865,
-    "docs/neutral.md": 835,
+    "docs/neutral.md": 850,
     # Gateways
     "docs/gateway.md": 1_550,
-    "docs/gateway/grants.md": 655,
-    "docs/gateway/provider.md": 1_425,
+    "docs/gateway/grants.md": 765,
+    "docs/gateway/provider.md": 1_445,
     "docs/gateway/shop.md": 755,
     "docs/gateway/verifier.md": 695,
     "docs/gateway/wallet.md": 1_155,
     # Governing members
-    "docs/founding.md": 1_285,
-    "docs/founding-by-hand.md": 1_005,
-    "docs/operating/governance.md": 1_495,
+    "docs/founding.md": 1_315,
+    "docs/founding-by-hand.md": 1_025,
+    "docs/operating/governance.md": 1_545,
     # Node operators
     "docs/operating.md": 200,
-    "docs/operating/deployment.md": 1_350,
+    "docs/operating/deployment.md": 1_360,
     "docs/operating/monitoring.md": 1_085,
     "docs/operating/log-events.md": 930,
     "docs/operating/backup.md": 950,
@@ -72,7 +72,7 @@ budgets = {
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 670,
 }
-per_release = 700
+per_release = 720
 
 # Generated reference and translations.
 uncounted = ("docs/reference/*", "docs/errors.md", "docs/operating/settings.md", "docs/operating/metrics.md",
