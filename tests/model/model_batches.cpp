@@ -227,13 +227,13 @@ std::string Model::submit(const Act& act, const Submit& body) {
     if (withdrawn != books_.withdrawn.end() && body.end > withdrawn->second) {
         return "methodology_not_valid";
     }
-    if (replaces &&
-        city_method(books_.batches.at(body.corrects).method).is_meter != method.is_meter) {
-        return "methodology_not_valid";  // its deficits would be lost
-    }
     if (is_grant && !body.corrects.empty()) {
         reach("grant_corrects_nothing");
         return "batch_state";
+    }
+    if (replaces &&
+        city_method(books_.batches.at(body.corrects).method).is_meter != method.is_meter) {
+        return "methodology_not_valid";  // its deficits would be lost
     }
     if (std::string programme = check_programme(body); programme != "ok") {
         reach("grant_" + programme, is_grant);
