@@ -102,7 +102,7 @@ std::optional<Programme> find_earning_version(
     const Execution& execution, const CommandId& id, const BatchRow& row
 ) {
     const Reader& reader = execution.state;
-    const auto newest = find_programme(reader, row.programme);
+    auto newest = find_programme(reader, row.programme);
     if (!newest || !rate_by_activity_day(execution.rules) || row.is_grant) {
         return newest;
     }
