@@ -570,9 +570,9 @@ class Strangers:
         if self.rules > 4:
             shortfalls = [int(each["shortfall"]["points"]) for each in (first, second)]
             check(shortfalls == [100 - 4 - 7, 100 - 32], f"the shortfalls are {shortfalls}")
-            own = [[(book["sponsor"], book["total"]["granted"]["points"], book["total"]["taken"]["points"])
+            own = [[(book["sponsor"], book["total"]["granted"]["points"], book["total"]["taken"])
                     for book in each["sponsors"] if not each["all"]] for each in books("pharmacy")]
-            check(own == [[("pharmacy", points, "0")] for points in ("7", "3000")], f"the grantor reads {own}")
+            check(own == [[("pharmacy", points, None)] for points in ("7", "3000")], f"the grantor reads {own}")
 
     def check_log(self):
         """A wallet's key puts no text into the log, alone or in a group."""
