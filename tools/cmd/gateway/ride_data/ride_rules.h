@@ -74,8 +74,8 @@ private:
     RideRulesPtr rules_;
 };
 
-// Nodes do not list withdrawals. This mark records that the ledger has refused a version, which
-// then comes last.
+// Before rules 5, nodes do not list withdrawals. This mark records that the ledger has refused a
+// version, which then comes last.
 std::string withdrawal_mark(const std::string& methodology);
 
 // The provider's batches that were submitted since then, also by other programs.
