@@ -108,7 +108,7 @@ audit_without() {
     [ $status = "$2" ] || { cat said; fail "the audit without $1 ends with $status"; }
 }
 audit_without "$rejected" 0
-has 'pruned batches that no longer count'
+has '30 records were not recomputed, because .* pruned'
 audit_without "$resent" 4
 has "$resent.*its records are missing"
 
