@@ -331,6 +331,10 @@ target_link_libraries(postgres PUBLIC tools_base PRIVATE PkgConfig::pq)
 tanji_library(rides tools/lib/rides)
 target_link_libraries(rides PUBLIC ledger_client table PRIVATE PkgConfig::icu)
 
+# From what providers state to rides.
+tanji_library(facts tools/lib/facts)
+target_link_libraries(facts PUBLIC rides)
+
 file(GLOB ready_maps CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} packs/maps/*.toml)
 list(LENGTH ready_maps ready_map_count)
 set(embedded_maps "")
@@ -398,7 +402,7 @@ tanji_library(gateway
     tools/cmd/gateway/links tools/cmd/gateway/wallet tools/cmd/gateway/rides tools/cmd/gateway/verdicts
     tools/cmd/gateway/grants tools/cmd/gateway/shop)
 target_link_libraries(gateway
-    PUBLIC terminal rides verify
+    PUBLIC terminal facts verify
     PRIVATE postgres http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite
             PkgConfig::systemd Threads::Threads)
 tanji_embed(gateway tools/cmd/gateway/openapi.json gateway_openapi_json)

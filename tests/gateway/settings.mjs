@@ -30,7 +30,7 @@ export const commonSettings = (member) => ({
 
 const provider = (methodology, operator) => ({
   types: ['activity.revoke', 'activity.submit'],
-  scopes: ['links', 'rides'],
+  scopes: ['links', 'rides', 'deliveries'],
   files: { 'consent.txt': consentText, 'map.toml': mapOf(methodology, operator) },
   settings: (urls) => ({
     peers: { wallet: urls.wallet },

@@ -9,6 +9,7 @@
 #include <cmath>
 #include <filesystem>
 #include <numbers>
+#include <ranges>
 #include <set>
 
 #include <fmt/format.h>
@@ -48,18 +49,6 @@ table::Table open_distances(const std::string& path, bool has_fares) {
     }
     return *table;
 }
-
-struct TopSpeed {
-    std::string_view kind;  // of the methodology's events
-    Amount km_per_hour;
-};
-constexpr std::array<TopSpeed, 4> top_speeds{{
-    {"walk", 20},
-    {"bike.order", 60},
-    {"bus.tap", 130},
-    {"metro.exit", 180},
-}};
-constexpr Amount slowest_m_per_hour = 100;  // with a long stop
 
 }  // namespace
 
@@ -180,6 +169,17 @@ std::size_t DistanceTable::add_station(std::string_view name) {
     return known.first->second;
 }
 
+std::vector<std::string> DistanceTable::stations() const {
+    const auto names = std::views::keys(stations_);
+    std::vector<std::string> sorted(names.begin(), names.end());
+    std::ranges::sort(sorted);
+    return sorted;
+}
+
+bool DistanceTable::has(std::string_view station) const {
+    return stations_.contains(table::ordinary(table::trimmed(station)));
+}
+
 std::optional<Amount> DistanceTable::between(std::string_view from, std::string_view to) const {
     const auto first = stations_.find(table::ordinary(table::trimmed(from)));
     const auto second = stations_.find(table::ordinary(table::trimmed(to)));
@@ -220,23 +220,6 @@ std::vector<Amount> DistanceTable::paths_from(std::size_t origin) const {
 std::optional<Amount> DistanceTable::for_fare(std::string_view decimal) const {
     const auto found = fares_.find(parse_decimal(decimal, fare_decimals).value_or(-1));
     return found == fares_.end() ? std::nullopt : std::optional(found->second);
-}
-
-Message speed_warning(std::string_view kind, Amount metres, TimeS seconds) {
-    const auto* const top = std::ranges::find(top_speeds, kind, &TopSpeed::kind);
-    if (top == top_speeds.end() || seconds <= 0 || metres <= 0) {
-        return {};
-    }
-    const auto per_hour = Int128{metres} * 3'600 / seconds;
-    if (per_hour >= slowest_m_per_hour && per_hour <= top->km_per_hour * 1'000) {
-        return {};
-    }
-    return tr(
-        "{} m in {} s is too {}: are the unit and the times right?",
-        metres,
-        seconds,
-        per_hour < slowest_m_per_hour ? tr("slow") : tr("fast")
-    );
 }
 
 }  // namespace tanji::tools

@@ -1,7 +1,6 @@
 // The distance of a ride, in whole metres: along the great circle between two coordinates
 // (haversine formula), or from a table of stations or fares. Where the table lists only
-// neighbouring stations, Dijkstra's algorithm finds the shortest path. A plausibility check flags
-// unlikely speeds.
+// neighbouring stations, Dijkstra's algorithm finds the shortest path.
 
 #pragma once
 
@@ -53,6 +52,9 @@ public:
 
     // In metres. Nothing if the table has no such route.
     std::optional<Amount> between(std::string_view from, std::string_view to) const;
+    // The names of the stations as the table knows them, and whether it has this one.
+    std::vector<std::string> stations() const;
+    bool has(std::string_view station) const;
     std::optional<Amount> for_fare(std::string_view decimal) const;
 
 private:
@@ -65,9 +67,5 @@ private:
     std::vector<std::map<std::size_t, Amount>> ways_;  // from each station
     mutable std::vector<std::vector<Amount>> paths_;   // the same; empty until needed
 };
-
-// Why the distance of a ride or a walk is implausible, or an empty text: a bicycle does not go 39
-// km in 16 minutes. Kilometres and metres are often mistaken for one another.
-Message speed_warning(std::string_view kind, Amount metres, TimeS seconds);
 
 }  // namespace tanji::tools

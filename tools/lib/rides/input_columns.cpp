@@ -83,6 +83,32 @@ void InputColumns::settle(bool has_commas) {
 std::vector<Amount> InputColumns::read(
     const Row& row, TimeS seconds, const std::optional<std::string>& entry
 ) const {
+    std::vector<Amount> amounts = read_without_ways(row, seconds);
+    for (std::size_t i = 0; i < inputs_.size(); ++i) {
+        if (const Cells& cells = inputs_[i]; cells.ways) {
+            const std::string_view from = entry ? *entry : row.cells[cells.column_indexes[0]];
+            amounts[i] = way(cells, from, row.cells[cells.column_indexes[1]], row);
+        }
+    }
+    return amounts;
+}
+
+std::vector<std::string> InputColumns::places(const Row& row) const {
+    std::vector<std::string> places;
+    for (const Cells& cells : inputs_) {
+        if (cells.ways && cells.ways->has_fares()) {
+            places.emplace_back();
+            places.push_back(numbers_.read(row.cells[cells.column_indexes[1]]).value_or(""));
+        } else if (cells.ways) {
+            for (const std::size_t column_index : cells.column_indexes) {
+                places.emplace_back(table::trimmed(row.cells[column_index]));
+            }
+        }
+    }
+    return places;
+}
+
+std::vector<Amount> InputColumns::read_without_ways(const Row& row, TimeS seconds) const {
     if (stations_.size() == 2) {
         const std::string_view from = table::trimmed(row.cells[stations_[0]]);
         if (!from.empty() && from == table::trimmed(row.cells[stations_[1]])) {
@@ -98,8 +124,7 @@ std::vector<Amount> InputColumns::read(
         } else if (std::holds_alternative<GreatCircle>(source)) {
             amounts.push_back(circle(cells, row));
         } else if (std::holds_alternative<BetweenStations>(source)) {
-            const std::string_view from = entry ? *entry : row.cells[cells.column_indexes[0]];
-            amounts.push_back(way(cells, from, row.cells[cells.column_indexes[1]], row));
+            amounts.push_back(0);
         } else {
             amounts.push_back(std::get<Amount>(source));
         }

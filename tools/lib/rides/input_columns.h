@@ -34,6 +34,10 @@ public:
     std::vector<Amount> read(
         const table::Row& row, TimeS seconds, const std::optional<std::string>& entry = std::nullopt
     ) const;
+    // The same with 0 for each input from a table of distances. places() has what that table needs:
+    // for each such input the two stations, or nothing and the fare.
+    std::vector<Amount> read_without_ways(const table::Row& row, TimeS seconds) const;
+    std::vector<std::string> places(const table::Row& row) const;
     // What a meter used, in thousandths, because that is added up. REQUIRES: has_number().
     Amount read_thousandths(const table::Row& row, TimeS seconds) const;
     bool has_number() const;

@@ -1,7 +1,7 @@
 #include "tools/lib/rides/mapped_rows.h"
 
-#include "tools/lib/rides/distance.h"
 #include "tools/lib/rides/meters.h"
+#include "tools/lib/rides/plausibility.h"
 #include "tools/lib/table/encoding.h"
 #include "tools/lib/table/table_finder.h"
 
@@ -43,7 +43,6 @@ struct GateEvent {
 struct GatePair {
     std::uint64_t line = 0;
     bool found = false;
-    bool is_outermost = false;  // an exit before, or an entry after, all other rows of its card
     TimeS start = 0;            // of an exit: when the ride began. If not found: UnpairedRow::limit
     std::uint32_t station = 0;  // and where
 };
@@ -83,10 +82,6 @@ std::vector<GatePair> pair_up(std::vector<GateEvent> events, TimeS longest) {
         }
         entry = none;
     }
-    for (std::size_t i = 0; i < events.size(); ++i) {
-        const std::size_t beside = events[i].is_exit ? i - 1 : i + 1;
-        pairs[i].is_outermost = beside >= events.size() || events[beside].card != events[i].card;
-    }
     // A partner in another file lies before the card's next row, or after its previous one.
     for (std::size_t first = 0, next = 0; first < events.size(); first = next) {
         const GateEvent& event = events[first];
@@ -118,11 +113,9 @@ public:
         const table::Table& table,
         const TableMapPtr& map,
         const ReadOptions& options,
-        OpenEntries* entries,
         OtherGateFiles* history
     )
         : MappedRows(table, map, options),
-          open_entries_(entries),
           history_(history),
           kind_(table.column_index(map->gates->column)),
           entry_(map->gates->entry),
@@ -155,8 +148,6 @@ protected:
             return read_ride(row, made);
         } catch (RejectedRow& rejected) {
             rejected.card = made.subject;
-            rejected.is_unlinked = open_entries_ != nullptr && !rejected.is_unpaired() &&
-                                   !open_entries_->is_linked(made.subject);
             throw;
         }
     }
@@ -166,14 +157,6 @@ private:
     std::optional<SourceRow> read_ride(const table::Row& row, SourceRow made) {
         made.end = columns_.times.read_one(row, is_exit(row));
         const GatePair& pair = *std::ranges::lower_bound(pairs_, row.line, {}, &GatePair::line);
-        if (open_entries_ != nullptr && pair.is_outermost) {
-            if (!is_exit(row)) {
-                open_entries_->keep(made.subject, {made.end, columns_.amounts.station(row, false)});
-            } else if (const auto entry = open_entries_->last_before(made.subject, made.end);
-                       entry && made.end - entry->time <= map_->gates->longest_s) {
-                return complete(row, std::move(made), entry->time, entry->station);
-            }
-        }
         const bool asks_history = !pair.found && history_ != nullptr;
         const UnpairedRow unpaired{made.end, pair.start, is_exit(row)};
         const UnpairedRow* const partner =
@@ -210,8 +193,6 @@ private:
             if (rejected.reason == "distance_unknown" && !from.empty() &&
                 from == columns_.amounts.station(exit, true)) {
                 rejected.detail = tr("it ended where it began");
-                // The gateway raises no alarm for this code. The importer keeps its released one.
-                rejected.reason = open_entries_ != nullptr ? "same_station" : rejected.reason;
             }
             throw;
         }
@@ -297,7 +278,6 @@ private:
         }
     }
 
-    OpenEntries* open_entries_;
     OtherGateFiles* history_;
     std::size_t kind_;
     std::vector<std::string> entry_;  // as name_key() writes them
@@ -310,7 +290,10 @@ private:
 }  // namespace
 
 MappedColumns::MappedColumns(
-    const table::Table& table, const TableMap& map, std::shared_ptr<ReversedIds> taken_back
+    const table::Table& table,
+    const TableMap& map,
+    std::shared_ptr<ReversedIds> taken_back,
+    const std::function<void(const table::Row&)>& see
 )
     : wanted(table, map, std::move(taken_back)),
       names(table, map),
@@ -318,6 +301,9 @@ MappedColumns::MappedColumns(
       amounts(table, map) {
     const table::RowsPtr rows = table.rows();
     for (table::Row row; rows->next(row);) {
+        if (see) {
+            see(row);
+        }
         if (row.read_error.empty() && wanted.see(row)) {
             names.see(row);
             wanted.select_row(row, times.see(row));
@@ -331,11 +317,32 @@ MappedColumns::MappedColumns(
     found = table.found() + times.words() + wanted.words() + names.words() + amounts.words();
 }
 
+table::Result<table::Table> open_mapped(const std::string& file, const TableMap& map) {
+    table::Wanted wanted{
+        .columns = map.columns, .separator = map.separator, .encoding = map.encoding
+    };
+    if (map.otherwise) {
+        const auto& others = map.otherwise->columns;
+        wanted.columns.insert(wanted.columns.end(), others.begin(), others.end());
+    }
+    return table::Table::open(file, wanted);
+}
+
+const TableMapPtr& fitting_map(const table::Table& table, const TableMapPtr& map) {
+    return table.variant() < map->columns.size() ? map : map->otherwise;
+}
+
+void end_on_last_day(const TableMap& map, SourceRow& row) {
+    if (map.asks && is_midnight_at(row.start, map.utc_offset_minutes) &&
+        is_midnight_at(row.end, map.utc_offset_minutes)) {
+        --row.end;
+    }
+}
+
 MappedRows::MappedRows(const table::Table& table, TableMapPtr map, const ReadOptions& options)
     : table_(table),
       map_(std::move(map)),
       columns_(table, *map_, options.taken_back),
-      cancellations_(options.cancellations && !map_->gates),
       rows_(table.rows()) {}
 
 void MappedRows::restart() {
@@ -350,7 +357,7 @@ bool MappedRows::next(ReadRow& row) {
                 reject(row_, "malformed", "{}", row_.read_error);
             }
             columns_.wanted.check_credit(row_);
-            if (auto made = columns_.wanted.take(row_) ? read(row_) : read_cancelled()) {
+            if (auto made = columns_.wanted.take(row_) ? read(row_) : std::nullopt) {
                 row = *std::move(made);
                 return true;
             }
@@ -360,26 +367,6 @@ bool MappedRows::next(ReadRow& row) {
         }
     }
     return false;
-}
-
-// Its amounts are not read, because they are often empty or zero.
-std::optional<SourceRow> MappedRows::read_cancelled() {
-    if (!cancellations_ || !columns_.wanted.cancels(row_)) {
-        return std::nullopt;
-    }
-    SourceRow made;
-    made.line = row_.line;
-    made.is_cancelled = true;
-    try {
-        made.subject = columns_.names.account(row_);
-        const Span span = columns_.times.read(row_, made.subject, columns_.amounts.numbers());
-        made.start = span.start;
-        made.end = span.end;
-        columns_.names.describe(row_, made);
-    } catch (const RejectedRow&) {
-        return std::nullopt;  // an order that was cancelled before it began
-    }
-    return made;
 }
 
 void MappedRows::read_inputs(
@@ -401,11 +388,7 @@ std::optional<SourceRow> MappedRows::read(const table::Row& row) {
     made.end = span.end;
     columns_.names.describe(row, made);
     read_inputs(row, made);
-    // Whole days end on their last one: 31 December does not reach into the next year.
-    if (map_->asks && is_midnight_at(made.start, map_->utc_offset_minutes) &&
-        is_midnight_at(made.end, map_->utc_offset_minutes)) {
-        --made.end;
-    }
+    end_on_last_day(*map_, made);
     return made;
 }
 
@@ -419,22 +402,13 @@ table::Result<RowReaderPtr> read_mapped(
     const std::string& file,
     const TableMapPtr& map,
     const ReadOptions& options,
-    OpenEntries* entries,
     OtherGateFiles* history
 ) {
-    table::Wanted wanted{
-        .columns = map->columns, .separator = map->separator, .encoding = map->encoding
-    };
-    if (map->otherwise) {
-        const auto& others = map->otherwise->columns;
-        wanted.columns.insert(wanted.columns.end(), others.begin(), others.end());
-    }
-    const auto table = table::Table::open(file, wanted);
+    const auto table = open_mapped(file, *map);
     TRY(table);
-    const TableMapPtr& fitting = table->variant() < map->columns.size() ? map : map->otherwise;
+    const TableMapPtr& fitting = fitting_map(*table, map);
     try {
-        return fitting->gates
-                   ? std::make_unique<GateReader>(*table, fitting, options, entries, history)
+        return fitting->gates   ? std::make_unique<GateReader>(*table, fitting, options, history)
                : fitting->meter ? read_meters(*table, fitting, options)
                                 : std::make_unique<MappedRows>(*table, fitting, options);
     } catch (const table::ReadError& read_error) {

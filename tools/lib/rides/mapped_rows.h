@@ -14,6 +14,7 @@
 #include "tools/lib/rides/times.h"
 #include "tools/lib/table/table.h"
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -23,9 +24,12 @@ namespace tanji::tools {
 // The columns of a table, understood as its map says.
 struct MappedColumns {
     // Reads the whole file once, to learn how it is written. Throws a ReadError if that is
-    // ambiguous.
+    // ambiguous. `see` gets each row of that pass.
     MappedColumns(
-        const table::Table& table, const TableMap& map, std::shared_ptr<ReversedIds> taken_back
+        const table::Table& table,
+        const TableMap& map,
+        std::shared_ptr<ReversedIds> taken_back,
+        const std::function<void(const table::Row&)>& see = {}
     );
 
     RowSelector wanted;
@@ -34,6 +38,14 @@ struct MappedColumns {
     InputColumns amounts;
     Message found;  // how the file is understood, in one line
 };
+
+// Opens a table that has the columns of the map, or of its `otherwise`.
+table::Result<table::Table> open_mapped(const std::string& file, const TableMap& map);
+// Which of the two fits such a table.
+const TableMapPtr& fitting_map(const table::Table& table, const TableMapPtr& map);
+
+// Whole days end on their last one: 31 December does not reach into the next year.
+void end_on_last_day(const TableMap& map, SourceRow& row);
 
 // Reads one record from each row.
 class MappedRows : public RowReader {
@@ -59,24 +71,8 @@ protected:
     MappedColumns columns_;
 
 private:
-    std::optional<SourceRow> read_cancelled();
-
-    bool cancellations_;
     table::RowsPtr rows_;
     table::Row row_;
-};
-
-// Keeps entries through a gate until a later file has their exits.
-class OpenEntries {
-public:
-    struct Entry {
-        TimeS time = 0;
-        std::string station;
-    };
-    virtual ~OpenEntries() = default;
-    virtual bool is_linked(const std::string& card) = 0;
-    virtual void keep(const std::string& card, const Entry& entry) = 0;
-    virtual std::optional<Entry> last_before(const std::string& card, TimeS time) = 0;
 };
 
 struct UnpairedRow {
@@ -110,13 +106,12 @@ public:
     virtual bool is_duplicate(const std::string& card, const UnpairedRow& row) const = 0;
 };
 
-// REQUIRES: `entries` and `history` are null, or outlive the reader.
+// REQUIRES: `history` is null, or outlives the reader.
 table::Result<RowReaderPtr> read_mapped(
     const std::string& file,
     const TableMapPtr& map,
     const ReadOptions& options,
-    OpenEntries* entries,
-    OtherGateFiles* history = nullptr
+    OtherGateFiles* history
 );
 
 }  // namespace tanji::tools

@@ -206,6 +206,7 @@ public:
           columns_(table, *map_, options.taken_back),
           zone_(*map_->zone),
           registers_(table, *map_),
+          omits_baselines_(options.omits_baselines),
           known_days_(options.meter_days ? options.meter_days : std::make_shared<MeterDays>()) {
         if (!columns_.amounts.has_number()) {
             table::read_error("the map has no column with what the meter used");
@@ -425,12 +426,14 @@ private:
         made.start = day.span.start;
         made.end = day.span.end - 1;  // still on that day
         made.doubt = day.doubt;
+        made.thousandths = day.thousandths;
         for (const InputSource& source : map_->inputs) {
             const auto* const fixed = std::get_if<Amount>(&source);
             const auto* const mean = std::get_if<MeanOfDaysBefore>(&source);
-            const auto amount = fixed != nullptr ? std::optional(*fixed)
-                                : mean == nullptr
-                                    ? std::optional(day.thousandths / 1'000)
+            const auto amount = fixed != nullptr  ? std::optional(*fixed)
+                                : mean == nullptr ? std::optional(day.thousandths / 1'000)
+                                : omits_baselines_
+                                    ? std::optional<Amount>(0)
                                     : known_days_->mean_before(made.event, day.day, mean->days);
             if (!amount) {
                 throw RejectedRow{
@@ -451,6 +454,7 @@ private:
     MappedColumns columns_;
     Zone zone_;
     MeterRegisters registers_;
+    bool omits_baselines_;
     std::shared_ptr<MeterDays> known_days_;
     std::unordered_map<std::string, std::uint32_t> meter_numbers_;
     std::vector<SourceRow> meters_;  // what all records of a meter have in common

@@ -40,8 +40,9 @@ struct SourceRow {
     std::string evidence;             // a file that proves the activity
     Message doubt;                    // why the row needs review, or empty
     bool is_reused = false;           // an earlier row has its number, but says something else
-    bool is_cancelled = false;        // only with ReadOptions::cancellations
+    bool is_cancelled = false;        // only from StatedRows
     bool spans_imports = false;       // another import has the entry or the exit of this gate ride
+    Amount thousandths = 0;           // what a meter used, before rounding
 };
 
 // A row without a record, and the reason: a code for programs and a message for people.
@@ -49,8 +50,7 @@ struct RejectedRow {
     std::uint64_t line = 0;
     std::string reason;
     Message detail;
-    bool is_unlinked = false;  // a gate row of a card that the gateway has no link for
-    std::string card = {};     // of a gate row, if it is readable
+    std::string card = {};  // of a gate row or from StatedRows, if it is readable
 
     bool is_unpaired() const { return reason == "entry_missing" || reason == "exit_missing"; }
 };
@@ -104,9 +104,7 @@ class ReversedIds;
 struct ReadOptions {
     std::shared_ptr<MeterDays> meter_days = {};    // what meters used on each day
     std::shared_ptr<ReversedIds> taken_back = {};  // the reversals of all files
-    // Also yields the rows that are reversed, or left out for a status such as `cancelled`. Not for
-    // gates and meters.
-    bool cancellations = false;
+    bool omits_baselines = false;                  // a mean of the days before is 0
 };
 
 // Reads any table that the map describes. Refuses with a question what the file leaves open.

@@ -122,6 +122,7 @@ const std::vector<std::string>& api_scopes() {
         "users",
         "links",
         "rides",
+        "deliveries",
         "grants",
         "samples",
         "pool",

@@ -2,6 +2,7 @@
 
 #include "tools/cmd/gateway/links/consent.h"
 #include "tools/cmd/gateway/links/sides.h"
+#include "tools/cmd/gateway/ride_data/fact_page.h"
 #include "tools/cmd/gateway/ride_data/ride_table.h"
 
 #include <algorithm>
@@ -33,6 +34,12 @@ CREATE TABLE user_links (id TEXT PRIMARY KEY, peer TEXT NOT NULL, account TEXT N
 CREATE INDEX user_links_by_account ON user_links (account);
 CREATE INDEX user_links_by_change ON user_links (peer, changed, id);
 CREATE INDEX user_links_by_end ON user_links (ended) WHERE ended IS NOT NULL
+)";
+
+// See ride_data/card_links.h.
+constexpr std::string_view links_schema_2 = R"(
+ALTER TABLE links ADD COLUMN covers_until BIGINT;
+ALTER TABLE links ADD COLUMN scenes TEXT
 )";
 
 constexpr std::array link_sides = {LinkSide::provider, LinkSide::wallet};
@@ -301,7 +308,11 @@ bool end_link(
     const bool is_provider = side == LinkSide::provider;
     const std::string name = (is_provider ? "provider " : "operator ") + id;
     if (is_provider) {
+        lock_facts(gateway.db());
         delete_unsent_rides(gateway.db(), id);
+    }
+    if (is_provider && reason != "renewed") {
+        purge_facts_of(gateway, link->text("account"));
     }
     Json event = is_provider ? json_object({{"link", id}}) : user_link_event(gateway, *link);
     gateway.outbox().webhook("link.ended", name, event.add("reason", reason));
@@ -337,7 +348,7 @@ void learn_endings(Gateway& gateway) {
 }
 
 Part links_part() {
-    return {.name = "links", .schema = {links_schema_1}, .add = add_links};
+    return {.name = "links", .schema = {links_schema_1, links_schema_2}, .add = add_links};
 }
 
 }  // namespace tanji::gateway

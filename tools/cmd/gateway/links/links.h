@@ -19,9 +19,12 @@ namespace tanji::gateway {
 // A draft of the file that the setting `rides.terms` names.
 std::string_view example_consent();
 
-// The value of the column `card`. REQUIRES: table::NameColumn has normalised the card.
-inline std::string card_digest(const Gateway& gateway, std::string_view card) {
-    return gateway.mac({"card", card});
+// The value of the column `card`. A meter and a card may have the same number. REQUIRES:
+// table::NameColumn has normalised it.
+inline std::string card_digest(
+    const Gateway& gateway, std::string_view card, bool is_meter = false
+) {
+    return gateway.mac({is_meter ? "meter" : "card", card});
 }
 
 // Ends the links of an account that the ledger does not know, or that is closed.

@@ -4,6 +4,7 @@
 #include "tools/cmd/gateway/links/consent.h"
 #include "tools/cmd/gateway/links/links.h"
 #include "tools/cmd/gateway/links/sides.h"
+#include "tools/cmd/gateway/ride_data/fact_page.h"
 #include "tools/cmd/gateway/ride_data/ride_rules.h"
 #include "tools/cmd/gateway/ride_data/ride_table.h"
 #include "tools/lib/base/files.h"
@@ -158,6 +159,7 @@ TimeS store_link(
         consent.first_day != ticket.text("first_day")) {
         throw link_refusal("terms_changed");
     }
+    lock_facts(db);
     db.lock("card " + card);
     db.lock("cards of " + consent.account);
     TimeS since = start_of_link(db, card, consent.first_day);
@@ -300,6 +302,7 @@ void forget_link(Gateway& gateway, const std::string& peer, const std::string& i
     if (!named) {
         return;
     }
+    lock_facts(db);
     // A link that renewed this one meanwhile has its rides.
     for (const Row& link : db.all(
              "UPDATE links SET erased = $3, since = CASE WHEN since > $3 THEN since ELSE $3 + 1 "
@@ -309,6 +312,7 @@ void forget_link(Gateway& gateway, const std::string& peer, const std::string& i
          )) {
         forget_rides(db, link.text("id"), at);
     }
+    purge_facts_of(gateway, named->text("account"));
 }
 
 void add_provider_links(Gateway& gateway) {

@@ -3,6 +3,7 @@
 #include "ledger/base/json_fields.h"
 #include "ledger/carbon/activities/batch_records.h"
 #include "ledger/carbon/methodology/catalogue.h"
+#include "tools/cmd/gateway/core/fields.h"
 #include "tools/lib/client/documents.h"
 
 #include <algorithm>
@@ -71,16 +72,16 @@ std::vector<ledger::FactorSet> accepted_factor_sets(
 // A version hides each older one that begins no earlier (version_at() in programme.h).
 EarningPeriods::EarningPeriods(tools::Remote& remote, const std::string& programme, TimeS since) {
     const std::string path = "/v1/programmes/" + tools::query_value(programme);
-    for (std::uint64_t n = number_of(remote.get_json(path), "version"); n > 1; --n) {
+    for (std::uint64_t n = number_of(remote.get_json(path), "version"); n > 0; --n) {
         const JsonValue version = remote.get_json(fmt::format("{}@{}", path, n));
-        const auto first_day = parse_date(text_of(version, "earns_from"));
-        if (!first_day) {
-            return;
-        }
+        const auto first_day = n > 1 ? parse_date(text_of(version, "earns_from")) : std::nullopt;
         const auto offset = static_cast<int>(number_of(version, "utc_offset_minutes"));
-        const TimeS start = start_of_day(day_from_civil(*first_day), offset);
-        if (starts_.empty() || start < starts_.back()) {
-            starts_.push_back(start);
+        const TimeS start = first_day ? start_of_day(day_from_civil(*first_day), offset) : 0;
+        if (periods_.empty() || start < periods_.back().start) {
+            const auto rate = [&](std::string_view name) {
+                return parse_amount(text_of(member_of(version, "rate"), name)).value_or(1);
+            };
+            periods_.push_back({start, rate("points"), rate("grams")});
         }
         if (start <= since) {
             return;
@@ -88,9 +89,18 @@ EarningPeriods::EarningPeriods(tools::Remote& remote, const std::string& program
     }
 }
 
+const EarningPeriods::Period* EarningPeriods::period_of(TimeS end) const {
+    const auto found = std::ranges::lower_bound(periods_, end, std::greater(), &Period::start);
+    return found == periods_.end() ? nullptr : &*found;
+}
+
 TimeS EarningPeriods::start_of(TimeS end) const {
-    const auto found = std::ranges::lower_bound(starts_, end, std::greater());
-    return found == starts_.end() ? 0 : *found;
+    return period_of(end) != nullptr ? period_of(end)->start : 0;
+}
+
+Int128 EarningPeriods::points_for(Amount grams, TimeS end) const {
+    const Period& period = period_of(end) != nullptr ? *period_of(end) : periods_.back();
+    return Int128{grams} * period.points / period.grams;
 }
 
 RideEvaluator::RideEvaluator(

@@ -37,10 +37,23 @@ public:
     // When the terms of a ride that ends then began. 0 for all before the oldest known change.
     TimeS start_of(TimeS end) const;
 
+    // What grams that ended then earn, before caps.
+    Int128 points_for(Amount grams, TimeS end) const;
+
     bool operator==(const EarningPeriods&) const = default;
 
 private:
-    std::vector<TimeS> starts_;  // descending
+    struct Period {
+        TimeS start = 0;
+        Amount points = 0;  // for so many grams
+        Amount grams = 1;
+
+        bool operator==(const Period&) const = default;
+    };
+
+    const Period* period_of(TimeS end) const;
+
+    std::vector<Period> periods_;  // the newest first
 };
 
 // Computes each ride with the first version that is valid on its days, and the first factor set

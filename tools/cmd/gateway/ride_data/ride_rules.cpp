@@ -6,6 +6,7 @@
 #include "tools/lib/client/documents.h"
 #include "tools/lib/rides/distance.h"
 #include "tools/lib/rides/names.h"
+#include "tools/lib/rides/plausibility.h"
 #include "tools/lib/rides/row_reader.h"
 #include "tools/lib/rides/table_map.h"
 #include "tools/lib/rides/zone.h"
@@ -20,7 +21,7 @@ namespace {
 constexpr TimeS ride_rules_life_s = 10;
 
 void load_ride_map(
-    Gateway& gateway, const RideSettings& settings, tools::Remote& remote, RideRules& rules
+    Gateway& gateway, const SceneSettings& settings, tools::Remote& remote, RideRules& rules
 ) {
     const std::string name = settings.map.filename().string();
     const tools::BuiltinMap* const builtin = tools::find_builtin_map(name);
@@ -44,8 +45,11 @@ void load_ride_map(
         name,
         read_map(rules.map_text, methodology, tools::MapRules::current, folder, slips, answers)
     );
-    if (methodology.by_interval || rules.map->meter || !rules.map->evidence.empty()) {
-        tools::fail("the gateway takes no meter readings or evidence files: use tanji import");
+    if (methodology.by_interval != rules.is_of_meters() || !rules.map->evidence.empty()) {
+        tools::fail(
+            "the gateway takes no evidence files, and intervals only from a map with [meter]: use "
+            "tanji import"
+        );
     }
     std::string region = settings.region.empty() ? about.region : settings.region;
     region = region.empty() && methodology.regions.size() == 1
@@ -97,10 +101,13 @@ void load_ride_keys(
     }
 }
 
-RideRulesPtr load_ride_rules(Gateway& gateway, const RideSettings& settings) {
+RideRulesPtr load_ride_rules(
+    Gateway& gateway, const SceneSettings& settings, const std::filesystem::path& event_keys
+) {
     tools::Remote remote(gateway.node().options());
     remote.retry_rate_limited();
     const auto rules = std::make_shared<RideRules>();
+    rules->scene = settings;
     rules->loaded_at = now();
     load_ride_map(gateway, settings, remote, *rules);
     const std::string& ref = rules->methodology.ref;
@@ -112,7 +119,7 @@ RideRulesPtr load_ride_rules(Gateway& gateway, const RideSettings& settings) {
     rules->import.ledger_rules = gateway.node().ledger().rules;
     rules->import.account_salt = "unused";  // the link names the account
     const ledger::Genesis genesis = load_genesis(remote);
-    load_ride_keys(settings.event_keys, event_keys_of(remote, genesis), *rules);
+    load_ride_keys(event_keys, event_keys_of(remote, genesis), *rules);
 
     ledger::BatchHeader& header = rules->header;
     header.provider = gateway.member();
@@ -160,17 +167,45 @@ std::optional<Message> RideRules::table_fault() const try {
     return error.message;
 }
 
-RideRulesPtr RideSetup::rules(Gateway& gateway) {
-    const std::scoped_lock lock(mutex_);
-    if (!rules_ || std::abs(now() - rules_->loaded_at) > ride_rules_life_s) {
-        rules_ = load_ride_rules(gateway, settings);
+void describe_by_map(facts::Fact& fact, const tools::TableMap& map) {
+    const bool has_both_times = (!map.start.empty() && !map.end.empty()) || !map.lasts.empty();
+    fact.is_gated = map.gates.has_value();
+    fact.is_timed_journey = has_both_times && tools::is_journey(map.kind);
+    fact.longest_s = fact.kind == facts::Fact::Kind::entry ? map.gates->longest_s : 0;
+    for (std::size_t i = 0; fact.kind == facts::Fact::Kind::meter_day && i < map.inputs.size();
+         ++i) {
+        const auto* const mean = std::get_if<tools::MeanOfDaysBefore>(&map.inputs[i]);
+        fact.mean_days.push_back(static_cast<std::uint16_t>(mean != nullptr ? mean->days : 0));
     }
-    return rules_;
+}
+
+const SceneSettings* RideSettings::find_scene(std::string_view name) const {
+    const auto found = std::ranges::find(scenes, name, &SceneSettings::name);
+    return found != scenes.end() ? &*found : nullptr;
+}
+
+RideRulesPtr RideSetup::rules(Gateway& gateway, const std::string& scene) {
+    const std::scoped_lock lock(mutex_);
+    RideRulesPtr& held = rules_[scene];
+    if (!held || std::abs(now() - held->loaded_at) > ride_rules_life_s) {
+        const SceneSettings& of_scene = *settings.find_scene(settings.name_of(scene));
+        held = load_ride_rules(gateway, of_scene, settings.event_keys);
+    }
+    return held;
+}
+
+std::vector<RideRulesPtr> RideSetup::all_rules(Gateway& gateway) {
+    std::vector<RideRulesPtr> all;
+    all.reserve(settings.scenes.size());
+    for (const SceneSettings& scene : settings.scenes) {
+        all.push_back(rules(gateway, scene.key));
+    }
+    return all;
 }
 
 void RideSetup::invalidate() {
     const std::scoped_lock lock(mutex_);
-    rules_.reset();
+    rules_.clear();
 }
 
 std::string withdrawal_mark(const std::string& methodology) {

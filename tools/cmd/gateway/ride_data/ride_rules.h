@@ -7,10 +7,12 @@
 
 #include "tools/cmd/gateway/core/gateway.h"
 #include "tools/cmd/gateway/ride_data/ride_documents.h"
+#include "tools/lib/facts/fact.h"
 #include "tools/lib/rides/record_maker.h"
 #include "tools/lib/rides/table_map.h"
 
 #include <filesystem>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -20,10 +22,11 @@
 
 namespace tanji::gateway {
 
-struct RideSettings {
+// One kind of activity: `[rides]` itself, or a `[[rides.scene]]`.
+struct SceneSettings {
+    std::string name;
+    std::string key;  // in the database: empty for the first scene, otherwise its name
     std::filesystem::path map;
-    std::filesystem::path event_keys;
-    std::filesystem::path inbox;  // empty: there is none
     std::string programme;
     // These override the map, unless they are empty.
     std::string methodology;
@@ -31,11 +34,27 @@ struct RideSettings {
     std::string operator_name;
     std::string factors;
     std::string quality;
-    TimeS inbox_quiet_s = 0;
-    Amount daily_grams = 0;  // of one person; riders above it get batches of their own
 };
 
+struct RideSettings {
+    std::vector<SceneSettings> scenes;  // not empty
+    std::filesystem::path event_keys;
+    std::filesystem::path inbox;  // empty: there is none
+    TimeS inbox_quiet_s = 0;
+    Amount daily_grams = 0;  // of one person; riders above it get batches of their own
+    bool is_strict = false;  // it refuses what release 0.3.0 took
+
+    // Null if no scene has this name.
+    const SceneSettings* find_scene(std::string_view name) const;
+    // The name of the scene with this key, which may be gone from the settings.
+    const std::string& name_of(const std::string& key) const {
+        return key.empty() ? scenes.front().name : key;
+    }
+};
+
+// Of one scene.
 struct RideRules {
+    SceneSettings scene;
     ledger::Methodology methodology;  // the version for which the map was read
     // What rides may use, in the order of preference.
     std::vector<ledger::Methodology> versions;
@@ -48,6 +67,7 @@ struct RideRules {
     std::int64_t correction_days = 0;
     TimeS loaded_at = 0;
 
+    bool is_of_meters() const { return map->meter.has_value(); }
     // Null if the ledger or the folder lacks the key for this ride.
     const std::string* event_key(TimeS start, TimeS end) const;
     // For how many more days the ledger accepts the ride; 0 on the last one.
@@ -59,19 +79,24 @@ struct RideRules {
 };
 using RideRulesPtr = std::shared_ptr<const RideRules>;
 
+// Sets what the map says about all facts of this kind.
+void describe_by_map(facts::Fact& fact, const tools::TableMap& map);
+
 // The state of this part in a gateway.
 class RideSetup {
 public:
     RideSettings settings;
 
-    // Throws a Failure if a file is wrong or no node answers. REQUIRES: outside a transaction.
-    RideRulesPtr rules(Gateway& gateway);
-    // The next call of rules() loads them again.
+    // Both throw a Failure if a file is wrong or no node answers. REQUIRES: outside a transaction,
+    // and a scene has this key.
+    RideRulesPtr rules(Gateway& gateway, const std::string& scene = {});
+    std::vector<RideRulesPtr> all_rules(Gateway& gateway);
+    // The next calls load them again.
     void invalidate();
 
 private:
     std::mutex mutex_;
-    RideRulesPtr rules_;
+    std::map<std::string, RideRulesPtr> rules_;  // by key
 };
 
 // Before rules 5, nodes do not list withdrawals. This mark records that the ledger has refused a

@@ -30,7 +30,9 @@ std::vector<std::string_view> ride_schema() {
     // `ride_batches` has the batches and revocations of this database, and adopted batches.
     // `charged` is what `counted` uses of the methodology's caps, as of the batch's `leaves`.
     // `capped` is NULL unless a cap withheld some. For it and `cap_checks`, see
-    // rides/capped_rides.h.
+    // rides/capped_rides.h. `scene` is NULL for the first one. For `basis`, `derived` and the last
+    // step's tables, see fact_page.h and rides/deliveries.h. Only release 0.3.0 writes
+    // `gate_entries` and `ride_files`.
     return {
         R"(
 CREATE TABLE rides (tag TEXT PRIMARY KEY, link TEXT, ended BIGINT NOT NULL, number TEXT,
@@ -52,7 +54,32 @@ CREATE INDEX ride_batches_by_state ON ride_batches (state, sent_at))",
 ALTER TABLE rides ADD COLUMN charged BIGINT NOT NULL DEFAULT 0;
 ALTER TABLE rides ADD COLUMN capped BIGINT;
 CREATE TABLE cap_checks (account TEXT PRIMARY KEY);
-ALTER TABLE ride_batches ADD COLUMN leaves BIGINT NOT NULL DEFAULT 0)"
+ALTER TABLE ride_batches ADD COLUMN leaves BIGINT NOT NULL DEFAULT 0)",
+        R"(
+ALTER TABLE rides ADD COLUMN scene TEXT;
+ALTER TABLE rides ADD COLUMN basis BIGINT;
+ALTER TABLE rides ADD COLUMN derived BIGINT;
+CREATE INDEX rides_inheritable ON rides (link, ended) WHERE derived IS NULL AND link IS NOT NULL;
+CREATE TABLE fact_days (day BIGINT, account BLOB, attention BIGINT NOT NULL, facts BLOB NOT NULL,
+    PRIMARY KEY (day, account)) WITHOUT ROWID;
+CREATE INDEX fact_days_by_attention ON fact_days (attention, day, account) WHERE attention > 0;
+CREATE TABLE fact_days_due (day BIGINT, account BLOB, PRIMARY KEY (day, account)) WITHOUT ROWID;
+CREATE TABLE deliveries (id BIGINT PRIMARY KEY, scene TEXT NOT NULL, name TEXT NOT NULL,
+    name_key TEXT NOT NULL, fingerprint TEXT NOT NULL, map TEXT NOT NULL, arrived BIGINT NOT NULL,
+    as_of BIGINT NOT NULL, is_dated BIGINT NOT NULL, state TEXT NOT NULL, reason TEXT,
+    replaces BIGINT, row_count BIGINT NOT NULL DEFAULT 0, first_day BIGINT, last_day BIGINT,
+    decided_by TEXT, decided BIGINT);
+CREATE INDEX deliveries_by_fingerprint ON deliveries (fingerprint);
+CREATE INDEX deliveries_by_name ON deliveries (name_key, id);
+CREATE INDEX deliveries_by_state ON deliveries (state, arrived);
+CREATE TABLE delivery_days (delivery BIGINT, day BIGINT, account BLOB,
+    PRIMARY KEY (delivery, day, account)) WITHOUT ROWID;
+CREATE TABLE delivery_counts (delivery BIGINT, is_fact BIGINT, outcome TEXT, n BIGINT NOT NULL,
+    PRIMARY KEY (delivery, is_fact, outcome));
+CREATE TABLE delivery_lines (delivery BIGINT, line BIGINT, outcome TEXT NOT NULL, reason TEXT,
+    PRIMARY KEY (delivery, line));
+CREATE TABLE aliases (name TEXT PRIMARY KEY, station TEXT NOT NULL, author TEXT NOT NULL,
+    added BIGINT NOT NULL))"
     };
 }
 
@@ -137,6 +164,10 @@ std::vector<Row> rides_of_account(Database& db, const std::string& account) {
     return rides;
 }
 
+std::string ride_key(const Tag& tag, bool is_interval, TimeS start) {
+    return is_interval ? fmt::format("{}{:010x}", tag.hex(), start) : tag.hex();
+}
+
 std::string ride_values(const ledger::Record& record) {
     return fmt::format(
         "{} {} {} {} {} {} {}",
@@ -162,7 +193,8 @@ ledger::Record ride_record(const std::string& tag, const std::string& values) {
     std::vector<std::string_view> fields = split(values, ' ');
     fields.resize(7);
     ledger::Record record;
-    record.tag = Tag::from_hex(tag).value_or(Tag{});
+    record.tag = Tag::from_hex(tag.substr(0, 2 * Tag::length)).value_or(Tag{});
+    record.source = tag.size() > 2 * Tag::length ? ledger::Source::interval : ledger::Source::event;
     record.account = UserId::from_hex(fields[0]).value_or(UserId{});
     record.start = number(fields[1]);
     record.end = number(fields[2]);

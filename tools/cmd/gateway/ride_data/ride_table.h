@@ -1,5 +1,5 @@
 // The table `rides`, which has one row per deduplication tag. `wanted` is what the company says
-// now, `sent` what waits for a verdict, and `counted` what the ledger has issued. The intake writes
+// now, `sent` what waits for a verdict, and `counted` what the ledger has issued. A FactPage writes
 // only `wanted`, and the daily run reconciles the ledger with it. All updates are conditional, so
 // requests, jobs and peer messages may run at once. No column has a card.
 //
@@ -62,6 +62,8 @@ std::string recheck_caps_sql(std::string_view column, std::string_view source);
 // link has ended.
 std::vector<Row> rides_of_account(Database& db, const std::string& account);
 
+// The column `tag` of a record's row. All days of a meter have one tag, so their start follows it.
+std::string ride_key(const Tag& tag, bool is_interval, TimeS start);
 // A record as the columns `wanted`, `sent` and `counted` have it. It begins with the account.
 std::string ride_values(const ledger::Record& record);
 ledger::Record ride_record(const std::string& tag, const std::string& values);

@@ -1,8 +1,6 @@
 #include "tools/cmd/gateway/rides/inbox.h"
 
-#include "ledger/base/crypto.h"
-#include "tools/cmd/gateway/links/links.h"
-#include "tools/cmd/gateway/rides/intake.h"
+#include "tools/cmd/gateway/rides/file_delivery.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/rides/mapped_rows.h"
 #include "tools/lib/rides/record_maker.h"
@@ -45,40 +43,11 @@ bool has_writer(const std::filesystem::path& file) {
     return is_open;
 }
 
-// YYYYMMDD, or YYYYMMDDhhmmss.
-bool is_date_stamp(std::string_view digits) {
-    return (digits.size() == 8 || digits.size() == 14) && digits.starts_with("20") &&
-           digits.substr(4, 2) <= "12" && digits.substr(6, 2) <= "31";
-}
-
-// Quoted and escaped. More than four digits in a row could be a card.
-std::string shown_file_name(const std::filesystem::path& file) {
-    std::string name = file.filename().string();
-    for (std::size_t at = 0, size = 0; at < name.size(); at += size + 1) {
-        size = std::min(name.find_first_not_of("0123456789", at), name.size()) - at;
-        if (size > 4 && !is_date_stamp(name.substr(at, size))) {
-            name.replace(at, size, size, '*');
-        }
-    }
-    return fmt::format("{:?}", name);
-}
-
-struct InboxBytes {
-    std::string digest;
-    bool ends_line = false;
-};
-
-InboxBytes scan_inbox_file(const std::filesystem::path& file) {
+bool ends_with_line(const std::filesystem::path& file) {
     std::ifstream in(file, std::ios::binary);
-    std::string block(1UZ << 16U, '\0');
-    Sha256 hash;
     char last = '\n';
-    while (in.read(block.data(), std::ssize(block)).gcount() > 0) {
-        const std::string_view part(block.data(), static_cast<std::size_t>(in.gcount()));
-        hash.update(part);
-        last = part.back();
-    }
-    return {hash.finish().hex(), last == '\n' || last == '\r' || last == '\0'};  // UTF-16
+    in.seekg(-1, std::ios::end).get(last);
+    return last == '\n' || last == '\r' || last == '\0';  // UTF-16
 }
 
 // Many programs write no final newline, so only a change of habit suggests a cut.
@@ -92,88 +61,6 @@ bool seems_cut_off(Gateway& gateway, const std::filesystem::path& file, bool end
     gateway.mark(mark, ends_line ? "yes" : "no");
     return did_before && !ends_line;
 }
-
-// The rows of a file that should have been rides.
-class RowFaults {
-public:
-    // False for what every file has: single tickets, lone gate rows, trips that went nowhere,
-    // and faulty gate rows of unlinked cards.
-    bool add(const tools::RejectedRow& row) {
-        constexpr std::array<std::string_view, 5> usual{
-            "placeholder", "entry_missing", "exit_missing", "same_station", "too_short"
-        };
-        if (std::ranges::count(usual, row.reason) > 0) {
-            return false;
-        }
-        if (row.is_unlinked) {
-            ++unlinked_;
-            return false;
-        }
-        ++count_;
-        ++reasons_.try_emplace(row.reason, row.line, 0).first->second.second;
-        return true;
-    }
-
-    std::uint64_t count() const { return count_; }
-    // Once a ride is lost, the unlinked cards help to tell whether the whole file is at fault.
-    bool are_most_of(std::uint64_t rows) const {
-        return count_ > 0 && 2 * (count_ + unlinked_) > rows;
-    }
-    Message text() const {
-        Message all = tr("{} rows gave no ride", count_);
-        for (const auto& [reason, rows] : reasons_) {
-            all += tr("; {} × {}, first in line {}", rows.second, reason, rows.first);
-        }
-        return all;
-    }
-
-private:
-    std::uint64_t count_ = 0;
-    std::uint64_t unlinked_ = 0;
-    std::map<std::string, std::pair<std::uint64_t, std::uint64_t>> reasons_;  // line and count
-};
-
-// Only of linked cards. A used entry stays, because the file with its exit may be read again.
-class StoredEntries final : public tools::OpenEntries {
-public:
-    explicit StoredEntries(Gateway& gateway) : gateway_(gateway) {}
-
-    bool is_linked(const std::string& card) override {
-        constexpr std::string_view sql = "SELECT id FROM links WHERE card = $1 AND ended IS NULL";
-        return gateway_.db().one(sql, {card_digest(gateway_, card)}).has_value();
-    }
-
-    void keep(const std::string& card, const Entry& entry) override {
-        const auto link = gateway_.db().one(
-            "SELECT id FROM links WHERE card = $1 AND ended IS NULL AND since <= $2",
-            {card_digest(gateway_, card), entry.time}
-        );
-        if (link) {
-            gateway_.db().run(
-                "INSERT INTO gate_entries VALUES ($1, $2, $3, $4) ON CONFLICT (link, entered)"
-                " DO UPDATE SET station = excluded.station, read_at = excluded.read_at",
-                {link->text("id"), entry.time, to_hex(entry.station), now()}
-            );
-        }
-    }
-
-    std::optional<Entry> last_before(const std::string& card, TimeS time) override {
-        const auto row = gateway_.db().one(
-            "SELECT entered, station FROM links JOIN gate_entries ON link = id WHERE card = $1"
-            " AND ended IS NULL AND entered < $2 ORDER BY entered DESC LIMIT 1",
-            {card_digest(gateway_, card), time}
-        );
-        if (!row) {
-            return std::nullopt;
-        }
-        return Entry{
-            .time = row->integer("entered"), .station = from_hex(row->text("station")).value_or("")
-        };
-    }
-
-private:
-    Gateway& gateway_;
-};
 
 }  // namespace
 
@@ -230,75 +117,21 @@ void RideInbox::read_files() {
 bool RideInbox::read_file(
     const std::filesystem::path& file, Watched& watched, const RideRulesPtr& rules
 ) {
-    RowFaults faults;
-    std::uint64_t rows = 0;
-    std::int64_t rejected_rows = 0;
-    std::int64_t skipped_rows = 0;
-    Message cause;
-    auto ignored = tools::IgnoredStatus::none;
-    const InboxBytes bytes = scan_inbox_file(file);
-    // With another map or other settings, the same bytes are other rides.
-    const std::string digest = gateway_.mac(
-        {"ride file",
-         bytes.digest,
-         sha256(rules->map_text).hex(),
-         rules->import.region,
-         setup_.settings.quality}
+    const FileResult result = deliver_file(
+        gateway_,
+        rules,
+        {.path = file.string(),
+         .name = file.filename().string(),
+         .is_complete = [&] { return version_of(file) == watched.version; }}
     );
-    const bool is_repeated =
-        gateway_.db().one("SELECT read_at FROM ride_files WHERE digest = $1", {digest}).has_value();
-    const auto from = is_repeated ? RideIntake::From::repeated_file : RideIntake::From::file;
-    RideIntake intake(gateway_, rules, from, [&](auto, auto, const auto* why) {
-        if (why != nullptr) {
-            faults.add(*why);
-        }
-    });
-    // Only the readers are redacted, not the intake's alarms.
-    const auto redacted = [&](const auto& work) {
-        const RedactedValues redaction(rules->map_text);
-        return work();
-    };
-    StoredEntries entries(gateway_);
-    try {
-        const auto reader = redacted([&] {
-            return tools::read_mapped(file.string(), rules->map, {.cancellations = true}, &entries);
-        });
-        if (!reader) {
-            throw table::ReadError(reader.error());
-        }
-        ignored = (*reader)->ignored_status();
-        if (ignored == tools::IgnoredStatus::cancellations) {
-            throw table::ReadError(tr(
-                "its status column marks rows as cancelled or refunded, but the map ignores that "
-                "column: name it under `only` or `except`"
-            ));
-        }
-        tools::RegionGrids grids(rules->import);
-        for (tools::ReadRow row; redacted([&] { return (*reader)->next(row); }); ++rows) {
-            grids.settle(row);
-            if (const auto* const rejected = std::get_if<tools::RejectedRow>(&row)) {
-                ++(faults.add(*rejected) ? rejected_rows : skipped_rows);
-            } else {
-                intake.add(std::get<tools::SourceRow>(std::exchange(row, {})));
-            }
-            if (gateway_.is_stopping()) {
-                return false;
-            }
-        }
-    } catch (const table::ReadError& error) {
-        cause = rules->table_fault().value_or(error.message);  // the reader's is redacted
+    if (result.fate == FileResult::Fate::unfinished || version_of(file) != watched.version) {
+        return !gateway_.is_stopping();
     }
-    intake.finish();
-    if (version_of(file) != watched.version) {
-        return true;  // its writer had only paused; it is read again
-    }
-    const std::string name = shown_file_name(file);
+    const std::string name = shown_file_name(file.filename());
     const std::string subject = fmt::format("{} {}", file.string(), watched.since);
-    const bool is_unreadable = !cause.empty() || faults.are_most_of(rows);
+    const bool is_unreadable = result.fate == FileResult::Fate::unreadable;
     gateway_.db().transaction([&] {
         gateway_.count(is_unreadable ? "ride_files_unreadable" : "ride_files");
-        gateway_.count("rides_invalid", rejected_rows);
-        gateway_.count("ride_rows_skipped", skipped_rows);
         if (is_unreadable) {
             gateway_.alarm(
                 "file_unreadable",
@@ -306,36 +139,19 @@ bool RideInbox::read_file(
                 tr("{} is in the inbox's folder unreadable for a week: {}. `tanji import "
                    "--dry-run` shows the values",
                    name,
-                   cause.empty() ? faults.text() : cause)
+                   result.cause)
             );
-            return;
+        } else if (seems_cut_off(gateway_, file, ends_with_line(file))) {
+            gateway_.alarm(
+                "file_cut_off",
+                subject,
+                with_subject(
+                    name,
+                    tr("unlike the previous file, it has no final newline. If it was cut off, "
+                       "deliver it again")
+                )
+            );
         }
-        gateway_.db().run(
-            "INSERT INTO ride_files VALUES ($1, $2) ON CONFLICT DO NOTHING", {digest, now()}
-        );
-        const auto alarm_if = [&](bool is_raised, std::string_view kind, const Message& text) {
-            if (is_raised) {
-                gateway_.alarm(kind, subject, with_subject(name, text));
-            }
-        };
-        alarm_if(faults.count() > 0, "rows_invalid", faults.text());
-        alarm_if(
-            ignored == tools::IgnoredStatus::several_values,
-            "status_ignored",
-            tr("its status column has several values, and all rows were taken: name those that "
-               "count under `only` in the map")
-        );
-        alarm_if(
-            is_repeated && rows > 0,
-            "file_repeated",
-            tr("it was read before, so it changed no known ride")
-        );
-        alarm_if(
-            seems_cut_off(gateway_, file, bytes.ends_line),
-            "file_cut_off",
-            tr("unlike the previous file, it has no final newline. If it was cut off, deliver "
-               "it again")
-        );
     });
     watched.is_read = true;
     std::error_code error;
@@ -390,7 +206,7 @@ void RideInbox::delete_abandoned_uploads() const {
         const std::string version = fmt::format("{} {}", time.time_since_epoch().count(), size);
         const std::string key = gateway_.mac({"upload", file.filename().string(), version});
         const TimeS since = std::min(seen.try_emplace(key, now()).first->second, now());
-        const std::string name = shown_file_name(file);
+        const std::string name = shown_file_name(file.filename());
         if (now() - since >= aside_s && std::filesystem::remove(file, error)) {
             gateway_.alarm(
                 "file_abandoned",
@@ -411,7 +227,6 @@ void RideInbox::delete_abandoned_uploads() const {
 }
 
 void RideInbox::delete_old_files() const {
-    gateway_.db().run("DELETE FROM gate_entries WHERE read_at <= $1", {now() - aside_s});
     const std::filesystem::path folder = setup_.settings.inbox / aside_folder;
     for (const std::string& name : tools::file_names(folder)) {
         if (parse_amount(name.substr(0, name.find('-'))).value_or(now()) + aside_s <= now()) {

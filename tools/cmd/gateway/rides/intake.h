@@ -1,91 +1,94 @@
-// Takes the rides of a request or a file, and stores those that a live link covers. Of the others
-// it keeps nothing but a count. Reporting a ride again changes nothing, so a request may be retried
-// and a file read twice. Rides are looked up and written in pages, each in one transaction. For a
-// large file, a Bloom filter of fixed size discards most unlinked rides without a query.
+// Turns the rows of a request or a file into facts, if a link covers them. Of other rows it keeps
+// nothing, except that a known ride has moved to an unlinked card, was cancelled or was lowered.
+// Stating a fact again adds only a statement, so a request may be retried and a file read twice.
+// Links are read again under the page's lock, so no row outlives the end of its link.
 
 #pragma once
 
-#include "tools/cmd/gateway/ride_data/ride_rules.h"
-#include "tools/lib/rides/record_maker.h"
+#include "tools/cmd/gateway/ride_data/fact_page.h"
+#include "tools/cmd/gateway/rides/deliveries.h"
+#include "tools/lib/rides/stated_rows.h"
 
 #include <cstdint>
 #include <functional>
-#include <map>
-#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace tanji::gateway {
 
+// A row on its way into a page.
+struct OfferedRow {
+    facts::Fact fact;  // without a link. Its account is zero unless a link may cover it
+    std::string card;
+    std::string digest;  // of the card
+    facts::Statement statement;
+
+    // What became of it: `not_linked`, `repeated`, `too_late`, `erased`, `conflict` or
+    // `unreadable`. Empty if it states `stored`.
+    std::string_view outcome = {};
+    tools::RejectedRow why = {};  // if it is unreadable
+    facts::Fact* stored = nullptr;
+};
+
+// The tag is empty without the event key. `map` is the scene's, or its `otherwise`.
+facts::Fact fact_of_row(
+    tools::StatedRow stated, const RideRules& rules, const tools::TableMap& map
+);
+
+// The links that these card digests have or had.
+std::multimap<std::string, CardLink> links_of_cards(
+    Database& db, std::span<const std::string> digests
+);
+// The account whose link had the card when the fact ended. Zero if there is none.
+UserId account_for(
+    const std::multimap<std::string, CardLink>& links,
+    const std::string& digest,
+    const facts::Fact& fact
+);
+
 class RideIntake {
 public:
-    // A request's rides apply in their order. In a file, the first row with a number counts, as in
-    // `tanji import`, and no row of the same file cancels it. A file that was read before may add
-    // rides, such as those of a newer link, but changes none.
-    enum class From : std::uint8_t { request, file, repeated_file };
-    // Gets the result of each ride, in any order. `why` is null unless it is `invalid`.
-    using Report = std::function<
-        void(std::uint64_t line, std::string_view result, const tools::RejectedRow* why)>;
+    // Why a covered row cannot become a fact, or nothing.
+    using Check = std::function<std::optional<tools::RejectedRow>(const facts::Fact&)>;
 
-    RideIntake(Gateway& gateway, RideRulesPtr rules, From from, Report report);
+    // With `is_repeated`, the delivery may state these rows already.
+    RideIntake(
+        Gateway& gateway, FactPage& page, RideValuer& valuer, bool is_repeated, Check check = {}
+    );
 
-    // A cancelled ride stays so unless the row `reinstates` it. Like finish(), throws 503
-    // `event_key_missing` if a linked ride has no key; earlier pages stay stored.
-    void add(tools::SourceRow row, bool reinstates = false);
-    void finish();
+    // Loads all that these rows need, in a few queries.
+    void load(std::span<const OfferedRow> rows);
+    // Sets the outcomes. Throws 503 `event_key_missing` if a covered row has no key. REQUIRES:
+    // load() has seen these rows.
+    void store(std::span<OfferedRow> rows);
 
 private:
-    struct Reported {
-        tools::SourceRow row;
-        bool reinstates = false;
-        std::string card;  // its digest
-        std::string tag;   // empty without the event key
-    };
-    struct Stored {
-        std::string link;
-        std::string card;
-        std::string wanted;
-        std::string state = {};
-        bool is_cancelled = false;
-        bool is_dropped = false;  // neither on the ledger nor due, so it can only be sent anew
-    };
-
-    std::string tag_of(const tools::SourceRow& row) const;
-    bool may_matter(const Reported& ride);
-    bool load_tags(Day day);
-    void store_page();
-    void load_times(const std::map<std::string, Row>& links);
-    bool has_twin(const Reported& ride, const Row& link) const;
-    bool lowers(const Reported& ride, const Stored& stored);
-    std::string_view refuse(const Reported& ride, const char* reason, const Message& detail);
-    std::string_view decide(const Reported& ride, const Row* link);
-    std::string_view want(const Reported& ride, const Row& link, const Stored* stored);
-    void write(const Reported& ride, Stored stored, Amount micrograms);
-    void settle(std::uint64_t line, std::string_view result);
+    const CardLink* link_of(const OfferedRow& row) const;
+    void store_covered(OfferedRow& row);
+    // False if the row has to be tried out, because it may lower a known ride.
+    bool store_uncovered(OfferedRow& row, const CardLink* link);
+    void take_back(OfferedRow& row, facts::Fact::Kind kind, const std::string& tag);
+    void state(OfferedRow& row, facts::Fact& fact) const;
 
     Gateway& gateway_;
-    RideRulesPtr rules_;
-    tools::ImportRules import_;
-    RideEvaluator maker_;
-    From from_;
-    Report report_;
-
-    std::uint64_t rows_ = 0;
-    std::size_t written_ = 0;
-    std::vector<bool> filter_;  // of live links' cards, and the stored tags of `days_`
-    std::map<Day, bool> days_;  // whether the day has stored rides
-    tools::SeenTags seen_;      // in this file
-    std::vector<Reported> page_;
-    std::vector<Reported> removals_;  // of a file; they wait for its end, as do twins
-    bool is_removing_ = false;
-    std::map<std::string, Stored> stored_;     // of this page, by tag
-    std::map<std::string, SqlValues> writes_;  // sorted by tag, which avoids deadlocks
-    // Tags by link, end and start.
-    std::map<std::tuple<std::string, TimeS, TimeS>, std::string> times_;
-    std::map<std::string_view, Message> alarms_;  // of this page, by kind
-    std::optional<tools::RejectedRow> rejected_;
-    std::map<std::string_view, std::int64_t> counts_;
+    FactPage& page_;
+    RideValuer& valuer_;
+    bool is_repeated_;
+    Check check_;
+    TimeS latest_end_;
 };
+
+// Adds the rows that became no fact to `refused`, and raises `card_damaged`.
+void finish_rows(
+    Gateway& gateway,
+    std::span<const OfferedRow> rows,
+    RefusedRows& refused,
+    const std::string& alarm_subject
+);
+
+// Raises the alarm for the 503 of RideIntake::store(), whose transaction was rolled back.
+void raise_if_key_missing(Gateway& gateway, const Problem& problem);
 
 }  // namespace tanji::gateway

@@ -1,13 +1,16 @@
-// The provider's part: its settings, its two routes and its jobs. Rides enter through intake.h,
-// from a request or from the inbox, and daily_run.h takes them to the ledger. The deadline of an
-// event key and a day without rides are alarms, because nothing else would fail in time.
+// The provider's part: its settings, routes and jobs. Requests and files become facts (intake.h),
+// derivation.h computes rides from them, and daily_run.h takes those to the ledger. The deadline of
+// an event key and a day without rides are alarms, because nothing else would fail in time.
 
 #include "ledger/base/rules.h"
 #include "tools/cmd/gateway/links/links.h"
 #include "tools/cmd/gateway/ride_data/ride_table.h"
 #include "tools/cmd/gateway/rides/daily_run.h"
+#include "tools/cmd/gateway/rides/delivery_routes.h"
+#include "tools/cmd/gateway/rides/derivation.h"
+#include "tools/cmd/gateway/rides/file_delivery.h"
 #include "tools/cmd/gateway/rides/inbox.h"
-#include "tools/cmd/gateway/rides/intake.h"
+#include "tools/cmd/gateway/rides/ride_requests.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/rides/record_maker.h"
 #include "tools/lib/rides/table_map.h"
@@ -20,7 +23,6 @@
 namespace tanji::gateway {
 namespace {
 
-constexpr std::size_t request_rides_max = 1'000;
 constexpr TimeS verdict_poll_s = 300;
 
 constexpr std::string_view rides_example = R"([rides]
@@ -28,6 +30,7 @@ map = "rides.toml"          # what the columns of your files mean
 programme = "green-points"
 event_keys = "event-keys"   # a folder with the ledger's event keys
 terms = "consent.txt"
+strict = true               # holds suspect files, and refuses impossible rides
 inbox = "inbox"             # under systemd, other users can only reach /var/spool/tanji-gateway
 )";
 
@@ -63,96 +66,6 @@ Part::Files first_ride_files(const JsonValue* section) {
     }
     files.emplace_back("event-keys/README", event_keys_note);
     return files;
-}
-
-// As the importer normalises a cell, so that a request and a file name the same card and event.
-std::string read_ride_name(FieldReader& in, std::string_view field) {
-    const std::string name = table::NameColumn().read(in.text(field, 200)).value_or("");
-    if (name.empty()) {
-        in.error(field, tr("is empty or damaged"));
-    }
-    return name;
-}
-
-TimeS read_ride_time(FieldReader& in, std::string_view field) {
-    const std::string text = in.text(field, 40);
-    const bool has_date = parse_date(text.substr(0, 10)).has_value();
-    const TimeS time =
-        has_date ? table::TimeColumn().read(text).value_or(table::Moment{}).instant.value_or(0) : 0;
-    if (time <= 0) {
-        in.error(field, tr("is not a time with an offset, such as 2027-06-01T08:30:00+08:00"));
-    }
-    return time;
-}
-
-tools::SourceRow read_ride(FieldReader& in, const RideRules& rules) {
-    const ledger::Methodology& methodology = rules.methodology;
-    tools::SourceRow row;
-    row.is_cancelled = in.boolean("cancelled", false);
-    row.subject = read_ride_name(in, "card");
-    row.start = read_ride_time(in, "start");
-    row.end = read_ride_time(in, "end");
-    row.region = in.text_or("region", "");
-    const bool names_operator = in.has("operator") || !rules.map->operator_columns.empty();
-    row.event = tools::event_text(
-        methodology.kind,
-        {names_operator ? read_ride_name(in, "operator") : rules.map->operator_name,
-         read_ride_name(in, "number"),
-         row.start,
-         row.end,
-         methodology.utc_offset_minutes}
-    );
-    for (const ledger::Input& input : methodology.inputs) {
-        const bool is_read = !row.is_cancelled || in.has(input.name);
-        row.inputs.push_back(is_read ? in.integer(input.name, 0, FieldReader::integer_max) : 0);
-    }
-    for (const ledger::Key& key : methodology.keys) {
-        const std::string word =
-            in.word(key.name, key.values, row.is_cancelled ? key.values[0] : "");
-        const auto index = std::ranges::find(key.values, word) - key.values.begin();
-        row.keys.push_back(static_cast<std::uint16_t>(index));
-    }
-    return row;
-}
-
-Json take_rides(Gateway& gateway, Call& call) {
-    const RideRulesPtr rules = gateway.state<RideSetup>().rules(gateway);
-    FieldReader body = call.fields();
-    std::vector<std::pair<tools::SourceRow, bool>> rides;
-    const std::size_t count = list_of(call.body, "rides").size();
-    if (count == 0 || count > request_rides_max) {
-        body.value("rides");
-        body.error("rides", tr("must be a list of 1 to {} rides", request_rides_max));
-        body.finish();
-    }
-    for (FieldReader& in : body.objects("rides")) {
-        rides.emplace_back(read_ride(in, *rules), in.has("cancelled"));
-        rides.back().first.line = rides.size() - 1;
-    }
-    body.finish();
-    std::vector<std::string_view> results(rides.size());
-    std::vector<Json> errors;
-    RideIntake intake(
-        gateway,
-        rules,
-        RideIntake::From::request,
-        [&](std::uint64_t line, std::string_view result, const tools::RejectedRow* why) {
-            results[line] = result;
-            if (why != nullptr) {
-                errors.push_back(json_object({
-                    {"pointer", fmt::format("/rides/{}", line)},
-                    {"code", why->reason},
-                    {"detail", why->detail.english},
-                    {"detail_zh", why->detail.in("zh")},
-                }));
-            }
-        }
-    );
-    for (auto& [row, names_cancelled] : rides) {
-        intake.add(std::move(row), names_cancelled);
-    }
-    intake.finish();
-    return json_object({{"results", results}, {"errors", errors}});
 }
 
 Json show_ride_rows(Gateway& gateway, const Call& call) {
@@ -204,34 +117,76 @@ void check_ride_supply(Gateway& gateway) {
     }
 }
 
-void add_rides(Gateway& gateway, FieldReader& in) {
-    RideSetup& setup = gateway.state<RideSetup>();
-    setup.settings = {
+SceneSettings read_scene(Gateway& gateway, FieldReader& in, const SceneSettings* first) {
+    const std::string name =
+        first != nullptr ? in.text("name", 32) : in.text_or("name", "rides", 32);
+    if (!is_slug(name)) {
+        in.error("name", tr("must have only small letters, digits and hyphens"));
+    }
+    const SceneSettings usual = first != nullptr ? *first : SceneSettings();
+    return {
+        .name = name,
+        .key = first != nullptr ? name : "",
         .map = gateway.path(in, "map"),
-        .event_keys = gateway.path(in, "event_keys"),
-        .inbox = in.has("inbox") ? gateway.path(in, "inbox") : "",
-        .programme = in.text("programme"),
+        .programme =
+            first != nullptr ? in.text_or("programme", usual.programme) : in.text("programme"),
         .methodology = in.text_or("methodology", ""),
-        .region = in.text_or("region", ""),
+        .region = in.text_or("region", usual.region),
         .operator_name = in.text_or("operator", ""),
         .factors = in.text_or("factors", ""),
         .quality = in.text_or("quality", "", 1),
+    };
+}
+
+RideSettings read_ride_settings(Gateway& gateway, FieldReader& in) {
+    RideSettings settings{
+        .scenes = {read_scene(gateway, in, nullptr)},
+        .event_keys = gateway.path(in, "event_keys"),
+        .inbox = in.has("inbox") ? gateway.path(in, "inbox") : "",
         .inbox_quiet_s = in.integer("inbox_quiet_s", 0, tools::day_s, 60),
         .daily_grams = in.integer("grams_a_person_and_day", 1, 1'000'000'000, 8'000),
+        .is_strict = in.boolean("strict", false),
     };
-    gateway.on_start([&gateway, &setup] {
-        const RideRulesPtr rules = setup.rules(gateway);
-        const std::string fixed = tools::read_map_title(rules->map_text).value().operator_name;
-        const std::string& carrier = rules->map->operator_name;
-        if (!fixed.empty() && fixed != "?" && fixed != carrier &&
-            table::NameColumn().read(fixed) != carrier) {
-            gateway.warn(
-                tr("rides.operator overrides the map's operator {}: run tanji import with "
-                   "--operator {}, or rides are paid twice",
-                   fixed,
-                   carrier)
-            );
+    for (FieldReader& other : in.objects("scene")) {
+        SceneSettings scene = read_scene(gateway, other, &settings.scenes.front());
+        if (settings.find_scene(scene.name) != nullptr) {
+            other.error("name", tr("is also that of another scene"));
         }
+        settings.scenes.push_back(std::move(scene));
+    }
+    return settings;
+}
+
+void check_scene(Gateway& gateway, const RideRules& rules) {
+    const std::string fixed = tools::read_map_title(rules.map_text).value().operator_name;
+    const std::string& carrier = rules.map->operator_name;
+    if (!fixed.empty() && fixed != "?" && fixed != carrier &&
+        table::NameColumn().read(fixed) != carrier) {
+        gateway.warn(
+            tr("rides.operator overrides the map's operator {}: run tanji import with "
+               "--operator {}, or rides are paid twice",
+               fixed,
+               carrier)
+        );
+    }
+    const std::string& programme = rules.scene.programme;
+    if (gateway.node().get("/v1/programmes/" + tools::query_value(programme)).status == 404) {
+        tools::fail("rides.programme: the ledger has no programme {}", programme);
+    }
+    if (const auto fault = rules.table_fault();
+        fault && !gateway.state<RideSetup>().settings.inbox.empty()) {
+        gateway.warn(*fault);
+    }
+}
+
+void add_rides(Gateway& gateway, FieldReader& in) {
+    RideSetup& setup = gateway.state<RideSetup>();
+    setup.settings = read_ride_settings(gateway, in);
+    gateway.on_start([&gateway, &setup] {
+        for (const RideRulesPtr& rules : setup.all_rules(gateway)) {
+            check_scene(gateway, *rules);
+        }
+        const RideRulesPtr rules = setup.rules(gateway);
         // Only a warning, because links and the other parts work without the key.
         if (rules->event_key(now(), now()) == nullptr) {
             log(tr("warning: {}", event_key_lack(civil_from_day(today()).year))
@@ -243,15 +198,8 @@ void add_rides(Gateway& gateway, FieldReader& in) {
                    version)
                     .in(gateway.language()));
         }
-        const std::string& programme = setup.settings.programme;
-        if (gateway.node().get("/v1/programmes/" + tools::query_value(programme)).status == 404) {
-            tools::fail("rides.programme: the ledger has no programme {}", programme);
-        }
         if (!setup.settings.inbox.empty()) {
             tools::make_folder(setup.settings.inbox);
-            if (const auto fault = rules->table_fault()) {
-                gateway.warn(*fault);
-            }
         }
     });
     gateway.route("POST /v1/rides", "rides", [&gateway](Call& call) {
@@ -260,25 +208,51 @@ void add_rides(Gateway& gateway, FieldReader& in) {
     gateway.route("GET /v1/rows/{batch}", "rides", [&gateway](Call& call) {
         return show_ride_rows(gateway, call);
     });
+    add_delivery_routes(gateway);
+    add_reject_routes(gateway);
     add_ride_handlers(gateway);
+    gateway.describe("strict", [&setup] { return Json(setup.settings.is_strict); });
 
+    gateway.every_round("rides_tidy", [&gateway] { tidy_facts(gateway); });
     if (!setup.settings.inbox.empty()) {
         const auto inbox = std::make_shared<RideInbox>(gateway);
         gateway.every_round("rides_inbox", [inbox] { inbox->read_files(); });
         gateway.daily("rides_old_files", [inbox] { inbox->delete_old_files(); });
     }
+    gateway.every_round("rides_derive", [&gateway] { derive_due(gateway); });
     gateway.every_round("rides_verdicts", [&gateway, polled = TimeS{0}]() mutable {
         if (now() - polled >= verdict_poll_s) {
             polled = now();
             follow_ride_verdicts(gateway);
         }
     });
-    gateway.daily("rides_send", [&gateway] { send_due_rides(gateway); });
-    gateway.daily("rides_check", [&gateway] { check_ride_supply(gateway); });
-    gateway.daily("rides_retention", [&gateway] { delete_old_rides(gateway); });
+    gateway.daily("rides_retry", [&gateway] {
+        retry_rejects(gateway);
+        derive_due(gateway);
+    });
+    gateway.daily("rides_send", [&gateway] {
+        derive_due(gateway);
+        send_due_rides(gateway);
+    });
+    gateway.daily("rides_check", [&gateway] {
+        remind_of_held_files(gateway);
+        check_ride_supply(gateway);
+    });
+    gateway.daily("rides_retention", [&gateway, &setup] {
+        purge_ended_links(gateway);
+        delete_old_rides(gateway);
+        TimeS kept_since = now();
+        for (const RideRulesPtr& rules : setup.all_rules(gateway)) {
+            kept_since = std::min(kept_since, rules->kept_since());
+        }
+        delete_old_facts(gateway, day_of(kept_since));
+    });
 
     for (const auto& [name, sql] : {
              std::pair("rides_unsent", "SELECT COUNT(*) AS n FROM rides WHERE state = 'new'"),
+             std::pair(
+                 "deliveries_held", "SELECT COUNT(*) AS n FROM deliveries WHERE state = 'held'"
+             ),
              std::pair(
                  "ride_batches_waiting",
                  "SELECT COUNT(*) AS n FROM ride_batches WHERE state = 'submitted'"

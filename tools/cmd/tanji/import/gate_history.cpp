@@ -437,7 +437,7 @@ GateHistory::Verdict GateHistory::check(const ImportedRecord& imported, const So
         }
     }
     if (!overlap.empty()) {
-        return {.overlap = RejectedRow{line, "ride_overlaps", overlap, false, source.subject}};
+        return {.overlap = RejectedRow{line, "ride_overlaps", overlap, source.subject}};
     }
     for (const auto& [batch, records] : displaced) {
         correction_->displace(batch, records);

@@ -116,13 +116,13 @@ ImportRows::ImportRows(
         .taken_back = std::make_shared<ReversedIds>(),
     };
     for (const std::string& file : options_.before) {
-        unwrap(file, read_mapped(file, setup_.map, reading, nullptr, gates));
+        unwrap(file, read_mapped(file, setup_.map, reading, gates));
     }
     if (gates != nullptr) {
         gates->begin_own_files();
     }
     for (const std::string& file : options_.files) {
-        files_.push_back(unwrap(file, read_mapped(file, setup_.map, reading, nullptr, gates)));
+        files_.push_back(unwrap(file, read_mapped(file, setup_.map, reading, gates)));
     }
 }
 

@@ -1,0 +1,45 @@
+// A provider's links, as far as they decide whose rides count.
+
+#pragma once
+
+#include "ledger/base/ids.h"
+#include "ledger/base/time.h"
+#include "tools/cmd/gateway/core/database.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace tanji::gateway {
+
+struct CardLink {
+    static constexpr std::string_view columns =
+        "id, card, account, since, ended, reason, erased, covers_until, scenes";
+
+    explicit CardLink(const Row& row)
+        : id(row.text("id")),
+          card(row.text("card")),
+          account(UserId::from_hex(row.text("account")).value_or(UserId())),
+          since(row.integer("since")),
+          ended(row.is_null("ended") ? std::nullopt : std::optional(row.integer("ended"))),
+          is_renewed(row.text("reason") == "renewed"),
+          erased(row.integer("erased")),
+          covers_until(row.integer("covers_until")),
+          scenes(row.is_null("scenes") ? ",," : row.text("scenes")) {}
+
+    // Whether new values of a ride that ended then may be stored and sent.
+    bool has_consent(TimeS end) const { return !ended || end <= covers_until; }
+    bool has_scene(const std::string& scene) const { return scenes.contains(',' + scene + ','); }
+
+    std::string id;
+    std::string card;  // its digest
+    UserId account;
+    TimeS since;
+    std::optional<TimeS> ended;
+    bool is_renewed;     // a later link of the same card and account continues it
+    TimeS erased;        // rides up to then
+    TimeS covers_until;  // of an ended link
+    std::string scenes;  // each between commas. The first scene has an empty name
+};
+
+}  // namespace tanji::gateway

@@ -1,0 +1,171 @@
+// Lists the rejected rows that are still kept, and sets aliases for the stations that they name.
+
+#include "tools/cmd/gateway/rides/delivery_routes.h"
+#include "tools/cmd/gateway/rides/derivation.h"
+#include "tools/lib/base/format.h"
+#include "tools/lib/table/encoding.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::size_t stations_listed_max = 200;
+constexpr std::size_t station_bytes_max = 200;
+
+// A known name within the unknown one, as 罗湖 is in 罗湖站, or the other way round. Otherwise one
+// that is spelt alike.
+std::optional<std::string> suggest_station(
+    const std::string& name, const std::vector<std::string>& known
+) {
+    const auto difference = [&](const std::string& other) {
+        const auto [shorter, longer] = std::minmax({name.size(), other.size()});
+        const bool is_part = name.contains(other) || other.contains(name);
+        return is_part && 2 * shorter >= longer ? longer - shorter : SIZE_MAX;
+    };
+    const auto best = std::ranges::min_element(known, {}, difference);
+    if (best != known.end() && difference(*best) != SIZE_MAX) {
+        return *best;
+    }
+    return table::is_ascii(name) ? tools::closest_match(name, known) : std::nullopt;
+}
+
+// A wrong map could have put cards into the column of stations.
+std::string shown_station(const std::string& name) {
+    constexpr std::ptrdiff_t digits_max = 6;
+    const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
+    const bool is_text = name.size() <= station_bytes_max && !json_of(Json(name).text()).is_null();
+    return is_text && std::ranges::count_if(name, is_digit) <= digits_max ? name : "…";
+}
+
+Json list_aliases(Database& db) {
+    return json_array(
+        db.all("SELECT name, station, author, added FROM aliases ORDER BY name"),
+        [](const Row& alias) {
+            return json_object(
+                {{"name", alias.text("name")},
+                 {"station", alias.text("station")},
+                 {"author", alias.text("author")},
+                 {"added", alias.integer("added")}}
+            );
+        }
+    );
+}
+
+Json list_rejects(Gateway& gateway) {
+    using Key = std::pair<std::string, std::string>;  // a scene, and a reason or station
+    std::map<Key, std::int64_t> reasons;
+    std::map<Key, std::int64_t> stations;
+    RideValuer valuer(gateway);
+    const auto count = [&](const facts::Fact& fact) {
+        if (fact.kind != facts::Fact::Kind::entry) {
+            ++reasons[{fact.scene, fact.outcome}];
+        }
+        const tools::DistanceTable* const table =
+            fact.outcome == "distance_unknown" ? valuer.stations_of(fact.scene) : nullptr;
+        const std::size_t first = fact.kind == facts::Fact::Kind::exit ? 1 : 0;
+        const std::size_t last = fact.kind == facts::Fact::Kind::entry ? 1 : 2;
+        for (std::size_t i = first; table != nullptr && i < std::min(last, fact.places.size());
+             ++i) {
+            if (!table->has(valuer.resolve(*table, fact.places[i]))) {
+                ++stations[{fact.scene, shown_station(table::ordinary(fact.places[i]))}];
+            }
+        }
+    };
+    for (std::optional after = facts::AccountDay(); after;) {
+        const facts::AccountDay from = *std::exchange(after, std::nullopt);
+        for (const Row& row : gateway.db().all(
+                 "SELECT day, account, facts FROM fact_days WHERE attention > 0 AND attention = $1"
+                 " AND (day, account) > ($2, $3) ORDER BY day, account LIMIT 5000",
+                 {std::to_underlying(Attention::rejected),
+                  from.day,
+                  Blob{Bytes(from.account.view())}}
+             )) {
+            after = account_day_of(row);
+            for (const facts::Fact& fact : facts_in(row)) {
+                if (attention_of(fact.outcome) == Attention::rejected) {
+                    count(fact);
+                }
+            }
+        }
+    }
+    std::vector<std::pair<Key, std::int64_t>> frequent(stations.begin(), stations.end());
+    std::ranges::sort(frequent, {}, [](const auto& each) {
+        return std::pair(-each.second, each.first);
+    });
+    frequent.resize(std::min(frequent.size(), stations_listed_max));
+    const RideSettings& settings = gateway.state<RideSetup>().settings;
+    const auto reason_json = [&](const auto& each) {
+        const auto& [scene, reason] = each.first;
+        return json_object(
+            {{"scene", settings.name_of(scene)}, {"reason", reason}, {"rides", each.second}}
+        );
+    };
+    const auto station_json = [&](const auto& each) {
+        const auto& [scene, name] = each.first;
+        return json_object(
+            {{"scene", settings.name_of(scene)},
+             {"name", name},
+             {"rows", each.second},
+             {"suggestion", suggest_station(name, valuer.stations_of(scene)->stations())}}
+        );
+    };
+    return json_object(
+        {{"reasons", json_array(reasons, reason_json)},
+         {"stations", json_array(frequent, station_json)},
+         {"aliases", list_aliases(gateway.db())}}
+    );
+}
+
+// Without a station, it removes the alias. Rides that it has given stay.
+Json set_alias(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const std::string name = table::ordinary(table::trimmed(in.text("name", station_bytes_max)));
+    const std::string station =
+        table::ordinary(table::trimmed(in.text_or("station", "", station_bytes_max)));
+    RideValuer valuer(gateway);
+    const auto is_known = [&](const std::string& text) {
+        return std::ranges::any_of(
+            gateway.state<RideSetup>().settings.scenes,
+            [&](const auto& scene) {
+                const tools::DistanceTable* const table = valuer.stations_of(scene.key);
+                return table != nullptr && table->has(text);
+            }
+        );
+    };
+    if (!station.empty() && (name.empty() || is_known(name))) {
+        in.error("name", tr("must be a name that no table of distances has"));
+    }
+    if (!station.empty() && !is_known(station)) {
+        in.error("station", tr("is in no table of distances"));
+    }
+    in.finish();
+    Database& db = gateway.db();
+    db.transaction([&] {
+        lock_facts(db);
+        db.run("DELETE FROM aliases WHERE name = $1", {name});
+        if (!station.empty()) {
+            db.run(
+                "INSERT INTO aliases VALUES ($1, $2, $3, $4)",
+                {name, station, call.key->name, now()}
+            );
+        }
+    });
+    retry_rejects(gateway);
+    derive_due(gateway, 2);
+    call.status = has_due_days(db) ? 202 : 200;
+    return json_object({{"aliases", list_aliases(db)}});
+}
+
+}  // namespace
+
+void add_reject_routes(Gateway& gateway) {
+    gateway.route("GET /v1/rejects", "deliveries", [&gateway](Call&) {
+        return list_rejects(gateway);
+    });
+    gateway.route("POST /v1/aliases", "deliveries", [&gateway](Call& call) {
+        return set_alias(gateway, call);
+    });
+}
+
+}  // namespace tanji::gateway

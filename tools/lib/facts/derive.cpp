@@ -1,0 +1,510 @@
+#include "tools/lib/facts/derive.h"
+
+#include "ledger/base/crypto.h"
+#include "tools/lib/rides/plausibility.h"
+
+#include <algorithm>
+#include <deque>
+#include <numeric>
+#include <optional>
+#include <tuple>
+
+namespace tanji::facts {
+namespace {
+
+using Kind = Fact::Kind;
+using Rank = std::pair<Stamp, DeliveryId>;
+
+// A fact that a live delivery states.
+struct LiveFact {
+    Fact* fact = nullptr;
+    Rank rank = {};
+    Rank strict_rank = {};
+    std::vector<DeliveryId> deliveries = {};  // sorted
+    bool is_new = false;
+    bool is_decided = false;
+    std::optional<Rank> beaten_by = {};
+
+    bool is_in(DeliveryId delivery) const {
+        return std::ranges::binary_search(deliveries, delivery);
+    }
+    void decide(std::string_view outcome) {
+        fact->outcome = outcome;
+        is_decided = true;
+        beaten_by.reset();
+    }
+};
+
+// Versions of one tap, the newest first.
+using Tap = std::vector<LiveFact*>;
+
+// One way to make the ride of a tag.
+struct Version {
+    LiveFact* fact = nullptr;
+    LiveFact* entry = nullptr;
+
+    std::pair<Rank, Rank> ranks(Rank LiveFact::* rank = &LiveFact::rank) const {
+        return std::minmax(fact->*rank, (entry != nullptr ? entry : fact)->*rank, std::greater());
+    }
+    bool is_new() const { return fact->is_new || (entry != nullptr && entry->is_new); }
+    TimeS start() const { return (entry != nullptr ? entry : fact)->fact->start; }
+};
+
+struct TagFacts {
+    std::vector<LiveFact*> facts;  // the newest first
+    bool is_cancelled = false;
+    Tap exit;
+    std::vector<Version> versions;  // the newest first
+    std::size_t chosen = 0;
+    Ride ride;
+};
+
+// Equal ranks come only from one delivery. The value then decides, so that no order of rows does.
+bool is_newer(const LiveFact* a, const LiveFact* b) {
+    return a->rank != b->rank ? a->rank > b->rank
+                              : std::pair(a->fact->value(), a->fact->link) >
+                                    std::pair(b->fact->value(), b->fact->link);
+}
+
+auto place_of_tap(const Fact& tap) {
+    return std::tuple(std::tie(tap.link, tap.scene, tap.end), tap.kind == Kind::entry);
+}
+
+bool is_in_tap(DeliveryId delivery, const Tap& tap) {
+    return std::ranges::any_of(tap, [&](const LiveFact* each) { return each->is_in(delivery); });
+}
+
+bool is_within_reach(const Tap& entry, const Tap& exit) {
+    const Fact& in = *entry.front()->fact;
+    return exit.front()->fact->end - in.end <= in.longest_s;
+}
+
+class Derivation {
+public:
+    explicit Derivation(Context& context) : context_(context) {}
+
+    Derived run(std::span<Fact* const> facts, std::span<Fact* const> earlier) {
+        std::vector<LiveFact*> entries;
+        for (Fact* const fact : facts) {
+            fact->outcome.clear();
+            if (LiveFact* const live = make_live(*fact)) {
+                (fact->kind == Kind::entry ? entries : tags_[fact->tag].facts).push_back(live);
+            }
+        }
+        const std::size_t live_count = live_.size();
+        learn_meter_days(facts);
+        learn_meter_days(earlier);
+        std::vector<Tap> taps = taps_of_entries(std::move(entries));
+        for (auto& [tag, each] : tags_) {
+            sort_versions(each);
+            if (!each.exit.empty()) {
+                taps.push_back(each.exit);
+            }
+        }
+        pair_taps(std::move(taps));
+        for (auto& [tag, each] : tags_) {
+            choose_version(each);
+        }
+        reject_overlaps();
+        for (auto& [tag, each] : tags_) {
+            finish(each);
+            derived_.rides.emplace_hint(derived_.rides.end(), tag, std::move(each.ride));
+        }
+        live_.resize(live_count);
+        set_standings(facts);
+        return std::move(derived_);
+    }
+
+private:
+    // --- Versions ---
+
+    Rank rank_of(const Statement& statement) {
+        const Stamp time = statement.time;
+        return {time != 0 ? time : context_.delivery(statement.delivery).as_of, statement.delivery};
+    }
+
+    // Null unless a live delivery states the fact.
+    LiveFact* make_live(Fact& fact) {
+        LiveFact live{.fact = &fact};
+        std::optional<Rank> first;
+        for (const Statement& statement : fact.statements) {
+            const Delivery delivery = context_.delivery(statement.delivery);
+            if (delivery.is_live) {
+                const Rank rank = rank_of(statement);
+                first = std::min(first.value_or(rank), rank);
+                live.rank = std::max(live.rank, rank);
+                live.strict_rank = std::max(live.strict_rank, delivery.is_dated ? rank : Rank());
+                live.deliveries.push_back(statement.delivery);
+                live.is_new = live.is_new || statement.is_new;
+            }
+        }
+        if (!first) {
+            return nullptr;
+        }
+        live.strict_rank = std::max(live.strict_rank, *first);
+        live.rank = context_.is_strict() ? live.strict_rank : live.rank;
+        std::ranges::sort(live.deliveries);
+        return &live_.emplace_back(std::move(live));
+    }
+
+    // Decides the cancellations, and finds the exit that takes part in pairing.
+    static void sort_versions(TagFacts& tag) {
+        std::ranges::sort(tag.facts, is_newer);
+        const LiveFact* last_word = nullptr;  // of cancellations and reinstatements
+        for (LiveFact* const live : tag.facts) {
+            const Fact& fact = *live->fact;
+            if (fact.kind == Kind::cancellation || fact.kind == Kind::reinstatement) {
+                last_word = last_word != nullptr ? last_word : live;
+                tag.is_cancelled = last_word->fact->kind == Kind::cancellation;
+                live->decide("cancelled");
+                live->beaten_by = tag.is_cancelled ? std::nullopt : std::optional(last_word->rank);
+            } else if (fact.kind != Kind::exit) {
+                tag.versions.push_back({live});
+            } else if (tag.exit.empty() ||
+                       place_of_tap(*tag.exit.front()->fact) == place_of_tap(fact)) {
+                tag.exit.push_back(live);
+            } else {
+                live->beaten_by = tag.exit.front()->rank;
+            }
+        }
+    }
+
+    // --- Pairs ---
+
+    static std::vector<Tap> taps_of_entries(std::vector<LiveFact*> entries) {
+        std::ranges::sort(entries, [](const LiveFact* a, const LiveFact* b) {
+            const auto order = place_of_tap(*a->fact) <=> place_of_tap(*b->fact);
+            return std::is_neq(order) ? std::is_lt(order) : is_newer(a, b);
+        });
+        std::vector<Tap> taps;
+        for (LiveFact* const entry : entries) {
+            if (taps.empty() ||
+                place_of_tap(*taps.back().front()->fact) != place_of_tap(*entry->fact)) {
+                taps.emplace_back();
+            }
+            taps.back().push_back(entry);
+        }
+        return taps;
+    }
+
+    void pair_taps(std::vector<Tap> taps) {
+        std::ranges::sort(taps, {}, [](const Tap& tap) {
+            const Fact& fact = *tap.front()->fact;
+            return std::tuple(place_of_tap(fact), std::string_view(fact.tag));
+        });
+        for (const Tap& tap : taps) {
+            Fact& newest = *tap.front()->fact;
+            newest.outcome = newest.kind == Kind::entry ? "exit_missing" : "entry_missing";
+            for (LiveFact* const older : std::span(tap).subspan(1)) {
+                older->beaten_by = tap.front()->rank;
+            }
+        }
+        for (auto first = taps.begin(); first != taps.end();) {
+            const Fact& card = *first->front()->fact;
+            const auto end_of = [&](auto from, Kind kind) {
+                return std::find_if(from, taps.end(), [&](const Tap& tap) {
+                    const Fact& fact = *tap.front()->fact;
+                    return fact.kind != kind || fact.link != card.link || fact.scene != card.scene;
+                });
+            };
+            const auto exits = end_of(first, Kind::entry);
+            const auto next = end_of(exits, Kind::exit);
+            if (first != exits && exits != next) {
+                pair_run({first, exits}, {exits, next});
+            }
+            first = next;
+        }
+    }
+
+    // Consecutive entries of a card, and the consecutive exits that follow, make at most one ride.
+    void pair_run(std::span<const Tap> entries, std::span<const Tap> exits) {
+        std::map<DeliveryId, const Tap*> last_entries;
+        for (const Tap& entry : exits.size() > 1 ? entries : std::span<const Tap>()) {
+            for (const LiveFact* const version : entry) {
+                for (const DeliveryId delivery : version->deliveries) {
+                    last_entries[delivery] = &entry;
+                }
+            }
+        }
+        // The entry with which a delivery states `exit`, but not `other`. Null if there is none.
+        const auto rival_entry = [&](const Tap& exit, const Tap& other) {
+            const Tap* found = nullptr;
+            for (const LiveFact* const version : exit) {
+                for (const DeliveryId delivery : version->deliveries) {
+                    const auto entry = last_entries.find(delivery);
+                    if (entry != last_entries.end() && !is_in_tap(delivery, other) &&
+                        is_within_reach(*entry->second, exit)) {
+                        found = std::max(found, entry->second, std::less());
+                    }
+                }
+            }
+            return found;
+        };
+        const auto is_known = [&](const Tap& exit) {
+            return context_.known(exit.front()->fact->tag) != nullptr;
+        };
+        const Tap* entry = &entries.back();
+        const Tap* exit = &exits.front();
+        for (const Tap& later : exits.subspan(1)) {
+            const Tap* const own = rival_entry(later, *exit);
+            if (own == nullptr || tag_of(later).is_cancelled) {
+                continue;
+            }
+            const Tap* const earlier_own = rival_entry(*exit, later);
+            const bool replaces = tag_of(*exit).is_cancelled ||
+                                  (earlier_own != nullptr && is_known(later) && !is_known(*exit));
+            if (replaces || earlier_own != nullptr) {
+                (replaces ? *exit : later).front()->fact->outcome = "same_times";
+            }
+            if (replaces) {
+                entry = own;
+                exit = &later;
+            } else if (earlier_own != nullptr && is_known(*exit)) {
+                entry = earlier_own;
+            }
+        }
+        if (is_within_reach(*entry, *exit)) {
+            for (LiveFact* const out : *exit) {
+                for (LiveFact* const in : *entry) {
+                    tag_of(*exit).versions.push_back({out, in});
+                }
+            }
+        }
+    }
+
+    TagFacts& tag_of(const Tap& exit) { return tags_.at(exit.front()->fact->tag); }
+
+    // --- Values ---
+
+    static auto key_of_meter_day(const Fact& fact, Day days_before) {
+        const Day day = tools::day_of_total(std::midpoint(fact.start, fact.end));
+        return std::tuple(fact.link, fact.scene, fact.number, day - days_before);
+    }
+
+    void learn_meter_days(std::span<Fact* const> facts) {
+        for (Fact* const fact : facts) {
+            if (LiveFact* const live = fact->kind == Kind::meter_day ? make_live(*fact) : nullptr) {
+                const LiveFact*& newest = meter_days_[key_of_meter_day(*fact, 0)];
+                newest = newest == nullptr || is_newer(live, newest) ? live : newest;
+            }
+        }
+    }
+
+    // False unless all earlier days are known.
+    bool add_baselines(Trip& trip) const {
+        const Fact& fact = *trip.fact;
+        for (std::size_t input = 0; input < fact.mean_days.size(); ++input) {
+            Int128 sum = 0;
+            const Day days = fact.mean_days[input];
+            for (Day back = 1; back <= days; ++back) {
+                const auto earlier = meter_days_.find(key_of_meter_day(fact, back));
+                if (earlier == meter_days_.end()) {
+                    return false;
+                }
+                sum += earlier->second->fact->thousandths;
+            }
+            if (days > 0) {
+                trip.inputs.at(input) = static_cast<Amount>(sum / (1'000 * Int128{days}));
+            }
+        }
+        return true;
+    }
+
+    Ride ride_of(const Version& version) {
+        const Fact& fact = *version.fact->fact;
+        if (fact.takes_back()) {
+            return {.fact = &fact};
+        }
+        Trip trip{&fact, version.entry != nullptr ? version.entry->fact : nullptr, fact.inputs};
+        if (!add_baselines(trip)) {
+            return {.fact = &fact, .valuation = {.reason = "usual_unknown"}};
+        }
+        Ride ride{.fact = &fact, .entry = trip.entry, .basis = trip.basis()};
+        const KnownRide* const known = context_.known(fact.tag);
+        const bool is_same = known != nullptr && known->basis == ride.basis;
+        if (!is_same || version.is_new()) {
+            ride.valuation = context_.value(trip);
+        }
+        Valuation& valuation = ride.valuation;
+        if (valuation.is_too_fast && context_.is_strict()) {
+            valuation = {.reason = "too_fast"};
+        } else if (valuation.is_too_fast && !is_same) {
+            derived_.doubts.insert("too_fast");
+        }
+        if (is_same && valuation.values.empty()) {
+            valuation = known->valuation;
+        }
+        return ride;
+    }
+
+    static void decide(const Version& version, std::string_view outcome) {
+        for (LiveFact* const live : {version.fact, version.entry}) {
+            if (live != nullptr) {
+                live->decide(outcome);
+            }
+        }
+    }
+
+    static void supersede(const Version& loser, const Version& winner) {
+        if (!loser.fact->is_decided) {
+            loser.fact->beaten_by = winner.fact->rank;
+        }
+        if (loser.entry != nullptr && !loser.entry->is_decided) {
+            loser.entry->beaten_by = (winner.entry != nullptr ? winner.entry : winner.fact)->rank;
+        }
+    }
+
+    void choose_version(TagFacts& tag) {
+        std::ranges::sort(tag.versions, [](const Version& a, const Version& b) {
+            if (a.ranks() != b.ranks()) {
+                return a.ranks() > b.ranks();
+            }
+            return a.fact != b.fact ? is_newer(a.fact, b.fact)
+                                    : a.entry != b.entry && is_newer(a.entry, b.entry);
+        });
+        tag.ride = {.fact = tag.facts.front()->fact, .is_cancelled = tag.is_cancelled};
+        for (; !tag.is_cancelled && tag.chosen < tag.versions.size(); ++tag.chosen) {
+            Ride ride = ride_of(tag.versions[tag.chosen]);
+            if (ride.valuation.reason.empty()) {
+                tag.ride = std::move(ride);
+                return;
+            }
+            decide(tag.versions[tag.chosen], ride.valuation.reason);
+        }
+    }
+
+    // --- Overlaps ---
+
+    bool has_known_times(const Version& version) {
+        const Fact& fact = *version.fact->fact;
+        const KnownRide* const known = context_.known(fact.tag);
+        return known != nullptr && known->start == version.start() && known->end == fact.end;
+    }
+
+    void reject_overlaps() {
+        std::vector<std::tuple<bool, TimeS, TimeS, Stamp, std::size_t, TagFacts*>> order;
+        for (auto& [name, tag] : tags_) {
+            const Fact& fact = *tag.ride.fact;
+            if (!tag.ride.valuation.values.empty() && fact.kind != Kind::meter_day) {
+                const Version& version = tag.versions[tag.chosen];
+                const Stamp stated = version.ranks().first.first;
+                const bool is_new = !has_known_times(version);
+                order.emplace_back(is_new, version.start(), fact.end, -stated, order.size(), &tag);
+            }
+        }
+        std::ranges::sort(order);
+        using Card = std::pair<std::string_view, std::string_view>;  // link and scene
+        std::set<std::tuple<Card, TimeS, TimeS>> times;
+        std::map<Card, tools::Timeline> at_gates;
+        std::map<UserId, tools::Timeline> journeys;
+        for (const auto& [is_new, start, end, stated, position, tag] : order) {
+            const Fact& fact = *tag->ride.fact;
+            const Card card(fact.link, fact.scene);
+            const bool is_twin = times.contains({card, start, end}) ||
+                                 (fact.is_gated && at_gates[card].overlaps(start, end, 0));
+            const bool is_impossible =
+                fact.is_timed_journey &&
+                journeys[fact.account].overlaps(start, end, tools::overlap_tolerance_s);
+            if (is_new && (is_twin || (is_impossible && context_.is_strict()))) {
+                reject_for_overlap(*tag);
+                continue;
+            }
+            if (is_new && is_impossible) {
+                derived_.doubts.insert("same_times");
+            }
+            times.emplace(card, start, end);
+            if (fact.is_gated) {
+                at_gates[card].add(start, end);
+            }
+            if (fact.is_timed_journey) {
+                journeys[fact.account].add(start, end);
+            }
+        }
+    }
+
+    // If a correction overlaps, the known version stays.
+    void reject_for_overlap(TagFacts& tag) {
+        tag.ride.valuation = {};
+        const Version& rejected = tag.versions[tag.chosen];
+        decide(rejected, "same_times");
+        while (++tag.chosen < tag.versions.size()) {
+            const Version& older = tag.versions[tag.chosen];
+            if (Ride ride = has_known_times(older) ? ride_of(older) : Ride();
+                !ride.valuation.values.empty()) {
+                tag.ride = std::move(ride);
+                return;
+            }
+            supersede(older, rejected);
+        }
+    }
+
+    // --- Outcomes ---
+
+    void finish(TagFacts& tag) {
+        if (tag.is_cancelled && !tag.exit.empty()) {
+            tag.exit.front()->decide("cancelled");
+        }
+        if (tag.chosen >= tag.versions.size()) {
+            return;
+        }
+        const Version& winner = tag.versions[tag.chosen];
+        const Kind kind = winner.fact->fact->kind;
+        decide(
+            winner,
+            tag.is_cancelled        ? "cancelled"
+            : kind == Kind::moved   ? "moved"
+            : kind == Kind::lowered ? "lowered"
+                                    : ""
+        );
+        for (const Version& loser : std::span(tag.versions).subspan(tag.chosen + 1)) {
+            supersede(loser, winner);
+            if (winner.is_new() &&
+                loser.ranks(&LiveFact::strict_rank) > winner.ranks(&LiveFact::strict_rank)) {
+                derived_.doubts.insert("stale");
+            }
+        }
+    }
+
+    void set_standings(std::span<Fact* const> facts) {
+        using Standing = Statement::Standing;
+        auto live = live_.begin();
+        for (Fact* const fact : facts) {
+            const bool is_live = live != live_.end() && live->fact == fact;
+            const std::optional<Rank> beaten_by = is_live ? (live++)->beaten_by : std::nullopt;
+            if (beaten_by) {
+                fact->outcome = "superseded";
+            }
+            for (Statement& statement : fact->statements) {
+                statement.standing = !context_.delivery(statement.delivery).is_live
+                                         ? Standing::waiting
+                                     : !beaten_by                      ? Standing::current
+                                     : rank_of(statement) > *beaten_by ? Standing::stale
+                                                                       : Standing::superseded;
+            }
+        }
+    }
+
+    Context& context_;
+    std::deque<LiveFact> live_;
+    std::map<std::string_view, TagFacts> tags_;
+    // The newest version, by link, scene, number and day.
+    std::map<std::tuple<std::string, std::string, std::string, Day>, const LiveFact*> meter_days_;
+    Derived derived_;
+};
+
+}  // namespace
+
+std::int64_t Trip::basis() const {
+    Bytes bytes = Bytes(fact->account.view()) + fact->value();
+    bytes += entry != nullptr ? entry->value() : Bytes();
+    for (const Amount input : inputs) {
+        append_u64(bytes, static_cast<std::uint64_t>(input));
+    }
+    return static_cast<std::int64_t>(read_u64(sha256(bytes).view()) >> 1U);
+}
+
+Derived derive(std::span<Fact* const> facts, std::span<Fact* const> earlier, Context& context) {
+    return Derivation(context).run(facts, earlier);
+}
+
+}  // namespace tanji::facts

@@ -1,0 +1,84 @@
+#include "tools/lib/rides/plausibility.h"
+
+#include "tools/lib/base/format.h"
+
+#include <algorithm>
+#include <array>
+
+namespace tanji::tools {
+namespace {
+
+struct TopSpeed {
+    std::string_view kind;
+    Amount km_per_hour;
+};
+constexpr std::array<TopSpeed, 4> top_speeds{{
+    {"walk", 20},
+    {"bike.order", 60},
+    {"bus.tap", 130},
+    {"metro.exit", 180},
+}};
+constexpr Amount slowest_m_per_hour = 100;  // with a long stop
+constexpr TimeS rounded_times_s = 120;
+
+// 0 unless the kind is a journey.
+Amount top_m_per_hour(std::string_view kind) {
+    const auto* const top = std::ranges::find(top_speeds, kind, &TopSpeed::kind);
+    return top == top_speeds.end() ? 0 : top->km_per_hour * 1'000;
+}
+
+Int128 m_per_hour(Amount metres, TimeS seconds) {
+    return Int128{metres} * 3'600 / seconds;
+}
+
+}  // namespace
+
+bool is_journey(std::string_view kind) {
+    return top_m_per_hour(kind) > 0;
+}
+
+bool is_too_fast(std::string_view kind, Amount metres, TimeS seconds) {
+    return is_journey(kind) && seconds > 0 &&
+           m_per_hour(metres, seconds + rounded_times_s) > top_m_per_hour(kind);
+}
+
+Message speed_warning(std::string_view kind, Amount metres, TimeS seconds) {
+    if (!is_journey(kind) || seconds <= 0 || metres <= 0) {
+        return {};
+    }
+    const Int128 per_hour = m_per_hour(metres, seconds);
+    if (per_hour >= slowest_m_per_hour && per_hour <= top_m_per_hour(kind)) {
+        return {};
+    }
+    return tr(
+        "{} m in {} s is too {}: are the unit and the times right?",
+        metres,
+        seconds,
+        per_hour < slowest_m_per_hour ? tr("slow") : tr("fast")
+    );
+}
+
+void Timeline::add(TimeS start, TimeS end) {
+    ends_.emplace(start, end);
+    longest_ = std::max(longest_, end - start);
+}
+
+bool Timeline::overlaps(TimeS start, TimeS end, TimeS tolerance) const {
+    if (end - start <= tolerance) {
+        return false;
+    }
+    for (auto other = std::make_reverse_iterator(ends_.lower_bound(end - tolerance));
+         other != ends_.rend() && other->first + longest_ > start + tolerance;
+         ++other) {
+        if (std::min(end, other->second) - std::max(start, other->first) > tolerance) {
+            return true;
+        }
+    }
+    return false;
+}
+
+Day day_of_total(TimeS end) {
+    return local_day(end - 1, ledger_zone());
+}
+
+}  // namespace tanji::tools

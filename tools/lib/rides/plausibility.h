@@ -1,0 +1,45 @@
+// What one person can travel: top speeds, overlaps, and the day on which a ride counts for a daily
+// limit. Provider and verifier both call these functions, so that the verifier stops no ride that
+// the provider took for an ordinary one.
+
+#pragma once
+
+#include "ledger/base/amount.h"
+#include "ledger/base/time.h"
+#include "tools/lib/text/message.h"
+
+#include <map>
+#include <string_view>
+
+namespace tanji::tools {
+
+// Whether events of this kind move a person from one place to another.
+bool is_journey(std::string_view kind);
+
+// Whether a journey exceeds the top speed of its kind, even if its times were rounded.
+bool is_too_fast(std::string_view kind, Amount metres, TimeS seconds);
+
+// Why the distance of a ride or a walk is implausible, or an empty text: a bicycle does not go 39
+// km in 16 minutes. Kilometres and metres are often mistaken for one another.
+Message speed_warning(std::string_view kind, Amount metres, TimeS seconds);
+
+// Two journeys of one person may share this much time, because clocks and gates differ.
+inline constexpr TimeS overlap_tolerance_s = 300;
+
+// The times of some rides.
+class Timeline {
+public:
+    void add(TimeS start, TimeS end);
+    // Whether a ride shares more than `tolerance` seconds with these times.
+    bool overlaps(TimeS start, TimeS end, TimeS tolerance) const;
+
+private:
+    std::multimap<TimeS, TimeS> ends_;  // by start
+    TimeS longest_ = 0;
+};
+
+// The day of a person's total to which a ride belongs, in the ledger's time zone. A ride that ends
+// at midnight belongs to the day before.
+Day day_of_total(TimeS end);
+
+}  // namespace tanji::tools
