@@ -16,7 +16,7 @@ namespace tanji {
 inline constexpr std::uint64_t newest_rules = 5;
 // The newest version whose results never change any more. A later one is open: only ledgers for
 // trials begin with it, and governors cannot activate it.
-inline constexpr std::uint64_t closed_rules = 4;
+inline constexpr std::uint64_t closed_rules = 5;
 // A ledger begins with this version unless its founders choose one. Scripts of released versions
 // rely on it, because rules 3 refuse batches of few people and verdicts without a draw.
 inline constexpr std::uint64_t default_rules = 2;
