@@ -1,0 +1,263 @@
+// What a strict provider's gateway does with wrong, late and repeated files, and what its staff can see and undo.
+// Distances are multiples of 10 km, which give exactly 467 points.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import { afterEach, beforeEach, describe, test } from 'node:test';
+import { city, fresh, metro, until } from './city.mjs';
+import { report } from './people.mjs';
+import {
+  assertNoTrace, cancelled, csvOf, daysAgo, deliver, havePoints, hears, inbox, issue, localTime, newCard, results, riders, useMap, withKm,
+} from './providing.mjs';
+
+const dayOf = (ago) => localTime(daysAgo(ago)).slice(0, 10);
+const at = (ago, time) => `${dayOf(ago)}T${time}:00+08:00`;
+const shifted = (time, hours) => new Date(Date.parse(time) + hours * 3_600_000).toISOString().replace(/\.\d+/, '');
+/** A ride of 50 minutes. */
+const trip = (me, km, hour = 8, ago = 2) => {
+  const hh = String(hour).padStart(2, '0');
+  return { card: me.cards.metro, number: fresh(), start: at(ago, `${hh}:00`), end: at(ago, `${hh}:50`), distance_m: km * 1000 };
+};
+
+const stations = (text) => fs.writeFileSync(`${metro.folder}/metro-distances.csv`, `from,to,km\n${text}\n`);
+const useGates = () => (stations('罗湖,国贸,10\n国贸,老街,10'), metro.restart({ rides: { map: 'metro-gates', strict: true } }));
+const tap = (me, time, station, ago = 2) => `${me.cards?.metro ?? me},${dayOf(ago)} ${time}:00,${station.replace(/^>/, '地铁入站,').replace(/^</, '地铁出站,')}`;
+const taps = (...rows) => `card_no,deal_date,deal_type,station\n${rows.join('\n')}\n`;
+
+const read = (id) => metro.ok(`/v1/deliveries/${id}`);
+const rowsOf = async (id, outcome = '') => (await metro.ok(`/v1/deliveries/${id}/rows?outcome=${outcome}`)).data;
+const decide = (id, verb, body = {}) => metro.ok(`/v1/deliveries/${id}/${verb}`, body);
+const previewOf = async (id, verb, body = {}) => (await decide(id, `${verb}?dry_run=true`, body)).preview;
+
+/** Returns the newest delivery after the gateway has read the file. */
+async function take(text, name) {
+  deliver(text, name);
+  assert.deepEqual(await metro.runJobs('rides_inbox'), []);
+  return (await metro.ok('/v1/deliveries')).data[0];
+}
+
+describe('deliveries', () => {
+  beforeEach(() => metro.restart({ rides: { strict: true } }));
+  afterEach(async () => {
+    for (const held of (await metro.ok('/v1/deliveries?state=held')).data) await decide(held.delivery, 'withdraw');
+    await issue();
+    for (const name of fs.readdirSync(inbox)) fs.rmSync(`${inbox}/${name}`, { recursive: true });
+    await city.reset();
+  });
+
+  test('every row has an outcome, and the routes show no card', async () => {
+    await useMap((map) => `${map}[only]\nstatus = ["ok"]\n`, { strict: true });
+    const all = await riders(1, { days: 30 });
+    const [ann] = all;
+    await metro.sql(`UPDATE links SET since = 0 WHERE id = '${ann.links.metro}'`);
+    const good = trip(ann, 10);
+    const rows = [
+      good, withKm(good, 20), { ...trip(ann, 10, 9), card: newCard() }, { ...trip(ann, 10, 10), status: 'test' }, { ...trip(ann, 10, 11), end: 'soon' },
+      trip(ann, 10, 12, 40), trip(ann, 190, 13), { ...trip(ann, 10), start: at(2, '08:20'), end: at(2, '09:10') }, { ...trip(ann, 10, 15), status: '已退款' },
+      trip(ann, 10, 16), trip(ann, 10, 17), trip(ann, 10, 18), trip(ann, 10, 19),
+    ];
+    const file = await take(csvOf(rows.map((row) => ({ status: 'ok', ...row })), [...Object.keys(good), 'status']), `${ann.cards.metro}.csv`);
+    const lines = { ride: 2, repeated: 3, unreadable: 6, too_late: 7, too_fast: 8, same_times: 9, cancelled: 10 };
+    assert.deepEqual([file.state, file.rows, file.name, file.first_day], ['live', 13, '***********.csv', dayOf(2)]);
+    assert.deepEqual(file.balance, { ...Object.fromEntries(Object.keys(lines).map((each) => [each, 1])), ride: 5, not_linked: 1, left_out: 1 });
+    for (const [outcome, line] of Object.entries(lines)) {
+      assert.equal(Math.min(...(await rowsOf(file.delivery, outcome)).map((row) => row.line)), line, outcome);
+    }
+    assert.equal((await rowsOf(file.delivery)).length, 11);
+    await issue();
+    await havePoints(all, 50);
+
+    await metro.ok('/v1/links/end', { card: ann.cards.metro });
+    const { too_fast, link_ended, ride } = (await read(file.delivery)).balance;
+    assert.deepEqual([too_fast, link_ended, ride], [undefined, 3, 5]);
+    for (const [path, status] of [['/v1/deliveries/0', 404], ['/v1/deliveries/x/rows', 404], ['/v1/deliveries?state=x', 400], [`/v1/deliveries/${file.delivery}/rows?after=x`, 400]]) {
+      assert.equal((await metro.get(path)).status, status, path);
+    }
+    assert.equal((await metro.get('/v1/deliveries', { as: 'rides' })).status, 403);
+    await assertNoTrace([ann.cards.metro, rows[2].card]);
+  });
+
+  test('an old export leaves a correction standing, until a person calls it the newest', async () => {
+    const all = await riders(1);
+    const [ride, other] = [trip(all[0], 40), trip(all[0], 10, 12)];
+    const first = await take(csvOf([ride]));
+    const correction = await take(csvOf([withKm(ride, 10)]));
+    assert.equal((await take(csvOf([ride]).replaceAll('\n', '\r\n'))).delivery, correction.delivery);
+    await hears(new RegExp(`read before, as delivery ${first.delivery}`));
+    const old = await take(csvOf([other, ride]));
+    await issue();
+    await havePoints(all, 20);
+    assert.deepEqual([(await read(first.delivery)).balance, old.balance], [{ superseded: 1 }, { ride: 1, stale: 1 }]);
+    await hears(new RegExp(`1 rows repeat values .* accept delivery ${old.delivery}`));
+    await decide(old.delivery, 'accept', { newest: true });
+    await issue();
+    await havePoints(all, 50);
+  });
+
+  test('without strict, the last file wins, impossible rides count, and both are alarms', async () => {
+    await metro.restart();
+    const all = await riders(1);
+    const ride = trip(all[0], 40);
+    for (const rides of [[ride], [withKm(ride, 10)], [ride, trip(all[0], 170, 12)]]) await take(csvOf(rides));
+    await issue();
+    await havePoints(all, 210);
+    await hears(/restored values that had been corrected/);
+    await hears(/taken although they are too fast/);
+  });
+
+  test('replacing a file in the wrong time zone does what its preview says', async () => {
+    await useGates();
+    const all = await riders(2);
+    const [ann, bo] = all;
+    const rows = (hour) => [tap(ann, `${hour}:00`, '>罗湖'), tap(ann, `${hour}:30`, '<老街'), tap(bo, `${hour}:10`, '>罗湖'), tap(bo, `${hour}:40`, '<国贸')];
+    const wrong = await take(taps(...rows('01'), tap(bo, '03:00', '>罗湖'), tap(bo, '03:30', '<老街')), 'export.csv');
+    await issue();
+    await havePoints(all, 20, 30);
+    const right = await take(taps(...rows('09')), 'export.csv');
+    assert.deepEqual([right.state, right.reason, right.balance], ['held', 'rides_shifted', { held: 4 }]);
+    await hears(new RegExp(`moved by whole hours.* Delivery ${right.delivery} is held`));
+    assert.deepEqual(await issue(), []);
+
+    const replace = { replaces: wrong.delivery };
+    const { digest, ...preview } = await previewOf(right.delivery, 'accept', replace);
+    assert.deepEqual(preview, {
+      rides: { added: 2, changed: 0, revoked: 3, too_late: 0, supported: 0 },
+      ...{ people: 2, people_losing: 1, points_added: '0', points_taken: '934', largest_losses: ['934'], may_pay_again: false },
+    });
+    assert.equal((await read(right.delivery)).state, 'held');
+    const refused = await metro.post(`/v1/deliveries/${right.delivery}/accept`, { digest });
+    assert.deepEqual([refused.status, refused.body.code, refused.body.preview.rides.revoked], [409, 'preview_changed', 0]);
+    for (let tries = 0; tries < 2; tries++) await decide(right.delivery, 'accept', { ...replace, digest });
+    await issue();
+    await havePoints(all, 20, 10);
+    const after = await read(wrong.delivery);
+    assert.deepEqual([after.state, after.balance, after.decided_by], ['withdrawn', { withdrawn: 6 }, 'all']);
+  });
+
+  test('withdrawing a file revokes only what no other delivery states, and it stays withdrawn', async () => {
+    const all = await riders(1);
+    const [a, b, c] = [8, 10, 12].map((hour) => trip(all[0], 10, hour));
+    await take(csvOf([a, b]));
+    const text = csvOf([a, withKm(b, 30), c]);
+    const second = await take(text);
+    await issue();
+    await havePoints(all, 50);
+    const { preview } = await decide(second.delivery, 'withdraw');
+    assert.deepEqual([preview.rides, preview.points_taken], [{ added: 0, changed: 1, revoked: 1, too_late: 0, supported: 1 }, '1401']);
+    await take(text);
+    await issue();
+    await havePoints(all, 20);
+    await decide(second.delivery, 'accept');
+    await issue();
+    await havePoints(all, 50);
+  });
+
+  test('a file that takes back many rides, or lacks rows of its namesake, is held, and accepting it keeps later corrections', async () => {
+    const all = await riders(20);
+    const rides = all.map((me) => trip(me, 30));
+    const name = `rides-${dayOf(2)}.csv`;
+    await take(csvOf(rides), name);
+    const short = await take(csvOf(rides.slice(2)), name);
+    const lower = await take(csvOf(rides.map((each) => withKm(each, 20))));
+    assert.deepEqual([short.reason, lower.reason, (await metro.metrics()).tanji_gateway_deliveries_held], ['same_name', 'takes_back', 2]);
+    await hears(/but lacks 2 of its rows/);
+    await take(csvOf([withKm(rides[0], 10)]));
+    await decide(lower.delivery, 'accept');
+    await issue();
+    await havePoints(all.slice(0, 2), 10, 20);
+
+    // The cards of the next file have lost their first digit.
+    const damaged = await take(csvOf(all.map((me) => ({ ...trip(me, 10, 12), card: me.cards.metro.slice(1) }))), 'damaged.csv');
+    assert.deepEqual(damaged.balance, { not_linked: 20 });
+    await hears(/"damaged.csv": none of its 20 rows was taken/);
+  });
+
+  test('the same rows with a corrected map replace their earlier reading', async () => {
+    const all = await riders(1);
+    const text = csvOf([{ ...trip(all[0], 10), distance_m: 20 }]);
+    const first = await take(text);
+    await useMap((map) => map.replace('unit = "m"', 'unit = "km"'), { strict: true });
+    assert.deepEqual([(await take(text)).replaces, (await read(first.delivery)).state], [first.delivery, 'withdrawn']);
+    await issue();
+    await havePoints(all, 20);
+  });
+
+  test('impossible rides earn nothing, revoke none and delay nobody', async () => {
+    const all = await riders(2);
+    const [ann, bo] = all;
+    const first = trip(ann, 10);
+    await results(first);
+    await issue();
+    const second = newCard();
+    await ann.link('metro', second, { first_day: dayOf(3) });
+    const later = (hours, more) => ({ ...first, number: fresh(), start: shifted(first.start, hours), end: shifted(first.end, hours), ...more });
+    const body = await report('metro', [later(-0.5), later(0.1, { card: second }), later(-0.2, { distance_m: 190_000 }), later(0.75), trip(bo, 20)]);
+    assert.deepEqual([body.results, body.errors.map((error) => error.code)],
+      [['invalid', 'invalid', 'invalid', 'accepted', 'accepted'], ['same_times', 'same_times', 'too_fast']]);
+    assert.deepEqual(await results(cancelled(first)), ['cancelled']);
+    await issue();
+    await havePoints(all, 10, 20);
+  });
+
+  test('an alias or a table pays the waiting rides, and a changed table alone changes none', async () => {
+    await useGates();
+    const all = await riders(2);
+    const [ann, bo] = all;
+    const paid = [tap(bo, '18:00', '>罗湖'), tap(bo, '18:30', '<老街'), tap(ann, '18:00', '>罗湖'), tap(ann, '18:30', '<国贸')];
+    const file = await take(taps(tap(ann, '08:00', '>罗湖站'), tap(ann, '08:30', '<老街'), tap(bo, '08:00', '>国贸'), tap(bo, '08:30', '<晒布'), ...paid));
+    assert.deepEqual(file.balance, { distance_unknown: 4, ride: 4 });
+    const unknown = async () => (await metro.ok('/v1/rejects')).stations.map((each) => [each.name, each.rows, each.suggestion]);
+    assert.deepEqual(await unknown(), [['晒布', 1, null], ['罗湖站', 1, '罗湖']]);
+    for (const alias of [{ name: '罗湖', station: '老街' }, { name: '罗湖站', station: '火星' }]) assert.equal((await metro.post('/v1/aliases', alias)).status, 400);
+    assert.equal((await metro.ok('/v1/aliases', { name: '罗湖站', station: '罗湖' })).aliases[0].author, 'all');
+    await issue();
+    await havePoints(all, 30, 20);
+
+    await metro.ok('/v1/aliases', { name: '罗湖站' });
+    stations('罗湖,国贸,30\n国贸,晒布,10');
+    await take(taps(tap(ann, '21:00', '>国贸'), tap(bo, '21:00', '>国贸')));
+    await issue();
+    await havePoints(all, 30, 30);
+    assert.deepEqual([await unknown(), (await read(file.delivery)).balance], [[], { ride: 8 }]);
+    // Ann's ride gets the corrected distance. The table has lost the exit of Bo's.
+    await take(taps(...paid));
+    await issue();
+    await havePoints(all, 50, 30);
+  });
+
+  test('kills while files are read lose and double nothing', async () => {
+    await useGates();
+    const all = await riders(2);
+    const strangers = Array.from({ length: 300 }, newCard);
+    const states = async () => (await metro.sql("SELECT id FROM deliveries WHERE state = 'reading'")).length;
+    for (const hour of [10, 11, 12, 13, 14]) {
+      const rows = [...all, ...strangers].flatMap((me) => [tap(me, `${hour}:00`, '>罗湖'), tap(me, `${hour}:30`, '<国贸')]);
+      deliver(taps(...rows), `${hour}.csv`);
+      const reading = metro.post('/v1/jobs', { jobs: ['rides_inbox'] }).catch(() => {});
+      await new Promise((resolve) => setTimeout(resolve, (hour - 10) * 25));
+      await metro.kill();
+      await reading;
+      await metro.start();
+      await issue();
+      assert.equal(await states(), 0);
+      const copies = (await metro.ok('/v1/deliveries')).data.filter((each) => each.name === `${hour}.csv`);
+      assert.deepEqual(copies.map((each) => each.balance), [{ not_linked: 600, ride: 4 }]);
+    }
+    await havePoints(all, 50, 50);
+    await assertNoTrace(strangers);
+  });
+
+  test('an erasure leaves no fact, and no file brings one back', async () => {
+    await useGates();
+    const [ann] = await riders(1);
+    const rows = [tap(ann, '08:00', '>罗湖'), tap(ann, '08:30', '<国贸'), tap(ann, '12:00', '>罕见站')];
+    const file = await take(taps(...rows));
+    await issue();
+    const traces = async () => (await metro.dump()).toLowerCase().split('\n').filter((line) => line.includes(ann.account) && !line.includes(ann.links.metro));
+    assert.notDeepEqual(await traces(), []);
+    await ann.wallet.erase();
+    await until(async () => (await read(file.delivery)).balance.erased === 3);
+    await take(taps(...rows, tap(ann, '12:30', '<国贸')));
+    await issue();
+    assert.deepEqual(await traces(), []);
+  });
+});
