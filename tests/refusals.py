@@ -130,8 +130,8 @@ def wrong_sentences() -> Iterator[str]:
             yield f"ledger/base/stored_sentences.inc has to keep the released text of {name}: {released}"
         if name not in names.values():
             yield f"the code does not say {name} any more, which was released"
-    # Rules 2 to 4 added these. Ledgers store the name and the values in this order, so only the wording may change.
-    for line in (root / "tests/golden/sentences-4.txt").read_text().splitlines():
+    # Later rules added these. Ledgers store the name and the values in this order, so only the wording may change.
+    for line in "".join(file.read_text() for file in root.glob("tests/golden/sentences-*.txt")).splitlines():
         name, *gaps = line.split()
         if name not in english or re.findall(r"(?<!\{)\{(\w+)\}", english[name]) != gaps:
             yield f"closed rules store this sentence with these values: {line}"

@@ -112,8 +112,10 @@ TEST_P(Rules, HoldUnderLaterRules) {
         }
         Script script(rules);
         script.run_file(GetParam());
-        if (!are_open(rules)) {
-            expect_golden_state(rules, GetParam(), script.world());
+        // A file that activates rules 5 or later is pinned with the rules under which it ends.
+        const std::uint64_t last = script.world().view()->head().rules;
+        if (!are_open(last)) {
+            expect_golden_state(last >= 5 ? last : rules, GetParam(), script.world());
         }
     }
 }
