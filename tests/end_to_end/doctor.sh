@@ -97,7 +97,7 @@ begin 4 "$year-01-01 03:00"  # still December in UTC
 said 3 doctor --lang zh
 has '还没有商户'
 finds 3 "event_key? event_key $bare wallet_gateway?"
-follow '.code != "wallet_gateway"'
+follow '.code != "wallet_gateway" and .code != "paid_again"'
 finds 0 'sampling_key? paid_again? wallet_gateway?'
 follow '.code == "sampling_key"'
 ride_and_sell "$year-01-01" --method sample
@@ -112,4 +112,6 @@ said 0 methodology withdraw metro-shenzhen@1 --from "$year-01-02" --reason wrong
 set_clock "$year-01-02 03:00"
 finds 3 'factors verifier merchant offer paid_again? wallet_gateway?'
 has factors-2.json
+follow '.code == "paid_again"'
+[ "$(tanji status --json | jq .rules)" = 5 ] || fail "the advice did not activate rules 5"
 echo "doctor: ok"

@@ -204,7 +204,7 @@ class Story:
             self.upgrade(fourth)
             self.upgrade(third)
         released_rules = self.rules_known(fourth, first)
-        if released_rules < 4:
+        if released_rules < 5:
             self.stay_with_old_rules(fourth, released_rules + 1, ": 1, 2.")
         with self.load("a released leader dies"):
             self.lose(first)
@@ -227,10 +227,11 @@ class Story:
             self.stay_with_old_rules(second, 4, ": 1.")
             self.upgrade(first)
         self.use_rules(second, 4)
+        self.use_rules(second, 5)
         self.checker.quiet()
         self.check_logs()
-        check(all(node.ledger()["rules"] == 4 for node in self.cluster.nodes), "a node lacks rules 4")
-        print("mixed: all nodes are upgraded and have rules 4", flush=True)
+        check(all(node.ledger()["rules"] == 5 for node in self.cluster.nodes), "a node lacks rules 5")
+        print("mixed: all nodes are upgraded and have rules 5", flush=True)
         self.check_with(self.build)
         for node in self.cluster.nodes:
             node.stop()

@@ -3,7 +3,7 @@
 # load, and in between, two and two, a leader of either kind dies. Nothing is lost. Only then do
 # the nodes let the governors choose rules that the release does not know. If it knows just rules 3, two
 # nodes are then rolled back to it, which blocks rules 4 again. In the end all nodes are upgraded,
-# and the ledger has rules 4.
+# and the ledger has rules 5.
 #
 #     mixed.sh BUILD_DIR [RELEASED_DIR]
 #

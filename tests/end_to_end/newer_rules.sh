@@ -122,6 +122,10 @@ run tanji rules activate latest "${governors[@]}"
 has 'needs --method'
 has 'rules 4 are in force'
 unchanged_by "the step to rules 4"
+run tanji rules activate latest "${governors[@]}"
+has 'tell citizens'
+has 'rules 5 are in force'
+unchanged_by "the step to rules 5"
 run tanji audit "$TANJI_NODE" --policy city/genesis.json --token-file token
 stop
 run tanjid fsck --data-dir city/metro/data

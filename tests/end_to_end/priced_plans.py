@@ -117,7 +117,7 @@ def launched(folder, *says, **terms):
 def costs():
     invite("A tonne of CO₂ costs 100.00.", "metro-shenzhen@2: a typical ride of 12 km saves 560 g, and costs 0.056.",
            "2,400,000 to 3,200,000, if each saves 24 to 32 kg", "28,000,000, if each rides 12 km twice a day",
-           "120,000,000 at most", "pays for the rides that it reports: metro", "rules 5 are still open",
+           "120,000,000 at most", "pays for the rides that it reports: metro",
            "city may give bonus points at its own cost: 500.00 a day (5,000,000 points), and 5000.00 a month",
            terms=PRICED, city=BUDGET)
     tanji("found invite --lang zh", "每吨 CO₂：100.00", "每次费用 0.056", "最多 120,000,000", "每天最多 500.00")
@@ -156,7 +156,7 @@ def refusals():
 def a_plan_of_release_0_3_0():
     says = ("costs 10000.00.", "costs 5.60.", "240,000,000 to 320,000,000", "12,000,000,000 at most",
             "warning: high-price")
-    assert "still open" not in invite(*says, terms=RELEASED)
+    invite(*says, terms=RELEASED)
     with launched("released", *says, terms=RELEASED):
         assert get("ledger")["rules"] == 4
         assert [each["scheme"] for each in get("schemes")["data"]] == ["sz-ph"]
@@ -168,7 +168,8 @@ def a_plan_of_release_0_3_0():
 
 
 def a_priced_plan():
-    says = ("rules version 5", "rules 5 are still open", "costs 0.056.", "500.00 a day", "is withdrawn within a week")
+    says = ("rules version 5", "costs 0.056.", "500.00 a day", "is withdrawn within a week")
+    assert "still open" not in invite(terms=PRICED)
     with launched("priced", *says, terms=PRICED, city=BUDGET):
         assert get("ledger")["rules"] == 5
         programme = get("programmes/city-points")

@@ -127,6 +127,11 @@ void print_rules_4_changes(const CliContext& tool) {
     tool.log_info("exact amounts of batches, reserves and awarded points need a token");
 }
 
+void print_rules_5_changes(const CliContext& tool) {
+    tool.log_info("under rules 5, gateways, replicas and auditors need Tanji 0.4.0");
+    tool.log_info("tell citizens that later points make up for spent points of a cancelled ride");
+}
+
 void register_activate_rules(Group& group) {
     Subcommand command = group.add(
         "activate", "vote for the next rules version; it activates once enough governors have voted"
@@ -172,6 +177,8 @@ void register_activate_rules(Group& group) {
             print_rules_3_limits(tool, remote);
         } else if (present != 0 && rules == 4) {
             print_rules_4_changes(tool);
+        } else if (present != 0 && rules == 5) {
+            print_rules_5_changes(tool);
         }
         const Json body =
             json_object({{"rules", rules}, {"block", block == 0 ? nullptr : Json(block)}});

@@ -457,12 +457,7 @@ private:
                    "may be paid again; rules 5 prevent that",
                    rules_);
             note("paid_again", problem, false);
-            if (settle_shortfalls(closed_rules)) {
-                ask("tanji rules activate latest --key GOVERNOR.key", governors_);
-            } else {
-                findings_.back().problem += tr(", but this release cannot activate them yet");
-                findings_.back().who.insert(governors_.begin(), governors_.end());
-            }
+            ask("tanji rules activate latest --key GOVERNOR.key", governors_);
         }
     }
 
