@@ -48,6 +48,7 @@ checked=(
     tools/cmd/tanji/{command/delivery,command/publication,credits/pool,reading/doctor}.cpp
     tools/cmd/tanji/activities/attest_all.cpp
     tools/cmd/tanjid/clock_command.cpp
+    tools/lib/table/count_lines.cpp
 )
 is_checked() {
     local source=${1#"$root"/}

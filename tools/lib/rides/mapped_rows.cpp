@@ -299,7 +299,7 @@ MappedColumns::MappedColumns(
       names(table, map),
       times(table, map),
       amounts(table, map) {
-    const table::RowsPtr rows = table.rows();
+    const table::RowsPtr rows = table.rows(&counts);
     for (table::Row row; rows->next(row);) {
         if (see) {
             see(row);
@@ -317,13 +317,17 @@ MappedColumns::MappedColumns(
     found = table.found() + times.words() + wanted.words() + names.words() + amounts.words();
 }
 
-table::Result<table::Table> open_mapped(const std::string& file, const TableMap& map) {
-    table::Wanted wanted{
-        .columns = map.columns, .separator = map.separator, .encoding = map.encoding
-    };
-    if (map.otherwise) {
-        const auto& others = map.otherwise->columns;
-        wanted.columns.insert(wanted.columns.end(), others.begin(), others.end());
+table::Result<table::Table> open_mapped(
+    const std::string& file, const TableMap& map, bool needs_export_time
+) {
+    table::Wanted wanted{.columns = {}, .separator = map.separator, .encoding = map.encoding};
+    for (const TableMap* each = &map; each != nullptr; each = each->otherwise.get()) {
+        for (const std::vector<std::string>& columns : each->columns) {
+            wanted.columns.push_back(columns);
+            if (needs_export_time && !each->exported.empty()) {
+                wanted.columns.back().push_back(each->exported);
+            }
+        }
     }
     return table::Table::open(file, wanted);
 }
@@ -408,9 +412,10 @@ table::Result<RowReaderPtr> read_mapped(
     TRY(table);
     const TableMapPtr& fitting = fitting_map(*table, map);
     try {
-        return fitting->gates   ? std::make_unique<GateReader>(*table, fitting, options, history)
-               : fitting->meter ? read_meters(*table, fitting, options)
-                                : std::make_unique<MappedRows>(*table, fitting, options);
+        return fitting->gates ? std::make_unique<GateReader>(*table, fitting, options, history)
+               : fitting->meter
+                   ? read_meters(*table, fitting, {*table, *fitting, options.taken_back}, options)
+                   : std::make_unique<MappedRows>(*table, fitting, options);
     } catch (const table::ReadError& read_error) {
         return std::unexpected(read_error.message);
     }

@@ -37,10 +37,13 @@ struct MappedColumns {
     Times times;
     InputColumns amounts;
     Message found;  // how the file is understood, in one line
+    table::RowCounts counts;
 };
 
 // Opens a table that has the columns of the map, or of its `otherwise`.
-table::Result<table::Table> open_mapped(const std::string& file, const TableMap& map);
+table::Result<table::Table> open_mapped(
+    const std::string& file, const TableMap& map, bool needs_export_time = false
+);
 // Which of the two fits such a table.
 const TableMapPtr& fitting_map(const table::Table& table, const TableMapPtr& map);
 

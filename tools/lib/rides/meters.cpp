@@ -1,6 +1,5 @@
 #include "tools/lib/rides/meters.h"
 
-#include "tools/lib/rides/mapped_rows.h"
 #include "tools/lib/table/encoding.h"
 #include "tools/lib/table/table_finder.h"
 
@@ -201,9 +200,14 @@ struct MeterDay {
 
 class MeterReader final : public RowReader {
 public:
-    MeterReader(const table::Table& table, TableMapPtr map, const ReadOptions& options)
+    MeterReader(
+        const table::Table& table,
+        TableMapPtr map,
+        MappedColumns columns,
+        const ReadOptions& options
+    )
         : map_(std::move(map)),
-          columns_(table, *map_, options.taken_back),
+          columns_(std::move(columns)),
           zone_(*map_->zone),
           registers_(table, *map_),
           omits_baselines_(options.omits_baselines),
@@ -211,7 +215,7 @@ public:
         if (!columns_.amounts.has_number()) {
             table::read_error("the map has no column with what the meter used");
         }
-        std::vector<Reading> readings = read_all(table);
+        std::vector<Reading> readings = read_all(table, options);
         if (map_->meter->is_register) {
             sort_by_register(readings);
             move_to_midnight(readings);
@@ -235,7 +239,8 @@ public:
         }
         try {
             row = record_of(days_[place - rejected_.size()]);
-        } catch (const RejectedRow& rejected) {
+        } catch (RejectedRow& rejected) {
+            rejected.card = meters_[days_[place - rejected_.size()].meter].subject;
             row = rejected;
         }
         return true;
@@ -246,18 +251,24 @@ public:
     SkippedRows left_out() const override { return columns_.wanted.left_out(); }
 
 private:
-    std::vector<Reading> read_all(const table::Table& table) {
+    std::vector<Reading> read_all(const table::Table& table, const ReadOptions& options) {
         std::vector<Reading> readings;
         const table::RowsPtr rows = table.rows();
         for (table::Row row; rows->next(row);) {
+            std::string account;
             try {
                 if (!row.read_error.empty()) {
                     reject(row, "malformed", "{}", row.read_error);
                 }
-                if (columns_.wanted.take(row)) {
-                    readings.push_back(read(row));
+                if (!columns_.wanted.take(row)) {
+                    continue;
+                }
+                account = columns_.names.account(row);
+                if (!options.keeps_account || options.keeps_account(account)) {
+                    readings.push_back(read(row, account));
                 }
             } catch (RejectedRow& rejected) {
+                rejected.card = account;
                 rejected_.push_back(std::move(rejected));
             }
             if (readings.size() > readings_max) {
@@ -288,8 +299,8 @@ private:
         }
     }
 
-    Reading read(const table::Row& row) {
-        const std::uint32_t meter = meter_of(row);
+    Reading read(const table::Row& row, const std::string& account) {
+        const std::uint32_t meter = meter_of(row, account);
         const std::uint32_t part = registers_.number_in(row);
         const std::string subject = fmt::format("{}\n{}", meters_[meter].event, part);
         Span span = columns_.times.read(row, subject, columns_.amounts.numbers());
@@ -308,9 +319,9 @@ private:
     }
 
     // The meter of a row, as an index into meters_.
-    std::uint32_t meter_of(const table::Row& row) {
+    std::uint32_t meter_of(const table::Row& row, const std::string& account) {
         SourceRow meter;
-        meter.subject = columns_.names.account(row);
+        meter.subject = account;
         columns_.names.describe(row, meter);
         const auto [known, is_new] = meter_numbers_.try_emplace(
             meter.event + '\n' + meter.subject, static_cast<std::uint32_t>(meters_.size())
@@ -492,9 +503,12 @@ std::optional<Amount> MeterDays::mean_before(const std::string& meter, Day day, 
 }
 
 RowReaderPtr read_meters(
-    const table::Table& table, const TableMapPtr& map, const ReadOptions& options
+    const table::Table& table,
+    const TableMapPtr& map,
+    MappedColumns columns,
+    const ReadOptions& options
 ) {
-    return std::make_unique<MeterReader>(table, map, options);
+    return std::make_unique<MeterReader>(table, map, std::move(columns), options);
 }
 
 }  // namespace tanji::tools

@@ -6,6 +6,7 @@
 
 #include "ledger/base/amount.h"
 #include "ledger/base/time.h"
+#include "tools/lib/rides/mapped_rows.h"
 #include "tools/lib/rides/row_reader.h"
 #include "tools/lib/rides/table_map.h"
 #include "tools/lib/table/table.h"
@@ -38,7 +39,10 @@ private:
 
 // One record for each meter and day from the readings of meters (`meter` in a map).
 RowReaderPtr read_meters(
-    const table::Table& table, const TableMapPtr& map, const ReadOptions& options
+    const table::Table& table,
+    const TableMapPtr& map,
+    MappedColumns columns,
+    const ReadOptions& options
 );
 
 }  // namespace tanji::tools

@@ -67,6 +67,11 @@ public:
     Message words() const;
     IgnoredStatus ignored_status() const;
 
+    // How many rows of units and of sums the table has.
+    std::uint64_t units_and_sums() const {
+        return (units_ != 0 ? 1U : 0U) + (sums_ != 0 ? 1U : 0U);
+    }
+
     bool has(const table::Row& row) const;
     // Whether the row is left out because it was reversed, or for a status such as `cancelled`.
     bool cancels(const table::Row& row) const;

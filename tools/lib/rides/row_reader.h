@@ -12,6 +12,7 @@
 #include "tools/lib/table/input.h"
 
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -105,6 +106,8 @@ struct ReadOptions {
     std::shared_ptr<MeterDays> meter_days = {};    // what meters used on each day
     std::shared_ptr<ReversedIds> taken_back = {};  // the reversals of all files
     bool omits_baselines = false;                  // a mean of the days before is 0
+    // Of meters: false skips the reading of this account.
+    std::function<bool(const std::string&)> keeps_account = {};
 };
 
 // Reads any table that the map describes. Refuses with a question what the file leaves open.

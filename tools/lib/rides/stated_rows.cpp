@@ -1,6 +1,8 @@
 #include "tools/lib/rides/stated_rows.h"
 
 #include "ledger/base/crypto.h"
+#include "ledger/base/text.h"
+#include "tools/lib/rides/distance.h"
 #include "tools/lib/rides/meters.h"
 #include "tools/lib/table/encoding.h"
 
@@ -10,7 +12,7 @@ namespace tanji::tools {
 namespace {
 
 table::Table open_or_throw(const std::string& file, const TableMap& map) {
-    auto table = open_mapped(file, map);
+    auto table = open_mapped(file, map, true);
     if (!table) {
         throw table::ReadError(table.error());
     }
@@ -27,35 +29,131 @@ void add_hash(Hash& sum, const Hash& hash) {
     }
 }
 
+// Whether a column adds up to the number, in its own unit or in hundredths of it.
+bool is_column_sum(const table::Table& table, std::uint64_t number) {
+    std::vector<Int128> hundredths(table.columns().size());
+    const table::RowsPtr rows = table.rows();
+    for (table::Row row; rows->next(row);) {
+        for (std::size_t i = 0; i < row.cells.size(); ++i) {
+            hundredths[i] += parse_decimal(table::trimmed(row.cells[i]), 2).value_or(0);
+        }
+    }
+    return number > 0 && std::ranges::any_of(hundredths, [&](Int128 sum) {
+               return sum == number || sum == 100 * Int128{number};
+           });
+}
+
 }  // namespace
 
 StatedRows::StatedRows(const std::string& file, const TableMapPtr& map, CardFilter filter)
     : table_(open_or_throw(file, *map)),
       map_(fitting_map(table_, map)),
       filter_(std::move(filter)) {
-    if (map_->meter) {
-        const table::RowsPtr rows = table_.rows();
-        while (rows->next(row_)) {
-            see(row_);
+    if (!map_->exported.empty()) {
+        exported_column_ = table_.column_index(map_->exported);
+    }
+    for (const auto* const columns : {&map_->start, &map_->end}) {
+        for (const std::string& column : *columns) {
+            time_columns_.push_back(table_.column_index(column));
         }
-        meter_days_ = read_meters(table_, map_, {.omits_baselines = true});
-        summary_.ignored_status = meter_days_->ignored_status();
-        left_out_ = meter_days_->left_out().count;
-        return;
     }
     columns_.emplace(table_, *map_, nullptr, [this](const table::Row& row) { see(row); });
     summary_.ignored_status = columns_->wanted.ignored_status();
+    const std::uint64_t listed = columns_->counts.rows;
+    summary_.data_rows = listed - std::min(listed, columns_->wanted.units_and_sums());
+    summary_.stated_rows = find_stated_rows();
+    summary_.exported = exported_column_ ? find_export_time() : std::nullopt;
     gate_column_ = map_->gates ? table_.column_index(map_->gates->column) : 0;
     rows_ = table_.rows();
 }
 
 void StatedRows::see(const table::Row& row) {
     cells_.clear();
-    for (const std::string_view cell : row.cells) {
-        (cells_ += table::trimmed(cell)) += '\0';
+    for (std::size_t i = 0; i < row.cells.size(); ++i) {
+        if (i != exported_column_) {
+            (cells_ += table::trimmed(row.cells[i])) += '\0';
+        }
     }
     add_hash(summary_.fingerprint, sha256(cells_));
     ++summary_.rows;
+    const auto has_digit = [&](std::size_t i) {
+        return std::ranges::any_of(row.cells[i], is_digit);
+    };
+    timeless_rows_ += row.cells.empty() || std::ranges::none_of(time_columns_, has_digit) ? 1U : 0U;
+}
+
+std::optional<std::uint64_t> StatedRows::find_stated_rows() const {
+    using Kind = table::StatedCount::Kind;
+    const table::RowCounts& counts = columns_->counts;
+    const std::uint64_t rows = summary_.data_rows;
+    // A row without a time may be a footer that the count does not include.
+    const auto fits = [&](std::uint64_t number) {
+        return number <= rows && number + timeless_rows_ >= counts.rows;
+    };
+    std::optional<table::StatedCount> first;
+    std::map<Kind, std::uint64_t> sums;  // of sections, or of kinds of rows
+    for (const table::StatedCount& count : counts.stated) {
+        const std::uint64_t without_header = counts.rows + counts.lines_below;
+        const bool counts_lines =
+            count.may_count_lines && (count.number == without_header + 1 ||
+                                      count.number == without_header + counts.lines_above);
+        if (count.kind != Kind::part && (fits(count.number) || counts_lines)) {
+            return rows;
+        }
+        sums[count.kind] += count.number;
+        first = first || count.kind == Kind::part ? first : count;
+    }
+    if (!first || counts.stated.size() == table::stated_counts_max) {
+        return std::nullopt;
+    }
+    if (fits(sums[first->kind]) || fits(first->number + sums[Kind::part])) {
+        return rows;
+    }
+    const bool is_sum = first->kind == Kind::unlabelled && is_column_sum(table_, first->number);
+    return is_sum ? std::nullopt : std::optional(first->number);
+}
+
+// Reads the column as the start of a day's record, so that a date alone is its midnight.
+std::optional<TimeS> StatedRows::find_export_time() const {
+    TableMap map = *map_;
+    map.start = {map.exported};
+    map.end.clear();
+    map.lasts.clear();
+    map.lasts_s = day_s;
+    Times times(table_, map);
+    const auto each_time = [&](const auto& visit) {
+        std::string previous;
+        const table::RowsPtr rows = table_.rows();
+        for (table::Row row; rows->next(row);) {
+            if (!row.cells.empty() && row.cells[*exported_column_] != previous) {
+                std::string_view& cell = row.cells[*exported_column_];
+                previous = cell;
+                cell = cell.starts_with('[') ? cell.substr(1, cell.find(']') - 1) : cell;
+                visit(row);
+            }
+        }
+    };
+    each_time([&](const table::Row& row) { times.see(row); });
+    times.settle();
+    std::optional<TimeS> latest;
+    Message fault;
+    each_time([&](const table::Row& row) {
+        try {
+            latest = std::max(latest, std::optional(times.read_one(row, false)));
+        } catch (const RejectedRow& rejected) {
+            fault = rejected.detail;
+        }
+    });
+    if (!latest && !fault.empty()) {
+        throw table::ReadError(with_subject(map.exported, fault));
+    }
+    return latest;
+}
+
+bool StatedRows::keeps(const std::string& card) {
+    const bool is_kept = filter_(card);
+    skipped_ += is_kept ? 0 : 1;
+    return is_kept;
 }
 
 bool StatedRows::is_card_in_number() const {
@@ -63,7 +161,7 @@ bool StatedRows::is_card_in_number() const {
 }
 
 bool StatedRows::next(Read& read) {
-    if (meter_days_) {
+    if (map_->meter) {
         return next_meter_day(read);
     }
     while (rows_->next(row_)) {
@@ -81,6 +179,15 @@ bool StatedRows::next(Read& read) {
 }
 
 bool StatedRows::next_meter_day(Read& read) {
+    if (!meter_days_) {
+        const ReadOptions options{
+            .omits_baselines = true,
+            .keeps_account = [this](const std::string& meter) { return keeps(meter); },
+        };
+        left_out_ = columns_->wanted.units_and_sums();
+        meter_days_ = read_meters(table_, map_, *std::move(columns_), options);
+        left_out_ += meter_days_->left_out().count;
+    }
     ReadRow day;
     if (!meter_days_->next(day)) {
         return false;
@@ -138,8 +245,7 @@ std::optional<StatedRow> StatedRows::read(const table::Row& row) {
     made.is_cancelled = is_cancelled;
     try {
         made.subject = columns.names.account(row);
-        if (!filter_(made.subject)) {
-            ++skipped_;
+        if (!keeps(made.subject)) {
             skipped_entries_ += *kind == StatedRow::Kind::entry ? 1U : 0U;
             return std::nullopt;
         }

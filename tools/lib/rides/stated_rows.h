@@ -1,6 +1,8 @@
 // Reads what each row of a provider's file states, for a program that keeps it. Unlike a RowReader,
 // it pairs no gate rows, looks up no distances and computes no baselines, so its results do not
-// depend on how rows are cut into files. Memory does not grow with the file, except for meters.
+// depend on how rows are cut into files. Memory grows only with the readings of meters that the
+// filter keeps, with the rows' IDs under `takes_back` (8 bytes each), and with kept rides in the
+// hour that occurs twice.
 
 #pragma once
 
@@ -30,17 +32,23 @@ struct StatedRow {
 // What the first pass learns of the whole file.
 struct FileSummary {
     std::uint64_t rows = 0;
-    // The sum of the rows' hashes, which neither their order nor the format changes.
+    // The sum of the rows' hashes, which neither their order, the format nor the export time
+    // changes.
     Hash fingerprint;
-    std::optional<std::uint64_t> stated_rows;  // as a line above or below the table says
-    std::optional<TimeS> exported;             // the latest time in `columns.exported`
+    // Without units and sums. A row with a column for each hour counts once.
+    std::uint64_t data_rows = 0;
+    // As a line above or below the table says. Equals `data_rows` if any reading of these lines
+    // fits.
+    std::optional<std::uint64_t> stated_rows;
+    std::optional<TimeS> exported;  // the latest time in `columns.exported`
     IgnoredStatus ignored_status = IgnoredStatus::none;
 };
 
 class StatedRows {
 public:
     using Read = std::variant<StatedRow, RejectedRow>;
-    // Gets the card or meter of a row before the rest is parsed. False skips the row.
+    // Gets the card or meter of a row before the rest is parsed. False skips the row. Only next()
+    // calls it.
     using CardFilter = std::function<bool(const std::string& card)>;
 
     // Reads the whole file once. Throws a table::ReadError if it does not fit the map, or leaves a
@@ -64,6 +72,9 @@ public:
 
 private:
     void see(const table::Row& row);
+    std::optional<std::uint64_t> find_stated_rows() const;
+    std::optional<TimeS> find_export_time() const;
+    bool keeps(const std::string& card);
     std::optional<StatedRow> read(const table::Row& row);
     std::optional<StatedRow::Kind> kind_of(const table::Row& row);
     bool next_meter_day(Read& read);
@@ -77,8 +88,12 @@ private:
     std::uint64_t skipped_entries_ = 0;
     std::string cells_;  // of one row, joined
 
-    RowReaderPtr meter_days_;  // either this, or the following
-    std::optional<MappedColumns> columns_;
+    std::optional<std::size_t> exported_column_;
+    std::vector<std::size_t> time_columns_;
+    std::uint64_t timeless_rows_ = 0;  // unreadable, or without a digit in their times
+
+    std::optional<MappedColumns> columns_;  // until meter_days_ takes them
+    RowReaderPtr meter_days_;
     table::RowsPtr rows_;
     table::Row row_;
     std::size_t gate_column_ = 0;

@@ -172,6 +172,7 @@ private:
         }
         map_.stations = columns.texts("stations");
         map_.evidence = columns.text("evidence");
+        map_.exported = columns.text("exported");
         map_.lasts = columns.text("lasts");
         columns.finish();
         check_columns();

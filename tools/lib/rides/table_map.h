@@ -147,6 +147,7 @@ struct TableMap {
     std::int64_t shortest_s = 0;        // shorter rides are none
     std::vector<std::string> stations;  // two; a ride between equal ones is none
     std::string evidence;               // a file that proves the activity
+    std::string exported;               // when the file was exported; only StatedRows reads it
     std::map<std::string, std::size_t> digits;  // columns with zeros in front, which were dropped
 
     std::vector<std::string> not_placeholders;  // real names that look like placeholders, such as 0

@@ -158,7 +158,10 @@ private:
 // The rows below the header.
 class Table::Body final : public Rows {
 public:
-    explicit Body(const Table& table) : table_(table), rows_(table.open_()) {}
+    Body(const Table& table, RowCounts* counts)
+        : table_(table),
+          rows_(table.open_()),
+          counts_(counts != nullptr ? *counts : unused_counts_) {}
 
     bool next(Row& row) override {
         do {
@@ -166,12 +169,67 @@ public:
                 return false;
             }
             remove_backticks(row);
-        } while (row.line <= table_.header_line_ || is_blank(row) || is_footer(row));
+        } while (is_blank(row) || is_beside_rows(row));
+        ++counts_.rows;
         fit(row);
         return true;
     }
 
 private:
+    bool is_beside_rows(const Row& row) {
+        const bool is_below = row.line > table_.header_line_;
+        const bool is_left_out = !is_below || is_footer(row);
+        CountLine line;
+        if (row.line != table_.header_line_ && (is_left_out || may_be_summary(row))) {
+            line = read_counts(row, is_below, is_left_out);
+        }
+        if (!is_left_out && !line.is_summary) {
+            return false;
+        }
+        ++(is_below ? counts_.lines_below : counts_.lines_above);
+        line.counts.resize(std::min(line.counts.size(), stated_counts_max - counts_.stated.size()));
+        counts_.stated.insert(counts_.stated.end(), line.counts.begin(), line.counts.end());
+        return true;
+    }
+
+    // Whether the row cannot be a record: it lacks columns, or has a few cells and no time.
+    bool may_be_summary(const Row& row) const {
+        if (!table_.fills_rows_ && row.cells.size() < table_.names_) {
+            return true;
+        }
+        const auto may_be_time = [](std::string_view cell) {
+            return cell.size() >= 8 && is_digit_at(cell, 0) && !cell.starts_with("00") &&
+                   is_ascii(cell) && (cell.contains(':') || std::ranges::count(cell, '.') != 1);
+        };
+        const auto filled =
+            std::ssize(row.cells) - std::ranges::count(row.cells, std::string_view());
+        return filled <= 4 && std::cmp_less(filled, table_.names_) &&
+               std::ranges::none_of(row.cells, may_be_time);
+    }
+
+    // With `may_have_labels`, the line before can have the labels of this line's numbers.
+    CountLine read_counts(const Row& row, bool is_below, bool may_have_labels) {
+        std::vector<std::string_view> cells;
+        for (const std::string_view cell : row.cells) {
+            cells.insert(cells.end(), trimmed(cell).empty() ? 0 : 1, trimmed(cell));
+        }
+        const bool has_labels =
+            may_have_labels && cells.size() > 1 && labels_.size() == cells.size();
+        std::vector<std::string_view> labelled;
+        for (std::size_t i = 0; has_labels && i < cells.size(); ++i) {
+            const std::string_view cell = cells[i].substr(cells[i].starts_with('`') ? 1 : 0);
+            if (is_digit_at(cell, 0)) {
+                labelled.insert(labelled.end(), {labels_[i], cell});
+            }
+        }
+        CountLine line = read_count_line(cells, is_below);
+        line = line.counts.empty() && !labelled.empty() ? read_count_line(labelled, false) : line;
+        const bool has_number =
+            std::ranges::any_of(cells, [](std::string_view cell) { return is_digit_at(cell, 0); });
+        labels_.assign(cells.begin(), has_number ? cells.begin() : cells.end());
+        return line;
+    }
+
     // Whether the row is a line of dashes, or belongs to a narrower table of totals: a header whose
     // names all say "total", and the numbers below it. Rows after these are read again.
     bool is_footer(const Row& row) {
@@ -214,6 +272,9 @@ private:
     Table table_;
     RowsPtr rows_;
     std::size_t totals_ = 0;  // how many the row before announced
+    RowCounts unused_counts_;
+    RowCounts& counts_;
+    std::vector<std::string> labels_;
 };
 
 std::optional<std::size_t> find_column(
@@ -234,8 +295,8 @@ std::size_t Table::column_index(std::string_view name) const {
     return *found;
 }
 
-RowsPtr Table::rows() const {
-    RowsPtr body = std::make_unique<Body>(*this);
+RowsPtr Table::rows(RowCounts* counts) const {
+    RowsPtr body = std::make_unique<Body>(*this, counts);
     return hours_ ? one_row_for_each_hour(std::move(body), *hours_) : std::move(body);
 }
 

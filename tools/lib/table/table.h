@@ -6,6 +6,7 @@
 
 #pragma once
 
+#include "tools/lib/table/count_lines.h"
 #include "tools/lib/table/input.h"
 
 #include <cstddef>
@@ -78,9 +79,10 @@ public:
     std::size_t column_index(std::string_view name) const;
 
     // The rows below the header, from the first one again. Each has as many cells as columns, or an
-    // error. Rows of blank cells, lines of dashes and a small table of totals are left out. Throws
-    // a ReadError if the file has become unreadable.
-    RowsPtr rows() const;
+    // error. Rows of blank cells, lines of dashes, a small table of totals and lines that count the
+    // rows are left out. Throws a ReadError if the file has become unreadable. `counts` is complete
+    // after the last row. REQUIRES: it is null, or outlives the result.
+    RowsPtr rows(RowCounts* counts = nullptr) const;
 
 private:
     friend class TableFinder;

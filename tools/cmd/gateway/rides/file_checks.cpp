@@ -92,9 +92,10 @@ std::optional<Suspicion> find_reason_to_hold(
     const std::optional<DeliveryRow>& namesake
 ) {
     const std::optional<std::uint64_t> stated = intake.summary().stated_rows;
-    if (stated && *stated != intake.summary().rows) {
+    if (stated && *stated != intake.summary().data_rows) {
         return Suspicion{
-            "count_differs", tr("it states {} rows, but has {}", *stated, intake.summary().rows)
+            "count_differs",
+            tr("it states {} rows, but has {}", *stated, intake.summary().data_rows)
         };
     }
     if (!file.mismatch.empty()) {
