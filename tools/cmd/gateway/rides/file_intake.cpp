@@ -107,7 +107,8 @@ bool FileIntake::store(facts::DeliveryId delivery, bool is_repeated, facts::Deli
             }
         }
         if (const auto* const rejected = std::get_if<tools::RejectedRow>(&read)) {
-            const bool is_unlinked = rows_.map().gates && !rejected->card.empty() &&
+            const bool is_unlinked = (rows_.map().gates || rows_.map().meter) &&
+                                     !rejected->card.empty() &&
                                      (!may_be_linked(rejected->card) ||
                                       links_of_cards(gateway_.db(), {&last_digest_, 1}).empty());
             ++totals_.parsed;
