@@ -115,10 +115,23 @@ private:
         return false;
     }
 
+    // Moves to the next character that may end a cell. False at the end.
+    bool skip_text() {
+        const char* const found = std::find_if(
+            text_.data() + at_,
+            text_.data() + text_.size(),
+            [separator = dialect_.separator](char c) {
+                return c == separator || static_cast<unsigned char>(c) <= '"';
+            }
+        );
+        at_ = static_cast<std::size_t>(found - text_.data());
+        return !ended();
+    }
+
     bool read_plain(Row& row) {
         const std::size_t begin = at_;
         const auto take = [&] { row.cells.emplace_back(text_.data() + begin, at_ - begin); };
-        for (; at_ < text_.size(); ++at_) {
+        for (; skip_text(); ++at_) {
             const char c = text_[at_];
             if (c == dialect_.separator) {
                 take();
@@ -170,7 +183,10 @@ bool is_empty_line(const Row& row) {
 
 void CsvRows::pass(std::size_t bytes) {
     const std::string_view passed = window_.text().substr(0, bytes);
-    line_ += static_cast<std::uint64_t>(std::ranges::count(passed, dialect_.line_end));
+    for (std::size_t at = passed.find(dialect_.line_end); at != std::string_view::npos;
+         at = passed.find(dialect_.line_end, at + 1)) {
+        ++line_;
+    }
     window_.skip(bytes);
 }
 

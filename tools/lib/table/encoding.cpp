@@ -365,11 +365,11 @@ std::string_view trimmed(std::string_view text) {
             return text;
         }
         for (const std::string_view blank : invisible) {
-            if (text.starts_with(blank)) {
+            if (text.starts_with(blank.front()) && text.starts_with(blank)) {
                 text.remove_prefix(blank.size());
                 more = true;
             }
-            if (text.ends_with(blank)) {
+            if (text.ends_with(blank.back()) && text.ends_with(blank)) {
                 text.remove_suffix(blank.size());
                 more = true;
             }

@@ -1,5 +1,6 @@
 #include "tools/lib/table/table.h"
 
+#include "ledger/base/text.h"
 #include "tools/lib/table/encoding.h"
 #include "tools/lib/table/table_finder.h"
 
@@ -22,7 +23,8 @@ bool is_blank(const Row& row) {
 // have none, backticks stay: they are in the tags of rows that earlier imports could read.
 void remove_backticks(Row& row) {
     const auto is_marked_time = [](std::string_view cell) {
-        return cell.contains("`20") && cell.contains(':') && trimmed(cell).starts_with('`');
+        return !cell.empty() && !is_digit(cell.front()) && cell.contains("`20") &&
+               cell.contains(':') && trimmed(cell).starts_with('`');
     };
     if (std::ranges::any_of(row.cells, is_marked_time)) {
         for (std::string_view& cell : row.cells) {

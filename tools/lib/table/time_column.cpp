@@ -43,6 +43,10 @@ Date ordered(const ParsedTime& time, DateOrder open_order) {
 }  // namespace
 
 void TimeColumn::see(std::string_view cell, std::uint64_t line) {
+    if (cell == previous_) {
+        return;
+    }
+    previous_ = cell;
     const auto time = parse_time_cell(cell);
     if (!time) {
         return;

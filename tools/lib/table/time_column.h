@@ -94,6 +94,7 @@ public:
 
 private:
     AmbiguousDates dates_;
+    std::string previous_;   // the last cell seen, whose copies say nothing new
     unsigned decimals_ = 0;  // the most of any day number
     bool is_dotted_ = false;
     bool is_in_utc_ = false;
