@@ -37,6 +37,10 @@ bool is_journey(std::string_view kind) {
     return top_m_per_hour(kind) > 0;
 }
 
+bool may_be_assumed(TimeS seconds) {
+    return seconds < 60 || seconds % 60 == 0;
+}
+
 bool is_too_fast(std::string_view kind, Amount metres, TimeS seconds) {
     return is_journey(kind) && seconds > 0 &&
            m_per_hour(metres, seconds + rounded_times_s) > top_m_per_hour(kind);

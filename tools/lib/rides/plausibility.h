@@ -16,6 +16,11 @@ namespace tanji::tools {
 // Whether events of this kind move a person from one place to another.
 bool is_journey(std::string_view kind);
 
+// Whether a duration can be a map's constant, such as 30 minutes for a bus tap. Records do not say
+// whether their times were measured, so a verifier checks only the other durations, and a provider
+// at least those.
+bool may_be_assumed(TimeS seconds);
+
 // Whether a journey exceeds the top speed of its kind, even if its times were rounded.
 bool is_too_fast(std::string_view kind, Amount metres, TimeS seconds);
 
