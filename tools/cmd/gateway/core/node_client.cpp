@@ -106,12 +106,16 @@ std::string random_id() {
     return to_hex(random_bytes(16));
 }
 
-bool has_role(const JsonValue& member, std::string_view role) {
+bool has_role(const JsonValue& member, std::string_view role, std::string_view slug) {
+    const auto names_it = [&](const JsonValue& each) {
+        return each.string() && *each.string() == slug;
+    };
     const auto is_granted = [&](const JsonValue& grant) {
         const auto time = static_cast<std::uint64_t>(clock_ms());
         const std::uint64_t until = number_of(grant, "until");
         return grant.text_in("role") == role && number_of(grant, "from") <= time + ms_per_s &&
-               (until == 0 || time < until);
+               (until == 0 || time < until) &&
+               (slug.empty() || std::ranges::any_of(list_of(grant, "scope"), names_it));
     };
     return member.text_in("status") == "active" &&
            std::ranges::any_of(list_of(member, "roles"), is_granted);

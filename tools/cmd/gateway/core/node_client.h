@@ -59,8 +59,9 @@ inline Day today() {
 // 32 random hexadecimal digits.
 std::string random_id();
 
-// Whether a member, as GET /v1/members/{member} has it, is active and has the role now.
-bool has_role(const JsonValue& member, std::string_view role);
+// Whether a member, as GET /v1/members/{member} has it, is active and has the role now, for
+// this slug if there is one.
+bool has_role(const JsonValue& member, std::string_view role, std::string_view slug = {});
 
 class NodeClient {
 public:
