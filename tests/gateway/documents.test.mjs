@@ -147,7 +147,7 @@ describe('rates and factors', () => {
     assert.deepEqual([await verifier.runJobs(), await stored(), (await verifier.metrics()).tanji_gateway_batches_for_people], [[], [], 0]);
 
     // Release 0.3.0 stops such a batch, and stores it.
-    await verifier.sql(`INSERT INTO verdict_batches VALUES ('${batch}', 'bike', 'stopped', 'unreadable', 0, 0, NULL, '{}')`);
+    await verifier.sql(`INSERT INTO verdict_batches (id, provider, state, reason, submitted, ug, report) VALUES ('${batch}', 'bike', 'stopped', 'unreadable', 0, 0, '{}')`);
     const verdict = { batch, verdict: 'accept', except: [], method: 'all', draw: null, level: 'limited', statement: 'Checked', report: sha256('') };
     await city.apply('activity.attest', verdict, city.key('bike'), 3);
     assert.deepEqual([await verifier.runJobs(), await stored()], [[], []]);

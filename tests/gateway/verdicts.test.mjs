@@ -22,9 +22,9 @@ function advanceTo(months, day) {
   return city.advance(Date.UTC(year, month - 1 + months, day, 2) / 1000 - seconds());
 }
 
-function record(account, metres, { daysAgo = 1, tag = sha256(fresh()) } = {}) {
-  const end = midnight(seconds()) - daysAgo * dayS + 9 * 3600;
-  const when = { start: end - 1500, end, region: '440300', quality: 'A', inputs: [`${metres}`], keys: [] };
+function record(account, metres, { daysAgo = 1, tag = sha256(fresh()), lasts = 1500, later = 0 } = {}) {
+  const end = midnight(seconds()) - daysAgo * dayS + 9 * 3600 + later;
+  const when = { start: end - lasts, end, region: '440300', quality: 'A', inputs: [`${metres}`], keys: [] };
   return { record: 1, account, source: 'event', tag, ...when, readings: null, evidence: null, salt: fresh() };
 }
 
@@ -34,9 +34,9 @@ function rootOf(texts) {
   return createHash('sha256').update('\x01').update(rootOf(texts.slice(0, half))).update(rootOf(texts.slice(half))).digest();
 }
 
-async function submit(records, { provider = 'metro', corrects = null } = {}) {
+async function submit(records, { provider = 'metro', corrects = null, scene = provider } = {}) {
   const [methodology, factors] = await Promise.all([
-    city.get('/v1/methodologies').then(({ data }) => data.find(({ ref }) => ref === methodologies[provider])),
+    city.get('/v1/methodologies').then(({ data }) => data.find(({ ref }) => ref === methodologies[scene])),
     city.get('/v1/factors').then(({ data }) => data[0]),
   ]);
   const [lines, ends] = [records.map((each) => JSON.stringify(each)), records.map(({ end }) => midnight(end))];
@@ -57,6 +57,15 @@ async function submit(records, { provider = 'metro', corrects = null } = {}) {
 function decide(batch, verdict, except = []) {
   const body = { batch, verdict, except, method: 'all', draw: null, level: 'limited', statement: 'checked', report: sha256(batch) };
   return city.apply('activity.attest', body, city.key('verifier'), 3);
+}
+
+const revoke = (batch, records = null, provider = 'metro') =>
+  city.apply('activity.revoke', { batch, records, reason: 'other', free: true, evidence: null }, city.key(provider));
+
+/** The micrograms that the verifier keeps of a batch's people. */
+async function sharesOf(batch) {
+  const rows = await verifier.sql(`SELECT ${process.env.TANJI_POSTGRESQL ? "encode(shares, 'hex')" : 'hex(shares)'} AS hex FROM verdict_parts WHERE batch = '${batch}'`);
+  return rows.flatMap(({ hex }) => hex.match(/.{40}/g)).map((share) => parseInt(share.slice(16, 32), 16));
 }
 
 async function verdictOf(batch) {
@@ -99,7 +108,8 @@ describe('verdicts', () => {
     for (const open of (await verifier.ok(`/v1/samples/${month}`)).open_months) {
       await verifier.ok(`/v1/samples/${open}`, { wrong: [], report: sha256(open) });
     }
-    await verifier.sql('DELETE FROM verdict_days');
+    await verifier.sql('DELETE FROM verdict_parts');
+    await verifier.sql('DELETE FROM verdict_figures');
     const openAccount = (account) => city.apply('account.open', { account, kind: 'user', keys: [], owner: null }, city.key('wallet'));
     for (let n = 0; n < accounts.length; n += 22) await Promise.all(accounts.slice(n, n + 22).map(openAccount));
   });
@@ -134,7 +144,96 @@ describe('verdicts', () => {
     const [other, own] = [await submit(rides(1, 1000), { provider: 'bike' }), await submit([first])];
     await signs(own, await submit([first, ...rides(1, 1000)]));
     assert.equal(await stateOf(other), 'submitted');
-    await decide(other, 'reject');
+    assert.equal((await verifier.metrics()).tanji_gateway_batches_for_people, 1);
+    await until(() => chat.of('verifier').some((line) => line.includes(other) && line.includes('verdicts.providers')));
+    assert.match((await verifier.refusal({ verdicts: { providers: [] } })).output, /must list the members/);
+
+    await verifier.restart({ verdicts: { providers: undefined } });
+    await signs(other);
+    assert.equal((await verifier.metrics()).tanji_gateway_batches_for_people, 0);
+  });
+
+  test('it reports a batch outside its scope, and every waiting batch again each day', async () => {
+    const stopped = await submit(rides(1, 180_000, { daysAgo: 5 }));
+    await stops([stopped], 'daily_grams', /the limit is 8000 g/);
+    verifier.node.intercept = async ({ path }, forward) => {
+      const reply = await forward();
+      return path === '/v1/members/verifier' ? { ...reply, body: reply.text.replace('"bike-demo"', '"other"') } : reply;
+    };
+    const foreign = await submit(rides(1, 1000), { provider: 'bike' });
+    const told = (batch) => chat.of('verifier').filter((line) => line.includes(batch));
+    await run();
+    await city.advance(dayS);
+    await run();
+    await run();
+    await until(() => told(foreign).length === 2 && told(stopped).length === 2);
+    assert.match(told(foreign)[1], /only another verifier/);
+    assert.match(told(stopped)[1], /stopped earlier \(daily_grams\)/);
+    assert.equal((await verifier.metrics()).tanji_gateway_batches_for_people, 2);
+    for (const batch of [stopped, foreign]) await decide(batch, 'reject');
+  });
+
+  test('it excludes impossible rides if it is strict, and otherwise only raises an alarm', async () => {
+    const [fast, twin, tapper] = accounts.slice(20);
+    const mixed = () => [
+      record(fast, 20_000, { lasts: 61 }),
+      ...[0, 1000, 1300].map((later) => record(twin, 1000, { lasts: 1501, later })), // the third shares only 201 s with the first
+      ...[0, 60].map((later) => record(tapper, 20_000, { lasts: 60, later: later / 2 })), // these durations may be assumed
+      ...[600, 900].map((later) => record(tapper, 1000, { lasts: 1800, later })),
+    ];
+    const [old] = mixed();
+    const lenient = await submit([old, ...mixed().slice(1)]);
+    await signs(lenient);
+    assert.deepEqual((await verdictOf(lenient)).except, []);
+    await until(() => chat.of('verifier').some((line) => line.includes(`${lenient} of metro has 2 records`) && line.includes('they count')));
+
+    await verifier.restart({ verdicts: { strict: true } });
+    const [strict, correction] = [await submit(mixed()), await submit([{ ...old, inputs: ['19000'] }], { corrects: lenient })];
+    await signs(strict, correction);
+    assert.deepEqual([(await verdictOf(strict)).except, (await verdictOf(correction)).except], [[[0, 0], [2, 2]], []]);
+    assert.equal((await sharesOf(strict)).length, 2);
+    const onlyImpossible = await submit(mixed().slice(0, 1));
+    await stops([onlyImpossible], 'impossible', /1 records are too fast or overlap/);
+    await decide(onlyImpossible, 'reject');
+  });
+
+  test("a person's day loses what is revoked, excluded or replaced, and only changed batches are read", async () => {
+    const options = { daysAgo: 6 };
+    const far = (n) => record(accounts[30 + n], 100_000, options);
+    const records = [far(0), far(1), far(2)];
+    const [partly, excepted, unchanged] = [await submit(records), await submit([far(3), far(4)]), await submit([far(5)])];
+    verifier.node.intercept = ({ path }, forward) => (/dry_run/.test(path) ? { status: 409, body: { status: 409, code: 'attestation_too_early', detail: '' } } : forward());
+    await run();
+    verifier.node.intercept = null;
+    await decide(excepted, 'accept_except', [[0, 0]]);
+    await signs(partly, unchanged);
+    await revoke(partly, [[0, 0]]);
+    await signs(await submit([{ ...records[1], inputs: ['1000'] }], { corrects: partly }));
+    verifier.node.reset();
+    await signs(await submit([far(0), far(1), far(3)]));
+    assert.ok(!verifier.node.seen.some(({ path }) => path.includes(`${unchanged}/records`)));
+    const over = [await submit([far(2)]), await submit([far(4)])];
+    await run();
+    assert.deepEqual(await Promise.all(over.map(stateOf)), ['submitted', 'submitted']);
+    for (const batch of over) await decide(batch, 'reject');
+  });
+
+  test('it reads the batches of a database of 0.3.0 again, and deletes its totals', async () => {
+    const far = (n) => record(accounts[40 + n], 100_000, { daysAgo: 6 });
+    const issued = await submit([far(0)]);
+    await signs(issued);
+    const checked = await submit([far(1)]);
+    for (const statement of [
+      `DELETE FROM verdict_parts WHERE batch = '${issued}'`,
+      `UPDATE verdict_batches SET scene = NULL, leaves = NULL, correctable_until = NULL WHERE id = '${issued}'`,
+      `INSERT INTO verdict_batches (id, provider, state, submitted, ug, report) VALUES ('${checked}', 'metro', 'checked', ${seconds()}, 1, '{}')`,
+      'INSERT INTO verdict_people VALUES (1, 1, 1)',
+    ]) await verifier.sql(statement);
+    const over = [await submit([far(0)]), await submit([far(1)])];
+    await run();
+    assert.deepEqual(await Promise.all([checked, ...over].map(stateOf)), ['issued', 'submitted', 'submitted']);
+    assert.deepEqual(await verifier.sql('SELECT ug FROM verdict_people'), []);
+    for (const batch of over) await decide(batch, 'reject');
   });
 
   test('an objection stops its batch until a registrar answers', async () => {
@@ -196,11 +295,10 @@ describe('verdicts', () => {
     const leaver = fresh();
     await city.apply('account.open', { account: leaver, kind: 'user', keys: [], owner: null }, city.key('wallet'));
     // The distances in metres, which 46,700 µg each reveal.
-    const kept = async () => (await verifier.sql('SELECT ug FROM verdict_people WHERE ug / 46700 IN (1233, 1235, 1237)')).map(({ ug }) => ug / 46_700).sort();
+    const kept = async () => (await sharesOf(batch)).map((ug) => ug / 46_700).sort();
     const batch = await submit([record(accounts[0], 1233, { daysAgo: 20 }), record(leaver, 1235, { daysAgo: 20 }), record(leaver, 1237, { daysAgo: 21 })]);
     await signs(batch);
     assert.deepEqual(await kept(), [1233, 1235, 1237]);
-    const sources = () => verifier.sql(`SELECT record FROM verdict_sources WHERE batch = '${batch}'`);
 
     await city.apply('account.erase', { account: leaver, instruction: sha256('request') }, city.key('wallet'));
     await until(async () => {
@@ -209,7 +307,7 @@ describe('verdicts', () => {
     });
     verifier.node.reset();
     await run();
-    assert.deepEqual([await kept(), await sources()], [[1233], [{ record: 0 }]]);
+    assert.deepEqual(await kept(), [1233]);
     assert.deepEqual(verifier.node.seen.filter(({ path }) => path.includes('records')), []);
     assert.ok(!(await verifier.dump()).includes(leaver));
     assert.equal((await city.get(`/v1/activities/${batch}`, 'bike')).erased, undefined);
@@ -223,7 +321,6 @@ describe('verdicts', () => {
       await run();
       assert.deepEqual(await kept(), expected);
     }
-    assert.deepEqual(await sources(), []);
     await until(() => verifier.log().includes(`does not list the erased records of batch ${batch}`));
   });
 
@@ -250,6 +347,24 @@ describe('verdicts', () => {
     const low = await bike(rides(100, 1500, { daysAgo: 4 }));
     await stops([low], 'deviation', /has 14\d g a person/);
     await decide(low, 'reject');
+  });
+
+  test('a weekday is compared without revoked batches, and only within its scene', async () => {
+    const day = (metres, daysAgo, options) => submit(rides(100, metres, { daysAgo }), options);
+    const wrong = await day(9000, 25);
+    await signs(wrong);
+    const stopped = await day(1000, 18);
+    await stops([stopped], 'deviation', /that weekday had 420 g/);
+    await decide(stopped, 'reject');
+    await revoke(wrong);
+    await signs(await day(1000, 18));
+
+    const grant = { member: 'metro', role: 'provider', scope: ['bike-demo'], rank: 'operator', until: null };
+    await city.apply('role.grant', grant, ['registry', 'metro', 'bike', 'wallet', 'verifier', 'shop'].map(city.key));
+    await signs(await day(1000, 11), await day(5000, 11, { scene: 'bike' }));
+    await signs(await day(1000, 4));
+    await signs(await day(5000, 4, { scene: 'bike' }));
+    await city.apply('role.end', { member: 'metro', role: 'provider', scope: grant.scope }, ['registry', 'metro', 'bike', 'wallet', 'verifier', 'shop'].map(city.key));
   });
 
   test('it stops if a wrong record comes again', async () => {
@@ -281,7 +396,7 @@ describe('verdicts', () => {
       heavy = await submit([12, 13, 14, 15].flatMap(far));
       const revoked = await submit([16, 17].flatMap(far));
       await signs(heavy, revoked);
-      await city.apply('activity.revoke', { batch: revoked, records: null, reason: 'other', free: true, evidence: null }, city.key('metro'));
+      await revoke(revoked);
       const path = `/v1/samples/${month}`;
       const open = await verifier.ok(path);
       assert.deepEqual([open.final, open.records, open.proof], [false, [], null]);

@@ -1,32 +1,33 @@
 // Daily attestation by a program. It recomputes every waiting batch, and signs with the method
 // `program` unless a stop condition holds. It never rejects: a stopped batch waits for a person,
-// who is told once. All waiting batches of a provider are examined before any is signed, so that
+// who is told daily. All waiting batches of a provider are examined before any is signed, so that
 // splitting a day into batches hides neither a person's total nor a deviation. A verdict needs no
 // outbox row, because a batch takes only one. It ignores grants, which their grantor attests.
 //
 //     checked    recomputed; signed as soon as nothing holds it
 //     stopped    only people decide it
+//     left       not for this program: see why_left()
 //     issued     accepted by either; `month` is set if the program signed
 
 #include "ledger/carbon/methodology/factor_set.h"
 #include "ledger/carbon/methodology/methodology.h"
+#include "tools/cmd/gateway/verdicts/impossible_rides.h"
 #include "tools/cmd/gateway/verdicts/monthly_sample.h"
-#include "tools/lib/rides/zone.h"
+#include "tools/cmd/gateway/verdicts/shares.h"
 #include "tools/lib/verify/objections.h"
 #include "tools/lib/verify/recheck.h"
 #include "tools/lib/verify/sampling.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <map>
 #include <set>
+#include <utility>
 #include <vector>
 
 namespace tanji::gateway {
 namespace {
 
-// `verdict_shares` has each person's micrograms a day in an undecided batch. Issuing it adds them
-// to `verdict_people` and `verdict_days`. A person is a keyed hash of provider and account.
+// `verdict_shares`, `verdict_people` and `verdict_days` are used only by release 0.3.0.
 constexpr std::string_view verdicts_schema_1 = R"(
 CREATE TABLE verdict_batches (id TEXT PRIMARY KEY, provider TEXT NOT NULL, state TEXT NOT NULL,
     reason TEXT, submitted BIGINT NOT NULL, ug BIGINT NOT NULL, month TEXT, report TEXT NOT NULL);
@@ -43,112 +44,141 @@ CREATE TABLE verdict_wrong (tag TEXT PRIMARY KEY);
 CREATE TABLE samples (month TEXT PRIMARY KEY, records TEXT, proof TEXT, result TEXT, stops BIGINT)
 )";
 
-// One record of each share, by which an erasure finds the person's total.
+// `scene` is the methodology's slug, and empty for meters. `leaves` and `erased` count what the
+// shares in `verdict_parts` reflect; `leaves` is NULL in rows of 0.3.0. `told` is the day of the
+// last alarm. `verdict_figures` caches sums of issued shares.
 constexpr std::string_view verdicts_schema_2 = R"(
-CREATE TABLE verdict_sources (batch TEXT, record BIGINT, day BIGINT, person BIGINT,
-    PRIMARY KEY (batch, record, day, person)) WITHOUT ROWID
+ALTER TABLE verdict_batches ADD COLUMN scene TEXT;
+ALTER TABLE verdict_batches ADD COLUMN leaves BIGINT;
+ALTER TABLE verdict_batches ADD COLUMN erased BIGINT;
+ALTER TABLE verdict_batches ADD COLUMN correctable_until BIGINT;
+ALTER TABLE verdict_batches ADD COLUMN told BIGINT NOT NULL DEFAULT 0;
+CREATE TABLE verdict_parts (batch TEXT, day BIGINT, shares BLOB NOT NULL, PRIMARY KEY (batch, day));
+CREATE INDEX verdict_parts_by_day ON verdict_parts (day);
+CREATE TABLE verdict_figures (day BIGINT, provider TEXT, scene TEXT, people BIGINT NOT NULL,
+    ug BIGINT NOT NULL, PRIMARY KEY (day, provider, scene))
 )";
 
 constexpr std::string_view verdicts_example = R"([verdicts]
-providers = []                   # whose batches the program attests
+strict = true                    # excludes impossible rides; false: only an alarm
 grams_a_person_and_day = 8000
+# providers = ["metro"]          # default: all providers of the ledger
 # conflicts_percent = { metro = 2 }
 # draw_key = "draw.key"          # the key file of `tanji key draw`; default: the gateway's key
 # origins = ["https://node.example"]  # nodes whose verifier console shows the monthly sample
 )";
 
 constexpr std::int64_t ug_in_gram = 1'000'000;
-constexpr std::int64_t deviation_people_min = 100;
 constexpr std::int64_t deviation_percent = 20;
 constexpr Day deviation_weeks = 4;
-// Longer than the shipped methodologies accept late reports.
-constexpr Day daily_totals_kept_days = 92;
-// While the node does not tell of erasures. Nodes complete one within seven days.
-constexpr Day unconfirmed_totals_kept_days = 6;
 
-struct VerdictLimits {
-    std::string provider;
+struct VerdictSettings {
+    std::vector<std::string> providers;  // empty: those of the ledger
     std::int64_t grams_a_person_and_day = 0;
-    std::int64_t conflicts_percent = 0;
+    std::map<std::string, std::int64_t> conflicts_percent;
+    bool is_strict = false;
 };
 
-// A provider's figures of one day.
-struct DayFigures {
-    Int128 people = 0;
-    Int128 ug = 0;
+bool is_grant(const JsonValue& batch) {
+    return batch.find("grants") != nullptr;
+}
 
-    bool deviates_from(const DayFigures& usual, bool is_complete) const {
-        const Int128 expected = usual.ug * people;
-        const Int128 excess = ug * usual.people - expected;
-        const Int128 off = is_complete ? std::max(excess, -excess) : excess;
-        return people >= deviation_people_min && expected > 0 &&
-               off * 100 >= expected * deviation_percent;
-    }
-    std::int64_t grams_a_person() const {
-        return static_cast<std::int64_t>(ug / people / ug_in_gram);
-    }
-};
+bool deviates(const DayFigures& day, const DayFigures& usual, bool is_complete) {
+    const Int128 expected = usual.ug * day.people;
+    const Int128 excess = day.ug * usual.people - expected;
+    const Int128 off = is_complete ? std::max(excess, -excess) : excess;
+    return day.people >= deviation_people_min && expected > 0 &&
+           off * 100 >= expected * deviation_percent;
+}
 
-// One run for one provider.
+std::int64_t grams_a_person(const DayFigures& day) {
+    return static_cast<std::int64_t>(day.ug / day.people / ug_in_gram);
+}
+
+// One run for one provider. Its public functions are called in their order.
 class Attestation {
 public:
-    Attestation(Gateway& gateway, VerdictLimits limits)
+    Attestation(Gateway& gateway, const VerdictSettings& settings, std::string provider)
         : gateway_(gateway),
           db_(gateway.db()),
-          limits_(std::move(limits)) {}
+          settings_(settings),
+          provider_(std::move(provider)) {}
 
-    void run() {
-        std::multimap<std::uint64_t, client::Batch> waiting;  // by block
-        std::set<std::string> ids;
-        gateway_.node().each(
-            "/v1/activities?state=submitted&provider=" + limits_.provider,
-            [&](const JsonValue& each) {
-                const client::Batch batch = client::read_batch(each, gateway_.node().rules());
-                if (!is_grant(batch)) {
-                    waiting.emplace(batch.block, batch);
-                    ids.insert(batch.id);
-                }
-            }
-        );
-        for (const char* const state : {"checked", "stopped"}) {
+    // Sorts out what is decided or not for the program. Returns whether a batch needs examining.
+    bool prepare(const std::vector<client::Batch>& waiting) {
+        for (const char* const state : {"checked", "stopped", "left"}) {
             for (const std::string& id : batches_in(state)) {
-                if (!ids.contains(id)) {
+                if (std::ranges::count(waiting, id, &client::Batch::id) == 0) {
                     settle(id);
                 }
             }
         }
-        for (const auto& [block, batch] : waiting) {
+        const JsonValue own = gateway_.node().read("/v1/members/" + gateway_.member());
+        const JsonValue provider = gateway_.node().read("/v1/members/" + provider_);
+        std::map<std::string, std::pair<Message, std::vector<std::string>>> left;  // by reason
+        for (const client::Batch& batch : waiting) {
+            db_.run(
+                "INSERT INTO verdict_batches (id, provider, state, submitted, ug, report) "
+                "VALUES ($1, $2, 'left', $3, 0, '') ON CONFLICT DO NOTHING",
+                {batch.id, provider_, batch.submitted_at.value() / ms_per_s}
+            );
+            const Row row =
+                *db_.one("SELECT state, leaves FROM verdict_batches WHERE id = $1", {batch.id});
+            if (row.text("state") != "left" && row.text("state") != "checked") {
+                continue;
+            }
+            if (const auto why = why_left(batch, own, provider)) {
+                left[why->reason].first = why->text;
+                left[why->reason].second.push_back(batch.id);
+            } else if (row.text("state") == "left" || row.is_null("leaves")) {
+                unexamined_.emplace(batch.block, batch);
+            }
+        }
+        for (const auto& [reason, each] : left) {
+            stop(each.second, "left", {reason, each.first});
+        }
+        return !unexamined_.empty();
+    }
+
+    // REQUIRES: follow_issued() ran after prepare().
+    void run() {
+        for (const auto& [block, batch] : unexamined_) {
             if (gateway_.is_stopping()) {
                 return;
             }
-            if (!db_.one("SELECT id FROM verdict_batches WHERE id = $1", {batch.id})) {
-                examine(batch);
-            }
+            examine(batch);
         }
+        totals_.clear();
         stop_deviations();
         sign_checked();
+        remind();
     }
 
 private:
-    struct Share {
-        Int128 ug = 0;
-        std::int64_t record = -1;  // one of the person's; -1 if the share only subtracts
-    };
-    using Shares = std::map<std::pair<Day, std::int64_t>, Share>;
-
-    // The days on which people of a batch seem to exceed the limit.
-    struct OverLimit {
-        std::set<Day> days;
+    // What recompute() learns of a batch.
+    struct Examined {
+        Shares shares;  // without impossible rides, if they are excluded
+        Amount drawable_ug = 0;
+        std::string scene = {};
+        std::vector<std::uint32_t> impossible = {};
     };
 
-    bool is_grant(const client::Batch& batch) {
-        const std::string scheme = text_of(batch.header, "scheme");
-        if (!issues_grants_.contains(scheme)) {
-            gateway_.node().each("/v1/schemes", [&](const JsonValue& each) {
-                issues_grants_[text_of(each, "scheme")] = each.find("grants") != nullptr;
-            });
+    // The ledger's dry run decides the other rules of independence.
+    std::optional<VerdictStop> why_left(
+        const client::Batch& batch, const JsonValue& own, const JsonValue& provider
+    ) const {
+        if (provider_ == gateway_.member() ||
+            !has_role(own, "verifier", slug_of(batch.methodology))) {
+            return VerdictStop{"other_verifier", tr("only another verifier may attest them")};
         }
-        return issues_grants_[scheme];
+        if (settings_.providers.empty() ? !has_role(provider, "provider")
+                                        : !contains(settings_.providers, provider_)) {
+            return VerdictStop{
+                "provider",
+                tr("the member is not in verdicts.providers, or no longer an active provider")
+            };
+        }
+        return std::nullopt;
     }
 
     std::vector<std::string> batches_in(std::string_view state) {
@@ -156,37 +186,42 @@ private:
         for (const Row& row : db_.all(
                  "SELECT id FROM verdict_batches WHERE state = $1 AND provider = $2 "
                  "ORDER BY submitted, id",
-                 {state, limits_.provider}
+                 {state, provider_}
              )) {
             ids.push_back(row.text("id"));
         }
         return ids;
     }
 
-    // Tells people about the batches that did not have this reason yet.
+    // Tells people about the batches of which they have not heard this reason today.
     void stop(const std::vector<std::string>& ids, std::string_view state, const VerdictStop& why) {
         constexpr std::size_t named_max = 5;
         db_.transaction([&] {
+            std::int64_t stopped = 0;
             std::size_t added = 0;
             std::string names;
             for (const std::string& id : ids) {
-                const bool is_new = db_.run(
-                                        "UPDATE verdict_batches SET state = $2, reason = $3 "
-                                        "WHERE id = $1 AND COALESCE(reason, '') <> $3",
-                                        {id, state, why.reason}
-                                    ) > 0;
-                if (is_new && ++added <= named_max + 1) {
+                stopped += db_.run(
+                    "UPDATE verdict_batches SET state = $2, reason = $3, told = 0 "
+                    "WHERE id = $1 AND COALESCE(reason, '') <> $3",
+                    {id, state, why.reason}
+                );
+                const std::int64_t untold = db_.run(
+                    "UPDATE verdict_batches SET told = $2 WHERE id = $1 AND told <> $2",
+                    {id, today()}
+                );
+                if (untold > 0 && ++added <= named_max + 1) {
                     names += (added > 1 ? ", " : "") + (added > named_max ? "…" : id);
                 }
             }
             if (added > 0) {
-                gateway_.count("batches_stopped", static_cast<std::int64_t>(added));
+                gateway_.count("batches_stopped", stopped);
                 gateway_.alarm(
                     "verdict_" + why.reason,
                     names,
                     tr("a person has to decide: {}. Batches of {} ({}): {}",
                        why.text,
-                       limits_.provider,
+                       provider_,
                        added,
                        names)
                 );
@@ -194,73 +229,37 @@ private:
         });
     }
 
-    void add_share(Shares& shares, const std::string& account, TimeS end, Share share) const {
-        const std::string hash = gateway_.mac({"verdict person", limits_.provider, account});
-        // A ride that ends at midnight belongs to the day before.
-        Share& sum = shares[{day_of(end - 1), std::stoll(hash.substr(0, 15), nullptr, 16)}];
-        sum = {.ug = sum.ug + share.ug, .record = std::max(sum.record, share.record)};
+    // The batches in other states meet their reason again in each run.
+    void remind() {
+        std::map<std::string, std::vector<std::string>> by_reason;
+        for (const Row& row : db_.all(
+                 "SELECT id, reason FROM verdict_batches WHERE state = 'stopped' AND provider = $1 "
+                 "ORDER BY submitted, id",
+                 {provider_}
+             )) {
+            by_reason[row.text("reason")].push_back(row.text("id"));
+        }
+        for (const auto& [reason, ids] : by_reason) {
+            stop(ids, "stopped", {reason, tr("the program stopped earlier ({})", reason)});
+        }
     }
 
-    // A correction adds only its difference to the records that it replaces.
+    // A correction adds only its difference to the stored shares of the records that it replaces.
     void subtract_replaced(Shares& shares, const client::Batch& batch) {
-        const std::string old = batch.corrects.value_or("");
-        if (!db_.one("SELECT id FROM verdict_batches WHERE id = $1 AND state = 'issued'", {old})) {
+        if (!db_.one("SELECT day FROM verdict_parts WHERE batch = $1 LIMIT 1", {batch.corrects})) {
             return;
         }
         std::set<std::uint64_t> replaced;
         each_record_line(gateway_, batch.id, [&](const JsonValue& line) {
-            replaced.insert(number_of(member_of(line, "replaces"), "index"));
-        });
-        each_record_line(gateway_, old, [&](const JsonValue& line) {
-            const JsonValue& record = member_of(line, "record");
-            const auto ug = parse_signed(text_of(member_of(line, "result"), "ug"));
-            if (replaced.contains(number_of(line, "index")) && record.find("end") != nullptr &&
-                ug) {
-                const auto end = static_cast<TimeS>(number_of(record, "end"));
-                add_share(shares, text_of(record, "account"), end, {.ug = -*ug});
+            if (const JsonValue& old = member_of(line, "replaces"); !old.is_null()) {
+                replaced.insert(number_of(old, "index"));
             }
         });
-    }
-
-    // The totals still have the records that were revoked or excluded. Reading those is costly, so
-    // it happens only for days on which someone seems to exceed the limit.
-    void learn_removed(const std::set<Day>& days) {
-        const TimeMs from = start_of_day(*days.begin(), tools::ledger_zone()) * ms_per_s;
-        std::vector<client::Batch> batches;
-        gateway_.node().each(
-            fmt::format("/v1/activities?provider={}&from={}", limits_.provider, from),
-            [&](const JsonValue& each) {
-                batches.push_back(client::read_batch(each, gateway_.node().rules()));
+        each_record_line(gateway_, *batch.corrects, [&](const JsonValue& line) {
+            if (replaced.contains(number_of(line, "index"))) {
+                shares.add_line(gateway_, line, -1);
             }
-        );
-        for (const client::Batch& batch : batches) {
-            const auto day = [&](std::string_view field) {
-                return day_of(static_cast<TimeS>(number_of(batch.header, field)));
-            };
-            const auto first = days.lower_bound(day("period_start") - 1);
-            // The program excludes no record, and a revocation adds a leaf.
-            if (first == days.end() || *first > day("period_end") ||
-                !db_.one(
-                    "SELECT id FROM verdict_batches WHERE id = $1 AND state = 'issued' "
-                    "AND (month IS NULL OR $2 > 2)",
-                    {batch.id, batch.leaves.size()}
-                ) ||
-                !searched_.insert(batch.id).second) {
-                continue;
-            }
-            each_record_line(gateway_, batch.id, [&](const JsonValue& line) {
-                const JsonValue& record = member_of(line, "record");
-                const std::string later = text_of(line, "later");
-                const auto ug = parse_signed(text_of(member_of(line, "result"), "ug"));
-                // If a correction is excluded, the old record stays.
-                const bool is_removed = later == "revoked" || later == "freed" ||
-                                        (later == "excluded" && !batch.corrects);
-                if (is_removed && record.find("end") != nullptr && ug) {
-                    const auto end = static_cast<TimeS>(number_of(record, "end"));
-                    add_share(removed_, text_of(record, "account"), end, {.ug = *ug});
-                }
-            });
-        }
+        });
     }
 
     std::string document(std::string_view kind, const std::string& ref) {
@@ -275,8 +274,8 @@ private:
         return documents_[target];
     }
 
-    // What the batch alone shows. Fills in its shares, and the micrograms that can be drawn.
-    std::optional<VerdictStop> recompute(const client::Batch& batch, Shares& shares, Amount& ug) {
+    // What the batch alone shows.
+    std::optional<VerdictStop> recompute(const client::Batch& batch, Examined& examined) {
         const std::string& id = batch.id;
         const Answer lines = gateway_.node().get("/v1/activities/" + id + "/records");
         if (lines.status == 403 || lines.status == 410) {
@@ -296,20 +295,24 @@ private:
         }
         std::optional<VerdictStop> found;
         std::int64_t conflicts = 0;
+        std::size_t counting = 0;
         const auto checked = tools::try_call([&] {
+            const ledger::Methodology rules = tools::unwrap(tools::Cause::unproven, methodology);
             auto records = tools::parse_records(lines.text, id);
+            examined.scene = rules.by_interval ? "" : slug_of(batch.methodology);
+            if (!batch.corrects) {  // it may keep a ride that is older than these checks
+                examined.impossible = find_impossible_rides(rules, records);
+            }
             for (std::size_t n = 0; n < records.size(); ++n) {
                 const auto& [record, outcome, micrograms] = records[n];
                 const Amount drawable = tools::drawable_micrograms(outcome, micrograms);
-                ug += drawable;
+                examined.drawable_ug += drawable;
                 conflicts += outcome == "conflict" ? 1 : 0;
-                if (drawable > 0) {
-                    add_share(
-                        shares,
-                        record.account.hex(),
-                        record.end,
-                        {micrograms, static_cast<std::int64_t>(n)}
-                    );
+                counting += drawable > 0 ? 1U : 0U;
+                if (drawable > 0 &&
+                    !(settings_.is_strict && std::ranges::binary_search(examined.impossible, n))) {
+                    const Share share{micrograms, static_cast<std::int64_t>(n)};
+                    examined.shares.add(gateway_, record.account.hex(), record.end, share);
                 }
                 if (drawable > 0 && wrong_tags.contains(record.tag.hex())) {
                     found = {"record_resent", tr("record {} was wrong in a monthly sample", n)};
@@ -318,7 +321,7 @@ private:
             return tools::recheck(
                 std::move(records),
                 batch.header,
-                tools::unwrap(tools::Cause::unproven, methodology),
+                rules,
                 tools::unwrap(tools::Cause::unproven, factors)
             );
         });
@@ -327,154 +330,158 @@ private:
                 "recomputation", tr("the recomputation differs from the node's data")
             };
         }
-        if (conflicts * 100 > std::ssize(checked->records) * limits_.conflicts_percent) {
+        const auto own_percent = settings_.conflicts_percent.find(provider_);
+        const std::int64_t percent =
+            own_percent != settings_.conflicts_percent.end() ? own_percent->second : 2;
+        if (conflicts * 100 > std::ssize(checked->records) * percent) {
             return VerdictStop{
                 "conflicts",
                 tr("{} of {} records are conflicts, which is more than {} %",
                    conflicts,
                    checked->records.size(),
-                   limits_.conflicts_percent)
+                   percent)
             };
+        }
+        // A verdict cannot exclude so many.
+        const std::size_t count = examined.impossible.size();
+        if (settings_.is_strict && count > 0 && (count == counting || count > ranges_max)) {
+            return VerdictStop{"impossible", tr("{} records are too fast or overlap", count)};
         }
         return found;
     }
 
-    // Counts what is issued, and what the program is about to sign. Unless `is_final`, it throws
-    // OverLimit where removed records could change the result.
-    std::optional<VerdictStop> exceeded_grams(
-        const std::string& id, const Shares& shares, bool is_final
-    ) {
-        const std::vector<Row> totals = db_.all(
-            "SELECT * FROM (SELECT n.day, n.person, p.ug AS issued, COALESCE(p.ug, 0) + (SELECT "
-            "SUM(o.ug) FROM verdict_shares o "
-            "CROSS JOIN verdict_batches b WHERE o.day = n.day AND o.person = n.person "
-            "AND b.id = o.batch AND b.state = 'checked') AS ug FROM verdict_shares n "
-            "LEFT JOIN verdict_people p ON p.day = n.day AND p.person = n.person "
-            "WHERE n.batch = $1 AND n.ug > 0) AS totals WHERE ug >= $2 ORDER BY ug DESC",
-            {id, (limits_.grams_a_person_and_day + 1) * ug_in_gram}
-        );
-        std::set<Day> days;
-        for (const Row& total : totals) {
-            if (total.integer("issued") > 0) {
-                days.insert(total.integer("day"));
+    // Counts what is issued, and what the program is about to sign.
+    std::optional<VerdictStop> exceeded_grams(const Shares& shares) {
+        for (const auto& [day, people] : shares.days) {
+            if (!totals_.contains(day)) {
+                totals_[day] = shares_on(db_, {provider_, std::nullopt, day}, true);
             }
-        }
-        if (!is_final && !days.empty()) {
-            throw OverLimit{std::move(days)};
-        }
-        for (const Row& total : totals) {
-            const std::pair key(total.integer("day"), total.integer("person"));
-            const Int128 removed = std::min<Int128>(removed_[key].ug, total.integer("issued"));
-            const auto grams =
-                static_cast<std::int64_t>((total.integer("ug") - removed) / ug_in_gram);
-            if (grams > limits_.grams_a_person_and_day) {
-                return VerdictStop{
-                    "daily_grams",
-                    tr("the person of record {} has {} g on {}, and the limit is {} g",
-                       shares.at(key).record,
-                       grams,
-                       to_text(civil_from_day(key.first)),
-                       limits_.grams_a_person_and_day)
-                };
+            for (const auto& [person, share] : people) {
+                Int128 ug = share.ug;
+                for (const auto& other : std::ranges::equal_range(
+                         totals_[day], person, {}, &DayShares::value_type::first
+                     )) {
+                    ug += other.second;
+                }
+                const auto grams = static_cast<std::int64_t>(ug / ug_in_gram);
+                if (share.ug > 0 && grams > settings_.grams_a_person_and_day) {
+                    return VerdictStop{
+                        "daily_grams",
+                        tr("the person of record {} has {} g on {}, and the limit is {} g",
+                           share.record,
+                           grams,
+                           to_text(civil_from_day(day)),
+                           settings_.grams_a_person_and_day)
+                    };
+                }
             }
         }
         return std::nullopt;
     }
 
+    void add_to_totals(const Shares& shares) {
+        for (const auto& [day, people] : shares.days) {
+            DayShares added;
+            for (const auto& [person, share] : people) {
+                added.emplace_back(person, static_cast<std::int64_t>(share.ug));
+            }
+            const DayShares before = std::exchange(totals_[day], {});
+            totals_[day].resize(before.size() + added.size());
+            std::ranges::merge(before, added, totals_[day].begin());
+        }
+    }
+
     void examine(const client::Batch& batch) {
         const std::string& id = batch.id;
-        Shares shares;
-        Amount ug = 0;
-        const auto found = recompute(batch, shares, ug);
-        subtract_replaced(shares, batch);
+        Examined examined{.shares = {provider_}};
+        const auto found = recompute(batch, examined);
+        subtract_replaced(examined.shares, batch);
+        const auto why = found ? found : exceeded_grams(examined.shares);
         // The verdict has its digest, and the salt hides its sum.
-        const Json report = json_object(
+        Json report = json_object(
             {{"tanji", "recheck/1"},
              {"batch", id},
              {"time", now() * ms_per_s},
              {"salt", random_id()},
              {"method", "program"},
              {"records", batch.count},
-             {"drawable_ug", tools::json_amount(ug)}}
+             {"drawable_ug", tools::json_amount(examined.drawable_ug)}}
         );
-        const TimeMs submitted = batch.submitted_at.value();
-        const auto store = [&](bool is_final) {
+        if (settings_.is_strict && !examined.impossible.empty()) {
+            report.add("impossible", examined.impossible);
+        }
+        db_.transaction([&] {
             db_.run(
-                "INSERT INTO verdict_batches (id, provider, state, submitted, ug, report) "
-                "VALUES ($1, $2, 'checked', $3, $4, $5)",
-                {id, limits_.provider, submitted / ms_per_s, ug, report.text()}
+                "UPDATE verdict_batches SET state = 'checked', reason = NULL, ug = $2, report = "
+                "$3, "
+                "scene = $4, leaves = 1 WHERE id = $1",
+                {id, examined.drawable_ug, report.text(), examined.scene}
             );
-            for (const auto& [key, share] : shares) {
-                db_.run(
-                    "INSERT INTO verdict_shares VALUES ($1, $2, $3, $4)",
-                    {id, key.first, key.second, static_cast<std::int64_t>(share.ug)}
-                );
-                db_.run(
-                    "INSERT INTO verdict_sources VALUES ($1, $2, $3, $4)",
-                    {id, share.record, key.first, key.second}
-                );
-            }
-            if (const auto why = found ? found : exceeded_grams(id, shares, is_final)) {
+            examined.shares.save(db_, id);
+            if (why) {
                 stop({id}, "stopped", *why);
+            } else if (!examined.impossible.empty()) {
+                gateway_.alarm(
+                    "impossible_rides",
+                    id,
+                    tr("batch {} of {} has {} records that are too fast or overlap, first record "
+                       "{}: {}",
+                       id,
+                       provider_,
+                       examined.impossible.size(),
+                       examined.impossible.front(),
+                       settings_.is_strict ? tr("the program excludes them")
+                                           : tr("they count, because verdicts.strict is not set"))
+                );
             }
-        };
-        try {
-            db_.transaction([&] { store(false); });
-        } catch (const OverLimit& over) {  // a transaction must not ask the node
-            learn_removed(over.days);
-            db_.transaction([&] { store(true); });
+        });
+        if (!why) {
+            add_to_totals(examined.shares);
         }
     }
 
-    DayFigures issued_on(Day day) {
-        const auto row = db_.one(
-            "SELECT people, ug FROM verdict_days WHERE provider = $1 AND day = $2",
-            {limits_.provider, day}
-        );
-        return row ? DayFigures{row->integer("people"), row->integer("ug")} : DayFigures{};
-    }
-
-    // A day that had not ended when its batches came can only be too high. If people have accepted
-    // a deviating day, late rides that add up to 2 % pass.
+    // Each scene is compared with its own past, except meters, whose savings follow the weather. A
+    // day that had not ended when its batches came can only be too high. If people have accepted a
+    // deviating day, late rides that add up to 2 % pass.
     void stop_deviations() {
         for (const Row& added : db_.all(
-                 "SELECT s.day, SUM(s.ug) AS ug, MAX(b.submitted) AS submitted, "
-                 "COUNT(DISTINCT CASE WHEN p.person IS NULL THEN s.person END) AS people "
-                 "FROM verdict_batches b JOIN verdict_shares s ON s.batch = b.id "
-                 "LEFT JOIN verdict_people p ON p.day = s.day AND p.person = s.person "
-                 "WHERE b.state = 'checked' AND b.provider = $1 GROUP BY s.day ORDER BY 1",
-                 {limits_.provider}
+                 "SELECT day, scene, MAX(submitted) AS submitted FROM verdict_batches "
+                 "JOIN verdict_parts ON batch = id WHERE state = 'checked' AND provider = $1 "
+                 "AND scene <> '' GROUP BY day, scene ORDER BY 1, 2",
+                 {provider_}
              )) {
             const Day day = added.integer("day");
+            const std::string& scene = added.text("scene");
             DayFigures usual;
             for (Day week = 1; week <= deviation_weeks; ++week) {
-                const DayFigures then = issued_on(day - (7 * week));
+                const DayFigures then = issued_figures(db_, {provider_, scene, day - (7 * week)});
                 if (then.people >= deviation_people_min) {
                     usual = {usual.people + then.people, usual.ug + then.ug};
                 }
             }
-            const DayFigures before = issued_on(day);
-            const DayFigures after{
-                before.people + added.integer("people"), before.ug + added.integer("ug")
-            };
+            const DayFigures after = figures_of(shares_on(db_, {provider_, scene, day}, true));
             const bool is_complete = day < day_of(added.integer("submitted"));
-            const bool is_accepted = before.deviates_from(usual, is_complete) &&
-                                     std::abs(added.integer("ug")) <= before.ug / 50;
-            if (!after.deviates_from(usual, is_complete) || is_accepted) {
+            if (!deviates(after, usual, is_complete)) {
+                continue;
+            }
+            const DayFigures before = issued_figures(db_, {provider_, scene, day});
+            if (deviates(before, usual, is_complete) &&
+                std::max(after.ug - before.ug, before.ug - after.ug) <= before.ug / 50) {
                 continue;
             }
             std::vector<std::string> ids = batches_in("checked");
             std::erase_if(ids, [&](const std::string& id) {
                 return !db_.one(
-                    "SELECT day FROM verdict_shares WHERE batch = $1 AND day = $2 LIMIT 1",
-                    {id, day}
+                    "SELECT day FROM verdict_parts JOIN verdict_batches ON id = batch WHERE batch "
+                    "= $1 AND day = $2 AND scene = $3",
+                    {id, day, scene}
                 );
             });
             const Message text =
                 tr("{} has {} g a person, and that weekday had {} g in the last four weeks",
                    to_text(civil_from_day(day)),
-                   after.grams_a_person(),
-                   usual.grams_a_person());
+                   grams_a_person(after),
+                   grams_a_person(usual));
             stop(ids, "stopped", {"deviation", text});
         }
     }
@@ -483,15 +490,22 @@ private:
     std::string sign(const std::string& id) {
         const std::string report =
             db_.one("SELECT report FROM verdict_batches WHERE id = $1", {id})->text("report");
+        const JsonValue reported = json_of(report);
+        std::vector<std::uint32_t> excluded;
+        for (const JsonValue& index : list_of(reported, "impossible")) {
+            excluded.push_back(static_cast<std::uint32_t>(*index.integer()));
+        }
         const Message statement = tr(
             "A program recomputed all {} records. No person saw them, and they were not compared "
             "with their source. Last sample by people: {}.",
-            number_of(json_of(report), "records"),
+            number_of(reported, "records"),
             last_sample_text(db_)
         );
         const client::ActivityAttest attest{
             .batch = id,
             .is_drawn = true,
+            .verdict = excluded.empty() ? "accept" : "accept_except",
+            .except = tools::ranges_of(excluded),
             .report = sha256(report),
             .method = "program",
             .statement = statement.chinese + "\n" + statement.english,
@@ -557,49 +571,41 @@ private:
 
     // Follows the ledger's verdict, whether this program or people signed it.
     void settle(const std::string& id) {
-        const client::Batch batch = gateway_.node().read_batch(id);
+        const JsonValue facts = gateway_.node().read("/v1/activities/" + id);
+        const client::Batch batch = client::read_batch(facts, gateway_.node().rules());
         if (batch.state == "submitted") {
             return;
         }
         const bool is_own = batch.method == "program" && batch.verifier == gateway_.member();
-        const bool counts = batch.issued_at && !is_grant(batch);  // 0.3.0 also stored grants
+        const bool counts = batch.issued_at && !is_grant(facts);  // 0.3.0 also stored grants
         db_.transaction([&] {
             // After a lost database session, another instance may be settling it too.
             db_.lock("verdict " + id);
-            if (!db_.one(
-                    "SELECT id FROM verdict_batches WHERE id = $1 AND state <> 'issued'", {id}
-                )) {
+            const auto row = db_.one("SELECT state FROM verdict_batches WHERE id = $1", {id});
+            if (!row || row->text("state") == "issued") {
                 return;
             }
-            if (!counts) {
-                db_.run("DELETE FROM verdict_batches WHERE id = $1", {id});
-                db_.run("DELETE FROM verdict_sources WHERE batch = $1", {id});
+            if (counts && row->text("state") != "left") {
+                add_issued(batch, is_own ? std::optional(sample_month_of(today())) : std::nullopt);
             } else {
-                add_issued(id, is_own ? std::optional(sample_month_of(today())) : std::nullopt);
+                Shares().save(db_, id);
+                db_.run("DELETE FROM verdict_batches WHERE id = $1", {id});
             }
-            db_.run("DELETE FROM verdict_shares WHERE batch = $1", {id});
         });
     }
 
-    void add_issued(const std::string& id, const std::optional<std::string>& month) {
+    // Shares already reflect the verdict's leaf only if the program signed, and the batch corrects
+    // nothing. follow_issued() reads the others again.
+    void add_issued(const client::Batch& batch, const std::optional<std::string>& month) {
         db_.run(
-            "INSERT INTO verdict_days SELECT CAST($2 AS TEXT), s.day, COUNT(*) - COUNT(p.person), "
-            "SUM(s.ug) FROM verdict_shares s "
-            "LEFT JOIN verdict_people p ON p.day = s.day AND p.person = s.person "
-            "WHERE s.batch = $1 GROUP BY s.day ON CONFLICT (provider, day) DO UPDATE SET "
-            "people = verdict_days.people + excluded.people, ug = verdict_days.ug + excluded.ug",
-            {id, limits_.provider}
+            "UPDATE verdict_batches SET state = 'issued', reason = NULL, month = $2, "
+            "leaves = leaves + $3, correctable_until = $4 WHERE id = $1",
+            {batch.id,
+             month,
+             month && !batch.corrects ? 1 : 0,
+             batch.correctable_until.value_or(0) / ms_per_s}
         );
-        db_.run(
-            "INSERT INTO verdict_people SELECT day, person, ug FROM verdict_shares WHERE batch = "
-            "$1 "
-            "ON CONFLICT (day, person) DO UPDATE SET ug = verdict_people.ug + excluded.ug",
-            {id}
-        );
-        db_.run(
-            "UPDATE verdict_batches SET state = 'issued', reason = NULL, month = $2 WHERE id = $1",
-            {id, month}
-        );
+        forget_figures(db_, batch.id);
         if (month) {
             db_.run("INSERT INTO samples (month) VALUES ($1) ON CONFLICT DO NOTHING", {month});
             gateway_.count("batches_signed");
@@ -608,106 +614,68 @@ private:
 
     Gateway& gateway_;
     Database& db_;
-    VerdictLimits limits_;
+    const VerdictSettings& settings_;
+    std::string provider_;
     std::map<std::string, std::string> documents_;
-    std::map<std::string, bool> issues_grants_;  // by scheme
-    std::set<std::string> searched_;  // the batches whose removed records are in the next member
-    Shares removed_;
+    std::multimap<std::uint64_t, client::Batch> unexamined_;  // by block
+    std::map<Day, DayShares> totals_;                         // of issued and checked batches
 };
 
-// Deletes the daily totals to which these records of a batch have added.
-void delete_totals_of(
-    Database& db, const std::string& batch, std::int64_t first, std::int64_t last
-) {
-    const std::string sources =
-        "FROM verdict_sources WHERE batch = $1 AND record BETWEEN $2 AND $3";
-    db.transaction([&] {
-        db.run(
-            "DELETE FROM verdict_people WHERE (day, person) IN (SELECT day, person " + sources +
-                ")",
-            {batch, first, last}
-        );
-        db.run("DELETE " + sources, {batch, first, last});
+void attest_waiting(Gateway& gateway, const VerdictSettings& settings) {
+    std::map<std::string, std::vector<client::Batch>> waiting;  // by provider
+    for (const Row& row : gateway.db().all(
+             "SELECT provider FROM verdict_batches WHERE state IN ('checked', 'stopped', 'left')"
+         )) {
+        waiting.try_emplace(row.text("provider"));
+    }
+    gateway.node().each("/v1/activities?state=submitted", [&](const JsonValue& each) {
+        if (!is_grant(each)) {
+            waiting[text_of(each, "provider")].push_back(
+                client::read_batch(each, gateway.node().rules())
+            );
+        }
     });
-}
-
-// The node names erased records by their index, so this reads no personal data.
-void delete_erased_totals(Gateway& gateway) {
-    Database& db = gateway.db();
-    for (const Row& row :
-         db.all("SELECT id, submitted FROM verdict_batches b WHERE state = 'issued' "
-                "AND EXISTS (SELECT 1 FROM verdict_sources WHERE batch = b.id)")) {
-        if (gateway.is_stopping()) {
-            return;
-        }
-        const std::string& id = row.text("id");
-        const Day age = today() - day_of(row.integer("submitted"));
-        const Answer batch = gateway.node().get("/v1/activities/" + id);
-        if (!batch.ok() && batch.problem().is_retryable()) {
-            throw batch.problem();
-        }
-        const auto erased = batch.ok()
-                                ? client::read_batch(batch.json, gateway.node().rules()).erased
-                                : std::nullopt;
-        if (age > daily_totals_kept_days) {
-            delete_totals_of(db, id, -1, FieldReader::integer_max);
-        } else if (erased) {
-            for (const std::int64_t record : *erased) {
-                delete_totals_of(db, id, record, record);
-            }
-        } else if (age >= unconfirmed_totals_kept_days) {
-            delete_totals_of(db, id, -1, FieldReader::integer_max);
-            log("the node does not list the erased records of batch " + id +
-                ", so its daily totals were deleted");
-        }
+    std::vector<Attestation> runs;
+    bool has_new = false;
+    for (const auto& [provider, batches] : waiting) {
+        has_new = runs.emplace_back(gateway, settings, provider).prepare(batches) || has_new;
     }
-}
-
-void delete_old_totals(Gateway& gateway) {
-    while (!gateway.is_stopping() &&
-           gateway.db().run(
-               "DELETE FROM verdict_people WHERE (day, person) IN "
-               "(SELECT day, person FROM verdict_people WHERE day < $1 LIMIT 5000)",
-               {today() - daily_totals_kept_days}
-           ) > 0) {
-    }
+    follow_issued(gateway, has_new);
+    std::ranges::for_each(runs, &Attestation::run);
 }
 
 void add_verdicts(Gateway& gateway, FieldReader& in) {
-    const std::vector<std::string> providers = in.texts("providers");
-    if (providers.empty() || !std::ranges::all_of(providers, is_slug)) {
+    VerdictSettings settings;
+    settings.providers = in.texts("providers");
+    if (in.has("providers") &&
+        (settings.providers.empty() || !std::ranges::all_of(settings.providers, is_slug))) {
         in.error("providers", tr("must list the members whose batches the program attests"));
     }
-    const std::int64_t grams = in.integer("grams_a_person_and_day", 1, 1'000'000'000, 8'000);
+    settings.grams_a_person_and_day = in.integer("grams_a_person_and_day", 1, 1'000'000'000, 8'000);
+    settings.is_strict = in.boolean("strict", false);
     FieldReader percents = in.object("conflicts_percent");
-    std::vector<VerdictLimits> all;
-    all.reserve(providers.size());
-    for (const std::string& provider : providers) {
-        all.push_back({provider, grams, percents.integer(provider, 0, 100, 2)});
+    for (const std::string& provider :
+         in.has("providers") ? settings.providers : percents.names()) {
+        if (is_slug(provider)) {
+            settings.conflicts_percent[provider] = percents.integer(provider, 0, 100, 2);
+        }
     }
     gateway.allow_origins(in.texts("origins"));
-    gateway.on_start([&gateway, providers] {
-        for (const std::string& provider : providers) {
+    gateway.on_start([&gateway, named = settings.conflicts_percent] {
+        for (const auto& [provider, percent] : named) {
             if (gateway.node().get("/v1/members/" + provider).status == 404) {
-                tools::fail("verdicts.providers: the ledger has no member {}", provider);
+                tools::fail("[verdicts]: the ledger has no member {}", provider);
             }
         }
     });
-    gateway.daily("verdicts", [&gateway, all] {
-        for (const VerdictLimits& limits : all) {
-            Attestation(gateway, limits).run();
-        }
-    });
+    gateway.daily("verdicts", [&gateway, settings] { attest_waiting(gateway, settings); });
     add_monthly_sample(gateway, in.has("draw_key") ? gateway.path(in, "draw_key") : "");
-    gateway.daily("old_totals", [&gateway] {
-        delete_old_totals(gateway);
-        delete_erased_totals(gateway);
-    });
+    gateway.daily("old_totals", [&gateway] { delete_old_shares(gateway); });
     gateway.gauge("batches_for_people", [&gateway] {
         return gateway.db()
             .one(
                 "SELECT COUNT(reason) AS n FROM verdict_batches WHERE state IN ('checked', "
-                "'stopped')"
+                "'stopped', 'left')"
             )
             ->integer("n");
     });

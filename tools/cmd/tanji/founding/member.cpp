@@ -119,7 +119,6 @@ Values settings_of(const Plan& plan, const PlannedMember& self) {
     std::vector<std::string> providers = plan.with_role("provider");
     std::erase(providers, self.slug);
     if (self.is("verifier") && !providers.empty()) {
-        set("attested", providers);
         values["if_attests"] = "";
     }
     const bool is_daily = plan.json.text_in("issuance") == "daily";

@@ -1,0 +1,15 @@
+// The provider's checks of speed and overlap (plausibility.h), within one batch. They skip
+// durations that may be assumed, so they name no new ride that a strict provider's gateway accepts.
+
+#pragma once
+
+#include "tools/lib/verify/recheck.h"
+
+namespace tanji::gateway {
+
+// Their indexes, ascending. Of two that overlap, the earlier start stays.
+std::vector<std::uint32_t> find_impossible_rides(
+    const ledger::Methodology& methodology, const std::vector<tools::ServedRecord>& records
+);
+
+}  // namespace tanji::gateway
