@@ -36,9 +36,19 @@ budgets = {
     "tools/lib": (13_040, 105_900),
     "tools/cmd/tanjid": (5_340, 38_200),
     "tools/cmd/tanji": (32_280, 255_100),
-    "tools/cmd/tanji/import": (12_260, 98_900),
+    "tools/cmd/tanji/import": (6_500, 52_900),
+    "tools/cmd/tanji/import/(frozen)": (6_200, 49_600),
     "tools/cmd/gateway": (14_010, 111_800),
     "tools": (5_470, 41_800),
+}
+
+# The importer's own state and sending, of which only crashes and wrong payments are fixed.
+frozen = {
+    root / "tools/cmd/tanji/import" / module
+    for module in (
+        "batch_plan", "batch_sender", "correction", "external_sort", "gate_history", "import_run", "queued_records",
+        "record_pool", "renamed_events", "revocations", "sent_events",
+    )
 }
 
 token = re.compile(
@@ -67,6 +77,7 @@ def measure() -> dict[str, Size]:
         for file in (root / top).rglob("*"):
             if file.suffix in (".h", ".cpp", ".inc") and "node_modules" not in file.parts:
                 folder = max((each for each in budgets if file.is_relative_to(root / each)), key=len)
+                folder += "/(frozen)" if file.with_suffix("") in frozen else ""
                 sizes[folder].add(file.read_text(encoding="utf-8"))
     return sizes
 

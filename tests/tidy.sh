@@ -44,7 +44,7 @@ checked=(
     node/{clock_guard,listed_debts}.cpp
     node/telemetry/log_files.cpp
     tools/cmd/demo/{city,declarations}.cpp
-    tools/cmd/tanji/import/gate_history.cpp
+    tools/cmd/tanji/import/{gate_history,via_gateway}.cpp
     tools/cmd/tanji/{command/delivery,command/publication,credits/pool,reading/doctor}.cpp
     tools/cmd/tanji/activities/attest_all.cpp
     tools/cmd/tanjid/clock_command.cpp

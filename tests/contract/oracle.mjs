@@ -2,7 +2,7 @@
 import Ajv2020 from 'ajv/dist/2020.js';
 import { Examples } from './examples.mjs';
 
-const methods = ['get', 'post'];
+const methods = ['get', 'post', 'put'];
 
 export class Oracle {
   constructor(contract) {

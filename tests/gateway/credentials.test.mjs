@@ -18,7 +18,8 @@ describe('credentials', () => {
   /** Names things that exist, so a route that ignored the credential would act on them. */
   function ask(gateway, { method, template }, options, changes = {}) {
     const path = template.replace(/\{(\w+)\}/g, (_, name) => ({ ...values, ...changes })[name]);
-    const headers = { 'x-forwarded-for': '192.0.2.1', ...options.headers };
+    const type = method === 'put' && { 'content-type': 'application/octet-stream' };
+    const headers = { 'x-forwarded-for': '192.0.2.1', ...type, ...options.headers };
     return gateway.call(method.toUpperCase(), path, method === 'post' ? (options.body ?? {}) : undefined, { ...options, headers });
   }
 
@@ -41,7 +42,7 @@ describe('credentials', () => {
   });
 
   test('the specification has every route that the source registers', async () => {
-    const found = execFileSync('grep', ['-rhoE', '--include=*.cpp', '"(GET|POST) /[^" ?]*"', `${city.root}/tools/cmd/gateway`], { encoding: 'utf8' });
+    const found = execFileSync('grep', ['-rhoE', '--include=*.cpp', '"(GET|POST|PUT) /[^" ?]*"', `${city.root}/tools/cmd/gateway`], { encoding: 'utf8' });
     const known = oracle.operations.map(({ method, template }) => `"${method.toUpperCase()} ${template}"`);
     assert.deepEqual(found.trim().split('\n').filter((line) => !known.includes(line)), []);
     assert.deepEqual(await wallet.ok('/v1/openapi.json'), oracle.contract);

@@ -9,13 +9,13 @@ export const oracle = new Oracle({ paths: {}, ...specification });
 export const differences = new Set();
 
 function requestFaults(operation, text) {
-  if (!operation?.requestBody || !text) return [];
+  if (!operation?.requestBody?.content['application/json'] || !text) return [];
   const at = `/paths/${operation.template.replaceAll('/', '~1')}/post/requestBody/content/application~1json/schema`;
   return oracle.validate(at, JSON.parse(text)).map((fault) => `the request${fault}`);
 }
 
 export function checkAnswer({ method, path, text: sent }, { status, headers, text, body }) {
-  if (!status || !specification.paths || !['GET', 'POST'].includes(method)) return;
+  if (!status || !specification.paths || !['GET', 'POST', 'PUT'].includes(method)) return;
   const operation = oracle.find(method, path.split('?')[0]);
   const faults = oracle.faults(method, path, { status, type: headers['content-type'], text });
   // POST /v1/rides answers 200 also to invalid rides, and lists them in `errors`.

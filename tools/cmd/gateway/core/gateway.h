@@ -72,6 +72,7 @@ struct Call {
     std::string line;                                            // POST /v1/offers/coffee
     std::map<std::string, std::string, std::less<>> parameters;  // of path and query
     JsonValue body;               // an object; empty if the request has none
+    std::string_view bytes;       // the body of a PUT, which is not parsed
     std::string bearer;           // what follows `Authorization: Bearer`
     std::string origin;           // empty, or one of those that allow_origins() got
     std::string address;          // of the client; of an IPv6 client, its /64

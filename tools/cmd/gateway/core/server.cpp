@@ -57,6 +57,10 @@ void read_request(Call& call, const api::Request& request) {
             413, "too_large", tr("the body may have at most {} bytes", keyless_body_bytes_max)
         );
     }
+    if (request.method == "PUT") {
+        call.bytes = request.body;
+        return;
+    }
     call.body = json_of(request.body.empty() ? "{}" : std::string_view(request.body));
     if (call.body.object() == nullptr) {
         throw Problem(
@@ -85,7 +89,9 @@ api::Route route_for(std::string_view line, bool needs_key) {
             route.query.emplace_back(name.begin(), name.end());
         }
     }
-    route.body = route.method == "POST" ? api::BodyRule::fields : api::BodyRule::none;
+    route.body = route.method == "POST"  ? api::BodyRule::fields
+                 : route.method == "PUT" ? api::BodyRule::witness  // the rule for raw bytes
+                                         : api::BodyRule::none;
     route.bucket = needs_key ? api::Bucket::none : api::Bucket::ip;
     route.blocking = false;  // see serve()
     return route;
@@ -337,7 +343,8 @@ void Gateway::serve() {
         router.add(std::move(added));
     }
     api::AdmissionSettings rules;
-    rules.limits.connections_per_address = 512;  // a back end has a pool
+    rules.limits.connections_per_address = 512;      // a back end has a pool
+    rules.limits.witness_bytes_max = 1024UZ * 1024;  // a part of an upload
     rules.limits.requests_in_work =
         spare_requests + NodeClient::callers_max + core_->servers.size() * server_callers_max;
     rules.cors_origins = core_->origins;

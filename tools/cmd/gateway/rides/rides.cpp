@@ -11,6 +11,7 @@
 #include "tools/cmd/gateway/rides/file_delivery.h"
 #include "tools/cmd/gateway/rides/inbox.h"
 #include "tools/cmd/gateway/rides/ride_requests.h"
+#include "tools/cmd/gateway/rides/uploads.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/rides/record_maker.h"
 #include "tools/lib/rides/table_map.h"
@@ -182,8 +183,11 @@ void check_scene(Gateway& gateway, const RideRules& rules) {
 void add_rides(Gateway& gateway, FieldReader& in) {
     RideSetup& setup = gateway.state<RideSetup>();
     setup.settings = read_ride_settings(gateway, in);
-    gateway.on_start([&gateway, &setup] {
+    const auto methodologies = std::make_shared<std::set<std::string>>();
+    gateway.describe("methodologies", [methodologies] { return Json(*methodologies); });
+    gateway.on_start([&gateway, &setup, methodologies] {
         for (const RideRulesPtr& rules : setup.all_rules(gateway)) {
+            methodologies->emplace(slug_of(rules->methodology.ref));
             check_scene(gateway, *rules);
         }
         const RideRulesPtr rules = setup.rules(gateway);
@@ -210,6 +214,7 @@ void add_rides(Gateway& gateway, FieldReader& in) {
     });
     add_delivery_routes(gateway);
     add_reject_routes(gateway);
+    add_upload_routes(gateway);
     add_ride_handlers(gateway);
     gateway.describe("strict", [&setup] { return Json(setup.settings.is_strict); });
 

@@ -11,6 +11,7 @@
 #include "tools/cmd/tanji/import/map_dialog.h"
 #include "tools/cmd/tanji/import/queued_records.h"
 #include "tools/cmd/tanji/import/setup.h"
+#include "tools/cmd/tanji/import/via_gateway.h"
 #include "tools/cmd/terminal/subcommand.h"
 #include "tools/lib/base/files.h"
 
@@ -28,6 +29,13 @@ namespace {
 
 // What the words of the command line mean.
 void import_files(CliContext& tool, ImportOptions options) {
+    if (!options.via.empty()) {
+        import_via_gateway(tool, options);
+        return;
+    }
+    if (options.replaces || !options.scene.empty()) {
+        fail("--replaces and --scene need --via");
+    }
     if (options.waiting) {
         show_queue(tool, options);
         return;
@@ -71,6 +79,11 @@ void add_import_options(Subcommand& command, ImportOptions& options) {
         ".csv, .xlsx or .json, also in a .zip; or csv or citibike, and then the file"
     );
     command.option("FILES", &options.files, "more files of the same kind");
+    command.option("--via", &options.via, "send the file through the gateway at this URL");
+    command.option("--api-key-file", &options.api_key_file, "its API key: scopes rides, deliveries")
+        .or_env("TANJI_API_KEY_FILE");
+    command.option("--scene", &options.scene, "with --via; default: each scene whose map fits");
+    command.option("--replaces", &options.replaces, "with --via: the delivery that it replaces");
     command.option(
         "--page", &options.page, "open a page in the browser that takes the file and asks there"
     );
@@ -350,6 +363,7 @@ void register_import(Group& top) {
             "tanji import --page               the same in a browser: drop the file there",
             "tanji import july.xlsx --programme green-points --account-salt salt.hex --event-key "
             "2026.hex --key metro.key",
+            "tanji import july.csv --via https://metro.example/gateway --api-key-file api-key",
             "tanji import --make-map june.xlsx > gates.toml",
             "tanji import --waiting            what rules 3 have queued, and until when",
             "tanji import csv june.csv …       as release 0.1.0 did: no question, and only tables",

@@ -58,6 +58,12 @@ struct ImportOptions {
     bool demo = false;
     bool make_map = false;
     std::string until = "committed";
+    std::string via;  // the URL of a gateway. The next three are only for it
+    std::string api_key_file;
+    std::string scene;
+    std::optional<std::uint32_t> replaces;
+
+    bool operator==(const ImportOptions&) const = default;
 };
 // The folder with the files, their maps and their lists.
 inline std::filesystem::path home_of(const ImportOptions& options) {

@@ -3,6 +3,7 @@
 #include "ledger/base/rules.h"
 #include "tools/cmd/tanji/activities/row_list.h"
 #include "tools/cmd/tanji/import/queued_records.h"
+#include "tools/cmd/tanji/import/via_gateway.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/lib/client/present_members.h"
 
@@ -79,8 +80,13 @@ void ImportWarnings::look_around(
     if (provider.empty()) {
         return;
     }
-    if (have_service_keys(setup.facts->rules) && !options.demo && !setup.methodology->by_interval &&
-        reports_through_gateway(remote, provider)) {
+    const bool has_gateway = have_service_keys(setup.facts->rules) && !options.demo &&
+                             reports_through_gateway(remote, provider);
+    // Only the importer can correct what it has sent.
+    if (has_gateway && options.corrects.empty()) {
+        stop_beside_strict_gateway(tool_, setup.facts->ledger, provider, setup.methodology->ref);
+    }
+    if (has_gateway && !setup.methodology->by_interval) {
         add("{} has a service key for reporting. If its gateway serves these cards, put the file "
             "into the gateway's inbox instead: an import ignores its card links, consents and "
             "rides, and can pay the wrong account or pay twice",
