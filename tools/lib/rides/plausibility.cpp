@@ -63,8 +63,14 @@ Message speed_warning(std::string_view kind, Amount metres, TimeS seconds) {
 }
 
 void Timeline::add(TimeS start, TimeS end) {
-    ends_.emplace(start, end);
-    longest_ = std::max(longest_, end - start);
+    const auto after = ends_.upper_bound(start);
+    if (end <= start || (after != ends_.begin() && std::prev(after)->second >= end)) {
+        return;
+    }
+    auto next = std::next(ends_.insert_or_assign(after, start, end));
+    while (next != ends_.end() && next->second <= end) {
+        next = ends_.erase(next);
+    }
 }
 
 bool Timeline::overlaps(TimeS start, TimeS end, TimeS tolerance) const {
@@ -72,7 +78,7 @@ bool Timeline::overlaps(TimeS start, TimeS end, TimeS tolerance) const {
         return false;
     }
     for (auto other = std::make_reverse_iterator(ends_.lower_bound(end - tolerance));
-         other != ends_.rend() && other->first + longest_ > start + tolerance;
+         other != ends_.rend() && other->second > start + tolerance;
          ++other) {
         if (std::min(end, other->second) - std::max(start, other->first) > tolerance) {
             return true;

@@ -35,12 +35,12 @@ inline constexpr TimeS overlap_tolerance_s = 300;
 class Timeline {
 public:
     void add(TimeS start, TimeS end);
-    // Whether a ride shares more than `tolerance` seconds with these times.
+    // Whether a ride shares more than `tolerance` seconds with these times. It takes logarithmic
+    // time, plus one step for each ride within them that lasts at most `tolerance`.
     bool overlaps(TimeS start, TimeS end, TimeS tolerance) const;
 
 private:
-    std::multimap<TimeS, TimeS> ends_;  // by start
-    TimeS longest_ = 0;
+    std::map<TimeS, TimeS> ends_;  // by start. No ride lies within another, so the ends rise too
 };
 
 // The day of a person's total to which a ride belongs, in the ledger's time zone. A ride that ends
