@@ -153,6 +153,7 @@ target_sources(node_tests PRIVATE ledger/world.cpp ledger/world_genesis.cpp)
 # These files are compiled last. As several units they use all processors.
 set_target_properties(node_tests PROPERTIES UNITY_BUILD_BATCH_SIZE 32)
 tanji_tests(table     LINK table PkgConfig::zip)
+tanji_tests(facts     LINK facts)
 tanji_tests(tools     LINK cli HOT proof ledger anchor)
 target_sources(tools_tests PRIVATE anchor/stamp_authority.cpp)
 

@@ -240,35 +240,53 @@ private:
             }
             return found;
         };
-        const auto is_known = [&](const Tap& exit) {
-            return context_.known(exit.front()->fact->tag) != nullptr;
-        };
+        const auto known = [&](const Tap& exit) { return context_.known(exit.front()->fact->tag); };
         const Tap* entry = &entries.back();
         const Tap* exit = &exits.front();
+        bool is_contested = false;
         for (const Tap& later : exits.subspan(1)) {
             const Tap* const own = rival_entry(later, *exit);
             if (own == nullptr || tag_of(later).is_cancelled) {
                 continue;
             }
-            const Tap* const earlier_own = rival_entry(*exit, later);
-            const bool replaces = tag_of(*exit).is_cancelled ||
-                                  (earlier_own != nullptr && is_known(later) && !is_known(*exit));
-            if (replaces || earlier_own != nullptr) {
-                (replaces ? *exit : later).front()->fact->outcome = "same_times";
+            const bool is_cancelled = tag_of(*exit).is_cancelled;
+            if (!is_cancelled && rival_entry(*exit, later) == nullptr) {
+                continue;
             }
+            is_contested = true;
+            const bool replaces =
+                is_cancelled || (known(later) != nullptr && known(*exit) == nullptr);
+            (replaces ? *exit : later).front()->fact->outcome = "same_times";
             if (replaces) {
                 entry = own;
                 exit = &later;
-            } else if (earlier_own != nullptr && is_known(*exit)) {
-                entry = earlier_own;
             }
         }
+        if (const KnownRide* const stays = is_contested ? known(*exit) : nullptr) {
+            const auto kept = std::ranges::find(entries, stays->start, [](const Tap& tap) {
+                return tap.front()->fact->start;
+            });
+            entry = kept != entries.end() ? &*kept : entry;
+        }
         if (is_within_reach(*entry, *exit)) {
-            for (LiveFact* const out : *exit) {
-                for (LiveFact* const in : *entry) {
-                    tag_of(*exit).versions.push_back({out, in});
-                }
+            add_pairs(*entry, *exit);
+        }
+    }
+
+    // Goes back through the corrections of both taps, so that it pairs only versions that counted
+    // at the same time.
+    void add_pairs(const Tap& entry, const Tap& exit) {
+        std::vector<Version>& versions = tag_of(exit).versions;
+        for (auto in = entry.begin(), out = exit.begin();;) {
+            versions.push_back({*out, *in});
+            const bool has_older_in = in + 1 != entry.end();
+            const bool has_older_out = out + 1 != exit.end();
+            if (!has_older_in && !has_older_out) {
+                return;
             }
+            const auto order = (*in)->rank.first <=> (*out)->rank.first;
+            in += has_older_in && (!has_older_out || std::is_gteq(order)) ? 1 : 0;
+            out += has_older_out && (!has_older_in || std::is_lteq(order)) ? 1 : 0;
         }
     }
 
@@ -375,21 +393,41 @@ private:
 
     // --- Overlaps ---
 
-    bool has_known_times(const Version& version) {
+    // In the order in which rides claim their times.
+    enum class Claim : std::uint8_t { known, corrected, fresh };
+
+    Claim claim_of(const Version& version) {
         const Fact& fact = *version.fact->fact;
         const KnownRide* const known = context_.known(fact.tag);
-        return known != nullptr && known->start == version.start() && known->end == fact.end;
+        if (known == nullptr) {
+            return Claim::fresh;
+        }
+        const bool is_same = known->account == fact.account && known->start == version.start() &&
+                             known->end == fact.end;
+        return is_same ? Claim::known : Claim::corrected;
     }
 
+    // A restored ride claims its times again, so the search is repeated.
     void reject_overlaps() {
-        std::vector<std::tuple<bool, TimeS, TimeS, Stamp, std::size_t, TagFacts*>> order;
+        std::vector<TagFacts*> overlapping = find_overlaps();
+        while (std::ranges::count_if(overlapping, [&](auto* tag) { return restore(*tag); }) > 0) {
+            overlapping = find_overlaps();
+        }
+        for (TagFacts* const tag : overlapping) {
+            tag->ride.valuation = {};
+            reject_up_to(*tag, tag->versions.size());
+        }
+    }
+
+    std::vector<TagFacts*> find_overlaps() {
+        std::vector<std::tuple<Claim, TimeS, TimeS, Stamp, std::size_t, TagFacts*>> order;
         for (auto& [name, tag] : tags_) {
             const Fact& fact = *tag.ride.fact;
             if (!tag.ride.valuation.values.empty() && fact.kind != Kind::meter_day) {
                 const Version& version = tag.versions[tag.chosen];
                 const Stamp stated = version.ranks().first.first;
-                const bool is_new = !has_known_times(version);
-                order.emplace_back(is_new, version.start(), fact.end, -stated, order.size(), &tag);
+                const Claim claim = claim_of(version);
+                order.emplace_back(claim, version.start(), fact.end, -stated, order.size(), &tag);
             }
         }
         std::ranges::sort(order);
@@ -397,7 +435,9 @@ private:
         std::set<std::tuple<Card, TimeS, TimeS>> times;
         std::map<Card, tools::Timeline> at_gates;
         std::map<UserId, tools::Timeline> journeys;
-        for (const auto& [is_new, start, end, stated, position, tag] : order) {
+        std::vector<TagFacts*> overlapping;
+        for (const auto& [claim, start, end, stated, position, tag] : order) {
+            const bool is_new = claim != Claim::known;
             const Fact& fact = *tag->ride.fact;
             const Card card(fact.link, fact.scene);
             const bool is_twin = times.contains({card, start, end}) ||
@@ -406,7 +446,7 @@ private:
                 fact.is_timed_journey &&
                 journeys[fact.account].overlaps(start, end, tools::overlap_tolerance_s);
             if (is_new && (is_twin || (is_impossible && context_.is_strict()))) {
-                reject_for_overlap(*tag);
+                overlapping.push_back(tag);
                 continue;
             }
             if (is_new && is_impossible) {
@@ -416,25 +456,32 @@ private:
             if (fact.is_gated) {
                 at_gates[card].add(start, end);
             }
-            if (fact.is_timed_journey) {
+            if (fact.is_timed_journey && end - start > tools::overlap_tolerance_s) {
                 journeys[fact.account].add(start, end);
             }
         }
+        return overlapping;
     }
 
-    // If a correction overlaps, the known version stays.
-    void reject_for_overlap(TagFacts& tag) {
-        tag.ride.valuation = {};
-        const Version& rejected = tag.versions[tag.chosen];
-        decide(rejected, "same_times");
-        while (++tag.chosen < tag.versions.size()) {
-            const Version& older = tag.versions[tag.chosen];
-            if (Ride ride = has_known_times(older) ? ride_of(older) : Ride();
+    // If a correction overlaps, the known version stays. False if no live fact states it.
+    bool restore(TagFacts& tag) {
+        for (std::size_t i = tag.chosen + 1; i < tag.versions.size(); ++i) {
+            const Version& older = tag.versions[i];
+            if (Ride ride = claim_of(older) == Claim::known ? ride_of(older) : Ride();
                 !ride.valuation.values.empty()) {
                 tag.ride = std::move(ride);
-                return;
+                reject_up_to(tag, i);
+                return true;
             }
-            supersede(older, rejected);
+        }
+        return false;
+    }
+
+    static void reject_up_to(TagFacts& tag, std::size_t next) {
+        const Version& rejected = tag.versions[tag.chosen];
+        decide(rejected, "same_times");
+        while (++tag.chosen < next) {
+            supersede(tag.versions[tag.chosen], rejected);
         }
     }
 

@@ -4,11 +4,12 @@
 //
 // 1. Versions. A dated statement counts at its time, and an undated one at the time when its value
 //    first arrived. The newest valid version wins. A cancellation holds until a reinstatement.
-// 2. Pairs. An exit belongs to the entry just before it. If two deliveries each give one entry
-//    another exit, the known ride stays until it is cancelled.
+// 2. Pairs. An exit belongs to the entry just before it. Two exits in a row contradict each other
+//    if each comes with an entry, in a delivery that lacks the other exit. The known ride then
+//    stays until it is cancelled.
 // 3. Values. A known ride keeps its values until a delivery states it again.
-// 4. Overlaps. A known ride stays, and among new ones the earlier start wins. A rejected ride
-//    blocks none.
+// 4. Overlaps. A known ride stays, also if its correction overlaps. Corrections come before new
+//    rides, and then the earlier start wins. A rejected ride blocks none.
 //
 // A fact's outcome is empty if it supports a ride. Otherwise it is `cancelled`, `moved`, `lowered`,
 // `entry_missing`, `exit_missing`, `usual_unknown`, `too_fast`, `same_times` or a reason of the
@@ -57,6 +58,7 @@ struct KnownRide {
     std::int64_t basis = 0;
     TimeS start = 0;
     TimeS end = 0;
+    UserId account = {};
 };
 
 // All that derive() needs beside the facts. Equal questions must get equal answers.

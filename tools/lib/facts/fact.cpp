@@ -111,7 +111,14 @@ std::optional<std::vector<Fact>> decode_facts(ByteView bytes) {
     }
     std::vector<Fact> facts;
     while (!archive.left().empty()) {
-        transfer_fact(archive, facts.emplace_back());
+        Fact& fact = facts.emplace_back();
+        transfer_fact(archive, fact);
+        if (fact.kind > Fact::Kind::reinstatement ||
+            std::ranges::any_of(fact.statements, [](const Statement& statement) {
+                return statement.standing > Statement::Standing::stale;
+            })) {
+            return std::nullopt;
+        }
     }
     return archive.ok() ? std::optional(std::move(facts)) : std::nullopt;
 }

@@ -38,6 +38,7 @@ StoredRide stored_ride(const Row& row) {
         .correctable_until = row.integer("correctable_until"),
         .derived = row.is_null("derived") ? std::nullopt : std::optional(row.integer("derived")),
     };
+    ride.known.account = ride.account;
     const bool is_on_ledger = row.integer("is_on_ledger") != 0;
     ride.is_dropped =
         ride.state == "revoking" || (!is_on_ledger && (!ride.is_wanted() || ride.state != "new"));

@@ -230,7 +230,7 @@ void FactPage::apply(const std::string& tag, const facts::Ride& ride, PageResult
     if (fact != nullptr) {
         after.link = fact->link;
         after.card = link(fact->link) != nullptr ? link(fact->link)->card : "";
-        after.account = fact->account;
+        after.account = after.known.account = fact->account;
         after.scene = fact->scene;
         after.known.start = (ride.entry != nullptr ? ride.entry : fact)->start;
         after.known.end = fact->end;
