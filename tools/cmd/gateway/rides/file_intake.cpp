@@ -195,7 +195,9 @@ void FileIntake::flush(bool is_last) {
     assign_accounts();
     std::ranges::sort(collected_, {}, &Collected::line);
     const auto is_repeat = [&](const Collected& row) {
-        const bool repeats = row.tag != 0 && !seen_.insert(row.tag);
+        // A strict gateway applies a cancellation also if the same file has its ride.
+        const bool is_apart = row.is_cancellation && valuer_.is_strict();
+        const bool repeats = row.tag != 0 && !seen_.insert(is_apart ? ~row.tag : row.tag);
         if (repeats && !row.account.is_zero()) {
             totals_.refused.add(row.line, "repeated");
         }
