@@ -38,6 +38,7 @@ pkg_check_modules(icu REQUIRED IMPORTED_TARGET icu-uc icu-i18n)
 pkg_check_modules(uchardet REQUIRED IMPORTED_TARGET uchardet)
 pkg_check_modules(pugixml REQUIRED IMPORTED_TARGET pugixml)
 pkg_check_modules(zip REQUIRED IMPORTED_TARGET libzip)
+pkg_check_modules(zlib REQUIRED IMPORTED_TARGET zlib)
 pkg_check_modules(xlsxwriter REQUIRED IMPORTED_TARGET xlsxwriter)
 pkg_check_modules(qrencode REQUIRED IMPORTED_TARGET libqrencode)
 pkg_check_modules(sqlite REQUIRED IMPORTED_TARGET sqlite3)
@@ -308,7 +309,8 @@ file(CONFIGURE OUTPUT embedded/zh.inc CONTENT "@entries@}\n" @ONLY)
 tanji_library(table tools/lib/table)
 target_link_libraries(table
     PUBLIC text
-    PRIVATE Boost::json PkgConfig::icu PkgConfig::uchardet PkgConfig::pugixml PkgConfig::zip)
+    PRIVATE Boost::json PkgConfig::icu PkgConfig::uchardet PkgConfig::pugixml PkgConfig::zip
+            PkgConfig::zlib)
 
 tanji_embed(table tools/lib/table/words.txt column_words)
 
@@ -404,7 +406,7 @@ tanji_library(gateway
 target_link_libraries(gateway
     PUBLIC terminal facts verify
     PRIVATE postgres http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite
-            PkgConfig::systemd Threads::Threads)
+            PkgConfig::systemd OpenSSL::Crypto Threads::Threads)
 tanji_embed(gateway tools/cmd/gateway/openapi.json gateway_openapi_json)
 
 add_executable(tanji-gateway tools/cmd/gateway/main.cpp)

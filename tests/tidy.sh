@@ -48,7 +48,7 @@ checked=(
     tools/cmd/tanji/{command/delivery,command/publication,credits/pool,reading/doctor}.cpp
     tools/cmd/tanji/activities/attest_all.cpp
     tools/cmd/tanjid/clock_command.cpp
-    tools/lib/table/count_lines.cpp
+    tools/lib/table/{count_lines,packed_file}.cpp
 )
 is_checked() {
     local source=${1#"$root"/}

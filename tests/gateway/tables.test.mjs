@@ -6,7 +6,7 @@ import { chat, city, metro, until } from './city.mjs';
 
 describe('tables', () => {
   after(() => {
-    fs.rmSync(`${metro.folder}/inbox/unreadable`, { recursive: true, force: true });
+    fs.rmSync(`${metro.folder}/inbox/gates.csv`);
     return city.reset();
   });
 

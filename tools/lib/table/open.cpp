@@ -7,6 +7,7 @@
 #include "tools/lib/table/encoding.h"
 #include "tools/lib/table/green_button.h"
 #include "tools/lib/table/input.h"
+#include "tools/lib/table/packed_file.h"
 #include "tools/lib/table/table_finder.h"
 #include "tools/lib/table/workbook.h"
 
@@ -595,7 +596,7 @@ Result<Table> table_by(const Wanted& wanted, const Look& look) {
 
 Result<Table> Table::open(const std::string& path, const Wanted& wanted) {
     return table_by(wanted, [&](TableFinder& finder) {
-        try_file(Input::open(path), wanted, finder, false);
+        try_file(without_gzip(Input::open(path)), wanted, finder, false);
     });
 }
 

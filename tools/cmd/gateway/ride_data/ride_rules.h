@@ -34,6 +34,9 @@ struct SceneSettings {
     std::string operator_name;
     std::string factors;
     std::string quality;
+    // Of the inbox (inbox_listing.h).
+    std::vector<std::string> files;  // patterns; none: every file outside sub-folders
+    std::string marker;              // for which a file waits; empty: none
 };
 
 struct RideSettings {

@@ -1,18 +1,16 @@
 #include "tools/cmd/gateway/rides/inbox.h"
 
 #include "tools/cmd/gateway/rides/file_delivery.h"
-#include "tools/lib/base/files.h"
-#include "tools/lib/rides/mapped_rows.h"
-#include "tools/lib/rides/record_maker.h"
+#include "tools/cmd/gateway/rides/inbox_evidence.h"
+#include "tools/lib/rides/stated_rows.h"
+#include "tools/lib/table/packed_file.h"
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <csignal>
 #include <fstream>
 #include <sstream>
 #include <utility>
-#include <vector>
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -20,15 +18,10 @@
 namespace tanji::gateway {
 namespace {
 
-constexpr std::string_view aside_folder = "unreadable";
 constexpr TimeS aside_s = 7 * tools::day_s;
-
-// As uploads, downloads and office programs name their unfinished files.
-bool is_unfinished_name(std::string_view name) {
-    constexpr std::array endings{".part", ".partial", ".filepart", ".crdownload", ".tmp", "~"};
-    return name.starts_with("~$") ||
-           std::ranges::any_of(endings, [&](const char* ending) { return name.ends_with(ending); });
-}
+constexpr TimeS early_evidence_s = 3'600;
+constexpr TimeS sweep_s = 600;
+constexpr TimeS reload_s = 10;
 
 // The kernel refuses a read lease while a process of this machine has the file open for writing.
 // Only the file's owner may ask; for other files the quiet time has to do.
@@ -62,74 +55,268 @@ bool seems_cut_off(Gateway& gateway, const std::filesystem::path& file, bool end
     return did_before && !ends_line;
 }
 
-}  // namespace
-
-RideInbox::Version RideInbox::version_of(const std::filesystem::path& file) {
+// Whether a symbolic link has replaced the file or one of its folders.
+bool is_diverted(const std::filesystem::path& file) {
     std::error_code error;
-    return {std::filesystem::last_write_time(file, error), std::filesystem::file_size(file, error)};
+    return std::filesystem::weakly_canonical(file, error) != file;
 }
 
-void RideInbox::read_files() {
-    const std::filesystem::path& folder = setup_.settings.inbox;
-    std::map<std::string, Watched> present;
-    std::vector<std::pair<Version, std::string>> ready;
-    for (const auto& entry : std::filesystem::directory_iterator(folder)) {
-        const std::string name = entry.path().filename().string();
-        if (std::error_code error;
-            !entry.is_regular_file(error) || name.starts_with('.') || is_unfinished_name(name)) {
+bool is_unchanged(const InboxEntry& entry) {
+    return !is_diverted(entry.path) && file_version(entry.path) == entry.version;
+}
+
+std::vector<RideRulesPtr> fitting_scenes(std::vector<RideRulesPtr> all, const std::string& file) {
+    std::erase_if(all, [&](const auto& rules) { return !tools::open_mapped(file, *rules->map); });
+    return all;
+}
+
+std::uint64_t count_rows(const table::PackedFile& packed, const std::vector<RideRulesPtr>& scenes) {
+    std::uint64_t rows = 0;
+    for (const std::string& member : packed.members()) {
+        const table::Input input = packed.open(member);
+        if (const auto fitting = fitting_scenes(scenes, input.path()); !fitting.empty()) {
+            const RedactedValues redaction(fitting.front()->map_text);
+            rows += tools::StatedRows(input.path(), fitting.front()->map, {}).summary().rows;
+        }
+    }
+    return rows;
+}
+
+std::optional<TimeS> export_time(const RideRules& rules, const std::string& name) {
+    const auto stamp = match_name(rules.scene, name).value().stamp;
+    const auto zone = rules.map->zone ? rules.map->zone : tools::Zone::parse("+08:00");
+    return stamp ? zone->to_utc(*stamp) : std::nullopt;
+}
+
+// A new folder lacks the inbox's setgid bit, which the systemd unit forbids setting.
+void move_aside(
+    const std::filesystem::path& inbox,
+    const std::filesystem::path& file,
+    const std::string& prefix,
+    std::error_code& error
+) {
+    std::filesystem::path to = std::filesystem::canonical(inbox);
+    const auto mode = std::filesystem::status(to).permissions() & std::filesystem::perms::all;
+    for (const auto& part : (aside_folder / file.lexically_relative(to)).parent_path()) {
+        to /= part;
+        if (is_diverted(to)) {
+            error = std::make_error_code(std::errc::not_a_directory);
+            return;
+        }
+        if (std::filesystem::create_directory(to, error)) {
+            std::filesystem::permissions(to, mode, error);
+        }
+    }
+    std::filesystem::rename(file, to / (prefix + file.filename().string()), error);
+}
+
+// An uploader may rely on any other folder, even if it is empty.
+bool is_folder_of_past_day(const InboxEntry& entry) {
+    std::string day = entry.path.filename().string();
+    std::erase(day, '-');
+    const Date past = civil_from_day(day_of(now() - aside_s));
+    const auto written = std::chrono::file_clock::to_sys(entry.version.first);
+    return day.size() == 8 && has_date_in_name(day) &&
+           day < fmt::format("{}{:02}{:02}", past.year, past.month, past.day) &&
+           written < std::chrono::sys_seconds(std::chrono::seconds(now() - aside_s));
+}
+
+std::string map_mark(const RideRules& rules) {
+    return "rides.inbox_map " + rules.scene.key;
+}
+
+}  // namespace
+
+struct RideInbox::Reading {
+    std::vector<RideRulesPtr> scenes;  // that want the file
+    bool is_unfinished = false;
+    bool is_kept = false;
+    Message cause = {};  // why it is unreadable
+};
+
+std::vector<InboxEntry> RideInbox::list() const {
+    return list_inbox(setup_.settings, [&](const InboxEntry& entry) { return has_rides(entry); });
+}
+
+bool RideInbox::has_rides(const InboxEntry& entry) const {
+    const auto fits = [&] {
+        return !fitting_scenes(setup_.all_rules(gateway_), entry.path).empty();
+    };
+    return entry.version.second > 0 && tools::try_call(fits).value_or(false);
+}
+
+// Kept files come first, because later ones may correct them.
+std::vector<InboxEntry> RideInbox::find_ready() {
+    std::map<std::filesystem::path, Watched> present;
+    std::vector<InboxEntry> ready;
+    evidence_uses_.clear();
+    for (InboxEntry& entry : list()) {
+        if (entry.kind != InboxEntry::Kind::data) {
             continue;
         }
-        const Version version = version_of(entry.path());
-        const auto known = watched_.find(name);
-        const bool is_same = known != watched_.end() && known->second.version == version;
-        const Watched& watched = present[name] = is_same ? known->second : Watched{version, now()};
-        if (!watched.is_read && now() - watched.since >= setup_.settings.inbox_quiet_s &&
-            !has_writer(entry.path())) {
-            ready.emplace_back(version, name);
+        std::vector versions{entry.version};
+        for (const std::filesystem::path& file : entry.evidence) {
+            versions.push_back(file_version(file));
+            ++evidence_uses_[file];
+        }
+        const Watched& known = watched_[entry.path];
+        const Watched& watched = present[entry.path] =
+            known.versions == versions ? known : Watched{versions, now()};
+        const TimeS quiet_s = watched.is_early ? early_evidence_s : setup_.settings.inbox_quiet_s;
+        if (entry.kept_at || (entry.obstacle.empty() && !watched.is_read &&
+                              now() - watched.since >= quiet_s && !has_writer(entry.path))) {
+            ready.push_back(std::move(entry));
         }
     }
     watched_ = std::move(present);
-    std::ranges::sort(ready, {}, [](const auto& file) {
-        return std::pair(file.first.first, file.second);
+    std::ranges::sort(ready, {}, [](const InboxEntry& entry) {
+        return std::tuple(entry.kept_at.value_or(time_s_max), entry.version.first, entry.name);
     });
-    for (const auto& [version, name] : ready) {
-        const RideRulesPtr rules = setup_.rules(gateway_);
-        // Later files wait too, because they may correct this one.
-        if (lacking_ && lacking_->import.event_keys == rules->import.event_keys &&
-            day_of(lacking_->loaded_at) == today() && name == lacking_file_) {
+    return ready;
+}
+
+void RideInbox::read_files() {
+    if (auto ready = find_ready(); !ready.empty() && std::abs(now() - failed_at_) >= reload_s) {
+        read_ready(std::move(ready));
+    }
+    if (std::abs(now() - swept_at_) >= sweep_s) {
+        sweep();
+    }
+}
+
+void RideInbox::report_waiting(const std::string& name, const Message& cause) {
+    failed_at_ = now();
+    const Message text = tr("{} and all later files wait: {}", shown_file_name(name), cause);
+    gateway_.alarm("inbox_unread", cause.english, text);
+}
+
+// When a file has to wait, later ones wait too, because they may correct it.
+void RideInbox::read_ready(std::vector<InboxEntry> ready) {
+    auto loaded = tools::try_call([&] { return setup_.all_rules(gateway_); });
+    if (!loaded && loaded.error().cause != tools::Cause::unavailable) {
+        report_waiting(ready.back().name, loaded.error().translatable());
+        return;
+    }
+    const std::vector<RideRulesPtr> all = tools::unwrap(std::move(loaded));
+    changed_maps_.clear();
+    for (const RideRulesPtr& rules : all) {
+        const std::string map = gateway_.mac({"inbox map", rules->map_text});
+        if (const auto before = gateway_.marked(map_mark(*rules)); !before) {
+            gateway_.mark(map_mark(*rules), map);
+        } else if (*before != map) {
+            changed_maps_[map_mark(*rules)] = map;
+        }
+    }
+    std::erase_if(ready, [&](const auto& entry) { return entry.kept_at && changed_maps_.empty(); });
+    if (ready.empty() ||
+        (lacking_ && std::ranges::count(ready, lacking_file_, &InboxEntry::name) > 0 &&
+         lacking_->import.event_keys == all.front()->import.event_keys &&
+         day_of(lacking_->loaded_at) == today())) {
+        return;
+    }
+    for (const RideRulesPtr& rules : all) {
+        if (const auto fault = rules->table_fault()) {
+            report_waiting(ready.front().name, *fault);
             return;
         }
+    }
+    const auto mark_maps = [&] {
+        for (const auto& [mark, map] : std::exchange(changed_maps_, {})) {
+            gateway_.mark(mark, map);
+        }
+    };
+    for (const InboxEntry& entry : ready) {
+        if (!entry.kept_at) {
+            mark_maps();
+        }
+        Reading reading{all};
+        std::erase_if(reading.scenes, [&](const RideRulesPtr& rules) {
+            return !match_name(rules->scene, entry.name);
+        });
         try {
-            if (!read_file(folder / name, watched_[name], rules)) {
-                return;
-            }
+            deliver(entry, reading);
+        } catch (const table::ReadError& error) {
+            reading.cause = error.message;
         } catch (const Problem& problem) {
             if (problem.code != "event_key_missing") {
                 throw;
             }
-            lacking_ = rules;
-            lacking_file_ = name;
+            lacking_ = all.front();
+            lacking_file_ = entry.name;
+            return;
+        }
+        if (!reading.is_unfinished && is_unchanged(entry)) {
+            finish(entry, reading);
+        }
+        if (gateway_.is_stopping()) {
             return;
         }
     }
+    mark_maps();
 }
 
-bool RideInbox::read_file(
-    const std::filesystem::path& file, Watched& watched, const RideRulesPtr& rules
-) {
-    const FileResult result = deliver_file(
-        gateway_,
-        rules,
-        {.path = file.string(),
-         .name = file.filename().string(),
-         .is_complete = [&] { return version_of(file) == watched.version; }}
-    );
-    if (result.fate == FileResult::Fate::unfinished || version_of(file) != watched.version) {
-        return !gateway_.is_stopping();
+void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
+    static const std::vector<std::string> notes{
+        "*readme*", "*说明*", "*.pdf", "*.doc", "*.docx", "*.ok", "*.md5", "*.sha256", "*_SUCCESS"
+    };
+    reading.is_unfinished =
+        !is_unchanged(entry) || std::ranges::any_of(entry.evidence, is_diverted);
+    if (reading.is_unfinished) {
+        return;
     }
-    const std::string name = shown_file_name(file.filename());
-    const std::string subject = fmt::format("{} {}", file.string(), watched.since);
-    const bool is_unreadable = result.fate == FileResult::Fate::unreadable;
+    const Mismatch mismatch = compare_with_evidence(entry, [&] {
+        return count_rows(table::PackedFile(entry.path), reading.scenes);
+    });
+    if (mismatch.is_early && !entry.kept_at &&
+        !std::exchange(watched_[entry.path].is_early, true)) {
+        reading.is_unfinished = true;
+        return;
+    }
+    const table::PackedFile packed(entry.path);
+    bool has_table = false;
+    for (const std::string& member : packed.members()) {
+        const table::Input input = packed.open(member);
+        const bool is_note = matches_any(notes, member);
+        std::vector<RideRulesPtr> takers = is_note || reading.scenes.size() > 1
+                                               ? fitting_scenes(reading.scenes, input.path())
+                                               : reading.scenes;
+        if (takers.empty() && !is_note) {
+            takers = {reading.scenes.front()};  // it names the cause
+        }
+        has_table = has_table || !takers.empty();
+        for (const RideRulesPtr& rules : takers) {
+            if (entry.kept_at && !changed_maps_.contains(map_mark(*rules))) {
+                reading.is_kept = true;
+                continue;
+            }
+            const FileResult result = deliver_file(
+                gateway_,
+                rules,
+                {.path = input.path(),
+                 .name = member.empty() ? entry.name : entry.name + '/' + member,
+                 .exported = export_time(*rules, entry.name),
+                 .mismatch = mismatch.detail,
+                 .is_complete = [&] { return is_unchanged(entry); }}
+            );
+            reading.is_unfinished = result.fate == FileResult::Fate::unfinished;
+            if (reading.is_unfinished) {
+                return;
+            }
+            reading.is_kept = reading.is_kept || result.fate != FileResult::Fate::taken;
+            if (reading.cause.empty() && result.fate == FileResult::Fate::unreadable) {
+                reading.cause =
+                    with_subject(member.empty() ? "" : shown_file_name(member), result.cause);
+            }
+        }
+    }
+    reading.cause = has_table ? reading.cause : tr("there are no rows in it");
+}
+
+void RideInbox::finish(const InboxEntry& entry, const Reading& reading) {
+    Watched& watched = watched_[entry.path];
+    const std::string name = shown_file_name(entry.name);
+    const std::string subject = fmt::format("{} {}", entry.path.string(), watched.since);
+    const bool is_unreadable = !reading.cause.empty();
     gateway_.db().transaction([&] {
         gateway_.count(is_unreadable ? "ride_files_unreadable" : "ride_files");
         if (is_unreadable) {
@@ -139,9 +326,10 @@ bool RideInbox::read_file(
                 tr("{} is in the inbox's folder unreadable for a week: {}. `tanji import "
                    "--dry-run` shows the values",
                    name,
-                   result.cause)
+                   reading.cause)
             );
-        } else if (seems_cut_off(gateway_, file, ends_with_line(file))) {
+        } else if (!entry.kept_at &&
+                   seems_cut_off(gateway_, entry.path, ends_with_line(entry.path))) {
             gateway_.alarm(
                 "file_cut_off",
                 subject,
@@ -154,86 +342,109 @@ bool RideInbox::read_file(
         }
     });
     watched.is_read = true;
+    swept_at_ = 0;  // so that the next file with this name starts a new day
+    const std::string prefix = fmt::format("{}-{}-", now(), random_id().substr(0, 4));
     std::error_code error;
-    if (is_unreadable) {
-        const std::filesystem::path aside = file.parent_path() / aside_folder;
-        if (std::filesystem::create_directory(aside, error)) {
-            // Without the inbox's setgid bit, which the systemd unit forbids setting.
-            const auto mode = std::filesystem::status(file.parent_path(), error).permissions();
-            std::filesystem::permissions(aside, mode & std::filesystem::perms::all, error);
+    const auto put_away = [&](const std::filesystem::path& file, bool is_own) {
+        if (!is_own || (!is_unreadable && !reading.is_kept)) {
+            std::filesystem::remove(file, error);
+        } else if (!entry.kept_at) {
+            move_aside(setup_.settings.inbox, file, prefix, error);
         }
-        const std::string prefix = fmt::format("{}-{}-", now(), random_id().substr(0, 4));
-        std::filesystem::rename(file, aside / (prefix + file.filename().string()), error);
-    } else {
-        std::filesystem::remove(file, error);
+    };
+    put_away(entry.path, true);
+    for (const std::filesystem::path& file : entry.evidence) {
+        if (!error && --evidence_uses_[file] == 0) {
+            put_away(file, entry.is_own(file));
+        }
     }
+    report_staying(entry, error);
+}
+
+void RideInbox::report_staying(const InboxEntry& entry, const std::error_code& error) {
     if (error) {
+        const std::string name = shown_file_name(entry.name);
         gateway_.alarm(
             "file_stays", name, tr("cannot remove {} from the inbox: {}", name, error.message())
         );
     }
-    return true;
 }
 
-// Other hidden files, such as the .profile in an uploader's home, are not the gateway's to delete.
-bool RideInbox::is_upload(const std::filesystem::path& file) const {
-    constexpr std::array formats{".csv", ".tsv", ".txt", ".json", ".xls"};
-    const std::string name = file.filename().string();
-    if (!name.starts_with('.') || is_unfinished_name(name)) {
-        return is_unfinished_name(name);
-    }
-    const auto is_in_name = [&](const char* format) { return lowercase(name).contains(format); };
-    return std::ranges::any_of(formats, is_in_name) ||
-           tools::read_mapped(file.string(), setup_.rules(gateway_)->map, {});
-}
-
-// The uploader chooses a file's time, so a mark has the time at which each version was first seen.
-void RideInbox::delete_abandoned_uploads() const {
+// The uploader chooses a file's time, so a mark has the time at which each name and version was
+// first seen. Hidden files without rides, such as an uploader's .profile, are not the gateway's.
+// Neither are sub-folders, unless a scene has patterns.
+void RideInbox::sweep() {
+    using Kind = InboxEntry::Kind;
     constexpr std::string_view mark = "rides.uploads";
+    swept_at_ = now();
     std::map<std::string, TimeS> seen;
-    std::istringstream lines(gateway_.marked(mark).value_or(""));
+    const std::string before = gateway_.marked(mark).value_or("");
+    std::istringstream lines(before);
     for (std::pair<std::string, TimeS> line; lines >> line.first >> line.second;) {
         seen.insert(line);
     }
     std::string waiting;
-    for (const auto& entry : std::filesystem::directory_iterator(setup_.settings.inbox)) {
-        const std::filesystem::path& file = entry.path();
-        std::error_code error;
-        if (!entry.is_regular_file(error) || !is_upload(file)) {
-            continue;
-        }
-        const auto [time, size] = version_of(file);
-        const std::string version = fmt::format("{} {}", time.time_since_epoch().count(), size);
-        const std::string key = gateway_.mac({"upload", file.filename().string(), version});
+    const auto age_of = [&](const InboxEntry& entry, const std::string& version) {
+        const std::string key = gateway_.mac({"upload", entry.name, version});
         const TimeS since = std::min(seen.try_emplace(key, now()).first->second, now());
-        const std::string name = shown_file_name(file.filename());
-        if (now() - since >= aside_s && std::filesystem::remove(file, error)) {
-            gateway_.alarm(
-                "file_abandoned",
-                key,
-                tr("the unfinished upload {} did not change for a week, and was deleted unread",
-                   name)
-            );
+        waiting += fmt::format("{} {}\n", key, since);
+        return now() - since;
+    };
+    const bool has_patterns = std::ranges::any_of(setup_.settings.scenes, [](const auto& scene) {
+        return !scene.files.empty();
+    });
+    for (const InboxEntry& entry : list()) {
+        std::error_code error;
+        if (entry.kind == Kind::folder) {
+            if (entry.kept_at || (has_patterns && is_folder_of_past_day(entry))) {
+                ::rmdir(entry.path.c_str());  // fails unless it is empty
+            }
             continue;
         }
-        waiting += fmt::format("{} {}\n", key, since);
-        if (error) {
+        if (entry.kind == Kind::hidden &&
+            !matches_any(
+                {"*.[ct]sv*", "*.txt*", "*.json*", "*.xls*", "*.zip*"}, entry.path.filename()
+            ) &&
+            !has_rides(entry)) {
+            continue;
+        }
+        const bool is_upload = entry.kind == Kind::upload || entry.kind == Kind::hidden;
+        const bool expires = (is_upload || entry.kind == Kind::evidence) &&
+                             (has_patterns || !entry.name.contains('/'));
+        const auto [time, size] = entry.version;
+        const std::string version = fmt::format("{} {}", time.time_since_epoch().count(), size);
+        const TimeS age = entry.kept_at ? now() - *entry.kept_at
+                          : expires     ? age_of(entry, version)
+                                        : 0;
+        const std::string name = shown_file_name(entry.name);
+        if (age >= aside_s && is_unchanged(entry) && std::filesystem::remove(entry.path, error)) {
+            if (is_upload && !entry.kept_at) {
+                gateway_.alarm(
+                    "file_abandoned",
+                    entry.name + version,
+                    tr("the unfinished upload {} did not change for a week, and was deleted unread",
+                       name)
+                );
+            }
+        } else if (!entry.kept_at && entry.kind != Kind::evidence &&
+                   !watched_[entry.path].is_read && age_of(entry, "") >= tools::day_s) {
+            const Message cause = !entry.obstacle.empty() ? entry.obstacle
+                                  : is_upload
+                                      ? tr("its upload is not finished")
+                                      : tr("it is still written, or another file blocks it");
             gateway_.alarm(
-                "file_stays", name, tr("cannot remove {} from the inbox: {}", name, error.message())
+                "inbox_unread",
+                cause.english,
+                tr("{} has been unread in the inbox for a day, and others may be too: {}",
+                   name,
+                   cause)
             );
         }
+        report_staying(entry, error);
     }
-    gateway_.mark(mark, waiting);
-}
-
-void RideInbox::delete_old_files() const {
-    const std::filesystem::path folder = setup_.settings.inbox / aside_folder;
-    for (const std::string& name : tools::file_names(folder)) {
-        if (parse_amount(name.substr(0, name.find('-'))).value_or(now()) + aside_s <= now()) {
-            std::filesystem::remove(folder / name);
-        }
+    if (waiting != before) {
+        gateway_.mark(mark, waiting);
     }
-    delete_abandoned_uploads();
 }
 
 }  // namespace tanji::gateway

@@ -1,19 +1,17 @@
-// The inbox folder. A file is read once it has stopped changing, oldest first, with the importer's
-// table readers, and is deleted after its rides are stored. A crash in between only repeats the
-// reading. A file that cannot be read moves to the subfolder `unreadable` for a week, and an
-// unfinished upload is deleted after a week without change. Alarms name causes and line numbers,
-// and never quote a cell.
+// The inbox folder. A file is read once it has stopped changing, oldest first, for each scene that
+// wants it, and is deleted after all have stored its rides. A crash in between only repeats the
+// reading. A file that cannot be read, or gives unusually little, moves to the subfolder
+// `unreadable` for a week, and is read again when a map changes. An unfinished upload is deleted
+// after a week without change. Whatever stays unread for a day is an alarm. Alarms name causes and
+// line numbers, and never quote a cell.
 
 #pragma once
 
-#include "tools/cmd/gateway/ride_data/ride_rules.h"
+#include "tools/cmd/gateway/rides/inbox_listing.h"
 
-#include <cstdint>
-#include <filesystem>
 #include <map>
-#include <optional>
 #include <string>
-#include <utility>
+#include <vector>
 
 namespace tanji::gateway {
 
@@ -23,25 +21,34 @@ public:
     explicit RideInbox(Gateway& gateway) : gateway_(gateway), setup_(gateway.state<RideSetup>()) {}
 
     void read_files();
-    void delete_old_files() const;
+    // Deletes what has expired, and reports what stays unread. read_files() also does so at times.
+    void sweep();
 
 private:
-    using Version = std::pair<std::filesystem::file_time_type, std::uintmax_t>;  // and its size
     struct Watched {
-        Version version;
+        std::vector<FileVersion> versions;  // of the file and its evidence
         TimeS since = 0;
-        bool is_read = false;  // but it could not be removed
+        bool is_early = false;  // its evidence came first, and disagrees
+        bool is_read = false;   // but it could not be removed
     };
+    struct Reading;
 
-    static Version version_of(const std::filesystem::path& file);
-    bool is_upload(const std::filesystem::path& file) const;
-    void delete_abandoned_uploads() const;
-    // False if the gateway is stopping.
-    bool read_file(const std::filesystem::path& file, Watched& watched, const RideRulesPtr& rules);
+    std::vector<InboxEntry> list() const;
+    bool has_rides(const InboxEntry& entry) const;
+    std::vector<InboxEntry> find_ready();
+    void read_ready(std::vector<InboxEntry> ready);
+    void deliver(const InboxEntry& entry, Reading& reading);
+    void finish(const InboxEntry& entry, const Reading& reading);
+    void report_waiting(const std::string& name, const Message& cause);
+    void report_staying(const InboxEntry& entry, const std::error_code& error);
 
     Gateway& gateway_;
     RideSetup& setup_;
-    std::map<std::string, Watched> watched_;
+    std::map<std::filesystem::path, Watched> watched_;
+    std::map<std::filesystem::path, int> evidence_uses_;  // by files that are not yet read
+    std::map<std::string, std::string> changed_maps_;     // marks to set once kept files are read
+    TimeS swept_at_ = 0;
+    TimeS failed_at_ = 0;       // a map or table did not load
     std::string lacking_file_;  // it missed an event key
     RideRulesPtr lacking_;      // in these rules
 };

@@ -33,6 +33,7 @@ event_keys = "event-keys"   # a folder with the ledger's event keys
 terms = "consent.txt"
 strict = true               # holds suspect files, and refuses impossible rides
 inbox = "inbox"             # under systemd, other users can only reach /var/spool/tanji-gateway
+files = ["*.csv", "*.tsv", "*.txt", "*.json", "*.jsonl", "*.xml", "*.xlsx", "*.gz", "*.zip"]
 )";
 
 constexpr std::string_view event_keys_note =
@@ -125,6 +126,13 @@ SceneSettings read_scene(Gateway& gateway, FieldReader& in, const SceneSettings*
         in.error("name", tr("must have only small letters, digits and hyphens"));
     }
     const SceneSettings usual = first != nullptr ? *first : SceneSettings();
+    const std::vector<std::string> files = in.has("files") ? in.texts("files") : usual.files;
+    if (in.has("files") && (files.empty() || !std::ranges::all_of(files, is_file_pattern))) {
+        in.error(
+            "files",
+            tr("must list patterns, each with at most one stamp such as {}", "{YYYYMMDD_hhmmss}")
+        );
+    }
     return {
         .name = name,
         .key = first != nullptr ? name : "",
@@ -136,6 +144,8 @@ SceneSettings read_scene(Gateway& gateway, FieldReader& in, const SceneSettings*
         .operator_name = in.text_or("operator", ""),
         .factors = in.text_or("factors", ""),
         .quality = in.text_or("quality", "", 1),
+        .files = files,
+        .marker = in.has("marker") ? in.word("marker", inbox_markers()) : "",
     };
 }
 
@@ -222,7 +232,7 @@ void add_rides(Gateway& gateway, FieldReader& in) {
     if (!setup.settings.inbox.empty()) {
         const auto inbox = std::make_shared<RideInbox>(gateway);
         gateway.every_round("rides_inbox", [inbox] { inbox->read_files(); });
-        gateway.daily("rides_old_files", [inbox] { inbox->delete_old_files(); });
+        gateway.daily("rides_old_files", [inbox] { inbox->sweep(); });
     }
     gateway.every_round("rides_derive", [&gateway] { derive_due(gateway); });
     gateway.every_round("rides_verdicts", [&gateway, polled = TimeS{0}]() mutable {

@@ -1,0 +1,185 @@
+// How files reach a provider: patterns, sub-folders, markers, archives and several scenes. What their rows mean is in
+// rides.test.mjs.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import fs from 'node:fs';
+import path from 'node:path';
+import { afterEach, describe, test } from 'node:test';
+import { gzipSync } from 'node:zlib';
+import { chat, city, fresh, metro, sha256 } from './city.mjs';
+import { ride } from './people.mjs';
+import { csvOf, daysAgo, deliver, hears, inbox, localTime, newCard, riders } from './providing.mjs';
+
+const files = ['*.csv', '*.gz', '*.zip'];
+const md5 = (text) => createHash('md5').update(text).digest('hex');
+const listed = () => fs.readdirSync(inbox, { recursive: true }).filter((name) => !fs.lstatSync(`${inbox}/${name}`).isDirectory());
+const left = () => listed().map((name) => name.replace(/\d{10}-\w{4}-/, '')).sort();
+const read = async () => assert.deepEqual(await metro.runJobs('rides_inbox', 'rides_old_files'), [], metro.log().slice(-2000));
+
+function put(all) {
+  for (const [name, text] of Object.entries(all)) {
+    fs.mkdirSync(path.dirname(`${inbox}/${name}`), { recursive: true });
+    deliver(text, name);
+  }
+}
+
+function zipOf(members) {
+  const file = `${city.folder}/${fresh()}.zip`;
+  const script = 'import json, sys, zipfile\nwith zipfile.ZipFile(sys.argv[1], "w", 8) as z:\n for n, t in json.loads(sys.argv[2]).items(): z.writestr(n, t)';
+  execFileSync('python3', ['-c', script, file, JSON.stringify(members)]);
+  return fs.readFileSync(file);
+}
+
+async function afterDays(days) {
+  await read();
+  const [{ value }] = await metro.sql("SELECT value FROM marks WHERE name = 'rides.uploads'");
+  await metro.sql(`UPDATE marks SET value = '${value.replace(/ (\d+)/g, (_, since) => ` ${since - days * 86_400}`)}' WHERE name = 'rides.uploads'`);
+  await read();
+}
+
+/** Restarts the provider, and links a card. `taken` lists the deliveries since then. */
+async function begin(rides) {
+  await metro.restart({ rides });
+  const [me] = await riders(1);
+  let hours = 0;
+  me.trip = (km) => ride(me.cards.metro, km * 1000, daysAgo(2) + hours++ * 3_600_000);
+  const [{ last }] = await metro.sql('SELECT COALESCE(MAX(id), 0) AS last FROM deliveries');
+  const heard = chat.of('metro').length;
+  const since = (what) => metro.sql(`SELECT ${what} FROM deliveries WHERE id > ${last} ORDER BY name, id`);
+  cards.push(me.cards.metro);
+  return {
+    me,
+    since,
+    csv: (count = 1) => csvOf(Array.from({ length: count }, () => me.trip(10))),
+    taken: async () => (await since('name, scene, state')).map((row) => `${row.name} ${row.scene} ${row.state}`.replace('  ', ' ')),
+    alarms: () => chat.of('metro').slice(heard).filter((line) => line.includes('⚠')),
+  };
+}
+const cards = [];
+
+describe('inbox', () => {
+  afterEach(async () => {
+    for (const name of fs.readdirSync(inbox)) fs.rmSync(`${inbox}/${name}`, { recursive: true });
+    for (const card of cards.splice(0)) await metro.ok('/v1/links/end', { card });
+    await metro.sql("UPDATE deliveries SET state = 'withdrawn' WHERE state = 'held'");
+    await city.reset();
+  });
+
+  test('patterns reach into sub-folders but not through links, and what stays for a day is an alarm', async () => {
+    const { csv, taken, alarms } = await begin({ files });
+    const outside = `${city.folder}/${fresh()}`;
+    fs.mkdirSync(outside);
+    fs.writeFileSync(`${outside}/1-old.csv`, csv());
+    fs.symlinkSync(outside, `${inbox}/unreadable`);
+    fs.symlinkSync(`${outside}/1-old.csv`, `${inbox}/link.csv`);
+    const waiting = { 'a.csv.upload': csv(), 'b.tmp/b.csv': csv(), 'c.dat': csv(), '.uploads/d.csv': csv() };
+    put({ 'line/A.CSV': csv(), '20200101/a.csv': csv(), ...waiting });
+    await afterDays(0.9);
+    assert.deepEqual([(await taken()).sort(), alarms()], [['20200101/a.csv live', 'line/A.CSV live'], []]);
+    await afterDays(0.1);
+    for (const cause of [/symbolic link/, /upload is not finished/, /"c.dat" .* no pattern/]) await hears(cause);
+    for (const name of ['line', '20200101']) fs.utimesSync(`${inbox}/${name}`, 0, 0);
+    await afterDays(6);
+    await hears(/unfinished upload "a.csv.upload" did not change/);
+    assert.deepEqual(fs.readdirSync(inbox).sort(), ['.uploads', 'b.tmp', 'c.dat', 'line', 'link.csv', 'unreadable']);
+    assert.deepEqual([fs.readdirSync(outside), fs.readdirSync(`${inbox}/.uploads`)], [['1-old.csv'], ['d.csv']]);
+  });
+
+  test('without patterns every name is read, and sub-folders are only reported', async () => {
+    const { csv, taken } = await begin({});
+    put({ 'a.dat': csv(), 'renamed.ok': csv(), 'own/a.csv': csv(), 'own/b.tmp': csv(), 'lone.md5': '' });
+    await afterDays(7);
+    await hears(/"own\/a.csv" has been unread/);
+    assert.deepEqual([await taken(), left()], [['a.dat live', 'renamed.ok live'], ['own/a.csv', 'own/b.tmp']]);
+  });
+
+  test('a stamp in the name is the export time, and a date alone is the start of its day', async () => {
+    const { csv, since } = await begin({ files: ['a_{YYYY-MM-DD_hhmm}*.csv', '{YYYYMMDD}/*.csv'] });
+    const day = localTime(daysAgo(1)).slice(0, 10);
+    put({ [`${day.replaceAll('-', '')}/b.csv`]: csv(), [`a_${day}_0830_2.csv`]: csv(), [`a_${day}_2530.csv`]: csv() });
+    await read();
+    const [midnight, morning] = (await since('as_of')).map((row) => Number(row.as_of));
+    const start = Date.parse(`${day}T00:00:00+08:00`);
+    assert.equal(Math.round((morning / midnight - 1) * start / 60_000), 8 * 60 + 30);
+    assert.deepEqual(left(), [`a_${day}_2530.csv`]);
+    for (const wrong of [[], ['*.{csv,tsv}'], ['{YYYYMMDD.csv'], ['{YYYYMMDD}{hh}']]) {
+      assert.match((await metro.refusal({ rides: { files: wrong } })).output, /rides.files.* must list patterns/);
+    }
+  });
+
+  test('checksums and counts go with their file, and hold it if they disagree', async () => {
+    const { csv, taken } = await begin({ files, strict: true, marker: '.ok' });
+    const [a, b, c, d] = [csv(2), csv(2), csv(2), csv(2)];
+    put({ 'a.csv': a, 'a.csv.md5': `${md5(a)}  a.csv\n`, 'a.sha256': sha256(a).toUpperCase(), 'a.OK': '2\n' });
+    put({ 'b.csv': b, 'b.csv.md5': `MD5 (b.csv) = ${md5(a)}\n`, 'b.csv.ok': '' });
+    put({ 'c.csv': c, 'c.csv.ok': '记录数：3' });
+    put({ 'd.csv.sha256': sha256(d), 'd.csv.ok': '20270601' });
+    await read();
+    put({ 'd.csv': d.slice(0, -3), 'e.csv': csv() });
+    await read();
+    assert.deepEqual(await taken(), ['a.csv live', 'b.csv held', 'c.csv held']);
+    await hears(/"b.csv": the checksum beside it does not match/);
+    await hears(/"c.csv": its marker states 3 rows, but it has 2/);
+    fs.appendFileSync(`${inbox}/d.csv`, d.slice(-3));
+    await afterDays(1);
+    await hears(/"e.csv" .* its marker .ok has not arrived/);
+    assert.deepEqual([(await taken()).at(-1), left()], ['d.csv live', ['e.csv']]);
+  });
+
+  test('a folder waits for its own marker', async () => {
+    const { csv, taken, alarms } = await begin({ files, marker: '_SUCCESS' });
+    put({ 'a/1.csv': csv(), 'a/line/2.csv': csv(), 'b/1.csv': csv(), 'a/_SUCCESS': '' });
+    await read();
+    assert.deepEqual([await taken(), left(), alarms()], [['a/1.csv live', 'a/line/2.csv live'], ['b/1.csv'], []]);
+  });
+
+  test('gzip and the members of a zip are read, unless they are cut off or past a limit', async () => {
+    const { csv, taken } = await begin({ files });
+    const damaged = zipOf({ 'a.csv': csv(), 'b.csv': csv() });
+    damaged[damaged.indexOf('b.csv') + 20] ^= 0x55;
+    const [head, row] = csv().split('\n');
+    fs.writeFileSync(`${city.folder}/in-tar.csv`, csv());
+    const bad = {
+      'bomb.gz': Buffer.concat(Array(260).fill(gzipSync(Buffer.alloc(1e6)))),
+      'cut.csv.gz': gzipSync(csv()).subarray(0, -4),
+      'cut.zip': zipOf({ 'a.csv': csv(), 'b.csv': csv() }).subarray(0, -30),
+      'damaged.zip': damaged,
+      'many.zip': zipOf(Object.fromEntries(Array.from({ length: 1001 }, (_, n) => [`${n}.csv`, '']))),
+      'mixed.zip': zipOf({ 'a.csv': csv(), 'b.txt': 'other,columns\n1,2\n' }),
+      'notes.zip': zipOf({ 'readme.txt': 'Hello' }),
+      'tar.gz': execFileSync('tar', ['-cz', '-C', city.folder, 'in-tar.csv']),
+    };
+    put({ ...bad, 'a.csv.gz': Buffer.concat([gzipSync(`${head}\n`), gzipSync(`${row}\n`)]), 'one.zip': zipOf({ a: csv() }) });
+    put({ 'two.zip': zipOf({ 'a.csv': csv(), 'x/b.csv': csv(2), 'README.txt': 'Hello', 'a.csv.md5': '' }), 'two.ok': 'rows=3' });
+    await read();
+    assert.deepEqual(await taken(), ['a.csv.gz', 'mixed.zip/a.csv', 'one.zip/a', 'two.zip/a.csv', 'two.zip/x/b.csv'].map((name) => `${name} live`));
+    assert.deepEqual(left(), Object.keys(bad).map((name) => `unreadable/${name}`));
+    for (const cause of [/"bomb.gz" .* more than 256 MB/, /"cut.csv.gz" .* cut off/, /"many.zip" .* more than 1000 files/]) await hears(cause);
+    await hears(/"mixed.zip" .* "b.txt": there is no column card/);
+  });
+
+  test('a file goes to every scene whose columns it has, and a kept one is read again with a new map', async () => {
+    const map = fs.readFileSync(`${metro.folder}/map.toml`, 'utf8').replace('SZMC', 'TRAM');
+    const useColumn = (name) => fs.writeFileSync(`${metro.folder}/tram.toml`, map.replace('"number"', `"${name}"`));
+    useColumn('trip');
+    const { me, csv, taken } = await begin({ files, scene: [{ name: 'tram', map: 'tram.toml' }] });
+    const names = ['card', 'number', 'trip', 'start', 'end', 'distance_m'];
+    put({ 'a.csv': csv(), 'b.csv': csvOf([{ ...me.trip(10), trip: 'T1' }], names), 'x/c.csv': csv().replace('number', 'order') });
+    put({ 'd.csv': csvOf([ride(newCard(), 10_000)]), 'e.csv': 'other,columns\n1,2\n' });
+    await read();
+    assert.deepEqual(await taken(), ['a.csv live', 'b.csv live', 'b.csv tram live', 'd.csv live']);
+    assert.deepEqual(left(), ['unreadable/d.csv', 'unreadable/e.csv', 'unreadable/x/c.csv']);
+    const kept = listed().filter((name) => !name.endsWith('c.csv'));
+
+    fs.writeFileSync(`${metro.folder}/tram.toml`, 'no map');
+    await city.advance(11);
+    put({ 'f.csv': csv() });
+    await read();
+    await hears(/"f.csv" and all later files wait: tram.toml/);
+    useColumn('order');
+    await city.advance(11);
+    await read();
+    assert.deepEqual([(await taken()).slice(4), listed()], [['f.csv live', 'x/c.csv tram live'], kept]);
+  });
+});
