@@ -9,7 +9,7 @@ import { afterEach, describe, test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { chat, city, fresh, metro, sha256 } from './city.mjs';
 import { ride } from './people.mjs';
-import { csvOf, daysAgo, deliver, hears, inbox, localTime, newCard, riders } from './providing.mjs';
+import { columns, csvOf, daysAgo, deliver, hears, inbox, localTime, newCard, riders, withKm } from './providing.mjs';
 
 const files = ['*.csv', '*.gz', '*.zip'];
 const md5 = (text) => createHash('md5').update(text).digest('hex');
@@ -74,12 +74,14 @@ describe('inbox', () => {
     fs.symlinkSync(outside, `${inbox}/unreadable`);
     fs.symlinkSync(`${outside}/1-old.csv`, `${inbox}/link.csv`);
     const waiting = { 'a.csv.upload': csv(), 'b.tmp/b.csv': csv(), 'c.dat': csv(), '.uploads/d.csv': csv() };
-    put({ 'line/A.CSV': csv(), '20200101/a.csv': csv(), ...waiting });
+    put({ 'line/A.CSV': csv(), 'line/x/a.csv': csv(), ...waiting });
     await afterDays(0.9);
-    assert.deepEqual([(await taken()).sort(), alarms()], [['20200101/a.csv live', 'line/A.CSV live'], []]);
+    assert.deepEqual([(await taken()).sort(), alarms()], [['line/A.CSV live', 'line/x/a.csv live'], []]);
     await afterDays(0.1);
     for (const cause of [/symbolic link/, /upload is not finished/, /"c.dat" .* no pattern/]) await hears(cause);
-    for (const name of ['line', '20200101']) fs.utimesSync(`${inbox}/${name}`, 0, 0);
+    fs.mkdirSync(`${city.folder}/20200102`);
+    for (const each of [`${inbox}/line`, `${city.folder}/20200102`]) fs.utimesSync(each, 0, 0);
+    fs.renameSync(`${city.folder}/20200102`, `${inbox}/20200102`);
     await afterDays(6);
     await hears(/unfinished upload "a.csv.upload" did not change/);
     assert.deepEqual(fs.readdirSync(inbox).sort(), ['.uploads', 'b.tmp', 'c.dat', 'line', 'link.csv', 'unreadable']);
@@ -181,5 +183,24 @@ describe('inbox', () => {
     await city.advance(11);
     await read();
     assert.deepEqual([(await taken()).slice(4), listed()], [['f.csv live', 'x/c.csv tram live'], kept]);
+  });
+
+  test('a kept file that is read again undoes neither a correction nor a withdrawal', async () => {
+    const map = fs.readFileSync(`${metro.folder}/map.toml`, 'utf8');
+    fs.writeFileSync(`${metro.folder}/other.toml`, map);
+    const { me, since, taken } = await begin({ map: 'other.toml' });
+    const trip = me.trip(10);
+    put({ 'a.csv': csvOf([trip]).replace('card', 'holder') });
+    put({ 'b.csv': csvOf([{ ...me.trip(30), holder: me.cards.metro, card: newCard() }], [...columns, 'holder']) });
+    await read();
+    put({ 'c.csv': csvOf([withKm(trip, 20)]) });
+    await read();
+    await metro.ok(`/v1/deliveries/${(await since('id'))[0].id}/withdraw`, {});
+    fs.writeFileSync(`${metro.folder}/other.toml`, map.replace('"card"', '"holder"'));
+    await city.advance(11);
+    await read();
+    assert.deepEqual([await taken(), left()], [['a.csv live', 'b.csv withdrawn', 'b.csv held', 'c.csv live'], []]);
+    const rides = await metro.sql(`SELECT wanted FROM rides WHERE link = '${me.links.metro}'`);
+    assert.deepEqual(rides.map((row) => row.wanted.trim().split(' ').at(-1)), ['20000']);
   });
 });

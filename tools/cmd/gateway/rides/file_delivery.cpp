@@ -73,7 +73,7 @@ private:
             .map = gateway_.mac(
                 {"map", rules_.map_text, rules_.import.region, scene.quality, scene.operator_name}
             ),
-            .as_of = exported.value_or(0) * stamps_per_s,
+            .as_of = exported.value_or(file_.kept_at.value_or(0)) * stamps_per_s,
             .is_dated = exported.has_value(),
             .state = "reading",
             .rows = static_cast<std::int64_t>(summary.rows),
@@ -95,6 +95,8 @@ private:
                 delivery_.replaces = earlier->id;
                 delivery_.as_of = delivery_.is_dated ? delivery_.as_of : earlier->as_of;
                 was_held_ = earlier->state == "held" ? earlier->reason : "";
+            } else if (earlier && file_.kept_at) {
+                was_held_ = "asked";  // a new map alone revives no withdrawn file
             } else {
                 namesake_ = find_delivery(
                     db_, "WHERE name_key = $1 AND state = 'live' ORDER BY id DESC", {fresh.name_key}

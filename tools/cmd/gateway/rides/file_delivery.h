@@ -23,6 +23,7 @@ struct IncomingFile {
     bool is_held = false;                // its sender wants to see the preview first
     // Asked before its facts count. False discards them, as if its writer had only paused.
     std::function<bool()> is_complete = [] { return true; };
+    std::optional<TimeS> kept_at = {};  // it arrived then, and nobody has sent it again
 };
 
 struct FileResult {

@@ -296,7 +296,8 @@ void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
                  .name = member.empty() ? entry.name : entry.name + '/' + member,
                  .exported = export_time(*rules, entry.name),
                  .mismatch = mismatch.detail,
-                 .is_complete = [&] { return is_unchanged(entry); }}
+                 .is_complete = [&] { return is_unchanged(entry); },
+                 .kept_at = entry.kept_at}
             );
             reading.is_unfinished = result.fate == FileResult::Fate::unfinished;
             if (reading.is_unfinished) {
