@@ -180,6 +180,10 @@ void describe_by_map(facts::Fact& fact, const tools::TableMap& map) {
     }
 }
 
+bool RideSettings::has_patterns() const {
+    return std::ranges::any_of(scenes, [](const auto& scene) { return !scene.files.empty(); });
+}
+
 const SceneSettings* RideSettings::find_scene(std::string_view name) const {
     const auto found = std::ranges::find(scenes, name, &SceneSettings::name);
     return found != scenes.end() ? &*found : nullptr;

@@ -47,6 +47,7 @@ struct RideSettings {
     Amount daily_grams = 0;  // of one person; riders above it get batches of their own
     bool is_strict = false;  // it refuses what release 0.3.0 took
 
+    bool has_patterns() const;
     // Null if no scene has this name.
     const SceneSettings* find_scene(std::string_view name) const;
     // The name of the scene with this key, which may be gone from the settings.

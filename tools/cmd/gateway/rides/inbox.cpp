@@ -62,7 +62,8 @@ bool is_diverted(const std::filesystem::path& file) {
 }
 
 bool is_unchanged(const InboxEntry& entry) {
-    return !is_diverted(entry.path) && file_version(entry.path) == entry.version;
+    return !is_diverted(entry.is_link ? entry.path.parent_path() : entry.path) &&
+           file_version(entry.path) == entry.version;
 }
 
 std::vector<RideRulesPtr> fitting_scenes(std::vector<RideRulesPtr> all, const std::string& file) {
@@ -76,7 +77,7 @@ std::uint64_t count_rows(const table::PackedFile& packed, const std::vector<Ride
         const table::Input input = packed.open(member);
         if (const auto fitting = fitting_scenes(scenes, input.path()); !fitting.empty()) {
             const RedactedValues redaction(fitting.front()->map_text);
-            rows += tools::StatedRows(input.path(), fitting.front()->map, {}).summary().rows;
+            rows += tools::StatedRows(input.path(), fitting.front()->map, {}).summary().data_rows;
         }
     }
     return rows;
@@ -391,9 +392,7 @@ void RideInbox::sweep() {
         waiting += fmt::format("{} {}\n", key, since);
         return now() - since;
     };
-    const bool has_patterns = std::ranges::any_of(setup_.settings.scenes, [](const auto& scene) {
-        return !scene.files.empty();
-    });
+    const bool has_patterns = setup_.settings.has_patterns();
     for (const InboxEntry& entry : list()) {
         std::error_code error;
         if (entry.kind == Kind::folder) {

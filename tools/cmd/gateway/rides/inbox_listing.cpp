@@ -39,14 +39,18 @@ bool is_unfinished_name(const std::filesystem::path& name) {
 }
 
 void list_folder(
-    const std::filesystem::path& folder, const std::string& prefix, std::vector<InboxEntry>& all
+    const std::filesystem::path& folder,
+    const std::string& prefix,
+    std::vector<InboxEntry>& all,
+    bool follows_links = false
 ) {
     for (const auto& found : std::filesystem::directory_iterator(folder)) {
         const std::string name = found.path().filename().string();
         InboxEntry entry{found.path(), prefix + name, file_version(found.path())};
         std::error_code error;
         const std::filesystem::file_status status = found.symlink_status(error);
-        if (is_regular_file(status)) {
+        entry.is_link = is_symlink(status);
+        if (is_regular_file(status) || (follows_links && found.is_regular_file(error))) {
             entry.kind = name.starts_with('.') ? InboxEntry::Kind::hidden : InboxEntry::Kind::data;
         } else if (name.starts_with('.') || name == "lost+found" || !exists(status)) {
             continue;
@@ -132,7 +136,7 @@ std::vector<InboxEntry> list_inbox(
 ) {
     using Kind = InboxEntry::Kind;
     std::vector<InboxEntry> all;
-    list_folder(std::filesystem::canonical(settings.inbox), "", all);
+    list_folder(std::filesystem::canonical(settings.inbox), "", all, !settings.has_patterns());
     std::map<std::string, std::filesystem::path> evidence;
     for (InboxEntry& entry : all) {
         if (entry.name.starts_with(std::string(aside_folder) + '/')) {

@@ -1,5 +1,6 @@
 // What is in the inbox, judged by names alone: which scenes want a file, and which markers and
-// checksums belong to it. The listing follows no symbolic link, and enters no hidden folder.
+// checksums belong to it. The listing enters no hidden folder. It follows a symbolic link only as
+// release 0.3.0 did: to a file, if no scene has patterns.
 
 #pragma once
 
@@ -30,6 +31,7 @@ struct InboxEntry {
     std::string name;  // within the inbox; of a kept file, the name under which it arrived
     FileVersion version;
     Kind kind = Kind::ignored;
+    bool is_link = false;
     std::optional<TimeS> kept_at = {};  // it is in the aside folder
     Message obstacle = {};              // why it cannot be read now
     // Its own and those of its folders.

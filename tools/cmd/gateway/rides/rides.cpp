@@ -109,6 +109,22 @@ void check_ride_supply(Gateway& gateway) {
     if (now() - std::max(is_future ? 0 : last, gateway.since()) > tools::day_s) {
         gateway.alarm("no_rides", "", tr("no rides have arrived for more than 24 hours"));
     }
+    const std::vector<SceneSettings>& scenes = gateway.state<RideSetup>().settings.scenes;
+    for (const SceneSettings& scene : scenes) {
+        const auto newest =
+            find_delivery(gateway.db(), "WHERE scene = $1 ORDER BY id DESC", {scene.key});
+        // A day's requests count from the first one.
+        const TimeS patience_s = newest && newest->name.empty() ? 2 * tools::day_s : tools::day_s;
+        if (scenes.size() > 1 &&
+            now() - (newest ? newest->arrived : gateway.since()) > patience_s) {
+            gateway.alarm(
+                "no_rides",
+                scene.name,
+                tr("the scene {} has had no delivery for a day: do its files still fit its map?",
+                   scene.name)
+            );
+        }
+    }
     const RideRulesPtr rules = gateway.state<RideSetup>().rules(gateway);
     const Date date = civil_from_day(local_day(now(), rules->methodology.utc_offset_minutes));
     constexpr int october = 10;

@@ -6,6 +6,7 @@
 #include "tools/lib/base/file_digest.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/rides/mapped_rows.h"
+#include "tools/lib/table/packed_file.h"
 
 #include <algorithm>
 
@@ -63,21 +64,37 @@ Json append_part(Gateway& gateway, Call& call, const fs::path& file) {
 // Returns the receipt: the deliveries, and the last cause for which a scene could not read it.
 Json deliver_upload(Gateway& gateway, const IncomingFile& file, const std::string& scene) {
     RideSetup& setup = gateway.state<RideSetup>();
-    std::vector<RideRulesPtr> scenes = setup.all_rules(gateway);
-    std::erase_if(scenes, [&](const RideRulesPtr& of) {
-        return scene.empty() ? !tools::open_mapped(file.path, *of->map) : of->scene.name != scene;
-    });
     std::vector<Json> data;
     Message cause;
-    // If no map fits, the first scene names the cause.
-    for (const RideRulesPtr& rules : scenes.empty() ? std::vector{setup.rules(gateway)} : scenes) {
-        const FileResult result = deliver_file(gateway, rules, file);
+    const auto deliver = [&](const RideRulesPtr& rules, const IncomingFile& member) {
+        const FileResult result = deliver_file(gateway, rules, member);
         const bool is_read = result.fate != FileResult::Fate::unfinished;
         need(is_read, 503, "upload_failed", tr("the gateway is stopping: send the request again"));
         if (const auto row = find_delivery(gateway.db(), "WHERE id = $1", {result.delivery})) {
             data.push_back(delivery_json(gateway, *row).add("repeated", result.is_repeated));
         }
         cause = result.cause.empty() ? cause : result.cause;
+    };
+    try {
+        const table::PackedFile packed(file.path);
+        for (const std::string& name : packed.members()) {
+            const table::Input input = packed.open(name);
+            IncomingFile member = file;
+            member.path = input.path();
+            member.name += name.empty() ? "" : '/' + name;
+            std::vector<RideRulesPtr> scenes = setup.all_rules(gateway);
+            std::erase_if(scenes, [&](const RideRulesPtr& of) {
+                return scene.empty() ? !tools::open_mapped(member.path, *of->map)
+                                     : of->scene.name != scene;
+            });
+            // If no map fits, the first scene names the cause.
+            for (const RideRulesPtr& rules :
+                 scenes.empty() ? std::vector{setup.rules(gateway)} : scenes) {
+                deliver(rules, member);
+            }
+        }
+    } catch (const table::ReadError& error) {
+        cause = error.message;
     }
     return json_object(
         {{"data", data}, {"detail", or_null(cause.english)}, {"detail_zh", or_null(cause.in("zh"))}}
