@@ -10,6 +10,7 @@
 #include <atomic>
 #include <chrono>
 #include <ctime>
+#include <ranges>
 #include <thread>
 
 #include <fmt/ranges.h>
@@ -257,6 +258,22 @@ JsonValue NodeClient::read(std::string_view target) {
 
 client::Batch NodeClient::read_batch(const std::string& id) {
     return client::read_batch(read("/v1/activities/" + id), rules());
+}
+
+void NodeClient::each_record(
+    const std::string& batch, const std::function<void(const JsonValue&)>& take
+) {
+    const Answer listed =
+        get("/v1/activities/" + batch + "/records", {{"Accept", "application/x-ndjson"}});
+    if (!listed.ok() && listed.code() != "pruned") {
+        throw listed.problem();
+    }
+    for (const auto line : std::views::split(listed.text, '\n')) {
+        if (const JsonValue each = json_of({line.begin(), line.end()});
+            each.find("result") != nullptr) {
+            take(each);
+        }
+    }
 }
 
 void NodeClient::each(

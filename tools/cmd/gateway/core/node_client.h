@@ -97,6 +97,9 @@ public:
     client::Batch read_batch(const std::string& id);
     // Calls `take` for each element of a list, page by page.
     void each(const std::string& target, const std::function<void(const JsonValue&)>& take);
+    // The same for a batch's records with their results. There are none if the node has pruned
+    // them.
+    void each_record(const std::string& batch, const std::function<void(const JsonValue&)>& take);
 
     // A short read that only a node with a leader answers. It does not queue behind other calls.
     Answer probe();

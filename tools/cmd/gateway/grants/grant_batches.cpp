@@ -110,17 +110,8 @@ std::string GrantRun::batch_id(std::string_view time, std::string_view records_r
 
 // None if the node has pruned them.
 std::vector<JsonValue> GrantRun::records_of(const std::string& id) {
-    const Answer listed =
-        node_.get("/v1/activities/" + id + "/records", {{"Accept", "application/x-ndjson"}});
-    if (!listed.ok() && listed.code() != "pruned") {
-        throw listed.problem();
-    }
     std::vector<JsonValue> records;
-    for (const auto line : std::views::split(listed.text, '\n')) {
-        if (JsonValue each = json_of({line.begin(), line.end()}); each.find("result") != nullptr) {
-            records.push_back(std::move(each));
-        }
-    }
+    node_.each_record(id, [&](const JsonValue& each) { records.push_back(each); });
     return records;
 }
 

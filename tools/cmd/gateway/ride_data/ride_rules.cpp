@@ -119,6 +119,7 @@ RideRulesPtr load_ride_rules(
     rules->import.ledger_rules = gateway.node().ledger().rules;
     rules->import.account_salt = "unused";  // the link names the account
     const ledger::Genesis genesis = load_genesis(remote);
+    rules->k_anonymity = genesis.k_anonymity;
     load_ride_keys(event_keys, event_keys_of(remote, genesis), *rules);
 
     ledger::BatchHeader& header = rules->header;

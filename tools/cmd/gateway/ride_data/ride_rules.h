@@ -69,6 +69,7 @@ struct RideRules {
     std::string map_text;
     ledger::BatchHeader header;  // without what follows from the records
     std::int64_t correction_days = 0;
+    std::uint64_t k_anonymity = 1;
     TimeS loaded_at = 0;
 
     bool is_of_meters() const { return map->meter.has_value(); }

@@ -1,6 +1,8 @@
 #include "tools/cmd/gateway/ride_data/ride_table.h"
 
 #include "ledger/carbon/methodology/cap.h"
+#include "tools/lib/rides/plausibility.h"
+#include "tools/lib/rides/zone.h"
 
 #include <algorithm>
 #include <ranges>
@@ -30,9 +32,10 @@ std::vector<std::string_view> ride_schema() {
     // `ride_batches` has the batches and revocations of this database, and adopted batches.
     // `charged` is what `counted` uses of the methodology's caps, as of the batch's `leaves`.
     // `capped` is NULL unless a cap withheld some. For it and `cap_checks`, see
-    // rides/capped_rides.h. `scene` is NULL for the first one. For `basis`, `derived` and the last
+    // rides/capped_rides.h. `scene` is NULL for the first one. For `basis`, `derived` and the third
     // step's tables, see fact_page.h and rides/deliveries.h. Only release 0.3.0 writes
-    // `gate_entries` and `ride_files`.
+    // `gate_entries` and `ride_files`. `followed` is the number of a batch's leaves whose
+    // revocations are applied.
     return {
         R"(
 CREATE TABLE rides (tag TEXT PRIMARY KEY, link TEXT, ended BIGINT NOT NULL, number TEXT,
@@ -79,7 +82,14 @@ CREATE TABLE delivery_counts (delivery BIGINT, is_fact BIGINT, outcome TEXT, n B
 CREATE TABLE delivery_lines (delivery BIGINT, line BIGINT, outcome TEXT NOT NULL, reason TEXT,
     PRIMARY KEY (delivery, line));
 CREATE TABLE aliases (name TEXT PRIMARY KEY, station TEXT NOT NULL, author TEXT NOT NULL,
-    added BIGINT NOT NULL))"
+    added BIGINT NOT NULL))",
+        R"(
+DROP INDEX rides_due;
+CREATE INDEX rides_due_by_account ON rides ((COALESCE(scene, '')),
+    (substr(COALESCE(wanted, counted, tag), 1, 32)), ended) WHERE state = 'new';
+CREATE INDEX rides_changed ON rides ((substr(COALESCE(counted, sent), 1, 32)))
+    WHERE counted <> COALESCE(wanted, '') OR sent <> COALESCE(wanted, '');
+ALTER TABLE ride_batches ADD COLUMN followed BIGINT NOT NULL DEFAULT 2)"
     };
 }
 
@@ -153,9 +163,10 @@ LinkRides rides_of_link(Database& db, const std::string& link) {
 
 std::vector<Row> rides_of_account(Database& db, const std::string& account) {
     const std::string sql = for_rides_of_link(
-        "SELECT tag, ended, state, sent, counted, batch, charged, capped,"
+        "SELECT tag, scene, ended, state, sent, counted, batch, charged, capped,"
         " (SELECT correctable_until FROM ride_batches WHERE id = batch) AS correctable_until,"
-        " (SELECT id FROM links WHERE id = link AND links.ended IS NULL) AS live FROM rides"
+        " (SELECT id FROM links WHERE id = link AND (links.ended IS NULL"
+        " OR rides.ended <= covers_until)) AS live FROM rides"
     );
     std::vector<Row> rides;
     for (const Row& link : db.all("SELECT id FROM links WHERE account = $1", {account})) {
@@ -164,8 +175,72 @@ std::vector<Row> rides_of_account(Database& db, const std::string& account) {
     return rides;
 }
 
+std::vector<Row> due_rides(Database& db, const std::string& scene, const std::string& after) {
+    static const std::string sql = fmt::format(
+        "SELECT {0} AS person, tag, rides.ended, link, wanted, counted, batch, n, account, erased,"
+        " CASE WHEN links.ended IS NULL OR rides.ended <= covers_until THEN links.id END AS live"
+        " FROM rides LEFT JOIN links ON links.id = link WHERE {1} AND {0} > $2 AND {0} <="
+        " (SELECT MAX(person) FROM (SELECT {0} AS person FROM rides WHERE {1} AND {0} > $2"
+        " ORDER BY 1 LIMIT 5000) AS page) ORDER BY 1, rides.ended",
+        "substr(COALESCE(wanted, counted, tag), 1, 32)",
+        "state = 'new' AND COALESCE(scene, '') = $1"
+    );
+    return db.all(sql, {scene, after});
+}
+
+DayTotals heavy_days(Database& db, const std::vector<Row>& due, Amount micrograms_max) {
+    constexpr std::string_view to_come =
+        "CASE WHEN wanted IS NULL OR micrograms < 0 OR state IN ('wrong', 'too_late') THEN 0"
+        " ELSE micrograms END";
+    using PersonDay = DayTotals::key_type;
+    DayTotals totals;
+    std::vector<SqlValues> days;
+    for (const Row& ride : due) {
+        const PersonDay day{ride.text("person"), tools::day_of_total(ride.integer("ended"))};
+        if (totals.try_emplace(day).second) {
+            const TimeS first = start_of_day(day.second, tools::ledger_zone()) + 1;
+            days.push_back({day.first, std::to_string(first)});
+        }
+    }
+    const std::string sums = fmt::format(
+        "SELECT account, {0} AS first_end, (SELECT CAST(SUM({1}) AS BIGINT) FROM rides WHERE"
+        " link = links.id AND ended / 21600 IN ({0} / 21600, {0} / 21600 + 1, {0} / 21600 + 2,"
+        " {0} / 21600 + 3, {0} / 21600 + 4) AND ended - {0} BETWEEN 0 AND 86399) AS ug"
+        " FROM (VALUES {{}}) AS v CROSS JOIN links WHERE account = v.column1",
+        "CAST(v.column2 AS BIGINT)",
+        to_come
+    );
+    for (const Row& sum : run_in_bulk(db, sums, {}, days)) {
+        totals[{sum.text("account"), tools::day_of_total(sum.integer("first_end"))}] +=
+            sum.integer("ug");
+    }
+    const auto day_in = [](const std::string& values) {
+        return PersonDay(values.substr(0, 32), tools::day_of_total(ride_record("", values).end));
+    };
+    for (const Row& ride : db.all(
+             fmt::format(
+                 "SELECT COALESCE(counted, sent) AS old, wanted, micrograms_before, {} AS ug FROM "
+                 "rides"
+                 " WHERE (counted <> COALESCE(wanted, '') OR sent <> COALESCE(wanted, ''))"
+                 " AND substr(COALESCE(counted, sent), 1, 32) BETWEEN $1 AND $2",
+                 to_come
+             ),
+             {due.front().text("person"), due.back().text("person")}
+         )) {
+        const PersonDay day = day_in(ride.text("old"));
+        const Amount added = day == day_in(ride.text("wanted")) ? ride.integer("ug") : 0;
+        totals[day] += std::max<Amount>(ride.integer("micrograms_before") - added, 0);
+    }
+    std::erase_if(totals, [&](const auto& total) { return total.second <= micrograms_max; });
+    return totals;
+}
+
 std::string ride_key(const Tag& tag, bool is_interval, TimeS start) {
     return is_interval ? fmt::format("{}{:010x}", tag.hex(), start) : tag.hex();
+}
+
+std::string ride_key(const ledger::Record& record) {
+    return ride_key(record.tag, record.source == ledger::Source::interval, record.start);
 }
 
 std::string ride_values(const ledger::Record& record) {

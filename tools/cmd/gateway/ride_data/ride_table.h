@@ -16,6 +16,7 @@
 #include "tools/cmd/gateway/core/gateway.h"
 
 #include <cstdint>
+#include <map>
 #include <span>
 #include <string>
 #include <string_view>
@@ -54,16 +55,36 @@ inline constexpr std::string_view erase_ride_sql =
     " wanted = NULL, sent = NULL, counted = NULL, batch = NULL, n = NULL, old_batch = NULL,"
     " old_n = NULL, micrograms_before = 0, charged = 0, capped = NULL";
 
+// Puts rides into the batch $1, from rows of tag, index and values. `state || ''`
+// keeps the planner from scanning the index of all due rides, which its statistics may call empty.
+inline constexpr std::string_view claim_rides_sql =
+    "UPDATE rides SET state = 'sent', sent = v.column3, batch = $1,"
+    " n = CAST(v.column2 AS BIGINT), old_batch = CASE WHEN counted IS NOT NULL THEN batch END,"
+    " old_n = CASE WHEN counted IS NOT NULL THEN n END"
+    " FROM (VALUES {}) AS v WHERE tag = v.column1 AND state || '' = 'new' AND ";
+
 // A statement that enters accounts into `cap_checks`: those in the column `sent` or `counted` of
 // the rows that `source` selects. It is what follows FROM, and ends in a WHERE clause.
 std::string recheck_caps_sql(std::string_view column, std::string_view source);
 
-// The rides of all its links, each with its batch's `correctable_until`, and with `live` unless the
-// link has ended.
+// The rides of all its links, each with its batch's `correctable_until`, and with `live` if the
+// link's consent covers it.
 std::vector<Row> rides_of_account(Database& db, const std::string& account);
+
+// A page with all `new` rides of a scene for the next accounts after `after`, by account (`person`)
+// and end. Each has `live`, and its link's `account` and `erased`.
+std::vector<Row> due_rides(Database& db, const std::string& scene, const std::string& after);
+
+// Micrograms by account and tools::day_of_total().
+using DayTotals = std::map<std::pair<std::string, Day>, Int128>;
+// The days of such a page on which the verifier could find more than `micrograms_max`, over all
+// cards and scenes, in whichever order it decides. So a changed ride counts with the larger of its
+// values, and a negative one not at all. REQUIRES: the page is not empty.
+DayTotals heavy_days(Database& db, const std::vector<Row>& due, Amount micrograms_max);
 
 // The column `tag` of a record's row. All days of a meter have one tag, so their start follows it.
 std::string ride_key(const Tag& tag, bool is_interval, TimeS start);
+std::string ride_key(const ledger::Record& record);
 // A record as the columns `wanted`, `sent` and `counted` have it. It begins with the account.
 std::string ride_values(const ledger::Record& record);
 ledger::Record ride_record(const std::string& tag, const std::string& values);

@@ -13,14 +13,8 @@ namespace {
 
 // Rows of tag, micrograms, and 1 if a cap withheld some.
 std::vector<SqlValues> read_charges(NodeClient& node, const std::string& batch) {
-    const Answer listed =
-        node.get("/v1/activities/" + batch + "/records", {{"Accept", "application/x-ndjson"}});
-    if (!listed.ok() && listed.code() != "pruned") {
-        throw listed.problem();
-    }
     std::vector<SqlValues> rows;
-    for (const auto line : std::views::split(listed.text, '\n')) {
-        const JsonValue each = json_of({line.begin(), line.end()});
+    node.each_record(batch, [&](const JsonValue& each) {
         const JsonValue& result = member_of(each, "result");
         const std::string outcome = text_of(result, "outcome");
         const std::string later = text_of(each, "later");
@@ -28,10 +22,13 @@ std::vector<SqlValues> read_charges(NodeClient& node, const std::string& batch) 
         const bool is_capped = (outcome == "cut" && later.empty()) ||
                                (outcome == "capped" && (later.empty() || later == "freed"));
         const bool uses_caps = later.empty() || later == "revoked";
-        if (const std::string tag = text_of(member_of(each, "record"), "tag"); !tag.empty()) {
-            rows.push_back({tag, uses_caps ? text_of(result, "ug") : "0", is_capped ? "1" : "0"});
+        const auto record = ledger::read_record(to_canonical_text(member_of(each, "record")));
+        if (record && !record->is_erased()) {
+            rows.push_back(
+                {ride_key(*record), uses_caps ? text_of(result, "ug") : "0", is_capped ? "1" : "0"}
+            );
         }
-    }
+    });
     return rows;
 }
 
@@ -46,15 +43,27 @@ bool begins_before(
     return start_of_day(day_from_civil(first), methodology.utc_offset_minutes) < time;
 }
 
+struct CappedScene {
+    explicit CappedScene(const RideRules& rules)
+        : evaluator(rules.import, rules.versions, rules.factors),
+          kept_since(rules.kept_since()) {}
+
+    RideEvaluator evaluator;
+    TimeS kept_since;
+};
+using CappedScenes = std::map<std::string, CappedScene>;
+
 // Replays the account's windows, and then corrects its capped rides in the order of their ends.
 Resends resends_of_account(
-    std::vector<Row> rides, const std::string& account, RideEvaluator& evaluator, TimeS kept_since
+    std::vector<Row> rides, const std::string& account, CappedScenes& scenes
 ) {
     if (std::ranges::all_of(rides, [](const Row& ride) { return ride.is_null("capped"); })) {
         return {};
     }
+    std::erase_if(rides, [&](const Row& ride) { return !scenes.contains(ride.text("scene")); });
     tools::ImportedRecord made;
     const auto evaluate = [&](const Row& ride, std::string_view column) {
+        RideEvaluator& evaluator = scenes.at(ride.text("scene")).evaluator;
         made = {};
         made.record = ride_record(ride.text("tag"), ride.text(column));
         const auto choice = ride.is_null(column) ? std::nullopt : evaluator.evaluate(made);
@@ -80,14 +89,16 @@ Resends resends_of_account(
                                 !ride.is_null("live") &&
                                 (batch.empty() || batch == ride.text("batch"));
         const auto* const version = may_resend ? evaluate(ride, "counted") : nullptr;
-        if (version == nullptr || begins_before(*version, made.record, kept_since)) {
+        if (version == nullptr ||
+            begins_before(*version, made.record, scenes.at(ride.text("scene")).kept_since)) {
             continue;
         }
         ledger::WindowMap after = windows;
         lower_windows(*version, made.record, ride.integer("charged"), after);
         const Date date = date_of(*version, made.record);
         const Amount expected =
-            charge(*version, made.micrograms, account, ride.text("tag"), date, after).micrograms;
+            charge(*version, made.micrograms, account, made.record.tag.hex(), date, after)
+                .micrograms;
         if (expected > ride.integer("charged") && expected != ride.integer("capped")) {
             resends[ride.text("tag")] = expected;
             batch = ride.text("batch");
@@ -146,11 +157,15 @@ void learn_charges(Gateway& gateway, const RideRules& rules) {
     }
 }
 
-Resends find_resends(Database& db, const RideRules& rules) {
-    RideEvaluator evaluator(rules.import, rules.versions, rules.factors);
-    const auto is_changing = [](const Row& ride) {
+Resends find_resends(Database& db, const std::vector<RideRulesPtr>& learnt) {
+    CappedScenes scenes;
+    for (const RideRulesPtr& rules : learnt) {
+        scenes.try_emplace(rules->scene.key, *rules);
+    }
+    const auto is_changing = [&](const Row& ride) {
         return !ride.is_null("counted") &&
-               (ride.text("state") == "new" || ride.text("state") == "revoking");
+               (ride.text("state") == "new" || ride.text("state") == "revoking" ||
+                !scenes.contains(ride.text("scene")));
     };
     Resends resends;
     std::vector<SqlValues> done;
@@ -159,7 +174,7 @@ Resends find_resends(Database& db, const RideRules& rules) {
                 " SELECT substr(counted, 1, 32) FROM rides WHERE old_batch IS NOT NULL")) {
         const std::string& account = row.text("account");
         const std::vector<Row> rides = rides_of_account(db, account);
-        Resends found = resends_of_account(rides, account, evaluator, rules.kept_since());
+        Resends found = resends_of_account(rides, account, scenes);
         if (found.empty() && std::ranges::none_of(rides, is_changing)) {
             done.push_back({account});
         }

@@ -16,6 +16,7 @@
 
 #include <map>
 #include <string>
+#include <vector>
 
 namespace tanji::gateway {
 
@@ -27,7 +28,8 @@ void learn_charges(Gateway& gateway, const RideRules& rules);
 using Resends = std::map<std::string, Amount>;
 
 // A waiting correction uses a window twice. So an account gets rides of one batch only, and none
-// while one of its corrections waits. REQUIRES: learn_charges() ran after the last verdict.
-Resends find_resends(Database& db, const RideRules& rules);
+// while one of its corrections waits. Rides of other scenes than these wait. REQUIRES: for each,
+// learn_charges() ran after the last verdict.
+Resends find_resends(Database& db, const std::vector<RideRulesPtr>& learnt);
 
 }  // namespace tanji::gateway

@@ -2,14 +2,17 @@
 
 #include "ledger/carbon/activities/batch_records.h"
 #include "ledger/carbon/methodology/cap.h"
+#include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/log/command.h"
-#include "ledger/log/leaf.h"
+#include "tools/cmd/gateway/core/pacer.h"
 #include "tools/cmd/gateway/links/links.h"
-#include "tools/cmd/gateway/ride_data/ride_rules.h"
 #include "tools/cmd/gateway/ride_data/ride_table.h"
 #include "tools/cmd/gateway/rides/capped_rides.h"
+#include "tools/cmd/gateway/rides/derivation.h"
+#include "tools/cmd/gateway/rides/ride_verdicts.h"
 #include "tools/lib/client/compose.h"
 #include "tools/lib/rides/closed_accounts.h"
+#include "tools/lib/rides/plausibility.h"
 #include "tools/lib/rides/zone.h"
 #include "tools/lib/verify/sampling.h"
 
@@ -22,147 +25,49 @@
 namespace tanji::gateway {
 namespace {
 
-// --- Verdicts ---
-
-// What happens to rides that leave a batch without being issued.
-enum class Setback : std::uint8_t { not_sent, rejected, wrong };
-
-// A ride whose values have changed meanwhile is due again in any case.
-std::int64_t release_rides(
-    Database& db,
-    const std::string& batch,
-    Setback setback,
-    std::int64_t first = 0,
-    std::int64_t last = ledger::batch_records_max
-) {
-    const int rejections = setback == Setback::wrong ? 2 : setback == Setback::rejected ? 1 : 0;
-    db.all(
-        recheck_caps_sql("sent", "rides WHERE batch = $1 AND n BETWEEN $2 AND $3"),
-        {batch, first, last}
-    );
-    const std::vector<Row> released = db.all(
-        "UPDATE rides SET state = CASE WHEN wanted = sent AND rejections + $2 > 1 THEN 'wrong'"
-        " ELSE 'new' END, rejections = CASE WHEN wanted = sent THEN rejections + $2 ELSE 0 END,"
-        " sent = NULL, batch = COALESCE(old_batch, batch), n = COALESCE(old_n, n),"
-        " old_batch = NULL, old_n = NULL, capped = capped * 0"
-        " WHERE batch = $1 AND n BETWEEN $3 AND $4 AND state = 'sent' RETURNING state",
-        {batch, rejections, first, last}
-    );
-    return std::ranges::count(released, "wrong", [](const Row& row) { return row.text("state"); });
-}
-
-// A node that has pruned the records lists none.
-std::set<std::int64_t> record_indexes(const std::optional<std::vector<std::int64_t>>& list) {
-    return list ? std::set(list->begin(), list->end()) : std::set<std::int64_t>();
-}
-
-// The records that a rejection names as wrong. Only its leaf has them.
-std::set<std::int64_t> records_named_wrong(NodeClient& node, const client::Batch& batch) {
-    const JsonValue found =
-        node.read(fmt::format("/v1/leaves/{}", batch.leaves.at(batch.leaves.size() - 1)));
-    const auto leaf = ledger::read_leaf(text_of(found, "text"));
-    const JsonValue verdict = json_of(leaf ? leaf->payload : "");
-    std::set<std::int64_t> named;
-    for (const JsonValue& range : list_of(member_of(verdict, "body"), "except")) {
-        const JsonValue::Array& ends = *range.array();
-        for (std::uint64_t n = *ends.at(0).integer(); n <= *ends.at(1).integer(); ++n) {
-            named.insert(static_cast<std::int64_t>(n));
-        }
-    }
-    return named;
-}
-
-void apply_ride_verdict(Gateway& gateway, const std::string& id) {
-    NodeClient& node = gateway.node();
-    const client::Batch batch = node.read_batch(id);
-    const std::string& state = batch.state;
-    const bool is_issued = state == "issued" || state == "revoked";
-    const std::set<std::int64_t> wrong = is_issued             ? record_indexes(batch.released)
-                                         : state == "rejected" ? records_named_wrong(node, batch)
-                                                               : std::set<std::int64_t>();
-    std::vector<SqlValues> conflicts;
-    if (batch.conflicts > 0) {
-        const Answer listed = node.get("/v1/activities/" + id + "/conflicts");
-        if (!listed.ok() && listed.code() != "pruned") {
-            throw listed.problem();
-        }
-        for (const JsonValue& each : list_of(listed.json, "data")) {
-            conflicts.push_back({number_of(member_of(each, "conflict"), "record")});
-        }
-    }
-    Database& db = gateway.db();
-    db.transaction([&] {
-        const std::int64_t changed = db.run(
-            "UPDATE ride_batches SET state = $2, correctable_until = $3"
-            " WHERE id = $1 AND state = 'submitted'",
-            {id, state, is_issued ? batch.correctable_until.value() / ms_per_s : 0}
-        );
-        if (changed == 0) {
-            return;  // another instance took over after a lost database session
-        }
-        for (const std::int64_t n : record_indexes(batch.erased)) {
-            db.run(fmt::format("{} WHERE batch = $1 AND n = $3", erase_ride_sql), {id, now(), n});
-        }
-        db.all(recheck_caps_sql("counted", "rides WHERE batch = $1"), {id});  // corrections
-        run_in_bulk(
-            db, recheck_caps_sql("sent", "rides WHERE batch = $1 AND n IN ({})"), {id}, conflicts
-        );
-        const std::vector<Row> lost = run_in_bulk(
-            db,
-            "UPDATE rides SET state = 'conflict', wanted = NULL, sent = NULL, micrograms = 0"
-            " WHERE batch = $1 AND n IN ({}) RETURNING n",
-            {id},
-            conflicts
-        );
-        gateway.count("rides_conflict", std::ssize(lost));
-        std::int64_t waiting = 0;
-        for (const std::int64_t n : wrong) {
-            waiting += release_rides(db, id, Setback::wrong, n, n);
-        }
-        if (is_issued) {
-            const std::int64_t issued = db.run(
-                "UPDATE rides SET state = CASE WHEN wanted = sent THEN 'issued' ELSE 'new' END,"
-                " counted = sent, sent = NULL, old_batch = NULL, old_n = NULL, rejections = 0"
-                " WHERE batch = $1 AND state = 'sent'",
-                {id}
-            );
-            gateway.count("rides_issued", issued);
-        } else {
-            waiting += release_rides(db, id, Setback::rejected);
-            gateway.alarm(
-                "batch_" + state,
-                id,
-                state == "rejected"
-                    ? tr("batch {} was rejected. Rides that were neither named as wrong nor "
-                         "rejected before are sent once more",
-                         id)
-                    : tr("batch {} got no verdict in time. Its rides are sent once more, unless "
-                         "they are too late",
-                         id)
-            );
-        }
-        if (waiting > 0) {
-            gateway.count("rides_wrong", waiting);
-            gateway.alarm(
-                "rides_wrong",
-                id,
-                tr("{} rides of batch {} count only after you report corrected values; GET "
-                   "/v1/rows lists them",
-                   waiting,
-                   id)
-            );
-        }
-    });
-}
-
-// --- Sending ---
-
 struct DueRide {
     std::string tag;
     std::string wanted;  // empty: it is cancelled
     std::int64_t n = 0;  // in its old batch
+    Amount micrograms = 0;
 };
 using DueRides = std::vector<DueRide>;
+
+// Takes the rides of the first accounts: about `size`, or half of them, and at most `max`. As far
+// as `max` allows, they and the rest are k-anonymous. With `may_wait`, it takes none rather than
+// all.
+DueRides take_batch(
+    DueRides& rides, std::size_t size, std::size_t max, std::uint64_t k, bool may_wait
+) {
+    std::vector<std::pair<std::size_t, Int128>> people;  // where their rides end, and the sum
+    for (std::size_t i = 0; i < rides.size(); ++i) {
+        if (i == 0 || rides[i].wanted.compare(0, 32, rides[i - 1].wanted, 0, 32) != 0) {
+            people.emplace_back();
+        }
+        people.back() = {i + 1, people.back().second + rides[i].micrograms};
+    }
+    std::size_t cuts = people.size();  // so many people can go, and leave enough
+    for (ledger::AnonymitySet rest; cuts > 0 && (rest.is_empty() || !rest.is_enough(k));) {
+        rest.add(people[--cuts].second);
+    }
+    const std::size_t least = rides.size() <= size             ? size
+                              : rides.size() < size + size / 2 ? rides.size() / 2
+                                                               : size;
+    std::size_t end = std::min(max, rides.size());
+    ledger::AnonymitySet first;
+    for (std::size_t i = 0; i < people.size() && people[i].first <= max; ++i) {
+        end = people[i].first;
+        first.add(people[i].second);
+        if (end >= least && i < cuts && first.is_enough(k)) {
+            break;
+        }
+    }
+    const auto last =
+        rides.begin() + static_cast<std::ptrdiff_t>(may_wait && end == rides.size() ? 0 : end);
+    DueRides taken(std::move_iterator(rides.begin()), std::move_iterator{last});
+    rides.erase(rides.begin(), last);
+    return taken;
+}
 
 // What the rides of one command have in common.
 struct RideGroup {
@@ -178,21 +83,17 @@ struct RideGroup {
     auto operator<=>(const RideGroup&) const = default;
 };
 
-// Puts rides into the batch $1, from rows of tag, index and values. Here and below, `state || ''`
-// keeps the planner from scanning the index of all due rides, which its statistics may call empty.
-constexpr std::string_view claim_rides_sql =
-    "UPDATE rides SET state = 'sent', sent = v.column3, batch = $1,"
-    " n = CAST(v.column2 AS BIGINT), old_batch = CASE WHEN counted IS NOT NULL THEN batch END,"
-    " old_n = CASE WHEN counted IS NOT NULL THEN n END"
-    " FROM (VALUES {}) AS v WHERE tag = v.column1 AND state || '' = 'new' AND ";
-
+// Sends the due rides of one scene.
 class RideRun {
 public:
-    explicit RideRun(Gateway& gateway) : gateway_(gateway), db_(gateway.db()) { load_rules(); }
+    RideRun(Gateway& gateway, Pacer& pacer, std::string scene, const Resends& resends)
+        : gateway_(gateway),
+          db_(gateway.db()),
+          pacer_(pacer),
+          scene_(std::move(scene)),
+          resends_(resends) {}
 
-    void adopt_batches(TimeS since);
     void send_in_passes();
-    void resend(Resends resends);
 
 private:
     struct RidesChanged {};
@@ -203,8 +104,9 @@ private:
     bool send_all();
     bool changes_terms(const Row& row, const ledger::Record& wanted) const;
     bool needs_new_plan(const Answer& refusal, const RideGroup& group);
-    void adopt(const std::string& id);
-    std::set<std::pair<std::string, Day>> heavy_riders() const;
+    void take_page(const std::vector<Row>& page);
+    void drop_forbidden(const Row& row);
+    void send_open(bool is_last);
     void send(const RideGroup& group, DueRides rides);
     bool keep_correctable(const client::Batch& old, DueRides& rides);
     void submit(const RideGroup& group, const ledger::BatchHeader& header, DueRides rides);
@@ -222,80 +124,21 @@ private:
 
     Gateway& gateway_;
     Database& db_;
+    Pacer& pacer_;
+    std::string scene_;
+    const Resends& resends_;
     RideRulesPtr rules_;
     std::optional<RideEvaluator> maker_;
     EarningPeriods periods_;
-    Resends resends_;
+    std::map<RideGroup, DueRides> open_;  // each by account
+    std::set<Day> uncovered_;
     std::set<std::string> unrevocable_;  // tags of records that count nothing
     bool is_complete_ = true;
 };
 
-// A batch with one of the due rides was submitted after that ride ended.
-void RideRun::adopt_batches(TimeS since) {
-    for (const client::Batch& batch : batches_since(gateway_, since)) {
-        const std::string& id = batch.id;
-        if ((batch.state == "submitted" || batch.state == "issued") &&
-            slug_of(batch.methodology) == slug_of(rules_->methodology.ref) &&
-            !db_.one("SELECT id FROM ride_batches WHERE id = $1 AND is_own = 1", {id})) {
-            adopt(id);
-        }
-    }
-}
-
-// An import may have given the event to another account. That ride becomes a conflict instead.
-void RideRun::adopt(const std::string& id) {
-    const Answer listed = gateway_.node().get(
-        "/v1/activities/" + id + "/records", {{"Accept", "application/x-ndjson"}}
-    );
-    if (!listed.ok() && listed.problem().is_retryable()) {
-        throw listed.problem();
-    }
-    std::vector<SqlValues> rows;
-    for (const auto line : std::views::split(listed.text, '\n')) {
-        const JsonValue each = json_of({line.begin(), line.end()});
-        const auto record = ledger::read_record(to_canonical_text(member_of(each, "record")));
-        if (record && !record->is_erased() && text_of(each, "later").empty() &&
-            text_of(member_of(each, "result"), "outcome") != "conflict") {
-            const std::string n = std::to_string(number_of(each, "index"));
-            rows.push_back({record->tag.hex(), n, ride_values(*record)});
-        }
-    }
-    const std::string sql = std::string(claim_rides_sql) +
-                            "CASE WHEN counted IS NOT NULL THEN batch <> $1 ELSE wanted IS NULL OR"
-                            " substr(wanted, 1, 32) = substr(v.column3, 1, 32) END RETURNING tag";
-    db_.transaction([&] {
-        if (!run_in_bulk(db_, sql, {id}, rows).empty()) {
-            db_.run(
-                "INSERT INTO ride_batches (id, state, is_own, sent_at)"
-                " VALUES ($1, 'submitted', 0, $2) ON CONFLICT (id) DO UPDATE"
-                " SET state = 'submitted', leaves = 0",
-                {id, now()}
-            );
-        }
-    });
-}
-
-// The verifier sums a person's day over all batches, so rides that were sent before count too.
-std::set<std::pair<std::string, Day>> RideRun::heavy_riders() const {
-    std::set<std::pair<std::string, Day>> heavy;
-    for (const Row& row : db_.all(
-             "SELECT substr(wanted, 1, 32) AS account, due.nth FROM (SELECT DISTINCT link,"
-             " (ended + $1) / 86400 AS nth FROM rides WHERE state = 'new') AS due"
-             " CROSS JOIN (VALUES (0), (1), (2), (3), (4)) AS quarters CROSS JOIN rides"
-             " WHERE ended / 21600 = (due.nth * 86400 - $1) / 21600 + quarters.column1"
-             " AND rides.link = due.link AND (ended + $1) / 86400 = due.nth AND wanted IS NOT NULL"
-             " GROUP BY 1, 2 HAVING SUM(micrograms) > CAST($2 AS BIGINT)",
-             {60 * rules_->methodology.utc_offset_minutes,
-              gateway_.state<RideSetup>().settings.daily_grams * micrograms_per_gram}
-         )) {
-        heavy.emplace(row.text("account"), row.integer("nth"));
-    }
-    return heavy;
-}
-
 void RideRun::load_rules() {
     maker_.reset();
-    rules_ = gateway_.state<RideSetup>().rules(gateway_);
+    rules_ = gateway_.state<RideSetup>().rules(gateway_, scene_);
     maker_.emplace(rules_->import, rules_->versions, rules_->factors);
 }
 
@@ -311,24 +154,6 @@ void RideRun::send_in_passes() {
     }
 }
 
-// After a crash, the next run finds these rides unchanged, and then finds their room again.
-void RideRun::resend(Resends resends) {
-    resends_ = std::move(resends);
-    db_.transaction([&] {
-        for (const auto& [tag, expected] : resends_) {
-            db_.run("UPDATE rides SET state = 'new' WHERE tag = $1 AND state = 'issued'", {tag});
-        }
-    });
-    send_in_passes();
-    db_.transaction([&] {
-        for (const auto& [tag, expected] : resends_) {
-            db_.run(
-                "UPDATE rides SET capped = $2 WHERE tag = $1 AND state = 'sent'", {tag, expected}
-            );
-        }
-    });
-}
-
 // A correction keeps its batch's terms, so such a ride is revoked and sent anew, if that is
 // possible.
 bool RideRun::changes_terms(const Row& row, const ledger::Record& wanted) const {
@@ -338,94 +163,121 @@ bool RideRun::changes_terms(const Row& row, const ledger::Record& wanted) const 
            rules_->days_left(wanted.start, wanted.end) >= 1 && !unrevocable_.contains(tag);
 }
 
-bool RideRun::send_all() {
-    is_complete_ = true;
-    load_rules();
-    periods_ = read_periods();
+// Applies the erasure or the end of this ride's link.
+void RideRun::drop_forbidden(const Row& row) {
+    db_.transaction([&] {
+        lock_facts(db_);
+        if (row.integer("ended") <= row.integer("erased")) {
+            forget_rides(db_, row.text("link"), row.integer("erased"));
+        } else {
+            delete_unsent_rides(db_, row.text("link"));
+            is_complete_ = is_complete_ && row.is_null("counted");
+        }
+        purge_facts_of(gateway_, row.text(row.is_null("account") ? "person" : "account"));
+    });
+}
+
+void RideRun::take_page(const std::vector<Row>& page) {
+    const Amount grams = gateway_.state<RideSetup>().settings.daily_grams;
+    const DayTotals heavy = heavy_days(db_, page, grams * micrograms_per_gram);
+    std::map<std::string_view, DueRides> settled;
+    for (const Row& row : page) {
+        DueRide ride{row.text("tag"), row.text("wanted"), row.integer("n")};
+        const bool is_counted = !row.is_null("counted");
+        RideGroup group{is_counted ? row.text("batch") : "", {}, {}};
+        if (row.integer("ended") <= row.integer("erased")) {
+            drop_forbidden(row);
+            continue;
+        }
+        const bool has_room = resends_.contains(ride.tag) && !row.is_null("live");
+        if (ride.wanted == row.text("counted") && !(has_room && is_counted)) {
+            settled[is_counted ? "issued" : "cancelled"].push_back(std::move(ride));
+            continue;
+        }
+        if (!ride.wanted.empty()) {
+            if (row.is_null("live")) {
+                drop_forbidden(row);
+                continue;
+            }
+            tools::ImportedRecord made;
+            const ledger::Record& record = made.record = ride_record(ride.tag, ride.wanted);
+            if (!is_counted && rules_->days_left(record.start, record.end) < 0) {
+                settled["too_late"].push_back(std::move(ride));
+                continue;
+            }
+            const Day day = counted_day(rules_->methodology, record.start, record.end);
+            const auto documents = maker_->evaluate(made);
+            if (!documents) {
+                uncovered_.insert(day);
+                continue;
+            }
+            ride.micrograms = made.micrograms;
+            if (!is_counted || !changes_terms(row, record)) {
+                group.region = record.region;
+                group.month = civil_from_day(day);
+                group.month.day = 1;
+                group.documents = *documents;
+                group.terms = periods_.start_of(record.end);
+                group.is_resent = !is_counted && !row.is_null("batch");
+                group.is_heavy =
+                    !has_room &&
+                    heavy.contains({row.text("person"), tools::day_of_total(record.end)});
+            }
+        }
+        open_[group].push_back(std::move(ride));
+    }
+    for (const auto& [state, rides] : settled) {
+        restate(rides, state);
+    }
+}
+
+// Until the last page, half a batch stays, so that no group ends with a small one.
+void RideRun::send_open(bool is_last) {
     const ledger::Methodology& methodology = rules_->methodology;
     const std::size_t line_bytes =
         320 + 22 * methodology.inputs.size() + 6 * methodology.keys.size();
     const std::size_t batch_max =
         std::min(ledger::batch_records_max, (ledger::ndjson_bytes_max - 65'536) / line_bytes);
-    const auto heavy = heavy_riders();
-    std::map<RideGroup, DueRides> open;
-    std::set<Day> uncovered;
-    for (std::optional<SqlValues> after = SqlValues{0, ""}; after && !gateway_.is_stopping();) {
-        std::map<std::string_view, DueRides> settled;
-        for (const Row& row : db_.all(
-                 "SELECT tag, rides.ended, link, wanted, counted, batch, n, links.erased,"
-                 " CASE WHEN links.ended IS NULL THEN links.id END AS live FROM rides"
-                 " LEFT JOIN links ON links.id = link WHERE state = 'new'"
-                 " AND (rides.ended, tag) > ($1, $2) ORDER BY rides.ended, tag LIMIT 5000",
-                 *std::exchange(after, std::nullopt)
-             )) {
-            after = {row.integer("ended"), row.text("tag")};
-            DueRide ride{row.text("tag"), row.text("wanted"), row.integer("n")};
-            const bool is_counted = !row.is_null("counted");
-            RideGroup group{is_counted ? row.text("batch") : "", {}, {}};
-            if (row.integer("ended") <= row.integer("erased")) {
-                forget_rides(db_, row.text("link"), row.integer("erased"));
-                continue;
+    for (auto& [group, rides] : open_) {
+        const std::size_t max = group.region.empty() ? tanji::ranges_max : batch_max;
+        while (!rides.empty() && !gateway_.is_stopping()) {
+            const bool is_small = rides.size() > Pacer::small_batch && pacer_.shops_sell();
+            const std::size_t size = is_small ? std::min(Pacer::small_batch, max) : max;
+            if (!is_last && rides.size() < size + size / 2) {
+                break;
             }
-            const bool has_room = resends_.contains(ride.tag) && !row.is_null("live");
-            if (ride.wanted == row.text("counted") && !(has_room && is_counted)) {
-                settled[is_counted ? "issued" : "cancelled"].push_back(std::move(ride));
-                continue;
+            DueRides batch = take_batch(rides, size, max, rules_->k_anonymity, !is_last);
+            const std::size_t records = batch.size();
+            if (records == 0) {
+                break;
             }
-            if (!ride.wanted.empty()) {
-                if (row.is_null("live")) {
-                    db_.transaction([&] { delete_unsent_rides(db_, row.text("link")); });
-                    is_complete_ = is_complete_ && !is_counted;
-                    continue;
-                }
-                tools::ImportedRecord made;
-                const ledger::Record& record = made.record = ride_record(ride.tag, ride.wanted);
-                if (!is_counted && rules_->days_left(record.start, record.end) < 0) {
-                    settled["too_late"].push_back(std::move(ride));
-                    continue;
-                }
-                const Day day = counted_day(methodology, record.start, record.end);
-                const auto documents = maker_->evaluate(made);
-                if (!documents) {
-                    uncovered.insert(day);
-                    continue;
-                }
-                if (!is_counted || !changes_terms(row, record)) {
-                    group.region = record.region;
-                    group.month = civil_from_day(day);
-                    group.month.day = 1;
-                    group.documents = *documents;
-                    group.terms = periods_.start_of(record.end);
-                    group.is_resent = !is_counted && !row.is_null("batch");
-                    group.is_heavy =
-                        !has_room && heavy.contains(
-                                         {record.account.hex(),
-                                          local_day(record.end, methodology.utc_offset_minutes)}
-                                     );
-                }
-            }
-            DueRides& rides = open[group];
-            rides.push_back(std::move(ride));
-            if (rides.size() == (group.region.empty() ? tanji::ranges_max : batch_max)) {
-                send(group, std::exchange(rides, {}));
-            }
-        }
-        for (const auto& [state, rides] : settled) {
-            restate(rides, state);
+            pacer_.wait();
+            send(group, std::move(batch));
+            pacer_.note_batch(records);
         }
     }
-    for (auto& [group, rides] : open) {
-        send(group, std::move(rides));
+}
+
+bool RideRun::send_all() {
+    is_complete_ = true;
+    load_rules();
+    periods_ = read_periods();
+    uncovered_.clear();
+    for (auto page = due_rides(db_, scene_, ""); !page.empty() && !gateway_.is_stopping();
+         page = due_rides(db_, scene_, page.back().text("person"))) {
+        take_page(page);
+        send_open(false);
     }
-    if (!uncovered.empty()) {
+    send_open(true);
+    if (!uncovered_.empty()) {
         gateway_.alarm(
             "factor_missing",
-            "",
+            scene_,
             tr("rides of {} to {} wait, because no factor set that the gateway may use covers "
                "them. "
                "The governors must publish one before their deadline",
-               to_text(civil_from_day(*uncovered.begin())),
-               to_text(civil_from_day(*uncovered.rbegin())))
+               to_text(civil_from_day(*uncovered_.begin())),
+               to_text(civil_from_day(*uncovered_.rbegin())))
         );
     }
     need(!gateway_.is_stopping(), 503, "stopping", tr("the gateway is stopping"));
@@ -463,7 +315,7 @@ bool RideRun::keep_correctable(const client::Batch& old, DueRides& rides) {
     DueRides gone;
     std::erase_if(rides, [&](const DueRide& ride) {
         if (erased.contains(ride.n) && !ride.wanted.empty()) {
-            db_.run(fmt::format("{} WHERE tag = $1", erase_ride_sql), {ride.tag, now()});
+            db_.transaction([&] { erase_rides(gateway_, old.id, {ride.n}); });
             return true;
         }
         const bool is_gone = released.contains(ride.n) || old.state != "issued";
@@ -517,7 +369,7 @@ bool RideRun::needs_new_plan(const Answer& refusal, const RideGroup& group) {
         gateway_.state<RideSetup>().invalidate();
     }
     // A second refusal of that version is an alarm, once the rules are up to date.
-    return gateway_.state<RideSetup>().rules(gateway_)->withdrawn != rules_->withdrawn;
+    return gateway_.state<RideSetup>().rules(gateway_, scene_)->withdrawn != rules_->withdrawn;
 }
 
 void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, DueRides rides) {
@@ -727,88 +579,128 @@ void RideRun::alarm_refusal(const Answer& answer) const {
     );
 }
 
-}  // namespace
-
-void add_ride_handlers(Gateway& gateway) {
-    // After a refusal the ledger may still have the batch, if this database is a restored backup.
-    // Without its row here, the next run adopts it.
-    gateway.outbox().on("rides.submitted", [&gateway](const Answer& answer, const JsonValue& note) {
-        const std::string id = text_of(note, "id");
-        if (answer.ok()) {
-            gateway.db().run("UPDATE ride_batches SET state = 'submitted' WHERE id = $1", {id});
-            gateway.count("rides_sent", static_cast<std::int64_t>(number_of(note, "rides")));
-        } else {
-            gateway.db().run("DELETE FROM ride_batches WHERE id = $1", {id});
-            release_rides(gateway.db(), id, Setback::not_sent);
+// Runs steps that do not depend on each other. The job fails after all have had their turn.
+class IndependentSteps {
+public:
+    void run(const std::function<void()>& step) try { step(); } catch (...) {
+        failure_ = failure_ ? failure_ : std::current_exception();
+    }
+    void finish() const {
+        if (failure_) {
+            std::rethrow_exception(failure_);
         }
-    });
-    gateway.outbox().on("rides.revoked", [&gateway](const Answer& answer, const JsonValue& note) {
-        gateway.db().run("DELETE FROM ride_batches WHERE id = $1", {text_of(note, "id")});
-        const std::int64_t rides = gateway.db().run(
-            "UPDATE rides SET counted = CASE WHEN $2 = 0 THEN counted END,"
-            " state = CASE WHEN $2 = 1 AND wanted IS NULL THEN 'cancelled' ELSE 'new' END"
-            " WHERE batch = $1 AND state = 'revoking'",
-            {text_of(note, "batch"), answer.ok()}
-        );
-        gateway.count("rides_revoked", answer.ok() ? rides : 0);
-    });
-}
+    }
 
-void follow_ride_verdicts(Gateway& gateway) {
-    tools::Remote remote(gateway.node().options()
-    );  // with a credential, the node reads the records
-    remote.retry_rate_limited();
-    for (const Row& batch :
-         gateway.db().all("SELECT id FROM ride_batches WHERE state = 'submitted' ORDER BY sent_at"
-         )) {
-        const std::string& id = batch.text("id");
-        if (!gateway.is_stopping() &&
-            client::read_batch(remote.get_json("/v1/activities/" + id), gateway.node().rules())
-                    .state != "submitted") {
-            apply_ride_verdict(gateway, id);
+private:
+    std::exception_ptr failure_;
+};
+
+// Of one scene, or of all.
+void delete_rides_before(Gateway& gateway, TimeS before, const std::optional<std::string>& scene) {
+    for (std::optional<TimeS> from = 0; from && !gateway.is_stopping();) {
+        for (const Row& ride : gateway.db().all(
+                 "DELETE FROM rides WHERE tag IN (SELECT tag FROM rides WHERE ended >= $3 AND "
+                 "ended < $1"
+                 " AND COALESCE(scene, '') = COALESCE($4, scene, '') AND state NOT IN ('sent', "
+                 "'revoking')"
+                 " AND NOT EXISTS (SELECT id FROM ride_batches WHERE id = batch"
+                 " AND correctable_until > $2) ORDER BY ended LIMIT 5000) RETURNING ended",
+                 {before, now(), *std::exchange(from, std::nullopt), scene}
+             )) {
+            from = std::max(from.value_or(0), ride.integer("ended"));
         }
     }
 }
 
+}  // namespace
+
 void send_due_rides(Gateway& gateway) {
     Database& db = gateway.db();
+    RideSetup& setup = gateway.state<RideSetup>();
+    IndependentSteps steps;
+    steps.run([&] { derive_due(gateway); });
     for (const Row& open : db.all("SELECT id FROM ride_batches WHERE state = 'sending'")) {
         gateway.outbox().deliver(open.text("id"));
     }
     follow_ride_verdicts(gateway);
-    const auto oldest =
-        db.one("SELECT ended FROM rides WHERE state = 'new' ORDER BY ended LIMIT 1");
-    RideSetup& setup = gateway.state<RideSetup>();
+    steps.run([&] { follow_revocations(gateway); });
+    std::map<std::string, TimeS> oldest;  // of the due rides, by scene
+    for (const Row& row :
+         db.all("SELECT COALESCE(scene, '') AS scene, MIN(ended) AS ended FROM rides"
+                " WHERE state = 'new' GROUP BY 1")) {
+        oldest[row.text("scene")] = row.integer("ended");
+    }
+    if (!oldest.empty()) {
+        learn_endings(gateway);
+    }
     setup.invalidate();
-    RideRun run(gateway);
-    if (oldest) {
+    Pacer pacer(gateway);
+    Resends resends;
+    std::vector<RideRulesPtr> learnt;
+    for (const SceneSettings& scene : setup.settings.scenes) {
+        const auto due = oldest.extract(scene.key);
+        steps.run([&] {
+            const RideRulesPtr rules = setup.rules(gateway, scene.key);
+            if (due) {  // a batch with one of these rides was submitted after it ended
+                adopt_batches(gateway, *rules, due.mapped());
+                follow_ride_verdicts(gateway);
+            }
+            learn_charges(gateway, *rules);
+            if (due) {
+                RideRun(gateway, pacer, scene.key, resends).send_in_passes();
+            }
+            learnt.push_back(setup.rules(gateway, scene.key));
+        });
+    }
+    for (const auto& [scene, ended] : oldest) {
+        gateway.alarm(
+            "scene_unknown",
+            scene,
+            tr("rides of the scene {} wait, because the settings no longer have it", scene)
+        );
+    }
+    // After a crash, the next run finds these rides unchanged, and then finds their room again.
+    if (resends = find_resends(db, learnt); !resends.empty()) {
         learn_endings(gateway);
-        run.adopt_batches(oldest->integer("ended"));
-        follow_ride_verdicts(gateway);
+        db.transaction([&] {
+            for (const auto& [tag, expected] : resends) {
+                db.run("UPDATE rides SET state = 'new' WHERE tag = $1 AND state = 'issued'", {tag});
+            }
+        });
+        for (const RideRulesPtr& rules : learnt) {
+            steps.run([&] { RideRun(gateway, pacer, rules->scene.key, resends).send_in_passes(); });
+        }
+        db.transaction([&] {
+            for (const auto& [tag, expected] : resends) {
+                db.run(
+                    "UPDATE rides SET capped = $2 WHERE tag = $1 AND state = 'sent'",
+                    {tag, expected}
+                );
+            }
+        });
     }
-    learn_charges(gateway, *setup.rules(gateway));
-    if (oldest) {
-        run.send_in_passes();
-    }
-    if (Resends resends = find_resends(db, *setup.rules(gateway)); !resends.empty()) {
-        learn_endings(gateway);
-        run.resend(std::move(resends));
-    }
+    steps.finish();
 }
 
 void delete_old_rides(Gateway& gateway) {
-    const RideRulesPtr rules = gateway.state<RideSetup>().rules(gateway);
-    const std::int64_t report_days = rules->versions.front().report_within_days + 1;
-    const TimeS before = rules->kept_since();
-    Database& db = gateway.db();
-    while (!gateway.is_stopping() &&
-           db.run(
-               "DELETE FROM rides WHERE tag IN (SELECT tag FROM rides WHERE ended < $1"
-               " AND state NOT IN ('sent', 'revoking') AND NOT EXISTS (SELECT id FROM ride_batches"
-               " WHERE id = batch AND correctable_until > $2) ORDER BY ended LIMIT 5000)",
-               {before, now()}
-           ) > 0) {
+    RideSetup& setup = gateway.state<RideSetup>();
+    IndependentSteps steps;
+    TimeS before = now();
+    std::int64_t report_days = 0;
+    for (const SceneSettings& scene : setup.settings.scenes) {
+        steps.run([&] {
+            const RideRulesPtr rules = setup.rules(gateway, scene.key);
+            before = std::min(before, rules->kept_since());
+            report_days =
+                std::max<std::int64_t>(report_days, rules->versions.front().report_within_days + 1);
+            delete_rides_before(gateway, rules->kept_since(), scene.key);
+        });
     }
+    steps.finish();
+    delete_rides_before(
+        gateway, before, std::nullopt
+    );  // of scenes that the settings no longer have
+    Database& db = gateway.db();
     db.run("DELETE FROM ride_files WHERE read_at < $1", {before});
     db.run(
         "DELETE FROM ride_batches WHERE state IN ('issued', 'revoked', 'rejected', 'lapsed')"

@@ -11,6 +11,7 @@
 #include "tools/cmd/gateway/rides/file_delivery.h"
 #include "tools/cmd/gateway/rides/inbox.h"
 #include "tools/cmd/gateway/rides/ride_requests.h"
+#include "tools/cmd/gateway/rides/ride_verdicts.h"
 #include "tools/cmd/gateway/rides/uploads.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/rides/record_maker.h"
@@ -261,10 +262,7 @@ void add_rides(Gateway& gateway, FieldReader& in) {
         retry_rejects(gateway);
         derive_due(gateway);
     });
-    gateway.daily("rides_send", [&gateway] {
-        derive_due(gateway);
-        send_due_rides(gateway);
-    });
+    gateway.daily("rides_send", [&gateway] { send_due_rides(gateway); });
     gateway.daily("rides_check", [&gateway] {
         remind_of_held_files(gateway);
         check_ride_supply(gateway);
