@@ -11,6 +11,7 @@
 
 #include "ledger/carbon/methodology/factor_set.h"
 #include "ledger/carbon/methodology/methodology.h"
+#include "tools/cmd/gateway/core/pacer.h"
 #include "tools/cmd/gateway/verdicts/impossible_rides.h"
 #include "tools/cmd/gateway/verdicts/monthly_sample.h"
 #include "tools/cmd/gateway/verdicts/shares.h"
@@ -517,6 +518,7 @@ private:
         if (answer.ok()) {
             answer = gateway_.node().post("/v1/commands", verdict);
         }
+        pacer_.note_batch(number_of(json_of(report), "records"));
         if (!answer.ok() && answer.problem().is_retryable()) {
             throw answer.problem();
         }
@@ -536,6 +538,7 @@ private:
     void sign_checked() {
         std::map<std::string, std::vector<std::string>> refused;
         for (const std::string& id : batches_in("checked")) {
+            pacer_.wait();
             if (const auto why = stop_by_samples(db_)) {
                 stop(batches_in("checked"), "checked", *why);
                 return;
@@ -616,6 +619,7 @@ private:
     Database& db_;
     const VerdictSettings& settings_;
     std::string provider_;
+    Pacer pacer_{gateway_};
     std::map<std::string, std::string> documents_;
     std::multimap<std::uint64_t, client::Batch> unexamined_;  // by block
     std::map<Day, DayShares> totals_;                         // of issued and checked batches
