@@ -2,7 +2,7 @@
 // its rides to issued points. Sales start at a fixed rate, so a stall delays all that fall into it. Fails above three
 // times the usual value.
 //
-//     tests/end_to_end/gateway.sh PROGRAMS late_file.mjs [RIDES] [SECONDS WITHOUT THE FILE]
+//     tests/end_to_end/gateway.sh PROGRAMS late_file.mjs [RIDES] [SECONDS WITHOUT THE FILE] [SALES A SECOND]
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { city, metro, verifier } from './city.mjs';
@@ -10,8 +10,7 @@ import { crowd, till } from './crowds.mjs';
 import { ride } from './people.mjs';
 import { csvOf, daysAgo, deliver, waitingBatches } from './providing.mjs';
 
-const [rides = 50_000, seconds = 60] = process.argv.slice(3).map(Number);
-const salesASecond = 20;
+const [rides = 50_000, seconds = 60, salesASecond = 20] = process.argv.slice(3).map(Number);
 
 const sell = await till(50_000);
 // The tests' proxy would run in the process that times the sales.
