@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # tools/benchmark computes medians and ratios from known values. Then it measures one node with tiny
-# counts: each kind of figure is there, and none is judged. It measures the application server too,
+# counts: each kind of figure is there, and none is judged. It measures gate rows, the application server
 # and wallets, if their packages are installed. Then it is interrupted and leaves nothing.
 #
 #     tests/end_to_end/benchmark.sh FOLDER_OF_THE_PROGRAMS
@@ -85,10 +85,20 @@ jq -e '[.lines[] | select(.rounds["1"] > 0) | .work] as $works
 [ -z "$(ls data)" ] || fail "it left $(ls data)"
 echo "benchmark: wallets"
 
+# The run itself fails unless the gateways turn every linked ride into the right points.
+gates=(--gate-rows 2000 --days 2)
+"$benchmark" --programs "$programs" --folder data --only tanji --rows gates "${gates[@]}" --rounds 1 \
+    --json gates.json > said 2> gates.log || fail "the gate rows failed"
+jq -e '([.lines[] | select(.rounds["1"] > 0 and (.setup | contains("strict: rides"))) | .work] | sort)
+    == ["all CPU a day, s", "last day ÷ first", "per linked ride, µs", "provider\u0027s peak MB"]' gates.json >/dev/null ||
+    fail "another shape: $(cat gates.json)"
+[ -z "$(ls data)" ] || fail "it left $(ls data)"
+echo "benchmark: gate rows"
+
 # The run itself tests the rides' totals, and the refusals and the chain of the application server.
 # Their packages are optional.
 "$benchmark" --programs "$programs" --folder data --only postgresql --nodes 1 --rounds 1 --seconds 0.5 \
-    --accounts 100 --rows rides,commands,wallet "${small[@]}" --json peer.json > said 2> peer.log ||
+    --accounts 100 --rows rides,gates,commands,wallet "${small[@]}" "${gates[@]}" --json peer.json > said 2> peer.log ||
     fail "PostgreSQL or the application server failed"
 jq -e '[.lines[] | select((.system | startswith("application")) and .rounds["1"] > 0) | .work] as $works
     | ($works | sort) == ["commands/s", "openings/s"]

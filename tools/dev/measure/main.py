@@ -6,6 +6,7 @@ import functools
 import json
 import pathlib
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -19,6 +20,7 @@ from confirmations import confirmations
 from etcd import Etcd
 from facts import facts, said
 from figures import AT_FOLLOWER, BASELINE, IN_GROUPS, OURS, SAME_RULES, Figures, Measured
+from gates import STAGES, Gates
 from machine import Machine
 from place import Failed, Missing, Place
 from postgresql import PostgreSQL
@@ -36,7 +38,7 @@ QUICK_S = 250  # and the end of what was begun
 BEGIN, END = "<!-- figures -->\n", "<!-- end of figures -->\n"
 
 SYSTEMS = ("machine", "postgresql", "etcd", "tanji", "groups")
-ROWS = ("rides", "reads", "commands", "follower", "groups", "lone", "tills", "wallet", "year", "idle",
+ROWS = ("rides", "gates", "reads", "commands", "follower", "groups", "lone", "tills", "wallet", "year", "idle",
         "confirmations")
 FULL_BATCH, WALLETS = 10_000, 900
 
@@ -63,6 +65,7 @@ def visits(row: str, nodes: int, delay_ms: int, *systems: str) -> list[Visit]:
 # In one round, what is compared is measured one after the other.
 SUMMARY = [
     *visits("rides", 1, 0, OURS + SAME_RULES, BASELINE, OURS, "postgresql"), *visits("reads", 1, 0, BASELINE, OURS),
+    *visits("gates", 1, 0, BASELINE, OURS, "postgresql"),
     *visits("commands", 3, 0, BASELINE, OURS), Visit("follower", OURS, 3),
     Visit("commands", "application", 3), *visits("groups", 3, 0, OURS, BASELINE),
     *visits("lone", 3, DELAY_MS, OURS, "etcd"),
@@ -121,6 +124,13 @@ def read_options() -> argparse.Namespace:
     parser.add_argument("--batches", type=int, metavar="N",
                         help="batches in each month of these ledgers (default: 60, or 4 with --quick)")
     parser.add_argument("--wallets", type=int, metavar="N", help=f"default: {WALLETS}, or as many as --batch allows")
+    parser.add_argument("--gate-rows", type=int, metavar="N",
+                        help="in each file of the row gates (default: 1000000, or 20000 with --quick)")
+    parser.add_argument("--days", type=int, default=1, metavar="N", help="how many such files, up to 30 (default: 1)")
+    parser.add_argument("--keep", type=pathlib.Path, metavar="DIR",
+                        help="keep these files and their prepared ledger here, and use them again")
+    parser.add_argument("--stage", choices=STAGES, help="with --keep, repeat only this stage of the last file")
+    parser.add_argument("--perf", action="store_true", help="with --keep, record each stage in DIR/STAGE.perf")
     parser.add_argument("--sdk", type=pathlib.Path, default=ROOT / "api/js", metavar="DIR",
                         help="the SDK that opens wallets (default: api/js)")
     parser.add_argument("--against-sdk", type=pathlib.Path, metavar="DIR",
@@ -156,6 +166,14 @@ def read_options() -> argparse.Namespace:
         options.batches = 4 if options.quick else 60
     if options.wallets is None:
         options.wallets = min(WALLETS, options.batch - CUSTOMERS)
+    if options.gate_rows is None:
+        options.gate_rows = 20_000 if options.quick else 1_000_000
+    if options.gate_rows < 4 or not 1 <= options.days <= 30:
+        parser.error("--gate-rows must be at least 4, and --days from 1 to 30")
+    if (options.stage or options.perf) and not options.keep:
+        parser.error("--stage and --perf need --keep")
+    if options.perf and not shutil.which("perf"):
+        parser.error("--perf needs the package linux-perf")
     if not 100 <= options.batch <= FULL_BATCH:
         parser.error(f"--batch must be from 100 to {FULL_BATCH}")
     if not NEW_BATCHES < options.batches <= 120:
@@ -231,6 +249,10 @@ class Run:
     def database(self) -> PostgreSQL:
         return PostgreSQL(self.place, self.options.seconds)
 
+    @functools.cached_property
+    def gates(self) -> Gates:
+        return Gates(self.place, self.options, self.baseline.programs)
+
     def on_peer(self, visit: Visit) -> Measured:
         row, system, nodes, delay_ms = visit
         lone, seconds = row == "lone", self.options.seconds
@@ -240,6 +262,8 @@ class Run:
             yield from Etcd(self.place, seconds).measure(lone, nodes, delay_ms)
         elif row == "rides":
             yield from self.rides.on_postgresql(self.database)
+        elif row == "gates":
+            yield from self.gates.on_postgresql(self.database)
         elif system == "application":
             application = Application(self.place, self.database, seconds, self.options.accounts)
             with self.database.running(nodes, delay_ms):
@@ -270,6 +294,8 @@ class Run:
                 return self.submissions[system].measure(nodes, delay_ms)
             case "rides":
                 return self.rides.on_tanji(self.latest if system == OURS else version)
+            case "gates":
+                return self.gates.on_tanji(version)
             case "reads":
                 return self.rides.reads(version)
             case "wallet" | "year" | "idle":

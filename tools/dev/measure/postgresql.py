@@ -7,6 +7,7 @@ import pwd
 import shutil
 import signal
 import statistics
+import time
 from collections.abc import Iterator
 
 from figures import COMMAND_BYTES, Line, Measured, Work, percentile, postgresql_clients
@@ -148,6 +149,18 @@ class PostgreSQL:
             except Failed:
                 return False
         until(answers, "PostgreSQL does not start")
+
+    def cpu_seconds(self) -> float:
+        """Of the primary's processes, past and present, once its clients' sessions have ended."""
+        pid = (self.folder / "node-1/postmaster.pid").read_text().split()[0]
+        time.sleep(0.2)
+        ticks = 0
+        for stat in pathlib.Path("/proc").glob("[0-9]*/stat"):
+            with contextlib.suppress(OSError):  # a process has just ended
+                fields = stat.read_text(errors="replace").rpartition(") ")[2].split()
+                if pid in (stat.parent.name, fields[1]):
+                    ticks += sum(map(int, fields[11:15]))
+        return ticks / os.sysconf("SC_CLK_TCK")
 
     def standbys(self) -> int:
         """How many of them follow and can confirm."""

@@ -19,6 +19,8 @@ class Table:
 TABLES = (
     Table("Rides from a file to credits and points",
           (Work.RIDES, Work.IMPORT_SHARE, Work.RIDE_CPU, Work.RIDE_MEMORY, Work.RIDE_DISK)),
+    Table("A daily file of gate rows, through the gateways to points",
+          (Work.GATE_CPU, Work.GATE_RIDE_CPU, Work.GATE_MEMORY, Work.GATE_GROWTH)),
     Table("Records in batches of 1,000, submitted but not issued", (Work.RECORDS,)),
     Table("What a record costs the node", (Work.CPU,)),
     Table("Single commands", COMMAND_WORKS),
@@ -119,6 +121,8 @@ def ratios(figures: Figures) -> list[list[str]]:
         ("CPU per ride, baseline's rules ÷ baseline", OURS + SAME_RULES, BASELINE, 1, Work.RIDE_CPU),
         ("CPU per ride, latest rules ÷ baseline", OURS, BASELINE, 1, Work.RIDE_CPU),
         ("issued rides per second ÷ PostgreSQL", OURS, peer, 1, Work.RIDES),
+        ("CPU per file of gate rows ÷ baseline", OURS, BASELINE, 1, Work.GATE_CPU),
+        ("CPU per file of gate rows ÷ PostgreSQL", OURS, peer, 1, Work.GATE_CPU),
         ("CPU per single command ÷ baseline", OURS, BASELINE, 3, Work.COMMAND_CPU),
         ("CPU per command in a group ÷ baseline", *grouped, 3, Work.COMMAND_CPU),
         ("commands in groups per second ÷ application", OURS + IN_GROUPS, f"application on {peer}", 3, Work.COMMANDS),
