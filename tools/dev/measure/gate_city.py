@@ -20,6 +20,7 @@ from rides import HEADER
 
 FIRST_KM, FIRST_POINTS = 10, 467  # of the ride that opens an account
 CONSENT_BYTES = 800
+FOR_EVER = 2**40  # or the retention job deletes the rows of the first batches
 SALT = b"s" * 32
 
 
@@ -89,8 +90,8 @@ class City:
                        f"--event-key={keys}/event-{day.year}.hex", f"--operator-key={keys}/wallet.key")
             self.tanji("verico", "attest", "--all", "--accept", "--method=all", f"--token-file={keys}/verico.token")
             # The gateways neither adopt these batches nor read their notices.
-            self.sql("metro", "INSERT OR IGNORE INTO ride_batches (id, state, is_own, sent_at) "
-                              "VALUES (?, 'issued', 1, 0)", ([batch["id"]] for batch in self.batches()))
+            self.sql("metro", "INSERT OR IGNORE INTO ride_batches (id, state, is_own, sent_at, correctable_until) "
+                              f"VALUES (?, 'issued', 1, 0, {FOR_EVER})", ([batch["id"]] for batch in self.batches()))
             self.sql("wallet", "DELETE FROM marks WHERE name = 'notices'")
             cluster.stop()
         secret = bytes.fromhex(self.settings("metro").with_suffix(".secret").read_text())
