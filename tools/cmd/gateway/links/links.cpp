@@ -42,6 +42,14 @@ ALTER TABLE links ADD COLUMN covers_until BIGINT;
 ALTER TABLE links ADD COLUMN scenes TEXT
 )";
 
+// Release 0.3.0 inserts into `tickets` without naming the columns, so that table cannot grow.
+constexpr std::string_view links_schema_3 = R"(
+ALTER TABLE links ADD COLUMN kind TEXT NOT NULL DEFAULT 'card';
+ALTER TABLE user_links ADD COLUMN kind TEXT NOT NULL DEFAULT 'card';
+CREATE INDEX links_covering ON links (ended) WHERE covers_until IS NOT NULL;
+CREATE TABLE ticket_scenes (id TEXT PRIMARY KEY, kind TEXT NOT NULL, scenes TEXT NOT NULL)
+)";
+
 constexpr std::array link_sides = {LinkSide::provider, LinkSide::wallet};
 constexpr std::size_t endings_per_page = 1'000;
 constexpr TimeS endings_grace_s = 120;  // for a restart of the peer
@@ -238,7 +246,25 @@ std::string fetch_all_endings(Gateway& gateway) {
     return silent;
 }
 
+// REQUIRES: inside a transaction.
+void delete_uncovered_rides(Gateway& gateway, const Row& link) {
+    lock_facts(gateway.db());
+    delete_unsent_rides(gateway.db(), link.text("id"));
+    purge_facts_of(gateway, link.text("account"));
+}
+
 void delete_old_links(Gateway& gateway) {
+    // A cover lasts only while the wallet shows its link, so that the holder can withdraw it.
+    gateway.db().transaction([&] {
+        for (const Row& link : gateway.db().all(
+                 "UPDATE links SET covers_until = NULL WHERE covers_until IS NOT NULL AND ended < "
+                 "$1"
+                 " RETURNING id, account",
+                 {now() - endings_repeat_s}
+             )) {
+            delete_uncovered_rides(gateway, link);
+        }
+    });
     const auto delete_all = [&](const std::string& sql, TimeS before) {
         while (gateway.db().run(sql, {before}) > 0 && !gateway.is_stopping()) {
         }
@@ -247,6 +273,7 @@ void delete_old_links(Gateway& gateway) {
         "DELETE FROM tickets WHERE id IN (SELECT id FROM tickets WHERE expires < $1 LIMIT 1000)",
         now()
     );
+    gateway.db().run("DELETE FROM ticket_scenes WHERE id NOT IN (SELECT id FROM tickets)");
     for (const LinkSide side : link_sides) {
         delete_all(
             in_table(
@@ -294,7 +321,8 @@ void add_links(Gateway& gateway, FieldReader&) {
 bool end_link(
     Gateway& gateway, LinkSide side, const std::string& id, std::string_view reason, KnownTo known
 ) {
-    const auto link = gateway.db().one(
+    const bool is_provider = side == LinkSide::provider;
+    auto link = gateway.db().one(
         in_table(
             side,
             "UPDATE {0} SET ended = $2, changed = $2, reason = $3 WHERE id = $1 AND ended IS NULL "
@@ -302,28 +330,36 @@ bool end_link(
         ),
         {id, now(), reason}
     );
+    const bool was_live = link.has_value();
+    if (!was_live && reason != "provider") {
+        link = gateway.db().one(
+            is_provider ? "UPDATE links SET changed = $2, reason = $3, covers_until = NULL"
+                          " WHERE id = $1 AND covers_until IS NOT NULL RETURNING id, peer, account"
+                        : "UPDATE user_links SET changed = $2, reason = $3"
+                          " WHERE id = $1 AND reason = 'provider' RETURNING id, peer, account",
+            {id, now(), reason}
+        );
+    }
     if (!link) {
         return false;
     }
-    const bool is_provider = side == LinkSide::provider;
     const std::string name = (is_provider ? "provider " : "operator ") + id;
-    if (is_provider) {
-        lock_facts(gateway.db());
-        delete_unsent_rides(gateway.db(), id);
-    }
     if (is_provider && reason != "renewed") {
-        purge_facts_of(gateway, link->text("account"));
+        delete_uncovered_rides(gateway, *link);
     }
-    Json event = is_provider ? json_object({{"link", id}}) : user_link_event(gateway, *link);
-    gateway.outbox().webhook("link.ended", name, event.add("reason", reason));
     if (known == KnownTo::this_side) {
         gateway.outbox().tell_peer(
-            "end " + name,
+            (was_live ? "end " : "uncover ") + name,
             link->text("peer"),
             "end",
             json_object({{"link", id}, {"reason", reason}})
         );
     }
+    if (!was_live) {
+        return false;
+    }
+    Json event = is_provider ? json_object({{"link", id}}) : user_link_event(gateway, *link);
+    gateway.outbox().webhook("link.ended", name, event.add("reason", reason));
     if (reason == "lost") {
         alarm_lost_links(gateway, link->text("peer"));
     }
@@ -348,7 +384,11 @@ void learn_endings(Gateway& gateway) {
 }
 
 Part links_part() {
-    return {.name = "links", .schema = {links_schema_1, links_schema_2}, .add = add_links};
+    return {
+        .name = "links",
+        .schema = {links_schema_1, links_schema_2, links_schema_3},
+        .add = add_links
+    };
 }
 
 }  // namespace tanji::gateway

@@ -20,6 +20,7 @@ Json link_json(const Row& link) {
     return json_object(
         {{"id", link.text("id")},
          {"provider", link.text("peer")},
+         {"kind", link.text("kind")},
          {"hint", link.text("hint")},
          {"since", link.integer("since")},
          {"ended", ended},
@@ -29,7 +30,7 @@ Json link_json(const Row& link) {
 
 std::optional<Row> find_user_link(Gateway& gateway, const User& user, const std::string& id) {
     return gateway.db().one(
-        "SELECT id, peer, hint, since, ended, reason, terms FROM user_links "
+        "SELECT id, peer, kind, hint, since, ended, reason, terms FROM user_links "
         "WHERE id = $1 AND account = $2",
         {id, user.account}
     );
@@ -61,6 +62,11 @@ JsonValue ask_about_ticket(Gateway& gateway, const std::string& ticket) {
     return std::move(shown.json);
 }
 
+// A provider of release 0.3.0 has only cards, and names no kind.
+std::string kind_of_ticket(const JsonValue& shown) {
+    return text_of(shown, "kind") == "meter" ? "meter" : "card";
+}
+
 Json preview_link(Gateway& gateway, const User&, const Call& call) {
     FieldReader in = call.fields();
     const std::string ticket = in.text("ticket");
@@ -68,6 +74,7 @@ Json preview_link(Gateway& gateway, const User&, const Call& call) {
     const JsonValue shown = ask_about_ticket(gateway, ticket);
     return json_object(
         {{"provider", provider_of_ticket(ticket)},
+         {"kind", kind_of_ticket(shown)},
          {"hint", text_of(shown, "hint")},
          {"text", text_of(shown, "text")},
          {"terms", sha256(text_of(shown, "text")).hex()},
@@ -85,9 +92,15 @@ void queue_consent(Gateway& gateway, const Consent& consent, const std::string& 
             throw link_refusal("terms_changed");
         }
         const std::int64_t added = gateway.db().run(
-            "INSERT INTO user_links (id, peer, account, hint, terms, consent) "
-            "VALUES ($1, $2, $3, $4, $5, $6) ON CONFLICT DO NOTHING",
-            {id, consent.provider, consent.account, text_of(shown, "hint"), consent.terms, envelope}
+            "INSERT INTO user_links (id, peer, account, hint, terms, consent, kind) "
+            "VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT DO NOTHING",
+            {id,
+             consent.provider,
+             consent.account,
+             text_of(shown, "hint"),
+             consent.terms,
+             envelope,
+             kind_of_ticket(shown)}
         );
         if (added > 0) {
             gateway.outbox().forget(message);  // the refusal of an earlier attempt
@@ -188,27 +201,54 @@ Json list_user_links(Gateway& gateway, const User& user, const Call&) {
     return json_object({{"data", links_of(gateway, user.account)}});
 }
 
+// Of the provider's answer to `status`, only what the specification names.
+Json rides_in_status(const JsonValue& status) {
+    Json rides = json_object({});
+    for (const char* const name : {"unsent", "unsent_grams", "waiting"}) {
+        rides.add(name, number_of(status, name));
+    }
+    const std::uint64_t delivery = number_of(status, "last_delivery");
+    rides.add("last_delivery", delivery > 0 ? Json(delivery) : Json(nullptr));
+    if (const std::uint64_t until = number_of(status, "covers_until"); until > 0) {
+        rides.add("covers_until", until);
+    }
+    if (member_of(status, "days").array() != nullptr) {
+        rides.add("days", json_array(list_of(status, "days"), [](const JsonValue& each) {
+                      return json_object(
+                          {{"day", text_of(each, "day")},
+                           {"outcome", text_of(each, "outcome")},
+                           {"count", number_of(each, "count")}}
+                      );
+                  }));
+    }
+    return rides;
+}
+
 // Also ends a link that the provider has ended, or has lost with a restored backup.
 Json show_user_link(Gateway& gateway, const User& user, const Call& call) {
     Row link = link_in_path(gateway, user, call);
     const std::string id = link.text("id");
+    const std::string days = call.parameter("days");
+    need(
+        days.empty() || days == "true" || days == "false",
+        400,
+        "query_invalid",
+        tr("the parameter {} is not valid", "days")
+    );
     Json rides = nullptr;
-    if (link.is_null("ended")) {
-        const Answer status =
-            gateway.outbox().ask_peer(link.text("peer"), "status", json_object({{"link", id}}));
+    if (link.is_null("ended") || link.text("reason") == "provider") {
+        const Answer status = gateway.outbox().ask_peer(
+            link.text("peer"), "status", json_object({{"link", id}, {"days", days == "true"}})
+        );
         const std::string reason = status.code() == "link_unknown"
                                        ? "lost"
                                        : FieldReader(status.json).text_or("reason", "", 32);
         if (!reason.empty() && (status.ok() || reason == "lost")) {
             gateway.db().transaction([&] { end_link(gateway, LinkSide::wallet, id, reason); });
             link = link_in_path(gateway, user, call);
-        } else if (status.ok()) {
-            rides = json_object({});
-            for (const char* const name : {"unsent", "unsent_grams", "waiting"}) {
-                rides.add(name, number_of(status.json, name));
-            }
-            const std::uint64_t delivery = number_of(status.json, "last_delivery");
-            rides.add("last_delivery", delivery > 0 ? Json(delivery) : Json(nullptr));
+        }
+        if (status.ok() && (link.is_null("ended") || number_of(status.json, "covers_until") > 0)) {
+            rides = rides_in_status(status.json);
         }
     }
     const auto terms =
@@ -261,7 +301,7 @@ Json user_link_event(Gateway& gateway, const Row& link) {
 
 Json links_of(Gateway& gateway, std::string_view account) {
     const auto links = gateway.db().all(
-        "SELECT id, peer, hint, since, ended, reason FROM user_links WHERE account = $1 "
+        "SELECT id, peer, kind, hint, since, ended, reason FROM user_links WHERE account = $1 "
         "AND since IS NOT NULL AND (ended IS NULL OR ended > $2) ORDER BY since, id",
         {account, now() - endings_repeat_s}
     );
@@ -270,7 +310,9 @@ Json links_of(Gateway& gateway, std::string_view account) {
 
 void end_links_of(Gateway& gateway, std::string_view account) {
     for (const Row& link : gateway.db().all(
-             "SELECT id FROM user_links WHERE account = $1 AND ended IS NULL", {account}
+             "SELECT id FROM user_links WHERE account = $1 AND (ended IS NULL OR reason = "
+             "'provider')",
+             {account}
          )) {
         end_link(gateway, LinkSide::wallet, link.text("id"), "closed");
     }
@@ -313,7 +355,7 @@ void add_operator_links(Gateway& gateway) {
     add("GET", "", list_user_links, list_user_links);
     add("POST", "", link_by_phone, link_at_counter);
     add("POST", "/preview", preview_link, preview_link);
-    add("GET", "/{id}", show_user_link, show_user_link);
+    add("GET", "/{id}?days", show_user_link, show_user_link);
     add("POST", "/{id}/end", end_user_link, end_user_link);
     add("POST", "/{id}/dispute", dispute_ride, dispute_ride);
     gateway.outbox().on("linked", [&gateway](const Answer& answer, const JsonValue& id) {

@@ -3,46 +3,39 @@
 
 #include "tools/cmd/gateway/links/consent.h"
 #include "tools/cmd/gateway/links/links.h"
+#include "tools/cmd/gateway/links/scene_terms.h"
 #include "tools/cmd/gateway/links/sides.h"
 #include "tools/cmd/gateway/ride_data/fact_page.h"
 #include "tools/cmd/gateway/ride_data/ride_rules.h"
 #include "tools/cmd/gateway/ride_data/ride_table.h"
-#include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/table/number_column.h"
 
 #include <algorithm>
-#include <array>
 #include <functional>
+#include <map>
+#include <set>
 #include <vector>
 
 namespace tanji::gateway {
 namespace {
 
 constexpr TimeS ticket_life_s = 600;
-constexpr std::int64_t cards_per_account_max = 3;
+constexpr std::int64_t cards_per_account_max = 3;  // and as many meters
+constexpr TimeS until_tolerance_s = 60;            // for the caller's clock
+constexpr Day status_days = 31;
 
-struct ConsentText {
-    std::string text;
-};
-
-std::string load_consent_text(const std::filesystem::path& file) {
-    constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
-    std::string text = tools::read_file(file, consent_text_bytes_max);
-    text.erase(0, text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
-    if (text.find_first_not_of(" \t\r\n") == std::string::npos ||
-        json_of(Json(text).text()).is_null()) {
-        tools::fail("{}: the consent text must be plain UTF-8, and not empty", file.string());
-    }
-    return text;
+// The member of a request that has the number.
+std::string kind_in(const FieldReader& in) {
+    return in.has("meter") ? "meter" : "card";
 }
 
-// The card as the reader of ride files normalises it.
+// The card or meter as the reader of ride files normalises it.
 std::string read_card(FieldReader& in) {
-    const std::string given = in.text("card", 200);
+    const std::string given = in.text(kind_in(in), 200);
     const std::string card = table::NameColumn().read(given).value_or("");
     if (card.empty() || table::is_uninformative(card) || table::is_placeholder(card)) {
-        in.error("card", tr("is a placeholder, or a number that a spreadsheet has shortened"));
+        in.error(kind_in(in), tr("is a placeholder, or a number that a spreadsheet has shortened"));
     }
     return card;
 }
@@ -75,13 +68,15 @@ TimeS start_of_link(Database& db, const std::string& card, const std::string& fi
 Json issue_ticket(Gateway& gateway, const Call& call) {
     FieldReader in = call.fields();
     const std::string card = read_card(in);
+    const std::string kind = kind_in(in);
+    const std::string scenes = gateway.state<SceneTerms>().read_scenes(in, kind);
     const auto first_day = read_day(in, "first_day");
     const Day earliest = first_day ? today() - report_within_days(gateway) : 0;
     if (first_day && (*first_day < earliest || *first_day > today())) {
         in.error("first_day", tr("must be between {} and today", text_of_day(earliest)));
     }
     in.finish();
-    const std::string digest = card_digest(gateway, card);
+    const std::string digest = card_digest(gateway, card, kind == "meter");
     const std::string ticket = gateway.member() + "." + random_id();
     const std::string link = link_of_ticket(ticket);
     const TimeS expires = now() + ticket_life_s;
@@ -92,16 +87,19 @@ Json issue_ticket(Gateway& gateway, const Call& call) {
             "INSERT INTO tickets VALUES ($1, $2, $3, NULLIF($4, ''), $5)",
             {link, digest, hint_of_card(card), text_of_day(first_day), expires}
         );
+        gateway.db().run("INSERT INTO ticket_scenes VALUES ($1, $2, $3)", {link, kind, scenes});
     });
     return json_object({{"ticket", ticket}, {"link", link}, {"expires_at", expires}});
 }
 
-// Also voids the open tickets, which could link a lost card again.
+// Also voids the open tickets, which could link a lost card again. If no link is live, a request
+// without `until` is the holder's withdrawal of the remaining cover.
 Json end_links_of_card(Gateway& gateway, const Call& call) {
     FieldReader in = call.fields();
     const bool is_by_id = in.has("link");
-    const std::string key =
-        is_by_id ? in.hex("link", link_id_digits) : card_digest(gateway, read_card(in));
+    const std::string key = is_by_id ? in.hex("link", link_id_digits)
+                                     : card_digest(gateway, read_card(in), in.has("meter"));
+    const TimeS until = in.integer("until", 1, now() + until_tolerance_s, 0);
     in.finish();
     const std::string where = is_by_id ? " WHERE id = $1" : " WHERE card = $1";
     std::vector<std::string> ended;
@@ -110,26 +108,44 @@ Json end_links_of_card(Gateway& gateway, const Call& call) {
         gateway.db().run("DELETE FROM tickets" + where, {key});
         for (const Row& link :
              gateway.db().all("SELECT id FROM links" + where + " AND ended IS NULL", {key})) {
+            if (until > 0) {
+                gateway.db().run(
+                    "UPDATE links SET covers_until = $2 WHERE id = $1 AND ended IS NULL",
+                    {link.text("id"), std::min(until, now())}
+                );
+            }
             if (end_link(gateway, LinkSide::provider, link.text("id"), "provider")) {
                 ended.push_back(link.text("id"));
+            }
+        }
+        if (ended.empty() && until == 0) {
+            for (const Row& link : gateway.db().all("SELECT id FROM links" + where, {key})) {
+                end_link(gateway, LinkSide::provider, link.text("id"), "user");
             }
         }
     });
     return json_object({{"ended", ended}});
 }
 
-Json show_ticket(Gateway& gateway, const PeerCall& call) {
-    const auto ticket = gateway.db().one(
-        "SELECT hint, first_day FROM tickets WHERE id = $1 AND expires > $2",
-        {link_of_ticket(text_of(call.message, "ticket")), now()}
+// A ticket of release 0.3.0 is for a card and the first scene.
+std::optional<Row> find_ticket(Database& db, const std::string& id) {
+    return db.one(
+        "SELECT id, card, hint, first_day, COALESCE(kind, 'card') AS kind, COALESCE(scenes, ',,')"
+        " AS scenes FROM tickets LEFT JOIN ticket_scenes USING (id) WHERE id = $1 AND expires > $2",
+        {id, now()}
     );
+}
+
+Json show_ticket(Gateway& gateway, const PeerCall& call) {
+    const auto ticket = find_ticket(gateway.db(), link_of_ticket(text_of(call.message, "ticket")));
     if (!ticket) {
         throw link_refusal("ticket_unknown");
     }
     return json_object(
         {{"hint", ticket->text("hint")},
          {"first_day", or_null(ticket->text("first_day"))},
-         {"text", gateway.state<ConsentText>().text}}
+         {"kind", ticket->text("kind")},
+         {"text", gateway.state<SceneTerms>().text_of_scenes(ticket->text("scenes"))}}
     );
 }
 
@@ -148,14 +164,17 @@ void check_countersigned(Gateway& gateway, const Consent& consent, const std::st
 }
 
 // Makes the consent the live link of the ticket's card, and returns when it begins. If the same
-// account had the card, the link continues the older one and takes over its rides.
+// account had the card, the link continues the older one and takes over its rides, except the
+// unsent ones of scenes that it lacks.
 TimeS store_link(
     Gateway& gateway, const std::string& peer, const Consent& consent, const Row& ticket
 ) {
     Database& db = gateway.db();
     const std::string& id = ticket.text("id");
     const std::string& card = ticket.text("card");
-    if (consent.terms != keep_terms(db, gateway.state<ConsentText>().text) ||
+    const auto& terms = gateway.state<SceneTerms>();
+    std::string scenes = ticket.text("scenes");
+    if (consent.terms != keep_terms(db, terms.text_of_scenes(scenes)) ||
         consent.first_day != ticket.text("first_day")) {
         throw link_refusal("terms_changed");
     }
@@ -163,27 +182,35 @@ TimeS store_link(
     db.lock("card " + card);
     db.lock("cards of " + consent.account);
     TimeS since = start_of_link(db, card, consent.first_day);
+    bool is_renewed = false;
     if (const auto older = db.one(
-            "SELECT id, peer, account, since FROM links WHERE card = $1 AND ended IS NULL", {card}
+            fmt::format(
+                "SELECT peer, {} FROM links WHERE card = $1 AND ended IS NULL", CardLink::columns
+            ),
+            {card}
         )) {
-        const bool is_renewed =
-            older->text("account") == consent.account && older->text("peer") == peer;
+        is_renewed = older->text("account") == consent.account && older->text("peer") == peer;
         if (is_renewed) {
             since = older->integer("since");
+            delete_unsent_rides(db, older->text("id"), scenes);
+            scenes = terms.renewed_scenes(scenes, CardLink(*older));
             move_rides(db, older->text("id"), id);
         }
         end_link(
             gateway, LinkSide::provider, older->text("id"), is_renewed ? "renewed" : "replaced"
         );
     }
-    const auto cards =
-        db.all("SELECT id FROM links WHERE account = $1 AND ended IS NULL", {consent.account});
+    const auto cards = db.all(
+        "SELECT id FROM links WHERE account = $1 AND ended IS NULL AND kind = $2",
+        {consent.account, ticket.text("kind")}
+    );
     if (std::ssize(cards) >= cards_per_account_max) {
         throw link_refusal("too_many_cards");
     }
     db.run(
-        "INSERT INTO links (id, peer, account, card, hint, since, terms, consent, changed) "
-        "VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9)",
+        "INSERT INTO links (id, peer, account, card, hint, since, terms, consent, changed, kind, "
+        "scenes) "
+        "VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
         {id,
          peer,
          consent.account,
@@ -192,8 +219,13 @@ TimeS store_link(
          since,
          consent.terms,
          to_text(consent.envelope),
-         now()}
+         now(),
+         ticket.text("kind"),
+         scenes}
     );
+    if (is_renewed) {
+        purge_facts_of(gateway, consent.account);
+    }
     gateway.outbox().webhook(
         "link.created",
         "provider " + id,
@@ -211,11 +243,8 @@ Json accept_consent(Gateway& gateway, const PeerCall& call) {
     const std::string id = link_of_ticket(consent.ticket);
     TimeS since = 0;
     gateway.db().transaction([&] {
-        if (const auto ticket = gateway.db().one(
-                "DELETE FROM tickets WHERE id = $1 AND expires > $2 "
-                "RETURNING id, card, hint, first_day",
-                {id, now()}
-            )) {
+        const auto ticket = find_ticket(gateway.db(), id);
+        if (ticket && gateway.db().run("DELETE FROM tickets WHERE id = $1", {id}) > 0) {
             since = store_link(gateway, call.from, consent, *ticket);
             return;
         }
@@ -235,7 +264,7 @@ Json accept_consent(Gateway& gateway, const PeerCall& call) {
 // The link that the message names, if it is the sender's.
 Row link_of_peer(Gateway& gateway, const PeerCall& call) {
     auto link = gateway.db().one(
-        "SELECT id, reason FROM links WHERE id = $1 AND peer = $2",
+        "SELECT id, card, account, reason, covers_until FROM links WHERE id = $1 AND peer = $2",
         {FieldReader(call.message).hex("link", link_id_digits), call.from}
     );
     if (!link) {
@@ -244,11 +273,56 @@ Row link_of_peer(Gateway& gateway, const PeerCall& call) {
     return *std::move(link);
 }
 
+// How many of the link's recent rides have each outcome, by day. It names no station or time.
+Json count_link_days(Database& db, const Row& link) {
+    std::set<std::string> ids;
+    for (const Row& row : db.all(
+             "SELECT id FROM links WHERE card = $1 AND account = $2 AND (id = $3 OR reason = "
+             "'renewed')",
+             {link.text("card"), link.text("account"), link.text("id")}
+         )) {
+        ids.insert(row.text("id"));
+    }
+    std::vector<SqlValues> days;
+    for (Day day = today() - status_days; day <= today(); ++day) {
+        days.push_back({day});
+    }
+    std::map<std::pair<Day, std::string>, std::uint64_t> counts;
+    for (const Row& row : run_in_bulk(
+             db,
+             "SELECT day, account, facts FROM fact_days WHERE account = $1 AND day IN ({})",
+             {Blob{Bytes(UserId::from_hex(link.text("account")).value().view())}},
+             days
+         )) {
+        for (const facts::Fact& fact : facts_in(row)) {
+            const bool is_current = std::ranges::any_of(fact.statements, [](const auto& each) {
+                return each.standing == facts::Statement::Standing::current;
+            });
+            const bool is_row = fact.kind == facts::Fact::Kind::entry
+                                    ? fact.outcome == "exit_missing"
+                                    : fact.kind != facts::Fact::Kind::reinstatement;
+            if (is_current && is_row && ids.contains(fact.link)) {
+                ++counts[{day_of(fact.end - 1), fact.outcome.empty() ? "ride" : fact.outcome}];
+            }
+        }
+    }
+    std::vector<Json> found;
+    for (const auto& [key, count] : counts) {
+        found.push_back(json_object(
+            {{"day", text_of_day(key.first)}, {"outcome", key.second}, {"count", count}}
+        ));
+    }
+    return found;
+}
+
 Json report_link_status(Gateway& gateway, const PeerCall& call) {
     const Row link = link_of_peer(gateway, call);
     const LinkRides rides = rides_of_link(gateway.db(), link.text("id"));
+    const bool wants_days = FieldReader(call.message).boolean("days", false);
     return json_object(
         {{"reason", or_null(link.text("reason"))},
+         {"covers_until", link.integer("covers_until")},
+         {"days", wants_days ? count_link_days(gateway.db(), link) : Json(nullptr)},
          {"unsent", rides.unsent},
          {"unsent_grams", std::max<Amount>(rides.unsent_grams, 0)},
          {"waiting", rides.waiting},
@@ -285,9 +359,8 @@ Json report_dispute(Gateway& gateway, const PeerCall& call) {
 
 void end_links_of_unknown_account(Gateway& gateway, std::string_view account) {
     gateway.db().transaction([&] {
-        for (const Row& link : gateway.db().all(
-                 "SELECT id FROM links WHERE account = $1 AND ended IS NULL", {account}
-             )) {
+        for (const Row& link :
+             gateway.db().all("SELECT id FROM links WHERE account = $1", {account})) {
             end_link(gateway, LinkSide::provider, link.text("id"), "account_unknown");
         }
     });
@@ -306,7 +379,7 @@ void forget_link(Gateway& gateway, const std::string& peer, const std::string& i
     // A link that renewed this one meanwhile has its rides.
     for (const Row& link : db.all(
              "UPDATE links SET erased = $3, since = CASE WHEN since > $3 THEN since ELSE $3 + 1 "
-             "END "
+             "END, covers_until = CASE WHEN covers_until > $3 THEN covers_until END "
              "WHERE card = $1 AND account = $2 AND COALESCE(erased, 0) < $3 RETURNING id",
              {named->text("card"), named->text("account"), at}
          )) {
@@ -316,18 +389,7 @@ void forget_link(Gateway& gateway, const std::string& peer, const std::string& i
 }
 
 void add_provider_links(Gateway& gateway) {
-    FieldReader settings = gateway.section("rides");
-    const auto file = gateway.path(settings, "terms");
-    auto& terms = gateway.state<ConsentText>();
-    gateway.on_start([&gateway, &terms, file] {
-        terms.text = load_consent_text(file);
-        if (std::ranges::any_of(
-                std::array{"【草稿", "〔报送方〕", "[A draft", "[provider]"},
-                [&](const char* mark) { return terms.text.contains(mark); }
-            )) {
-            gateway.warn(tr("{} is still the draft that init wrote: edit it", file.string()));
-        }
-    });
+    gateway.state<SceneTerms>().configure(gateway);
     gateway.route(
         "POST /v1/link-tickets", "links", std::bind_front(issue_ticket, std::ref(gateway))
     );

@@ -1,6 +1,10 @@
 // What both sides of a link share. Each has a table with the same lifecycle: a row is live until
 // `ended` is set, which never changes again. `changed` is when this gateway stored the link, its
 // ending or an erasure, and decides how long its peer can fetch that.
+//
+// A provider may end a link and still cover its earlier rides. The holder withdraws that consent by
+// ending the link again: the reason `provider` then gives way to the new one at both sides, which
+// reaches peers of any release, and restored backups, like a first ending.
 
 #pragma once
 
@@ -21,7 +25,8 @@ inline constexpr TimeS endings_repeat_s = TimeS{30} * 86'400;
 enum class KnownTo : std::uint8_t { this_side, both_sides };
 
 // Ends a link unless it has ended, and queues its webhook and the message to the peer. Returns
-// whether it was live. REQUIRES: inside a transaction.
+// whether it was live. If the provider had ended it, this ends its cover. REQUIRES: inside a
+// transaction.
 bool end_link(
     Gateway& gateway,
     LinkSide side,

@@ -2,6 +2,7 @@
 
 #pragma once
 
+#include "ledger/base/amount.h"
 #include "ledger/base/ids.h"
 #include "ledger/base/time.h"
 #include "tools/cmd/gateway/core/database.h"
@@ -29,7 +30,16 @@ struct CardLink {
 
     // Whether new values of a ride that ended then may be stored and sent.
     bool has_consent(TimeS end) const { return !ended || end <= covers_until; }
-    bool has_scene(const std::string& scene) const { return scenes.contains(',' + scene + ','); }
+    // When a renewal added the scene: 0 if the link always had it, and time_s_max if it lacks it.
+    TimeS scene_since(const std::string& scene) const {
+        const std::size_t added = scenes.find(',' + scene + '=');
+        if (added == std::string::npos) {
+            return scenes.contains(',' + scene + ',') ? 0 : time_s_max;
+        }
+        const std::size_t first = added + scene.size() + 2;
+        return parse_amount(scenes.substr(first, scenes.find(',', first) - first))
+            .value_or(time_s_max);
+    }
 
     std::string id;
     std::string card;  // its digest
@@ -39,7 +49,7 @@ struct CardLink {
     bool is_renewed;     // a later link of the same card and account continues it
     TimeS erased;        // rides up to then
     TimeS covers_until;  // of an ended link
-    std::string scenes;  // each between commas. The first scene has an empty name
+    std::string scenes;  // such as ",,bus,ferry=1798761600,". The first scene's name is empty
 };
 
 }  // namespace tanji::gateway

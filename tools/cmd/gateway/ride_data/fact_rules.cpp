@@ -40,7 +40,8 @@ Attention attention_of(std::string_view outcome) {
 
 bool FactPage::has_consent(const Fact& fact) const {
     const CardLink* const of_fact = link(fact.link);
-    return of_fact != nullptr && of_fact->has_consent(fact.end);
+    return of_fact != nullptr && of_fact->has_consent(fact.end) &&
+           of_fact->scene_since(fact.scene) <= fact.end + fact.longest_s;
 }
 
 // Without an outcome, the balances keep the present ones.
@@ -254,8 +255,10 @@ void FactPage::take_news(Fact& fact, PageResult& result) {
     const bool is_expired = attention != Attention::none && fact.kind != Fact::Kind::meter_day &&
                             rules != nullptr && rules->days_left(fact.start, fact.end) < 0;
     // An entry shortly before the link began counts only together with its exit.
-    const bool is_before_link = attention == Attention::lone_tap && link(fact.link) != nullptr &&
-                                fact.end < link(fact.link)->since;
+    const CardLink* const of_fact = link(fact.link);
+    const bool is_before_link =
+        attention == Attention::lone_tap && of_fact != nullptr &&
+        fact.end < std::max(of_fact->since, of_fact->scene_since(fact.scene));
     const bool came_late = is_expired && attention == Attention::lone_tap && !is_settled(&fact);
     const std::string_view instead = is_before_link ? "not_linked" : came_late ? "too_late" : "";
     for (facts::Statement& statement : fact.statements) {

@@ -93,13 +93,19 @@ ALTER TABLE ride_batches ADD COLUMN followed BIGINT NOT NULL DEFAULT 2)"
     };
 }
 
-void delete_unsent_rides(Database& db, const std::string& link) {
-    db.run("DELETE FROM gate_entries WHERE link = $1", {link});
+void delete_unsent_rides(Database& db, const std::string& link, std::string_view kept_scenes) {
+    const std::string uncovered =
+        "AND ended + 0 > COALESCE((SELECT covers_until FROM links WHERE id = $1), 0)"
+        " AND $2 NOT LIKE '%,' || COALESCE(scene, '') || ',%' ";
+    if (kept_scenes.empty()) {
+        db.run("DELETE FROM gate_entries WHERE link = $1", {link});
+    }
     db.run(
         for_rides_of_link(
-            "DELETE FROM rides", "AND counted IS NULL AND sent IS NULL AND state <> 'conflict'"
+            "DELETE FROM rides",
+            uncovered + "AND counted IS NULL AND sent IS NULL AND state <> 'conflict'"
         ),
-        {link}
+        {link, std::string(kept_scenes)}
     );
     // The ledger keeps what it has, unless the company lowered it or gave it to another person.
     db.run(
@@ -108,9 +114,9 @@ void delete_unsent_rides(Database& db, const std::string& link) {
             " substr(COALESCE(sent, counted), 1, 32) AND micrograms >= micrograms_before"
             " THEN COALESCE(sent, counted) END,"
             " state = CASE WHEN state IN ('sent', 'revoking') THEN state ELSE 'new' END",
-            "AND wanted <> COALESCE(sent, counted)"
+            uncovered + "AND wanted <> COALESCE(sent, counted)"
         ),
-        {link}
+        {link, std::string(kept_scenes)}
     );
 }
 

@@ -26,9 +26,10 @@ namespace tanji::gateway {
 
 // --- For links. What writes joins the caller's transaction ---
 
-// Deletes the rides and corrections of an ended link that the ledger does not have. A ride with
-// a lowering correction is revoked.
-void delete_unsent_rides(Database& db, const std::string& link);
+// Deletes the rides and corrections of an ended link that the ledger does not have, except those up
+// to its `covers_until`, and those of `kept_scenes`, which is written like CardLink::scenes without
+// times. A ride with a lowering correction is revoked.
+void delete_unsent_rides(Database& db, const std::string& link, std::string_view kept_scenes = {});
 // Of the rides that ended up to `until`, keeps only the tags.
 void forget_rides(Database& db, const std::string& link, TimeS until);
 // The same account has linked the same card again.

@@ -59,7 +59,7 @@ void refuse_row(OfferedRow& row, std::string reason, Message detail) {
 const CardLink* better_link(const CardLink* best, const CardLink& link, const Fact& fact) {
     const bool reaches = !link.is_renewed && link.since <= fact.end + fact.longest_s &&
                          link.erased < fact.end && fact.end <= link.ended.value_or(time_s_max) &&
-                         link.has_scene(fact.scene);
+                         link.scene_since(fact.scene) <= fact.end + fact.longest_s;
     const auto rank = [&](const CardLink& each) {
         return std::tuple(each.since <= fact.end, each.has_consent(fact.end), -each.since);
     };
