@@ -54,12 +54,15 @@ void refuse_row(OfferedRow& row, std::string reason, Message detail) {
     row.why = {row.statement.line, std::move(reason), std::move(detail)};
 }
 
-// A ride counts if a link covers its end, so an entry may lie before the link. Of two links that
-// reach the fact, the one that had begun is better, and then the one with consent.
+// A ride counts if a link covers its end, so an entry may lie before the link. A meter's day counts
+// only if the link covers all of it. Of two links that reach the fact, the one that had begun is
+// better, and then the one with consent.
 const CardLink* better_link(const CardLink* best, const CardLink& link, const Fact& fact) {
-    const bool reaches = !link.is_renewed && link.since <= fact.end + fact.longest_s &&
-                         link.erased < fact.end && fact.end <= link.ended.value_or(time_s_max) &&
-                         link.scene_since(fact.scene) <= fact.end + fact.longest_s;
+    const TimeS latest =
+        fact.kind == Fact::Kind::meter_day ? fact.start : fact.end + fact.longest_s;
+    const bool reaches = !link.is_renewed && link.since <= latest && link.erased < fact.end &&
+                         fact.end <= link.ended.value_or(time_s_max) &&
+                         link.scene_since(fact.scene) <= latest;
     const auto rank = [&](const CardLink& each) {
         return std::tuple(each.since <= fact.end, each.has_consent(fact.end), -each.since);
     };
