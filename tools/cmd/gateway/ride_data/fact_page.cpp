@@ -272,14 +272,16 @@ void FactPage::prefetch() {
 
 // Loads the days with which a loaded one can pair or overlap, and those whose baseline it is.
 void FactPage::load_adjacent() {
+    // Each day of a meter touches the next, which would load its whole history.
+    const auto can_meet = [](const Fact& fact) { return fact.kind != Fact::Kind::meter_day; };
     const auto are_connected = [&](const AccountDay& earlier, const AccountDay& later) {
         TimeS last = days_[earlier].last;
         TimeS first = days_[later].first;
         for (const auto& [key, fact] : days_[earlier].facts) {
-            last = std::max(last, fact.end + fact.longest_s);
+            last = can_meet(fact) ? std::max(last, fact.end + fact.longest_s) : last;
         }
         for (const auto& [key, fact] : days_[later].facts) {
-            first = std::min(first, fact.start);
+            first = can_meet(fact) ? std::min(first, fact.start) : first;
         }
         return first <= last;
     };
