@@ -6,7 +6,21 @@
 
 namespace tanji::gateway {
 
-std::string_view example_consent() {
+std::string_view example_consent(bool is_of_meters) {
+    if (is_of_meters) {
+        return R"(【草稿：请填写括号中的内容，并请律师审阅。】
+我单独同意〔报送方〕将此电表每天的用电量和所在地区用于计算我的碳减排量和积分。
+接收方：运营账本的联盟成员〔名单和联系方式〕，以及核查机构〔名称〕。表号和住址不会提供给他们。
+用电量可以反映家中是否有人。记录保存至〔期限〕，或保存到我要求清除为止。本授权记录在解绑后保存三年。
+我可以随时在钱包、应用或柜台解绑。尚未报送的用电量随即删除，已获得的积分保留。搬家或换表时，此前的用电量仍可报送，除非我撤回授权。
+
+[A draft: fill in the brackets, and have a lawyer read it.]
+I separately consent that [provider] uses this meter's daily electricity use and its region to compute my carbon reductions and points.
+Recipients: the consortium's members that run the ledger [list and contacts], and the verifier [name]. They get neither the meter's number nor my address.
+Readings can show whether somebody is at home. They are kept until [date], or until I have them erased. This consent is kept for three years after the link ends.
+I can end the link at any time, in the wallet, in the app or at a counter. Unsent readings are then deleted, and my points stay. If I move or the meter is replaced, earlier readings may still be sent, unless I withdraw this consent.
+)";
+    }
     return R"(【草稿：请填写括号中的内容，并请律师审阅。】
 我单独同意〔报送方〕将此卡的出行时间、所在地区和里程用于计算我的碳减排量和积分。
 〔报送方〕为此还会保存此卡的进出站点，以及只有进站或只有出站的刷卡记录。这些信息不会对外提供。

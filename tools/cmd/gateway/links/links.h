@@ -17,7 +17,7 @@ namespace tanji::gateway {
 // --- At a provider, whose table `links` has id, card, account, since, ended and erased ---
 
 // A draft of the file that the setting `rides.terms` names.
-std::string_view example_consent();
+std::string_view example_consent(bool is_of_meters);
 
 // The value of the column `card`. A meter and a card may have the same number. REQUIRES:
 // table::NameColumn has normalised it.

@@ -60,8 +60,11 @@ unit = "m"
 
 // The example map takes the section's operator, so that `tanji import` names rides alike.
 Part::Files first_ride_files(const JsonValue* section) {
-    Part::Files files{{"consent.txt", std::string(example_consent())}};
-    if (section == nullptr || tools::find_builtin_map(section->text_in("map")) == nullptr) {
+    const tools::BuiltinMap* const map =
+        section != nullptr ? tools::find_builtin_map(section->text_in("map")) : nullptr;
+    const bool is_of_meters = map != nullptr && std::string_view(map->text).contains("\n[meter]");
+    Part::Files files{{"consent.txt", std::string(example_consent(is_of_meters))}};
+    if (map == nullptr) {
         const std::string name = section != nullptr ? section->text_in("operator") : "";
         files.emplace_back(
             "rides.toml", fmt::format(ride_map_example, Json(name.empty() ? "SZMC" : name).text())
