@@ -53,7 +53,7 @@ describe('links', () => {
     const { ticket, link, expires_at } = await metro.ok('/v1/link-tickets', { card });
     assert.match(ticket, /^metro\.[0-9a-f]{32}$/);
     assert.ok(Math.abs(expires_at - seconds() - 600) < 120);
-    const shown = { provider: 'metro', hint: card.slice(-4), text: consentText, terms: sha256(consentText), first_day: null };
+    const shown = { provider: 'metro', kind: 'card', hint: card.slice(-4), text: consentText, terms: sha256(consentText), first_day: null };
     assert.deepEqual((await li.ask('/links/preview', { ticket })).body, shown);
     assert.deepEqual(await results(ride(card, 3000)), ['not_linked']);
 

@@ -35,10 +35,12 @@ export interface Acceptance {
   over_14: boolean;
 }
 
-/** What to show before `consent`. `hint` is the end of the card's number. */
+/** What to show before `consent`. `hint` is the end of the card's or meter's number. */
 export interface LinkTerms {
   ticket: string;
   provider: string;
+  /** A gateway of release 0.3.0 states none. */
+  kind?: 'card' | 'meter';
   hint: string;
   text: string;
   first_day: string | null;
@@ -48,10 +50,26 @@ export interface LinkTerms {
 export interface Link {
   id: string;
   provider: string;
+  kind?: LinkTerms['kind'];
   hint: string;
   since: number;
   ended: number | null;
   reason: string | null;
+}
+
+export interface LinkStatus extends Link {
+  text: string;
+  /** Null if the provider does not answer, or the link has ended and covers no ride any more. */
+  rides: {
+    unsent: number;
+    unsent_grams: number;
+    waiting: number;
+    last_delivery: number | null;
+    /** The provider has ended the link, but still sends rides up to then. */
+    covers_until?: number;
+    /** The last 31 days, if asked for. An outcome other than `ride` says why there are no points. */
+    days?: { day: string; outcome: string; count: number }[];
+  } | null;
 }
 
 export interface Me {
@@ -235,7 +253,7 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
         }),
       ),
 
-    /** Withdraws the consent. Rides that the provider has not sent yet are deleted. */
+    /** Withdraws the consent. Rides that the provider has not sent yet are deleted, also after it ended the link. */
     unlink: (link: string): Promise<Link> => ask(`/links/${link}/end`, {}),
 
     /** Totals, groups and links, after these changes if there are any. */

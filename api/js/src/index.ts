@@ -6,6 +6,7 @@ export type {
   Gateway,
   GatewayOptions,
   Link,
+  LinkStatus,
   LinkTerms,
   Login,
   LoginProof,

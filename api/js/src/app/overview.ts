@@ -1,7 +1,7 @@
 // The home screen: total, street, balances, waiting rides and rank. It is computed from the store alone, so it
 // also shows offline. Refreshing it takes the same few requests for an account of any age.
 import type { Bilingual, Home } from '../contract.js';
-import type { Link, Me } from '../gateway.js';
+import type { Link, LinkStatus, Me } from '../gateway.js';
 import { type Context, type Mode, gramsOf, modeOf, sum, untranslated } from './context.js';
 import { type MonthCheck, type Months, type Verification, openTotal, totalOf } from './total.js';
 
@@ -51,6 +51,8 @@ export interface Waiting {
 export interface Unsent {
   provider: string;
   providerName: Bilingual;
+  /** Of a meter, `rides` counts days. */
+  kind?: 'meter';
   rides: number;
   grams: number;
 }
@@ -207,11 +209,11 @@ export function overviewCalls(context: Context) {
     return verified;
   }
 
-  async function unsentOf({ id, provider }: Link): Promise<Unsent> {
-    type Status = { rides: { unsent: number; unsent_grams: number } | null };
-    const status = await fromGateway((gateway) => gateway.ask<Status>(`/links/${id}`));
+  async function unsentOf({ id, provider, kind }: Link): Promise<Unsent> {
+    const status = await fromGateway((gateway) => gateway.ask<LinkStatus>(`/links/${id}`));
     const { unsent: rides = 0, unsent_grams: grams = 0 } = { ...status?.rides };
-    return { provider, providerName: await context.memberName(provider), rides, grams };
+    const providerName = await context.memberName(provider);
+    return { provider, providerName, ...(kind === 'meter' && { kind }), rides, grams };
   }
 
   return {
@@ -227,7 +229,9 @@ export function overviewCalls(context: Context) {
 
     /** Asks the providers of the last overview's links. */
     async unsent(): Promise<Unsent[]> {
-      const links = (stored().me?.links || []).filter(({ ended }) => !ended);
+      const links = (stored().me?.links || []).filter(
+        ({ ended, reason }) => !ended || reason === 'provider',
+      );
       return (await Promise.all(links.map(unsentOf))).filter(({ rides }) => rides);
     },
 

@@ -44,6 +44,8 @@ export interface Ride {
   end: number;
   region: string;
   metres: number | null;
+  /** Of a meter's day: what it used, and the baseline. */
+  energy?: { wh: number; usualWh: number };
   /** 0 if it no longer counts. */
   grams: number;
   status: Row['outcome'] | 'excluded' | 'revoked' | 'replaced';
@@ -125,11 +127,16 @@ function bufferPercentOf(grams: number, reserved: number, ppm = 0): number {
     : Math.round((1000 * reserved) / grams) / 10;
 }
 
-/** The newest link to the provider, preferably a live one. */
-const linkTo = ({ stored }: Context, provider: string) =>
+/** The newest link to the provider, preferably a live one of this kind. */
+const linkTo = ({ stored }: Context, provider: string, kind = 'card') =>
   (stored().me?.links || [])
     .filter((link) => link.provider === provider)
-    .sort((a, b) => Number(!b.ended) - Number(!a.ended) || b.since - a.since)[0];
+    .sort(
+      (a, b) =>
+        Number(b.kind === kind) - Number(a.kind === kind) ||
+        Number(!b.ended) - Number(!a.ended) ||
+        b.since - a.since,
+    )[0];
 
 async function readBatch(context: Context, batch: string, provider: string, methodology: string) {
   const { wallet, gateway, cached, memberName } = context;
@@ -146,6 +153,9 @@ async function readBatch(context: Context, batch: string, provider: string, meth
   const distance = inputs.findIndex(({ unit }) => unit === 'm');
   const rides = rows.map((row): Ride => {
     const { index, record, outcome, later } = row;
+    const [wh, usualWh] = ['energy_wh', 'baseline_energy_wh'].map(
+      (name) => record.inputs[inputs.findIndex(({ input }) => input === name)],
+    );
     return {
       ...{ batch, index, title, provider, providerName },
       mode: modeOf(methodology),
@@ -154,6 +164,7 @@ async function readBatch(context: Context, batch: string, provider: string, meth
       end: record.end * 1000,
       region: record.region,
       metres: distance < 0 ? null : Number(record.inputs[distance]),
+      ...(wh && usualWh && { energy: { wh: Number(wh), usualWh: Number(usualWh) } }),
       grams: grams.get(row) || 0,
       status: later === 'freed' ? 'revoked' : ((later || outcome) as Ride['status']),
       canDispute: Boolean(gateway && !later && linkTo(context, provider)),
@@ -305,8 +316,8 @@ export function rideCalls(context: Context) {
     ride: (batch: string, index: number): Promise<RideDetail> => readRide(context, batch, index),
 
     /** Tells the provider that this ride is somebody else's. */
-    async dispute({ provider, day, batch, index }: Ride): Promise<void> {
-      const link = linkTo(context, provider);
+    async dispute({ provider, day, batch, index, energy }: Ride): Promise<void> {
+      const link = linkTo(context, provider, energy && 'meter');
       if (!gateway || !link) {
         throw refuse({
           code: 'not_found',

@@ -16,6 +16,7 @@ import { type Shown, isKept } from './session.js';
 import {
   dayName,
   gramsText,
+  isOfHousehold,
   modeName,
   parts,
   pointsText,
@@ -175,25 +176,36 @@ const Balances = ({
   </a>
 </div>`;
 
+const hasOnlyMeters = (me: Overview['me']): boolean =>
+  Boolean(me?.links.length && me.links.every(({ kind }) => kind === 'meter'));
+
 function FirstSteps({ me, waiting }: Overview): View {
   const isLinked = !me || me.links.some(({ ended }) => !ended);
   const done = waiting.length ? 2 : Number(isLinked);
-  const linked = me
-    ? say('已绑定乘车码', 'Card linked')
-    : say('碳账户已开通', 'Your account is open');
+  const isHousehold = hasOnlyMeters(me);
+  const linked = isHousehold
+    ? say('已绑定电表', 'Meter linked')
+    : me
+      ? say('已绑定乘车码', 'Card linked')
+      : say('碳账户已开通', 'Your account is open');
   return html`
     ${head(say('新手三步', 'Three steps to begin'), html`<small>${done} / 3</small>`)}
     ${meter(done, 3)}
     <${Row}
       lead=${disc(done ? 'tick' : 'phone', !done)}
       href=${me && to('wallet', 'link')}
-      title=${done ? linked : html`<b>${say('绑定乘车码', 'Link a card')}</b>`}
+      title=${done ? linked : html`<b>${say('绑定乘车码或电表', 'Link a card or meter')}</b>`}
     />
     <${Row}
-      lead=${disc(done > 1 ? 'tick' : 'metro', done === 1)}
-      title=${say('完成一次低碳出行', 'Take your first trip')}
+      lead=${disc(done > 1 ? 'tick' : isHousehold ? 'meter' : 'metro', done === 1)}
+      title=${isHousehold
+        ? say('比平时少用一点电', 'Use less electricity than usual')
+        : say('完成一次低碳出行', 'Take your first trip')}
       detail=${me
-        ? say('不用打卡，行程同步后会出现在这里', 'It shows here once it is reported')
+        ? say(
+            `不用打卡，${isHousehold ? '用电量' : '行程'}同步后会出现在这里`,
+            'It shows here once it is reported',
+          )
         : say(
             '请先在出行服务方登记您的账户',
             'First register your account with your transit provider',
@@ -205,8 +217,13 @@ function FirstSteps({ me, waiting }: Overview): View {
 /** Trips that count nowhere yet: still at their provider, or waiting for a verifier. */
 export function WaitingRides({ app, overview, version, limit }: Shown & { limit?: number }): View {
   const { value: unsent } = useAnswer('unsent', () => app.unsent(), version);
-  const times = (name: string, rides: number): string =>
-    say(`${name} ${count(rides)} 次`, `${name} × ${count(rides)}`);
+  const times = (name: string, rides: number, isMeter: boolean): string =>
+    isMeter
+      ? say(
+          `${name} ${count(rides)} 天`,
+          `${name}, ${count(rides)} ${rides === 1 ? 'day' : 'days'}`,
+        )
+      : say(`${name} ${count(rides)} 次`, `${name} × ${count(rides)}`);
   const about = (grams: number, state: string): View => html`
     <span class="soft">${say('约', 'about')} ${massText(grams)}</span>
     <small>${state}</small>
@@ -215,7 +232,7 @@ export function WaitingRides({ app, overview, version, limit }: Shown & { limit?
     ${unsent?.map(
       (each) => html`<${Row}
         lead=${disc('clock')}
-        title=${times(titleOf(each.providerName), each.rides)}
+        title=${times(titleOf(each.providerName), each.rides, each.kind === 'meter')}
         detail=${say('核证后到账', 'Credited once verified')}
         end=${about(each.grams, say('待报送', 'Not sent yet'))}
       />`,
@@ -227,7 +244,7 @@ export function WaitingRides({ app, overview, version, limit }: Shown & { limit?
           data-waiting
           lead=${disc(iconFor(each.title))}
           href=${to('batches', each.batch)}
-          title=${times(modeName(each), each.rides)}
+          title=${times(modeName(each), each.rides, isOfHousehold(each))}
           detail=${each.day === overview.today ? say('今天', 'Today') : dayName(each.day)}
           end=${about(each.grams, say('待核证', 'Awaiting verification'))}
         />`,
@@ -249,19 +266,19 @@ function LastRide({ app, overview }: Shown): View {
   if (!ride && value.pruned_until)
     return html`<${Row}
       lead=${disc('clock')}
-      title=${say('近期暂无已核证的行程', 'No recent verified trips')}
+      title=${say('近期暂无已核证的记录', 'No recent verified records')}
     />`;
   if (!ride)
     return html`<${Row}
       lead=${disc('clock')}
-      title=${say('暂无已核证的行程', 'No verified trips yet')}
+      title=${say('暂无已核证的记录', 'No verified records yet')}
     />`;
   return html`<${Row}
     data-last-ride
     lead=${disc(iconFor(ride.title))}
     href=${to('wallet', 'ride', ride.batch, `${ride.index}`)}
     title=${modeName(ride)}
-    detail=${time(ride.start)}
+    detail=${ride.energy ? dayName(ride.day) : time(ride.start)}
     end=${html`<b>${signedGrams(ride.grams)}</b>`}
   />`;
 }
@@ -272,8 +289,12 @@ function Unlinked({ me }: Overview): View {
     data-unlinked
     lead=${disc('phone', true)}
     href=${to('wallet', 'link')}
-    title=${html`<b>${say('重新绑定乘车码', 'Link a card again')}</b>`}
-    detail=${say('绑定已解除，新行程不再同步', 'No card is linked, so new trips are not shared')}
+    title=${html`<b>
+      ${hasOnlyMeters(me)
+        ? say('重新绑定电表', 'Link a meter again')
+        : say('重新绑定乘车码', 'Link a card again')}
+    </b>`}
+    detail=${say('绑定已解除，新记录不再同步', 'Nothing is linked, so no new records are shared')}
   />`;
 }
 

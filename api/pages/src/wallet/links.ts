@@ -1,6 +1,6 @@
-// Linking and unlinking cards. The provider identifies the card and hands over a ticket, as a QR code or by returning
-// to `#/wallet/link?ticket=…`. The holder then sees the card's last digits and signs the provider's consent text.
-import type { Link as Linked, LinkTerms } from '../../../js/src/gateway.js';
+// Linking and unlinking cards and meters. The provider identifies one and hands over a ticket, as a QR code or by
+// returning to `#/wallet/link?ticket=…`. The holder then sees its last digits and signs the provider's consent text.
+import type { Link as Linked, LinkStatus, LinkTerms } from '../../../js/src/gateway.js';
 import { Camera } from '../parts/camera.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
@@ -8,7 +8,7 @@ import { to } from '../route.js';
 import { type Bilingual, day, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { askMetroApp, demoProvider, isDemoCity, termsText } from './demo.js';
-import { icon, iconFor, picture, pictureFor } from './icons.js';
+import { type IconName, icon, iconFor, picture, pictureFor } from './icons.js';
 import { Row, Screen, Sheet, aside, disc, fact, go, head, more, point, ticked } from './layout.js';
 import type { Shown } from './session.js';
 import { useAbout } from './sign_in.js';
@@ -17,33 +17,90 @@ import { fieldsOf, told, useWork } from './work.js';
 
 type Asking = Shown & { name: Bilingual | undefined; close: () => void };
 
-const ending = (hint: string): string => say(`尾号 ${hint}`, `Card ending in ${hint}`);
+type Kind = Pick<Linked, 'kind'>;
+
+const ending = ({ kind, hint }: Kind & { hint: string }): string =>
+  kind === 'meter'
+    ? say(`电表尾号 ${hint}`, `Meter ending in ${hint}`)
+    : say(`尾号 ${hint}`, `Card ending in ${hint}`);
+
+const iconOf = ({ kind }: Kind, name: Bilingual | undefined): IconName =>
+  kind === 'meter' ? 'meter' : iconFor(name);
+
+/** What a link shares. */
+const sharedBy = ({ kind }: Kind): string =>
+  kind === 'meter' ? say('用电量', 'meter readings') : say('行程', 'trips');
+
+/** Why a ride or a meter's day earns nothing. Empty for outcomes that need no explanation. */
+function whyNoPoints(outcome: string): string {
+  if (/^(ride|cancelled|moved|lowered)$/.test(outcome)) return '';
+  const known: { [outcome: string]: string } = {
+    usual_unknown: say('此前几天的用电量不全，无法比较', 'too few earlier days to compare with'),
+    entry_missing: say('缺少进站记录', 'the entry is missing'),
+    exit_missing: say('缺少出站记录', 'the exit is missing'),
+    same_station: say('同站进出', 'entry and exit at one station'),
+    same_times: say('与另一行程时间重叠', 'overlaps another trip'),
+    too_fast: say('用时与里程不符', 'too fast for the distance'),
+    too_late: say('已超过报送期限', 'reported too late'),
+  };
+  return known[outcome] ?? say('数据有误，请联系服务方', 'faulty data: ask the provider');
+}
+
+function WithoutPoints({ days = [] }: NonNullable<LinkStatus['rides']>): View {
+  const newest = days
+    .filter(({ outcome }) => whyNoPoints(outcome))
+    .reverse()
+    .slice(0, 3);
+  if (!newest.length) return null;
+  return html`<div class="w-aside" data-without-points>
+    <b>${say('最近未计入的记录', 'Recent records without points')}</b>
+    ${newest.map(
+      ({ day, outcome, count }) => html`<div>
+        ${parts(
+          dayName(day),
+          count > 1 && say(`${count} 条`, `${count} records`),
+          whyNoPoints(outcome),
+        )}
+      </div>`,
+    )}
+  </div>`;
+}
 
 function Consent({ gateway, refresh, terms, name, close }: Asking & { terms: LinkTerms }): View {
   const { isBusy, fault, run } = useWork();
   const provider = titleOf(name, terms.provider);
+  const shared = sharedBy(terms);
   async function agree(): Promise<void> {
     await gateway?.consent(terms);
     refresh();
     go();
   }
   return html`<${Sheet}
-    title=${say(`授权${provider}同步您的行程`, `Let ${provider} share your trips`)}
+    title=${say(`授权${provider}同步您的${shared}`, `Let ${provider} share your ${shared}`)}
     close=${close}
   >
     ${point(
-      iconFor(name),
-      ending(terms.hint),
+      iconOf(terms, name),
+      ending(terms),
       terms.first_day
         ? say(
-            `同步 ${dayName(terms.first_day)}起的行程`,
-            `Trips from ${dayName(terms.first_day)} on are shared`,
+            `同步 ${dayName(terms.first_day)}起的${shared}`,
+            `Your ${shared} from ${dayName(terms.first_day)} on are shared`,
           )
         : say(
-            '请确认是您本人的卡，只同步今后的行程',
-            'Check that it is yours. Only future trips are shared',
+            `请确认是您${terms.kind === 'meter' ? '家的电表' : '本人的卡'}，只同步今后的${shared}`,
+            `Check that it is yours. Only future ${shared} are shared`,
           ),
     )}
+    ${terms.kind === 'meter' &&
+      point(
+        'clock',
+        say('比平时省电，就有积分', 'Earn by using less than usual'),
+        say(
+          '最初几天只用来了解您平时的用电量，不计积分',
+          'The first days only show what is usual, and earn nothing',
+        ),
+      )}
     ${point(
       'eye',
       say('用来核算减排量和积分', 'Used to work out savings and points'),
@@ -129,7 +186,7 @@ export function Link(shown: Shown): View {
     lead=${picture(pictureFor(names.get(provider)))}
     end=${button}
     title=${html`<b>${titleOf(names.get(provider), provider)}</b>`}
-    detail=${say('授权后自动同步行程', 'Trips sync automatically')}
+    detail=${say('授权后自动同步', 'Syncs automatically')}
   />`;
   const linkDemoCard = (): void =>
     run(async () => preview((await askMetroApp<{ ticket: string }>('ticket')).ticket));
@@ -140,7 +197,7 @@ export function Link(shown: Shown): View {
     </p>`}
   >
     <small>${ticked(say('碳账户已开通', 'Your carbon account is open'))}</small>
-    <h1>${say('绑定一项，开始攒积分', 'Link a card to start earning')}</h1>
+    <h1>${say('绑定一项，开始攒积分', 'Link a card or meter to start earning')}</h1>
     <p class="soft">
       ${say(
         '多绑多得，都记在同一个账户里',
@@ -160,8 +217,11 @@ export function Link(shown: Shown): View {
     ${troubleOf(about) ?? (gateway && !about.value && Waiting())}
     ${fault}
     ${aside(
-      say('用的是实体交通卡？', 'Using a plastic card?'),
-      say('带卡到客服中心，扫码即可绑定。', 'Take it to a service desk and scan their code.'),
+      say('要绑定实体交通卡或电表？', 'A plastic card, or a meter?'),
+      say(
+        '带上卡或电费账单到客服中心，扫码即可绑定。',
+        'Take the card or a bill to a service desk and scan their code.',
+      ),
     )}
     ${gateway && html`<${ScanTicket} take=${(ticket: string) => run(() => preview(ticket))} />`}
     ${terms && html`<${Consent}
@@ -180,12 +240,17 @@ function Unlink({ gateway, refresh, link, name, close }: Asking & { link: Linked
     async () =>
       gateway &&
       told(
-        gateway.ask<{ text: string; rides: { last_delivery: number | null } | null }>(
-          `/links/${link.id}`,
-        ),
+        gateway
+          .ask<LinkStatus>(`/links/${link.id}?days=true`)
+          .catch((refusal: { code: string }) => {
+            if (refusal.code !== 'query_invalid') throw refusal;
+            return gateway.ask<LinkStatus>(`/links/${link.id}`); // of release 0.3.0
+          }),
       ),
   );
-  const delivered = status.value?.rides?.last_delivery;
+  const rides = status.value?.rides;
+  const [delivered, until] = [rides?.last_delivery, rides?.covers_until];
+  const shared = sharedBy(link);
   async function unlink(): Promise<void> {
     await gateway?.unlink(link.id);
     refresh();
@@ -194,37 +259,49 @@ function Unlink({ gateway, refresh, link, name, close }: Asking & { link: Linked
   const since = day(link.since * 1000);
   return html`<${Sheet}
     title=${titleOf(name, link.provider)}
-    lead=${disc(iconFor(name), true)}
+    lead=${disc(iconOf(link, name), true)}
     close=${close}
-    detail=${html`<small>${parts(ending(link.hint), say(`${since}起`, `since ${since}`))}</small>`}
+    detail=${html`<small>${parts(ending(link), say(`${since}起`, `since ${since}`))}</small>`}
   >
     ${status.value
       ? html`<p class="w-aside w-terms">${termsText(status.value.text)}</p>`
       : (troubleOf(status) ?? Waiting())}
+    ${rides && html`<${WithoutPoints} ...${rides} />`}
     <dl class="w-facts">
+      ${until &&
+        fact(
+          say('服务方已解绑', 'The provider ended it'),
+          say(
+            `${time(until * 1000)} 之前的${shared}仍会同步`,
+            `Your ${shared} up to ${time(until * 1000)} are still shared`,
+          ),
+        )}
       ${delivered && fact(say('最近同步', 'Last sync'), time(delivered * 1000))}
       ${fact(
-        say('解绑之后', 'If you unlink'),
+        link.ended ? say('撤回之后', 'If you withdraw') : say('解绑之后', 'If you unlink'),
         say(
-          '新行程不再同步，尚未报送的行程将被删除',
-          'New trips are not shared, and unsent trips are deleted',
+          `不再同步${shared}，尚未报送的将被删除`,
+          `No more ${shared} are shared, and unsent ones are deleted`,
         ),
-        say('已有积分和待核证行程不受影响', 'Points and trips awaiting verification stay'),
+        say('已有积分和待核证的记录不受影响', 'Points and records awaiting verification stay'),
       )}
     </dl>
     ${fault}
     <div class="w-actions">
       <button class="w-danger" data-unlink disabled=${isBusy} onClick=${() => run(unlink)}>
-        ${say('解除绑定', 'Unlink')}
+        ${link.ended ? say('撤回授权', 'Withdraw consent') : say('解除绑定', 'Unlink')}
       </button>
       <button class="quiet" disabled=${isBusy} onClick=${close}>
-        ${say('保持绑定', 'Keep it')}
+        ${link.ended ? say('暂不撤回', 'Not now') : say('保持绑定', 'Keep it')}
       </button>
     </div>
   <//>`;
 }
 
-/** Live links, and those that ended without the holder's wish and were not made again. */
+/**
+ * Live links, and those that ended without the holder's wish and were not made again. One that its provider ended
+ * may still cover earlier rides, so it stays until the holder withdraws the consent.
+ */
 export function LinkedCards(shown: Shown): View {
   const names = useMembers();
   const [chosen, choose] = useState<Linked | null>(null);
@@ -233,29 +310,38 @@ export function LinkedCards(shown: Shown): View {
     !all.some(({ provider, since }) => provider === link.provider && since > link.since);
   const links = all.filter(
     (link) =>
-      !link.ended || (/^(replaced|provider|lost)$/.test(link.reason ?? '') && isNewest(link)),
+      !link.ended ||
+      link.reason === 'provider' ||
+      (/^(replaced|lost)$/.test(link.reason ?? '') && isNewest(link)),
   );
   const row = (link: Linked): View => {
     const why =
       link.reason === 'replaced'
         ? say('已被其他账户绑定', 'Now linked to another account')
         : say('已失效，请重新绑定', 'Ended: link it again');
-    const target = link.ended
-      ? { href: to('wallet', 'link'), detail: why }
-      : { onClick: () => choose(link), 'data-card': link.provider };
+    const target =
+      link.ended && link.reason !== 'provider'
+        ? { href: to('wallet', 'link'), detail: why }
+        : {
+            onClick: () => choose(link),
+            'data-card': link.provider,
+            detail: link.ended && say('服务方已解绑', 'Ended by the provider'),
+          };
     const name = names.get(link.provider);
     return html`<${Row}
-      lead=${icon(iconFor(name))}
+      lead=${icon(iconOf(link, name))}
       title=${titleOf(name, link.provider)}
-      end=${html`<small>${ending(link.hint)}</small>`}
+      end=${html`<small>${ending(link)}</small>`}
       ...${target}
     />`;
   };
   return html`
-    ${head(say('我的绑定', 'Linked cards'), more(say('添加', 'Add'), to('wallet', 'link')))}
+    ${head(say('我的绑定', 'Cards and meters'), more(say('添加', 'Add'), to('wallet', 'link')))}
     ${links.length
       ? links.map(row)
-      : html`<small>${say('绑定乘车码后，出行就有积分', 'Link a card to earn points')}</small>`}
+      : html`<small>
+          ${say('绑定乘车码或电表，就能攒积分', 'Link a card or meter to earn points')}
+        </small>`}
     ${chosen && html`<${Unlink}
       ...${shown}
       link=${chosen}

@@ -35,7 +35,7 @@ import {
 } from './layout.js';
 import { Lines } from './lists.js';
 import type { Shown } from './session.js';
-import { dayName, gramsText, modeName, parts, signedGrams } from './words.js';
+import { dayName, gramsText, kwhText, modeName, parts, signedGrams } from './words.js';
 import { told } from './work.js';
 
 const clock = (ms: number): string => localTime(ms).slice(11, 16);
@@ -64,7 +64,12 @@ export function Rides(shown: Shown): View {
     title="${modeName(ride)} ${ride.metres === null
       ? ''
       : `${decimal(Math.round(ride.metres / 100), 1, 1)} ${say('公里', 'km')}`}"
-    detail=${parts(clock(ride.start), statusOf(ride))}
+    detail=${parts(
+      ride.energy
+        ? say(`用电 ${kwhText(ride.energy.wh)}`, `${kwhText(ride.energy.wh)} used`)
+        : clock(ride.start),
+      statusOf(ride),
+    )}
     end=${html`<b>${signedGrams(ride.grams)}</b>`}
   />`;
   const group = ({ day, grams, rides }: RideDay): View => html`<div>
@@ -81,12 +86,12 @@ export function Rides(shown: Shown): View {
       read=${app.rides}
       version=${version}
       rows=${(days: RideDay[]) => joinDays([], days).map(group)}
-      empty=${say('暂无已核证的行程', 'No verified trips yet')}
+      empty=${say('暂无已核证的记录', 'No verified records yet')}
     />
   `;
 }
 
-function Arithmetic({ arithmetic, explanation, methodology }: RideDetail): View {
+function Arithmetic({ arithmetic, energy, explanation, methodology }: RideDetail): View {
   const term = (value: number, digits: number, unit: string): View => html`<span>
     <b>${value.toLocaleString('en', { maximumFractionDigits: digits })}</b>
     <small>${unit}</small>
@@ -108,6 +113,8 @@ function Arithmetic({ arithmetic, explanation, methodology }: RideDetail): View 
         </p>`
       : explanation &&
         html`<dl class="w-sum">
+          ${energy && fact(say('平时用电', 'Usual electricity use'), kwhText(energy.usualWh))}
+          ${energy && fact(say('实际用电', 'Electricity used'), kwhText(energy.wh))}
           ${line(say('基准排放', 'Baseline emissions'), explanation.baseline)}
           ${line(say('实际排放', 'Actual emissions'), explanation.project)}
           ${explanation.leakage !== '0' && line(say('泄漏排放', 'Leakage'), explanation.leakage)}
@@ -232,16 +239,16 @@ function ProofSheet({
         'tick',
         say('您的手机 刚刚验真', 'Checked by your phone just now'),
         say(
-          '签名有效，行程和减排量与账本一致',
-          'The signatures are valid and cover this trip and its result',
+          '签名有效，记录和减排量与账本一致',
+          'The signatures are valid and cover this record and its result',
         ),
       )}
     </div>
     ${aside(
       say('什么情况下它还会是假的？', 'When could it still be false?'),
       say(
-        '报送方编造了行程而核证时没发现，或多数签名单位串通作假。',
-        'If the provider invented the trip and the verifier missed it, or most signers lied together.',
+        '报送方编造了记录而核证时没发现，或多数签名单位串通作假。',
+        'If the provider invented the record and the verifier missed it, or most signers lied together.',
       ),
     )}
     <div class="w-actions">
@@ -261,7 +268,9 @@ function Dispute({ app, ride }: Shown & { ride: Ride }): View {
   const { ask, asked } = useQuestion();
   const [isSent, setSent] = useState(false);
   const provider = titleOf(ride.providerName);
-  const title = say('这不是我的行程', 'This is not my trip');
+  const title = ride.energy
+    ? say('这不是我家的用电量', 'This is not my reading')
+    : say('这不是我的行程', 'This is not my trip');
   const question = {
     title,
     text: say(
@@ -294,13 +303,15 @@ export function OneRide(shown: Shown): View {
   const { proof, settlement } = ride;
   const sky = html`<div class="w-trip">
     <p>
-      ${parts(modeName(ride), say('本次减排', 'CO₂ saved'))}
+      ${parts(modeName(ride), say(ride.energy ? '当天减排' : '本次减排', 'CO₂ saved'))}
       <b class="w-figure">${figure([count(ride.grams), say('克', 'g')])}</b>
     </p>
     ${picture(pictureFor(ride.title))}
     <small>
       ${parts(
-        time(ride.start) + (ride.metres === null ? '' : `–${clock(ride.end)}`),
+        ride.energy
+          ? dayName(ride.day)
+          : time(ride.start) + (ride.metres === null ? '' : `–${clock(ride.end)}`),
         regionName(ride.region),
         statusOf(ride),
       )}

@@ -65,7 +65,7 @@ export function Welcome({ gateway, redraw }: Visit): View {
     ${point(
       'metro',
       say('照常出行，自动记录', 'Travel as usual'),
-      say('绑定一次乘车码，不用打卡', 'Link your card once; trips are recorded for you'),
+      say('绑定一次乘车码或电表，不用打卡', 'Link a card or meter once; nothing to log'),
     )}
     ${point(
       'gift',

@@ -4,7 +4,7 @@ import type { HistoryLine, Home, LineSource, Order } from '../../../js/src/contr
 import type { Wallet } from '../../../js/src/wallet.js';
 import { countOf, wayOf } from '../activities.js';
 import { to } from '../route.js';
-import { count, languageNow, massText, say, titleOf } from '../text.js';
+import { count, decimal, languageNow, massText, say, titleOf } from '../text.js';
 import { mediumDate } from '../zone.js';
 
 /** `2026-12-20`, a day of the ledger, as people write it. */
@@ -15,6 +15,9 @@ export function dayName(date: string): string {
   );
 }
 
+export const isOfHousehold = ({ title }: Pick<Ride, 'title'>): boolean =>
+  /household/i.test(title.en);
+
 /** `地铁` or `Metro`. Other activities have the title of their methodology. */
 export function modeName({ mode, title }: Pick<Ride, 'mode' | 'title'>): string {
   const names = {
@@ -23,10 +26,13 @@ export function modeName({ mode, title }: Pick<Ride, 'mode' | 'title'>): string 
     bike: say('骑行', 'Bike'),
     walk: say('步行', 'Walk'),
     charging: say('充电', 'Charging'),
-    other: /household/i.test(title.en) ? wayOf('household') : titleOf(title),
+    other: isOfHousehold({ title }) ? wayOf('household') : titleOf(title),
   };
   return names[mode];
 }
+
+export const kwhText = (wh: number): string =>
+  `${decimal(Math.round(wh / 10), 2, 2)} ${say('度', 'kWh')}`;
 
 export const pointsText = (points: number | string): string =>
   say(`${count(points)} 积分`, `${count(points)} ${Number(points) === 1 ? 'point' : 'points'}`);

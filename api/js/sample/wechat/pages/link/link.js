@@ -48,7 +48,7 @@ Page({
     if (!gateway || !ticket) throw new Error(say('这不是绑卡二维码', 'This is not a code for linking a card'));
     const terms = await gateway.preview(ticket);
     const name = titleOf(await app.memberName(terms.provider));
-    this.setData({ sheet: 'card', terms, name, firstDay: terms.first_day && dayOf(terms.first_day) });
+    this.setData({ sheet: 'card', terms, name, isMeter: terms.kind === 'meter', firstDay: terms.first_day && dayOf(terms.first_day) });
   },
 
   confirmCard() {
@@ -60,7 +60,7 @@ Page({
       if (!gateway || !this.data.terms) return;
       await gateway.consent(this.data.terms);
       this.setData({ sheet: '' });
-      await tell(say('绑定成功，行程同步后会显示在首页', 'Linked. Your trips appear on Home once they are sent'));
+      await tell(say('绑定成功，记录同步后会显示在首页', 'Linked. Your records appear on Home once they are sent'));
       await wx.switchTab({ url: '/pages/home/home' });
     });
   },

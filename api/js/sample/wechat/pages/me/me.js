@@ -19,8 +19,8 @@ Page({
   /** @param {import('../../page').Tap} tap */
   unlink({ currentTarget }) {
     const question = say(
-      '解绑后停止同步，尚未报送的行程将被删除，已有积分保留。确定解绑吗？',
-      'Sharing stops, and rides that were not sent yet are deleted. Your points stay. Unlink?',
+      '解绑后停止同步，尚未报送的记录将被删除，已有积分保留。确定解绑吗？',
+      'Sharing stops, and records that were not sent yet are deleted. Your points stay. Unlink?',
     );
     return act(this, async ({ gateway }) => gateway && (await ask(question)) && gateway.unlink(currentTarget.dataset.link));
   },
