@@ -14,7 +14,7 @@ shift
 "$tests/needs" node20 cc "$tests/../api/js" "$tests/../api/pages" "$tests/contract" "$tests/gateway"
 if [ $# = 0 ] && [ -z "${TANJI_POSTGRESQL:-}" ]; then
     (cd "$tests/gateway" && npm run --silent lint)
-    for apart in daily_run documents points wallet_app; do "$0" "$TANJI_PROGRAMS" "$apart"; done
+    for apart in daily_run documents points scenes wallet_app; do "$0" "$TANJI_PROGRAMS" "$apart"; done
     # ctest's own build of the gateway. In the preset dev it has the sanitizers.
     export TANJI_GATEWAY="${TANJI_GATEWAY:-${TANJI_TEST_PROGRAMS:+$TANJI_TEST_PROGRAMS/../tanji-gateway}}"
 fi

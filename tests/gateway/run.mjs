@@ -18,7 +18,7 @@ if (names[0]?.endsWith('.mjs')) {
 const { after, describe, test } = await import('node:test');
 // These move the clock past the deadlines of samples and tokens, or change what rides earn. gateway.sh gives them
 // cities of their own.
-const apart = ['daily_run', 'documents', 'grants', 'points', 'wallet_app'].map((name) => `${name}.test.mjs`);
+const apart = ['daily_run', 'documents', 'grants', 'points', 'scenes', 'wallet_app'].map((name) => `${name}.test.mjs`);
 const all = fs.readdirSync(here).filter((file) => file.endsWith('.test.mjs') && !apart.includes(file)).sort();
 const files = names.length ? names.map((name) => `${name}.test.mjs`) : all;
 

@@ -1,0 +1,334 @@
+// One provider with three scenes: metro, bus and household meters. 10 km by metro are 467 g, a bus ride of 5 km is
+// 134.5 g, and a kilowatt-hour less than usual is 530.6 g.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import { before, describe, test } from 'node:test';
+import { city, consentText, fresh, lacks, metro, until, wallet } from './city.mjs';
+import { advanceTo, dateOf, decide, pack, publish, today } from './governors.mjs';
+import { freshCard, person } from './people.mjs';
+import { assertNoTrace, deliver, issue, send } from './providing.mjs';
+
+const busText = '我同意上传此卡的公交乘车记录。\nI agree that bus rides of this card go to the ledger.\n';
+const meterText = '我同意上传此电表每天的用电量。\nI agree that daily readings of this meter go to the ledger.\n';
+
+// A bus row has one tap and no distance, so duration and distance are assumptions.
+const busMap = `methodology = "bus-shenzhen@1"
+operator = "SZT"
+zone = "Asia/Shanghai"
+lasts = "30m"
+[columns]
+account = "card_no"
+number = ["card_no", "deal_date"]
+start = "deal_date"
+[only]
+deal_type = "巴士"
+[inputs.distance_m]
+value = 5000
+`;
+
+const settings = (bus = {}) => ({
+  rides: {
+    ...{ name: 'metro', map: 'metro-gates', strict: true, grams_a_person_and_day: 100_000, files: ['szt*'] },
+    scene: [
+      { name: 'bus', map: 'bus.toml', files: ['szt*'], ...bus },
+      { name: 'power', map: 'state-grid-daily', terms: 'meter.txt', files: ['power*'] },
+    ],
+  },
+});
+
+async function read(text, name) {
+  deliver(text, name);
+  assert.deepEqual(await metro.runJobs('rides_inbox', 'rides_derive'), [], metro.log().slice(-2000));
+}
+const taps = (...rows) => read(['card_no,deal_date,deal_type,station', ...rows.flat(), ''].join('\n'), `szt-${fresh().slice(0, 6)}.csv`);
+const byBus = (card, day, time = '07:50') => `${card},${dateOf(day)} ${time}:00,巴士,M506`;
+const byMetro = (card, day) => [`${card},${dateOf(day)} 08:00:00,地铁入站,罗湖`, `${card},${dateOf(day)} 08:30:00,地铁出站,老街`];
+const statusOf = async (me, query = '') => (await me.ask(`/links/${me.links.metro}${query}`)).body;
+const stored = async (me) => (await metro.sql(`SELECT * FROM links WHERE id = '${me.links.metro}'`))[0];
+const seconds = () => Math.floor(Date.now() / 1000);
+
+async function link(me, fields) {
+  const reply = await me.ask('/links', await me.consent((await metro.ok('/v1/link-tickets', fields)).ticket));
+  if (reply.status === 200) me.links.metro = reply.body.id;
+  return reply;
+}
+
+/** A person with a card, or with `kind: 'meter'`, linked from `days` ago on. */
+async function holder({ kind = 'card', number = freshCard(), days = 3, ...more } = {}) {
+  const me = Object.assign(await person({ cards: [] }), { number });
+  const reply = await link(me, { [kind]: number, first_day: dateOf(today() - days), ...more });
+  assert.equal(reply.body.kind, kind, reply.text);
+  return me;
+}
+
+/** Issues until nothing is left: a revocation and its successor take two runs. */
+async function settle() {
+  for (let night = 0; (await issue()).length; night++) assert.ok(night < 20);
+}
+
+describe('scenes', () => {
+  before(async () => {
+    await decide('role.grant', { member: 'metro', role: 'provider', scope: ['bus-shenzhen'], rank: 'operator', until: null });
+    await decide('role.grant', { member: 'verifier', role: 'verifier', scope: ['bus-shenzhen'], rank: null, until: null });
+    await publish('factors', { ...pack('factors-3'), set: 'public-factors-core@2' });
+    for (const name of ['bus-shenzhen', 'household-electricity']) await publish('methodology', pack(name), '--scheme', 'sz-ph');
+    const files = { 'bus.toml': busMap, 'bus.txt': busText, 'meter.txt': meterText, 'metro-distances.csv': 'from,to,km\n罗湖,老街,10\n' };
+    for (const [name, text] of Object.entries(files)) fs.writeFileSync(`${metro.folder}/${name}`, text);
+    await metro.restart(settings());
+  });
+
+  test('one file feeds bus and metro, an assumed time blocks no transfer, and a link earns only in its scenes', async () => {
+    const [both, one, day] = [await holder(), await holder({ scenes: ['metro'] }), today() - 1];
+    await taps(...[both, one].flatMap(({ number }) => [byBus(number, day), byMetro(number, day)]), byMetro(both.number, day - 1)[0]);
+    const { rides } = await statusOf(both, '?days=true');
+    assert.deepEqual([rides.unsent, rides.days], [2, [{ day: dateOf(day - 1), outcome: 'exit_missing', count: 1 }, { day: dateOf(day), outcome: 'ride', count: 2 }]]);
+    assert.equal((await statusOf(both)).rides.days, undefined);
+    await settle();
+    assert.deepEqual([await both.points(), await one.points()], [467 + 134, 467]);
+  });
+
+  const gates = `${process.env.TANJI_SHARED_DATA}/real/metro-shenzhen/szt_14_14.csv`;
+  if (!fs.existsSync(gates)) console.log('skipped: no real bus and metro records (set TANJI_SHARED_DATA)');
+  test('the real records of Shenzhen feed bus and metro', { skip: !fs.existsSync(gates) }, async () => {
+    const text = fs.readFileSync(gates, 'utf8').replaceAll('2018-09-01', dateOf(today() - 1)).replaceAll('2018-08-31', dateOf(today() - 2));
+    const rows = text.trim().split('\n').slice(1).map((line) => line.split(',')).sort((a, b) => a[1].localeCompare(b[1]));
+    const byCard = new Map();
+    for (const row of rows) byCard.set(row[0], [...(byCard.get(row[0]) ?? []), row]);
+    const cardsWith = (types) => [...byCard.values()].filter((own) => `${own.map((row) => row[2])}` === types && own.every((row) => row[7]));
+    const isLong = ([entry, exit]) => entry[7] !== exit[7] && Date.parse(exit[1]) - Date.parse(entry[1]) > 480_000;
+    const chosen = [...cardsWith('地铁入站,地铁出站').filter(isLong).slice(0, 2), cardsWith('巴士')[0], cardsWith('巴士,巴士')[0]];
+    // The records have no distances, so each metro ride gets 10 km.
+    fs.appendFileSync(`${metro.folder}/metro-distances.csv`, [...new Set(chosen.slice(0, 2).map(([entry, exit]) => `${entry[7]},${exit[7]},10\n`))].join(''));
+    await metro.restart(settings());
+    const all = await Promise.all(chosen.map(([[number]]) => holder({ number })));
+    await read(text, 'szt_14_14.csv');
+    await settle();
+    assert.deepEqual(await Promise.all(all.map((me) => me.points())), [467, 467, 134, 269]);
+    await assertNoTrace([...byCard.keys()].filter((card) => card.length === all[0].number.length));
+  });
+
+  test('a holder signs the texts of all scenes of the ticket, and has three cards and three meters', async () => {
+    await metro.restart(settings({ terms: 'bus.txt' }));
+    const [me, number] = [await person({ cards: [] }), freshCard()];
+    const shown = async (fields) => {
+      const { kind, text } = (await me.ask('/links/preview', { ticket: (await metro.ok('/v1/link-tickets', fields)).ticket })).body;
+      return [kind, text];
+    };
+    assert.deepEqual(await shown({ card: number }), ['card', consentText]);
+    assert.deepEqual(await shown({ card: number, scenes: ['bus', 'metro'] }), ['card', `${consentText}\n${busText}`]);
+    assert.deepEqual(await shown({ meter: number }), ['meter', meterText]);
+    for (const fields of [{ card: number, scenes: ['power'] }, { meter: number, scenes: ['bus'] }, { card: number, scenes: [] }, { card: number, meter: number }]) {
+      assert.equal((await metro.post('/v1/link-tickets', fields)).body.code, 'fields_invalid');
+    }
+    const codes = [];
+    for (const kind of ['card', 'meter']) {
+      for (const each of [number, freshCard(), freshCard(), freshCard()]) codes.push((await link(me, { [kind]: each })).body.code ?? kind);
+    }
+    assert.deepEqual(codes, ['card', 'card', 'card', 'too_many_cards', 'meter', 'meter', 'meter', 'too_many_cards']);
+    const { ended } = await metro.ok('/v1/links/end', { meter: number });
+    assert.deepEqual(await metro.sql(`SELECT kind FROM links WHERE id IN ('${ended.join("','")}')`), [{ kind: 'meter' }]);
+    await metro.restart(settings());
+  });
+
+  test('a renewal adds a scene only from then on, and keeps the sent rides of one that it drops', async () => {
+    const me = await holder({ scenes: ['metro'] });
+    const [card, first] = [me.number, today()];
+    await taps(byMetro(card, first - 1));
+    await link(me, { card });
+    await taps(byBus(card, first - 1), byMetro(card, first - 2));
+    await settle();
+    assert.equal(await me.points(), 2 * 467);
+
+    await advanceTo(first + 1);
+    await taps(byBus(card, first + 1), byBus(card, first - 2));
+    await settle();
+    await taps(byBus(card, first + 1, '09:00'), byMetro(card, first + 1));
+    await link(me, { card, scenes: ['metro'] });
+    await taps(byBus(card, first + 1), byBus(card, first + 1, '09:00'), byBus(card, first + 1, '09:10'));
+    await settle();
+    assert.equal(await me.points(), 3 * 467 + 134);
+
+    // A link of release 0.3.0 has only the first scene.
+    const old = await holder();
+    await metro.sql(`UPDATE links SET scenes = NULL WHERE id = '${old.links.metro}'`);
+    await taps(byBus(old.number, first), byMetro(old.number, first));
+    assert.equal((await statusOf(old)).rides.unsent, 1);
+    await settle();
+  });
+
+  describe('a replaced card', () => {
+    const replace = (me, at = seconds()) => metro.ok('/v1/links/end', { card: me.number, until: at });
+    const ridesOf = async (me) => (await metro.sql(`SELECT tag FROM rides WHERE link = '${me.links.metro}'`)).length;
+
+    test('keeps its rides up to `until`, whether their file came before or after', async () => {
+      const [me, day] = [await holder({ days: 4 }), today()];
+      await taps(byMetro(me.number, day - 4), byMetro(me.number, day - 1));
+      assert.equal((await metro.post('/v1/links/end', { card: me.number, until: seconds() + 600 })).body.code, 'fields_invalid');
+      const at = (day - 2) * 86_400 + 4 * 3600;
+      assert.deepEqual(await replace(me, at), { ended: [me.links.metro] });
+      assert.deepEqual(await replace(me), { ended: [] }, 'a second request does not extend it');
+      await taps(...[3, 2, 1].map((ago) => byMetro(me.number, day - ago)));
+      const { reason, rides } = await statusOf(me);
+      assert.deepEqual([reason, rides.covers_until, rides.unsent], ['provider', at, 3]);
+      await settle();
+      assert.equal(await me.points(), 3 * 467);
+    });
+
+    test('loses its unsent rides by a withdrawal, an erasure or a closure, also in a restored backup', async () => {
+      const all = await Promise.all([0, 1, 2, 3].map(() => holder()));
+      const [withdrawer, caller, eraser, closer] = all;
+      await taps(...all.map((me) => byMetro(me.number, today() - 1)));
+      for (const me of all) await replace(me, seconds() - 5);
+      for (const me of all) await until(async () => (await statusOf(me)).reason);
+      const backup = await metro.backup();
+      assert.deepEqual(await Promise.all(all.map(ridesOf)), [1, 1, 1, 1]);
+      assert.equal((await withdrawer.ask(`/links/${withdrawer.links.metro}/end`, {})).body.reason, 'user');
+      await metro.ok('/v1/links/end', { card: caller.number });
+      await eraser.wallet.erase();
+      await closer.wallet.close();
+      const areUncovered = async () => {
+        assert.deepEqual(await wallet.runJobs(), []);
+        for (const me of all) await until(async () => (await stored(me)).covers_until === null, `cover ${all.indexOf(me)} ends`);
+        await taps(...all.map((me) => byMetro(me.number, today() - 2)));
+        assert.deepEqual(await Promise.all(all.map(ridesOf)), [0, 0, 0, 0]);
+      };
+      await areUncovered();
+      await metro.restore(backup);
+      await areUncovered();
+      assert.deepEqual(await send(), []);
+    });
+
+    test('is covered only while the wallet shows its link', async () => {
+      const me = await holder();
+      await taps(byMetro(me.number, today() - 1));
+      await replace(me);
+      await metro.sql(`UPDATE links SET ended = ended - 31 * 86400 WHERE id = '${me.links.metro}'`);
+      assert.deepEqual(await metro.runJobs('old_links'), []);
+      assert.deepEqual([(await stored(me)).covers_until, await ridesOf(me)], [null, 0]);
+    });
+  });
+
+  describe('a meter', () => {
+    const readings = (number, byDay) => [...byDay].map(([day, kwh]) => `${number},${dateOf(day)},${kwh}`);
+    async function power(...rows) {
+      await read(['consNo,day,dayElePq', ...rows.flat(), ''].join('\n'), `power-${fresh().slice(0, 6)}.csv`);
+      return (await metro.sql('SELECT MAX(id) AS id FROM deliveries'))[0].id;
+    }
+
+    /** What the ledger counts, as day, baseline and consumption, equals what these readings give. */
+    async function assertCounted(me, byDay) {
+      await settle();
+      const expected = [...byDay].sort(([a], [b]) => a - b).flatMap(([day, kwh]) => {
+        const week = [1, 2, 3, 4, 5, 6, 7].reduce((sum, back) => sum + byDay.get(day - back), 0);
+        return Number.isNaN(week) ? [] : [[dateOf(day), Math.floor((week * 1000) / 7), kwh * 1000]];
+      });
+      const counted = [];
+      const batches = async (query) => (await me.wallet.internal.mine(`/records?${query}`)).data;
+      for (const { batch } of await batches('limit=100')) {
+        for (const { record, later } of (await batches(`batch=${batch}`))[0].records) {
+          if (!later) counted.push([dateOf(Math.round(record.start / 86_400)), ...record.inputs.map(Number)]);
+        }
+      }
+      assert.deepEqual(counted.sort(), expected);
+      return expected;
+    }
+
+    const household = (days) => holder({ kind: 'meter', days });
+    const usual = (first, count) => new Map(Array.from({ length: count }, (_, n) => [first + n, 14]));
+
+    test('earns from its second week on, in any order of files, and a correction changes eight days', async () => {
+      const [me, first, stranger] = [await household(18), today() - 18, freshCard()];
+      const byDay = usual(first, 18).set(first + 7, 7).set(first + 16, 21);
+      const rows = readings(me.number, byDay);
+      await power(rows.slice(12), readings(stranger, byDay));
+      await power(rows.slice(0, 6), readings(me.number, [[first - 1, 14]]));
+      assert.deepEqual(await send(), []);
+      assert.deepEqual((await statusOf(me, '?days=true')).rides.days[0], { day: dateOf(first), outcome: 'usual_unknown', count: 1 });
+      await power(rows.slice(6, 12));
+      assert.equal((await statusOf(me)).rides.unsent, 11);
+      const before = await assertCounted(me, byDay);
+
+      await power(readings(me.number, [[first + 8, 7]]));
+      const after = await assertCounted(me, byDay.set(first + 8, 7));
+      assert.equal(after.filter((each, n) => `${each}` !== `${before[n]}`).length, 8);
+      await power(readings(me.number, [[first, 21]]));
+      await assertCounted(me, byDay.set(first, 21));
+      await assertNoTrace([stranger, me.number]);
+    });
+
+    test('pays a corrected reading, follows a withdrawn file, and keeps its points when the link ends', async () => {
+      const [me, first] = [await household(9), today() - 9];
+      const byDay = usual(first, 7).set(first + 7, 12);
+      await power(readings(me.number, byDay));
+      await settle();
+      assert.equal(await me.points(), 1061);
+      const correction = await power(readings(me.number, [[first + 7, 13]]));
+      await settle();
+      assert.equal(await me.points(), 530);
+      await metro.ok(`/v1/deliveries/${correction}/withdraw`, {});
+      await assertCounted(me, byDay);
+      assert.equal(await me.points(), 1061);
+
+      await power(readings(me.number, [[first + 8, 10]]));
+      await metro.ok('/v1/links/end', { meter: me.number });
+      await power(readings(me.number, byDay));
+      await assertCounted(me, byDay);
+      assert.equal(await me.points(), 1061);
+    });
+
+    test('sets a day above the usual against a day below it', async () => {
+      const [me, first] = [await household(9), today() - 9];
+      await power(readings(me.number, usual(first, 7).set(first + 7, 7).set(first + 8, 15)));
+      await settle();
+      assert.equal(await me.points(), 2653); // 7 kWh less than 14, then 2 more than 13
+    });
+
+    test('is linked in the wallet page, which speaks of electricity', { skip: city.isPostgres || lacks('chromium') }, async (context) => {
+      const { openBrowser, openPages } = await import('../../api/pages/test/browser.mjs');
+      const { axe } = await import('../../api/pages/test/at_desk.mjs');
+      const { lookAt, phone, shows, submitKey, visit } = await import('../../api/pages/test/in_wallet.mjs');
+      await city.startNode(`api.gateways.wallet=${wallet.url}`);
+      const browser = await openBrowser(['--disable-features=LocalNetworkAccessChecks']);
+      context.after(() => browser.close());
+      const window = await openPages(browser, city.url, { ...phone, locale: 'zh-CN' });
+      const { page } = window;
+      await page.clock.setSystemTime(Date.now());
+      await page.addInitScript(axe);
+      const [me, meter, first] = [await person({ cards: [] }), freshCard(), today() - 9];
+      const der = Buffer.from(`302e020100300506032b657004220420${me.seed}`, 'hex').toString('base64');
+      const buffer = Buffer.from(`-----BEGIN PRIVATE KEY-----\n${der}\n-----END PRIVATE KEY-----\n`);
+      await page.goto(`${city.url}/#/wallet/key`);
+      await page.check('[data-open=key] [type=checkbox]'); // keeps the key across reloads
+      await submitKey(page, { account: me.account, key: { name: 'key', mimeType: 'text/plain', buffer } });
+      await shows(page, '[data-verification]');
+      async function sees(name, selector, text) {
+        await shows(page, selector, text);
+        assert.doesNotMatch(await page.locator('dialog[open], main').last().innerText(), /行程|乘车|公里/, name);
+        await lookAt(window, `meter-${name}`);
+      }
+
+      await visit(page, `link?ticket=${(await metro.ok('/v1/link-tickets', { meter, first_day: dateOf(first) })).ticket}`);
+      await sees('consent', 'dialog', `电表尾号 ${meter.slice(-4)}`);
+      await page.click('[data-agree]');
+      await sees('linked', '.w-row', '已绑定电表');
+      await power(readings(meter, usual(first, 7).set(first + 7, 7).set(first + 8, 15)));
+      await settle();
+      await wallet.runJobs();
+      await page.reload();
+      await sees('home', '[data-last-ride]', '家庭节电');
+      await visit(page, 'history');
+      await sees('history', '[data-trip]', /用电 7 度/);
+      await page.locator('[data-trip]').last().click();
+      await sees('day', '.w-sum', /平时用电\s*14 度/);
+      await metro.ok('/v1/links/end', { meter, until: seconds() });
+      await until(async () => (await me.ask()).body.links[0].ended);
+      await visit(page, 'me');
+      await page.reload();
+      await sees('me', '[data-card]', '服务方已解绑');
+      await page.click('[data-card]');
+      await sees('ended', '[data-without-points]', '此前几天的用电量不全');
+      await page.click('[data-unlink]');
+      await until(async () => (await me.ask()).body.links[0].reason === 'user');
+    });
+  });
+});
