@@ -6,6 +6,7 @@
 #include "tools/cmd/gateway/rides/file_checks.h"
 
 #include <algorithm>
+#include <fstream>
 
 namespace tanji::gateway {
 namespace {
@@ -28,6 +29,29 @@ Message how_to_decide(facts::DeliveryId id) {
     return tr("Delivery {} is held until you accept or withdraw it (/v1/deliveries/{})", id, id);
 }
 
+// Release 0.3.0 kept only a digest of each file that it had read.
+bool is_in_ride_files(Gateway& gateway, const RideRules& rules, const std::string& path) {
+    if (!rules.scene.key.empty() || !gateway.db().one("SELECT read_at FROM ride_files LIMIT 1")) {
+        return false;
+    }
+    std::ifstream in(path, std::ios::binary);
+    std::string block(1UZ << 16U, '\0');
+    Sha256 hash;
+    while (in.read(block.data(), std::ssize(block)).gcount() > 0) {
+        hash.update(std::string_view(block.data(), static_cast<std::size_t>(in.gcount())));
+    }
+    const std::string digest = gateway.mac(
+        {"ride file",
+         hash.finish().hex(),
+         sha256(rules.map_text).hex(),
+         rules.import.region,
+         rules.scene.quality}
+    );
+    return gateway.db()
+        .one("SELECT read_at FROM ride_files WHERE digest = $1", {digest})
+        .has_value();
+}
+
 class FileDelivery {
 public:
     FileDelivery(Gateway& gateway, const RideRulesPtr& rules, const IncomingFile& file)
@@ -44,9 +68,10 @@ public:
                 "column: name it under `only` or `except`"
             ));
         }
+        is_inherited_ = is_in_ride_files(gateway_, rules_, file_.path);
         begin();
         const bool is_stored =
-            intake_.store(delivery_.id, is_repeated_, namesake_ ? namesake_->id : 0);
+            intake_.store(delivery_, is_repeated_, namesake_ ? namesake_->id : 0);
         if (!is_stored || !file_.is_complete()) {
             return {};
         }
@@ -73,7 +98,8 @@ private:
             .map = gateway_.mac(
                 {"map", rules_.map_text, rules_.import.region, scene.quality, scene.operator_name}
             ),
-            .as_of = exported.value_or(file_.kept_at.value_or(0)) * stamps_per_s,
+            .as_of = is_inherited_ ? before_inherited
+                                   : exported.value_or(file_.kept_at.value_or(0)) * stamps_per_s,
             .is_dated = exported.has_value(),
             .state = "reading",
             .rows = static_cast<std::int64_t>(summary.rows),
@@ -97,7 +123,7 @@ private:
                 was_held_ = earlier->state == "held" ? earlier->reason : "";
             } else if (earlier && file_.kept_at) {
                 was_held_ = "asked";  // a new map alone revives no withdrawn file
-            } else {
+            } else if (!is_inherited_) {
                 namesake_ = find_delivery(
                     db_, "WHERE name_key = $1 AND state = 'live' ORDER BY id DESC", {fresh.name_key}
                 );
@@ -173,8 +199,9 @@ private:
         // Once a ride is lost, the unlinked cards help to tell whether the whole file is at fault.
         const bool is_unreadable =
             faulty > 0 && 2 * (faulty + totals.unlinked_faults) > totals.parsed;
-        const Message shortage =
-            is_unreadable || is_repeated_ ? Message() : find_shortage(gateway_, delivery_);
+        const Message shortage = is_unreadable || is_repeated_ || is_inherited_
+                                     ? Message()
+                                     : find_shortage(gateway_, delivery_);
         const auto stale = news.find({delivery_.id, "stale"});
         db_.transaction([&] {
             count_result(gateway_, "invalid", unread);
@@ -214,6 +241,10 @@ private:
                        delivery_.id,
                        look_up(delivery_.state, "delivery"))
                 );
+            } else if (is_inherited_ && delivery_.rows > 0) {
+                alarm(
+                    "file_repeated", tr("it was read before the upgrade. It undoes no correction")
+                );
             }
         });
         using Fate = FileResult::Fate;
@@ -242,6 +273,7 @@ private:
     std::optional<DeliveryRow> namesake_;
     std::string was_held_;  // the reason for which its earlier reading was
     bool is_repeated_ = false;
+    bool is_inherited_ = false;  // release 0.3.0 has read these bytes
 };
 
 }  // namespace

@@ -76,8 +76,9 @@ bool FileIntake::may_be_known(const Fact& fact) {
     return known->second && filter_[filter_bit(fact.tag)];
 }
 
-bool FileIntake::store(facts::DeliveryId delivery, bool is_repeated, facts::DeliveryId namesake) {
-    delivery_ = delivery;
+bool FileIntake::store(const DeliveryRow& delivery, bool is_repeated, facts::DeliveryId namesake) {
+    delivery_ = delivery.id;
+    is_inherited_ = delivery.as_of == before_inherited;
     is_repeated_ = is_repeated;
     namesake_ = namesake;
     if (summary().rows > unfiltered_rows_max) {
@@ -248,6 +249,13 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
         FactPage page(gateway_);
         RideIntake intake(gateway_, page, valuer_, is_repeated_);
         intake.load(rows);
+        // Release 0.3.0 applied these cancellations, and kept no trace of a later reinstatement.
+        for (OfferedRow& row : rows) {
+            if (is_inherited_ && row.fact.kind == Fact::Kind::cancellation &&
+                page.ride(row.fact.tag) != nullptr) {
+                row.outcome = "repeated";
+            }
+        }
         intake.store(rows);
         for (const OfferedRow& row : rows) {
             if (row.stored == nullptr || !row.outcome.empty()) {

@@ -37,7 +37,7 @@ public:
 
     const tools::FileSummary& summary() const { return rows_.summary(); }
     // False if the gateway is stopping. Throws 503 `event_key_missing`; earlier pages stay stored.
-    bool store(facts::DeliveryId delivery, bool is_repeated, facts::DeliveryId namesake);
+    bool store(const DeliveryRow& delivery, bool is_repeated, facts::DeliveryId namesake);
     Totals& totals() { return totals_; }
 
 private:
@@ -68,6 +68,7 @@ private:
     facts::DeliveryId delivery_ = 0;
     facts::DeliveryId namesake_ = 0;
     bool is_repeated_ = false;
+    bool is_inherited_ = false;
     std::string alarm_subject_ = random_id();
 
     std::vector<bool> filter_;  // of links' cards, and the known tags of `days_`; empty: all pass

@@ -270,6 +270,9 @@ void RideIntake::store(std::span<OfferedRow> rows) {
     std::vector<OfferedRow*> tried;
     std::vector<Fact> facts;
     for (OfferedRow& row : rows) {
+        if (!row.outcome.empty()) {
+            continue;
+        }
         const CardLink* const link = link_of(row);
         row.fact.link = link != nullptr ? link->id : "";
         if (link != nullptr && link->has_consent(row.fact.end)) {

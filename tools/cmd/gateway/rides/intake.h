@@ -60,8 +60,8 @@ public:
 
     // Loads all that these rows need, in a few queries.
     void load(std::span<const OfferedRow> rows);
-    // Sets the outcomes. Throws 503 `event_key_missing` if a covered row has no key. REQUIRES:
-    // load() has seen these rows.
+    // Sets the empty outcomes. Throws 503 `event_key_missing` if a covered row has no key.
+    // REQUIRES: load() has seen these rows.
     void store(std::span<OfferedRow> rows);
 
 private:
