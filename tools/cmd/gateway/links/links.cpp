@@ -36,16 +36,18 @@ CREATE INDEX user_links_by_change ON user_links (peer, changed, id);
 CREATE INDEX user_links_by_end ON user_links (ended) WHERE ended IS NOT NULL
 )";
 
-// See ride_data/card_links.h.
+// For `covers_until` and `scenes`, see ride_data/card_links.h. For `purged`, see
+// purge_ended_links() in rides/derivation.cpp; links that ended before this step have no facts.
+// Release 0.3.0 inserts into `tickets` without naming the columns, so that table cannot grow.
 constexpr std::string_view links_schema_2 = R"(
 ALTER TABLE links ADD COLUMN covers_until BIGINT;
-ALTER TABLE links ADD COLUMN scenes TEXT
-)";
-
-// Release 0.3.0 inserts into `tickets` without naming the columns, so that table cannot grow.
-constexpr std::string_view links_schema_3 = R"(
+ALTER TABLE links ADD COLUMN scenes TEXT;
 ALTER TABLE links ADD COLUMN kind TEXT NOT NULL DEFAULT 'card';
+ALTER TABLE links ADD COLUMN purged BIGINT NOT NULL DEFAULT 0;
 ALTER TABLE user_links ADD COLUMN kind TEXT NOT NULL DEFAULT 'card';
+UPDATE links SET purged = COALESCE(ended, 0) + COALESCE(erased, 0)
+    WHERE ended IS NOT NULL OR erased IS NOT NULL;
+CREATE INDEX links_unpurged ON links (id) WHERE COALESCE(ended, 0) + COALESCE(erased, 0) <> purged;
 CREATE INDEX links_covering ON links (ended) WHERE covers_until IS NOT NULL;
 CREATE TABLE ticket_scenes (id TEXT PRIMARY KEY, kind TEXT NOT NULL, scenes TEXT NOT NULL)
 )";
@@ -384,11 +386,7 @@ void learn_endings(Gateway& gateway) {
 }
 
 Part links_part() {
-    return {
-        .name = "links",
-        .schema = {links_schema_1, links_schema_2, links_schema_3},
-        .add = add_links
-    };
+    return {.name = "links", .schema = {links_schema_1, links_schema_2}, .add = add_links};
 }
 
 }  // namespace tanji::gateway

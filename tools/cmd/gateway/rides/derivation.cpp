@@ -87,6 +87,29 @@ void inherit_gate_entries(Gateway& gateway) {
     }
 }
 
+// This release purges in the transaction that ends or erases a link, but 0.3.0 does not. Either
+// changes the sum of the link's two times, and so enters it into the index `links_unpurged`.
+void purge_ended_links(Gateway& gateway) {
+    Database& db = gateway.db();
+    for (const Row& due : db.all("SELECT id FROM links WHERE COALESCE(ended, 0) + COALESCE(erased, "
+                                 "0) <> purged LIMIT 1000")) {
+        db.transaction([&] {
+            lock_facts(db);
+            for (const Row& link : db.all(
+                     "UPDATE links SET purged = COALESCE(ended, 0) + COALESCE(erased, 0)"
+                     " WHERE id = $1 RETURNING account, erased",
+                     {due.text("id")}
+                 )) {
+                // Release 0.3.0 takes no lock, so a page may have added rides during its erasure.
+                if (!link.is_null("erased")) {
+                    forget_rides(db, due.text("id"), link.integer("erased"));
+                }
+                purge_facts_of(gateway, link.text("account"));
+            }
+        });
+    }
+}
+
 // Adds up the changes of several pages, each ride once.
 class PreviewSums {
 public:
@@ -361,26 +384,8 @@ void tidy_facts(Gateway& gateway) {
     if (find_delivery(db, "WHERE state = 'reading'", {})) {
         db.exclusively("deliveries", false, discard_unread);
     }
+    purge_ended_links(gateway);
     inherit_gate_entries(gateway);
-}
-
-// This release purges in the transaction that ends or erases a link, but 0.3.0 does not.
-void purge_ended_links(Gateway& gateway) {
-    constexpr std::string_view mark = "rides.purged";
-    constexpr TimeS margin_s = 600;  // between the time that a transaction writes and its commit
-    const TimeS time = now();
-    const TimeS last = parse_amount(gateway.marked(mark).value_or("")).value_or(gateway.since());
-    Database& db = gateway.db();
-    for (const Row& link : db.all(
-             "SELECT DISTINCT account FROM links WHERE ended >= $1 OR erased >= $2",
-             {std::max(std::min(last, time), time - 7 * tools::day_s) - margin_s,
-              time - 2 * tools::day_s}
-         )) {
-        if (!gateway.is_stopping()) {
-            db.transaction([&] { purge_facts_of(gateway, link.text("account")); });
-        }
-    }
-    gateway.mark(mark, std::to_string(time));
 }
 
 std::vector<AccountDay> days_of_delivery(

@@ -32,10 +32,9 @@ void raise_ride_alarms(Gateway& gateway, const PageResult& result, const std::st
 // Marks the days with rejected facts as due, and those with lone taps past their deadline.
 void retry_rejects(Gateway& gateway);
 
-// Repairs what a crash or release 0.3.0 has left: deliveries without a reader, and open entries.
+// Repairs what a crash or release 0.3.0 has left: deliveries without a reader, open entries, and
+// the facts of links that an instance of that release has ended or erased.
 void tidy_facts(Gateway& gateway);
-// Deletes the facts of links that an instance of release 0.3.0 has ended or erased.
-void purge_ended_links(Gateway& gateway);
 
 struct Preview {
     std::int64_t added = 0;  // rides

@@ -271,7 +271,6 @@ void add_rides(Gateway& gateway, FieldReader& in) {
         check_ride_supply(gateway);
     });
     gateway.daily("rides_retention", [&gateway, &setup] {
-        purge_ended_links(gateway);
         delete_old_rides(gateway);
         TimeS kept_since = now();
         for (const RideRulesPtr& rules : setup.all_rules(gateway)) {
