@@ -79,6 +79,11 @@ void inherit_gate_entries(Gateway& gateway) {
                     .link = row.text("link"),
                 };
                 describe_by_map(entry, *rules->map);
+                // Its exit may have come first.
+                db.run(
+                    "INSERT INTO fact_days_due VALUES ($1, $2) ON CONFLICT DO NOTHING",
+                    {day_of(entry.end), Blob{Bytes(account->view())}}
+                );
                 page.find_or_add(std::move(entry))
                     .statements.push_back({.time = 1, .is_new = false});
             }
