@@ -215,7 +215,7 @@ void delete_old_facts(Gateway& gateway, Day day) {
         for (std::int64_t deleted = 1; deleted > 0 && !gateway.is_stopping();) {
             db.transaction([&] {
                 lock_facts(db);
-                gateway.mark(facts_floor_mark, std::to_string(day));
+                advance_mark(gateway, facts_floor_mark, day, 0);  // a longer period restores none
                 deleted = db.run(sql, values);
             });
         }
@@ -236,7 +236,10 @@ void delete_old_facts(Gateway& gateway, Day day) {
             {old.id, day}
         );
         if (old.arrived < before && old.last_day.value_or(0) < day && !gateway.is_stopping()) {
-            db.transaction([&] { discard_delivery(db, old.id); });
+            db.transaction([&] {
+                lock_facts(db);
+                discard_delivery(db, old.id);
+            });
         }
     }
 }
