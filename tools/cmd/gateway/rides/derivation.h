@@ -17,7 +17,8 @@ namespace tanji::gateway {
 using NewRows = decltype(PageResult::news);
 
 // Returns the statements that were derived for the first time. Afterwards nothing is due, unless
-// that needs more than `pages_max` or the gateway is stopping. REQUIRES: outside a transaction.
+// that needs more than `pages_max`, the gateway is stopping or its clock is ahead. REQUIRES:
+// outside a transaction.
 NewRows derive_due(Gateway& gateway, std::size_t pages_max = SIZE_MAX);
 bool has_due_days(Database& db);
 
