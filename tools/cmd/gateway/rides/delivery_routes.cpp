@@ -203,7 +203,8 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
                                                   : 0
         );
         need(
-            delivery.state != "reading" && replaced != delivery.id,
+            delivery.state != "reading" && replaced != delivery.id &&
+                (replaced == 0 || delivery_with_id(db, replaced).state != "reading"),
             409,
             "delivery_state",
             tr("the delivery is incomplete, or would replace itself")
@@ -246,7 +247,8 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
         }
         db.transaction([&] {
             lock_facts(db);
-            for (const DeliveryRow& each : changed) {
+            for (DeliveryRow& each : changed) {
+                each.rows = delivery_with_id(db, each.id).rows;  // requests may have added some
                 update_delivery(db, each, true);
             }
             gateway.count(accepts ? "deliveries_accepted" : "deliveries_withdrawn");
