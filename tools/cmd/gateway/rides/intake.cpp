@@ -181,8 +181,9 @@ void RideIntake::store_covered(OfferedRow& row) {
     const RideRules& rules = *valuer_.rules(fact.scene);
     const StoredRide* const known = page_.ride(fact.tag);
     // One day is left for the daily run. An entry or a meter's day may still correct a known ride.
-    const bool may_serve = (fact.kind == Fact::Kind::entry || fact.kind == Fact::Kind::meter_day) &&
-                           fact.end >= rules.kept_since() && !is_repeated_;
+    const bool may_serve =
+        !is_repeated_ && (fact.kind == Fact::Kind::entry ||
+                          (fact.kind == Fact::Kind::meter_day && fact.end >= rules.kept_since()));
     const bool is_late =
         known == nullptr && !may_serve && rules.days_left(fact.start, fact.end) < 1;
     if (known != nullptr && known->is_final()) {
