@@ -90,7 +90,7 @@ void FactPage::purge() {
 }
 
 // A ride that no page wrote becomes a fact, which is newer than all that were derived before. So
-// does a ride whose own facts are deleted, as the oldest version.
+// does a ride whose own facts are deleted, as a version that is newer only than inherited ones.
 void FactPage::inherit(const std::string& tag, StoredRide& stored) {
     Fact fact{
         .kind = stored.is_wanted()    ? Fact::Kind::ride
@@ -107,7 +107,8 @@ void FactPage::inherit(const std::string& tag, StoredRide& stored) {
     const bool is_foreign = stored.derived != stored.checksum();
     const bool is_complete = std::ranges::any_of(versions, [&](const Fact* version) {
         const Day first_needed = day_of(stored.known.start) - version->days_before();
-        return is_settled(version) && (!stored.is_wanted() || first_needed >= floor_);
+        const bool has_all = first_needed >= std::min(floor_, day_of(stored.known.end));
+        return is_settled(version) && (!stored.is_wanted() || has_all);
     });
     if (stored.is_final() || (!is_foreign && (is_complete || fact.kind == Fact::Kind::moved))) {
         return;
@@ -115,11 +116,12 @@ void FactPage::inherit(const std::string& tag, StoredRide& stored) {
     facts::Statement statement{.time = 1, .is_new = false};
     bool is_cancelled = false;
     for (const Fact* const other :
-         is_foreign&& stored.derived ? facts_of({stored.account}) : std::vector<Fact*>()) {
+         stored.derived ? facts_of({stored.account}) : std::vector<Fact*>()) {
         is_cancelled =
             is_cancelled || (other->tag == tag && other->kind == Fact::Kind::cancellation);
         for (const facts::Statement& each : other->statements) {
-            if (other->tag == tag && !each.is_new) {
+            if (other->tag == tag && !each.is_new &&
+                (is_foreign || each.delivery == facts::inherited)) {
                 statement.time =
                     std::max({statement.time, each.time + 1, delivery(each.delivery).as_of + 1});
             }
