@@ -20,6 +20,13 @@ bool is_settled(const Fact* fact) {
     return !std::ranges::all_of(fact->statements, &facts::Statement::is_new);
 }
 
+// Unlike is_settled(), this stays true when a delivery repeats its statement.
+bool was_derived(const Fact* fact) {
+    return std::ranges::any_of(fact->statements, [](const facts::Statement& each) {
+        return !each.is_new || each.standing != facts::Statement::Standing::waiting;
+    });
+}
+
 bool decides_its_tag(const Fact& fact) {
     return !fact.tag.empty() && (fact.outcome.empty() || is_removal(fact)) &&
            std::ranges::count(
@@ -108,7 +115,7 @@ void FactPage::inherit(const std::string& tag, StoredRide& stored) {
     const bool is_complete = std::ranges::any_of(versions, [&](const Fact* version) {
         const Day first_needed = day_of(stored.known.start) - version->days_before();
         const bool has_all = first_needed >= std::min(floor_, day_of(stored.known.end));
-        return is_settled(version) && (!stored.is_wanted() || has_all);
+        return was_derived(version) && (!stored.is_wanted() || has_all);
     });
     if (stored.is_final() || (!is_foreign && (is_complete || fact.kind == Fact::Kind::moved))) {
         return;
@@ -120,7 +127,11 @@ void FactPage::inherit(const std::string& tag, StoredRide& stored) {
         is_cancelled =
             is_cancelled || (other->tag == tag && other->kind == Fact::Kind::cancellation);
         for (const facts::Statement& each : other->statements) {
-            if (other->tag == tag && !each.is_new &&
+            // A repeated file keeps its time, and a repeated request does not.
+            const bool is_earlier =
+                !each.is_new ||
+                (each.time == 0 && each.standing != facts::Statement::Standing::waiting);
+            if (other->tag == tag && is_earlier &&
                 (is_foreign || each.delivery == facts::inherited)) {
                 statement.time =
                     std::max({statement.time, each.time + 1, delivery(each.delivery).as_of + 1});
@@ -152,7 +163,7 @@ void FactPage::inherit(const std::string& tag, StoredRide& stored) {
         }
     }
     const Fact& added = add(fact);
-    if (is_foreign || std::ranges::none_of(versions, is_settled)) {
+    if (is_foreign || std::ranges::none_of(versions, was_derived)) {
         stored.known.basis = facts::Trip{&added, nullptr, added.inputs}.basis();
     }
     stored.derived = stored.checksum();
