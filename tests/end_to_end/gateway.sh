@@ -19,6 +19,6 @@ if [ $# = 0 ] && [ -z "${TANJI_POSTGRESQL:-}" ]; then
     export TANJI_GATEWAY="${TANJI_GATEWAY:-${TANJI_TEST_PROGRAMS:+$TANJI_TEST_PROGRAMS/../tanji-gateway}}"
 fi
 if [ $# = 0 ]; then
-    "$0" "$TANJI_PROGRAMS" grants
+    for apart in grants retention; do "$0" "$TANJI_PROGRAMS" "$apart"; done
 fi
 exec node --test-reporter=spec ${TANJI_ONLY:+"--test-name-pattern=$TANJI_ONLY"} "$tests/gateway/run.mjs" "$@"

@@ -16,9 +16,10 @@ if (names[0]?.endsWith('.mjs')) {
 }
 
 const { after, describe, test } = await import('node:test');
-// These move the clock past the deadlines of samples and tokens, or change what rides earn. gateway.sh gives them
-// cities of their own.
-const apart = ['daily_run', 'documents', 'grants', 'points', 'scenes', 'wallet_app'].map((name) => `${name}.test.mjs`);
+// These move the clock past the deadlines of samples and tokens, change what rides earn, or need older rules.
+// gateway.sh and gateway_upgrade.sh give them cities of their own.
+const apart = ['daily_run', 'documents', 'grants', 'points', 'retention', 'scenes', 'upgrade', 'wallet_app']
+  .map((name) => `${name}.test.mjs`);
 const all = fs.readdirSync(here).filter((file) => file.endsWith('.test.mjs') && !apart.includes(file)).sort();
 const files = names.length ? names.map((name) => `${name}.test.mjs`) : all;
 
