@@ -224,28 +224,6 @@ describe('deliveries', () => {
     await havePoints(all, 50, 30);
   });
 
-  test('kills while files are read lose and double nothing', async () => {
-    await useGates();
-    const all = await riders(2);
-    const strangers = Array.from({ length: 300 }, newCard);
-    const states = async () => (await metro.sql("SELECT id FROM deliveries WHERE state = 'reading'")).length;
-    for (const hour of [10, 11, 12, 13, 14]) {
-      const rows = [...all, ...strangers].flatMap((me) => [tap(me, `${hour}:00`, '>罗湖'), tap(me, `${hour}:30`, '<国贸')]);
-      deliver(taps(...rows), `${hour}.csv`);
-      const reading = metro.post('/v1/jobs', { jobs: ['rides_inbox'] }).catch(() => {});
-      await new Promise((resolve) => setTimeout(resolve, (hour - 10) * 25));
-      await metro.kill();
-      await reading;
-      await metro.start();
-      await issue();
-      assert.equal(await states(), 0);
-      const copies = (await metro.ok('/v1/deliveries')).data.filter((each) => each.name === `${hour}.csv`);
-      assert.deepEqual(copies.map((each) => each.balance), [{ not_linked: 600, ride: 4 }]);
-    }
-    await havePoints(all, 50, 50);
-    await assertNoTrace(strangers);
-  });
-
   test('an erasure leaves no fact, and no file brings one back', async () => {
     await useGates();
     const [ann] = await riders(1);

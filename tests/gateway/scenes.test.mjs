@@ -283,6 +283,13 @@ describe('scenes', () => {
       assert.equal(await me.points(), 2653); // 7 kWh less than 14, then 2 more than 13
     });
 
+    test('gives no baseline from a reading that the methodology refuses', async () => {
+      const [me, first] = [await household(9), today() - 9];
+      const delivery = await power(readings(me.number, usual(first, 8).set(first + 3, 700)));
+      await settle();
+      assert.deepEqual([await me.points(), (await metro.ok(`/v1/deliveries/${delivery}`)).balance], [0, { unreadable: 1, usual_unknown: 7 }]);
+    });
+
     test('is linked in the wallet page, which speaks of electricity', { skip: city.isPostgres || lacks('chromium') }, async (context) => {
       const { openBrowser, openPages } = await import('../../api/pages/test/browser.mjs');
       const { axe } = await import('../../api/pages/test/at_desk.mjs');

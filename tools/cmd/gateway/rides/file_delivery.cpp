@@ -200,7 +200,7 @@ private:
         // Once a ride is lost, the unlinked cards help to tell whether the whole file is at fault.
         const bool is_unreadable =
             faulty > 0 && 2 * (faulty + totals.unlinked_faults) > totals.parsed;
-        const Message shortage = is_unreadable || is_repeated_ || is_inherited_
+        const Message shortage = is_unreadable || is_inherited_ || delivery_.state == "withdrawn"
                                      ? Message()
                                      : find_shortage(gateway_, delivery_);
         const auto stale = news.find({delivery_.id, "stale"});

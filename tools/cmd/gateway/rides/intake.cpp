@@ -49,6 +49,15 @@ bool is_respelled_card(
     return false;
 }
 
+// Such a day must not raise the baselines of the next ones. Its own use stands in for its baseline.
+bool is_out_of_range(const Fact& day, RideValuer& valuer) {
+    facts::Trip trip{&day, nullptr, day.inputs};
+    for (std::size_t i = 0; i < day.mean_days.size(); ++i) {
+        trip.inputs.at(i) = day.mean_days[i] > 0 ? day.thousandths / 1'000 : day.inputs.at(i);
+    }
+    return valuer.value(trip).reason == "input_out_of_range";
+}
+
 void refuse_row(OfferedRow& row, std::string reason, Message detail) {
     row.outcome = "unreadable";
     row.why = {row.statement.line, std::move(reason), std::move(detail)};
@@ -205,6 +214,8 @@ void RideIntake::store_covered(OfferedRow& row) {
                "folder rides.event_keys, readable only by its owner",
                to_text(civil_from_day(day_of(fact.end))))
         );
+    } else if (fact.kind == Fact::Kind::meter_day && is_out_of_range(fact, valuer_)) {
+        refuse_row(row, "input_out_of_range", {});
     } else if (const auto why = check_ ? check_(fact) : std::nullopt) {
         refuse_row(row, why->reason, why->detail);
     } else {
