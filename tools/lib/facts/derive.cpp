@@ -517,14 +517,15 @@ private:
         auto live = live_.begin();
         for (Fact* const fact : facts) {
             const bool is_live = live != live_.end() && live->fact == fact;
-            const std::optional<Rank> beaten_by = is_live ? (live++)->beaten_by : std::nullopt;
-            if (beaten_by) {
+            const Rank* const beaten_by = is_live && live->beaten_by ? &*live->beaten_by : nullptr;
+            live += is_live ? 1 : 0;
+            if (beaten_by != nullptr) {
                 fact->outcome = "superseded";
             }
             for (Statement& statement : fact->statements) {
                 statement.standing = !context_.delivery(statement.delivery).is_live
                                          ? Standing::waiting
-                                     : !beaten_by                      ? Standing::current
+                                     : beaten_by == nullptr            ? Standing::current
                                      : rank_of(statement) > *beaten_by ? Standing::stale
                                                                        : Standing::superseded;
             }

@@ -98,7 +98,7 @@ void attach_evidence(
 ) {
     std::vector<std::string> stems;
     if (!matches_any({"*.gz"}, entry.name) && entry.path.has_extension()) {
-        stems.push_back(std::filesystem::path(entry.path).replace_extension());
+        stems.push_back(entry.path.parent_path() / entry.path.stem());
     }
     std::filesystem::path at = entry.path;
     for (auto depth = std::ranges::count(entry.name, '/'); depth >= 0; --depth) {
