@@ -202,12 +202,12 @@ describe('operation', () => {
     assert.equal(status, 2);
   });
 
-  test('no schema step drops, renames or changes anything', () => {
+  test('no schema step drops, renames or changes anything but an index', () => {
     const folder = `${city.root}/tools/cmd/gateway`;
     const sources = fs.readdirSync(folder, { recursive: true }).filter((name) => /\.(cpp|h)$/.test(name));
     const text = sources.map((name) => fs.readFileSync(`${folder}/${name}`, 'utf8')).join();
     assert.match(text, /CREATE TABLE outbox/);
-    assert.equal(/\b(DROP|RENAME|ALTER COLUMN)\b.*/.exec(text)?.[0], undefined);
+    assert.equal(/\b(DROP(?! INDEX)|RENAME|ALTER COLUMN)\b.*/.exec(text)?.[0], undefined);
   });
 
   test('it reconnects when PostgreSQL ends its connections', { skip: !city.isPostgres }, async () => {

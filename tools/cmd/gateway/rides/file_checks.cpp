@@ -152,7 +152,9 @@ Message find_shortage(Gateway& gateway, const DeliveryRow& delivery) {
         Int128{delivery.rows} * week.integer("taken") /
         std::max<std::int64_t>(week.integer("row_count"), 1)
     );
-    return expected >= expected_facts_min && 2 * taken < expected
+    // A few small files, such as corrections of linked cards, say nothing about a large one.
+    const bool is_comparable = 2 * week.integer("row_count") >= delivery.rows;
+    return is_comparable && expected >= expected_facts_min && 2 * taken < expected
                ? tr("{} of its {} rows were taken, and last week's share would be {}",
                     taken,
                     delivery.rows,
