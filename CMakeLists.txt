@@ -410,7 +410,8 @@ target_link_libraries(gateway
 tanji_embed(gateway tools/cmd/gateway/openapi.json gateway_openapi_json)
 
 add_executable(tanji-gateway tools/cmd/gateway/main.cpp)
-target_link_libraries(tanji-gateway PRIVATE gateway version CLI11::CLI11)
+target_link_libraries(tanji-gateway
+    PRIVATE gateway version CLI11::CLI11 $<$<CONFIG:Release>:PkgConfig::jemalloc>)
 
 # These wait more than they compute, and with -O1 g++ needs a quarter less time for them.
 foreach(library tools_base ledger_client postgres terminal cli gateway)

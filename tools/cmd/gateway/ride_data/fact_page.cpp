@@ -373,6 +373,28 @@ std::vector<Fact*> FactPage::facts_of(std::set<UserId> accounts) {
     return found;
 }
 
+std::vector<std::set<UserId>> FactPage::groups() const {
+    std::set<UserId> moved;
+    for (const auto& [day, stored] : days_) {
+        for (const auto& [key, fact] : stored.facts) {
+            const StoredRide* const known = fact.tag.empty() ? nullptr : ride(fact.tag);
+            if (known != nullptr && known->account != day.account) {
+                moved.insert({day.account, known->account});
+            }
+            for (const AccountDay& other : fact.elsewhere) {
+                moved.insert({day.account, other.account});
+            }
+        }
+    }
+    std::vector groups{moved};
+    for (const auto& [account, links] : accounts_) {
+        if (!moved.contains(account)) {
+            groups.push_back({account});
+        }
+    }
+    return groups;
+}
+
 Fact& FactPage::find_or_add(Fact fact) {
     for (Fact* const version : versions_of(fact)) {
         if (version->link == fact.link && version->value() == fact.value()) {
@@ -519,11 +541,7 @@ void FactPage::save_rides() {
 }
 
 void FactPage::save() {
-    std::set<UserId> accounts;
-    for (const auto& [account, links] : accounts_) {
-        accounts.insert(accounts.end(), account);
-    }
-    facts_of(std::move(accounts));  // connects the versions
+    facts_of(std::move(groups().front()));  // connects the versions
     save_days();
     save_rides();
     for (const auto& [key, change] : tally_) {

@@ -148,12 +148,16 @@ private:
     void read_rides(const std::vector<std::string>& tags, std::vector<facts::AccountDay>& days);
     bool exists(facts::DeliveryId id);
     void load_adjacent();
+    // The loaded accounts, each alone, except that all whose tags have moved are one group. Small
+    // groups stay in the processor's cache.
+    std::vector<std::set<UserId>> groups() const;
     void count(const facts::Fact& fact, std::int64_t sign, std::string_view outcome = {});
     void save_days();
     void save_rides();
 
     // fact_rules.cpp: what happens to facts and rides
     bool has_consent(const facts::Fact& fact) const;
+    void purge(const std::vector<facts::Fact*>& facts);
     void inherit(const std::string& tag, StoredRide& ride);
     void prepare(RideValuer& valuer);
     std::vector<facts::Fact*> earlier_meter_days(std::span<facts::Fact* const> facts);

@@ -59,7 +59,13 @@ void FactPage::remove(Fact& fact, std::string_view outcome) {
 
 void FactPage::purge() {
     load_adjacent();
-    const std::vector<Fact*> facts = facts_of(std::exchange(unpurged_, {}));
+    const std::set<UserId> accounts = std::exchange(unpurged_, {});
+    for (const std::set<UserId>& group : accounts.size() > 1 ? groups() : std::vector{accounts}) {
+        purge(facts_of(group));
+    }
+}
+
+void FactPage::purge(const std::vector<Fact*>& facts) {
     const auto supports_ride = [&](const Fact& fact) {
         const StoredRide* const stored = ride(fact.tag);
         return stored != nullptr && stored->is_wanted() && stored->link == fact.link &&
@@ -292,27 +298,22 @@ void FactPage::take_news(Fact& fact, PageResult& result) {
 
 PageResult FactPage::derive(RideValuer& valuer, std::optional<UserId> account) {
     prepare(valuer);
-    std::set<UserId> accounts;
-    if (account) {
-        accounts.insert(*account);
-    } else {
-        for (const auto& [each, links] : accounts_) {
-            accounts.insert(accounts.end(), each);
+    PageResult result;
+    for (const std::set<UserId>& group : account ? std::vector{std::set{*account}} : groups()) {
+        const std::vector<Fact*> facts = facts_of(group);
+        facts::Derived derived = facts::derive(facts, earlier_meter_days(facts), *this);
+        result.doubts.merge(derived.doubts);
+        for (const Fact* const fact : facts) {
+            if (!fact->tag.empty()) {
+                derived.rides.try_emplace(fact->tag);
+            }
         }
-    }
-    const std::vector<Fact*> facts = facts_of(std::move(accounts));
-    facts::Derived derived = facts::derive(facts, earlier_meter_days(facts), *this);
-    for (const Fact* const fact : facts) {
-        if (!fact->tag.empty()) {
-            derived.rides.try_emplace(fact->tag);
+        for (const auto& [tag, ride] : derived.rides) {
+            apply(tag, ride, result);
         }
-    }
-    PageResult result{.changes = {}, .doubts = std::move(derived.doubts), .news = {}};
-    for (const auto& [tag, ride] : derived.rides) {
-        apply(tag, ride, result);
-    }
-    for (Fact* const fact : facts) {
-        take_news(*fact, result);
+        for (Fact* const fact : facts) {
+            take_news(*fact, result);
+        }
     }
     return result;
 }

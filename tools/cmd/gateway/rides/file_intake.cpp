@@ -165,7 +165,7 @@ void FileIntake::add(tools::StatedRow stated) {
         .line = line,
         .is_cancellation = fact.kind == Fact::Kind::cancellation,
         .end = fact.end,
-        .card = last_card_,
+        .card = rows_.is_card_in_number() ? "" : last_card_,
         .fact = std::move(packed),
     });
     if (collected_.size() >= collected_max) {

@@ -49,7 +49,7 @@ private:
         std::uint32_t line = 0;
         bool is_cancellation = false;
         TimeS end = 0;
-        std::string card;
+        std::string card;  // only if another card could have its ride
         Bytes fact;
     };
 
