@@ -113,8 +113,8 @@ public:
 
     // Deletes what links, erasures and discarded deliveries no longer allow.
     void purge();
-    // Derives the loaded days, or only those of `account`, and changes their rides in memory.
-    PageResult derive(RideValuer& valuer, std::optional<UserId> account = {});
+    // Derives the loaded days, or only those of `accounts`, and changes their rides in memory.
+    PageResult derive(RideValuer& valuer, const std::set<UserId>* accounts = nullptr);
     // Of facts without consent: the index of each that would lower a known ride, and its tag.
     std::map<std::size_t, std::string> find_lowering(
         RideValuer& valuer, std::vector<facts::Fact> facts

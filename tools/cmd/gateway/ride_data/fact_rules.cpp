@@ -296,10 +296,10 @@ void FactPage::take_news(Fact& fact, PageResult& result) {
     }
 }
 
-PageResult FactPage::derive(RideValuer& valuer, std::optional<UserId> account) {
+PageResult FactPage::derive(RideValuer& valuer, const std::set<UserId>* accounts) {
     prepare(valuer);
     PageResult result;
-    for (const std::set<UserId>& group : account ? std::vector{std::set{*account}} : groups()) {
+    for (const std::set<UserId>& group : accounts != nullptr ? std::vector{*accounts} : groups()) {
         const std::vector<Fact*> facts = facts_of(group);
         facts::Derived derived = facts::derive(facts, earlier_meter_days(facts), *this);
         result.doubts.merge(derived.doubts);

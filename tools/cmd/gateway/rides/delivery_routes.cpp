@@ -16,7 +16,7 @@ constexpr std::size_t scanned_page = 1'000;
 // A request for rows ends after so many account days, even if it has found few.
 constexpr std::size_t scanned_pages_max = 20;
 // A decision that needs more is finished by a job.
-constexpr std::size_t derived_pages_max = 2;
+constexpr std::size_t derived_pages_max = 3;
 
 void need_parameter(bool is_valid, std::string_view name) {
     need(is_valid, 400, "query_invalid", tr("the parameter {} is not valid", name));

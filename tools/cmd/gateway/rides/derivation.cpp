@@ -17,7 +17,7 @@ using facts::AccountDay;
 
 // Each commit rewrites many pages of the indexes of `rides`, so a page is as large as a waiting
 // request can bear.
-constexpr std::size_t derive_page = 10'000;
+constexpr std::size_t derive_page = 4'000;
 
 std::vector<AccountDay> account_days_of(const std::vector<Row>& rows) {
     std::vector<AccountDay> days;

@@ -280,12 +280,13 @@ private:
 }  // namespace
 
 std::string shown_file_name(std::string name) {
+    constexpr std::size_t bytes_max = 300;
     each_number(name, [&](std::size_t at, std::size_t size) {
         if (size > 4 && !is_date_stamp(name.substr(at, size))) {
             name.replace(at, size, size, '*');
         }
     });
-    return fmt::format("{:?}", name);
+    return fmt::format("{:?}", name.size() > bytes_max ? name.substr(0, bytes_max) + "…" : name);
 }
 
 bool has_date_in_name(const std::string& name) {

@@ -16,7 +16,7 @@ using facts::Fact;
 constexpr std::uint64_t unfiltered_rows_max = 10'000;
 constexpr std::size_t collected_max = 1'100'000;
 constexpr std::size_t removals_max = 100'000;
-constexpr std::size_t intake_page = 20'000;
+constexpr std::size_t intake_page = 10'000;
 constexpr std::size_t filter_digits = 7;  // 32 MiB
 
 // Digests are uniform, so their first digits serve as the filter's only hash.

@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <climits>
 #include <csignal>
 #include <fstream>
 #include <sstream>
@@ -108,7 +109,9 @@ void move_aside(
             std::filesystem::permissions(to, mode, error);
         }
     }
-    std::filesystem::rename(file, to / (prefix + file.filename().string()), error);
+    std::string name = file.filename().string();
+    name.erase(0, std::max<std::size_t>(prefix.size() + name.size(), NAME_MAX) - NAME_MAX);
+    std::filesystem::rename(file, to / (prefix + name), error);
 }
 
 // An uploader may rely on any other folder, even if it is empty.

@@ -105,8 +105,10 @@ Fact fact_of_row(tools::StatedRow stated, const RideRules& rules, const tools::T
         fact.tag = ride_key(tag, rules.methodology.by_interval, row.start);
     }
     if (fact.kind != Fact::Kind::cancellation) {
-        fact.region = std::move(row.region);
+        // A wrong map could read these from the column of cards.
+        fact.region = row.region == row.subject ? "" : std::move(row.region);
         fact.places = std::move(stated.places);
+        std::ranges::replace(fact.places, row.subject, std::string("*"));
         fact.inputs = std::move(row.inputs);
         fact.keys = std::move(row.keys);
         fact.thousandths = row.thousandths;

@@ -24,6 +24,7 @@ struct OfferedRow {
     std::string card;
     std::string digest;  // of the card
     facts::Statement statement;
+    bool reinstates = false;  // a request names `cancelled`
 
     // What became of it: `not_linked`, `repeated`, `too_late`, `erased`, `conflict` or
     // `unreadable`. Empty if it states `stored`.

@@ -9,6 +9,7 @@
 #include "tools/lib/table/number_column.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace tanji::gateway {
 namespace {
@@ -92,6 +93,18 @@ Message why_rejected(std::string_view reason) {
                     "ride with another number. To replace that ride, cancel it first");
 }
 
+// How many of the first rows can be derived together: no tag comes twice, and no card has both
+// rides and cancellations, whose order could decide an overlap.
+std::size_t independent_rows(std::span<const OfferedRow> rows) {
+    std::set<std::string_view> tags;
+    std::map<std::string_view, facts::Fact::Kind> kinds;  // by card
+    const auto is_dependent = [&](const OfferedRow& row) {
+        return (!row.fact.tag.empty() && !tags.insert(row.fact.tag).second) ||
+               kinds.try_emplace(row.digest, row.fact.kind).first->second != row.fact.kind;
+    };
+    return static_cast<std::size_t>(std::ranges::find_if(rows, is_dependent) - rows.begin());
+}
+
 // The rides of one request in one page.
 class RequestedRides {
 public:
@@ -103,31 +116,29 @@ public:
         page_.prefetch();
     }
 
-    // Returns the ride's result.
-    std::string_view take(OfferedRow& row, bool reinstates) {
-        intake_.store({&row, 1});
-        if (row.stored == nullptr) {
-            return row.outcome == "repeated"     ? "known"
-                   : row.outcome == "unreadable" ? "invalid"
-                                                 : row.outcome;
+    // Stores and derives rides of distinct tags together, and appends their results.
+    void take(std::span<OfferedRow> rows, std::vector<std::string_view>& results) {
+        intake_.store(rows);
+        std::set<UserId> accounts;
+        for (const OfferedRow& row : rows) {
+            if (row.stored != nullptr) {
+                accounts.insert(row.stored->account);
+                reinstate(row);
+            }
         }
-        if (reinstates && row.stored->kind == facts::Fact::Kind::ride) {
-            reinstate(row);
+        const std::map<std::string, std::string_view> changed = derive(accounts);
+        accounts.clear();
+        for (OfferedRow& row : rows) {
+            results.push_back(result_of_row(row, changed));
+            const auto is_own = [&](const auto& each) { return each.time == row.statement.time; };
+            const bool is_refused = results.back() == "invalid" || results.back() == "too_late";
+            if (is_refused && row.outcome.empty() &&
+                std::erase_if(row.stored->statements, is_own) > 0) {
+                row.outcome = results.back() == "invalid" ? "unreadable" : "too_late";
+                accounts.insert(row.stored->account);
+            }
         }
-        facts::Fact& fact = *row.stored;
-        const std::string_view result = derive(fact);
-        if (attention_of(fact.outcome) != Attention::rejected) {
-            const bool has_consent = page_.link(fact.link)->has_consent(fact.end);
-            return !result.empty() ? result : has_consent ? "known" : "not_linked";
-        }
-        const bool is_late = fact.outcome == "too_late";
-        row.why = {row.statement.line, fact.outcome, why_rejected(fact.outcome)};
-        const auto is_own = [&](const auto& each) { return each.time == row.statement.time; };
-        if (row.outcome.empty() && std::erase_if(fact.statements, is_own) > 0) {
-            row.outcome = is_late ? "too_late" : "unreadable";
-            derive(fact);
-        }
-        return is_late ? "too_late" : "invalid";
+        derive(accounts);
     }
 
     // Returns all that the rides have changed.
@@ -155,12 +166,13 @@ private:
 
     void reinstate(const OfferedRow& row) {
         const facts::Fact& ride = *row.stored;
-        const auto is_cancellation = [&](const facts::Fact* fact) {
-            return fact->tag == ride.tag && fact->kind == facts::Fact::Kind::cancellation;
+        const auto is_cancellation = [](const facts::Fact* fact) {
+            return fact->kind == facts::Fact::Kind::cancellation;
         };
         const StoredRide* const known = page_.ride(ride.tag);
-        if ((known != nullptr && known->is_cancelled) ||
-            std::ranges::any_of(page_.facts_of({ride.account}), is_cancellation)) {
+        if (row.reinstates && ride.kind == facts::Fact::Kind::ride &&
+            ((known != nullptr && known->is_cancelled) ||
+             std::ranges::any_of(page_.versions_of(ride), is_cancellation))) {
             facts::Fact reinstatement{
                 .kind = facts::Fact::Kind::reinstatement,
                 .scene = ride.scene,
@@ -174,15 +186,36 @@ private:
         }
     }
 
-    // Empty if the fact's own ride has not changed.
-    std::string_view derive(const facts::Fact& fact) {
-        PageResult result = page_.derive(valuer_, fact.account);
-        const auto own = std::ranges::find(result.changes, fact.tag, &RideChange::tag);
-        const std::string_view word = own != result.changes.end() ? result_of(*own) : "";
-        std::ranges::move(result.changes, std::back_inserter(all_.changes));
+    // Returns the result of each ride that has changed, by tag.
+    std::map<std::string, std::string_view> derive(const std::set<UserId>& accounts) {
+        PageResult result = page_.derive(valuer_, &accounts);
+        std::map<std::string, std::string_view> changed;
+        for (RideChange& change : result.changes) {
+            changed[change.tag] = result_of(change);
+            all_.changes.push_back(std::move(change));
+        }
         all_.doubts.merge(result.doubts);
         all_.news.merge(result.news);
-        return word;
+        return changed;
+    }
+
+    std::string_view result_of_row(
+        OfferedRow& row, const std::map<std::string, std::string_view>& changed
+    ) const {
+        if (row.stored == nullptr) {
+            return row.outcome == "repeated"     ? "known"
+                   : row.outcome == "unreadable" ? "invalid"
+                                                 : row.outcome;
+        }
+        const facts::Fact& fact = *row.stored;
+        if (attention_of(fact.outcome) == Attention::rejected) {
+            row.why = {row.statement.line, fact.outcome, why_rejected(fact.outcome)};
+            return fact.outcome == "too_late" ? "too_late" : "invalid";
+        }
+        if (const auto found = changed.find(fact.tag); found != changed.end()) {
+            return found->second;
+        }
+        return page_.link(fact.link)->has_consent(fact.end) ? "known" : "not_linked";
     }
 
     RideValuer& valuer_;
@@ -228,6 +261,7 @@ Json take_rides(Gateway& gateway, Call& call) try {
         offered.push_back(
             {fact_of_row({.row = row}, rules, *rules.map), row.subject, digests.back(), {}}
         );
+        offered.back().reinstates = names_cancelled;
     }
     Database& db = gateway.db();
     std::vector<std::string_view> results;
@@ -238,19 +272,23 @@ Json take_rides(Gateway& gateway, Call& call) try {
         results.clear();
         const auto links = links_of_cards(db, digests);
         DeliveryRow delivery = delivery_of_today(gateway, rules.scene.key);
-        facts::Stamp time = take_stamps(gateway, std::ssize(rows));
         for (OfferedRow& row : rows) {
             row.fact.account = account_for(links, row.digest, row.fact);
-            const auto line = static_cast<std::uint32_t>(++delivery.rows);
-            row.statement = {
-                .delivery = delivery.id, .line = line, .time = std::exchange(time, time + 2)
-            };
+            row.statement = {delivery.id, static_cast<std::uint32_t>(++delivery.rows)};
         }
         RequestedRides requested(gateway, valuer, rows);
+        facts::Stamp time = take_stamps(gateway, std::ssize(rows));
+        while (results.size() < rows.size()) {
+            const auto rest = std::span(rows).subspan(results.size());
+            const auto together = rest.first(independent_rows(rest));
+            // Of twins the newest wins, and that must be the first one.
+            for (OfferedRow& row : std::views::reverse(together)) {
+                row.statement.time = std::exchange(time, time + 2);
+            }
+            requested.take(together, results);
+        }
         std::map<std::string_view, std::int64_t> counters;
-        for (std::size_t i = 0; i < rows.size(); ++i) {
-            const std::string_view result =
-                results.emplace_back(requested.take(rows[i], rides[i].second));
+        for (const std::string_view result : results) {
             ++counters[result];
         }
         // A caller has the results, so requests raise each kind of alarm only once a day.
