@@ -222,6 +222,28 @@ describe('deliveries', () => {
     await take(taps(...paid));
     await issue();
     await havePoints(all, 50, 30);
+
+    // The same file again recomputes nothing, until a person accepts it as the newest.
+    stations('罗湖,国贸,10');
+    const again = await take(taps(...paid));
+    await issue();
+    await havePoints(all, 50, 30);
+    assert.equal((await decide(again.delivery, 'accept', { newest: true })).preview.points_taken, '934');
+    await issue();
+    await havePoints(all, 30, 30);
+  });
+
+  test('withdrawing and accepting does not resend a ride that the verifier revoked', async () => {
+    const all = await riders(1);
+    const file = await take(csvOf([trip(all[0], 10)]));
+    const [batch] = await issue();
+    await city.apply('activity.revoke', { batch: batch.id, records: null, reason: 'other', free: true, evidence: null }, city.key('verifier'));
+    await issue();
+    await decide(file.delivery, 'withdraw');
+    await issue();
+    assert.equal((await decide(file.delivery, 'accept')).preview.points_added, '0');
+    assert.deepEqual(await issue(), []);
+    await havePoints(all, 0);
   });
 
   test('an erasure leaves no fact, and no file brings one back', async () => {

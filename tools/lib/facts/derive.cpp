@@ -135,7 +135,7 @@ private:
                 live.rank = std::max(live.rank, rank);
                 live.strict_rank = std::max(live.strict_rank, delivery.is_dated ? rank : Rank());
                 live.deliveries.push_back(statement.delivery);
-                live.is_new = live.is_new || statement.is_new;
+                live.is_new = live.is_new || statement.is_new || delivery.is_restated;
             }
         }
         if (!first) {

@@ -31,7 +31,8 @@ namespace tanji::facts {
 struct Delivery {
     bool is_live = false;
     bool is_dated = false;
-    Stamp as_of = 0;  // its export time, or else its arrival
+    Stamp as_of = 0;           // its export time, or else its arrival
+    bool is_restated = false;  // its statements count as new
 };
 
 // One version of a ride.

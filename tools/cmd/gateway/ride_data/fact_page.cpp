@@ -28,6 +28,7 @@ StoredRide stored_ride(const Row& row) {
         .scene = row.text("scene"),
         .number = row.text("number"),
         .state = row.text("state"),
+        .refused = row.text("refused"),
         .known =
             {.valuation = {.values = row.text("wanted"), .micrograms = row.integer("micrograms")},
              .basis = row.integer("basis"),
@@ -104,12 +105,14 @@ FactPage::FactPage(Gateway& gateway, const Deliveries& assumed)
 bool FactPage::exists(facts::DeliveryId id) {
     const auto [found, is_new] = deliveries_.try_emplace(id);
     if (is_new) {
-        if (const auto row =
-                db_.one("SELECT state, is_dated, as_of FROM deliveries WHERE id = $1", {id})) {
+        if (const auto row = db_.one(
+                "SELECT state, is_dated, as_of, is_restated FROM deliveries WHERE id = $1", {id}
+            )) {
             found->second = {
                 .is_live = row->text("state") == "live",
                 .is_dated = row->integer("is_dated") != 0,
                 .as_of = row->integer("as_of"),
+                .is_restated = row->integer("is_restated") != 0,
             };
         }
     }
@@ -216,6 +219,7 @@ void FactPage::read_rides(const std::vector<std::string>& tags, std::vector<Acco
              db_,
              "SELECT tag, link, card, account, scene, number, state, wanted, micrograms, basis,"
              " rides.ended, cancelled, derived, micrograms_before,"
+             " CASE WHEN counted IS NULL THEN refused END AS refused,"
              " CASE WHEN COALESCE(sent, counted) IS NULL THEN 0 ELSE 1 END AS is_on_ledger,"
              " (SELECT correctable_until FROM ride_batches WHERE id = batch AND counted IS NOT "
              "NULL)"
@@ -519,7 +523,9 @@ void FactPage::save_rides() {
         " derived = excluded.derived, cancelled = excluded.cancelled, rejections = 0,"
         " micrograms_before = CASE WHEN rides.wanted = COALESCE(rides.sent, rides.counted)"
         " THEN rides.micrograms ELSE rides.micrograms_before END,"
-        " state = CASE WHEN rides.state IN ('sent', 'revoking') THEN rides.state ELSE 'new' END"
+        " state = CASE WHEN rides.state IN ('sent', 'revoking') THEN rides.state"
+        " WHEN excluded.wanted = rides.refused AND rides.counted IS NULL THEN 'wrong' ELSE 'new' "
+        "END"
         " WHERE rides.state NOT IN ('erased', 'conflict')",
         {},
         rows

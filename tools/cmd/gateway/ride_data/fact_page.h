@@ -53,6 +53,7 @@ struct StoredRide {
     std::string scene;
     std::string number;
     std::string state;
+    std::string refused;     // values that are not sent again
     facts::KnownRide known;  // without values unless it is wanted; `end` is always set
     bool is_cancelled = false;
     bool is_dropped = false;        // neither on the ledger nor due, so it can only be sent anew

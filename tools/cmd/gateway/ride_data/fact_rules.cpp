@@ -256,7 +256,7 @@ void FactPage::apply(const std::string& tag, const facts::Ride& ride, PageResult
         after.known.end = fact->end;
     }
     after.number = fact != nullptr && !valuation.values.empty() ? fact->number : "";
-    after.micrograms_to_come = valuation.micrograms;
+    after.micrograms_to_come = valuation.values == after.refused ? 0 : valuation.micrograms;
     after.known.valuation = std::move(valuation);
     after.known.basis = ride.basis;
     after.is_cancelled = ride.is_cancelled;

@@ -32,10 +32,10 @@ std::vector<std::string_view> ride_schema() {
     // `ride_batches` has the batches and revocations of this database, and adopted batches.
     // `charged` is what `counted` uses of the methodology's caps, as of the batch's `leaves`.
     // `capped` is NULL unless a cap withheld some. For it and `cap_checks`, see
-    // rides/capped_rides.h. `scene` is NULL for the first one. For `basis`, `derived` and the third
-    // step's tables, see fact_page.h and rides/deliveries.h. Only release 0.3.0 writes
-    // `gate_entries` and `ride_files`. `followed` is the number of a batch's leaves whose
-    // revocations are applied.
+    // rides/capped_rides.h. `scene` is NULL for the first one. `refused` has the values that the
+    // verifier last revoked. For `basis`, `derived` and the third step's tables, see fact_page.h
+    // and rides/deliveries.h. Only release 0.3.0 writes `gate_entries` and `ride_files`. `followed`
+    // is the number of a batch's leaves whose revocations are applied.
     return {
         R"(
 CREATE TABLE rides (tag TEXT PRIMARY KEY, link TEXT, ended BIGINT NOT NULL, number TEXT,
@@ -62,6 +62,7 @@ ALTER TABLE ride_batches ADD COLUMN leaves BIGINT NOT NULL DEFAULT 0)",
 ALTER TABLE rides ADD COLUMN scene TEXT;
 ALTER TABLE rides ADD COLUMN basis BIGINT;
 ALTER TABLE rides ADD COLUMN derived BIGINT;
+ALTER TABLE rides ADD COLUMN refused TEXT;
 CREATE INDEX rides_inheritable ON rides (link, ended) WHERE derived IS NULL AND link IS NOT NULL;
 CREATE TABLE fact_days (day BIGINT, account BLOB, attention BIGINT NOT NULL, facts BLOB NOT NULL,
     PRIMARY KEY (day, account)) WITHOUT ROWID;
@@ -71,7 +72,8 @@ CREATE TABLE deliveries (id BIGINT PRIMARY KEY, scene TEXT NOT NULL, name TEXT N
     name_key TEXT NOT NULL, fingerprint TEXT NOT NULL, map TEXT NOT NULL, arrived BIGINT NOT NULL,
     as_of BIGINT NOT NULL, is_dated BIGINT NOT NULL, state TEXT NOT NULL, reason TEXT,
     replaces BIGINT, row_count BIGINT NOT NULL DEFAULT 0, first_day BIGINT, last_day BIGINT,
-    decided_by TEXT, decided BIGINT);
+    decided_by TEXT, decided BIGINT, is_restated BIGINT NOT NULL DEFAULT 0);
+CREATE INDEX deliveries_restated ON deliveries (id) WHERE is_restated = 1;
 CREATE INDEX deliveries_by_fingerprint ON deliveries (fingerprint);
 CREATE INDEX deliveries_by_name ON deliveries (name_key, id);
 CREATE INDEX deliveries_by_state ON deliveries (state, arrived);

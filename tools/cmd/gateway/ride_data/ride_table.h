@@ -54,7 +54,7 @@ inline constexpr std::string_view delivery_mark = "rides.delivered";
 inline constexpr std::string_view erase_ride_sql =
     "UPDATE rides SET state = 'erased', ended = $2, link = NULL, number = NULL, micrograms = 0,"
     " wanted = NULL, sent = NULL, counted = NULL, batch = NULL, n = NULL, old_batch = NULL,"
-    " old_n = NULL, micrograms_before = 0, charged = 0, capped = NULL";
+    " old_n = NULL, micrograms_before = 0, charged = 0, capped = NULL, refused = NULL";
 
 // Puts rides into the batch $1, from rows of tag, index and values. `state || ''`
 // keeps the planner from scanning the index of all due rides, which its statistics may call empty.

@@ -168,7 +168,6 @@ void RefusedRows::save_lines(Database& db, facts::DeliveryId id) const {
     for (const auto& [line, refusal] : lines_) {
         rows.push_back({id, line, refusal.first, refusal.second});
     }
-    db.run("DELETE FROM delivery_lines WHERE delivery = $1", {id});
     run_in_bulk(db, "INSERT INTO delivery_lines VALUES {}", {}, rows);
 }
 
@@ -200,6 +199,14 @@ Balance balance_of(Database& db, const DeliveryRow& delivery) {
         balance["not_linked"] += rest;
     }
     return balance;
+}
+
+std::int64_t count_refused(Database& db, facts::DeliveryId id, std::string_view outcome) {
+    const auto row = db.one(
+        "SELECT n FROM delivery_counts WHERE delivery = $1 AND is_fact = 0 AND outcome = $2",
+        {id, outcome}
+    );
+    return row ? row->integer("n") : 0;
 }
 
 std::int64_t count_facts(Database& db, facts::DeliveryId id) {

@@ -97,6 +97,8 @@ private:
 // `pending` until they are derived.
 std::string_view shown_outcome(const DeliveryRow& delivery, std::string_view of_fact);
 Balance balance_of(Database& db, const DeliveryRow& delivery);
+// How many of its rows became no fact, for this reason.
+std::int64_t count_refused(Database& db, facts::DeliveryId id, std::string_view outcome);
 // How many of its rows became facts.
 std::int64_t count_facts(Database& db, facts::DeliveryId id);
 

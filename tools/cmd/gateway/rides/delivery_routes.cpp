@@ -226,12 +226,13 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
         }
         FactPage::Deliveries assumed;
         for (DeliveryRow& each : changed) {
-            assumed[each.id] = {each.state == "live", each.is_dated, each.as_of};
+            assumed[each.id] = {each.state == "live", each.is_dated, each.as_of, is_newest};
             each.decided_by = call.key->name;
             each.decided = now();
         }
         derive_due(gateway);
-        const Preview result = preview_deliveries(gateway, assumed);
+        Preview result = preview_deliveries(gateway, assumed);
+        result.too_late += accepts ? count_refused(db, changed.front().id, "too_late") : 0;
         preview = preview_json(gateway, result);
         call.is_replay = is_repeat && dry_run != "true";
         if (dry_run == "true" || is_repeat) {
@@ -250,6 +251,9 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
             for (DeliveryRow& each : changed) {
                 each.rows = delivery_with_id(db, each.id).rows;  // requests may have added some
                 update_delivery(db, each, true);
+            }
+            if (is_newest) {
+                db.run("UPDATE deliveries SET is_restated = 1 WHERE id = $1", {changed.front().id});
             }
             gateway.count(accepts ? "deliveries_accepted" : "deliveries_withdrawn");
         });

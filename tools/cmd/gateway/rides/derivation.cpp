@@ -1,7 +1,6 @@
 #include "tools/cmd/gateway/rides/derivation.h"
 
 #include "ledger/base/crypto.h"
-#include "ledger/carbon/methodology/cap.h"
 #include "tools/cmd/gateway/ride_data/ride_table.h"
 #include "tools/cmd/gateway/rides/deliveries.h"
 #include "tools/lib/rides/zone.h"
@@ -35,7 +34,8 @@ void count_rides(Gateway& gateway, const PageResult& result) {
     for (const auto& [key, rows] : result.news) {
         const std::string& outcome = key.second;
         const Attention attention = attention_of(outcome);
-        if (attention == Attention::lone_tap || outcome == "same_station") {
+        if (attention == Attention::lone_tap || outcome == "same_station" ||
+            outcome == "usual_unknown") {
             gateway.count("ride_rows_skipped", rows.count);
         } else if (outcome == "too_late" || outcome == "not_linked") {
             rides[outcome] += rows.count;
@@ -132,7 +132,6 @@ public:
 
     void add(FactPage& page, const std::vector<AccountDay>& days) {
         page.load(days);
-        const PageResult result = page.derive(valuer_);
         std::set<UserId> accounts;
         for (const AccountDay& day : days) {
             accounts.insert(day.account);
@@ -144,12 +143,13 @@ public:
                     found != assumed_.end() && !fact->tag.empty()) {
                     Stated& of_tag = stated[fact->tag];
                     of_tag.is_withdrawn = of_tag.is_withdrawn || !found->second.is_live;
-                    of_tag.is_accepted = of_tag.is_accepted || found->second.is_live;
-                    of_tag.is_late =
-                        of_tag.is_late || (found->second.is_live && fact->outcome == "too_late");
+                    of_tag.accepted.insert(
+                        of_tag.accepted.end(), found->second.is_live ? 1 : 0, fact
+                    );
                 }
             }
         }
+        const PageResult result = page.derive(valuer_);
         for (const RideChange& change : result.changes) {
             if (is_first(change.tag)) {
                 add(change, stated.contains(change.tag));
@@ -158,9 +158,11 @@ public:
         for (const auto& [tag, how] : stated) {
             const StoredRide* const ride = page.ride(std::string(tag));
             const bool stays =
-                how.is_withdrawn && !how.is_accepted && ride != nullptr && ride->is_wanted();
-            if ((stays || how.is_late) && is_first(tag)) {
-                ++(how.is_late ? preview_.too_late : preview_.supported);
+                how.is_withdrawn && how.accepted.empty() && ride != nullptr && ride->is_wanted();
+            const bool is_late =
+                std::ranges::count(how.accepted, "too_late", &facts::Fact::outcome) > 0;
+            if ((stays || is_late) && is_first(tag)) {
+                ++(is_late ? preview_.too_late : preview_.supported);
             }
         }
     }
@@ -169,11 +171,11 @@ public:
         constexpr std::size_t losses_shown = 5;
         std::map<UserId, Int128> points;
         for (const auto& [key, sums] : micrograms_) {
-            const auto& [account, scene, day] = key;
+            const auto& [account, scene, terms] = key;
+            // A meter's day above its baseline is negative, and the ledger offsets it.
             const auto earned = [&](Int128 micrograms) {
-                const Amount grams = ledger::sum_up(micrograms).grams;
                 return periods_.at(scene).points_for(
-                    grams, start_of_day(day, tools::ledger_zone())
+                    static_cast<Amount>(micrograms / micrograms_per_gram), terms
                 );
             };
             points[account] +=
@@ -197,8 +199,7 @@ public:
 private:
     struct Stated {
         bool is_withdrawn = false;
-        bool is_accepted = false;
-        bool is_late = false;
+        std::vector<const facts::Fact*> accepted;
     };
 
     bool is_first(std::string_view tag) { return seen_.insert(std::hash<std::string_view>()(tag)); }
@@ -232,15 +233,18 @@ private:
     }
 
     std::pair<Int128, Int128>& sums_of(const StoredRide& ride) {
-        return micrograms_[{ride.account, ride.scene, day_of(ride.known.end)}];
+        const auto periods = periods_.find(ride.scene);
+        const TimeS terms =
+            periods != periods_.end() ? periods->second.start_of(ride.known.end) : 0;
+        return micrograms_[{ride.account, ride.scene, terms}];
     }
 
     RideValuer& valuer_;
     const FactPage::Deliveries& assumed_;
     std::map<std::string, EarningPeriods> periods_;  // by scene
     tools::SeenTags seen_;
-    // Before and after, by account, scene and day.
-    std::map<std::tuple<UserId, std::string, Day>, std::pair<Int128, Int128>> micrograms_;
+    // Before and after, by account, scene and the start of the earning terms.
+    std::map<std::tuple<UserId, std::string, TimeS>, std::pair<Int128, Int128>> micrograms_;
     std::set<UserId> taken_from_;
     std::uint64_t digest_ = 0;
     Preview preview_;
@@ -349,6 +353,9 @@ NewRows derive_due(Gateway& gateway, std::size_t pages_max) {
             page.load(days);
             result = page.derive(valuer);
             page.save();
+            if (!has_due_days(db)) {
+                db.run("UPDATE deliveries SET is_restated = 0 WHERE is_restated = 1");
+            }
             count_rides(gateway, result);
             raise_ride_alarms(gateway, result, subject);
         });

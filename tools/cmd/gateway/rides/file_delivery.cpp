@@ -150,9 +150,12 @@ private:
         db_.transaction([&] {
             lock_facts(db_);
             const RefusedRows& refused = intake_.totals().refused;
-            is_repeated_ ? refused.lower_counts(db_, delivery_.id)
-                         : refused.save_counts(db_, delivery_.id);
-            refused.save_lines(db_, delivery_.id);
+            if (is_repeated_) {
+                refused.lower_counts(db_, delivery_.id);
+            } else {
+                refused.save_counts(db_, delivery_.id);
+                refused.save_lines(db_, delivery_.id);
+            }
             update_delivery(db_, delivery_, is_live);
             if (auto replaced = find_delivery(db_, "WHERE id = $1", {delivery_.replaces});
                 replaced && !is_repeated_ && (is_live || replaced->state == "held")) {
@@ -208,12 +211,16 @@ private:
             count_result(gateway_, "invalid", unread);
             count_result(gateway_, "not_linked", totals.unlinked);
             count_result(gateway_, "too_late", totals.refused.count("too_late"));
-            count_result(gateway_, "known", totals.refused.count("repeated"));
+            count_result(
+                gateway_,
+                "known",
+                totals.refused.count("repeated") + (is_repeated_ ? totals.tagged : 0)
+            );
             gateway_.count("ride_rows_skipped", totals.skipped);
-            if (faulty > 0 && !is_unreadable) {
+            if (faulty > 0 && !is_unreadable && !file_.is_held) {
                 alarm("rows_invalid", faults + tr(". Delivery {} lists them", delivery_.id));
             }
-            if (!shortage.empty()) {
+            if (!shortage.empty() && !file_.is_held) {
                 alarm(
                     "few_taken",
                     shortage + tr(". Check its cards, and the balance of delivery {}", delivery_.id)

@@ -182,9 +182,11 @@ void RideIntake::state(OfferedRow& row, Fact& fact) const {
         fact.statements.push_back(row.statement);
         return;
     }
-    row.outcome = is_repeated_ && !own->is_new ? "" : "repeated";
-    own->time = row.statement.time;
-    own->is_new = true;
+    row.outcome = is_repeated_ && own->line == row.statement.line ? "" : "repeated";
+    if (row.statement.time != 0) {  // a request; a file that comes again changes no ride
+        own->time = row.statement.time;
+        own->is_new = true;
+    }
 }
 
 void RideIntake::store_covered(OfferedRow& row) {

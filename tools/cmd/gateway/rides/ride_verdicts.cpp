@@ -167,7 +167,7 @@ void apply_revocations(Gateway& gateway, const client::Batch& batch) {
         const std::vector<Row> changed = run_in_bulk(
             db,
             "UPDATE rides SET state = CASE WHEN wanted = counted THEN 'wrong' ELSE state END,"
-            " counted = NULL WHERE " +
+            " refused = counted, counted = NULL WHERE " +
                 counted + " RETURNING state",
             {batch.id},
             revoked

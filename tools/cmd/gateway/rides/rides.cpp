@@ -200,6 +200,23 @@ void check_scene(Gateway& gateway, const RideRules& rules) {
                carrier)
         );
     }
+    const auto is_used = [&](const std::string& ref) {
+        return std::ranges::count(rules.versions, ref, &ledger::Methodology::ref) > 0;
+    };
+    const std::string& named = rules.methodology.ref;
+    gateway.node().each("/v1/methodologies", [&](const JsonValue& each) {
+        const std::string ref = text_of(each, "ref");
+        if (!is_ref(rules.scene.methodology) && slug_of(ref) == slug_of(named) &&
+            version_of(ref) > version_of(named) && !is_used(ref)) {
+            gateway.warn(
+                tr("the scene {} cannot follow from {} to {}: name the version to use in "
+                   "`methodology`",
+                   rules.scene.name,
+                   named,
+                   ref)
+            );
+        }
+    });
     const std::string& programme = rules.scene.programme;
     if (gateway.node().get("/v1/programmes/" + tools::query_value(programme)).status == 404) {
         tools::fail("rides.programme: the ledger has no programme {}", programme);
