@@ -15,8 +15,13 @@ shift
 if [ $# = 0 ] && [ -z "${TANJI_POSTGRESQL:-}" ]; then
     (cd "$tests/gateway" && npm run --silent lint)
     for apart in daily_run documents points scenes wallet_app; do "$0" "$TANJI_PROGRAMS" "$apart"; done
-    # ctest's own build of the gateway. In the preset dev it has the sanitizers.
-    export TANJI_GATEWAY="${TANJI_GATEWAY:-${TANJI_TEST_PROGRAMS:+$TANJI_TEST_PROGRAMS/../tanji-gateway}}"
+    # ctest's own build of the gateway. In the preset dev it has the sanitizers, and is several times slower.
+    own=${TANJI_GATEWAY:-${TANJI_TEST_PROGRAMS:+$TANJI_TEST_PROGRAMS/../tanji-gateway}}
+    if [ -n "${TANJI_LONG:-}" ]; then
+        export TANJI_GATEWAY="$own"
+    elif [ -n "$own" ]; then
+        TANJI_GATEWAY=$own "$0" "$TANJI_PROGRAMS" story deliveries inbox
+    fi
 fi
 if [ $# = 0 ]; then
     for apart in grants retention; do "$0" "$TANJI_PROGRAMS" "$apart"; done

@@ -92,7 +92,7 @@ describe('inbox', () => {
     const { csv, taken } = await begin({});
     put({ 'a.dat': csv(), 'renamed.ok': csv(), 'own/a.csv': csv(), 'own/b.tmp': csv(), 'lone.md5': '' });
     await afterDays(7);
-    await hears(/"own\/[^"]+" has been unread/);
+    await hears(/"own\/a.csv" has been unread.* sub-folders are read only/);
     assert.deepEqual([await taken(), left()], [['a.dat live', 'renamed.ok live'], ['own/a.csv', 'own/b.tmp']]);
   });
 

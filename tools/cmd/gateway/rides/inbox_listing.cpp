@@ -86,7 +86,8 @@ void classify(const RideSettings& settings, InboxEntry& entry) {
         entry.kind = InboxEntry::Kind::upload;
     } else if (entry.kind == InboxEntry::Kind::data && !is_wanted) {
         entry.kind = InboxEntry::Kind::ignored;
-        entry.obstacle = tr("no pattern in rides.files matches it");
+        entry.obstacle = settings.has_patterns() ? tr("no pattern in rides.files matches it")
+                                                 : tr("sub-folders are read only with rides.files");
     }
 }
 
