@@ -77,16 +77,18 @@ CountLine read_count_line(std::span<const std::string_view> cells, bool is_below
     const std::size_t end = std::min(text.find_first_of("\t ,;:|=0123456789", begin), text.size());
     const std::string_view mark = text.substr(begin, end - begin);
     // T can also begin a row that was cut off.
-    const bool is_short_trailer = is_listed("short trailer", mark) && cells.size() <= 4 &&
-                                  end < text.size() && !is_digit(text[end]) &&
-                                  text.find_first_not_of("0123456789\t ,;|.-", end) == text.npos;
+    const bool is_short_trailer =
+        is_listed("short trailer", mark) && cells.size() <= 4 && end < text.size() &&
+        !is_digit(text[end]) &&
+        text.find_first_not_of("0123456789\t ,;|.-", end) == std::string_view::npos;
     const bool is_trailer = is_below_header && (is_short_trailer || is_listed("trailer", mark));
     text.remove_prefix(is_trailer ? end : 0);
     CountLine line{.counts = {}, .is_summary = is_trailer};
     const bool begins_total = has_word(mark, words("total"));
     const bool may_count_lines =
         (is_below_header && is_ascii(joined)) || joined.contains("line") || joined.contains("行数");
-    for (bool is_first = true; text.find_first_of(count_digits) != text.npos; is_first = false) {
+    for (bool is_first = true; text.find_first_of(count_digits) != std::string_view::npos;
+         is_first = false) {
         const std::size_t at = text.find_first_of(count_digits);
         const std::string label = label_in(text.substr(0, at));
         text.remove_prefix(at);

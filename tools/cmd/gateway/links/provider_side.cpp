@@ -307,6 +307,7 @@ Json count_link_days(Database& db, const Row& link) {
         }
     }
     std::vector<Json> found;
+    found.reserve(counts.size());
     for (const auto& [key, count] : counts) {
         found.push_back(json_object(
             {{"day", text_of_day(key.first)}, {"outcome", key.second}, {"count", count}}

@@ -489,6 +489,7 @@ void FactPage::save_days() {
 void FactPage::save_rides() {
     // In the order of accounts, in which the daily run then updates them.
     std::vector<std::pair<const std::string*, const StoredRide*>> rides;
+    rides.reserve(changed_.size());
     for (const std::string& tag : changed_) {
         rides.emplace_back(&tag, ride(tag));
     }
@@ -499,6 +500,7 @@ void FactPage::save_rides() {
         return text.empty() ? SqlValue() : SqlValue(text);
     };
     std::vector<SqlValues> rows;
+    rows.reserve(rides.size());
     for (const auto& [tag, each] : rides) {
         rows.push_back({
             *tag,

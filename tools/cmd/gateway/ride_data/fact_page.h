@@ -159,7 +159,7 @@ private:
     // fact_rules.cpp: what happens to facts and rides
     bool has_consent(const facts::Fact& fact) const;
     void purge(const std::vector<facts::Fact*>& facts);
-    void inherit(const std::string& tag, StoredRide& ride);
+    void inherit(const std::string& tag, StoredRide& stored);
     void prepare(RideValuer& valuer);
     std::vector<facts::Fact*> earlier_meter_days(std::span<facts::Fact* const> facts);
     void apply(const std::string& tag, const facts::Ride& ride, PageResult& result);

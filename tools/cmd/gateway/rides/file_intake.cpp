@@ -118,7 +118,7 @@ bool FileIntake::store(const DeliveryRow& delivery, bool is_repeated, facts::Del
                 static_cast<std::uint32_t>(rejected->line), "unreadable", rejected->reason
             );
         } else {
-            add(std::get<tools::StatedRow>(std::move(read)));
+            add(std::move(std::get<tools::StatedRow>(read)));
         }
         if (gateway_.is_stopping()) {
             return false;
@@ -206,11 +206,11 @@ void FileIntake::flush(bool is_last) {
         return repeats;
     };
     std::erase_if(collected_, [&](Collected& row) {
-        const bool is_removal = row.is_cancellation || row.account.is_zero();
-        if (is_removal) {
-            removals_.push_back(std::move(row));
+        if (!row.is_cancellation && !row.account.is_zero()) {
+            return is_repeat(row);
         }
-        return is_removal || is_repeat(row);
+        removals_.push_back(std::move(row));
+        return true;
     });
     if (is_last || removals_.size() >= removals_max) {
         std::ranges::sort(removals_, {}, [](const Collected& row) {

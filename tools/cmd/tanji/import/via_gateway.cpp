@@ -124,7 +124,7 @@ public:
             tool_.print(json_object({{"deliveries", results_}}).text());
         }
         if (!outcome) {
-            throw outcome.error();
+            throw Failure(outcome.error());
         }
         if (rejected_ > 0) {
             fail(Exit::partly, tr("{} rows gave no ride", rejected_), "rows_rejected");
