@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { before, describe, test } from 'node:test';
-import { city, consentText, fresh, lacks, metro, until, wallet } from './city.mjs';
+import { chat, city, consentText, fresh, lacks, metro, until, wallet } from './city.mjs';
 import { advanceTo, dateOf, decide, pack, publish, today } from './governors.mjs';
 import { freshCard, person } from './people.mjs';
 import { assertNoTrace, deliver, issue, send } from './providing.mjs';
@@ -288,6 +288,15 @@ describe('scenes', () => {
       const delivery = await power(readings(me.number, usual(first, 8).set(first + 3, 700)));
       await settle();
       assert.deepEqual([await me.points(), (await metro.ok(`/v1/deliveries/${delivery}`)).balance], [0, { unreadable: 1, usual_unknown: 7 }]);
+    });
+
+    test('pays nothing for a silent day or its catch-up, and raises no alarm', async () => {
+      const [me, first] = [await household(10), today() - 10];
+      const heard = chat.of('metro').length;
+      const delivery = await power(readings(me.number, usual(first, 7).set(first + 7, 0).set(first + 8, 28)));
+      await settle();
+      assert.deepEqual([await me.points(), (await metro.ok(`/v1/deliveries/${delivery}`)).balance], [0, { unreadable: 1, usual_unknown: 8 }]);
+      assert.deepEqual(chat.of('metro').slice(heard).filter((line) => line.includes('"power-')), []);
     });
 
     test('is linked in the wallet page, which speaks of electricity', { skip: city.isPostgres || lacks('chromium') }, async (context) => {

@@ -134,8 +134,8 @@ bool FileIntake::store(const DeliveryRow& delivery, bool is_repeated, facts::Del
 }
 
 void FileIntake::add_fault(const tools::RejectedRow& row, bool is_of_unlinked_gate) {
-    // Every file has single tickets, and trips that went nowhere.
-    constexpr std::array<std::string_view, 3> usual{"placeholder", "same_station", "too_short"};
+    // Every file has single tickets, trips that went nowhere, or vacant homes.
+    constexpr std::array usual{"placeholder", "same_station", "too_short", "meter_silent"};
     const bool is_usual = contains(usual, row.reason);
     totals_.skipped += is_usual || is_of_unlinked_gate ? 1 : 0;
     totals_.unlinked_faults += !is_usual && is_of_unlinked_gate ? 1 : 0;

@@ -218,6 +218,9 @@ void RideIntake::store_covered(OfferedRow& row) {
                "folder rides.event_keys, readable only by its owner",
                to_text(civil_from_day(day_of(fact.end))))
         );
+    } else if (fact.kind == Fact::Kind::meter_day && fact.thousandths == 0) {
+        // A missing reading is often sent as 0. The catch-up day then lacks its baseline, too.
+        refuse_row(row, "meter_silent", {});
     } else if (fact.kind == Fact::Kind::meter_day && is_out_of_range(fact, valuer_)) {
         refuse_row(row, "input_out_of_range", {});
     } else if (const auto why = check_ ? check_(fact) : std::nullopt) {
