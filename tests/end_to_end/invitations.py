@@ -110,7 +110,7 @@ def plans():
         ("", "recovery_day = 2\n", "/recovery_day"),
         ("", "recovery_days = -1\n", "/recovery_days"),
         ("Shenzhen Trial", "\\u001b[2J", "/name_en"),
-        ('"metro-shenzhen", "metro-shenzhen-2"', '"household-electricity"', "no meter readings"),
+        ('"metro-shenzhen", "metro-shenzhen-2"', '"household-electricity"', "a built-in map for meters"),
         ("深圳试点", " ", "name_zh is missing"),
         ('["merchant"]', "[]", "/members/cafe/roles"),
         ("深圳市", "北京市", "does not apply"),
@@ -125,6 +125,9 @@ def plans():
         plan(old, new)
         refused("invite", says)
     assert not list(Path().glob("*.json"))
+    meters = plan('"SZMC"', '"SGCC", map = "state-grid-daily"').replace('"few-voters"', '"few-voters", "no-caps"')
+    Path("plan.toml").write_text(meters.replace('"metro-shenzhen", "metro-shenzhen-2"', '"household-electricity"'))
+    found("invite")
     for agreeing in ('"SZT", map = "metro-gates"', '"SZMC", map = "alipay-bill"', '"SZMC"'):
         plan('"SZMC"', agreeing)
         found("invite")

@@ -188,9 +188,12 @@ void complete_provider(Plan& plan, PlannedMember& member) {
             first
         );
     }
-    if (used->by_interval) {
+    const BuiltinMap* const map = find_builtin_map(settings["map"]);  // it selects the consent
+    if (used->by_interval &&
+        (map == nullptr || !std::string_view(map->text).contains("\n[meter]"))) {
         fail(
-            "{}: a gateway takes no meter readings, so grant this role after the launch",
+            "{} needs a built-in map for meters, such as map = \"state-grid-daily\". After the "
+            "launch, its gateway.toml can name its own map with [meter]",
             member.slug
         );
     }
