@@ -63,6 +63,7 @@ describe('inbox', () => {
     for (const name of fs.readdirSync(inbox)) fs.rmSync(`${inbox}/${name}`, { recursive: true });
     for (const card of cards.splice(0)) await metro.ok('/v1/links/end', { card });
     await metro.sql("UPDATE deliveries SET state = 'withdrawn' WHERE state = 'held'");
+    await metro.sql("DELETE FROM outbox WHERE id LIKE '% inbox_unread %'"); // it comes once a day for each cause
     await city.reset();
   });
 
@@ -129,6 +130,38 @@ describe('inbox', () => {
     assert.deepEqual([(await taken()).at(-1), left()], ['d.csv live', ['e.csv']]);
   });
 
+  test('a checksum file agrees or holds its file, and a late one is an alarm', async () => {
+    const { csv, taken, alarms } = await begin({ files, strict: true });
+    const forms = {
+      openssl: (text) => `SHA2-256(openssl.csv)= ${sha256(text)}\n`,
+      certutil: (text) => `SHA256 hash of file:\r\n${sha256(text).replace(/../g, '$& ')}\r\nCertUtil: completed.\r\n`,
+      empty: () => '',
+      cut: (text) => sha256(text).slice(0, 40),
+    };
+    const expected = [];
+    for (const [name, form] of Object.entries(forms)) {
+      const [good, bad] = [csv(), csv()];
+      put({ [`${name}.csv`]: good, [`${name}.csv.sha256`]: form(good), [`${name}2.csv`]: bad, [`${name}2.sha256`]: form(good) });
+      expected.push(`${name}.csv ${['empty', 'cut'].includes(name) ? 'held' : 'live'}`, `${name}2.csv held`);
+    }
+    const [a, late] = [csv(), csv()];
+    put({ 'x/a.csv': a, 'x/b.csv': csv(), 'x.md5': `${md5(a)}  x/a.csv\n${md5('')}  x/b.csv\n`, 'y.csv': late });
+    await read();
+    assert.deepEqual((await taken()).sort(), [...expected, 'x/a.csv live', 'x/b.csv held', 'y.csv live'].sort());
+    await hears(/"cut.csv": its checksum file is empty, is cut off/);
+    put({ 'y.csv.md5': md5(late), 'y.ok': '', 'early.csv.md5': md5(a) });
+    await read();
+    await hears(/"y.csv.md5" arrived after its file was read/);
+    assert.equal(alarms().filter((line) => line.includes('arrived after')).length, 1);
+  });
+
+  test('a readme and an empty part of a Spark job are quiet, but an empty job is not', async () => {
+    const { csv, taken } = await begin({ files: [...files, '*.txt'] });
+    put({ 'a/part-0.csv': csv(), 'a/part-1.csv': '', 'a/_SUCCESS': '', 'b/part-0.csv': '', 'b/_SUCCESS': '', 'README.txt': 'Hello' });
+    await read();
+    assert.deepEqual([await taken(), left()], [['a/part-0.csv live'], ['unreadable/b/part-0.csv']]);
+  });
+
   test('a folder waits for its own marker', async () => {
     const { csv, taken, alarms } = await begin({ files, marker: '_SUCCESS' });
     put({ 'a/1.csv': csv(), 'a/line/2.csv': csv(), 'b/1.csv': csv(), 'a/_SUCCESS': '' });
@@ -147,17 +180,22 @@ describe('inbox', () => {
       'cut.csv.gz': gzipSync(csv()).subarray(0, -4),
       'cut.zip': zipOf({ 'a.csv': csv(), 'b.csv': csv() }).subarray(0, -30),
       'damaged.zip': damaged,
+      'joined.zip': Buffer.concat([zipOf({ 'a.csv': csv() }), zipOf({ 'b.csv': csv() })]),
       'many.zip': zipOf(Object.fromEntries(Array.from({ length: 1001 }, (_, n) => [`${n}.csv`, '']))),
       'mixed.zip': zipOf({ 'a.csv': csv(), 'b.txt': 'other,columns\n1,2\n' }),
       'notes.zip': zipOf({ 'readme.txt': 'Hello' }),
+      'padded.gz': Buffer.concat([gzipSync(csv()), Buffer.alloc(512), gzipSync(row)]),
+      'rows.gz': Buffer.concat([gzipSync(csv()), Buffer.from(row)]),
+      'second.gz': Buffer.concat([gzipSync(csv()), Buffer.from([0x1f])]),
       'tar.gz': execFileSync('tar', ['-cz', '-C', city.folder, 'in-tar.csv']),
     };
-    put({ ...bad, 'a.csv.gz': Buffer.concat([gzipSync(`${head}\n`), gzipSync(`${row}\n`)]), 'one.zip': zipOf({ a: csv() }) });
+    put({ ...bad, 'a.csv.gz': Buffer.concat([gzipSync(`${head}\n`), gzipSync(`${row}\n`), Buffer.alloc(9)]), 'one.zip': zipOf({ a: csv() }) });
     put({ 'two.zip': zipOf({ 'a.csv': csv(), 'x/b.csv': csv(2), 'README.txt': 'Hello', 'a.csv.md5': '' }), 'two.ok': 'rows=3' });
     await read();
     assert.deepEqual(await taken(), ['a.csv.gz', 'mixed.zip/a.csv', 'one.zip/a', 'two.zip/a.csv', 'two.zip/x/b.csv'].map((name) => `${name} live`));
     assert.deepEqual(left(), Object.keys(bad).map((name) => `unreadable/${name}`));
     for (const cause of [/"bomb.gz" .* more than 256 MB/, /"cut.csv.gz" .* cut off/, /"many.zip" .* more than 1000 files/]) await hears(cause);
+    for (const cause of [/"rows.gz" .* more data follows/, /"joined.zip" .* more data follows/]) await hears(cause);
     await hears(/"mixed.zip" .* "b.txt": there is no column card/);
   });
 

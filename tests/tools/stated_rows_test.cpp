@@ -126,6 +126,11 @@ TEST_F(StatedRowsTest, ATrailerIsACountAndNoRow) {
           "合计：7笔，金额36.00元",
           "合计,7笔,,,3600",
           "Total records: 7",
+          "TRAILER,7 records",
+          "(7 rows)",
+          "(7 rows affected)",
+          "(7 行受影响)",
+          "7 rows selected.",
           "总交易单数,应结订单总金额\n`7,`36.00"}) {
         EXPECT_EQ(count("", line), 7U) << line;
         EXPECT_EQ(reader->summary().rows, 3U) << line;
@@ -180,6 +185,18 @@ TEST_F(StatedRowsTest, ACountFitsInEachUsualReading) {
     EXPECT_EQ(framed.rows, 5U);
     EXPECT_EQ(framed.data_rows, 3U);
     EXPECT_EQ(framed.stated_rows, 3U);
+}
+
+TEST_F(StatedRowsTest, ACountThatNamesRecordsIsExact) {
+    for (const std::string line : {"Total records: 5", "TRAILER,COUNT=5", "(5 行受影响)"}) {
+        EXPECT_EQ(count("", line), 5U) << line;
+    }
+}
+
+TEST_F(StatedRowsTest, RefusesASecondHeaderInAnotherOrder) {
+    const std::string first = stated_header + three_rides;
+    EXPECT_EQ(summary(first + first).rows, 7U);
+    EXPECT_THROW(summary(first + "number,card,start,end,m\n" + three_rides), table::ReadError);
 }
 
 TEST_F(StatedRowsTest, RowsThatResembleATrailerStayRows) {

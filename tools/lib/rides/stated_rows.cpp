@@ -57,6 +57,7 @@ StatedRows::StatedRows(const std::string& file, const TableMapPtr& map, CardFilt
             time_columns_.push_back(table_.column_index(column));
         }
     }
+    std::ranges::transform(table_.columns(), std::back_inserter(column_keys_), table::name_key);
     columns_.emplace(table_, *map_, nullptr, [this](const table::Row& row) { see(row); });
     summary_.ignored_status = columns_->wanted.ignored_status();
     const std::uint64_t listed = columns_->counts.rows;
@@ -79,7 +80,30 @@ void StatedRows::see(const table::Row& row) {
     const auto has_digit = [&](std::size_t i) {
         return std::ranges::any_of(row.cells[i], is_digit);
     };
-    timeless_rows_ += row.cells.empty() || std::ranges::none_of(time_columns_, has_digit) ? 1U : 0U;
+    if (row.cells.empty() || std::ranges::none_of(time_columns_, has_digit)) {
+        ++timeless_rows_;
+        refuse_other_header(row);
+    }
+}
+
+// The rows below it would be read from the wrong columns, and filters would leave them out.
+void StatedRows::refuse_other_header(const table::Row& row) const {
+    std::size_t names = 0;
+    bool is_moved = false;
+    for (std::size_t i = 0; i < row.cells.size(); ++i) {
+        const std::string key = table::name_key(table::trimmed(row.cells[i]));
+        if (!key.empty() && std::ranges::count(column_keys_, key) > 0) {
+            ++names;
+            is_moved = is_moved || !column_keys_.at(i).starts_with(key);  // as `km (2)` does
+        }
+    }
+    if (names > 1 && is_moved) {
+        table::read_error(
+            "line {} is a second header with another order of columns; deliver each export as a "
+            "file of its own",
+            row.line
+        );
+    }
 }
 
 std::optional<std::uint64_t> StatedRows::find_stated_rows() const {

@@ -72,6 +72,7 @@ public:
 
 private:
     void see(const table::Row& row);
+    void refuse_other_header(const table::Row& row) const;
     std::optional<std::uint64_t> find_stated_rows() const;
     std::optional<TimeS> find_export_time() const;
     bool keeps(const std::string& card);
@@ -89,6 +90,7 @@ private:
     std::string cells_;  // of one row, joined
 
     std::optional<std::size_t> exported_column_;
+    std::vector<std::string> column_keys_;
     std::vector<std::size_t> time_columns_;
     std::uint64_t timeless_rows_ = 0;  // unreadable, or without a digit in their times
 

@@ -85,8 +85,7 @@ CountLine read_count_line(std::span<const std::string_view> cells, bool is_below
     text.remove_prefix(is_trailer ? end : 0);
     CountLine line{.counts = {}, .is_summary = is_trailer};
     const bool begins_total = has_word(mark, words("total"));
-    const bool may_count_lines =
-        (is_below_header && is_ascii(joined)) || joined.contains("line") || joined.contains("行数");
+    const bool names_lines = joined.contains("line") || joined.contains("行数");
     for (bool is_first = true; text.find_first_of(count_digits) != std::string_view::npos;
          is_first = false) {
         const std::size_t at = text.find_first_of(count_digits);
@@ -94,11 +93,17 @@ CountLine read_count_line(std::span<const std::string_view> cells, bool is_below
         text.remove_prefix(at);
         const auto number = take_count(text);
         auto kind = labelled_kind(label, text);
-        if (!kind && is_trailer && label.empty()) {
-            kind = StatedCount::Kind::unlabelled;
+        bool may_count_lines = names_lines || text.starts_with("行");
+        const std::string ending = name_key(text.substr(0, text.find_last_not_of(").") + 1));
+        if (is_first && label.empty() && is_listed("query result", ending)) {
+            kind = StatedCount::Kind::all;
+            may_count_lines = false;
+        } else if (is_trailer && label.empty()) {
+            may_count_lines = may_count_lines || (!kind && is_ascii(joined));
+            kind = kind ? StatedCount::Kind::all : StatedCount::Kind::unlabelled;
         }
         if (number && kind) {
-            line.counts.push_back({*number, *kind, may_count_lines || text.starts_with("行")});
+            line.counts.push_back({*number, *kind, may_count_lines});
             line.is_summary = line.is_summary || begins_total || is_first;
         }
     }

@@ -1,5 +1,5 @@
 // Recognises the lines in which a file states its number of rows: `共5笔记录`, `Total records: 5`,
-// `TRAILER,5`, or labels in one line and their numbers in the next. words.txt has the labels.
+// `TRAILER,5`, `(5 rows)`, or labels above their numbers. words.txt has the labels.
 
 #pragma once
 

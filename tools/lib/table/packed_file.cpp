@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <fstream>
 
 #include <zlib.h>
 
@@ -39,38 +40,103 @@ private:
     std::uint64_t bytes_ = 0;
 };
 
+[[noreturn]] void refuse_tail() {
+    read_error("more data follows the end of the archive; pack all of it anew");
+}
+
+// zlib's gzread() would drop whatever follows the last member.
 class GzipStream final : public ByteStream {
 public:
-    explicit GzipStream(const Input& input)
-        : file_(gzopen(input.path().c_str(), "rbe"), &gzclose),
-          size_(input) {}
+    GzipStream(const Input& input, bool checks_tail)
+        : window_(input.stream()),
+          size_(input),
+          checks_tail_(checks_tail) {
+        inflateInit2(&zlib_, 16 + MAX_WBITS);  // if it fails, so does inflate()
+    }
+    ~GzipStream() override { inflateEnd(&zlib_); }
 
     std::size_t read(char* to, std::size_t max) override {
-        const std::size_t count = gzfread(to, 1, max, file_.get());
-        int error = Z_ERRNO;  // it stays if the file is not open
-        gzerror(file_.get(), &error);
-        if (error != Z_OK) {
-            read_error("the file is cut off or damaged; get it again");
+        const auto room = static_cast<uInt>(std::min(max, 1UZ << 20U));
+        zlib_.next_out = reinterpret_cast<Bytef*>(to);
+        zlib_.avail_out = room;
+        while (!is_ended_ && zlib_.avail_out == room) {
+            window_.want(1);
+            zlib_.next_in = reinterpret_cast<Bytef*>(window_.data());
+            zlib_.avail_in = static_cast<uInt>(window_.text().size());
+            const int status = inflate(&zlib_, Z_NO_FLUSH);
+            window_.skip(window_.text().size() - zlib_.avail_in);
+            if (status != Z_OK && status != Z_STREAM_END) {
+                read_error("the file is cut off or damaged; get it again");
+            }
+            is_ended_ = status == Z_STREAM_END && !begin_member();
         }
-        return size_.add(count);
+        return size_.add(room - zlib_.avail_out);
     }
 
 private:
-    std::unique_ptr<gzFile_s, int (*)(gzFile)> file_;
+    bool begin_member() {
+        window_.want(2);
+        if (window_.text().starts_with("\x1F\x8B")) {
+            inflateReset(&zlib_);
+            return true;
+        }
+        for (; checks_tail_ && !window_.text().empty(); window_.want(1)) {
+            if (window_.text().find_first_not_of('\0') != std::string_view::npos) {
+                refuse_tail();
+            }
+            window_.skip(window_.text().size());
+        }
+        return false;
+    }
+
+    Window window_;
     UnpackedSize size_;
+    z_stream zlib_{};
+    bool checks_tail_;
+    bool is_ended_ = false;
 };
+
+// libzip reads only one of two joined files. The last directory must lie where it says it does,
+// and only padding may follow it.
+void check_zip_end(const Input& input) {
+    constexpr std::size_t record = 22;
+    constexpr std::size_t locator = 20;  // of Zip64; it follows a record of 56 bytes
+    std::ifstream in(input.path(), std::ios::binary | std::ios::ate);
+    const auto size = static_cast<std::size_t>(in.tellg());
+    std::string tail(std::min(size, 1UZ << 17U), '\0');
+    in.seekg(-std::ssize(tail), std::ios::end).read(tail.data(), std::ssize(tail));
+    const auto number = [&](std::size_t at, std::size_t bytes) {
+        std::uint64_t value = 0;
+        while (bytes-- > 0) {
+            value = (value << 8U) | static_cast<unsigned char>(tail[at + bytes]);
+        }
+        return value;
+    };
+    const std::size_t at = tail.rfind("PK\x05\x06");
+    if (at == std::string::npos || at + record > tail.size()) {
+        refuse_tail();
+    }
+    const bool is_64 = at >= locator && tail.substr(at - locator, 4) == "PK\x06\x07";
+    const std::uint64_t stated = is_64 ? number(at - locator + 8, 8) + 56 + locator
+                                       : number(at + 12, 4) + number(at + 16, 4);
+    const std::size_t end = at + record + number(at + 20, 2);
+    if (stated + (tail.size() - at) != size ||
+        tail.find_first_not_of(std::string_view("\0\r\n", 3), end) != std::string::npos) {
+        refuse_tail();
+    }
+}
 
 }  // namespace
 
-Input without_gzip(const Input& input) {
+Input without_gzip(const Input& input, bool checks_tail) {
     if (!has_magic(input, "\x1F\x8B")) {
         return input;
     }
-    GzipStream stream(input);
+    GzipStream stream(input, checks_tail);
     return Input::copy_of(stream);
 }
 
-PackedFile::PackedFile(const std::string& path) : input_(without_gzip(Input::open(path))) {
+PackedFile::PackedFile(const std::string& path) : input_(without_gzip(Input::open(path), true)) {
     if (!has_magic(input_, "PK\x03\x04")) {
         return;
     }
@@ -78,6 +144,7 @@ PackedFile::PackedFile(const std::string& path) : input_(without_gzip(Input::ope
     if (archive.names().empty() || archive.has("xl/workbook.xml") || archive.has("content.xml")) {
         return;
     }
+    check_zip_end(input_);
     members_ = archive.names();
     if (members_.size() == 1) {
         return;  // Table::open() streams it

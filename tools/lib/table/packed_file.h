@@ -11,9 +11,9 @@
 namespace tanji::table {
 
 // The content of a gzip file. Any other input is returned as it is.
-Input without_gzip(const Input& input);
+Input without_gzip(const Input& input, bool checks_tail = false);
 
-// The files in a file, each of which Table::open() can read by its path.
+// The files in a file, each of which Table::open() can read by its path. No data may follow them.
 class PackedFile {
 public:
     // Checks the limits and checksums of several members, before one is used. No error names one.

@@ -23,6 +23,7 @@ constexpr TimeS aside_s = 7 * tools::day_s;
 constexpr TimeS early_evidence_s = 3'600;
 constexpr TimeS sweep_s = 600;
 constexpr TimeS reload_s = 10;
+constexpr std::size_t unchecked_max = 1'000;
 
 // The kernel refuses a read lease while a process of this machine has the file open for writing.
 // Only the file's owner may ask; for other files the quiet time has to do.
@@ -125,6 +126,16 @@ bool is_folder_of_past_day(const InboxEntry& entry) {
            written < std::chrono::sys_seconds(std::chrono::seconds(now() - aside_s));
 }
 
+// Of a finished Spark job that has rows in another part.
+bool is_empty_part(const InboxEntry& entry, const std::vector<InboxEntry>& ready) {
+    const auto is_part = [&](const InboxEntry& each) {
+        return contains(each.evidence, entry.path.parent_path() / "_SUCCESS") &&
+               matches_any({"part-*"}, each.path.filename());
+    };
+    const auto is_full = [&](const auto& each) { return each.version.second > 0 && is_part(each); };
+    return entry.version.second == 0 && is_part(entry) && std::ranges::any_of(ready, is_full);
+}
+
 std::string map_mark(const RideRules& rules) {
     return "rides.inbox_map " + rules.scene.key;
 }
@@ -135,7 +146,8 @@ struct RideInbox::Reading {
     std::vector<RideRulesPtr> scenes;  // that want the file
     bool is_unfinished = false;
     bool is_kept = false;
-    Message cause = {};  // why it is unreadable
+    bool is_skipped = false;  // it is not meant to have rows
+    Message cause = {};       // why it is unreadable
 };
 
 std::vector<InboxEntry> RideInbox::list() const {
@@ -155,6 +167,7 @@ std::vector<InboxEntry> RideInbox::find_ready() {
     std::vector<InboxEntry> ready;
     evidence_uses_.clear();
     for (InboxEntry& entry : list()) {
+        report_if_late(entry);
         if (entry.kind != InboxEntry::Kind::data) {
             continue;
         }
@@ -185,6 +198,23 @@ void RideInbox::read_files() {
     }
     if (std::abs(now() - swept_at_) >= sweep_s) {
         sweep();
+    }
+}
+
+void RideInbox::report_if_late(const InboxEntry& entry) {
+    const std::string stem = entry.path.parent_path() / entry.path.stem();
+    const auto is_its_file = [&](const std::string& file) {
+        return (file == stem || (file.starts_with(stem + '.') && !file.ends_with(".gz"))) &&
+               ::access(file.c_str(), F_OK) != 0;  // otherwise it belongs to a new file
+    };
+    if (is_checksum_file(entry.path) && std::erase_if(unchecked_, is_its_file) > 0) {
+        gateway_.alarm(
+            "checksum_late",
+            entry.name,
+            tr("{} arrived after its file was read, and was not compared. Set `marker`, so that "
+               "files wait for their checksums",
+               shown_file_name(entry.name))
+        );
     }
 }
 
@@ -237,8 +267,12 @@ void RideInbox::read_ready(std::vector<InboxEntry> ready) {
         std::erase_if(reading.scenes, [&](const RideRulesPtr& rules) {
             return !match_name(rules->scene, entry.name);
         });
+        const bool is_readme = matches_any({"readme.txt", "说明.txt"}, entry.path.filename());
+        reading.is_skipped = is_readme ? !has_rides(entry) : is_empty_part(entry, ready);
         try {
-            deliver(entry, reading);
+            if (!reading.is_skipped) {
+                deliver(entry, reading);
+            }
         } catch (const table::ReadError& error) {
             reading.cause = error.message;
         } catch (const Problem& problem) {
@@ -333,7 +367,7 @@ void RideInbox::finish(const InboxEntry& entry, const Reading& reading) {
                    name,
                    reading.cause)
             );
-        } else if (!entry.kept_at &&
+        } else if (!entry.kept_at && !reading.is_skipped &&
                    seems_cut_off(gateway_, entry.path, ends_with_line(entry.path))) {
             gateway_.alarm(
                 "file_cut_off",
@@ -346,6 +380,10 @@ void RideInbox::finish(const InboxEntry& entry, const Reading& reading) {
             );
         }
     });
+    if (!entry.kept_at && std::ranges::none_of(entry.evidence, is_checksum_file)) {
+        unchecked_.push_front(entry.path);
+        unchecked_.resize(std::min(unchecked_.size(), unchecked_max));
+    }
     watched.is_read = true;
     swept_at_ = 0;  // so that the next file with this name starts a new day
     const std::string prefix = fmt::format("{}-{}-", now(), random_id().substr(0, 4));

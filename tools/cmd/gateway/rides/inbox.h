@@ -9,13 +9,15 @@
 
 #include "tools/cmd/gateway/rides/inbox_listing.h"
 
+#include <deque>
 #include <map>
 #include <string>
 #include <vector>
 
 namespace tanji::gateway {
 
-// REQUIRES: one thread at a time. Losing this object's state only delays a file.
+// REQUIRES: one thread at a time. Losing this object's state only delays a file, or hides that
+// a checksum came late.
 class RideInbox {
 public:
     explicit RideInbox(Gateway& gateway) : gateway_(gateway), setup_(gateway.state<RideSetup>()) {}
@@ -39,6 +41,7 @@ private:
     void read_ready(std::vector<InboxEntry> ready);
     void deliver(const InboxEntry& entry, Reading& reading);
     void finish(const InboxEntry& entry, const Reading& reading);
+    void report_if_late(const InboxEntry& entry);
     void report_waiting(const std::string& name, const Message& cause);
     void report_staying(const InboxEntry& entry, const std::error_code& error);
 
@@ -47,6 +50,7 @@ private:
     std::map<std::filesystem::path, Watched> watched_;
     std::map<std::filesystem::path, int> evidence_uses_;  // by files that are not yet read
     std::map<std::string, std::string> changed_maps_;     // marks to set once kept files are read
+    std::deque<std::string> unchecked_;  // the latest files that were read without a checksum
     TimeS swept_at_ = 0;
     TimeS failed_at_ = 0;       // a map or table did not load
     std::string lacking_file_;  // it missed an event key

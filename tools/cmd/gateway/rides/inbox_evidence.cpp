@@ -38,29 +38,46 @@ std::string checksum_of(const std::filesystem::path& file, const EVP_MD* algorit
 Mismatch compare_with_evidence(
     const InboxEntry& entry, const std::function<std::uint64_t()>& count_rows
 ) {
-    static const std::regex checksum(R"((?:^\W*|\n|(?:md5|sha256).*\W)((?:[0-9a-f]{32}){1,2})\b)");
+    static const std::regex checksum(
+        R"((?:^\W*|\n|(?:md5|sha(?:2?-)?256).*\W)((?:[0-9a-f]{32}){1,2})\b)"
+    );
     static const std::regex count(
         R"(^\W*(\d{1,9})\s*$|(?:\b(?:(?:row_?|record_?)?count|rows|records)|记录数|笔数)\W+(\d{1,9})\b)"
     );
     const std::string name = lowercase(std::filesystem::path(entry.name).filename().string());
     for (const std::filesystem::path& file : entry.evidence) {
-        if (!entry.is_own(file) || file_version(file).second == 0) {
+        const bool is_checksum = is_checksum_file(file);
+        const bool is_own = entry.is_own(file);
+        if (!is_checksum && (!is_own || file_version(file).second == 0)) {
             continue;
         }
-        std::string text(1'024, '\0');
-        table::Input::open(file).stream()->read(text.data(), text.size());
-        std::erase(text, '\0');  // also those of UTF-16
-        text = lowercase(text);
+        constexpr std::uintmax_t list_bytes_max = 4'000'000;
+        std::string all(std::min(file_version(file).second, list_bytes_max), '\0');
+        table::Input::open(file).stream()->read(all.data(), all.size());
+        std::erase(all, '\0');  // also those of UTF-16
+        all = lowercase(all);
+        const std::string text = all.substr(0, 1'024);
+        std::erase(all, ' ');  // old versions of certutil put one between the bytes
         const bool is_early = changed_at(file) < changed_at(entry.path);
-        const bool is_of_another =
-            file.stem() != entry.path.filename() && text.contains('.') && !text.contains(name);
         std::smatch found;
-        if (!is_of_another && std::regex_search(text, found, checksum) &&
-            !text.contains(checksum_of(entry.path, found.length(1) == 32 ? EVP_md5() : EVP_sha256())
-            )) {
-            return {tr("the checksum beside it does not match"), is_early};
+        const bool has_checksum = std::regex_search(text, found, checksum);
+        // a.md5 may be about a.json, and not about a.csv.
+        const std::string other = is_checksum ? name.substr(0, name.rfind('.') + 1) : ".";
+        if (is_own && file.stem() != entry.path.filename() && text.contains(other) &&
+            !text.contains(name)) {
+            continue;
         }
-        if (is_of_another || !std::regex_search(text, found, count)) {
+        const bool is_md5 = has_checksum ? found.length(1) == 32 : matches_any({"*.md5"}, file);
+        if ((is_checksum || has_checksum) &&
+            !all.contains(checksum_of(entry.path, is_md5 ? EVP_md5() : EVP_sha256()))) {
+            return {
+                has_checksum ? tr("the checksum beside it does not match")
+                             : tr("its checksum file is empty, is cut off, or lacks its checksum "
+                                  "in hexadecimal"),
+                is_early
+            };
+        }
+        if (!is_own || !std::regex_search(text, found, count)) {
             continue;
         }
         const auto stated = parse_int<std::uint64_t>(found.str(1) + found.str(2)).value();

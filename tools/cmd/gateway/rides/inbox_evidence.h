@@ -11,7 +11,8 @@ struct Mismatch {
     bool is_early = false;  // the file changed after its evidence, so more of it may come
 };
 
-// Throws a table::ReadError, as `count_rows` may.
+// A checksum file that lacks the checksum is a mismatch, also that of a folder. Throws a
+// table::ReadError, as `count_rows` may.
 Mismatch compare_with_evidence(
     const InboxEntry& entry, const std::function<std::uint64_t()>& count_rows
 );

@@ -127,6 +127,10 @@ void attach_evidence(
 
 }  // namespace
 
+bool is_checksum_file(const std::filesystem::path& file) {
+    return matches_any({"*.md5", "*.sha256"}, file.filename());
+}
+
 FileVersion file_version(const std::filesystem::path& file) {
     std::error_code error;
     return {std::filesystem::last_write_time(file, error), std::filesystem::file_size(file, error)};
@@ -144,7 +148,7 @@ std::vector<InboxEntry> list_inbox(
             restore_name(entry);
         }
         if (entry.kind == Kind::data &&
-            (matches_any({"*.md5", "*.sha256", "_SUCCESS"}, entry.path.filename()) ||
+            (is_checksum_file(entry.path) || matches_any({"_SUCCESS"}, entry.path.filename()) ||
              (matches_any({"*.ok"}, entry.name) && !has_rides(entry)))) {
             entry.kind = Kind::evidence;
             evidence[lowercase(entry.path.string())] = entry.path;

@@ -20,6 +20,7 @@ inline constexpr std::string_view aside_folder = "unreadable";
 inline std::vector<std::string> inbox_markers() {
     return {".ok", ".md5", ".sha256", "_SUCCESS"};
 }
+bool is_checksum_file(const std::filesystem::path& file);
 
 using FileVersion = std::pair<std::filesystem::file_time_type, std::uintmax_t>;  // and its size
 FileVersion file_version(const std::filesystem::path& file);
