@@ -47,10 +47,7 @@ private:
 // zlib's gzread() would drop whatever follows the last member.
 class GzipStream final : public ByteStream {
 public:
-    GzipStream(const Input& input, bool checks_tail)
-        : window_(input.stream()),
-          size_(input),
-          checks_tail_(checks_tail) {
+    explicit GzipStream(const Input& input) : window_(input.stream()), size_(input) {
         inflateInit2(&zlib_, 16 + MAX_WBITS);  // if it fails, so does inflate()
     }
     ~GzipStream() override { inflateEnd(&zlib_); }
@@ -80,7 +77,7 @@ private:
             inflateReset(&zlib_);
             return true;
         }
-        for (; checks_tail_ && !window_.text().empty(); window_.want(1)) {
+        for (; !window_.text().empty(); window_.want(1)) {
             if (window_.text().find_first_not_of('\0') != std::string_view::npos) {
                 refuse_tail();
             }
@@ -92,7 +89,6 @@ private:
     Window window_;
     UnpackedSize size_;
     z_stream zlib_{};
-    bool checks_tail_;
     bool is_ended_ = false;
 };
 
@@ -128,15 +124,15 @@ void check_zip_end(const Input& input) {
 
 }  // namespace
 
-Input without_gzip(const Input& input, bool checks_tail) {
+Input without_gzip(const Input& input) {
     if (!has_magic(input, "\x1F\x8B")) {
         return input;
     }
-    GzipStream stream(input, checks_tail);
+    GzipStream stream(input);
     return Input::copy_of(stream);
 }
 
-PackedFile::PackedFile(const std::string& path) : input_(without_gzip(Input::open(path), true)) {
+PackedFile::PackedFile(const std::string& path) : input_(without_gzip(Input::open(path))) {
     if (!has_magic(input_, "PK\x03\x04")) {
         return;
     }

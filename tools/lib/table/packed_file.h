@@ -11,7 +11,7 @@
 namespace tanji::table {
 
 // The content of a gzip file. Any other input is returned as it is.
-Input without_gzip(const Input& input, bool checks_tail = false);
+Input without_gzip(const Input& input);
 
 // The files in a file, each of which Table::open() can read by its path. No data may follow them.
 class PackedFile {
