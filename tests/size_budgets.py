@@ -33,12 +33,12 @@ budgets = {
     "api/routes": (12_360, 101_300),
     "api": (5_400, 42_200),
     "tools/lib/client": (2_210, 17_300),
-    "tools/lib": (13_040, 105_900),
+    "tools/lib": (14_840, 120_700),
     "tools/cmd/tanjid": (5_340, 38_200),
-    "tools/cmd/tanji": (32_280, 255_100),
+    "tools/cmd/tanji": (32_290, 255_200),
     "tools/cmd/tanji/import": (6_500, 52_900),
     "tools/cmd/tanji/import/(frozen)": (6_200, 49_600),
-    "tools/cmd/gateway": (14_010, 111_800),
+    "tools/cmd/gateway": (19_510, 158_700),
     "tools": (5_470, 41_800),
 }
 

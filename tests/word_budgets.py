@@ -7,20 +7,20 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 77_515
+total = 80_365
 budgets = {
     # Everyone
     "README.md": 630,
-    "CHANGELOG.md": 1_975,
-    "docs/README.md": 165,
+    "CHANGELOG.md": 2_145,
+    "docs/README.md": 170,
     "docs/concepts.md": 1_155,
     "docs/tutorial.md": 650,
     "docs/city-year.md": 755,
     "docs/citizens.md": 335,
     "docs/report.md": 550,
     "docs/trust.md": 1_495,
-    "docs/performance.md": 1_015,
-    "docs/capacity.md": 550,
+    "docs/performance.md": 1_145,
+    "docs/capacity.md": 575,
     "docs/words.md": 765,
     # App developers
     "docs/replica.md": 625,
@@ -28,8 +28,8 @@ budgets = {
     "docs/api.md": 2_710,
     "api/js/README.md": 1_760,
     # Data providers
-    "docs/importing.md": 1_990,
-    "docs/maps.md": 950,
+    "docs/importing.md": 2_200,
+    "docs/maps.md": 970,
     "docs/methodologies.md": 815,
     "packs/README.md": 715,
     # Merchants, verifiers and auditors
@@ -41,14 +41,16 @@ budgets = {
     # Gateways
     "docs/gateway.md": 1_550,
     "docs/gateway/grants.md": 765,
-    "docs/gateway/provider.md": 1_445,
+    "docs/gateway/deliveries.md": 845,
+    "docs/gateway/inbox.md": 660,
+    "docs/gateway/provider.md": 1_690,
     "docs/gateway/shop.md": 755,
-    "docs/gateway/verifier.md": 695,
-    "docs/gateway/wallet.md": 1_155,
+    "docs/gateway/verifier.md": 900,
+    "docs/gateway/wallet.md": 1_190,
     # Governing members
-    "docs/founding.md": 1_315,
+    "docs/founding.md": 1_320,
     "docs/founding-by-hand.md": 1_025,
-    "docs/operating/governance.md": 1_545,
+    "docs/operating/governance.md": 1_555,
     # Node operators
     "docs/operating.md": 200,
     "docs/operating/deployment.md": 1_360,
@@ -59,20 +61,20 @@ budgets = {
     "docs/operating/storage.md": 935,
     "docs/operating/recovery.md": 2_000,
     "docs/operating/anchors.md": 1_500,
-    "docs/upgrading.md": 1_990,
+    "docs/upgrading.md": 2_150,
     # Specification
     "docs/rules.md": 10_820,
-    "docs/formats.md": 8_790,
+    "docs/formats.md": 8_845,
     # Contributors
-    "docs/architecture.md": 1_755,
+    "docs/architecture.md": 1_780,
     "docs/consensus.md": 2_965,
     "docs/rationale.md": 1_615,
-    "docs/contributing.md": 1_470,
-    "tests/ledger/rules/README.md": 840,
+    "docs/contributing.md": 1_505,
+    "tests/ledger/rules/README.md": 850,
     "tests/consensus/scenarios/README.md": 600,
     "tests/simulation/README.md": 670,
 }
-per_release = 720
+per_release = 870
 
 # Generated reference and translations.
 uncounted = ("docs/reference/*", "docs/errors.md", "docs/operating/settings.md", "docs/operating/metrics.md",

@@ -35,5 +35,5 @@ rules:
     resolved: false
     message: "only GET and POST: mini-programs send no other"
     severity: error
-    given: "$.paths[*][put,patch,delete]"
+    given: "$.paths[?(@property !== '/v1/uploads/{id}')][put,patch,delete]"  # only back ends upload
     then: {function: undefined}

@@ -235,7 +235,8 @@ describe('deliveries', () => {
 
   test('withdrawing and accepting does not resend a ride that the verifier revoked', async () => {
     const all = await riders(1);
-    const file = await take(csvOf([trip(all[0], 10)]));
+    const ride = trip(all[0], 20);
+    const file = await take(csvOf([ride]));
     const [batch] = await issue();
     await city.apply('activity.revoke', { batch: batch.id, records: null, reason: 'other', free: true, evidence: null }, city.key('verifier'));
     await issue();
@@ -243,6 +244,11 @@ describe('deliveries', () => {
     await issue();
     assert.equal((await decide(file.delivery, 'accept')).preview.points_added, '0');
     assert.deepEqual(await issue(), []);
+    const correction = await take(csvOf([withKm(ride, 10)]));
+    await issue();
+    await havePoints(all, 10);
+    await decide(correction.delivery, 'withdraw');
+    await issue();
     await havePoints(all, 0);
   });
 

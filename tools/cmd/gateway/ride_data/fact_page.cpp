@@ -218,8 +218,7 @@ void FactPage::read_rides(const std::vector<std::string>& tags, std::vector<Acco
     for (const Row& row : run_in_bulk(
              db_,
              "SELECT tag, link, card, account, scene, number, state, wanted, micrograms, basis,"
-             " rides.ended, cancelled, derived, micrograms_before,"
-             " CASE WHEN counted IS NULL THEN refused END AS refused,"
+             " rides.ended, cancelled, derived, micrograms_before, refused,"
              " CASE WHEN COALESCE(sent, counted) IS NULL THEN 0 ELSE 1 END AS is_on_ledger,"
              " (SELECT correctable_until FROM ride_batches WHERE id = batch AND counted IS NOT "
              "NULL)"
@@ -525,9 +524,7 @@ void FactPage::save_rides() {
         " derived = excluded.derived, cancelled = excluded.cancelled, rejections = 0,"
         " micrograms_before = CASE WHEN rides.wanted = COALESCE(rides.sent, rides.counted)"
         " THEN rides.micrograms ELSE rides.micrograms_before END,"
-        " state = CASE WHEN rides.state IN ('sent', 'revoking') THEN rides.state"
-        " WHEN excluded.wanted = rides.refused AND rides.counted IS NULL THEN 'wrong' ELSE 'new' "
-        "END"
+        " state = CASE WHEN rides.state IN ('sent', 'revoking') THEN rides.state ELSE 'new' END"
         " WHERE rides.state NOT IN ('erased', 'conflict')",
         {},
         rows

@@ -229,6 +229,11 @@ void FactPage::apply(const std::string& tag, const facts::Ride& ride, PageResult
     if (stored ? stored->is_final() : valuation.values.empty() && !ride.is_cancelled) {
         return;
     }
+    // Values that the verifier has revoked do not return.
+    if (stored && valuation.values == stored->refused &&
+        stored->known.valuation.values != stored->refused) {
+        valuation = {};
+    }
     // Without consent, a ride stays as the ledger has it, or is revoked.
     if (fact != nullptr && !has_consent(*fact)) {
         const bool stays = !stored || fact->outcome == "usual_unknown" ||
@@ -256,7 +261,7 @@ void FactPage::apply(const std::string& tag, const facts::Ride& ride, PageResult
         after.known.end = fact->end;
     }
     after.number = fact != nullptr && !valuation.values.empty() ? fact->number : "";
-    after.micrograms_to_come = valuation.values == after.refused ? 0 : valuation.micrograms;
+    after.micrograms_to_come = valuation.micrograms;
     after.known.valuation = std::move(valuation);
     after.known.basis = ride.basis;
     after.is_cancelled = ride.is_cancelled;
