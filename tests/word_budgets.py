@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 80_365
+total = 80_400
 budgets = {
     # Everyone
     "README.md": 630,
@@ -19,7 +19,7 @@ budgets = {
     "docs/citizens.md": 335,
     "docs/report.md": 550,
     "docs/trust.md": 1_495,
-    "docs/performance.md": 1_145,
+    "docs/performance.md": 1_180,
     "docs/capacity.md": 575,
     "docs/words.md": 765,
     # App developers
