@@ -38,7 +38,7 @@ budgets = {
     "tools/cmd/tanji": (32_290, 255_200),
     "tools/cmd/tanji/import": (6_500, 52_900),
     "tools/cmd/tanji/import/(frozen)": (6_200, 49_600),
-    "tools/cmd/gateway": (19_510, 158_700),
+    "tools/cmd/gateway": (19_510, 158_800),
     "tools": (5_470, 41_800),
 }
 

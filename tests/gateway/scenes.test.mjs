@@ -2,11 +2,11 @@
 // 134.5 g, and a kilowatt-hour less than usual is 530.6 g.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { before, describe, test } from 'node:test';
+import { afterEach, before, describe, test } from 'node:test';
 import { chat, city, consentText, fresh, lacks, metro, until, wallet } from './city.mjs';
 import { advanceTo, dateOf, decide, pack, publish, today } from './governors.mjs';
 import { freshCard, person } from './people.mjs';
-import { assertNoTrace, deliver, issue, send } from './providing.mjs';
+import { assertNoTrace, deliver, inbox, inboxFiles, issue, send } from './providing.mjs';
 
 const busText = '我同意上传此卡的公交乘车记录。\nI agree that bus rides of this card go to the ledger.\n';
 const meterText = '我同意上传此电表每天的用电量。\nI agree that daily readings of this meter go to the ledger.\n';
@@ -67,6 +67,7 @@ async function settle() {
 }
 
 describe('scenes', () => {
+  afterEach(() => fs.rmSync(`${inbox}/unreadable`, { recursive: true, force: true }));
   before(async () => {
     await decide('role.grant', { member: 'metro', role: 'provider', scope: ['bus-shenzhen'], rank: 'operator', until: null });
     await decide('role.grant', { member: 'verifier', role: 'verifier', scope: ['bus-shenzhen'], rank: null, until: null });
@@ -85,6 +86,14 @@ describe('scenes', () => {
     assert.equal((await statusOf(both)).rides.days, undefined);
     await settle();
     assert.deepEqual([await both.points(), await one.points()], [467 + 134, 467]);
+
+    // A file may lack one scene's rows. It is kept only if no scene wants any.
+    await taps(byMetro(one.number, day - 1));
+    await taps(byBus(both.number, day - 1));
+    assert.deepEqual(inboxFiles(), []);
+    await taps(`${one.number},${dateOf(day)} 12:00:00,进站,罗湖`);
+    assert.equal(inboxFiles().length, 1);
+    await settle();
   });
 
   const gates = `${process.env.TANJI_SHARED_DATA}/real/metro-shenzhen/szt_14_14.csv`;

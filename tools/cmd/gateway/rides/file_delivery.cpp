@@ -203,7 +203,9 @@ private:
         // Once a ride is lost, the unlinked cards help to tell whether the whole file is at fault.
         const bool is_unreadable =
             faulty > 0 && 2 * (faulty + totals.unlinked_faults) > totals.parsed;
-        const Message shortage = is_unreadable || is_inherited_ || delivery_.state == "withdrawn"
+        const bool is_left_out = totals.refused.count("left_out") == delivery_.rows;
+        const Message shortage = is_unreadable || is_inherited_ || delivery_.state == "withdrawn" ||
+                                         (is_left_out && file_.is_shared)
                                      ? Message()
                                      : find_shortage(gateway_, delivery_);
         const auto stale = news.find({delivery_.id, "stale"});
@@ -264,6 +266,7 @@ private:
             .delivery = delivery_.id,
             .is_repeated = is_repeated_,
             .cause = is_unreadable ? faults : Message(),
+            .is_left_out = is_left_out,
         };
     }
 

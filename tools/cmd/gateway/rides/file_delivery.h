@@ -24,6 +24,8 @@ struct IncomingFile {
     // Asked before its facts count. False discards them, as if its writer had only paused.
     std::function<bool()> is_complete = [] { return true; };
     std::optional<TimeS> kept_at = {};  // it arrived then, and nobody has sent it again
+    // Another scene wants its rows, or still may. So it is no fault if this one leaves all out.
+    bool is_shared = false;
 };
 
 struct FileResult {
@@ -38,6 +40,7 @@ struct FileResult {
     facts::DeliveryId delivery = 0;  // 0: there is none
     bool is_repeated = false;        // that delivery had the same rows
     Message cause = {};              // why it is unreadable
+    bool is_left_out = false;        // the map wants none of its rows
 };
 
 // Throws 503 `event_key_missing` if a linked ride has no key. REQUIRES: outside a transaction.

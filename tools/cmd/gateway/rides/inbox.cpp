@@ -322,6 +322,7 @@ void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
             takers = {reading.scenes.front()};  // it names the cause
         }
         has_table = has_table || !takers.empty();
+        bool is_wanted = false;
         for (const RideRulesPtr& rules : takers) {
             if (entry.kept_at && !changed_maps_.contains(map_mark(*rules))) {
                 reading.is_kept = true;
@@ -335,8 +336,10 @@ void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
                  .exported = export_time(*rules, entry.name),
                  .mismatch = mismatch.detail,
                  .is_complete = [&] { return is_unchanged(entry); },
-                 .kept_at = entry.kept_at}
+                 .kept_at = entry.kept_at,
+                 .is_shared = is_wanted || rules != takers.back()}
             );
+            is_wanted = is_wanted || !result.is_left_out;
             reading.is_unfinished = result.fate == FileResult::Fate::unfinished;
             if (reading.is_unfinished) {
                 return;

@@ -115,8 +115,9 @@ void check_ride_supply(Gateway& gateway) {
     }
     const std::vector<SceneSettings>& scenes = gateway.state<RideSetup>().settings.scenes;
     for (const SceneSettings& scene : scenes) {
-        const auto newest =
-            find_delivery(gateway.db(), "WHERE scene = $1 ORDER BY id DESC", {scene.key});
+        const auto newest = find_delivery(
+            gateway.db(), "WHERE scene = $1 AND first_day IS NOT NULL ORDER BY id DESC", {scene.key}
+        );
         // A day's requests count from the first one.
         const TimeS patience_s = newest && newest->name.empty() ? 2 * tools::day_s : tools::day_s;
         if (scenes.size() > 1 &&
