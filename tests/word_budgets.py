@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterator
 from pathlib import Path
 
-total = 80_400
+total = 80_405
 budgets = {
     # Everyone
     "README.md": 630,
@@ -39,7 +39,7 @@ budgets = {
     "docs/declarations.md": 865,
     "docs/neutral.md": 850,
     # Gateways
-    "docs/gateway.md": 1_550,
+    "docs/gateway.md": 1_555,
     "docs/gateway/grants.md": 765,
     "docs/gateway/deliveries.md": 845,
     "docs/gateway/inbox.md": 660,

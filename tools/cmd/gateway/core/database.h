@@ -107,8 +107,8 @@ public:
     bool exclusively(std::string_view name, bool waits, const std::function<void()>& work);
 
     // Runs the steps of a part's schema that this database lacks, each in one transaction. A step
-    // is statements separated by semicolons, and may only add. Throws if the database has more
-    // steps.
+    // is statements separated by semicolons, and may only add, or replace an index. Throws if the
+    // database has more steps.
     void upgrade(std::string_view part, const std::vector<std::string_view>& steps);
 
     // Empties SQLite's write-ahead log, which still has the bytes of deleted rows.
