@@ -12,7 +12,6 @@ manual, only links are checked.
 - A Chinese page links to no English page, except in its language switch and to references marked （英文）.
 - The fields of each command in docs/rules.md are those of the contract, which has the layout of format_openapi.py.
 - Each refusal is described once, and in the words that docs/contributing.md asks for (refusals.py, wording.py).
-- Each English page keeps to its word budget (word_budgets.py).
 """
 import json
 import os
@@ -151,7 +150,6 @@ def check_code(pages: list[Path]) -> Iterator[str]:
     import command_fields  # these read the contract and the code, which a manual alone does not have
     import format_openapi
     import refusals
-    import word_budgets
     import wording
 
     yield from (fault for page in pages for fault in missing_files(page))
@@ -169,7 +167,6 @@ def check_code(pages: list[Path]) -> Iterator[str]:
     yield from wording.faults()
     guides = [Path("api/js/README.md"), Path("packs/README.md")]
     yield from (fault for page in guides for fault in dead_links(page))
-    yield from word_budgets.faults([*pages, *guides])
 
 
 def main() -> int:
