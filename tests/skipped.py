@@ -12,11 +12,7 @@ from pathlib import Path
 
 
 def reasons_in(output: str) -> set[str]:
-    reasons = set(re.findall(r"^skipped: (.+)", output, re.M))
-    for message in re.findall(r"^\S+: Skipped\n(.+)", output, re.M):
-        is_about_vectors = re.search(r"TANJI_SHARED|no vectors", message)  # each names another file
-        reasons.add("no vectors beside the project (set TANJI_SHARED to their folder)" if is_about_vectors else message)
-    return reasons
+    return set(re.findall(r"^(?:skipped: |\S+: Skipped\n)(.+)", output, re.M))
 
 
 def summary(log: str) -> str:

@@ -3,14 +3,13 @@
 # and grams as recompute_tables.py, which shares no code with it. Skipped, with status 77, without
 # the tables.
 #
-#     [TABLES=FOLDER] tests/end_to_end/real_tables.sh FOLDER_OF_THE_PROGRAMS
+#     TANJI_SHARED_DATA=FOLDER tests/end_to_end/real_tables.sh FOLDER_OF_THE_PROGRAMS
 set -euo pipefail
 programs=$(cd "${1:?usage: real_tables.sh FOLDER_OF_THE_PROGRAMS}" && pwd)
 here=$(cd "$(dirname "$0")" && pwd)
 packs=$here/../../packs
-tables=${TABLES:-$here/../../../shared/data/real}
-[ -d "$tables" ] || { echo "skipped: no real tables (set TABLES to their folder)"; exit 77; }
-tables=$(cd "$tables" && pwd)
+"$here/../needs" shared_data
+tables=$(cd "$TANJI_SHARED_DATA/real" && pwd)
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
 cd "$folder"

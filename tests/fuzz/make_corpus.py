@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Writes the seeds of the fuzz targets from the golden files of the project, from packs/, and from
-the vectors beside it (bytes of our own formats). Usage: make_corpus.py SHARED_DATA
+tests/vectors and tests/oracle.
 
 Files that are there already stay: regressions are added by hand and never removed."""
 
@@ -8,7 +8,6 @@ import base64
 import hashlib
 import json
 import pathlib
-import sys
 
 HERE = pathlib.Path(__file__).resolve().parent
 ROOT = HERE.parent.parent
@@ -163,8 +162,8 @@ def by_hand():
         put("command", slug(kind), '{"type":"' + kind + '",' + head + text + "}")
 
 
-def vectors(shared):
-    folder = shared / "vectors/tanji"
+def vectors():
+    folder = ROOT / "tests/vectors"
     load = lambda name: json.loads((folder / f"{name}.json").read_text())
     dsse, batch, leaf = load("dsse"), load("batch"), load("leaf")
     note, receipt, block = load("checkpoint"), load("receipt"), load("block")
@@ -196,7 +195,7 @@ def vectors(shared):
         put("note", slug("p " + case["name"]), case["text"])
     for case in block["blocks"]:
         put("block", slug(case["name"]), bytes.fromhex(case["header"] + case["body"]))
-    for path in sorted((shared / "methodologies").glob("*.json"))[:6]:
+    for path in sorted((ROOT / "tests/oracle/methodologies").glob("*.json"))[:6]:
         put("methodology", path.stem, path.read_bytes())
 
 
@@ -204,5 +203,4 @@ if __name__ == "__main__":
     golden()
     requests()
     by_hand()
-    if len(sys.argv) > 1:
-        vectors(pathlib.Path(sys.argv[1]))
+    vectors()

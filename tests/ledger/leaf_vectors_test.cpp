@@ -101,8 +101,8 @@ private:
             }
             save(state, schema::account(account), row);
         }
-        const auto keys = tests::shared_json("vectors/tanji/dsse.json");
-        for (const Json& key : Json(*keys)["keys"].each()) {
+        const auto keys = tests::vector_file("dsse.json");
+        for (const Json& key : Json(keys)["keys"].each()) {
             const auto made = SigningKey::from_seed(key["seed"].hex());
             if (made.id().hex() == vectors_["openings"][0]["key"].text()) {
                 KeyRow row;
@@ -166,7 +166,7 @@ private:
 };
 
 TEST(LeafVectors, CommandsGiveTheLeavesOfTheExample) {
-    TANJI_VECTORS(vectors, "vectors/tanji/leaf.json");
+    TANJI_VECTORS(vectors, "leaf.json");
     Example example(vectors);
     World& world = example.world();
     EXPECT_EQ(example.stored(0), example.leaf(0));

@@ -4,6 +4,7 @@
 #include "tests/support/seed.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <iostream>
 #include <random>
 #include <sstream>
@@ -11,12 +12,11 @@
 
 #include <unistd.h>
 
-// Compares our results for the shared methodologies with those of the shared reference checker (the
-// oracle).
+// Compares our results with those of the independent evaluator in tests/oracle.
 namespace tanji::ledger::test {
 namespace {
 
-const std::vector<std::string> shared_names = {
+const std::vector<std::string> oracle_documents = {
     "bus-jjj",
     "bus-shenzhen",
     "e-invoice",
@@ -88,9 +88,6 @@ for line in open(sys.argv[3], encoding="utf-8"):
 
 struct OracleTest : testing::Test {
     void SetUp() override {
-        if (!std::filesystem::exists(oracle)) {
-            GTEST_SKIP() << "the shared data is not here: " << oracle << " (set TANJI_SHARED)";
-        }
         seed = tests::chosen_seed();
         random.seed(seed);
         folder = std::filesystem::temp_directory_path() /
@@ -103,7 +100,7 @@ struct OracleTest : testing::Test {
         return std::uniform_int_distribution<std::uint64_t>(0, limit - 1)(random);
     }
 
-    // The oracle's output for these cases. Nothing if python3 is missing.
+    // The oracle's output for these cases.
     std::vector<std::string> ask(
         const std::string& factors, const std::vector<std::string>& cases
     ) {
@@ -129,8 +126,6 @@ struct OracleTest : testing::Test {
         }
         return lines;
     }
-
-    static bool python_is_here() { return std::system("python3 -c pass > /dev/null 2>&1") == 0; }
 
     // Makes a random record of the methodology. Returns its text for the oracle and stores our own
     // result.
@@ -181,20 +176,20 @@ struct OracleTest : testing::Test {
         );
     }
 
-    std::filesystem::path oracle = shared_data() / "check_methodologies.py";
+    std::filesystem::path oracle = oracle_folder() / "check_methodologies.py";
     std::filesystem::path folder;
     std::uint64_t seed = 0;
     std::mt19937_64 random;
 };
 
-TEST_F(OracleTest, SharedDocumentsHaveTheDigestOfTheOracle) {
-    const auto set = read_factor_set(read_file(shared_data() / "factors.json"));
+TEST_F(OracleTest, DocumentsHaveTheDigestOfTheOracle) {
+    const auto set = read_factor_set(read_file(oracle_folder() / "factors.json"));
     ASSERT_TRUE(set) << set.error().detail << set.error().pointer;
     std::string expected =
         fmt::format("{}  {}  {} rows\n", set->digest().hex(), set->ref(), set->rows().size());
     std::string paths;
-    for (const std::string& name : shared_names) {
-        const auto path = shared_data() / "methodologies" / (name + ".json");
+    for (const std::string& name : oracle_documents) {
+        const auto path = oracle_folder() / "methodologies" / (name + ".json");
         const auto methodology = read_methodology(read_file(path));
         ASSERT_TRUE(methodology) << name << methodology.error().detail;
         EXPECT_EQ(methodology->ref, name + "@1");
@@ -206,13 +201,10 @@ TEST_F(OracleTest, SharedDocumentsHaveTheDigestOfTheOracle) {
         );
         paths += fmt::format(" '{}'", path.string());
     }
-    if (!python_is_here()) {
-        GTEST_SKIP() << "python3 is not here";
-    }
     const std::string command = fmt::format(
         "PYTHONDONTWRITEBYTECODE=1 python3 '{}' '{}' {} > '{}'",
         oracle.string(),
-        (shared_data() / "factors.json").string(),
+        (oracle_folder() / "factors.json").string(),
         paths,
         (folder / "answer").string()
     );
@@ -221,15 +213,13 @@ TEST_F(OracleTest, SharedDocumentsHaveTheDigestOfTheOracle) {
 }
 
 TEST_F(OracleTest, RandomRecordsGiveTheResultsOfTheOracle) {
-    if (!python_is_here()) {
-        GTEST_SKIP() << "python3 is not here";
-    }
-    const std::string factors = read_file(shared_data() / "factors.json");
+    const std::string factors = read_file(oracle_folder() / "factors.json");
     const FactorSet set = read_factor_set(factors).value();
     std::vector<std::string> cases;
     std::vector<std::string> ours;
-    for (const std::string& name : shared_names) {
-        const std::string document = read_file(shared_data() / "methodologies" / (name + ".json"));
+    for (const std::string& name : oracle_documents) {
+        const std::string document =
+            read_file(oracle_folder() / "methodologies" / (name + ".json"));
         const Methodology methodology = read_methodology(document).value();
         Evaluator evaluator(methodology, set);
         WindowMap windows;
@@ -382,9 +372,6 @@ constexpr std::string_view random_factors = R"({
 ]})";
 
 TEST_F(OracleTest, RandomMethodologiesGiveTheResultsOfTheOracle) {
-    if (!python_is_here()) {
-        GTEST_SKIP() << "python3 is not here";
-    }
     const FactorSet set = read_factor_set(random_factors).value();
     Writer writer(random);
     std::vector<std::string> cases;
@@ -449,13 +436,11 @@ TEST_F(OracleTest, RandomMethodologiesGiveTheResultsOfTheOracle) {
 struct WorkedExample : OracleTest {
     void SetUp() override {
         OracleTest::SetUp();
-        if (!IsSkipped()) {
-            set = read_factor_set(read_file(shared_data() / "factors.json")).value();
-        }
+        set = read_factor_set(read_file(oracle_folder() / "factors.json")).value();
     }
 
     std::string document(const std::string& name) const {
-        return read_file(shared_data() / "methodologies" / (name + ".json"));
+        return read_file(oracle_folder() / "methodologies" / (name + ".json"));
     }
 
     Amount micrograms(

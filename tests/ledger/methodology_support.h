@@ -4,7 +4,6 @@
 #include "ledger/carbon/methodology/methodology.h"
 #include "tests/support/folders.h"
 
-#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <initializer_list>
@@ -23,12 +22,8 @@ inline std::string read_file(const std::filesystem::path& path) {
     return {std::istreambuf_iterator<char>(in), std::istreambuf_iterator<char>()};
 }
 
-// The shared test data. It may be missing.
-inline std::filesystem::path shared_data() {
-    if (const char* shared = std::getenv("TANJI_SHARED")) {
-        return std::filesystem::path(shared) / "data";
-    }
-    return tests::shared_folder;
+inline std::filesystem::path oracle_folder() {
+    return std::filesystem::path(tests::data_folder) / "oracle";
 }
 
 inline std::filesystem::path packs() {

@@ -22,7 +22,7 @@ std::vector<Record> records_of(const Json& batch) {
 }
 
 TEST(Record, BothFormsMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/batch.json");
+    TANJI_VECTORS(vectors, "batch.json");
     std::string buffer;
     for (const auto& batch : vectors["batches"].each()) {
         for (const auto& one : batch["records"].each()) {
@@ -37,7 +37,7 @@ TEST(Record, BothFormsMatchTheTestVectors) {
 }
 
 TEST(Record, RefusesInvalidTextsOfTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/batch.json");
+    TANJI_VECTORS(vectors, "batch.json");
     std::size_t count = 0;
     for (const auto& one : vectors["record_text_rejected"].each()) {
         const auto record = read_record(one["text"].text());
@@ -49,7 +49,7 @@ TEST(Record, RefusesInvalidTextsOfTheTestVectors) {
 }
 
 TEST(Record, AChangedByteGivesARefusalOrAnotherRecord) {
-    TANJI_VECTORS(vectors, "vectors/tanji/batch.json");
+    TANJI_VECTORS(vectors, "batch.json");
     for (const auto& batch : vectors["batches"].each()) {
         const std::string text = batch["records"][0]["text"].text();
         const Record record = read_record(text).value();
@@ -66,7 +66,7 @@ TEST(Record, AChangedByteGivesARefusalOrAnotherRecord) {
 }
 
 TEST(Batch, BothFormsMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/batch.json");
+    TANJI_VECTORS(vectors, "batch.json");
     for (const auto& one : vectors["batches"].each()) {
         const auto records = records_of(one);
         EXPECT_EQ(records_root(records).hex(), one["records_root"].text());
@@ -104,7 +104,7 @@ TEST(Batch, BothFormsMatchTheTestVectors) {
 }
 
 TEST(Batch, HeaderIsReadFromItsPayloadAndWrittenInTheSameOrder) {
-    TANJI_VECTORS(vectors, "vectors/tanji/batch.json");
+    TANJI_VECTORS(vectors, "batch.json");
     for (const auto& one : vectors["batches"].each()) {
         const auto command = read_command(one["payload"].text());
         ASSERT_TRUE(command);
@@ -152,7 +152,7 @@ TEST(Batch, ACorrectionHasToNameItsBatch) {
 }
 
 TEST(Batch, RefusesInvalidContainersOfTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/batch.json");
+    TANJI_VECTORS(vectors, "batch.json");
     std::size_t count = 0;
     for (const auto& one : vectors["container_rejected"].each()) {
         const auto read = read_container(one["container"].hex());
@@ -164,7 +164,7 @@ TEST(Batch, RefusesInvalidContainersOfTheTestVectors) {
 }
 
 TEST(Batch, RefusesTruncatedContainersAndTrailingBytes) {
-    TANJI_VECTORS(vectors, "vectors/tanji/batch.json");
+    TANJI_VECTORS(vectors, "batch.json");
     const Bytes container = vectors["batches"][0]["container"].hex();
     for (std::size_t length = 0; length < container.size(); ++length) {
         EXPECT_FALSE(read_container(ByteView(container).substr(0, length))) << length;
@@ -173,7 +173,7 @@ TEST(Batch, RefusesTruncatedContainersAndTrailingBytes) {
 }
 
 TEST(Batch, TextNeedsOneRecordPerLine) {
-    TANJI_VECTORS(vectors, "vectors/tanji/batch.json");
+    TANJI_VECTORS(vectors, "batch.json");
     const std::string text = vectors["batches"][0]["ndjson"].text();
     ASSERT_TRUE(text.ends_with('\n'));
     EXPECT_TRUE(read_ndjson(text.substr(0, text.size() - 1))) << "the last LF is optional";
@@ -188,7 +188,7 @@ TEST(Batch, TextNeedsOneRecordPerLine) {
 }
 
 TEST(Batch, TagsMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/batch.json");
+    TANJI_VECTORS(vectors, "batch.json");
     for (const auto& one : vectors["tags"].each()) {
         const auto make = one["what"].text() == "subject" ? subject_tag : event_tag;
         EXPECT_EQ(
@@ -199,7 +199,7 @@ TEST(Batch, TagsMatchTheTestVectors) {
 }
 
 TEST(Readings, TreeMatchesTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/batch.json");
+    TANJI_VECTORS(vectors, "batch.json");
     const Json one = vectors["readings"];
     std::vector<Reading> readings;
     std::vector<Hash> hashes;

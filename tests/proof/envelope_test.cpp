@@ -49,7 +49,7 @@ std::string answer_to(const Result<Envelope>& envelope, const std::map<KeyId, Pu
 }
 
 TEST(Envelope, ErrorCodesMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/dsse.json");
+    TANJI_VECTORS(vectors, "dsse.json");
     const auto keys = keys_of(vectors);
     for (const auto& one : vectors["envelopes"].each()) {
         const auto envelope = read_envelope(one["envelope"].base64());
@@ -66,7 +66,7 @@ TEST(Envelope, ErrorCodesMatchTheTestVectors) {
 }
 
 TEST(Envelope, DetachedCommandsMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/dsse.json");
+    TANJI_VECTORS(vectors, "dsse.json");
     const auto keys = keys_of(vectors);
     for (const auto& one : vectors["detached"].each()) {
         const auto envelope = detached_envelope(
@@ -82,7 +82,7 @@ TEST(Envelope, DetachedCommandsMatchTheTestVectors) {
 }
 
 TEST(Envelope, SigningTheExampleGivesItsHeader) {
-    TANJI_VECTORS(vectors, "vectors/tanji/dsse.json");
+    TANJI_VECTORS(vectors, "dsse.json");
     const Json one = vectors["detached"][0];
     const auto key = SigningKey::from_seed(Bytes(32, 0x41));
     const std::array<const SigningKey*, 1> keys{&key};
@@ -91,7 +91,7 @@ TEST(Envelope, SigningTheExampleGivesItsHeader) {
 }
 
 TEST(Envelope, SignedBytesAndCommitmentsMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/dsse.json");
+    TANJI_VECTORS(vectors, "dsse.json");
     for (const auto& one : vectors["pae"].each()) {
         const Bytes encoded = dsse_message(one["type"].text(), one["body"].base64());
         EXPECT_EQ(encoded, one["pae"].base64());
@@ -104,7 +104,7 @@ TEST(Envelope, SignedBytesAndCommitmentsMatchTheTestVectors) {
 }
 
 TEST(Envelope, SignatureEdgeCasesMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/dsse.json");
+    TANJI_VECTORS(vectors, "dsse.json");
     for (const auto& one : vectors["ed25519"].each()) {
         const auto key = *PublicKey::from_hex(one["public"].text());
         const auto signature = *Signature::from_hex(one["signature"].text());
@@ -149,7 +149,7 @@ void read_body(const Command& command, JsonErrors& errors) {
 }
 
 TEST(Command, ErrorCodesMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/dsse.json");
+    TANJI_VECTORS(vectors, "dsse.json");
     const Hash ledger = vectors["ledger"].hash();
     for (const auto& one : vectors["payloads"].each()) {
         const auto command = read_command(one["payload"].base64(), 1);
@@ -172,7 +172,7 @@ TEST(Command, ErrorCodesMatchTheTestVectors) {
 }
 
 TEST(Stored, MatchesTheTestVectorsAndRefusesOtherForms) {
-    TANJI_VECTORS(vectors, "vectors/tanji/dsse.json");
+    TANJI_VECTORS(vectors, "dsse.json");
     for (const auto& one : vectors["stored"].each()) {
         const StoredCommand command{
             .envelope = read_any_envelope(one["envelope"].text()).value(),

@@ -31,7 +31,7 @@ BlockHeader header_of(const Json& block) {
 }
 
 TEST(Header, MatchesTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/block.json");
+    TANJI_VECTORS(vectors, "block.json");
     const auto leader = SigningKey::from_seed(vectors["leader_seed"].hex());
     for (const auto& block : vectors["blocks"].each()) {
         BlockHeader header = header_of(block);

@@ -17,8 +17,8 @@ using tests::Json;
 
 KnownKeys keys_of_vectors() {
     std::map<KeyId, PublicKey> known;
-    const auto value = tests::shared_json("vectors/tanji/dsse.json");
-    for (const auto& key : Json(*value)["keys"].each()) {
+    const auto value = tests::vector_file("dsse.json");
+    for (const auto& key : Json(value)["keys"].each()) {
         const auto made = SigningKey::from_seed(key["seed"].hex());
         known[made.id()] = made.public_key();
     }
@@ -29,7 +29,7 @@ KnownKeys keys_of_vectors() {
 }
 
 TEST(Leaf, MatchesTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/leaf.json");
+    TANJI_VECTORS(vectors, "leaf.json");
     const KnownKeys keys = keys_of_vectors();
     TreeBuilder tree;
     EXPECT_EQ(tree.root(), vectors["roots"][0].hash());
@@ -51,7 +51,7 @@ TEST(Leaf, MatchesTheTestVectors) {
 }
 
 TEST(Leaf, RefusesInvalidTextsOfTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/leaf.json");
+    TANJI_VECTORS(vectors, "leaf.json");
     const KnownKeys keys = keys_of_vectors();
     std::size_t by_grammar = 0;
     std::size_t by_payload = 0;
@@ -69,7 +69,7 @@ TEST(Leaf, RefusesInvalidTextsOfTheTestVectors) {
 }
 
 TEST(Leaf, CommitmentsOfSealedLeavesMatchAccountAndKey) {
-    TANJI_VECTORS(vectors, "vectors/tanji/leaf.json");
+    TANJI_VECTORS(vectors, "leaf.json");
     for (const auto& one : vectors["openings"].each()) {
         const auto leaf = read_leaf(vectors["leaves"][one["leaf"].number()]["text"].text());
         ASSERT_TRUE(leaf);
@@ -116,7 +116,7 @@ Salt salt_of(const Json& vectors, const std::optional<Account>& account) {
 }
 
 TEST(Entries, MatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/leaf.json");
+    TANJI_VECTORS(vectors, "leaf.json");
     std::size_t lines_seen = 0;
     std::size_t allocations_seen = 0;
     for (const auto& one : vectors["leaves"].each()) {
@@ -142,7 +142,7 @@ TEST(Entries, MatchTheTestVectors) {
 }
 
 TEST(Leaf, AChangedBitGivesARefusalOrAnotherCanonicalLeaf) {
-    TANJI_VECTORS(vectors, "vectors/tanji/leaf.json");
+    TANJI_VECTORS(vectors, "leaf.json");
     const std::string text = vectors["leaves"][5]["text"].text();
     for (std::size_t i = 0; i < text.size(); ++i) {
         for (int bit = 0; bit < 8; ++bit) {

@@ -49,7 +49,7 @@ std::vector<Hash> hex_hashes(const tests::Json& proof) {
 }
 
 TEST(Merkle, MatchesTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/rfc6962.json");
+    TANJI_VECTORS(vectors, "rfc6962.json");
     for (const auto& leaf : vectors["hasher"]["leaf"].each()) {
         EXPECT_EQ(leaf_hash(leaf["data"].hex()), leaf["hash"].hash());
     }
@@ -88,7 +88,9 @@ bool are_hashes(const tests::Json& proof) {
 }
 
 TEST(Merkle, InclusionMatchesTheCasesOfTransparencyDev) {
-    TANJI_VECTORS(vectors, "vectors/transparency-dev/inclusion.json");
+    TANJI_SHARED_PATH(file, "vectors/transparency-dev/inclusion.json");
+    const JsonValue content = tests::json_file(file);
+    const tests::Json vectors(content);
     std::size_t cases = 0;
     for (const auto& one : vectors.each()) {
         const auto root = Hash::from_base64(one["root"].text());
@@ -113,7 +115,9 @@ Hash root_of(const tests::Json& root) {
 }
 
 TEST(Merkle, ConsistencyMatchesTheCasesOfTransparencyDev) {
-    TANJI_VECTORS(vectors, "vectors/transparency-dev/consistency.json");
+    TANJI_SHARED_PATH(file, "vectors/transparency-dev/consistency.json");
+    const JsonValue content = tests::json_file(file);
+    const tests::Json vectors(content);
     // For size 0 we follow tlog-witness: the proof is empty, and every tree is consistent with the
     // empty one.
     const std::set<std::string, std::less<>> exceptions{

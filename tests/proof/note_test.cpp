@@ -38,7 +38,7 @@ std::vector<PolicyVoter> voters_of(const Json& vectors) {
 }
 
 TEST(Note, KeysMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     for (const auto& key : vectors["keys"].each()) {
         const auto log = SigningKey::from_seed(key["log_seed"].hex());
         const auto cosign = SigningKey::from_seed(key["cosign_seed"].hex());
@@ -66,7 +66,7 @@ TEST(Note, RefusesAVerifierKeyWithAChangedDigit) {
 }
 
 TEST(Note, SignaturesMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     const Json signing = vectors["signing"];
     std::vector<Hash> leaves;
     for (const auto& leaf : vectors["leaf_hashes"].each()) {
@@ -89,7 +89,7 @@ TEST(Note, SignaturesMatchTheTestVectors) {
 }
 
 TEST(Note, VerdictsMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     const Pinned pinned = pinned_of(vectors);
     const std::map<std::string, std::string> reasons{
         {"malformed", "note"},
@@ -113,7 +113,7 @@ TEST(Note, VerdictsMatchTheTestVectors) {
 }
 
 TEST(Note, APolicyAppliesFromItsSizeOn) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     Pinned pinned = pinned_of(vectors);
     const std::string note = vectors["notes"][0]["note"].base64();
     ASSERT_TRUE(check_note(note, pinned));
@@ -129,7 +129,7 @@ TEST(Note, APolicyAppliesFromItsSizeOn) {
 }
 
 TEST(Policy, QuorumsMatchTheTable) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     for (const auto& row : vectors["quorums"].each()) {
         EXPECT_EQ(cosign_quorum(row["n"].number()), row["q"].number()) << row["n"].number();
     }
@@ -138,7 +138,7 @@ TEST(Policy, QuorumsMatchTheTable) {
 }
 
 TEST(Policy, TextDoesNotDependOnTheOrderOfVoters) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     auto voters = voters_of(vectors);
     std::ranges::reverse(voters);
     const std::string text = policy_text(1, 0, voters);
@@ -147,7 +147,7 @@ TEST(Policy, TextDoesNotDependOnTheOrderOfVoters) {
 }
 
 TEST(Policy, GroupsMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     const auto voters_named = [](const Json& list) {
         std::vector<PolicyVoter> voters;
         for (const auto& member : list.each()) {
@@ -173,7 +173,7 @@ TEST(Policy, GroupsMatchTheTestVectors) {
 }
 
 TEST(Policy, IsSatisfiedByTheQuorumAndNotByOneLess) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     const auto policy = Policy::parse(vectors["policy"]["text"].text()).value();
     EXPECT_FALSE(policy.satisfied({}));
     EXPECT_FALSE(policy.satisfied({"bike", "mall"}));
@@ -184,7 +184,7 @@ TEST(Policy, IsSatisfiedByTheQuorumAndNotByOneLess) {
 }
 
 TEST(Policy, AnOperatorCanAddARegulatorToTheQuorum) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     std::string text = vectors["policy"]["text"].text();
     text = text.substr(0, text.find("quorum"));
     const auto regulator = SigningKey::from_seed(Bytes(32, 9)).public_key();
@@ -254,7 +254,7 @@ TEST(Vkey, AnUnknownTypeIsNamed) {
 }
 
 TEST(Policy, AWitnessOfAnUnknownTypeNeverCounts) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     std::string text = vectors["policy"]["text"].text();
     text = text.substr(0, text.find("quorum"));
     text += "witness later " + foreign_vkey("w.example", 6) + "\n";
@@ -281,7 +281,7 @@ TEST(Policy, AWitnessOfAnUnknownTypeNeverCounts) {
 }
 
 TEST(Consistency, BodiesMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     std::vector<Hash> leaves;
     for (const auto& leaf : vectors["leaf_hashes"].each()) {
         leaves.push_back(leaf.hash());
@@ -305,7 +305,7 @@ TEST(Consistency, BodiesMatchTheTestVectors) {
 }
 
 TEST(Witness, AnswersMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     WitnessedLog log;
     for (const auto& key : vectors["keys"].each()) {
         log.keys.push_back(parse_vkey(key["log_vkey"].text()).value());
@@ -352,7 +352,7 @@ TEST(Witness, ReportsAnUnknownLogWithExtensionLines) {
 }
 
 TEST(Witness, NeverCosignsARootThatItsOwnLedgerDoesNotHave) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     WitnessedLog log;
     for (const auto& key : vectors["keys"].each()) {
         log.keys.push_back(parse_vkey(key["log_vkey"].text()).value());
@@ -369,7 +369,7 @@ TEST(Witness, NeverCosignsARootThatItsOwnLedgerDoesNotHave) {
 }
 
 TEST(Evidence, ConvictsExactlyTheKeysThatSignedBoth) {
-    TANJI_VECTORS(vectors, "vectors/tanji/checkpoint.json");
+    TANJI_VECTORS(vectors, "checkpoint.json");
     std::vector<NoteKey> known;
     std::map<std::string, std::string> labels;
     for (const auto& key : vectors["keys"].each()) {

@@ -41,7 +41,7 @@ std::string finality_of(const Result<Verdict>& verdict) {
 }
 
 TEST(Receipt, VerdictsMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/receipt.json");
+    TANJI_VECTORS(vectors, "receipt.json");
     const Desk desk = desk_of(vectors);
     for (const auto& one : vectors["receipts"].each()) {
         const auto receipt = read_receipt(to_canonical_text(one["receipt"].value()));
@@ -67,7 +67,7 @@ TEST(Receipt, VerdictsMatchTheTestVectors) {
 }
 
 TEST(Receipt, ACertificateNeedsOneBatchAndAccount) {
-    TANJI_VECTORS(vectors, "vectors/tanji/receipt.json");
+    TANJI_VECTORS(vectors, "receipt.json");
     const Desk desk = desk_of(vectors);
     const auto certificate = read_certificate(to_canonical_text(vectors["certificate"].value()));
     ASSERT_TRUE(certificate) << certificate.error().detail;
@@ -88,7 +88,7 @@ TEST(Receipt, ACertificateNeedsOneBatchAndAccount) {
 }
 
 TEST(Receipt, VerdictsOfTlogProofsMatchTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/receipt.json");
+    TANJI_VECTORS(vectors, "receipt.json");
     const Desk desk = desk_of(vectors);
     for (const auto& one : vectors["tlog_proofs"].each()) {
         const std::string& text = one["text"].text();
@@ -105,7 +105,7 @@ TEST(Receipt, VerdictsOfTlogProofsMatchTheTestVectors) {
 }
 
 TEST(Receipt, KeepsItsAnchorsInBothForms) {
-    TANJI_VECTORS(vectors, "vectors/tanji/receipt.json");
+    TANJI_VECTORS(vectors, "receipt.json");
     const auto plain =
         read_receipt(to_canonical_text((*vectors["receipts"].each().begin())["receipt"].value()));
     ASSERT_TRUE(plain) << plain.error().detail;

@@ -189,7 +189,7 @@ TEST_F(PlanOfOneBatch, NothingIsEstimatedIfEveryRecordWasLookedAt) {
 }
 
 TEST(SampleOfTheLog, MatchesTheTestVectors) {
-    TANJI_VECTORS(vectors, "vectors/tanji/batch.json");
+    TANJI_VECTORS(vectors, "batch.json");
     const Json one = vectors["sample"];
     const Hash seed = sampling_seed(
         *CommandId::from_hex(one["batch"].text()), one["size"].number(), one["root"].hash()

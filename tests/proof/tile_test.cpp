@@ -47,7 +47,7 @@ struct SyntheticLog {
 };
 
 TEST(Tile, MatchesTheSyntheticLog) {
-    TANJI_VECTORS(vectors, "vectors/tanji/tiles.json");
+    TANJI_VECTORS(vectors, "tiles.json");
     const SyntheticLog log(70'000);
     for (const auto& tree : vectors["trees"].each()) {
         const TreeSize size = tree["size"].number();
@@ -168,10 +168,8 @@ TEST(Tile, ABundleOfLongEntriesHasRoomForEachLeaf) {
 }
 
 TEST(Tile, ReadsTheWholeLogOfTessera) {
-    const auto folder = tests::shared_path("vectors/transparency-dev/tessera-log");
-    if (!tests::read_file(folder / "checkpoint")) {
-        GTEST_SKIP() << folder << " is not there (set TANJI_SHARED)";
-    }
+    TANJI_SHARED_PATH(folder, "vectors/transparency-dev/tessera-log");
+    ASSERT_TRUE(tests::read_file(folder / "checkpoint")) << folder;
     const auto key =
         parse_vkey("example.com/log/testdata+33d7b496+AeHTu4Q3hEIMHNqc6fASMsq3rKNx280NI+oO5xCFkkSx"
         );

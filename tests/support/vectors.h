@@ -16,7 +16,7 @@
 
 #include <gtest/gtest.h>
 
-// Test data: golden files of the project, and vectors outside it that may be missing.
+// Test data: the project's golden files and vectors, and third-party vectors that may be missing.
 namespace tanji::tests {
 
 inline std::optional<std::string> read_file(const std::filesystem::path& path) {
@@ -25,14 +25,6 @@ inline std::optional<std::string> read_file(const std::filesystem::path& path) {
         return std::nullopt;
     }
     return std::string(std::istreambuf_iterator<char>(file), {});
-}
-
-// `path` in the folder for shared data: TANJI_SHARED/data, or the folder given to the build.
-inline std::filesystem::path shared_path(std::string_view path) {
-    // Read before any thread is started.
-    const char* shared = std::getenv("TANJI_SHARED");
-    const std::filesystem::path fallback = tests::shared_folder;
-    return (shared != nullptr ? std::filesystem::path(shared) / "data" : fallback) / path;
 }
 
 // A value of a JSON file that a test trusts. A missing value ends the test.
@@ -97,17 +89,22 @@ private:
     const JsonValue* value_;
 };
 
-// A JSON file in the folder for shared data, or nothing.
-inline std::optional<JsonValue> shared_json(std::string_view path) {
-    const auto text = read_file(shared_path(path));
+// Throws if the file is missing or malformed.
+inline JsonValue json_file(const std::filesystem::path& path) {
+    const auto text = read_file(path);
     if (!text) {
-        return std::nullopt;
+        throw std::runtime_error(path.string() + " is missing");
     }
     auto value = parse_tolerant_json(*text);
     if (!value) {
-        throw std::runtime_error(std::string(path) + ": " + value.error().detail);
+        throw std::runtime_error(path.string() + ": " + value.error().detail);
     }
     return std::move(*value);
+}
+
+// A file in tests/vectors.
+inline JsonValue vector_file(std::string_view name) {
+    return json_file(std::filesystem::path(tests::data_folder) / "vectors" / name);
 }
 
 // Compares with tests/golden/<name>. Existing golden files are never changed. With
@@ -126,10 +123,15 @@ inline void expect_golden(std::string_view name, std::string_view actual) {
 
 }  // namespace tanji::tests
 
-// Loads a file of vectors into a `const Json name`. Skips the test if the file is missing.
-#define TANJI_VECTORS(name, path)                                                                \
-    const auto name##_value = ::tanji::tests::shared_json(path);                                 \
-    if (!name##_value) {                                                                         \
-        GTEST_SKIP() << ::tanji::tests::shared_path(path) << " is not there (set TANJI_SHARED)"; \
-    }                                                                                            \
-    const ::tanji::tests::Json name(*name##_value)
+// Loads a file in tests/vectors into a `const Json name`.
+#define TANJI_VECTORS(name, file)                                \
+    const auto name##_value = ::tanji::tests::vector_file(file); \
+    const ::tanji::tests::Json name(name##_value)
+
+// Declares `name`, a path in the folder of third-party data. Skips the test if no folder is set.
+#define TANJI_SHARED_PATH(name, relative)                                            \
+    const char* const name##_root = std::getenv("TANJI_SHARED_DATA");                \
+    if (name##_root == nullptr || *name##_root == '\0') {                            \
+        GTEST_SKIP() << "no third-party data (set TANJI_SHARED_DATA to its folder)"; \
+    }                                                                                \
+    const auto name = std::filesystem::path(name##_root) / (relative)

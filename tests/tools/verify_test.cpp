@@ -104,11 +104,7 @@ TEST_F(VerifyTest, AFileThatIsNotAReceiptIsNotProven) {
 class VectorTest : public VerifyTest {
 protected:
     void SetUp() override {
-        const std::string text =
-            read(std::string(tests::shared_folder) + "/vectors/tanji/receipt.json");
-        if (text.empty()) {
-            GTEST_SKIP() << "no vectors beside the project";
-        }
+        const std::string text = read(std::string(tests::data_folder) + "/vectors/receipt.json");
         auto value = parse_tolerant_json(text);
         ASSERT_TRUE(value) << value.error().detail;
         vectors_ = std::move(*value);

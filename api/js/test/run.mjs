@@ -154,7 +154,8 @@ async function inNode() {
   const { vouchers } = await import('tanji-kit/vouchers');
   const { testKit } = await import('./kit.js');
   await balance();
-  if (testVectors(fastVerify)) say('vectors');
+  testVectors(fastVerify);
+  say('vectors');
   await onOtherHost(kit);
   common.files.push(await ride());
   await testKit(kit, {

@@ -1,10 +1,10 @@
-// The vectors of docs/formats.md, which lie beside the project. They have what must not be proven, too.
-import { existsSync, readFileSync } from 'node:fs';
+// The vectors of docs/formats.md. They have what must not be proven, too.
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { verifyCheckpoint, verifyConsistency, verifyFile, verifyGrowth } from 'tanji-kit/proof';
 
-const folder = join(dirname(fileURLToPath(import.meta.url)), '../../../../shared/data/vectors/tanji');
+const folder = join(dirname(fileURLToPath(import.meta.url)), '../../../tests/vectors');
 const read = (file) => JSON.parse(readFileSync(join(folder, file), 'utf8'));
 const hex = (text) => new Uint8Array(Buffer.from(text, 'hex'));
 
@@ -65,9 +65,7 @@ function checkpoints(verifySignature) {
 }
 
 export function testVectors(verifySignature) {
-  if (!existsSync(folder)) return false;
   receipts(verifySignature);
   checkpoints(verifySignature);
   if (failures.length) throw new Error(failures.join('\n'));
-  return true;
 }

@@ -223,12 +223,13 @@ TEST(Config, FaultsOutsideTheFileNameTheirSource) {
     const std::string errors = errors_of(
         {.text = "[node]\nmember = \"metro\"",
          .source = "node.toml",
-         .environment = {"TANJI_API_THREADS=many", "TANJI_STORAGE_CASH_MB=1", "TANJI_SHARED=/x"},
+         .environment =
+             {"TANJI_API_THREADS=many", "TANJI_STORAGE_CASH_MB=1", "TANJI_SHARED_DATA=/x"},
          .sets = {"api.thread=1", "api.threads", "log.max_mb=0", "rate.ip=[1"}}
     );
     EXPECT_THAT(errors, HasSubstr("TANJI_API_THREADS: `many` is not a TOML value"));
     EXPECT_THAT(errors, HasSubstr("TANJI_STORAGE_CASH_MB: no such key"));
-    EXPECT_THAT(errors, testing::Not(HasSubstr("TANJI_SHARED")));
+    EXPECT_THAT(errors, testing::Not(HasSubstr("TANJI_SHARED_DATA")));
     EXPECT_THAT(errors, HasSubstr("--set api.thread: no such key"));
     EXPECT_THAT(errors, HasSubstr("--set api.threads: must be section.key=value"));
     EXPECT_THAT(errors, HasSubstr("--set log.max_mb: `log.max_mb` must be 1 to 65536, not 0"));

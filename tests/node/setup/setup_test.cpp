@@ -66,15 +66,7 @@ std::set<std::string> shape_of(ByteView text) {
 }
 
 TEST(GenesisFile, HasExactlyTheFieldsOfTheContractsExample) {
-    const std::string path =
-        std::string(tests::data_folder) + "/../../shared/data/vectors/tanji/dsse.json";
-    const char* shared = std::getenv("TANJI_SHARED");
-    const std::string file = content_of(
-        shared != nullptr ? std::string(shared) + "/data/vectors/tanji/dsse.json" : path
-    );
-    if (file.empty()) {
-        GTEST_SKIP() << "the shared vectors are not here: set TANJI_SHARED";
-    }
+    const std::string file = content_of(std::string(tests::data_folder) + "/vectors/dsse.json");
     const auto vectors = parse_tolerant_json(file);
     ASSERT_TRUE(vectors);
     const auto example = from_base64(*vectors->find("genesis")->string());
