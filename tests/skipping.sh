@@ -1,5 +1,6 @@
 #!/bin/sh
-# A missing tool skips a test, CI=true makes that a failure, and the summary gives the reasons: tests/skipping.sh
+# A missing tool skips a test, CI=true makes that a failure, and the summary gives the reasons. A failure is never
+# a skip: tests/skipping.sh
 set -eu
 tests=$(cd "$(dirname "$0")" && pwd)
 folder=$(mktemp -d)
@@ -28,6 +29,8 @@ expect 77 77 node20
 expect 77 1 ./package
 expect 77 1 bin/tanjid node20
 expect 2 2 misspelt
+(unset TANJI_SHARED_DATA && expect 77 77 shared_data)
+(export TANJI_SHARED_DATA=folder && expect 0 0 shared_data)
 
 cat >CTestTestfile.cmake <<CMAKE
 add_test(whole "$tests/needs" node20)
@@ -48,3 +51,37 @@ Skipped tests by reason (* only in part):
   only as root
       unit*
 SUMMARY
+
+# A stand-in for a GoogleTest program. Each suite skips a test, and then does what its name says.
+cat >program <<'PROGRAM'
+#!/bin/sh
+summary() { printf '[  PASSED  ] %s.\n[  SKIPPED ] 1 test, listed below:\n[  SKIPPED ] A.B\n' "$1"; }
+case ${1#*=} in
+    --gtest_list_tests) printf '%s.\n  Test\n' Skips Passes Fails Leaks Crashes Exits0 Exits77 ;;
+    Skips.*) summary '0 tests' ;;
+    Passes.*) summary '10 tests' ;;
+    Fails.*) summary '0 tests' && echo '[  FAILED  ] 1 test, listed below:' && exit 1 ;;
+    Leaks.*) summary '0 tests' && echo '==1==ERROR: LeakSanitizer' >&2 && exit 23 ;;
+    Crashes.*) summary '0 tests' && kill -KILL $$ ;;
+    Exits0.*) echo '[  SKIPPED ] A.B' ;;
+    Exits77.*) echo '[  SKIPPED ] A.B' && exit 77 ;;
+esac
+PROGRAM
+chmod +x program
+cat >CTestTestfile.cmake <<CMAKE
+set(label unit)
+foreach(program "$folder/program" "$folder/absent")
+    include("$tests/support/suites.cmake")
+endforeach()
+CMAKE
+ctest -L unit 2>/dev/null | sed -n 's/.*Test *#.* unit\.\([^ ]*\) [ .*]*\(.*[a-z]\) .* sec$/\1 \2/p' | LC_ALL=C sort >results
+diff results - <<'RESULTS'
+Crashes Failed
+Exits0 Failed
+Exits77 Failed
+Fails Failed
+Leaks Failed
+Passes Passed
+Skips Skipped
+is_not_built Not Run
+RESULTS

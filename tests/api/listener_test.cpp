@@ -116,9 +116,8 @@ TEST(Listener, SpeaksTlsWithAChainThatTheClientChecks) {
         "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 2 -keyout " +
         key + " -out " + certificate +
         " -subj /CN=localhost -addext subjectAltName=DNS:localhost >/dev/null 2>&1";
-    if (std::system(make.c_str()) != 0) {  // std::system is safe only before threads are started
-        GTEST_SKIP() << "no openssl program to make a certificate with";
-    }
+    // std::system is safe only before threads are started.
+    ASSERT_EQ(std::system(make.c_str()), 0) << make;
     SmallNode node;
     Settings settings;
     settings.server.tls = TlsFiles{.certificate = certificate, .key = key};

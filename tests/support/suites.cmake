@@ -8,6 +8,7 @@ set(parts 4)
 
 if(NOT EXISTS "${program}")
     add_test(${label}.is_not_built ${program})
+    set_tests_properties(${label}.is_not_built PROPERTIES LABELS ${label})
     return()
 endif()
 
@@ -15,12 +16,9 @@ endif()
 function(add_part filter cost tail environment)
     string(REGEX REPLACE "\\.\\*$" "" name ${filter})
     set(test ${label}.${name}${tail})
-    add_test(${test} nice -n 10 ${program} --gtest_filter=${filter})
-    # Skipped if all its tests were. If all of them fail, none passes either, but then the next line
-    # names a failure.
+    add_test(${test} nice -n 10 ${CMAKE_CURRENT_LIST_DIR}/run_suite ${program} --gtest_filter=${filter})
     set_tests_properties(${test} PROPERTIES
-        LABELS ${label} COST ${cost} ENVIRONMENT "${environment}"
-        SKIP_REGULAR_EXPRESSION "\\[  PASSED  \\] 0 tests[.]\n\\[  SKIPPED \\]")
+        LABELS ${label} COST ${cost} ENVIRONMENT "${environment}" SKIP_RETURN_CODE 77)
 endfunction()
 
 execute_process(COMMAND ${program} --gtest_list_tests OUTPUT_VARIABLE listed COMMAND_ERROR_IS_FATAL ANY)
