@@ -203,7 +203,7 @@ Signature SigningKey::sign(ByteView message) const {
 }
 
 Hash commit(std::string_view kind, const Salt& salt, ByteView value) {
-    assert(kind.find('\n') == std::string_view::npos);
+    assert(!kind.contains('\n'));
     Bytes named = fmt::format("tanji/commit@v1\n{}\n", kind);
     named.append(salt.view());
     return sha256(named, value);

@@ -93,7 +93,7 @@ JsonValue list_of(const MembershipHistory& membership_history, const Numbers& nu
 // Whether the text is host:port.
 bool is_address(std::string_view text) {
     const std::size_t colon = text.rfind(':');
-    if (colon == std::string_view::npos || colon == 0 || text.find(' ') != std::string_view::npos) {
+    if (colon == std::string_view::npos || colon == 0 || text.contains(' ')) {
         return false;
     }
     const auto port = parse_amount(text.substr(colon + 1));

@@ -87,7 +87,7 @@ void append_records(Bytes& out, std::span<const Record> records) {
 }
 
 Tag keyed_name(std::string_view use, ByteView key, std::string_view kind, std::string_view text) {
-    assert(kind.find('\n') == std::string_view::npos);
+    assert(!kind.contains('\n'));
     const Hash mac = hmac_sha256(key, fmt::format("{}\n{}\n{}", use, kind, text));
     return *Tag::from(mac.view());
 }
@@ -208,7 +208,7 @@ Result<TextBatch> read_ndjson(ByteView bytes) {
     }
     const std::size_t first = bytes.find('\n');
     const ByteView envelope_line = bytes.substr(0, first);
-    if (first == ByteView::npos || envelope_line.find('\r') != ByteView::npos) {
+    if (first == ByteView::npos || envelope_line.contains('\r')) {
         return malformed_batch("an envelope and at least one record, each on a line, are expected");
     }
     TRY_ASSIGN(auto envelope, read_envelope(envelope_line));

@@ -86,7 +86,7 @@ JsonValue parsed(ByteView text) {
 }  // namespace
 
 bool is_class_unit(std::string_view unit) {
-    return unit.find(':') != std::string_view::npos;
+    return unit.contains(':');
 }
 
 bool is_word(std::string_view text) {

@@ -107,9 +107,7 @@ std::uint32_t NoteKey::id() const {
 }
 
 bool is_note_name(std::string_view text) {
-    const auto has = [&](std::string_view part) {
-        return text.find(part) != std::string_view::npos;
-    };
+    const auto has = [&](std::string_view part) { return text.contains(part); };
     return !text.empty() && text.size() <= name_bytes_max && is_plain_text(text) &&
            text.find_first_of(" +") == std::string_view::npos &&
            std::ranges::none_of(wide_spaces, has);

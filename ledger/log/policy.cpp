@@ -112,7 +112,7 @@ private:
     }
 
     bool read_line(std::string_view line) {
-        if (!is_plain_text(line) && line.find('\t') == std::string_view::npos) {
+        if (!is_plain_text(line) && !line.contains('\t')) {
             return fail("not plain text");
         }
         const auto words = words_of(line);

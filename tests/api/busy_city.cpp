@@ -42,6 +42,7 @@ std::string BusyCity::grant_of(const std::string& account) {
 
 void BusyCity::issue(int n, const std::vector<std::string>& accounts) {
     std::vector<Ride> rides;
+    rides.reserve(accounts.size());
     for (const std::string& account : accounts) {
         rides.push_back({.account = account, .metres = 2'000, .serial = ++rides_});
     }

@@ -179,7 +179,7 @@ public:
             const std::string name = operation->text_in("operationId");
             for (const std::string& query : queries_of(name)) {
                 const Desk::Asked asked = request(name, path.name, query, has_limit(*operation));
-                const std::string key = query.empty() ? name : name + "?" + query;
+                const std::string key = query.empty() ? name : fmt::format("{}?{}", name, query);
                 Desk desk(counting);
                 Response reply;
                 const auto measure = [&] {

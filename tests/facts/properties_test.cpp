@@ -239,6 +239,7 @@ std::vector<std::vector<Fact*>> connected_groups(const std::vector<Fact*>& facts
         by_root[root(fact)].push_back(fact);
     }
     std::vector<std::vector<Fact*>> groups;
+    groups.reserve(by_root.size());
     for (const auto& [key, group] : by_root) {
         groups.push_back(group);
     }

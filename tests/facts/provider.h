@@ -23,20 +23,24 @@ using Facts = std::vector<Fact>;
 // By tag: "CARD START END INPUT".
 using Rides = std::map<std::string, std::string>;
 
-inline Fact fact_of(Fact::Kind kind, std::string tag, TimeS start, TimeS end, std::string card) {
+inline Fact fact_of(
+    Fact::Kind kind, const std::string& tag, TimeS start, TimeS end, const std::string& card
+) {
     Fact fact{.kind = kind, .tag = to_hex(tag), .start = start, .end = end, .link = to_hex(card)};
     fact.account.bytes[0] = static_cast<std::uint8_t>(card[0]);
     return fact;
 }
 
-inline Fact ride(std::string tag, TimeS start, TimeS end, Amount metres, std::string card = "a") {
+inline Fact ride(
+    const std::string& tag, TimeS start, TimeS end, Amount metres, const std::string& card = "a"
+) {
     Fact fact = fact_of(Fact::Kind::ride, tag, start, end, card);
     fact.inputs = {metres};
     fact.is_timed_journey = true;
     return fact;
 }
 
-inline Fact enter(TimeS time, std::string station, std::string card = "a") {
+inline Fact enter(TimeS time, const std::string& station, const std::string& card = "a") {
     Fact fact = fact_of(Fact::Kind::entry, "", time, time, card);
     fact.places = {station, station};
     fact.longest_s = 6 * hour;
@@ -44,7 +48,7 @@ inline Fact enter(TimeS time, std::string station, std::string card = "a") {
 }
 
 // Its tag is card and time, such as `a@900`.
-inline Fact leave(TimeS time, std::string station, std::string card = "a") {
+inline Fact leave(TimeS time, const std::string& station, const std::string& card = "a") {
     Fact fact = fact_of(Fact::Kind::exit, fmt::format("{}@{}", card, time), time, time, card);
     fact.places = {station, station};
     fact.is_gated = fact.is_timed_journey = true;
@@ -93,6 +97,7 @@ public:
 
     std::vector<Fact*> all() {
         std::vector<Fact*> pointers;
+        pointers.reserve(facts.size());
         for (Fact& fact : facts) {
             pointers.push_back(&fact);
         }

@@ -48,6 +48,7 @@ struct SampledCity {
         const Bytes text = text_of_draw(batch);
         std::vector<Amount> micrograms;
         const StoredResults results = find_results(*script.world().view(), id_named(batch));
+        micrograms.reserve(results.records.size());
         for (const StoredResult& result : results.records) {
             micrograms.push_back(result.micrograms);
         }
@@ -124,6 +125,7 @@ TEST(AttestationMethod, SampleIsAcceptedExactlyWhenVersion2WithTheDrawnListIs) {
         const std::string batch = fmt::format("B{}", round);
         const auto count = static_cast<std::uint32_t>(round % 4 == 0 ? 5 + random() % 20 : 120);
         std::vector<std::string> rides;
+        rides.reserve(count);
         for (std::uint32_t i = 0; i < count; ++i) {
             rides.push_back(fmt::format("G{}x{} u1 {} m", round, i, 500 + random() % 20'000));
         }
@@ -149,6 +151,7 @@ TEST(AttestationMethod, SampleIsAcceptedExactlyWhenVersion2WithTheDrawnListIs) {
 TEST(AttestationMethod, IsStoredAndARejectedSampleIsRememberedWhole) {
     SampledCity city;
     std::vector<std::string> rides;
+    rides.reserve(300);
     for (int i = 0; i < 300; ++i) {
         rides.push_back(fmt::format("G{} u1 2000 m", i));
     }

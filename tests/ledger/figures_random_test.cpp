@@ -41,8 +41,8 @@ public:
              {"scheme sz-ph issues credits registrar registry reserve_ppm 20000",
               "scheme ant issues points-only",
               "member registry registrar:sz-ph,ant",
-              "member szmetro provider:walk,power,giant,solar,invoice/operator operator "
-              "programme:points",
+              ("member szmetro provider:walk,power,giant,solar,invoice/operator operator "
+               "programme:points"),
               "member verico verifier:walk,power,giant,solar,invoice"}) {
             script_.line(line);
         }
@@ -306,6 +306,7 @@ private:
         const auto fresh = results(name);
         const auto now = results(batch.corrects);
         std::vector<Later> expected;
+        expected.reserve(was.size());
         for (const StoredResult& result : was) {
             expected.push_back(result.later);
         }
@@ -393,6 +394,7 @@ private:
 
 TEST(Figures, KeepTheirPromisesInRandomHistories) {
     const std::uint64_t first = tests::chosen_seed();
+    // NOLINTNEXTLINE(concurrency-mt-unsafe): no thread changes the environment
     const char* given = std::getenv("TANJI_LEDGERS");
     const std::uint64_t ledgers = given != nullptr ? std::strtoull(given, nullptr, 10) : 30;
     Tally seen;

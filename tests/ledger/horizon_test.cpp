@@ -166,8 +166,8 @@ TEST(Horizon, IntervalsAndCapsStayUntilTheirYearIsRefused) {
     city.decide();
     city.run({
         "given governors publish solar version=2 report_within=366",
-        "given utility submit M1 solar H1 u1 9 1 2026-03-02, H2 u1 9 1 2026-03-02, H3 u2 9 1 "
-        "2026-03-02",
+        ("given utility submit M1 solar H1 u1 9 1 2026-03-02, H2 u1 9 1 2026-03-02, H3 u2 9 1 "
+         "2026-03-02"),
         "given verico attest M1 accept",
         "given utility revoke M1 other records=2 free",
         "at 2026-12-29 23:00",
@@ -177,13 +177,13 @@ TEST(Horizon, IntervalsAndCapsStayUntilTheirYearIsRefused) {
         "given verico attest M2 accept",
         "at 2027-03-30 09:00",
         "drain",
-        "utility submit M3 solar methodology=solar@2 H1 u1 9 1 2026-03-02, H5 u1 9 1 2026-03-02, "
-        "H1 u1 9 1 2026-12-20  "
-        "ok conflict 1 capped 1 counted 1",
+        ("utility submit M3 solar methodology=solar@2 H1 u1 9 1 2026-03-02, H5 u1 9 1 2026-03-02, "
+         "H1 u1 9 1 2026-12-20  "
+         "ok conflict 1 capped 1 counted 1"),
         "at 2027-04-03 09:00",
         "drain",
-        "utility submit M4 solar methodology=solar@2 H1 u1 9 1 2026-03-02, H1 u1 9 1 2026-12-21  "
-        "period_too_old",
+        ("utility submit M4 solar methodology=solar@2 H1 u1 9 1 2026-03-02, H1 u1 9 1 2026-12-21  "
+         "period_too_old"),
         "verico attest M3 reject  ok",
     });
     EXPECT_EQ(city.rows(schema::all_intervals), 1U);

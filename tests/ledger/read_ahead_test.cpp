@@ -10,7 +10,7 @@ namespace {
 
 // A store with two of three numbered rows, which counts how it is read.
 class ReadAheadTest : public testing::Test, public Reader {
-protected:
+public:
     static constexpr std::uint64_t keys = 30'000;
 
     ReadAheadTest() {

@@ -14,7 +14,7 @@ namespace tanji::ledger::test {
 namespace {
 
 class ForgedFigures : public testing::Test {
-protected:
+public:
     ForgedFigures() {
         script.line("crowd 3");
         script.line("use city.world");

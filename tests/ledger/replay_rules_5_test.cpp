@@ -14,7 +14,7 @@ namespace {
 // The ledger begins with rules 4 and k = 1. szmetro grants with the methodology `invoice`, of which
 // one piece is 5,000,000 points; its budgets are 10 pieces a day and 15 a month.
 class AuditOfRules5 : public testing::Test {
-protected:
+public:
     AuditOfRules5() {
         for (const char* line : {
                  "scheme sz-ph issues credits registrar registry",
@@ -151,7 +151,7 @@ TEST_F(AuditOfRules5, AcceptsShortfallsAndRevokedGrants) {
 
 TEST_F(AuditOfRules5, GrantsChangeNoSignedSum) {
     const auto sums = [&] {
-        const auto view = script.world().view();
+        auto view = script.world().view();
         Savings savings(view->genesis(), earlier_in([view] { return view; }));
         std::ranges::for_each(leaves_of(*view), [&](const Leaf& leaf) { savings.add(leaf); });
         return savings.texts(1, 0).sums + savings.texts_2(1, 0).sums;

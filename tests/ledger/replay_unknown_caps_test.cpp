@@ -4,6 +4,8 @@
 #include "tests/ledger/result_texts.h"
 #include "tests/ledger/script.h"
 
+#include <ranges>
+
 #include <gmock/gmock.h>
 
 // What an audit checks where unread or erased records have used a part of a cap.
@@ -13,7 +15,7 @@ namespace {
 // Under a cap of 500 g per account and day, B1 gives u1 300 g. So B2 has a cut record and a capped
 // one, between one of another account and one of another day.
 class UnknownCaps : public testing::TestWithParam<std::uint64_t> {
-protected:
+public:
     UnknownCaps() {
         script.line("use city.world");
         script.given("governors publish giant version=2 capped");
@@ -45,13 +47,14 @@ protected:
         ViewedBatches batches(*view);
         const auto is_batch = [](const Leaf& leaf) { return leaf.type == "activity.submit"; };
         if (lie) {
-            Leaf& last = *std::find_if(leaves.rbegin(), leaves.rend(), is_batch);
+            Leaf& last = *std::ranges::find_if(leaves | std::views::reverse, is_batch);
             auto& texts = batches.false_results[last.id] = result_texts(*view, last.id);
             RecordResult result = *read_result(texts.at(lie->record));
             result.outcome = lie->outcome;
             result.ug = Int128{lie->grams} * micrograms_per_gram;
             texts.at(lie->record) = to_text(result);
             std::vector<Hash> hashes;
+            hashes.reserve(texts.size());
             for (const std::string& text : texts) {
                 hashes.push_back(leaf_hash(text));
             }

@@ -17,6 +17,7 @@ inline std::vector<std::string> result_texts(const View& view, const CommandId& 
     const std::vector<Hash> hashes = record_hashes(records);
     const bool has_salts = find_batch_sample(view, batch).has_value();  // both since rules 3
     std::vector<std::string> texts;
+    texts.reserve(records.size());
     for (std::uint32_t i = 0; i < records.size(); ++i) {
         texts.push_back(
             records[i].is_erased()

@@ -125,10 +125,10 @@ TEST_F(SalesPruning, ManyRefundsAndALongMonthTakeSeveralBlocks) {
         "given mall confirm T1",
         "given mall refund T1 1 write_off as F1..F300",
         "later 40 days",
-        R"x(given mall as clearing.close {"programme":"plain-points","month":"2026-03",)x"
-        R"x("members":["mall","rideco"],"owes":[{"points":"300","value":"3000000"},)x"
-        R"x({"points":"300","value":"3000000"}],"rows":301,)x"
-        R"x("digest":"$rows(plain-points/2026-03/mall+rideco)"} signed by mall+rideco)x",
+        (R"x(given mall as clearing.close {"programme":"plain-points","month":"2026-03",)x"
+         R"x("members":["mall","rideco"],"owes":[{"points":"300","value":"3000000"},)x"
+         R"x({"points":"300","value":"3000000"}],"rows":301,)x"
+         R"x("digest":"$rows(plain-points/2026-03/mall+rideco)"} signed by mall+rideco)x"),
         "later 91 days",
     });
     std::size_t left = rows("E%");

@@ -463,6 +463,7 @@ private:
 };
 
 std::uint64_t setting(const char* name, std::uint64_t otherwise) {
+    // NOLINTNEXTLINE(concurrency-mt-unsafe): no thread changes the environment
     const char* given = std::getenv(name);
     return given != nullptr ? std::strtoull(given, nullptr, 10) : otherwise;
 }

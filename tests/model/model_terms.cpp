@@ -2,12 +2,13 @@
 #include "tests/model/model.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace tanji::model {
 
 const ProgrammeTerms& Books::terms_at(const std::string& programme, TimeMs time) const {
     const std::vector<ProgrammeTerms>& versions = programmes.at(programme);
-    return *std::find_if(versions.rbegin(), versions.rend(), [&](const ProgrammeTerms& each) {
+    return *std::ranges::find_if(versions | std::views::reverse, [&](const ProgrammeTerms& each) {
         return each.begins <= time;
     });
 }

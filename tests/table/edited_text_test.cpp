@@ -71,6 +71,7 @@ TEST(EditedText, BlamesOnlyCharactersThatTheParserHasPassed) {
 
 TEST(EditedText, IdentifiersMayHaveAnyVisibleCharacter) {
     EXPECT_TRUE(identifier_fault("碳.example/深圳").empty());
+    // NOLINTNEXTLINE(misc-misleading-bidirectional): the character is escaped
     for (const char* hidden : {"\u00AD", "\u200B", "\u202E", "\u2060", "\uFE0F", "\uFEFF"}) {
         EXPECT_THAT(
             identifier_fault("碳#"s + hidden).english, testing::StartsWith("character 3 is")

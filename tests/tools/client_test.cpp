@@ -158,7 +158,7 @@ TEST(ClientReplies, NamesAMissingOrMistypedField) {
             for (std::string name; words >> name; ++checked) {
                 EXPECT_THAT(
                     failure_of(with_member(reply, name)),
-                    HasSubstr("malformed " + object + ": " + name + " is missing")
+                    HasSubstr(fmt::format("malformed {}: {} is missing", object, name))
                 );
                 if (name != "header") {  // recheck() reads it
                     EXPECT_THAT(

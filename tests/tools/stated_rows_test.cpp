@@ -31,7 +31,7 @@ std::string stated_ride(const std::string& card, int hour, const std::string& re
 const std::string three_rides = stated_ride("11", 8) + stated_ride("22", 9) + stated_ride("11", 10);
 
 class StatedRowsTest : public TableMapTest {
-protected:
+public:
     // Skips cards that begin with 9. Checks that each row has one outcome.
     void read_file(const std::string& map_text, const std::string& file) {
         const auto parsed = map(map_text);

@@ -231,7 +231,7 @@ Status read_fields(
 std::size_t escaped_bytes(ByteView payload) {
     constexpr std::string_view escaped = "\"\\\n\r\t";
     return payload.size() + static_cast<std::size_t>(std::ranges::count_if(payload, [&](char c) {
-               return escaped.find(c) != std::string_view::npos;
+               return escaped.contains(c);
            }));
 }
 

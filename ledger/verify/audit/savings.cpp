@@ -105,9 +105,7 @@ bool Savings::may_change(std::string_view leaf) {
     constexpr std::array<std::string_view, 4> marks = {
         R"("figures":[)", R"("from":"issued")", R"("obligation":{)", R"("type":"activity.revoke")"
     };
-    return std::ranges::any_of(marks, [&](std::string_view mark) {
-        return leaf.find(mark) != std::string_view::npos;
-    });
+    return std::ranges::any_of(marks, [&](std::string_view mark) { return leaf.contains(mark); });
 }
 
 // By how much the leaf raised what a provider owes. Payments lower it. From rules 4 on, the

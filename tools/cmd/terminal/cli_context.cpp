@@ -62,8 +62,9 @@ CliContext::operator ClientOptions() const {
 }
 
 bool CliContext::shows_progress() const {
-    if (quiet || color == "never" || std::getenv("NO_COLOR") != nullptr ||
-        std::getenv("CI") != nullptr) {
+    // NOLINTNEXTLINE(concurrency-mt-unsafe): no thread changes the environment
+    const bool is_plain = std::getenv("NO_COLOR") != nullptr || std::getenv("CI") != nullptr;
+    if (quiet || color == "never" || is_plain) {
         return false;
     }
     return color == "always" || (!json && &err == &std::cerr && isatty(STDERR_FILENO) != 0);
@@ -147,6 +148,7 @@ std::vector<SigningKey> load_keys(const CliContext& tool, const std::vector<std:
     std::vector<std::string> files{tool.key_file};
     files.insert(files.end(), others.begin(), others.end());
     std::vector<SigningKey> keys;
+    keys.reserve(files.size());
     for (const std::string& file : files) {
         keys.push_back(load_key(file));
     }

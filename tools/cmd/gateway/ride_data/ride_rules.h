@@ -52,6 +52,7 @@ struct RideSettings {
     const SceneSettings* find_scene(std::string_view name) const;
     // The name of the scene with this key, which may be gone from the settings.
     const std::string& name_of(const std::string& key) const {
+        // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): callers use it at once
         return key.empty() ? scenes.front().name : key;
     }
 };
