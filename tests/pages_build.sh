@@ -2,7 +2,7 @@
 # The sources of the pages are sound: tests/pages_build.sh. With TANJI_COMPARE_DIST=1, which `tools/test --full` sets,
 # the committed api/pages/dist also has to be what they give.
 #
-# Builds the pages in a temporary folder, holds the sources against tsc and eslint, looks for texts of shipped
+# Builds the pages in a temporary folder, holds the sources against tsc and prettier, looks for texts of shipped
 # documents that have one language only, and checks the sums of inventories, the reading of bills, and that the oldest
 # browsers have what styles and scripts use.
 set -eu

@@ -1,5 +1,6 @@
 // The oldest browsers that show the pages, and how style sheets are rewritten for them. esbuild lowers the scripts'
 // syntax, src/polyfills/ adds what cannot be lowered, and test/compatibility.mjs checks the result.
+/* global Buffer */
 import expandIs from '@csstools/postcss-is-pseudo-class';
 import emulateHas from 'css-has-pseudo';
 import { Features, transform } from 'lightningcss';

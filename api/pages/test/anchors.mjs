@@ -1,4 +1,5 @@
 // The note on anchors says what the node reports, and claims no check. The state proof is one that Anvil made.
+/* global URL, btoa */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { openPages } from './browser.mjs';

@@ -3,6 +3,7 @@
 // what a new programme does to saved points and announced rates:
 //
 //     node test/changes.mjs PROGRAMS FOLDER
+/* global URL, console, fetch, localStorage, process */
 import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readFile, writeFile } from 'node:fs/promises';

@@ -1,5 +1,6 @@
 // The roles of `tanjid demo --city`: each is entered from the first page, does its task by clicks, and follows the
 // bar's link to the effect. `firstDay` is the new citizen's task.
+/* global process */
 import assert from 'node:assert/strict';
 import { get } from 'node:http';
 import { axe } from './at_desk.mjs';

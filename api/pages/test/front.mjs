@@ -1,4 +1,5 @@
 // The pages in dist/ in front of a node that may have been built with others.
+/* global URL, fetch */
 import { readFileSync } from 'node:fs';
 import { createServer, request as forward } from 'node:http';
 import { gzipSync } from 'node:zlib';

@@ -4,6 +4,7 @@
 //     node test/pictures.mjs PROGRAMS FOLDER [NAME…]
 //
 // No scene finishes its role's task, so both languages show the same waiting work.
+/* global Buffer, URL, console, fetch, process */
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
