@@ -2,11 +2,17 @@
 # What a release wrote opens in this one, and whatever was written against it still works:
 # tests/released/ has its data directories, its answers, and every name that scripts use.
 #
-#     tests/end_to_end/released.sh FOLDER_OF_THE_PROGRAMS
+#     tests/end_to_end/released.sh FOLDER_OF_THE_PROGRAMS [RELEASE…]
+#
+# A release is the name of a folder there; the default is all. The programs' clock shows the day of each recording,
+# because points, keys and approvals expire.
 set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")/../released" && pwd)
 programs=$(cd "$1" 2>/dev/null && pwd) || programs=$1
-"$here/../needs" "$programs/tanjid" "$programs/tanji"
+"$here/../needs" cc "$programs/tanjid" "$programs/tanji"
+shift
+cd "$here"
+[ $# -gt 0 ] || set -- */city.tar.xz  # the others only closed rules
 work=$(mktemp -d)
 node=0
 cleanup() {
@@ -17,9 +23,23 @@ trap cleanup EXIT
 export PATH="$programs:$PATH" HOME="$work" LC_ALL=C.UTF-8 NO_COLOR=1
 unset TANJI_KEY XDG_CONFIG_HOME XDG_DATA_HOME XDG_STATE_HOME
 
+export TANJI_TEST_CLOCK_LIBRARY=$work/clock.so
+cc -shared -fPIC -O1 -o "$work/clock.so" "$here/../end_to_end/chaos_clock.c" "$here/../gateway/no_sync.c" -ldl
+on_that_day=(env "LD_PRELOAD=$work/clock.so" "TANJI_TEST_CLOCK=$work/clock"
+    "ASAN_OPTIONS=${ASAN_OPTIONS:-}:verify_asan_link_order=0")
+tanji() { "${on_that_day[@]}" tanji "$@"; }
+tanjid() { "${on_that_day[@]}" tanjid "$@"; }
+
+# set_clock RELEASE: an hour after its answers.
+set_clock() {
+    recorded=$(xzcat "$1/answers.xz" | jq 'select(.path == "/v1/ledger").body.time')
+    ahead=$((recorded / 1000 + 3600 - $(date +%s)))
+    python3 -c "import struct, sys; sys.stdout.buffer.write(struct.pack('q', $ahead * 10**9))" >"$work/clock"
+}
+
 fail() {
     echo "released.sh: $*" >&2
-    tail -n 15 "$work/node.log" >&2 || true
+    [ ! -f "$work/node.log" ] || tail -n 15 "$work/node.log" >&2
     exit 1
 }
 
@@ -28,7 +48,8 @@ open() {
     port=$(python3 "$here/../end_to_end/ports.py")
     export TANJI_NODE="http://127.0.0.1:$port"
     admin="http://127.0.0.1:$((port + 2))"
-    tanjid start -c "$1" --set "api.listen=127.0.0.1:$port" --set "peers.listen=127.0.0.1:$((port + 1))" \
+    "${on_that_day[@]}" tanjid start -c "$1" \
+        --set "api.listen=127.0.0.1:$port" --set "peers.listen=127.0.0.1:$((port + 1))" \
         --set "admin.listen=127.0.0.1:$((port + 2))" --set drain.delay_s=0 "${@:2}" >>"$work/node.log" 2>&1 &
     node=$!
     for _ in $(seq 6000); do
@@ -49,9 +70,11 @@ here_and_now() { sed -i "s|\"/.*/$1/|\"$work/$1/|" "$2"; }
 rules() { curl -sf "$TANJI_NODE/v1/ledger" | jq .rules; }
 figures() { curl -sf "$TANJI_NODE/v1/activities?limit=500" | jq -c '.data[] | [.id, .state, .grams, .live_grams]'; }
 
-for release in "$here"/*/; do
-    [ -f "$release/city.tar.xz" ] || continue  # it only closed rules
-    echo "== $(basename "$release")"
+for name in "${@%/*}"; do
+    release=$here/$name
+    [ -f "$release/city.tar.xz" ] || fail "tests/released has no data of $name"
+    echo "== $name"
+    set_clock "$release"
     rm -rf "${work:?}/city" "$work/pruned"
     cd "$work"
     for folder in city pruned; do tar -xJf "$release/$folder.tar.xz"; done
@@ -77,7 +100,7 @@ for release in "$here"/*/; do
     [ "$(rules)" -eq "$began" ] || fail "the ledger has other rules"
     tanji audit "$TANJI_NODE" --policy city/genesis.json
     # Some metrics come with the first command.
-    python3 "$here/interface.py" "$programs" "$TANJI_NODE" "$admin" "$release/interface.txt"
+    python3 "$here/interface.py" "$programs" "$TANJI_NODE" "$admin" "$release/interface.txt" "$work/command_lines"
 
     governors=(--key city/keys/metro.key)
     for member in $(jq -r '.members[].member' city/genesis.json); do
@@ -110,7 +133,7 @@ for release in "$here"/*/; do
     fi
     close
     tanjid fsck --data-dir "$data"
-    python3 -B "$here/horizon.py" "$programs" "$work"
+    python3 -B "$here/horizon.py" "$programs" "$work" "$ahead"
     if [ -f "$release/archive.tar.xz" ]; then
         python3 -B "$here/archive.py" "$programs" "$release"
         python3 -B "$here/consortium.py" "$programs" "$release"

@@ -10,6 +10,7 @@ import json
 import pathlib
 import sys
 import tempfile
+import time
 
 from answers import batch_routes, body, missing, saved
 from horizon import Copy
@@ -35,11 +36,11 @@ def record(programs, work, target):
 
 def check(programs, release):
     with tempfile.TemporaryDirectory(prefix="tanji-release-") as scratch:
-        folder, time = unpack(release / "archive.tar.xz", pathlib.Path(scratch))
-        copy = Copy(programs, folder, "today")
+        folder, recorded = unpack(release / "archive.tar.xz", pathlib.Path(scratch))
+        copy = Copy(programs, folder, "today", recorded + 60 - time.time())
         copy.archive = folder / "archive"
         try:
-            copy.open(day=(time + 60 - copy.clock.now()) / 86_400)
+            copy.open()
             answers = json.loads((folder / "answers.json").read_text())
             for each in answers:
                 status, text = ask_with_retries(copy.url + each["path"], copy.tokens.get(each["member"], ""))

@@ -1,4 +1,4 @@
-"""Two months of a city under rules 4, on one node.
+"""Two months of a city under rules 5, on one node.
 
 Riders earn points and spend them at tills, members come and go, keys are replaced, records are revoked,
 a library files an inventory, a shop declares a target, a rider is erased, and a month is closed.
@@ -120,7 +120,7 @@ class City:
         release.run("tanjid", "cluster", "new", "--members", "metro", "--guests",
                     ",".join(each for each in MEMBERS if each != "metro"), "--origin",
                     "log.example/city", "--out", "city", "--loopback", "--port", release.port,
-                    "--snapshot-every", SNAPSHOT_EVERY, "--scheme", "sz-ph", "--rules", 4, *roles)
+                    "--snapshot-every", SNAPSHOT_EVERY, "--scheme", "sz-ph", "--rules", 5, *roles)
         keys = release.folder / "city/keys"
         keys.mkdir()
         for member in MEMBERS:
@@ -161,7 +161,8 @@ class City:
         (self.release.folder / file).write_text("operator,rider,ride,start,end,km\n" + "".join(rides))
         self.tanji("import", file, "--region", "440300", "--programme", "green-points", "--account-salt",
                    "salt.hex", "--event-key", f"city/event-{day:%Y}.hex", "--waiting-folder", "city/waiting",
-                   "--open-accounts", "--operator-key", "city/keys/wallet.key", *words, by="metro")
+                   "--open-accounts", "--operator-key", "city/keys/wallet.key", "--methodology", "bike-demo@1",
+                   *words, by="metro")
 
     def correct_a_file(self) -> None:
         """The first ride was shorter. Its correction waits for the verifier."""

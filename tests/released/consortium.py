@@ -4,27 +4,32 @@
 
 make.py records them with the programs of a release. This script continues each with today's programs, on the day
 of the recording, because approvals and stored responses expire. The signed founding document names its ports, so
-they are fixed, and lie below those of other tests.
+they are fixed, and lie below those of other tests. Since 0.4.0 the gateways have offices: see office.py.
 """
 
 import contextlib
 import datetime
 import hashlib
 import json
+import os
 import pathlib
+import re
 import shutil
 import signal
 import subprocess
 import sys
 import tempfile
+import tomllib
 import urllib.error
 import urllib.request
 
 from answers import missing
-from programs import STORIES, Release, ask, pack, unpack, until
+from office import Office
+from programs import STORIES, Release, ask, free_ports, pack, unpack, until
 
-PORTS = {"city": 19300, "metro": 19320, "certco": 19340}  # a member's gateway listens ten ports higher
-DATABASE_PORT = 19360
+# Give each release other ports, so that their checks can run at the same time.
+PORTS = {"city": 10900, "metro": 10920, "certco": 10940}  # a member's gateway listens ten ports higher
+DATABASE_PORT = free_ports(1)
 CHINA = datetime.timezone(datetime.timedelta(hours=8))
 GRAMS_OF_A_RIDE = 560
 PLAN = """name_en = "Released"
@@ -34,9 +39,9 @@ city = "深圳市"
 scheme = "sz-ph"
 factors = ["factors"]
 methodologies = ["metro-shenzhen"]
-programme = "green-points"
+yuan_per_tonne = 100
 issuance = "immediate"
-accept_risks = ["few-voters"]
+accept_risks = ["few-voters", "no-anchor", "no-caps"]
 
 [members]
 metro = {{ name_en = "Metro", name_zh = "地铁", roles = ["provider"], carrier = "SZMC", port = {metro} }}
@@ -46,9 +51,11 @@ certco = {{ name_en = "Certco", name_zh = "核查中心", roles = ["verifier"], 
 name_en = "City"
 name_zh = "市平台"
 roles = ["registrar", "programme", "operator", "merchant"]
-node = "127.0.0.1:19301"
+node = "127.0.0.1:{peers}"
 port = {city}
-""".format(**PORTS)
+grant_yuan_day = 5
+grant_yuan_month = 50
+""".format(**PORTS, peers=PORTS["city"] + 1)
 
 
 def database_url(name):
@@ -78,14 +85,15 @@ def postgresql():
 
 class Consortium(Release):
     def __init__(self, programs, folder):
-        super().__init__(programs, folder, PORTS["city"])
+        members = tomllib.loads((folder / "plan.toml").read_text())["members"]
+        self.ports = {name: member["port"] for name, member in members.items()}
+        super().__init__(programs, folder, self.ports["city"])
 
     # --- founding ---
 
     def begin_founding(self):
         """All have joined, and one member has approved."""
         (self.folder / "node.log").touch()
-        (self.folder / "plan.toml").write_text(PLAN)
         self.run("tanji", "found", "invite")
         for member in PORTS:
             self.run("tanji", "found", "join", f"{member}.invitation.json", "--member", member, "--dir", member)
@@ -114,7 +122,7 @@ class Consortium(Release):
 
         def are_ready():
             assert all(each.poll() is None for each in gateways), (self.folder / "node.log").read_text()[-2000:]
-            return all(ask(f"http://127.0.0.1:{port + 10}/readyz")[0] == 200 for port in PORTS.values())
+            return all(ask(f"http://127.0.0.1:{port + 10}/readyz")[0] == 200 for port in self.ports.values())
 
         try:
             until(are_ready, "the gateways are ready")
@@ -128,14 +136,28 @@ class Consortium(Release):
 
     def call(self, member, path, body=None, key="-"):
         api_key = (self.folder / member / "member/api-key").read_text().strip()
-        request = urllib.request.Request(
-            f"http://127.0.0.1:{PORTS[member] + 10}{path}", None if body is None else json.dumps(body).encode(),
-            {"Authorization": f"Bearer {api_key}", "Content-Type": "application/json", "Idempotency-Key": key})
+        return self.request(self.ports[member] + 10, api_key, path, body, key)
+
+    def request(self, port, token, path, body, key):
+        """A GET, a POST of JSON, or a PUT of bytes."""
+        request = urllib.request.Request(f"http://127.0.0.1:{port}{path}", headers={"Idempotency-Key": key})
+        if token:
+            request.add_header("Authorization", f"Bearer {token}")
+        if isinstance(body, bytes):
+            request.method, request.data = "PUT", body
+            request.add_header("Content-Type", "application/octet-stream")
+        elif body is not None:
+            request.data = json.dumps(body).encode()
+            request.add_header("Content-Type", "application/json")
         try:
             with urllib.request.urlopen(request) as answer:
                 return json.load(answer)
         except urllib.error.HTTPError as error:
             raise AssertionError(f"{path}: {error.read().decode()}") from None
+
+    def run_jobs(self):
+        for member in ("metro", "certco", "city"):
+            self.call(member, "/v1/jobs", {})
 
     def digest(self, file):
         return hashlib.sha256((self.folder / file).read_bytes()).hexdigest()
@@ -152,16 +174,19 @@ class Consortium(Release):
                    "paper": self.digest("plan.toml")}
         self.call("city", f"/v1/users/{user}/links", consent, f"link-{user}")
 
+    def file_of(self, rides):
+        day = self.ride_day()
+        rows = "".join(f"{card},A{hour},{day} {hour}:00,{day} {hour}:30,12000\n" for card, hour in rides)
+        return "card,number,start,end,distance_m\n" + rows
+
     def ride(self, hours):
         """Delivers a ride of `li` at each hour, and waits until exactly these are paid."""
-        day = self.ride_day()
-        rows = "".join(f"880011,A{hour},{day} {hour}:00,{day} {hour}:30,12000\n" for hour in hours)
-        (self.folder / "rides.csv").write_text("card,number,start,end,distance_m\n" + rows)
+        (self.folder / "rides.csv").write_text(self.file_of(("880011", hour) for hour in hours))
+        os.utime(self.folder / "rides.csv", (self.clock.now(),) * 2)
         (self.folder / "rides.csv").rename(self.folder / f"metro/inbox/rides-{len(hours)}.csv")
 
         def grams():
-            for member in ("metro", "certco", "city"):
-                self.call(member, "/v1/jobs", {})
+            self.run_jobs()
             return int(self.call("city", "/v1/users/li")["lifetime_grams"])
 
         until(lambda: grams() >= GRAMS_OF_A_RIDE * len(hours), "the rides are issued")
@@ -182,7 +207,9 @@ class Consortium(Release):
         coffee = {"offer": "coffee", "title": {"zh": "咖啡", "en": "Coffee"}, "price": 200}
         self.call("city", "/v1/offers", coffee, "offer")
         code = self.reserve()
-        return {"code": code, "sale": self.sell("order-1", code),
+        sale = self.sell("order-1", code)
+        Office(self).record()
+        return {"code": code, "sale": sale,
                 "users": [self.call("city", f"/v1/users/{user}") for user in ("li", "wang")]}
 
     def continue_after(self, day):
@@ -191,6 +218,9 @@ class Consortium(Release):
         lost = missing(day["users"], users, "users", fixed=True)
         assert not lost, lost
         assert self.sell("order-1", day["code"]) == day["sale"], "the stored response is lost"
+        if (self.folder / "office.json").exists():
+            Office(self).check()
+        self.ride([10])
         self.ride([10, 11])
         assert self.sell("order-2", self.reserve())["state"] == "confirmed"
 
@@ -224,6 +254,11 @@ def record_a_day(programs, target, database):
             setting = f'database = "{database_url(member)}"\n' if database == "postgresql" else ""
             consortium.change_settings(
                 member, lambda text: setting + text.replace("inbox_quiet_s = ", "inbox_quiet_s = 0  # was "))
+        consortium.change_settings(
+            "city", lambda text: text.replace("[grants]", "[grants]\nsingle_seconds = 0\nlist_seconds = 0"))
+        token = consortium.run("tanjid", "token", "add", "--member", "city", "--data-dir", "city/data")
+        (folder / "city.token").touch(mode=0o600)
+        (folder / "city.token").write_text(token)
         with consortium.running():
             day = consortium.live_a_day()
             if database == "postgresql":
@@ -239,6 +274,7 @@ def record(programs, target):
     with tempfile.TemporaryDirectory(prefix="tanji-release-") as scratch:
         folder = pathlib.Path(scratch, "consortium")
         folder.mkdir()
+        (folder / "plan.toml").write_text(PLAN)
         consortium = Consortium(programs, folder)
         consortium.begin_founding()
         pack(folder, target / "founding.tar.xz", consortium.clock.now())
@@ -253,8 +289,10 @@ def check(programs, release):
         with consortium.running():
             consortium.sign_up("li", "880011")
     print("the founding in progress is launched")
-    with unpacked(programs, release / "sqlite.tar.xz") as consortium, consortium.running():
-        consortium.continue_after(json.loads((consortium.folder / "day.json").read_text()))
+    with unpacked(programs, release / "sqlite.tar.xz") as consortium:
+        print(consortium.run("tanjid", "fsck", "--data-dir", "city/data"))
+        with consortium.running():
+            consortium.continue_after(json.loads((consortium.folder / "day.json").read_text()))
     print("the gateways continue on SQLite")
     if not shutil.which("pg_restore"):
         print("skipped: no PostgreSQL server (apt install postgresql)")
@@ -263,6 +301,8 @@ def check(programs, release):
         for name in (*PORTS, "replica"):
             subprocess.run(["pg_restore", "--exit-on-error", "--dbname", database_url(name),
                             consortium.folder / f"{name}.dump"], check=True)
+        for member in PORTS:
+            consortium.change_settings(member, lambda text: re.sub('postgresql://[^"]+', database_url(member), text))
         day = json.loads((consortium.folder / "day.json").read_text())
         with consortium.running():
             consortium.continue_after(day)

@@ -1,9 +1,10 @@
 """A release's ledger goes to rules 4, and a history horizon sweeps it.
 
-    tests/released/horizon.py PROGRAMS FOLDER
+    tests/released/horizon.py PROGRAMS FOLDER SECONDS_AHEAD
 
-FOLDER/city is stopped and under rules 3 or 4. Two copies live through the same dates, one with a horizon. Their
-balances and totals must be equal while the points are still valid, and again when no batch can be corrected.
+FOLDER/city is stopped and under rules 3 or newer, and its clock is so far ahead of the real one. Two copies live
+through the same dates, one with a horizon. Their balances and totals must be equal while the points are still valid,
+and again when no batch can be corrected.
 """
 
 import functools
@@ -26,9 +27,11 @@ class ArchiveReader(http.server.SimpleHTTPRequestHandler):
 
 
 class Copy(Release):
-    def __init__(self, programs, work, name):
+    def __init__(self, programs, work, name, ahead=0):
         shutil.copytree(work / "city", work / name / "city")
         super().__init__(programs, work / name)
+        self.ahead = ahead
+        self.clock.shift(ahead)
         self.environment.update(TANJI_TEST_TIME_PASSES="1", ASAN_OPTIONS="verify_asan_link_order=0")
         self.config, = self.folder.glob("city/*/node.toml")
         self.config.write_text(self.config.read_text().replace(f"{work}/city", f"{self.folder}/city"))
@@ -37,7 +40,7 @@ class Copy(Release):
         members = json.loads((self.folder / "city/genesis.json").read_text())["members"]
         self.governors = signed_by([f"city/keys/{each['member']}.key" for each in members])
 
-    def open(self, day=0):
+    def open(self):
         reader = http.server.HTTPServer(("127.0.0.1", self.port + 3),
                                         functools.partial(ArchiveReader, directory=self.archive))
         threading.Thread(target=reader.serve_forever, daemon=True).start()
@@ -45,10 +48,10 @@ class Copy(Release):
         settings += ["drain.delay_s=0", "rate.ip=[0,0]", "rate.member=[0,0]", "storage.min_free_mb=64",
                      f"storage.archive={self.archive}", f"storage.archive_url=http://127.0.0.1:{self.port + 3}"]
         self.start("start", "-c", self.config, *(f"--set={each}" for each in settings))
-        self.go_to(day)
+        self.go_to(0)
 
     def go_to(self, day):
-        self.clock.shift(day * 86_400)
+        self.clock.shift(self.ahead + day * 86_400)
         self.tokens = {member: self.run("tanjid", "token", "add", "--member", member, "--data-dir", self.data).strip()
                        for member in ("wallet", "metro", "registry")}
         until(lambda: ask(self.url + "/v1/clearing", self.tokens["registry"])[0] == 200, "the node knows the tokens")
@@ -92,7 +95,7 @@ def await_equal(swept, kept, accounts):
     deadline = time.monotonic() + PATIENCE_S
     while (ours := swept.figures(accounts)) != (theirs := kept.figures(accounts)):
         assert time.monotonic() < deadline, [(key, ours[key], theirs[key]) for key in ours if ours[key] != theirs[key]]
-        time.sleep(0.5)
+        time.sleep(0.2)
 
 
 def play(swept, kept):
@@ -102,7 +105,7 @@ def play(swept, kept):
     for copy in (swept, kept):
         if copy.get("/v1/ledger")["rules"] == 3:
             copy.run("tanji", "rules", "activate", 4, *copy.governors)
-        until(lambda: copy.get("/v1/ledger")["rules"] == 4, "rules 4 are active")
+        until(lambda: copy.get("/v1/ledger")["rules"] >= 4, "rules 4 are active")
     assert swept.balances(accounts) == before, "rules 4 changed a balance"
     swept.run("tanji", "send", "history.set", "days=90", *swept.governors)
 
@@ -124,7 +127,7 @@ def main():
     copies = []
     try:
         for name in ("swept", "kept"):
-            copies.append(Copy(sys.argv[1], pathlib.Path(sys.argv[2]), name))
+            copies.append(Copy(sys.argv[1], pathlib.Path(sys.argv[2]), name, int(sys.argv[3])))
             copies[-1].open()
         play(*copies)
     finally:

@@ -1,10 +1,11 @@
 #!/usr/bin/env python3
 """Everything that a program or script can hold on to, one name a line.
 
-    tests/released/interface.py FOLDER_OF_THE_PROGRAMS URL_OF_A_NODE URL_OF_ITS_ADMIN [EARLIER_LIST]
+    tests/released/interface.py FOLDER_OF_THE_PROGRAMS URL_OF_A_NODE URL_OF_ITS_ADMIN [EARLIER_LIST [CACHE]]
 
 Command lines, settings, exit codes, routes with their parameters, fields and codes, metrics. With
-the list of a release it names what is gone, and ends with 1 if anything is.
+the list of a release it names what is gone, and ends with 1 if anything is. The file CACHE keeps
+the command lines for the next call, because reading them starts hundreds of processes.
 """
 
 import json
@@ -29,6 +30,15 @@ def command_lines(program: pathlib.Path, words: tuple[str, ...] = ()) -> set[str
             found |= {f"{here} {each}" for each in option[1].split(",")}
     for name in re.findall(r"^  ([a-z][\w-]*) {2,}\S", text.partition("\nOptions:")[2], re.MULTILINE):
         found |= command_lines(program, (*words, name))
+    return found
+
+
+def all_command_lines(programs: pathlib.Path, cache: str) -> set[str]:
+    if cache and pathlib.Path(cache).exists():
+        return set(pathlib.Path(cache).read_text().splitlines())
+    found = {line for name in ("tanjid", "tanji", "tanji-gateway") for line in command_lines(programs / name)}
+    if cache:
+        pathlib.Path(cache).write_text("\n".join(found))
     return found
 
 
@@ -87,11 +97,11 @@ def read(url: str) -> str:
         return answer.read().decode()
 
 
-def everything(programs: pathlib.Path, url: str, admin: str) -> set[str]:
+def everything(programs: pathlib.Path, url: str, admin: str, cache: str = "") -> set[str]:
     gateway = json.loads((ROOT / "tools/cmd/gateway/openapi.json").read_text())
-    return (command_lines(programs / "tanjid") | command_lines(programs / "tanji") | settings(programs)
+    return (all_command_lines(programs, cache) | settings(programs)
             | exit_codes() | contract(json.loads(read(url + "/v1/openapi.json"))) | metrics(admin)
-            | command_lines(programs / "tanji-gateway") | {f"{name} (gateway)" for name in contract(gateway)})
+            | {f"{name} (gateway)" for name in contract(gateway)})
 
 
 def on_the_wire(names: set[str]) -> set[str]:
@@ -101,7 +111,7 @@ def on_the_wire(names: set[str]) -> set[str]:
 
 
 def main() -> int:
-    now = everything(pathlib.Path(sys.argv[1]).resolve(), *sys.argv[2:4])
+    now = everything(pathlib.Path(sys.argv[1]).resolve(), *sys.argv[2:4], *sys.argv[5:])
     if len(sys.argv) < 5:
         print("\n".join(sorted(now)))
         return 0

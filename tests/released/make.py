@@ -6,7 +6,8 @@
 tests/released/COMMIT/ gets two packed data directories and a backup, what the node said at many addresses, all
 names that programs and scripts use, and for the unit tests the blocks of the first ledger with the
 roots and manifests that it had. archive.py and consortium.py add an archive, a founding in progress, gateways'
-databases and a replica. The data is synthetic. What a release wrote is never made again: it has to open as it is.
+databases with their offices, and a replica. The data is synthetic. What a release wrote is never made again: it has to
+open as it is.
 """
 
 import base64
@@ -90,7 +91,7 @@ def live_with_snapshots(release: Release) -> None:
     """One node whose first blocks are pruned."""
     release.run("tanjid", "cluster", "new", "--members", "metro", "--origin", "log.example/released",
                 "--out", "pruned", "--loopback", "--port", release.port, "--snapshot-every",
-                SNAPSHOT_EVERY, "--rules", 4)
+                SNAPSHOT_EVERY, "--rules", 5)
     release.start("start", "-c", "pruned/metro/node.toml", "--set",
                   f"storage.log_keep_blocks={KEEP_BLOCKS}", "--set", "storage.flush_s=1")
     for number in range(4 * SNAPSHOT_EVERY):

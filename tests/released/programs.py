@@ -3,9 +3,12 @@
 import json
 import os
 import pathlib
+import re
+import shutil
 import signal
 import subprocess
 import sys
+import tempfile
 import time
 import urllib.error
 import urllib.request
@@ -52,10 +55,12 @@ class Clock:
     """What the programs take for the time of day, as seconds before or after the real one."""
 
     def __init__(self, folder: pathlib.Path) -> None:
-        self.library = folder / "clock.so"
+        built = os.environ.get("TANJI_TEST_CLOCK_LIBRARY")
+        self.library = built or folder / "clock.so"
         self.file = folder / "clock"
-        subprocess.run(["cc", "-shared", "-fPIC", "-O1", "-o", self.library,
-                        STORIES / "chaos_clock.c", "-ldl"], check=True)
+        if not built:
+            subprocess.run(["cc", "-shared", "-fPIC", "-O1", "-o", self.library,
+                            STORIES / "chaos_clock.c", "-ldl"], check=True)
         self.file.write_bytes(bytes(8))
         self.ahead = 0.0
 
@@ -150,12 +155,18 @@ def signed_by(keys: list[str]) -> list[str]:
 
 
 def pack(folder: pathlib.Path, archive: pathlib.Path, now: float | None = None) -> None:
-    """Without logs. With `now`, unpack() can move it, and tells that time."""
+    """Without logs and this machine's paths. With `now`, unpack() can move it, and tells that time."""
     if now:
         (folder / "recorded.json").write_text(json.dumps({"time": now, "folder": str(folder)}))
-    left_out = [f"--exclude={each}" for each in ("access.log", "node.log", "LOG*", "clock", "clock.so")]
-    subprocess.run(["tar", "--sort=name", "--owner=0", "--group=0", "--numeric-owner", *left_out, "-cJf", archive,
-                    folder.name], cwd=folder.parent, check=True, env={**os.environ, "XZ_OPT": "-9e"})
+    left_out = shutil.ignore_patterns("access.log*", "node.log", "LOG*", "clock", "clock.so", "reserve")
+    scratch = re.compile(re.escape(tempfile.gettempdirb()) + rb"/tanji-release-\w+")
+    with tempfile.TemporaryDirectory() as copy:
+        for file in shutil.copytree(folder, pathlib.Path(copy, folder.name), ignore=left_out).rglob("*"):
+            if file.is_file() and scratch.search(content := file.read_bytes()):
+                assert b"\0" not in content, f"the binary file {file} has a path"
+                file.write_bytes(scratch.sub(b"/recorded", content))
+        subprocess.run(["tar", "--sort=name", "--owner=0", "--group=0", "--numeric-owner", "-cJf", archive,
+                        folder.name], cwd=copy, check=True, env={**os.environ, "XZ_OPT": "-9e"})
 
 
 def unpack(archive: pathlib.Path, into: pathlib.Path) -> tuple[pathlib.Path, float]:
