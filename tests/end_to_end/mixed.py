@@ -20,11 +20,17 @@ from cluster_check import Checker  # noqa: E402
 from cluster_load import Book, Clients, Gap, Teller  # noqa: E402
 from kill_desk import ANY  # noqa: E402
 from kill_watch import Failed, check  # noqa: E402
+from upgrades import LaterTeller  # noqa: E402
 
 NODES = 4
 SEED = 5
 # What a node logs when it takes something that another one says for a fault.
 FAULTS = re.compile(r"frame_unknown|frame_malformed|frame_too_large|absurd_message|quarantined")
+
+
+def has_rules_5(programs):
+    said = subprocess.run([programs / "tanjid", "--version"], capture_output=True, text=True).stdout
+    return [int(each) for each in re.findall(r"\d+", said)[:2]] >= [0, 4]
 
 
 class Story:
@@ -37,8 +43,10 @@ class Story:
     def prepare(self):
         """The released programs found the alliance, seed its ledger and start all nodes."""
         cluster = self.cluster
+        is_recent = has_rules_5(self.released)
+        cluster.alliance.options = ("--rules", "5") if is_recent else ()
         cluster.alliance.start_demo()
-        desk = Teller(cluster.alliance, random.Random(f"{SEED}/desk"))
+        desk = (LaterTeller if is_recent else Teller)(cluster.alliance, random.Random(f"{SEED}/desk"))
         api = Api(cluster.alliance.port)
         desk.prologue(api)
         desk.open_counters(api)
@@ -84,7 +92,7 @@ class Story:
 
     def upgrade(self, node, programs=None):
         node.stop()
-        if programs:
+        if programs and not has_rules_5(programs):  # the storage format is still that of 0.4.0
             subprocess.run([node.build / "tanjid", "downgrade", "--data-dir", node.folder], check=True)
         node.build = programs or self.build
         node.launch()
@@ -226,6 +234,12 @@ class Story:
             self.lead(second)
             self.stay_with_old_rules(second, 4, ": 1.")
             self.upgrade(first)
+        if released_rules >= 5:
+            check(old_rules == 5, f"the releases ran side by side under rules {old_rules}")
+            self.roll_back(first, second, rules=5)
+            with self.load("they are upgraded again"):
+                self.upgrade(second)
+                self.upgrade(first)
         self.use_rules(second, 4)
         self.use_rules(second, 5)
         self.checker.quiet()

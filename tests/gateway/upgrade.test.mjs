@@ -1,4 +1,4 @@
-// The metro's gateway begins as release 0.3.0 (tests/end_to_end/gateway_upgrade.sh). The tests build on each other.
+// The metro's gateway begins as an earlier release (tests/end_to_end/gateway_upgrade.sh). The tests build on each other.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { describe, test } from 'node:test';
@@ -7,6 +7,7 @@ import { dayOf, enters, factsOf, gateFile, gateRide, lastDelivery, leaves, readF
 import { attest, cancelled, csvOf, havePoints, hears, issue, results, riders, send, withKm } from './providing.mjs';
 
 const released = `${process.env.TANJI_RELEASED}/tanji-gateway`;
+const storesFacts = process.env.TANJI_RULES !== '4'; // since 0.4.0
 const instances = [...metro.instances];
 const running = [];
 
@@ -15,7 +16,7 @@ async function start(program, map, n = 0) {
   running[n]?.kill();
   await running[n]?.ended;
   const settings = fs.readFileSync(`${metro.folder}/gateway.toml`, 'utf8')
-    .replace(/"scopes" = \[.*?\]/g, (scopes) => scopes.replace('"deliveries", ', program === released ? '' : '$&').replace('["deliveries"]', '["rides"]'))
+    .replace(/"scopes" = \[.*?\]/g, (scopes) => scopes.replace('"deliveries", ', program === released && !storesFacts ? '' : '$&').replace('["deliveries"]', '["rides"]'))
     .replace(`:${instances[0].port}"`, `:${instances[n].port}"`).replace('"round_ms" = 1000', '"round_ms" = 3600000').replace('map.toml', map);
   fs.writeFileSync(`${metro.folder}/${n}.toml`, settings, { mode: 0o600 });
   const child = (running[n] = launch(program, ['run', '-c', `${n}.toml`], { cwd: metro.folder, log: `${metro.folder}/gateway.log` }));
@@ -43,7 +44,7 @@ async function sendsNothing() {
   assert.deepEqual([await send(), await city.leaves()], [[], before]);
 }
 
-describe('an upgrade from 0.3.0', () => {
+function fromRides() {
   const files = {};
   let all, issued, gone, reinstated, waiting;
 
@@ -144,4 +145,75 @@ describe('an upgrade from 0.3.0', () => {
     await issue();
     await havePoints([ann, bo, cy, ed], 40, 20, 20, 20);
   });
-});
+}
+
+function fromFacts() {
+  const deliveries = async () => (await metro.ok('/v1/deliveries')).data;
+  const summary = (rows) => rows.map(({ delivery, name, state, balance }) => ({ delivery, name, state, balance }));
+  let all, files, correction, waiting, listed;
+
+  test('the release fills its database', async () => {
+    await metro.stop();
+    writeStations();
+    await start(released, 'metro-gates');
+    all = await riders(3);
+    const [ann, bo, cy] = all;
+    files = [gateFile(gateRide(ann, 10, 30), enters(bo, '20:00')), gateFile(gateRide(bo, 10, 30)), gateFile(gateRide(ann, 10, 10))];
+    await readFile(files[0]);
+    await readFile(files[1]);
+    await issue();
+    await withdrawLast();
+    await readFile(files[2]);
+    correction = await lastDelivery();
+    await issue();
+    await readFile(gateFile(gateRide(cy, 10, 10)));
+    waiting = await send();
+    await readFile(gateFile(gateRide(cy, 12, 20)));
+    await havePoints(all, 10, 0, 0);
+    listed = summary(await deliveries());
+    assert.equal(listed.length, 5);
+    if (city.isPostgres) await start(released, 'metro-gates', 1);
+  });
+
+  test('deliveries carry over, an open entry finds its exit, and nothing is sent twice', async () => {
+    await start(city.gatewayProgram, 'metro-gates');
+    assert.deepEqual(summary(await deliveries()), listed);
+    await readFile(gateFile(leaves(all[1], '20:30', 20)));
+    await attest(waiting[0]);
+    assert.equal((await issue()).reduce((sum, batch) => sum + batch.count, 0), 2);
+    await havePoints(all, 10, 20, 30);
+  });
+
+  test("the same files change nothing, and the release's correction can be withdrawn", async () => {
+    for (const text of files) await readFile(text);
+    await sendsNothing();
+    await metro.ok(`/v1/deliveries/${correction.delivery}/withdraw`, {});
+    await issue();
+    await havePoints(all, 30, 20, 30);
+  });
+
+  // SQLite has one instance.
+  for (const [name, one, other] of city.isPostgres ? [['a released', 0, 1], ['a new', 1, 0]] : []) {
+    test(`${name} instance pairs, withdraws and erases what the other stored`, async () => {
+      use(one);
+      const [ann, bo] = await riders(2);
+      await readFile(gateFile(enters(ann, '20:00'), gateRide(bo, 10, 10)));
+      await readFile(gateFile(gateRide(ann, 10, 30)));
+      await issue();
+      await havePoints([ann, bo], 30, 10);
+      assert.notDeepEqual(await factsOf(bo), []);
+
+      use(other);
+      await withdrawLast();
+      await readFile(gateFile(leaves(ann, '20:30', 20)));
+      await erase(bo);
+      await issue();
+      await havePoints([ann], 20);
+      assert.deepEqual(await factsOf(bo), []);
+      use(one);
+      await sendsNothing();
+    });
+  }
+}
+
+describe(`an upgrade from ${storesFacts ? '0.4.0' : '0.3.0'}`, storesFacts ? fromFacts : fromRides);
