@@ -5085,7 +5085,15 @@ export interface Routes {
       cursor?: string;
       consistency?: 'linearizable' | 'local';
     };
-    answer: { data: Declaration[]; next: string | null };
+    answer: {
+      data: Declaration[];
+      next: string | null;
+      /**
+       * false if the filter depends on something that changes: pages may then miss or repeat
+       * elements
+       */
+      stable?: false;
+    };
   };
   'GET /v1/declarations/{id}': {
     path: { id: Id };
