@@ -1,6 +1,7 @@
 // Holds what a node answers against openapi.json: operation, status, content type, schema.
 import Ajv2020 from 'ajv/dist/2020.js';
 import { Examples } from './examples.mjs';
+import { undeclared } from './undeclared.mjs';
 
 const methods = ['get', 'post', 'put'];
 
@@ -67,12 +68,18 @@ export class Oracle {
       : isValid.errors.map((each) => `${each.instancePath} ${each.message}`);
   }
 
+  // Like `validate`, but every field must also be declared.
+  answerFaults(pointer, value) {
+    const faults = this.validate(pointer, value);
+    return faults.length ? faults : undeclared(this, pointer, value).map((path) => `${path} is not declared`);
+  }
+
   // What is wrong with a command that the node has applied, and with what it told about it.
   commandFaults(command, outcome) {
     const faults = this.validate('/components/schemas/Command', command);
     const { mapping } = this.contract.components.schemas.Command.discriminator;
     const [schema] = this.resolve({ $ref: mapping[command.type] });
-    const told = this.validate(`/components/schemas/${schema['x-result']}`, outcome.result);
+    const told = this.answerFaults(`/components/schemas/${schema['x-result']}`, outcome.result);
     return [...faults, ...told.map((fault) => `result${fault}`)];
   }
 
@@ -87,7 +94,7 @@ export class Oracle {
       this.codes.add(body.code);
     }
     if (!operation) {
-      return this.validate('/components/schemas/Problem', body);
+      return this.answerFaults('/components/schemas/Problem', body);
     }
     this.seen.get(operation.operationId).add(status);
     const key = operation.responses[status] ? status : 'default';
@@ -105,6 +112,6 @@ export class Oracle {
     if (body === undefined || !response.content[media].schema) {
       return [];
     }
-    return this.validate(`${pointer}/content/${media.replaceAll('/', '~1')}/schema`, body);
+    return this.answerFaults(`${pointer}/content/${media.replaceAll('/', '~1')}/schema`, body);
   }
 }

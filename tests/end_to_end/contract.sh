@@ -10,6 +10,7 @@ trap 'rm -rf "$folder"' EXIT INT TERM
 mkdir "$folder/story" "$folder/properties"
 
 cd "$contract"
+node undeclared.test.mjs
 node lint.mjs
 node_modules/.bin/spectral lint --quiet -r spectral.yaml --fail-severity=warn ../../api/openapi.json \
     ../../tools/cmd/gateway/openapi.json

@@ -6,7 +6,6 @@ import { afterEach, describe, test } from 'node:test';
 import { chat, city, fresh, policyText, request, sha256, shop, wallet, weChat } from './city.mjs';
 import { addGrantKey, addGrantRole, addGrantScheme, addGrantSection, changeProgramme, governors, setBudget, setReview } from './granting.mjs';
 import { person } from './people.mjs';
-import { differences } from './specification.mjs';
 
 const [day, plenty] = [86_400, 100_000_000];
 const timeOf = (ms) => new Date(ms).toISOString().replace(/\.\d+/, '');
@@ -372,7 +371,6 @@ describe('grants', () => {
     await city.advance(60 * day);
     await wallet.runJobs('grants_retention');
     assert.equal(await welcome(returned), 'accepted');
-    assert.deepEqual([...differences], []);
   });
 
   test("a registrar's gateway grants without the right to revoke, and asks its staff", async () => {

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { afterEach, describe, test } from 'node:test';
-import { bike, chat, city, fresh, metro, sha256, until } from './city.mjs';
+import { bike, chat, city, fresh, lacks, metro, sha256, until } from './city.mjs';
 import { report, ride, settle } from './people.mjs';
 import {
   assertNoTrace, attest, cancelled, columns, csvOf, daysAgo, deliver, havePoints, hears, inbox, inboxFiles, indexOf, issue,
@@ -512,8 +512,7 @@ describe('rides', () => {
   });
 
   const gates = `${process.env.TANJI_SHARED_DATA}/real/metro-shenzhen/szt_14_14.csv`;
-  if (!fs.existsSync(gates)) console.log('skipped: no real gate records (set TANJI_SHARED_DATA)');
-  test('real gate records leave no trace of unlinked cards', { skip: !fs.existsSync(gates) }, async () => {
+  test('real gate records leave no trace of unlinked cards', { skip: lacks('shared_data') }, async () => {
     const day = (ago) => localTime(daysAgo(ago)).slice(0, 10);
     const text = fs.readFileSync(gates, 'utf8').replaceAll('2018-09-01', day(1)).replaceAll('2018-08-31', day(2));
     const rows = text.trim().split('\n').slice(1).map((line) => line.split(','));

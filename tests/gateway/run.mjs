@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { city } from './city.mjs';
-import { differences, oracle } from './specification.mjs';
+import { oracle } from './specification.mjs';
 
 const names = process.argv.slice(2);
 const here = new URL('.', import.meta.url);
@@ -28,15 +28,11 @@ const isOffice = `${names}` === 'office/';
 const isWhole = isOffice || !names.length;
 
 describe(`tanji-gateway on ${city.isPostgres ? 'PostgreSQL' : 'SQLite'}${city.isSanitized ? ', under sanitizers' : ''}`, async () => {
-  after(async () => {
-    if (!isWhole) for (const difference of differences) console.log(`differs from openapi.json: ${difference}`);
-    await city.stop();
-  });
+  after(() => city.stop());
   for (const file of files) await import(new URL(file, here));
   if (!isWhole) return;
 
-  test('every route succeeded at least once, and every answer fits the OpenAPI specification', () => {
-    assert.deepEqual([...differences], []);
+  test('every route succeeded at least once', () => {
     const isOfOffice = ({ tags, operationId }) => tags.includes('Office') || tags.includes('Help') || operationId === 'addCoupons';
     const hasSucceeded = ({ operationId }) => [200, 202].some((status) => oracle.seen.get(operationId).has(status));
     const unused = oracle.operations.filter((each) => isOfOffice(each) === isOffice && !hasSucceeded(each)).map((each) => each.operationId);

@@ -97,8 +97,7 @@ describe('scenes', () => {
   });
 
   const gates = `${process.env.TANJI_SHARED_DATA}/real/metro-shenzhen/szt_14_14.csv`;
-  if (!fs.existsSync(gates)) console.log('skipped: no real bus and metro records (set TANJI_SHARED_DATA)');
-  test('the real records of Shenzhen feed bus and metro', { skip: !fs.existsSync(gates) }, async () => {
+  test('the real records of Shenzhen feed bus and metro', { skip: lacks('shared_data') }, async () => {
     const text = fs.readFileSync(gates, 'utf8').replaceAll('2018-09-01', dateOf(today() - 1)).replaceAll('2018-08-31', dateOf(today() - 2));
     const rows = text.trim().split('\n').slice(1).map((line) => line.split(',')).sort((a, b) => a[1].localeCompare(b[1]));
     const byCard = new Map();
@@ -310,7 +309,6 @@ describe('scenes', () => {
 
     test('is linked in the wallet page, which speaks of electricity', { skip: city.isPostgres || lacks('chromium') }, async (context) => {
       const { openBrowser, openPages } = await import('../../api/pages/test/browser.mjs');
-      const { axe } = await import('../../api/pages/test/at_desk.mjs');
       const { lookAt, phone, shows, submitKey, visit } = await import('../../api/pages/test/in_wallet.mjs');
       await city.startNode(`api.gateways.wallet=${wallet.url}`);
       const browser = await openBrowser(['--disable-features=LocalNetworkAccessChecks']);
@@ -318,7 +316,6 @@ describe('scenes', () => {
       const window = await openPages(browser, city.url, { ...phone, locale: 'zh-CN' });
       const { page } = window;
       await page.clock.setSystemTime(Date.now());
-      await page.addInitScript(axe);
       const [me, meter, first] = [await person({ cards: [] }), freshCard(), today() - 9];
       const der = Buffer.from(`302e020100300506032b657004220420${me.seed}`, 'hex').toString('base64');
       const buffer = Buffer.from(`-----BEGIN PRIVATE KEY-----\n${der}\n-----END PRIVATE KEY-----\n`);

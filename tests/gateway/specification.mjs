@@ -1,14 +1,20 @@
 // Compares the gateways' answers and webhooks, and the requests that they accepted, with the OpenAPI specification.
+// A difference fails the process at its exit, whichever tests or script it ran.
 import fs from 'node:fs';
 import { Oracle } from '../contract/oracle.mjs';
 import { root } from './machine.mjs';
 
 export const specification = JSON.parse(fs.readFileSync(`${root}/tools/cmd/gateway/openapi.json`, 'utf8'));
-export const oracle = new Oracle({ paths: {}, ...specification });
+export const oracle = new Oracle(specification);
 /** Those of a gateway without an office. */
 export const publicOperations = oracle.operations.filter((each) => (each['x-scope'] || !each['x-roles']) && each.operationId !== 'makeSupportCode');
 /** Each difference once. */
-export const differences = new Set();
+const differences = new Set();
+
+process.on('exit', () => {
+  for (const difference of differences) fs.writeSync(2, `FAILED, differs from openapi.json: ${difference}\n`);
+  if (differences.size) process.exitCode = 1;
+});
 
 function requestFaults(operation, text) {
   if (!operation?.requestBody?.content['application/json'] || !text) return [];
@@ -17,7 +23,7 @@ function requestFaults(operation, text) {
 }
 
 export function checkAnswer({ method, path, text: sent }, { status, headers, text, body }) {
-  if (!status || !specification.paths || !['GET', 'POST', 'PUT'].includes(method)) return;
+  if (!status || !['GET', 'POST', 'PUT'].includes(method)) return;
   const operation = oracle.find(method, path.split('?')[0]);
   const faults = oracle.faults(method, path, { status, type: headers['content-type'], text });
   // POST /v1/rides answers 200 also to invalid rides, and lists them in `errors`.
@@ -28,6 +34,6 @@ export function checkAnswer({ method, path, text: sent }, { status, headers, tex
 export function checkWebhook(text) {
   const event = JSON.parse(text);
   const type = event.type.replace(/^notice\..*/, 'notice.*');
-  const faults = oracle.validate(`/webhooks/${type}/post/requestBody/content/application~1json/schema`, event);
+  const faults = oracle.answerFaults(`/webhooks/${type}/post/requestBody/content/application~1json/schema`, event);
   for (const fault of faults) differences.add(`webhook ${event.type}: ${fault}`);
 }
