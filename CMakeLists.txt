@@ -1,12 +1,14 @@
 # Read the target_link_libraries lines: they are the layer diagram of docs/architecture.md.
 cmake_minimum_required(VERSION 3.25)
-project(tanji VERSION 0.4.0 LANGUAGES CXX)
-set(tanji_is_release ON)  # ON only in the commit of a release
+project(tanji VERSION 0.5.0 LANGUAGES CXX)
+set(tanji_is_release OFF)  # ON only in the commit of a release
 
 option(TANJI_TESTS "Build the tests" ON)
 option(TANJI_SIMULATION "Build the simulator of whole clusters" ${TANJI_TESTS})
 set(TANJI_HOT_FLAGS "" CACHE STRING
     "More compiler options for what tests call millions of times, such as -O1 where the rest has -O0")
+set(TANJI_TEST_FLAGS "" CACHE STRING
+    "More compiler options for the unit tests' own sources, such as -O0 where the rest has -O2")
 option(TANJI_FUZZ "Build the fuzz targets for libFuzzer (clang only)" OFF)
 
 set(CMAKE_CXX_STANDARD 23)
@@ -21,7 +23,7 @@ endforeach()
 # `char` is unsigned on ARM64, and signed where the tests run.
 add_compile_options(-fsigned-char)
 
-# What is shipped names no folder of the machine that built it. ccache makes paths relative (tools/packages.sh).
+# What is shipped names no folder of the machine that built it. ccache makes paths relative (CMakePresets.json).
 add_compile_options(
     $<$<CONFIG:Release>:-ffile-prefix-map=${PROJECT_SOURCE_DIR}/=> $<$<CONFIG:Release>:-ffile-prefix-map=../../=>)
 
@@ -63,9 +65,9 @@ set(tanji_warnings
     # g++ 12 sees overlapping copies in every std::string that is assigned a literal (GCC 105651).
     $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>>:-Wno-restrict>)
 
-# What nearly every file reads, compiled once for each set of options. No header of Tanji, so that it
-# hides no layer. Off in `includes`, which therefore finds an include that is missing. g++ would reject
-# a precompiled fmt in the libraries that define FMT_SHARED.
+# What nearly every file reads. No header of Tanji, so that it hides no layer. Only the preset `quick`
+# precompiles them: unity builds gain little, and ccache could not share their objects between checkouts.
+# g++ would reject a precompiled fmt in the libraries that define FMT_SHARED.
 set(tanji_precompiled
     <algorithm> <array> <charconv> <chrono> <cstdint> <expected> <filesystem> <functional> <map> <memory>
     <mutex> <optional> <ranges> <set> <span> <string> <thread> <unordered_map> <variant> <vector>)
@@ -77,15 +79,24 @@ endif()
 function(tanji_headers name)
     file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/${name}.cpp CONTENT "")
     add_library(${name} STATIC ${PROJECT_BINARY_DIR}/${name}.cpp)
-    target_compile_options(${name} PRIVATE ${tanji_warnings} ${ARGN})
+    target_compile_options(${name} PRIVATE ${tanji_warnings})
     target_precompile_headers(${name} PRIVATE ${tanji_precompiled})
+    # dpkg gives an upgraded header its package's old timestamp. Ninja would keep the precompiled header,
+    # and clang would reject it.
+    if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS AND EXISTS /var/lib/dpkg/status)
+        target_compile_options(${name} PRIVATE "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")
+        set_property(SOURCE ${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${name}.dir/cmake_pch.hxx.cxx
+            PROPERTY OBJECT_DEPENDS /var/lib/dpkg/status)
+    endif()
 endfunction()
 
 tanji_headers(headers)
-tanji_headers(optimised_headers ${TANJI_HOT_FLAGS})
 
 # What tests call millions of times.
 set(tanji_hot consensus proof anchor anchors ledger replica)
+if(TANJI_FUZZ)
+    list(APPEND tanji_hot text table)
+endif()
 
 # A library is one or more whole folders; what it may include is checked by tests/layering.cmake.
 function(tanji_library name)
@@ -99,9 +110,8 @@ function(tanji_library name)
     set_target_properties(${name} PROPERTIES LINKER_LANGUAGE CXX OUTPUT_NAME tanji_${name})
     target_include_directories(${name} PUBLIC ${PROJECT_SOURCE_DIR})
     target_compile_options(${name} PRIVATE ${tanji_warnings})
-    if(name IN_LIST tanji_hot)
+    if(TANJI_HOT_FLAGS AND name IN_LIST tanji_hot)
         target_compile_options(${name} PRIVATE ${TANJI_HOT_FLAGS})
-        target_precompile_headers(${name} REUSE_FROM optimised_headers)
     else()
         target_precompile_headers(${name} REUSE_FROM headers)
     endif()
@@ -425,7 +435,7 @@ add_executable(tanji-gateway tools/cmd/gateway/main.cpp)
 target_link_libraries(tanji-gateway
     PRIVATE gateway version CLI11::CLI11 $<$<CONFIG:Release>:PkgConfig::jemalloc>)
 
-# These wait more than they compute, and with -O1 g++ needs a quarter less time for them.
+# These wait more than they compute, and compile faster with -O1.
 foreach(library tools_base ledger_client postgres terminal cli gateway)
     target_compile_options(${library} PRIVATE $<$<CONFIG:Release>:-O1>)
 endforeach()
@@ -452,6 +462,3 @@ add_custom_target(format
 add_custom_target(format-check
     COMMAND clang-format-19 --dry-run --Werror ${tanji_sources}
     COMMENT "Checking the format" VERBATIM)
-add_custom_target(tidy
-    COMMAND run-clang-tidy-19 -quiet -p ${CMAKE_BINARY_DIR} "^${PROJECT_SOURCE_DIR}/"
-    COMMENT "Running clang-tidy" VERBATIM)

@@ -5,19 +5,16 @@ set(tanji_precompiled ${tanji_precompiled} <gmock/gmock.h> <gtest/gtest.h>)
 tanji_headers(test_headers)
 target_link_libraries(test_headers PRIVATE GTest::gmock)
 
-# Data sets and vectors that lie beside the project. Tests that want them skip where they are absent.
-set(TANJI_SHARED_DATA "${PROJECT_SOURCE_DIR}/../shared/data" CACHE PATH "Data beside the project")
-
 configure_file(support/folders.cpp.in folders.cpp @ONLY)
 
 # Before the command of every test but the stories with elections, which go first when they need a
 # processor.
 set(yielding nice -n 10)
 
-# In `dev` and `check` only the libraries of TANJI_HOT_FLAGS are optimised, and the linker takes the first copy of an
-# inline function that it meets: theirs, if they stand before the tests.
+# The tests are not optimised, and the linker takes the first copy of an inline function that it meets. So the
+# optimised libraries stand before the tests.
 function(prefer_optimised program)
-    if(TANJI_HOT_FLAGS AND ARGN)
+    if((TANJI_HOT_FLAGS OR TANJI_TEST_FLAGS) AND ARGN)
         list(TRANSFORM ARGN REPLACE "(.+)" "$<TARGET_FILE:\\1>" OUTPUT_VARIABLE archives)
         list(JOIN archives " " archives)
         target_link_options(${program} PRIVATE
@@ -56,6 +53,7 @@ function(tanji_tests name)
     if(name STREQUAL simulation)
         return()  # in parts, below
     endif()
+    target_compile_options(${name}_tests PRIVATE ${TANJI_TEST_FLAGS})
     # Asked for their tests by ctest, not by the build: with sanitizers that is slow.
     set(suites ${CMAKE_CURRENT_BINARY_DIR}/${name}_suites.cmake)
     file(GENERATE OUTPUT ${suites} CONTENT
@@ -117,14 +115,12 @@ foreach(path ${stories})
     if(NOT story IN_LIST essential)
         list(APPEND labels full)
     endif()
-    # `standalone`: needs no unit test program, so it can run while those are compiled.
-    file(STRINGS ${path} uses_test_programs REGEX TANJI_TEST_PROGRAMS)
-    if(NOT uses_test_programs)
-        list(APPEND labels standalone)
+    if(story MATCHES "^(gateway_upgrade|mixed)$")  # `tools/test --long upgrade` builds the release that they need
+        list(APPEND labels long)
     endif()
     set_tests_properties(end_to_end.${story} PROPERTIES
         LABELS "${labels}" SKIP_RETURN_CODE 77
-        ENVIRONMENT "TANJI_SHARED_DATA=${TANJI_SHARED_DATA};TANJI_TEST_PROGRAMS=${CMAKE_CURRENT_BINARY_DIR};TANJI_TEST_PORTS=${first_port}-${end_port}")
+        ENVIRONMENT "TANJI_TEST_PROGRAMS=${CMAKE_CURRENT_BINARY_DIR};TANJI_TEST_PORTS=${first_port}-${end_port}")
     set(first_port ${end_port})
 endforeach()
 
@@ -135,7 +131,7 @@ foreach(part RANGE 1 ${simulation_parts})
     add_test(NAME simulation.part-${part}-of-${simulation_parts}
         COMMAND ${yielding} ${TANJI_PROGRAMS}/tests/simulation_tests --gtest_brief=1)
     set_tests_properties(simulation.part-${part}-of-${simulation_parts} PROPERTIES
-        LABELS "simulation;standalone" COST 100
+        LABELS simulation COST 100
         ENVIRONMENT "GTEST_TOTAL_SHARDS=${simulation_parts};GTEST_SHARD_INDEX=${index}")
 endforeach()
 
@@ -220,6 +216,7 @@ function(add_replay program)
     add_executable(${program} fuzz/replay.cpp ${CMAKE_CURRENT_BINARY_DIR}/${program}_targets.cpp)
     target_include_directories(${program} PRIVATE ${PROJECT_SOURCE_DIR})
     target_link_libraries(${program} PRIVATE ${fuzz_libraries})
+    target_compile_options(${program} PRIVATE ${TANJI_TEST_FLAGS})
     add_dependencies(test_programs ${program})
 endfunction()
 

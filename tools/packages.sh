@@ -4,7 +4,7 @@
 # Written like dependencies of a Debian package: of several alternatives, the first that the system offers
 # is taken.
 build_packages=(
-    g++ cmake ninja-build ccache pkg-config git
+    clang-19 lld-19 g++ cmake ninja-build ccache pkg-config git libgtest-dev libgmock-dev
     'libboost-dev (>= 1.81) | libboost1.83-dev | libboost1.81-dev'
     'libboost-json-dev | libboost-json1.83-dev | libboost-json1.81-dev'
     'libboost-url-dev | libboost-url1.83-dev | libboost-url1.81-dev'
@@ -16,13 +16,12 @@ build_packages=(
     libxlsxwriter-dev libminizip-dev libsqlite3-dev libpq-dev
 )
 deb_packages=(dpkg-dev file)
-simulator_packages=(libgtest-dev libgmock-dev)
-mutant_packages=("${simulator_packages[@]}" clang-19 lld-19 patch)
 test_packages=(
-    "${deb_packages[@]}" "${simulator_packages[@]}"
-    clang-19 clang-format-19 clang-tidy-19 libclang-rt-19-dev llvm-19 lld-19
+    "${deb_packages[@]}" clang-format-19 shellcheck
     python3 python3-cryptography python3-seccomp systemd jq curl openssl flake8 mypy gettext zstd
 )
+tidy_packages=('clang-tidy-22 | clang-tidy-19')
+sanitizer_packages=(libclang-rt-19-dev llvm-19)
 # What no step before the tests needs.
 story_packages=(
     golang-go golang-golang-x-mod-dev nginx haproxy prometheus 'chromium | chromium-browser' fonts-noto-cjk
@@ -43,11 +42,6 @@ if ! command -v npm >/dev/null; then
     story_packages+=(nodejs npm)
     peer_packages+=(nodejs npm)
 fi
-
-# Objects can be shared between checkouts, and with precompiled headers.
-export CCACHE_NOHASHDIR=1
-export CCACHE_BASEDIR="$root"
-export CCACHE_SLOPPINESS=pch_defines,time_macros
 
 as_root() {
     if [ "$(id -u)" -eq 0 ]; then
@@ -90,10 +84,19 @@ is_installed() {
 # apt_get COMMAND…: while another program holds the lock of the packages, such as a new machine's automatic
 # updates, it says so and waits.
 apt_get() {
-    local said holder=""
+    local said holder="" repaired=no
     said=$(mktemp)
     until as_root env LC_ALL=C DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends \
         -o Dpkg::Use-Pty=0 "$@" >"$said" 2>&1; do
+        if [ "$repaired" = no ] && grep -qE 'dpkg was interrupted|--fix-broken' "$said"; then
+            echo "completing an interrupted installation"
+            repaired=yes
+            # dpkg fails on a package that was only half unpacked, which apt then installs again.
+            as_root env DEBIAN_FRONTEND=noninteractive dpkg --configure -a >/dev/null 2>&1 || true
+            as_root env DEBIAN_FRONTEND=noninteractive apt-get -qq -y --no-install-recommends --no-remove \
+                --fix-broken install >/dev/null || true
+            continue
+        fi
         if ! grep -q 'Could not get lock' "$said"; then
             cat "$said" >&2
             rm "$said"
@@ -160,24 +163,45 @@ print_times() {
     printf '\n%sso far   %5d s\n' "$times" $((SECONDS - begun))
 }
 
-# All programs, in build/release.
-build_programs() {
-    cd "$root"
-    if [ ! -f build/release/build.ninja ]; then
-        cmake --preset release -DTANJI_TESTS=OFF >/dev/null
-    fi
-    cmake --build --preset programs
+# What a build depends on, and Ninja cannot see: dpkg gives an upgraded header its package's old timestamp.
+build_inputs() {
+    echo "$root"
+    sed '/"buildPresets"/q' "$root/CMakePresets.json" | sha256sum
+    dpkg-query -W -f='${db:Status-Status} ${Package} ${Version}\n' '*-dev' clang-19 'g++-*' |
+        grep -vE '^not-installed | (golang|libclang-rt|libnode|libuv)'
 }
 
-# build/release/tests/simulation_tests
-build_simulator() {
-    cd "$root"
-    if [ ! -f build/release/build.ninja ]; then
-        cmake --preset release -DTANJI_TESTS=OFF -DTANJI_SIMULATION=ON >/dev/null
-    elif ! grep -q '^TANJI_SIMULATION:BOOL=ON' build/release/CMakeCache.txt; then
-        cmake -DTANJI_SIMULATION=ON build/release >/dev/null
+# configure PRESET: starts afresh if the inputs have changed, or if the last attempt was interrupted. ccache
+# then restores each object whose sources and headers are unchanged.
+configure() {
+    local folder=$root/build/$1 inputs
+    inputs=$(build_inputs)
+    if [ "$inputs" != "$(cat "$folder/inputs.txt" 2>/dev/null)" ] || [ ! -f "$folder/build.ninja" ]; then
+        rm -rf "$folder"/{inputs.txt,CMakeCache.txt,CMakeFiles,tests/CMakeFiles}
+        cmake -S "$root" --preset "$1" >/dev/null && echo "$inputs" >"$folder/inputs.txt"
     fi
-    cmake --build --preset release --target simulation_tests
+}
+
+# build PRESET [TARGET…]: in build/PRESET. It builds again if packages were upgraded meanwhile.
+build() {
+    local inputs status
+    while true; do
+        inputs=$(build_inputs)
+        status=0
+        configure "$1" && ninja -C "$root/build/$1" -k 0 "${@:2}" || status=$?
+        [ "$inputs" != "$(build_inputs)" ] || return "$status"
+        echo "system packages changed during the build: building again"
+    done
+}
+
+program_targets=(tanji tanji-gateway tanjid-demo tanjid)
+
+build_programs() {
+    build release "${program_targets[@]}"
+}
+
+build_simulator() {
+    build release simulation_tests
 }
 
 # prepare programs|simulator [DEPENDENCY…]: installs and builds what is missing or outdated. It prints only to stderr.

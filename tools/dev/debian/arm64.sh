@@ -66,8 +66,8 @@ use_cross_tools() {
 
 build_for_arm64() {
     cd "$root"
-    cmake --preset release -B "$cross/release" --toolchain "$root/tools/dev/debian/arm64.cmake" \
-        -DCMAKE_CXX_COMPILER="$cross/tools/aarch64-linux-gnu-g++" -DTANJI_TESTS=OFF >/dev/null
+    cmake --preset gcc -B "$cross/release" --toolchain "$root/tools/dev/debian/arm64.cmake" \
+        -DCMAKE_CXX_COMPILER="$cross/tools/aarch64-linux-gnu-g++" -DCMAKE_COMPILE_WARNING_AS_ERROR=OFF >/dev/null
     cmake --build "$cross/release" --target tanjid tanjid-demo tanji-gateway tanji
 }
 
