@@ -3,10 +3,10 @@
 #include "node/anchors/chain_contract.h"
 #include "node/base/file.h"
 #include "tools/cmd/demo/sender.h"
+#include "tools/cmd/demo/waiting.h"
 #include "tools/cmd/tanjid/chain_account.h"
 
 #include <chrono>
-#include <thread>
 
 #include <fmt/format.h>
 
@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::int64_t anvil_chain_id = 31'337;
 constexpr std::int64_t anchor_every_s = 5;
-constexpr std::int64_t anvil_wait_s = 60;
+constexpr std::int64_t anvil_wait_s = std::chrono::seconds(demo_timeout).count();
 
 std::vector<std::string> anvil_command(const std::string& program, std::uint16_t port) {
     return {
@@ -65,19 +65,16 @@ DemoChain::DemoChain(const std::string& program, DemoNodes& nodes, std::uint64_t
 }
 
 void DemoChain::wait_until_ready(const std::string& program) {
-    const TimeMs deadline = now_ms() + anvil_wait_s * ms_per_s;
-    while (!open_chain(settings_)) {
-        if (anvil_.has_exited() || now_ms() > deadline) {
-            throw StartError{
-                .message = fmt::format(
-                    "{} {}. --chain needs the path of Anvil\n{}",
-                    program,
-                    anvil_.has_exited() ? "does not start" : "does not answer within a minute",
-                    anvil_.output()
-                )
-            };
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    const bool is_in_time = poll_demo([&] { return anvil_.has_exited() || open_chain(settings_); });
+    if (!is_in_time || anvil_.has_exited()) {
+        throw StartError{
+            .message = fmt::format(
+                "{} {}. --chain needs the path of Anvil\n{}",
+                program,
+                is_in_time ? "does not start" : "does not answer",
+                anvil_.output()
+            )
+        };
     }
 }
 

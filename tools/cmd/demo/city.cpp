@@ -12,6 +12,7 @@
 #include "tools/cmd/demo/history.h"
 #include "tools/cmd/demo/sender.h"
 #include "tools/cmd/demo/story.h"
+#include "tools/cmd/demo/waiting.h"
 #include "tools/cmd/demo/work.h"
 #include "tools/lib/client/key_request.h"
 
@@ -22,7 +23,6 @@
 #include <map>
 #include <memory>
 #include <mutex>
-#include <thread>
 
 #include <boost/asio/post.hpp>
 #include <boost/asio/thread_pool.hpp>
@@ -299,16 +299,6 @@ Result<std::string> read_roles(const std::string& file) {
 
 }  // namespace
 
-void await_demo(std::string_view failure, const std::function<bool()>& is_done) {
-    constexpr TimeMs wait_ms = 120'000;
-    for (const TimeMs deadline = now_ms() + wait_ms; !is_done();) {
-        if (now_ms() > deadline) {
-            throw StartError{.message = fmt::format("{} after two minutes", failure)};
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(100));
-    }
-}
-
 std::string demo_card(std::string_view name) {
     return fmt::format("DEMO{}", read_u64(sha256(name).view().substr(0, 8)));
 }
@@ -477,24 +467,20 @@ void DemoCity::write_folder(std::size_t gateway) const {
 }
 
 void DemoCity::wait_until_ready(std::size_t gateway) {
-    constexpr TimeMs start_wait_ms = 120'000;
     const std::string_view member = demo_gateways.at(gateway).member;
     api::ClientRequest request;
     request.target = "/v1/gateway";  // another program on that port could answer /readyz
-    for (const TimeMs deadline = now_ms() + start_wait_ms;;) {
-        if (children_.at(gateway).has_exited() || now_ms() > deadline) {
-            const std::string log = children_.at(gateway).output();
-            throw StartError{
-                .message = fmt::format("the gateway of {} does not start:\n{}", member, log)
-            };
-        }
+    const auto is_ready = [&] {
         const auto reply = ask_gateway(url(member), request);
         const auto about = parse_tolerant_json(reply ? reply->body : "");
-        if (about && about->text_in("member") == member &&
-            about->text_in("ledger") == nodes_.alliance().genesis.ledger.hex()) {
-            return;
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(20));
+        return about && about->text_in("member") == member &&
+               about->text_in("ledger") == nodes_.alliance().genesis.ledger.hex();
+    };
+    DemoChild& child = children_.at(gateway);
+    if (!poll_demo([&] { return child.has_exited() || is_ready(); }) || child.has_exited()) {
+        throw StartError{
+            .message = fmt::format("the gateway of {} does not start:\n{}", member, child.output())
+        };
     }
 }
 
@@ -547,7 +533,15 @@ JsonValue call_gateway(
         {"Content-Type", "application/json"},
         {"Idempotency-Key", to_hex(random_bytes(16))},
     };
-    const api::ClientReply reply = must(ask_gateway(url, request));
+    const auto timeout_ms =
+        static_cast<std::uint32_t>(std::chrono::milliseconds(demo_timeout).count());
+    api::ClientReply reply;
+    poll_demo([&] {
+        auto client =
+            must(api::Client::open({.url = url, .timeout_ms = timeout_ms, .ca_file = {}}));
+        reply = must(client.send(request));
+        return reply.status != 429 && reply.status != 503;
+    });
     auto json = parse_tolerant_json(reply.body);
     if (reply.status >= 300 || !json) {
         throw StartError{

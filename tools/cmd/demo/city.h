@@ -26,16 +26,13 @@ namespace tanji::node {
 // The gateways use the ports from the first node's + 5 up to this offset.
 inline constexpr std::uint16_t last_gateway_offset = 9;
 
-// By GET if there is no body. It has to succeed.
+// By GET if there is no body. It has to succeed, and is retried while the gateway is unavailable.
 JsonValue call_gateway(
     const std::string& url,
     const std::string& bearer,
     const std::string& target,
     std::string body = {}
 );
-
-// Polls for up to two minutes, and then throws `failure`.
-void await_demo(std::string_view failure, const std::function<bool()>& is_done);
 
 // The number of the card with a wallet's secret name for it. As a digest, it names no other card.
 std::string demo_card(std::string_view name);

@@ -12,13 +12,12 @@
 #include "tools/cmd/demo/nodes.h"
 #include "tools/cmd/demo/sender.h"
 #include "tools/cmd/demo/story.h"
+#include "tools/cmd/demo/waiting.h"
 
 #include <array>
-#include <chrono>
 #include <functional>
 #include <iostream>
 #include <optional>
-#include <thread>
 
 #include <boost/asio/executor_work_guard.hpp>
 #include <boost/asio/io_context.hpp>
@@ -31,7 +30,6 @@ namespace tanji::node {
 namespace {
 
 constexpr std::size_t demo_rides = 120;
-constexpr std::int64_t certified_wait_ms = 120'000;
 constexpr std::uint16_t lan_port_max = 65'531;  // the first node then uses five ports
 
 // Lets the terminal deliver each key at once and without showing it. Restores the terminal when
@@ -107,6 +105,7 @@ private:
     }
     const DemoCity* city() const { return city_ ? &*city_ : nullptr; }
     void start_chain();
+    void start_city();
     void await_certificate();
     void write_facts() const;
     int play_story();
@@ -121,27 +120,27 @@ private:
 
 void Demo::start_chain() {
     try {
+        const DemoProgress progress(options_, "Starting the chain");
         chain_.emplace(options_.chain, nodes_, options_.seed);
     } catch (const StartError& failed) {
         std::cerr << "tanjid demo: running without anchors: " << failed.message << "\n";
     }
 }
 
+void Demo::start_city() {
+    const DemoProgress progress(options_, "Starting the gateways, with a task for each role");
+    city_->start();
+}
+
 // Waits until everything can be proven.
 void Demo::await_certificate() {
     api::Service& service = nodes_.node(0).service();
-    const TimeMs deadline = now_ms() + certified_wait_ms;
-    for (;;) {
+    const DemoProgress progress(options_, "Waiting for the cosignatures");
+    await_demo("the ledger is not certified", [&] {
         const auto view = service.local();
         const auto certificate = view->certificate();
-        if (certificate && certificate->size == view->head().size) {
-            return;
-        }
-        if (now_ms() > deadline) {
-            throw StartError{.message = "the ledger is not certified after two minutes"};
-        }
-        std::this_thread::sleep_for(std::chrono::milliseconds(10));
-    }
+        return certificate && certificate->size == view->head().size;
+    });
 }
 
 void Demo::write_facts() const {
@@ -175,7 +174,7 @@ int Demo::play_story() {
         .finish =
             [this] {
                 if (city_) {
-                    city_->start();
+                    start_city();
                     city_->check();
                     std::cout << "(through the gateways, a newcomer rode and earned points)\n";
                 }
@@ -228,7 +227,7 @@ int Demo::run() {
     nodes_.start_all();
     nodes_.add_tokens();
     if (city_ && !options_.check) {
-        city_->start();
+        start_city();
     }
     await_certificate();
     if (lan_) {

@@ -7,6 +7,7 @@
 #include "node/storage/startup.h"
 #include "tools/cmd/demo/history.h"
 #include "tools/cmd/demo/sender.h"
+#include "tools/cmd/demo/waiting.h"
 
 #include <algorithm>
 #include <cassert>
@@ -19,8 +20,6 @@
 
 namespace tanji::node {
 namespace {
-
-constexpr std::int64_t ready_wait_ms = 120'000;
 
 void pause() {
     std::this_thread::sleep_for(std::chrono::milliseconds(20));
@@ -144,6 +143,7 @@ void DemoNodes::write_alliance() {
     });
     std::optional<DemoPast> past;
     if (!options_.empty) {
+        const DemoProgress progress(options_, "Filling the ledger with six months of history");
         past.emplace(alliance_);
         data_ = must(seed_past(*past, alliance_, options_.seed, now, options_.city));
         seeded_ = now;
@@ -243,6 +243,7 @@ void DemoNodes::start(std::size_t node) {
 }
 
 void DemoNodes::start_all() {
+    const DemoProgress progress(options_, "Starting the nodes, which verify the history");
     for (std::size_t node = 0; node < nodes_.size(); ++node) {
         start(node);
     }
@@ -254,16 +255,10 @@ void DemoNodes::stop(std::size_t node) {
 }
 
 void DemoNodes::wait_until_ready() {
-    const TimeMs deadline = now_ms() + ready_wait_ms;
     const auto is_ready = [](const std::unique_ptr<Node>& node) {
         return node == nullptr || node->is_ready();
     };
-    while (!std::ranges::all_of(nodes_, is_ready)) {
-        if (now_ms() > deadline) {
-            throw StartError{.message = "the nodes are not ready after two minutes"};
-        }
-        pause();
-    }
+    await_demo("the nodes are not ready", [&] { return std::ranges::all_of(nodes_, is_ready); });
 }
 
 void DemoNodes::add_tokens() {

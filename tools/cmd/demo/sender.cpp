@@ -1,7 +1,10 @@
 #include "tools/cmd/demo/sender.h"
 
+#include "ledger/base/text.h"
 #include "ledger/log/envelope.h"
+#include "tools/cmd/demo/waiting.h"
 
+#include <array>
 #include <future>
 #include <memory>
 
@@ -12,12 +15,22 @@ Result<ledger::CommandOutcome> RunningLedger::execute(ledger::Envelope command, 
     TRY_ASSIGN(auto read, api::read_payload(std::move(command)));
     submission.command = std::move(read);
     submission.attachment = std::move(attachment);
-    const auto answer = std::make_shared<std::promise<Result<api::Submitted>>>();
-    auto replied = answer->get_future();
-    service_.submit(std::move(submission), [answer](Result<api::Submitted> submitted) {
-        answer->set_value(std::move(submitted));
-    });
-    TRY_ASSIGN(auto submitted, replied.get());
+    // A busy machine causes elections and timeouts. The ledger executes a repeated command once.
+    constexpr std::array transient = {
+        ErrorCode::no_leader, ErrorCode::outcome_unknown, ErrorCode::overloaded
+    };
+    Result<api::Submitted> result;
+    const auto is_final = [&] {
+        const auto answer = std::make_shared<std::promise<Result<api::Submitted>>>();
+        auto replied = answer->get_future();
+        service_.submit(submission, [answer](Result<api::Submitted> submitted) {
+            answer->set_value(std::move(submitted));
+        });
+        result = replied.get();
+        return result || !contains(transient, result.error().code);
+    };
+    poll_demo(is_final);
+    TRY_ASSIGN(auto submitted, std::move(result));
     return std::move(submitted.outcome);
 }
 

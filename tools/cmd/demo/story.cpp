@@ -1,14 +1,13 @@
 #include "tools/cmd/demo/story.h"
 
 #include "ledger/base/json.h"
+#include "tools/cmd/demo/waiting.h"
 
-#include <chrono>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
 #include <regex>
 #include <sstream>
-#include <thread>
 
 #include <fcntl.h>
 #include <spawn.h>
@@ -233,12 +232,11 @@ bool Story::retire_and_verify() {
 
 // Waits until the chain has an anchor that covers leaf 1.
 bool Story::verify_anchor() {
-    constexpr int anchor_wait_s = 120;
     const std::string saved = file("anchored.json");
     const Words fetch = {tanji_, "receipt", "1", "--node", url(), "--anchored", "--save", saved};
-    for (int s = 0; s < anchor_wait_s && run(fetch, file("story.out")).status != 0; ++s) {
-        std::this_thread::sleep_for(std::chrono::seconds(1));
-    }
+    await_demo("the chain has no anchor", [&] {
+        return run(fetch, file("story.out")).status == 0;
+    });
     return step({"verify", saved, "--policy", file("policy.txt"), "--anchors", file("anchors.toml")}
     );
 }

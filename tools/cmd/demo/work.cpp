@@ -4,6 +4,7 @@
 #include "ledger/carbon/points/pickup_code.h"
 #include "node/base/file.h"
 #include "tools/cmd/demo/sender.h"
+#include "tools/cmd/demo/waiting.h"
 
 #include <fmt/format.h>
 
