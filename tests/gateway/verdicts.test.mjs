@@ -432,7 +432,7 @@ describe('verdicts', () => {
 
     test('is checked in the console; a wrong record stops the program until people lift the stop', { skip }, async (context) => {
       const { openBrowser, openPages, settled, show } = await import('../../api/pages/test/browser.mjs');
-      const { axe, look } = await import('../../api/pages/test/at_desk.mjs');
+      const { look } = await import('../../api/pages/test/at_desk.mjs');
       await city.startNode(`api.gateways.verifier=${verifier.url}`);
       // If the node has other pages, the test supplies dist/, and Chromium would keep those from the loopback.
       const served = await request(`${city.url}/`, { headers: { accept: 'text/html' } });
@@ -442,7 +442,6 @@ describe('verdicts', () => {
       const window = await openPages(browser, city.url, { locale: 'en' });
       const { page } = window;
       await page.clock.setSystemTime(Date.now());
-      await page.addInitScript(axe);
 
       await page.goto(`${city.url}/#/batches/${heavy}`);
       await page.getByText('A program recomputed the records, and no person checked one').first().waitFor();

@@ -14,7 +14,6 @@ describe('the wallet page', () => {
 
   test('signs up by OpenID Connect, links a card, joins a group, and recovers the account after the wait', { skip }, async (context) => {
     const { openBrowser, openPages } = await import('../../api/pages/test/browser.mjs');
-    const { axe } = await import('../../api/pages/test/at_desk.mjs');
     const { acceptAndSignUp, lookAt, phone, shows, visit } = await import('../../api/pages/test/in_wallet.mjs');
     const [user, card, linkingPage] = [fresh(), freshCard(), `${openId.origin}/link`];
     await city.startNode(`api.gateways.wallet=${wallet.url}`);
@@ -31,7 +30,6 @@ describe('the wallet page', () => {
       await page.route(`${openId.issuer}/**`, async (route) => leadTo(route, await openId.authorize(route.request().url(), user)));
       await page.route(linkingPage, async (route) => leadTo(route, `${redirect}#/wallet/link?ticket=${await ticketFor('metro', card)}`));
       await page.clock.setSystemTime(Date.now());
-      await page.addInitScript(axe);
       await page.addInitScript('navigator.storage.persist = async () => (globalThis.askedToPersist = true)');
       await page.goto(redirect + path);
       return window;

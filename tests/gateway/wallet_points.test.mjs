@@ -89,7 +89,6 @@ describe('bonuses and shortfalls in the wallet', { skip }, () => {
 
   before(async () => {
     const { openBrowser, openPages } = await import('../../api/pages/test/browser.mjs');
-    const { axe } = await import('../../api/pages/test/at_desk.mjs');
     screens = await import('../../api/pages/test/in_wallet.mjs');
     await verifier.stop();
     await city.startNode(`api.gateways.wallet=${wallet.url}`);
@@ -103,7 +102,6 @@ describe('bonuses and shortfalls in the wallet', { skip }, () => {
     for (const [language, locale] of [['zh', 'zh-CN'], ['en', 'en']]) {
       const window = (windows[language] = await openPages(browser, city.url, { ...screens.phone, locale }));
       await window.page.clock.setSystemTime(Date.now());
-      if (language === 'zh') await window.page.addInitScript(axe);
       await window.page.goto(`${city.url}/#/wallet/key`);
       await window.page.check('[data-open=key] [type=checkbox]'); // keeps the key across reloads
       await screens.submitKey(window.page, { account: me.account, key });

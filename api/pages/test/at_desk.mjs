@@ -1,10 +1,8 @@
 // A verifier at the desk in Chromium, for tests.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { violationsOf } from './accessibility.mjs';
 import { openWindow, settled, usePages } from './browser.mjs';
 
-export const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const pictures = process.env.PICTURES; // a folder for screenshots
 
 /** Opens the desk at `hash` with this key file and the token of verico. */
@@ -12,7 +10,6 @@ export async function openDesk(browser, { url, folder }, keyFile, hash = '#/veri
   const window = await openWindow(browser, url, options);
   await usePages(window.context, url);
   const { page } = window;
-  await page.addInitScript(axe);
   await page.goto(`${url}/${hash}`);
   const files = page.locator('[data-open=verifier] [name=file]');
   await files.nth(0).setInputFiles(keyFile);
@@ -28,6 +25,6 @@ export async function look(window, name) {
   const { page } = window;
   if (pictures) await page.screenshot({ path: `${pictures}/${name}.png`, fullPage: true });
   assert.ok(!(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)), `${name} is too wide`);
-  const { violations } = await page.evaluate(() => globalThis.axe.run());
+  const violations = await violationsOf(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`), [], name);
 }

@@ -10,6 +10,7 @@ const options = [
   '--disable-sync',
   '--no-first-run',
   '--disable-quic',
+  '--disable-gpu', // emulating one costs more than drawing without
 ];
 
 /** Ends only what hangs: a busy machine needs seconds. */

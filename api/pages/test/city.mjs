@@ -11,7 +11,6 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
-import { axe } from './at_desk.mjs';
 import { openBrowser, openPages, openWindow, settled } from './browser.mjs';
 import { keysStayLocal, playRoles } from './demo_roles.mjs';
 import { firstDay, lookAt, ownData, phone, redeemCoffee, shows, tap, visit } from './in_wallet.mjs';
@@ -113,7 +112,6 @@ try {
   const window = await openPages(browser, url, { ...phone, locale: 'zh-CN' });
   const { page, context } = window;
   if (time) await context.clock.setSystemTime(Date.now() + aheadMs);
-  await page.addInitScript(axe);
   await page.goto(`${url}/`);
   await page.locator('.places.lit').waitFor();
   const districts = await page.locator('.places b').allInnerTexts();

@@ -8,7 +8,7 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
-import { axe, look } from './at_desk.mjs';
+import { look } from './at_desk.mjs';
 import { openBrowser, openPages, settled } from './browser.mjs';
 
 const [programs, folder] = process.argv.slice(2);
@@ -50,12 +50,10 @@ try {
   await decide();
   const phone = { width: 390, height: 844, isMobile: true, hasTouch: true };
   const english = await openPages(browser, url, { locale: 'en' });
-  await english.page.addInitScript(axe);
   const all = await textAt(english, 'members');
   assert.match(all, /Demo wallet From one account: 5,000 points From all accounts together: 2 t /);
   assert.match(all, /Demo charging From all accounts together: 70,000 points/);
   const chinese = await openPages(browser, url, { ...phone, locale: 'zh-CN' });
-  await chinese.page.addInitScript(axe);
   const one = await textAt(chinese, 'members/wallet');
   assert.match(one, /每个账户：5,000 积分 全部账户合计：/);
   assert.doesNotMatch(one, /70,000/);

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { hex, sha256 } from '../../../tests/contract/alliance.mjs';
-import { axe, look, openDesk } from './at_desk.mjs';
+import { look, openDesk } from './at_desk.mjs';
 import { openPages, openWindow, settled, show } from './browser.mjs';
 import { tooWide } from './narrow.mjs';
 
@@ -74,7 +74,6 @@ async function fileAll(alliance) {
 
 async function open(browser, { url }, locale) {
   const window = await openPages(browser, url, { locale, width: 360, deviceScaleFactor: 2 });
-  await window.page.addInitScript(axe);
   await window.page.goto(`${url}/#/declarations`);
   await settled(window);
   return window;

@@ -3,7 +3,6 @@
 /* global process */
 import assert from 'node:assert/strict';
 import { get } from 'node:http';
-import { axe } from './at_desk.mjs';
 import { openPages } from './browser.mjs';
 import { lookAt, shows, tap } from './in_wallet.mjs';
 
@@ -96,7 +95,6 @@ export async function playRoles(browser, url, roles = Object.keys(tasks)) {
   const window = await openPages(browser, url, { width: 1440, locale: 'en' });
   const { page } = window;
   if (process.env.TANJI_PATIENCE_MS) window.context.setDefaultTimeout(Number(process.env.TANJI_PATIENCE_MS));
-  await page.addInitScript(axe);
   await page.goto(`${url}/`);
   for (const role of roles) {
     await page.click(`[data-roles] a[href="?demo=${role}"]`);

@@ -6,14 +6,13 @@
 // Two tills scan one code, and one hands over. A new code removes the last result. A lost answer, a broken line and
 // a reload sell once. What a key may not do has no button, and what the ledger refuses says why.
 import { readFileSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { encodeQR } from 'qr';
+import { violationsOf } from './accessibility.mjs';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
 import { openBrowser, settled } from './browser.mjs';
 import { Shop, must, next, openTill, outcomeAt, scan, type } from './tills.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const pictures = process.env.PICTURES; // a folder for screenshots
 const title = '<b>拿铁</b>=1+1'; // stays text
 
@@ -33,7 +32,7 @@ async function look(window, name) {
   const { page } = window;
   if (pictures) await page.screenshot({ path: `${pictures}/${name}.png`, fullPage: true });
   must(!(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)), `${name} is too wide`);
-  const { violations } = await page.evaluate(() => globalThis.axe.run());
+  const violations = await violationsOf(page);
   must(!violations.length, `${name}: axe: ${violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`)}`);
 }
 
@@ -340,7 +339,7 @@ async function saveMonth({ page }) {
 }
 
 async function readOnly(browser, key) {
-  const reader = await openTill(browser, url, key, { script: axe, locale: 'en' });
+  const reader = await openTill(browser, url, key, { locale: 'en' });
   await scan(reader, await shop.reserve(1));
   must(!(await reader.page.$('[data-sell]')), 'a reader can sell');
   await next(reader);
@@ -364,8 +363,8 @@ try {
   browsers = await Promise.all([openBrowser(), openBrowser()]);
   const before = (await shop.sales()).length;
   const tills = [
-    await openTill(browsers[0], url, keys[0], { script: axe, keep: true, locale: 'zh-CN', colorScheme: 'dark' }),
-    await openTill(browsers[1], url, keys[1], { script: axe, locale: 'en' }),
+    await openTill(browsers[0], url, keys[0], { keep: true, locale: 'zh-CN', colorScheme: 'dark' }),
+    await openTill(browsers[1], url, keys[1], { locale: 'en' }),
   ];
   await queue(await twoTills(tills));
   await reloadInSale(tills[0]);
@@ -377,7 +376,7 @@ try {
   await sellBehindTheScreen(tills[0]);
   await refund(tills[0]);
   await refundOnce(tills[0]);
-  const owner = await openTill(browsers[1], url, shop.keyFile('shop'), { script: axe, locale: 'en' });
+  const owner = await openTill(browsers[1], url, shop.keyFile('shop'), { locale: 'en' });
   await saveMonth(owner);
   await twoProgrammes(owner);
   const reader = await readOnly(browsers[1], keys[2]);

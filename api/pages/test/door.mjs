@@ -10,7 +10,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
 import decodeQR from 'qr/decode.js';
-import { axe, look } from './at_desk.mjs';
+import { look } from './at_desk.mjs';
 import { openBrowser, openPages, settled, show } from './browser.mjs';
 import { lookAt, openWithKey, phone, shows } from './in_wallet.mjs';
 
@@ -33,7 +33,6 @@ async function send(envelope) {
 
 async function open(browser, hash, options) {
   const window = await openPages(browser, url, options);
-  await window.page.addInitScript(axe);
   await window.page.goto(`${url}/${hash}`);
   await settled(window);
   return window;
@@ -159,7 +158,6 @@ async function handOver(browser) {
 /** A reader with a long name gives 500 g. The name stays above the card's headline, and the certificate names the library. */
 async function give(browser, id) {
   const { page, context } = await openPages(browser, url, { locale: 'zh-CN', ...phone });
-  await page.addInitScript(axe);
   await openWithKey(page, url, alliance.facts.accounts[0], `give/${id}`);
   await page.evaluate(() => {
     const { fillText } = CanvasRenderingContext2D.prototype;

@@ -8,12 +8,11 @@ import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, readdirSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
+import { violationsOf } from './accessibility.mjs';
 import { keepPictures, openBrowser, openWindow } from './browser.mjs';
 
 const [programs, folder, node, pictures] = process.argv.slice(2);
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const uploads = `${folder}/tmp`;
 mkdirSync(uploads);
 
@@ -35,7 +34,6 @@ async function openPage(browser, address, options) {
   const window = await openWindow(browser, new URL(address).origin, { locale: 'en', ...options });
   const body = readFileSync(new URL('../dist/import/index.html', import.meta.url), 'utf8');
   await window.context.route(address, (route) => route.fulfill({ body, contentType: 'text/html; charset=utf-8' }));
-  await window.page.addInitScript(axe);
   await window.page.goto(address);
   return window;
 }
@@ -45,7 +43,7 @@ async function lookAt({ page }, name) {
   await page.locator('h1').first().waitFor();
   const isWide = await page.evaluate(() => document.documentElement.scrollWidth > innerWidth);
   assert.ok(!isWide, `${name} is wider than the window`);
-  const violations = await page.evaluate(async () => (await globalThis.axe.run()).violations);
+  const violations = await violationsOf(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html.slice(0, 160)}`), [], name);
   if (pictures) await page.screenshot({ path: `${pictures}/import-${name}.png`, fullPage: true });
 }

@@ -2,7 +2,7 @@
 /* global fetch */
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
-import { axe, look } from './at_desk.mjs';
+import { look } from './at_desk.mjs';
 import { openPages } from './browser.mjs';
 
 export async function editOfferDetails(browser, url) {
@@ -11,7 +11,6 @@ export async function editOfferDetails(browser, url) {
   const before = await stored();
   const window = await openPages(browser, url, { width: 360, locale: 'zh-CN' });
   const { page } = window;
-  await page.addInitScript(axe);
   await page.goto(`${url}/#/shop/offers`);
   await page.click('[data-demo-till]');
   await page.click('[data-offer="shop.coffee"] button');

@@ -4,15 +4,14 @@
 //     node test/operator.mjs PROGRAMS FOLDER FIRST_PORT [PICTURES]
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
-import { openSync, readFileSync, statfsSync } from 'node:fs';
+import { openSync, statfsSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { createRequire } from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { violationsOf } from './accessibility.mjs';
 import { stopProgram } from '../../../tests/contract/alliance.mjs';
 import { openBrowser, openWindow, patienceMs, usePages } from './browser.mjs';
 
 const [programs, folder, firstPort, pictures] = process.argv.slice(2);
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const members = ['metro', 'ev', 'wallet', 'registry'];
 const four = `${folder}/four`;
 const running = new Map();
@@ -49,7 +48,6 @@ const isReady = async (member) => (await statusOf(member))?.failed.length === 0;
 async function openPage(browser, member, options) {
   const window = await openWindow(browser, pageOf(member), options);
   await usePages(window.context, pageOf(member), 'operator.html');
-  await window.page.addInitScript(axe);
   await window.page.goto(`${pageOf(member)}/`);
   return window;
 }
@@ -65,7 +63,7 @@ async function says({ page }, standing, alarm, text) {
 async function lookAt({ page }, name) {
   const isWide = await page.evaluate(() => document.documentElement.scrollWidth > innerWidth);
   assert.ok(!isWide, `${name} is wider than the window`);
-  const violations = await page.evaluate(async () => (await globalThis.axe.run()).violations);
+  const violations = await violationsOf(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html.slice(0, 160)}`), [], name);
   if (pictures) await page.screenshot({ path: `${pictures}/${name}.png`, fullPage: true });
 }

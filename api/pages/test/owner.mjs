@@ -8,14 +8,13 @@
 // that of the command line.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { violationsOf } from './accessibility.mjs';
 import { Alliance, startProgram, stopProgram } from '../../../tests/contract/alliance.mjs';
 import { keepPictures, openBrowser, openPages, settled } from './browser.mjs';
 import { loadParts } from './parts.mjs';
 import { Shop, must, outcomeAt, type } from './tills.mjs';
 
 const [programs, folder, clockLibrary] = process.argv.slice(2);
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const pictures = process.env.PICTURES; // a folder for screenshots
 const dayMs = 86_400_000;
 const daysToNextMonth = 33 - new Date(Date.now() + 8 * 3_600_000).getUTCDate();
@@ -32,13 +31,12 @@ async function look(window, name) {
   const { page } = window;
   if (pictures) await page.screenshot({ path: `${pictures}/${name}.png`, fullPage: true });
   must(!(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)), `${name} is too wide`);
-  const { violations } = await page.evaluate(() => globalThis.axe.run());
+  const violations = await violationsOf(page);
   must(!violations.length, `${name}: axe: ${violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`)}`);
 }
 
 async function open(browser, room, member, options = {}) {
   const window = await openPages(browser, shop.url, { width: 360, locale: 'en', ...options });
-  await window.page.addInitScript(axe);
   await window.page.goto(`${shop.url}/#/shop/${room}`);
   if (!member) return window;
   await window.page.setInputFiles('input[name=file]', shop.keyFile(member));

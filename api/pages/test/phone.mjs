@@ -9,16 +9,15 @@
 import assert from 'node:assert/strict';
 import { X509Certificate, createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { get } from 'node:https';
 import { networkInterfaces } from 'node:os';
 import { encodeQR } from 'qr';
+import { violationsOf } from './accessibility.mjs';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
 import { openBrowser, openWindow, patienceMs } from './browser.mjs';
 import { redeemCoffee } from './in_wallet.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const pictures = process.env.PICTURES; // a folder for screenshots
 const phone = { width: 360, locale: 'zh-CN' };
 
@@ -37,7 +36,7 @@ const statusWith = (url, ca) =>
 async function look({ page }, name) {
   if (pictures) await page.screenshot({ path: `${pictures}/phone-${name}.png`, fullPage: true });
   assert.ok(!(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)), `${name} is too wide`);
-  const { violations } = await page.evaluate(() => globalThis.axe.run());
+  const violations = await violationsOf(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), [], name);
 }
 
@@ -53,7 +52,6 @@ async function checkCertificate(lan, guide) {
 /** Opens the guide, and what its button leads to. */
 async function follow(browser, lan, button, options = {}) {
   const window = await openWindow(browser, new URL(lan.page).origin, { ...phone, ignoreHTTPSErrors: true, ...options });
-  await window.page.addInitScript(axe);
   await window.page.goto(lan.guide);
   await look(window, 'guide');
   await window.page.getByRole('link', { name: button }).click();

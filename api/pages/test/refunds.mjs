@@ -8,15 +8,14 @@ import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { createRequire } from 'node:module';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { violationsOf } from './accessibility.mjs';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
 import { openBrowser, openPages, settled } from './browser.mjs';
 import { openWithKey } from './in_wallet.mjs';
 import { next, openTill, outcomeAt, scan } from './tills.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const pictures = process.env.PICTURES; // a folder for screenshots
 const dayMs = 86_400_000;
 
@@ -63,7 +62,7 @@ async function look(window, name) {
   const { page } = window;
   if (pictures) await page.screenshot({ path: `${pictures}/${name}-${await page.evaluate(() => document.documentElement.lang)}.png` });
   assert.ok(!(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)), `${name} is too wide`);
-  const { violations } = await page.evaluate(() => globalThis.axe.run());
+  const violations = await violationsOf(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`), [], name);
 }
 
@@ -205,7 +204,6 @@ async function expire(codes) {
 async function wallet(browser, options) {
   const window = await openPages(browser, url, options);
   const { page } = window;
-  await page.addInitScript(axe);
   await page.route('**/orders?*', async (route) => route.fulfill({ json: { ...(await (await route.fetch()).json()), pruned_until: Date.now() } }));
   await openWithKey(page, url, holder, 'orders');
   await page.locator('[data-pruned]').waitFor();
@@ -230,7 +228,7 @@ try {
   browser = await openBrowser();
   const tills = [];
   for (const screen of screens) {
-    const till = await openTill(browser, url, keyOf('shop'), { script: axe, keep: true, ...screen });
+    const till = await openTill(browser, url, keyOf('shop'), { keep: true, ...screen });
     await tillAndStock(till);
     await tillAndVoucher(till);
     await tillAndUnknownOutcome(till);

@@ -5,14 +5,13 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { violationsOf } from './accessibility.mjs';
 import { sha256 } from '../../../tests/contract/alliance.mjs';
 import { openPages, patienceMs, settled, show } from './browser.mjs';
 import { tooWide } from './narrow.mjs';
 import { loadParts } from './parts.mjs';
 
 globalThis.navigator ??= { language: 'en' }; // Node.js 20 has none
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const added = (all) => all.reduce((sum, each) => sum + Number(each), 0);
 const times = (length, make) => Array.from({ length }, (_, n) => make(n));
 const localDay = (ms) => new Date(ms + 8 * 3_600_000).toISOString().slice(0, 10);
@@ -73,8 +72,7 @@ async function inspect(window, pdf) {
 }
 
 async function assertAccessible({ page }) {
-  await page.evaluate(axe);
-  const { violations } = await page.evaluate(() => globalThis.axe.run());
+  const violations = await violationsOf(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`), []);
 }
 

@@ -6,8 +6,8 @@
 // Nothing is wider than a phone, axe finds nothing, no other host is asked, and a node that changes one
 // byte never gets a tick for it. What is taken back leaves the sums, and refused commands show no text.
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
+import { copyFileSync, mkdirSync } from 'node:fs';
+import { violationsOf } from './accessibility.mjs';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
 import { readAnchors } from './anchors.mjs';
 import { failures, marked, openBrowser, openPages, openWindow, settled, show } from './browser.mjs';
@@ -20,7 +20,6 @@ import { doSixTasks } from './six_tasks.mjs';
 import { watchWall } from './wall.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 // The same in every run, so that a failure comes from the change.
 const seed = Number(process.env.TANJI_SEED ?? 410_372);
 const complaints = [];
@@ -109,9 +108,7 @@ async function lookAt(window, hash, withAxe) {
   if (isPhone) await readsChinese(window, hash);
   const heading = await page.$eval('main h1', (found) => found.textContent.trim()).catch(() => '');
   must(heading, `${hash} has no heading`);
-  const violations = withAxe
-    ? await page.evaluate(async () => (await globalThis.axe.run()).violations)
-    : [];
+  const violations = withAxe ? await violationsOf(page) : [];
   for (const { id, nodes } of violations) {
     complaints.push(`${hash}: axe: ${id}: ${nodes[0].html.slice(0, 160)}`);
   }
@@ -121,7 +118,6 @@ async function lookAt(window, hash, withAxe) {
 /** Reads every page once. Returns what each of them marks as checked. */
 async function readAll(browser, url, pages, options) {
   const window = await openPages(browser, url, options);
-  await window.page.addInitScript(axe);
   await window.page.goto(`${url}/`);
   await settled(window);
   const truth = new Map();

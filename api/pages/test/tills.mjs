@@ -53,11 +53,9 @@ export class Shop {
   }
 }
 
-/** `script` runs in the page before its own. */
-export async function openTill(browser, url, key, { keep = false, script = '', ...options } = {}) {
+export async function openTill(browser, url, key, { keep = false, ...options } = {}) {
   const window = await openWindow(browser, url, { width: 360, ...options });
   await usePages(window.context, url);
-  if (script) await window.page.addInitScript(script);
   await window.page.goto(`${url}/#/shop`);
   await window.page.setInputFiles('input[name=file]', key);
   if (keep) await window.page.check('input[name=keep]');

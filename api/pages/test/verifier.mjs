@@ -10,15 +10,14 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { execFile } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { promisify } from 'node:util';
 import { fileURLToPath } from 'node:url';
+import { violationsOf } from './accessibility.mjs';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
 import { openBrowser, openWindow, settled, usePages } from './browser.mjs';
 import { writeWorkbook } from './workbook.mjs';
 
 const [programs, folder] = process.argv.slice(2);
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const packs = fileURLToPath(new URL('../../../packs', import.meta.url));
 const pictures = process.env.PICTURES; // a folder for screenshots
 const rides = 24;
@@ -97,14 +96,13 @@ async function look(window, name) {
   const { page } = window;
   if (pictures) await page.screenshot({ path: `${pictures}/${name}.png`, fullPage: true });
   assert.ok(!(await page.evaluate(() => document.documentElement.scrollWidth > innerWidth)), `${name} is too wide`);
-  const { violations } = await page.evaluate(() => globalThis.axe.run());
+  const violations = await violationsOf(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`), [], name);
 }
 
 async function openWindowAt(browser, options) {
   const window = await openWindow(browser, url, options);
   await usePages(window.context, url);
-  await window.page.addInitScript(axe);
   await window.page.goto(`${url}/#/verifier`);
   await window.page.waitForSelector('[data-open=verifier]');
   return window;

@@ -9,7 +9,6 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
 import decodeQR from 'qr/decode.js';
-import { axe } from './at_desk.mjs';
 import { openBrowser, openPages } from './browser.mjs';
 import { checked, lookAt, redeemCoffee, shows, submitKey, tap, visit } from './in_wallet.mjs';
 
@@ -36,7 +35,6 @@ async function balanceIs(window, expected) {
 
 async function openPhone(browser, hash, options) {
   const window = await openPages(browser, url, options);
-  await window.page.addInitScript(axe);
   await window.page.goto(`${url}/${hash}`);
   return window;
 }

@@ -9,7 +9,6 @@
 import assert from 'node:assert/strict';
 import { pathToFileURL } from 'node:url';
 import { Alliance } from '../../../tests/contract/alliance.mjs';
-import { axe } from './at_desk.mjs';
 import { openBrowser, openPages } from './browser.mjs';
 import { checked, firstDay, lookAt, openWithKey, ownData, phone, shows, visit } from './in_wallet.mjs';
 
@@ -41,7 +40,6 @@ async function regular({ page }, see) {
 
 async function capture(story, locale) {
   const window = await openPages(browser, url, { ...phone, locale });
-  await window.page.addInitScript(axe);
   await story(window, async (name) => {
     for (const colorScheme of ['light', 'dark']) {
       await window.page.emulateMedia({ colorScheme });

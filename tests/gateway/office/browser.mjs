@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { after } from 'node:test';
-import { axe } from '../../../api/pages/test/at_desk.mjs';
+import { violationsOf } from '../../../api/pages/test/accessibility.mjs';
 import { openBrowser, openWindow, settled } from '../../../api/pages/test/browser.mjs';
 import { city, lacks } from '../city.mjs';
 
@@ -31,7 +31,6 @@ export async function openOffice(test, person, hash = '#/', locale = 'en') {
     return asked.path === '/' ? { ...reply, body: fs.readFileSync(`${city.root}/api/pages/dist/office/index.html`) } : reply;
   };
   await page.clock.setSystemTime(Date.now());
-  await page.addInitScript(axe);
   if (person.gateway) await page.addInitScript((token) => globalThis.sessionStorage.setItem('tanji.office', token), await person.session());
   await page.goto(`${url}/${hash}`);
   await settled(window);
@@ -53,7 +52,7 @@ async function check(window, name) {
   const { page } = window;
   await settled(window);
   assert.ok(!(await page.evaluate('document.documentElement.scrollWidth > innerWidth')), `${name} is too wide`);
-  const { violations } = await page.evaluate('axe.run()');
+  const violations = await violationsOf(page);
   assert.deepEqual(violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`), [], name);
 }
 

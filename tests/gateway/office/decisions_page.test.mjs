@@ -3,7 +3,6 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { after, describe, test } from 'node:test';
-import { axe } from '../../../api/pages/test/at_desk.mjs';
 import { failures, openPages, openWindow } from '../../../api/pages/test/browser.mjs';
 import { city, fresh, sha256, wallet } from '../city.mjs';
 import { changeProgramme } from '../granting.mjs';
@@ -38,7 +37,6 @@ async function openNode(test, open = openPages) {
     sent.push(request.url(), JSON.stringify(request.headers()), body, `${payload}`);
   });
   await page.clock.setSystemTime(Date.now());
-  await page.addInitScript(axe);
   test.after(async () => {
     sent.push(await page.evaluate('JSON.stringify([localStorage, sessionStorage])'));
     await context.close();

@@ -5,7 +5,6 @@ import { createRequire } from 'node:module';
 import { after, before, describe, test } from 'node:test';
 import { refusal, staffOf } from './office.mjs';
 import { look, openOffice, press, skip, textIn } from './browser.mjs';
-import { axe } from '../../../api/pages/test/at_desk.mjs';
 import { openBrowser, openPages } from '../../../api/pages/test/browser.mjs';
 import { acceptAndSignUp, lookAt as lookAtWallet, phone as phoneSize, shows, visit } from '../../../api/pages/test/in_wallet.mjs';
 import { base64, city, fresh, hooks, openId, sdk, sha256, until, wallet, weChat } from '../city.mjs';
@@ -161,7 +160,6 @@ describe('rebinding', () => {
         await route.fulfill({ contentType: 'text/html', body: `<script>location.replace(${JSON.stringify(back)})</script>` });
       });
       await page.clock.setSystemTime(Date.now());
-      if (process.env.PICTURES) await page.addInitScript(axe);
       await page.goto(`${redirect}#/wallet/${path}`);
       return window;
     }

@@ -23,7 +23,6 @@ describe('the wallet with a back office', { skip }, () => {
 
   async function openWallet(test, person) {
     const { openPages } = await import('../../../api/pages/test/browser.mjs');
-    const { axe } = await import('../../../api/pages/test/at_desk.mjs');
     const window = await openPages(browser, city.url, { ...inWallet.phone, locale: 'en' });
     const { page, context, faults } = window;
     context.setDefaultTimeout(patienceMs);
@@ -32,7 +31,6 @@ describe('the wallet with a back office', { skip }, () => {
       assert.deepEqual(faults.filter((fault) => fault !== `asks ${wallet.url}`), []);
     });
     await page.clock.setSystemTime(Date.now());
-    await page.addInitScript(axe);
     await page.addInitScript((state) => (localStorage['tanji.wallet'] ??= state), JSON.stringify(stateOf(person)));
     await page.goto(`${city.url}/#/wallet`);
     const press = (name) => page.getByRole('button', { name }).or(page.getByRole('link', { name })).last().click();
