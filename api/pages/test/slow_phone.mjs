@@ -27,7 +27,7 @@ function watch() {
   new MutationObserver(look).observe(document, all);
 }
 
-/** What the network has delivered, by request. */
+/** The requests that began before the tick. The page goes on loading until the browser has closed it. */
 async function visit(browser, url) {
   const { page, context } = await openWindow(browser, url, { width: 360, locale: 'zh-CN' });
   const phone = await context.newCDPSession(page);
@@ -36,16 +36,18 @@ async function visit(browser, url) {
   await phone.send('Network.emulateNetworkConditions', { offline: false, ...speed });
   await phone.send('Emulation.setCPUThrottlingRate', { rate: 4 });
   const loaded = new Map();
-  phone.on('Network.requestWillBeSent', ({ requestId, request, timestamp }) =>
-    loaded.set(requestId, { path: request.url.replace(url, ''), from: timestamp, bytes: 0 }));
+  phone.on('Network.requestWillBeSent', ({ requestId, request, timestamp, wallTime }) =>
+    loaded.set(requestId, { path: request.url.replace(url, ''), from: timestamp, wallTime, bytes: 0 }));
   phone.on('Network.loadingFinished', ({ requestId, timestamp, encodedDataLength }) =>
     Object.assign(loaded.get(requestId) ?? {}, { bytes: encodedDataLength, to: timestamp }));
   await page.addInitScript(watch);
   await page.goto(`${url}/`);
   await page.waitForFunction(() => globalThis.seen.tick, null, { timeout: patienceMs });
   const seen = await page.evaluate(() => globalThis.seen);
+  const tickMs = seen.tick + (await page.evaluate(() => performance.timeOrigin));
   await context.close();
-  return { ...seen, loaded: [...loaded.values()].filter(({ path }) => !path.startsWith('data:')) };
+  const isCounted = ({ path, wallTime }) => wallTime * 1000 <= tickMs && !path.startsWith('data:');
+  return { ...seen, loaded: [...loaded.values()].filter(isCounted) };
 }
 
 const [place, folder] = process.argv.slice(2);
