@@ -62,7 +62,7 @@ function(tanji_tests name)
 endfunction()
 
 # Whole clusters in one thread, one seed each. What was signed is remembered: real signatures at the
-# price of a hash. Optimised, it lives 200 lives in a minute and a half; with sanitizers in four.
+# price of a hash.
 if(TANJI_SIMULATION)
     tanji_tests(simulation LINK node PkgConfig::sodium $<$<CONFIG:Release>:PkgConfig::jemalloc>
         HOT proof ledger consensus replica)
@@ -87,9 +87,8 @@ set(with_elections alarms away backup chain chain_contradiction chain_move clust
     kill_rounds membership mixed newer_rules_in_use operate poison proxies race records rewritten rules_4 snapshot
     large_state stopped timestamps trust two_away two_tills wrong_time)
 # These run in `tools/test`. All others have the label `full`, and run in `tools/test --full`.
-set(essential audit backup cluster corrections crowds forget gates gateway_shop importing kill_rounds membership mixed
-    newer_rules no_lost_points pages pinned quickstart race readme receipts reference released rules_4 snapshot
-    timestamps tutorial wallet)
+set(essential audit corrections crowds forget gateway_shop importing kill_rounds quickstart race readme receipts reference
+    snapshot timestamps tutorial wallet)
 # Each has its own ports, below those that Linux gives to clients.
 list(LENGTH stories story_count)
 math(EXPR ports_of_a_story "12000 / ${story_count}")
@@ -109,7 +108,7 @@ foreach(path ${stories})
         set_tests_properties(end_to_end.${story} PROPERTIES PROCESSORS 2 COST 500)
     endif()
     if(story MATCHES "^(gateway|gateway_postgresql|office)$")  # the longest
-        set_tests_properties(end_to_end.${story} PROPERTIES COST 900)
+        set_tests_properties(end_to_end.${story} PROPERTIES COST 900 TIMEOUT 3000)
     endif()
     set(labels end_to_end)
     if(NOT story IN_LIST essential)
@@ -131,7 +130,7 @@ foreach(part RANGE 1 ${simulation_parts})
     add_test(NAME simulation.part-${part}-of-${simulation_parts}
         COMMAND ${yielding} ${TANJI_PROGRAMS}/tests/simulation_tests --gtest_brief=1)
     set_tests_properties(simulation.part-${part}-of-${simulation_parts} PROPERTIES
-        LABELS simulation COST 100
+        LABELS "simulation;full" COST 100
         ENVIRONMENT "GTEST_TOTAL_SHARDS=${simulation_parts};GTEST_SHARD_INDEX=${index}")
 endforeach()
 
@@ -162,11 +161,11 @@ add_test(NAME house.layering
 add_test(NAME house.layering_faults COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/layering_faults.sh)
 set_tests_properties(house.layering house.layering_faults PROPERTIES LABELS house)
 add_test(NAME house.pages_build COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/pages_build.sh)
-set_tests_properties(house.pages_build PROPERTIES LABELS house SKIP_RETURN_CODE 77 COST 500)
+set_tests_properties(house.pages_build PROPERTIES LABELS "house;full" SKIP_RETURN_CODE 77 COST 500)
 add_test(NAME house.catalogue COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/catalogue.py)
 set_tests_properties(house.catalogue PROPERTIES LABELS house SKIP_RETURN_CODE 77)
 add_test(NAME house.alarm_rules COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/alarm_rules.py)
-set_tests_properties(house.alarm_rules PROPERTIES LABELS house SKIP_RETURN_CODE 77)
+set_tests_properties(house.alarm_rules PROPERTIES LABELS "house;full" SKIP_RETURN_CODE 77)
 # Also for the unit tests and Python scripts that skip a part by themselves.
 add_test(NAME house.packages COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/needs)
 set_tests_properties(house.packages PROPERTIES LABELS house SKIP_RETURN_CODE 77)

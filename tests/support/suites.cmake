@@ -5,6 +5,8 @@ set(long_suites "^(Part|Rule|Seeds)/|^FailingDisk$")
 # A suite of many tests that takes long runs in parts.
 set(parted_suites "^Text/Rules$")
 set(parts 4)
+# Only `tools/test --full` runs the seeds after the first, and the model's test of itself.
+set(repetitions "^(Part|Seeds)/.*/[1-9][0-9]*$|^Rule/Canaries")
 
 if(NOT EXISTS "${program}")
     add_test(${label}.is_not_built ${program})
@@ -17,8 +19,12 @@ function(add_part filter cost tail environment)
     string(REGEX REPLACE "\\.\\*$" "" name ${filter})
     set(test ${label}.${name}${tail})
     add_test(${test} nice -n 10 ${CMAKE_CURRENT_LIST_DIR}/run_suite ${program} --gtest_filter=${filter})
+    set(labels ${label})
+    if(filter MATCHES "${repetitions}")
+        list(APPEND labels full)
+    endif()
     set_tests_properties(${test} PROPERTIES
-        LABELS ${label} COST ${cost} ENVIRONMENT "${environment}" SKIP_RETURN_CODE 77)
+        LABELS "${labels}" COST ${cost} ENVIRONMENT "${environment}" SKIP_RETURN_CODE 77)
 endfunction()
 
 execute_process(COMMAND ${program} --gtest_list_tests OUTPUT_VARIABLE listed COMMAND_ERROR_IS_FATAL ANY)
