@@ -418,17 +418,16 @@ add_executable(tanji tools/cmd/tanji/main.cpp)
 target_link_libraries(tanji PRIVATE cli CLI11::CLI11 $<$<CONFIG:Release>:PkgConfig::jemalloc>)
 
 # What a member runs beside a node, for its users and back ends.
-tanji_library(gateway
-    tools/cmd/gateway tools/cmd/gateway/core tools/cmd/gateway/users tools/cmd/gateway/ride_data
-    tools/cmd/gateway/links tools/cmd/gateway/wallet tools/cmd/gateway/rides tools/cmd/gateway/verdicts
-    tools/cmd/gateway/grants tools/cmd/gateway/shop tools/cmd/gateway/office tools/cmd/gateway/today
-    tools/cmd/gateway/support tools/cmd/gateway/campaigns)
+set(gateway_folders campaigns core grants intake links office ride_batches ride_data rides shop support today
+    users verdicts wallet)
+list(TRANSFORM gateway_folders PREPEND tools/gateway/)
+tanji_library(gateway ${gateway_folders} tools/cmd/gateway)
 target_link_libraries(gateway
     PUBLIC terminal facts verify
     PRIVATE postgres http version Boost::json Boost::url PkgConfig::toml PkgConfig::sqlite
             PkgConfig::sodium PkgConfig::systemd OpenSSL::Crypto Threads::Threads)
 tanji_embed(gateway
-    tools/cmd/gateway/openapi.json gateway_openapi_json
+    tools/gateway/openapi.json gateway_openapi_json
     api/pages/dist/office/index.html office_page)
 
 add_executable(tanji-gateway tools/cmd/gateway/main.cpp)

@@ -26,8 +26,8 @@ refuses() {
 check tools/lib/client '#include "tools/lib/base/failure.h"'
 refuses tools/lib/client '#include "tools/cmd/terminal/cli_context.h"' 'must not know tools/cmd/terminal'
 refuses tools/lib/base '#include "tools/lib/client/remote.h"' 'must not know tools/lib/client'
-refuses tools/cmd/gateway/shop '#include "tools/cmd/tanji/shop/pos.h"' 'must not know tools/cmd/tanji/shop'
-refuses tools/cmd/gateway/links '#include "tools/cmd/gateway/wallet/wallet.h"' 'must not know tools/cmd/gateway/wallet'
+refuses tools/gateway/shop '#include "tools/cmd/tanji/shop/pos.h"' 'must not know tools/cmd/tanji/shop'
+refuses tools/gateway/links '#include "tools/gateway/wallet/wallet.h"' 'must not know tools/gateway/wallet'
 refuses tools/lib/rides 'void warn() { std::cerr << 1; }' 'no std::cerr in a library'
 refuses tools/lib/rides 'void stop() { std::exit(2); }' 'no exit( in a library'
 refuses tools/lib/rides '#include <CLI/CLI.hpp>' 'its home is'
@@ -40,5 +40,5 @@ refuses_rule() {
     checker=$changed refuses consensus '' "$2"
 }
 
-refuses_rule 's/^part(gateway links /&wallet /' 'names tools/cmd/gateway/wallet'
+refuses_rule 's/^part(gateway links /&wallet /' 'names tools/gateway/wallet'
 refuses_rule 's/^part(gateway verdicts .*/part(gateway links wallet)/' 'has two rules'

@@ -7,7 +7,7 @@ import { exampleFaults } from './example_faults.mjs';
 
 const config = await createConfig({ extends: ['recommended-strict'] });
 const ref = new URL('../../api/openapi.json', import.meta.url).pathname;
-const gateway = new URL('../../tools/cmd/gateway/openapi.json', import.meta.url).pathname;
+const gateway = new URL('../../tools/gateway/openapi.json', import.meta.url).pathname;
 const problems = [...(await lint({ ref, config })), ...(await lint({ ref: gateway, config }))];
 const totals = getTotals(problems);
 formatProblems(problems, { totals, format: 'codeframe', version: '1.34.5' });

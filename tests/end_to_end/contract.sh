@@ -13,7 +13,7 @@ cd "$contract"
 node undeclared.test.mjs
 node lint.mjs
 node_modules/.bin/spectral lint --quiet -r spectral.yaml --fail-severity=warn ../../api/openapi.json \
-    ../../tools/cmd/gateway/openapi.json
+    ../../tools/gateway/openapi.json
 echo "spectral: 0 errors, 0 warnings"
 sh types.sh "$folder"
 node story.mjs "$build" "$folder/story"

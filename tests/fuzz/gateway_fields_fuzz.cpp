@@ -1,6 +1,6 @@
 #include "tests/fuzz/fuzz.h"
-#include "tools/cmd/gateway/core/registry.h"
-#include "tools/cmd/gateway/links/consent.h"
+#include "tools/gateway/core/registry.h"
+#include "tools/gateway/links/consent.h"
 
 using namespace tanji;
 using tanji::fuzz::require;

@@ -203,7 +203,7 @@ describe('operation', () => {
   });
 
   test('no schema step drops, renames or changes anything but an index', () => {
-    const folder = `${city.root}/tools/cmd/gateway`;
+    const folder = `${city.root}/tools/gateway`;
     const sources = fs.readdirSync(folder, { recursive: true }).filter((name) => /\.(cpp|h)$/.test(name));
     const text = sources.map((name) => fs.readFileSync(`${folder}/${name}`, 'utf8')).join();
     assert.match(text, /CREATE TABLE outbox/);

@@ -4,7 +4,7 @@ import fs from 'node:fs';
 import { Oracle } from '../contract/oracle.mjs';
 import { root } from './machine.mjs';
 
-export const specification = JSON.parse(fs.readFileSync(`${root}/tools/cmd/gateway/openapi.json`, 'utf8'));
+export const specification = JSON.parse(fs.readFileSync(`${root}/tools/gateway/openapi.json`, 'utf8'));
 export const oracle = new Oracle(specification);
 /** Those of a gateway without an office. */
 export const publicOperations = oracle.operations.filter((each) => (each['x-scope'] || !each['x-roles']) && each.operationId !== 'makeSupportCode');

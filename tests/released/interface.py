@@ -98,7 +98,7 @@ def read(url: str) -> str:
 
 
 def everything(programs: pathlib.Path, url: str, admin: str, cache: str = "") -> set[str]:
-    gateway = json.loads((ROOT / "tools/cmd/gateway/openapi.json").read_text())
+    gateway = json.loads((ROOT / "tools/gateway/openapi.json").read_text())
     return (all_command_lines(programs, cache) | settings(programs)
             | exit_codes() | contract(json.loads(read(url + "/v1/openapi.json"))) | metrics(admin)
             | {f"{name} (gateway)" for name in contract(gateway)})

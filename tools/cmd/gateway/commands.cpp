@@ -2,8 +2,8 @@
 
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
-#include "tools/cmd/gateway/core/registry.h"
-#include "tools/cmd/gateway/office/staff.h"
+#include "tools/gateway/core/registry.h"
+#include "tools/gateway/office/staff.h"
 #include "tools/lib/base/external_key.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"

@@ -4,8 +4,8 @@
 
 #pragma once
 
-#include "tools/cmd/gateway/core/gateway.h"
 #include "tools/cmd/terminal/subcommand.h"
+#include "tools/gateway/core/gateway.h"
 
 #include <vector>
 

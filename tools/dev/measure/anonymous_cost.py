@@ -103,7 +103,7 @@ def requests(node: Server, gateways: list[Server], only: str) -> Iterator[tuple[
             if re.search(only, route := f"node {path} {media_type.split('/')[1].removeprefix('vnd.tanji.')}"):
                 for body in for_node(path, media_type, commands, get(node.port, "/log/checkpoint")):
                     yield route, node, method, path, body
-    for method, path, operation in routes_with_body("tools/cmd/gateway/openapi.json"):
+    for method, path, operation in routes_with_body("tools/gateway/openapi.json"):
         if re.search(only, route := f"gateway {path}"):
             serving = [each for each in gateways if each.send(method, path, Body("", b"{}"))[0] != "no route"]
             if not serving:

@@ -1,0 +1,209 @@
+// What points cost (docs/office/budget.md): the node's exact `money` view, which needs a member's
+// token, and what nightly totals add to it. All amounts are integers; quotients round down.
+
+#include "ledger/base/rules.h"
+#include "tools/gateway/campaigns/campaigns.h"
+#include "tools/lib/base/edited_files.h"
+
+#include <algorithm>
+#include <chrono>
+#include <thread>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr Day spending_days = 7;
+constexpr Day shown_nights = 93;
+// A month, and the time that a batch can wait for its verdict.
+constexpr TimeS counted_batches_s = TimeS{70} * 86'400;
+constexpr TimeS money_wait_s = 300;
+
+// A token is valid only at the node that made it, so this request never fails over. The other
+// requests stay with another node after an outage of the first.
+Answer ask_first_node_for_money(const NodeClient& node, const std::string& token) {
+    tools::ClientOptions first = node.options();
+    first.nodes = first.nodes.substr(0, first.nodes.find(','));
+    const tools::Fields fields{{"Authorization", "Bearer " + token}, {"Tanji-Purpose", "gateway"}};
+    tools::Remote remote(first);
+    const auto reply = tools::try_call([&] { return remote.get("/v1/money", fields); });
+    return reply ? Answer{.status = reply->status, .json = json_of(reply->body)} : Answer{};
+}
+
+// The file is read each time, so a new token needs no restart.
+JsonValue read_money_view(Gateway& gateway, const std::filesystem::path& token_file) {
+    NodeClient& node = gateway.node();
+    need(
+        have_grants(number_of(node.read("/v1/ledger"), "rules")),
+        409,
+        "rules_too_old",
+        tr("Exact money needs rules 5. The governors must first vote for that upgrade")
+    );
+    const Message remedy =
+        tr("Ask your IT staff to run `tanjid token add --member {} --scope money` at the node and "
+           "reload it, to save the token in a file, and to name that file as `money_token` under "
+           "[office]",
+           gateway.member());
+    const auto token = tools::try_call([&] { return tools::read_token_file(token_file); });
+    need(token && !token->empty(), 409, "token_missing", remedy);
+    Answer answer = ask_first_node_for_money(node, *token);
+    need(answer.status != 401, 409, "token_refused", remedy);
+    need(
+        answer.status != 403,
+        409,
+        "token_refused",
+        answer.problem().detail + Message(". ", "。") + remedy
+    );
+    if (!answer.ok()) {
+        throw answer.problem();
+    }
+    return std::move(answer.json);
+}
+
+// --- Nightly totals ---
+
+// Those of the running month until the moment of the money view, so that both cover the same
+// batches.
+Amount count_sponsored_rides(
+    NodeClient& node, const JsonValue& programme, const std::string& sponsor, TimeMs until
+) {
+    const std::string payer = text_of(programme, "sponsor");
+    if (payer != "provider" && payer != sponsor) {
+        return 0;
+    }
+    const auto offset = static_cast<int>(number_of(programme, "utc_offset_minutes"));
+    const Day day = local_day(until / ms_per_s, offset);
+    const TimeMs from = start_of_day(day - civil_from_day(day).day + 1, offset) * ms_per_s;
+    const std::string list = fmt::format(
+        "/v1/activities?from={}{}",
+        until - counted_batches_s * ms_per_s,
+        payer == sponsor ? "" : "&provider=" + sponsor
+    );
+    std::uint64_t rides = 0;
+    node.each(list, [&](const JsonValue& batch) {
+        const auto issued = static_cast<TimeMs>(number_of(batch, "issued_at"));
+        if (issued >= from && issued <= until && !flag_of(batch, "grants") &&
+            member_of(batch, "corrects").is_null() &&
+            text_of(batch, "programme") == text_of(programme, "slug")) {
+            const JsonValue& counts = member_of(batch, "counts");
+            rides += number_of(counts, "counted") + number_of(counts, "cut");
+        }
+    });
+    return static_cast<Amount>(rides);
+}
+
+Json costs_of_rides(NodeClient& node, const JsonValue& books, TimeMs until) {
+    const JsonValue programme = node.read("/v1/programmes/" + text_of(books, "programme"));
+    std::vector<Json> costs;
+    for (const JsonValue& book : list_of(books, "sponsors")) {
+        const std::string sponsor = text_of(book, "sponsor");
+        const Amount value =
+            amount_of(member_of(list_of(book, "months").back(), "awarded"), "value");
+        const Amount rides = value > 0 ? count_sponsored_rides(node, programme, sponsor, until) : 0;
+        if (rides > 0) {
+            costs.push_back(json_object({
+                {"sponsor", sponsor},
+                {"rides", rides},
+                {"value", tools::json_amount(value)},
+                {"per_ride", tools::json_amount(value / rides)},
+            }));
+        }
+    }
+    return costs;
+}
+
+// Until a token is handed over, only the screen says that it is missing.
+void store_nightly_totals(Gateway& gateway, const std::filesystem::path& token_file) {
+    if (!exists(token_file) ||
+        gateway.db().one("SELECT day FROM budget_nights WHERE day = $1", {today()})) {
+        return;
+    }
+    JsonValue money = read_money_view(gateway, token_file);
+    const TimeS deadline = now() + money_wait_s;
+    while (flag_of(money, "refreshing") && now() < deadline && !gateway.is_stopping()) {
+        std::this_thread::sleep_for(std::chrono::seconds(1));
+        money = read_money_view(gateway, token_file);
+    }
+    const auto counted = static_cast<TimeMs>(number_of(money, "counted_at"));
+    for (const JsonValue& books : list_of(money, "programmes")) {
+        const JsonValue& all = member_of(books, "all");  // null for a mere sponsor
+        const JsonValue& book = all.is_null() ? list_of(books, "sponsors").at(0) : all;
+        Amount in_all = 0;
+        Amount in_month = 0;  // the running month is the last
+        for (const JsonValue& month : list_of(book, "months")) {
+            in_month = amount_of(member_of(month, "awarded"), "points") +
+                       amount_of(member_of(month, "granted"), "points");
+            in_all += in_month;
+        }
+        const Json rides = costs_of_rides(gateway.node(), books, counted);
+        gateway.db().run(
+            "INSERT INTO budget_nights VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING",
+            {text_of(books, "programme"), day_of(counted / ms_per_s), in_month, in_all, rides.text()
+            }
+        );
+    }
+}
+
+// --- The route ---
+
+Json week_of_spending(const std::vector<Row>& nights, Amount micro_per_point) {
+    const auto first = std::ranges::find_if(nights, [](const Row& night) {
+        return night.integer("day") >= today() - spending_days;
+    });
+    if (nights.end() - first < 2) {
+        return nullptr;
+    }
+    // The total shrinks if the member loses the right to see other sponsors.
+    const Amount points =
+        std::max<Amount>(nights.back().integer("in_all") - first->integer("in_all"), 0);
+    return json_object({
+        {"days", nights.back().integer("day") - first->integer("day")},
+        {"points", points},
+        {"value", tools::json_amount(Int128{points} * micro_per_point)},
+    });
+}
+
+Json night_json(const Row& night) {
+    return json_object({
+        {"day", to_text(civil_from_day(night.integer("day")))},
+        {"points", night.integer("in_month")},
+        {"rides", Json::raw(night.text("rides"))},
+    });
+}
+
+Json costs_of_programme(Gateway& gateway, const JsonValue& books) {
+    constexpr Int128 grams_a_tonne = 1'000'000;
+    const std::string slug = text_of(books, "programme");
+    const Amount price = amount_of(books, "micro_per_point");
+    const JsonValue rate = member_of(gateway.node().read("/v1/programmes/" + slug), "rate");
+    const Amount grams = std::max<Amount>(amount_of(rate, "grams"), 1);
+    const std::vector<Row> nights = gateway.db().all(
+        "SELECT * FROM budget_nights WHERE programme = $1 AND day > $2 ORDER BY day",
+        {slug, today() - shown_nights}
+    );
+    return json_object({
+        {"programme", slug},
+        {"per_tonne", tools::json_amount(grams_a_tonne * amount_of(rate, "points") * price / grams)
+        },
+        {"week", week_of_spending(nights, price)},
+        {"nights", json_array(nights, night_json)},
+    });
+}
+
+}  // namespace
+
+void add_budget(Gateway& gateway) {
+    std::filesystem::path file;
+    if (FieldReader in = gateway.section("office"); in.has("money_token")) {
+        file = gateway.path(in, "money_token");
+        gateway.daily("budget_totals", [&gateway, file] { store_nightly_totals(gateway, file); });
+    }
+    gateway.office_route("GET /v1/budget", budget_roles, [&gateway, file](Call&) {
+        const JsonValue money = read_money_view(gateway, file);
+        const auto costs = [&](const JsonValue& each) { return costs_of_programme(gateway, each); };
+        return json_object(
+            {{"money", money}, {"costs", json_array(list_of(money, "programmes"), costs)}}
+        );
+    });
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,327 @@
+// The staff's routes for campaigns. A list is resolved to accounts when it is requested, and waits
+// for its approval under a keyed hash. So neither the request nor any table has a phone number, and
+// an erasure takes its account off the list.
+
+#include "ledger/base/text.h"
+#include "tools/gateway/campaigns/campaigns.h"
+#include "tools/gateway/office/approvals.h"
+#include "tools/gateway/office/office.h"
+#include "tools/gateway/users/phones.h"
+#include "tools/lib/text/edited_text.h"
+
+#include <algorithm>
+#include <set>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::size_t list_entries_max = 10'000;
+constexpr std::size_t campaign_name_bytes_max = 128;
+// Even counts tell whether a number has an account.
+constexpr std::int64_t lists_a_day = 40;
+
+struct CampaignPlan {
+    std::string name;
+    std::string trigger;
+    Amount points = 0;
+    Amount budget = 0;
+    Day first_day = today();
+    Day last_day = today();
+    // Of a list: its name in `campaign_accounts`, whom it pays, and how many rows have each
+    // outcome.
+    std::string list;
+    std::set<std::string> accounts;
+    Json outcomes = nullptr;
+};
+
+Json campaign_day_json(Day day) {
+    return to_text(civil_from_day(day));
+}
+
+Json campaign_json(const Row& row) {
+    const char* const by_days = today() < row.integer("first_day")  ? "planned"
+                                : today() > row.integer("last_day") ? "over"
+                                                                    : "running";
+    return json_object({
+        {"campaign", row.integer("id")},
+        {"name", row.text("name")},
+        {"trigger", row.text("kind")},
+        {"points", row.integer("points")},
+        {"budget", row.integer("budget")},
+        {"grants", row.integer("given")},
+        {"first_day", campaign_day_json(row.integer("first_day"))},
+        {"last_day", campaign_day_json(row.integer("last_day"))},
+        {"state", row.is_null("ended") ? by_days : row.text("ended")},
+        {"rows", json_of(row.text("outcomes"))},
+    });
+}
+
+Json show_campaign(Database& db, std::int64_t id) {
+    const auto row = db.one("SELECT * FROM campaigns WHERE id = $1", {id});
+    need(row.has_value(), 404, "not_found", tr("there is no such campaign"));
+    return campaign_json(row.value());
+}
+
+GrantTermsPtr need_campaign_terms(Gateway& gateway) {
+    need(
+        gateway.has("grants"),
+        409,
+        "grants_unavailable",
+        tr("this gateway's settings lack [grants]: ask your IT staff to add it, as in the manual's "
+           "page Granting points")
+    );
+    return need_grant_terms(gateway);
+}
+
+Json grant_terms_json(const GrantTerms& terms) {
+    return json_object({
+        {"currency", terms.currency},
+        {"micro_per_point", tools::json_amount(terms.micro_per_point)},
+        {"day_budget", terms.day_budget},
+        {"month_budget", terms.month_budget},
+    });
+}
+
+// --- Lists ---
+
+// `earlier` has the outcomes of a stored request, whose remaining accounts are the entries. A
+// gateway without users leaves unknown accounts to the ledger.
+void resolve_campaign_list(
+    Gateway& gateway,
+    const std::vector<std::string>& entries,
+    const JsonValue& earlier,
+    CampaignPlan& plan
+) {
+    const std::uint64_t erased =
+        std::max<std::uint64_t>(number_of(earlier, "paid"), entries.size()) - entries.size();
+    std::uint64_t unknown = number_of(earlier, "unknown") + erased;
+    std::uint64_t repeated = number_of(earlier, "repeated");
+    std::uint64_t closing = number_of(earlier, "closing");
+    std::uint64_t invalid = number_of(earlier, "invalid");
+    for (const std::string& typed : entries) {
+        const std::string entry = without_blanks(typed);
+        const bool is_account = UserId::from_hex(lowercase(entry)).has_value();
+        const std::string account =
+            is_account ? lowercase(entry) : account_of_phone(gateway, entry).value_or("");
+        const auto user = user_of_account(gateway, account);
+        if (!is_account && normal_phone(entry).empty()) {
+            ++invalid;
+        } else if (!user && (!is_account || gateway.has("wallet"))) {
+            ++unknown;
+        } else if (user && user->is_closing) {
+            ++closing;
+        } else if (!plan.accounts.insert(account).second) {
+            ++repeated;
+        }
+    }
+    plan.budget = plan.points * std::ssize(plan.accounts);
+    plan.outcomes = json_object({
+        {"paid", plan.accounts.size()},
+        {"repeated", repeated},
+        {"unknown", unknown},
+        {"closing", closing},
+        {"invalid", invalid},
+    });
+}
+
+void read_campaign_list(Gateway& gateway, const Call& call, FieldReader& in, CampaignPlan& plan) {
+    Database& db = gateway.db();
+    std::vector<std::string> entries = in.texts("entries");
+    if (call.approval) {
+        plan.list = in.text("list");
+        for (const Row& row :
+             db.all("SELECT * FROM campaign_accounts WHERE list = $1", {plan.list})) {
+            entries.push_back(row.text("account"));
+        }
+    } else {
+        if (entries.empty() || entries.size() > list_entries_max) {
+            in.error("entries", tr("must have 1 to {} rows", list_entries_max));
+        }
+        in.finish();
+        const std::string author = std::to_string(call.staff.value().number);
+        db.transaction([&] { gateway.limit("lists:" + author, 1, lists_a_day); });
+        // The same request gets the same name, so a double click opens one case.
+        plan.list = gateway.mac({"campaign list", author, to_canonical_text(call.body)});
+    }
+    resolve_campaign_list(gateway, entries, member_of(call.body, "outcomes"), plan);
+}
+
+// Returns what waits for approval in place of the request.
+Json store_campaign_list(Database& db, const CampaignPlan& plan) {
+    db.transaction([&] {
+        db.lock("campaign lists");
+        db.run("DELETE FROM campaign_accounts WHERE list = $1", {plan.list});
+        for (const std::string& account : plan.accounts) {
+            db.run(
+                "INSERT INTO campaign_accounts VALUES ($1, $2, $3)", {plan.list, account, now()}
+            );
+        }
+    });
+    return json_object({
+        {"name", plan.name},
+        {"trigger", plan.trigger},
+        {"points", plan.points},
+        {"list", plan.list},
+        {"outcomes", plan.outcomes},
+    });
+}
+
+// A restored backup can reopen the approval, so `id` names it. REQUIRES: inside a transaction.
+void pay_campaign_list(
+    Gateway& gateway, const GrantTerms& terms, const CampaignPlan& plan, const std::string& id
+) {
+    Amount left = plan.budget;
+    for (const std::string& account : plan.accounts) {
+        const Grant grant{id, account, plan.points, "campaign", now(), /*is_listed=*/true};
+        const std::string_view result = give_grant(gateway, terms, grant, left);
+        need(
+            result == "accepted" || result == "known",
+            409,
+            "list_changed",
+            tr("an account of the list cannot be paid: upload the list again")
+        );
+    }
+    gateway.db().run("DELETE FROM campaign_accounts WHERE list = $1", {plan.list});
+}
+
+// --- Requests ---
+
+Day read_campaign_day(FieldReader& in, std::string_view name) {
+    const auto date = parse_date(in.text(name));
+    if (!date) {
+        in.error(name, tr("is not a date such as 2027-06-01"));
+    }
+    return day_from_civil(date.value_or(Date{}));
+}
+
+CampaignPlan read_campaign_plan(
+    Gateway& gateway, const Call& call, FieldReader& in, const GrantTerms& terms
+) {
+    CampaignPlan plan;
+    plan.name = in.text("name", campaign_name_bytes_max);
+    plan.trigger = gateway.has("wallet") ? in.word("trigger", {"sign-up", "check-in", "list"})
+                                         : in.word("trigger", {"list"});
+    plan.points = in.integer("points", 1, terms.points_max());
+    if (plan.trigger == "list") {
+        read_campaign_list(gateway, call, in, plan);
+        return plan;
+    }
+    plan.budget = in.integer("budget", plan.points, FieldReader::integer_max);
+    plan.first_day = read_campaign_day(in, "first_day");
+    plan.last_day = read_campaign_day(in, "last_day");
+    if (plan.last_day < std::max(plan.first_day, today())) {
+        in.error("last_day", tr("must not be before today or the first day"));
+    }
+    in.finish();
+    return plan;
+}
+
+Json campaign_preview(const CampaignPlan& plan, const GrantTerms& terms) {
+    return grant_terms_json(terms).add({
+        {"name", plan.name},
+        {"trigger", plan.trigger},
+        {"points", plan.points},
+        {"budget", plan.budget},
+        {"first_day", plan.list.empty() ? campaign_day_json(plan.first_day) : nullptr},
+        {"last_day", plan.list.empty() ? campaign_day_json(plan.last_day) : nullptr},
+        {"rows", plan.outcomes},
+        {"cost_max", tools::json_amount(terms.value_of(plan.budget / plan.points * plan.points))},
+    });
+}
+
+// REQUIRES: inside a transaction.
+std::int64_t store_campaign(Gateway& gateway, const CampaignPlan& plan) {
+    const std::int64_t id = next_number(gateway, "campaigns");
+    gateway.db().run(
+        "INSERT INTO campaigns VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)",
+        {id,
+         plan.name,
+         plan.trigger,
+         plan.points,
+         plan.budget,
+         plan.accounts.size(),
+         plan.first_day,
+         plan.last_day,
+         plan.list.empty() ? SqlValue() : "used_up",
+         plan.outcomes.text()}
+    );
+    return id;
+}
+
+Json request_campaign(Gateway& gateway, Call& call) {
+    Database& db = gateway.db();
+    const GrantTermsPtr terms = need_campaign_terms(gateway);
+    FieldReader in = call.fields();
+    const bool is_dry_run = in.boolean("dry_run", false);
+    const CampaignPlan plan = read_campaign_plan(gateway, call, in, *terms);
+    RiskyRequest request{.kind = "campaign", .preview = campaign_preview(plan, *terms)};
+    if (is_dry_run) {
+        return request.preview;
+    }
+    need(
+        plan.budget > 0,
+        409,
+        "list_empty",
+        tr("nobody on this list can be paid, or it has waited over 30 days: upload it again")
+    );
+    if (!plan.list.empty() && !call.approval) {
+        request.body = store_campaign_list(db, plan);
+    }
+    std::int64_t id = 0;
+    db.transaction([&] {
+        db.lock("grants");
+        const Day from = std::max(plan.first_day, today());
+        need(
+            !campaign_between(db, plan.trigger, from, plan.last_day),
+            409,
+            "campaign_overlaps",
+            tr("another campaign of this kind runs on these days: stop it, or choose other days")
+        );
+        need_approval(gateway, call, request);
+        id = store_campaign(gateway, plan);
+        if (!plan.list.empty()) {
+            pay_campaign_list(gateway, *terms, plan, "campaign/list/" + call.idempotency_key);
+        }
+    });
+    return show_campaign(db, id);
+}
+
+Json list_campaigns(Gateway& gateway, const Call& call) {
+    Json page = page_of(
+        gateway.db().all(
+            "SELECT * FROM campaigns WHERE id < $1 ORDER BY id DESC LIMIT $2",
+            {number_parameter(call, "after", FieldReader::integer_max), office_page_rows + 1}
+        ),
+        campaign_json
+    );
+    try {
+        const GrantTermsPtr terms = need_campaign_terms(gateway);
+        return page.add("terms", grant_terms_json(*terms).add("points_max", terms->points_max()));
+    } catch (const Problem& problem) {  // a manager can still see and stop campaigns
+        return page.add("unavailable", problem.json());
+    }
+}
+
+Json stop_campaign(Gateway& gateway, const Call& call) {
+    Database& db = gateway.db();
+    const std::int64_t id = number_parameter(call, "campaign");
+    call.fields().finish();
+    db.transaction([&] {
+        db.lock("grants");
+        db.run("UPDATE campaigns SET ended = 'stopped' WHERE id = $1 AND ended IS NULL", {id});
+    });
+    return show_campaign(db, id);
+}
+
+}  // namespace
+
+void add_campaign_routes(Gateway& gateway) {
+    const auto bound = [&](auto handler) { return std::bind_front(handler, std::ref(gateway)); };
+    gateway.office_route("GET /v1/campaigns?after", budget_roles, bound(list_campaigns));
+    gateway.office_route("POST /v1/campaigns", budget_roles, bound(request_campaign));
+    gateway.office_route(
+        "POST /v1/campaigns/{campaign}/stop", staff_role::manager, bound(stop_campaign)
+    );
+}
+
+}  // namespace tanji::gateway

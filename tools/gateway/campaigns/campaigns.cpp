@@ -1,0 +1,181 @@
+#include "tools/gateway/campaigns/campaigns.h"
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::int64_t bonuses_a_round = 1'000;
+constexpr TimeS list_kept_s = TimeS{30} * 86'400;
+
+// `points` and `budget` are points, and days count from 1970. `ended` is `used_up` or `stopped`.
+// `outcomes` are a list's, as JSON. `campaign_accounts` has the lists that wait for approval, and
+// as the list `sign-up` the users whose bonus is due. Nights have the points that were awarded and
+// granted so far, and the cost of rides as JSON.
+constexpr std::string_view campaign_tables = R"(
+CREATE TABLE campaigns (id BIGINT PRIMARY KEY, name TEXT NOT NULL, kind TEXT NOT NULL,
+    points BIGINT NOT NULL, budget BIGINT NOT NULL, given BIGINT NOT NULL,
+    first_day BIGINT NOT NULL, last_day BIGINT NOT NULL, ended TEXT, outcomes TEXT);
+CREATE INDEX campaigns_unended ON campaigns (kind, last_day) WHERE ended IS NULL;
+CREATE TABLE campaign_accounts (list TEXT, account TEXT, added BIGINT NOT NULL,
+    PRIMARY KEY (list, account));
+CREATE INDEX campaign_accounts_by_account ON campaign_accounts (account);
+CREATE INDEX campaign_accounts_by_age ON campaign_accounts (list, added);
+CREATE TABLE budget_nights (programme TEXT, day BIGINT, in_month BIGINT NOT NULL,
+    in_all BIGINT NOT NULL, rides TEXT NOT NULL, PRIMARY KEY (programme, day))
+)";
+
+// Pays unless no campaign runs on the day, or the grant is a repeat. REQUIRES: inside a
+// transaction.
+void pay_from_campaign(
+    Gateway& gateway, const GrantTerms& terms, std::string_view trigger, Day day, Grant grant
+) {
+    Database& db = gateway.db();
+    db.lock("grants");
+    const auto campaign = campaign_between(db, trigger, day, day);
+    if (!campaign) {
+        return;
+    }
+    const std::int64_t id = campaign->integer("id");
+    grant.points = campaign->integer("points");
+    grant.time = now();
+    need(
+        grant.points <= terms.points_max(),
+        409,
+        "grants_unavailable",
+        tr("campaign {} cannot pay, because one grant exceeds the ledger's budget. Stop it, or "
+           "propose a higher budget",
+           id)
+    );
+    Amount left = campaign->integer("budget") - campaign->integer("given") * grant.points;
+    if (give_grant(gateway, terms, grant, left) == "accepted") {
+        db.run("UPDATE campaigns SET given = given + 1 WHERE id = $1", {id});
+    }
+    if (left < grant.points) {
+        db.run("UPDATE campaigns SET ended = 'used_up' WHERE id = $1", {id});
+        gateway.alarm(
+            "campaign_used_up",
+            std::to_string(id),
+            tr("campaign {} has used up its budget, and pays no more. To continue, request a new "
+               "one under Budget and campaigns",
+               id)
+        );
+    }
+}
+
+// While grants are unavailable, the bonuses wait and the job's failure is an alarm.
+void pay_sign_up_bonuses(Gateway& gateway) {
+    constexpr std::string_view due =
+        "SELECT * FROM campaign_accounts WHERE list = 'sign-up' ORDER BY added LIMIT $1";
+    Database& db = gateway.db();
+    if (!db.one(due, {1})) {
+        return;
+    }
+    const GrantTermsPtr terms = need_grant_terms(gateway);
+    db.transaction([&] {
+        for (const Row& row : db.all(due, {bonuses_a_round})) {
+            const std::string& account = row.text("account");
+            const Grant grant{.id = "campaign/sign-up", .account = account, .reason = "welcome"};
+            pay_from_campaign(gateway, *terms, "sign-up", day_of(row.integer("added")), grant);
+            db.run(
+                "DELETE FROM campaign_accounts WHERE list = 'sign-up' AND account = $1", {account}
+            );
+        }
+    });
+}
+
+// The day's grant is the only record of a check-in.
+Json answer_check_in(Gateway& gateway, bool pays, const Call& call) {
+    const std::string account = user_of_token(gateway, call).account;
+    call.fields().finish();
+    const Day day = today();
+    const Grant grant{
+        .id = fmt::format("campaign/check-in/{}", day), .account = account, .reason = "check-in"
+    };
+    const bool has_grants = gateway.has("grants");
+    const auto campaign =
+        has_grants ? campaign_between(gateway.db(), "check-in", day, day) : std::nullopt;
+    if (pays && campaign) {
+        try {
+            const GrantTermsPtr terms = need_grant_terms(gateway);
+            gateway.db().transaction([&] {
+                pay_from_campaign(gateway, *terms, "check-in", day, grant);
+            });
+        } catch (const Problem& problem) {
+            if (problem.is_retryable()) {
+                throw;
+            }
+            gateway.alarm("campaign_waits", "", tr("nobody can check in: {}", problem.detail));
+        }
+    }
+    const auto given = has_grants ? state_of_grant(gateway, account, grant.id) : std::nullopt;
+    need(
+        given || !pays, 409, "check_in_unavailable", tr("Checking in gives no points at the moment")
+    );
+    Json points = nullptr;
+    Json last_day = nullptr;
+    if (campaign) {
+        points = campaign->integer("points");
+        last_day = to_text(civil_from_day(campaign->integer("last_day")));
+    }
+    return json_object({
+        {"state",
+         given      ? "done"
+         : campaign ? "open"
+                    : "none"},
+        {"points", given ? Json(given->points) : points},
+        {"last_day", last_day},
+    });
+}
+
+void add_campaigns(Gateway& gateway, FieldReader& /*section*/) {
+    if (gateway.has("office")) {
+        add_budget(gateway);
+        add_campaign_routes(gateway);
+    }
+    if (gateway.has("wallet")) {
+        const auto check_in = std::bind_front(answer_check_in, std::ref(gateway));
+        gateway.route("GET /v1/me/check-in", anyone, std::bind_front(check_in, false));
+        gateway.route("POST /v1/me/check-in", anyone, std::bind_front(check_in, true));
+    }
+    if (gateway.has("grants")) {
+        gateway.every_round("sign_up_bonuses", [&gateway] { pay_sign_up_bonuses(gateway); });
+        gateway.daily("campaign_retention", [&gateway] {
+            gateway.db().run(
+                "DELETE FROM campaign_accounts WHERE list <> 'sign-up' AND added < $1",
+                {now() - list_kept_s}
+            );
+        });
+    }
+}
+
+}  // namespace
+
+Part campaigns_part() {
+    return {.name = "campaigns", .schema = {campaign_tables}, .add = add_campaigns};
+}
+
+std::optional<Row> campaign_between(Database& db, std::string_view trigger, Day first, Day last) {
+    return db.one(
+        "SELECT * FROM campaigns WHERE ended IS NULL AND kind = $1 AND last_day >= $2 AND "
+        "first_day <= $3 LIMIT 1",
+        {trigger, first, last}
+    );
+}
+
+void note_issued_ride(Gateway& gateway, const std::string& account, TimeS time, Amount counted) {
+    if (gateway.has("grants") &&
+        campaign_between(gateway.db(), "sign-up", day_of(time), day_of(time))) {
+        gateway.db().run(
+            "INSERT INTO campaign_accounts SELECT 'sign-up', account, $2 FROM users"
+            " WHERE account = $1 AND kept_grams = 0"
+            " AND (SELECT CAST(COALESCE(SUM(grams), 0) AS BIGINT) FROM earned WHERE account = $1)"
+            " <= $3 ON CONFLICT DO NOTHING",
+            {account, time, counted}
+        );
+    }
+}
+
+void forget_in_campaigns(Gateway& gateway, const std::string& account) {
+    gateway.db().run("DELETE FROM campaign_accounts WHERE account = $1", {account});
+}
+
+}  // namespace tanji::gateway

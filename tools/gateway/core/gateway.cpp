@@ -1,0 +1,359 @@
+#include "tools/gateway/core/gateway.h"
+
+#include "ledger/base/text.h"
+#include "tools/gateway/core/registry.h"
+#include "tools/lib/base/format.h"
+#include "tools/lib/client/present_members.h"
+
+#include <cstdio>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS restart_s = 600;
+
+const std::vector<std::string_view>& core_schema() {
+    static const std::vector<std::string_view> steps{
+        R"(-- Without a status, a row is still to be sent at `due`. With one, `due` is when it was answered.
+CREATE TABLE outbox (id TEXT PRIMARY KEY, nonce TEXT NOT NULL, kind TEXT NOT NULL, target TEXT NOT NULL,
+    body TEXT, handler TEXT NOT NULL, note TEXT, digest TEXT NOT NULL, keeps_refusal BIGINT NOT NULL,
+    tries BIGINT NOT NULL DEFAULT 0, due BIGINT NOT NULL, status BIGINT, answer TEXT);
+CREATE INDEX outbox_open ON outbox (kind, due) WHERE status IS NULL;
+CREATE INDEX outbox_answered ON outbox (due) WHERE status IS NOT NULL;
+CREATE TABLE marks (name TEXT PRIMARY KEY, value TEXT NOT NULL);
+CREATE TABLE counters (day BIGINT, name TEXT, n BIGINT NOT NULL, reported BIGINT NOT NULL DEFAULT 0,
+    is_public BIGINT NOT NULL, PRIMARY KEY (day, name));
+CREATE INDEX counters_public ON counters (day) WHERE is_public = 1)",
+        R"(CREATE TABLE nonces (id TEXT PRIMARY KEY, expires BIGINT NOT NULL);
+CREATE INDEX nonces_by_expiry ON nonces (expires))",
+    };
+    return steps;
+}
+
+std::string mac_of_words(const Bytes& key, std::initializer_list<std::string_view> words) {
+    Bytes message;
+    for (const std::string_view word : words) {
+        append_u64(message, word.size());
+        message += word;
+    }
+    return hmac_sha256(key, message).hex();
+}
+
+void check_part(const Part& part, const NodeClient& node, const JsonValue& member) {
+    using tools::Cause;
+    if (!has_role(member, part.role)) {
+        tools::fail(
+            Cause::usage,
+            tr("[{}] needs the role {}, which {} lacks", part.name, part.role, node.member())
+        );
+    }
+    if (node.is_till() && part.name != "shop") {
+        tools::fail(Cause::usage, tr("[{}] needs a service key, not a till key", part.name));
+    }
+    for (const std::string& type : part.command_types) {
+        if (!node.is_till() && !node.may_sign(type)) {
+            tools::fail(
+                Cause::usage,
+                tr("[{}] needs a key that may sign {}: tanji-gateway init --key FILE makes one",
+                   part.name,
+                   type)
+            );
+        }
+    }
+}
+
+}  // namespace
+
+void log(std::string_view line) {
+    std::string text(line);
+    std::ranges::replace_if(text, [](char c) { return !is_plain_text({&c, 1}); }, ' ');
+    text =
+        date_time_text(tools::now_ms() / ms_per_s, 0, Precision::seconds, 'T') + "Z " + text + "\n";
+    static_cast<void>(std::fputs(text.c_str(), stderr));
+}
+
+Problem current_problem() try { throw; } catch (const Problem& problem) {
+    return problem;
+} catch (const DatabaseError& error) {
+    return {503, "database_unavailable", Message(error.what())};
+} catch (const tools::Failure& error) {
+    const bool is_temporary = error.cause == tools::Cause::unavailable;
+    return {
+        is_temporary ? 503 : 500,
+        is_temporary ? "node_unavailable" : "internal",
+        error.translatable()
+    };
+} catch (const std::exception& error) {
+    return {500, "internal", Message(error.what())};
+}
+
+std::string Call::parameter(std::string_view name) const {
+    const auto found = parameters.find(name);
+    return found != parameters.end() ? found->second : std::string();
+}
+
+Gateway::~Gateway() = default;
+
+std::vector<Message> Gateway::start() {
+    node_->connect();
+    tools::Remote remote(node_->options());
+    const JsonValue own = tools::fetch_member(remote, member());
+    for (const Part& part : core_->parts) {
+        if (!part.role.empty() && has(part.name) && !part.checks_itself) {
+            check_part(part, *node_, own);
+        }
+    }
+    // Rides cannot do without the type.
+    if (has_role(own, "registrar") && has("grants") && !has("rides") &&
+        node_->may_sign("activity.revoke")) {
+        warn(
+            tr("{} is a registrar, so a thief of the gateway's key could revoke any member's "
+               "batches. Replace the key: tanji-gateway init --key FILE",
+               member())
+        );
+    }
+    for (const auto& [digest, key] : core_->api_keys) {
+        if (has("wallet") && contains(key.scopes, "reserve") &&
+            !node_->may_sign("redemption.reserve")) {
+            tools::fail(
+                tools::Cause::usage,
+                tr("the API key {} has the scope reserve, but the gateway's key may not sign "
+                   "redemption.reserve: tanji-gateway init --reserve --key FILE makes one that may",
+                   key.name)
+            );
+        }
+    }
+    for (const std::string& peer : outbox_->peers()) {
+        if (!is_slug(peer) || node_->get("/v1/members/" + peer).status == 404) {
+            tools::fail(tools::Cause::usage, tr("peers: the ledger has no member {}", peer));
+        }
+    }
+    if (const auto flaw = db_->check()) {
+        warn(*flaw);
+    }
+    db_->upgrade("core", core_schema());
+    const auto first_value = [&](std::string_view name, const std::string& value) {
+        db_->run("INSERT INTO marks VALUES ($1, $2) ON CONFLICT DO NOTHING", {name, value});
+        return marked(name).value_or("");
+    };
+    if (const std::string owner = first_value("member", member()); owner != member()) {
+        tools::fail(
+            tools::Cause::usage,
+            tr("the database belongs to {}, but the key to {}", owner, member())
+        );
+    }
+    choose_secrets();
+    if (first_value("secret", mac({"check"})) != mac({"check"})) {
+        tools::fail(
+            tools::Cause::usage,
+            tr("the database was made with another `secret`: restore that file")
+        );
+    }
+    since_ = parse_int<TimeS>(first_value("since", std::to_string(now()))).value_or(0);
+    for (const Part& part : core_->parts) {
+        db_->upgrade(part.name, part.schema);
+    }
+    const std::string probe = marked("probe").value_or("");  // see Health::check_database()
+    if (const auto last = parse_int<TimeS>(probe.substr(0, probe.find(' ')));
+        last && *last < now() - restart_s) {
+        away_since_ = last;
+    }
+    for (const auto& check : core_->start_checks) {
+        check();
+    }
+    if (away_since_) {
+        mark("probe", std::to_string(now()));
+    }
+    return core_->warnings;
+}
+
+void Gateway::warn(const Message& flaw) {
+    core_->warnings.push_back(Message("warning: ", "警告：") + flaw);
+}
+
+void Gateway::allow_origins(const std::vector<std::string>& origins) {
+    core_->origins.insert(core_->origins.end(), origins.begin(), origins.end());
+}
+
+void Gateway::route(
+    std::string_view line, std::string_view scope, Handler handler, std::optional<StaffRoles> roles
+) {
+    core_->endpoints.push_back({std::string(line), std::string(scope), std::move(handler), roles});
+}
+
+void Gateway::office_route(std::string_view line, StaffRoles roles, Handler handler) {
+    route(line, anyone, std::move(handler), roles);
+    core_->endpoints.back().is_office_only = true;
+}
+
+void Gateway::on_alarm(std::function<void(std::string_view kind, const Message& text)> take) {
+    core_->take_alarm = std::move(take);
+}
+
+void Gateway::authenticate(std::string prefix, std::function<void(const Call&)> check) {
+    core_->token_checks[std::move(prefix)] = std::move(check);
+}
+
+void Gateway::on_peer(std::string verb, std::string role, PeerHandler handler) {
+    core_->peer_handlers[std::move(verb)] = {std::move(role), std::move(handler)};
+}
+
+void Gateway::on_start(std::function<void()> check) {
+    core_->start_checks.push_back(std::move(check));
+}
+
+void Gateway::every_round(std::string name, std::function<void()> job) {
+    core_->jobs.push_back({.part = core_->adding, .name = std::move(name), .run = std::move(job)});
+}
+
+void Gateway::daily(std::string name, std::function<void()> job) {
+    every_round(std::move(name), std::move(job));
+    core_->jobs.back().is_daily = true;
+}
+
+void Gateway::gauge(std::string name, std::function<std::int64_t()> read) {
+    core_->gauges[std::move(name)] = std::move(read);
+}
+
+void Gateway::describe(std::string name, std::function<Json()> value) {
+    core_->descriptions[std::move(name)] = std::move(value);
+}
+
+std::string Gateway::mac(std::initializer_list<std::string_view> words) const {
+    return mac_of_words(core_->secret, words);
+}
+
+std::string Gateway::token_mac(std::initializer_list<std::string_view> words) const {
+    return mac_of_words(core_->token_secret, words);
+}
+
+Blob Gateway::encrypt(std::string_view purpose, std::string_view text) const {
+    return {seal_for(box_key(sha256(mac({"encryption", purpose}))), text).value()};
+}
+
+std::string Gateway::decrypt(std::string_view purpose, std::string_view bytes) const {
+    return open_sealed(sha256(mac({"encryption", purpose})), bytes).value();
+}
+
+bool Gateway::has_api_key(std::string_view name, std::string_view scope) const {
+    return std::ranges::any_of(core_->api_keys, [&](const auto& each) {
+        return each.second.name == name && contains(each.second.scopes, scope);
+    });
+}
+
+std::optional<std::string> Gateway::marked(std::string_view name) {
+    const auto row = db_->one("SELECT value FROM marks WHERE name = $1", {name});
+    return row ? std::optional(row->text("value")) : std::nullopt;
+}
+
+void Gateway::mark(std::string_view name, std::string_view value) {
+    db_->run(
+        "INSERT INTO marks VALUES ($1, $2) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
+        {name, value}
+    );
+}
+
+std::int64_t Gateway::count(std::string_view name, std::int64_t amount) {
+    const auto row = db_->one(
+        "INSERT INTO counters (day, name, n, is_public) VALUES ($1, $2, $3, $4) "
+        "ON CONFLICT (day, name) DO UPDATE SET n = counters.n + excluded.n RETURNING n",
+        {today(), name, amount, !name.contains(':')}
+    );
+    return row.value().integer("n");
+}
+
+void Gateway::limit(std::string_view name, std::int64_t amount, std::int64_t max) {
+    if (count(name, amount) > max) {
+        const std::string_view what = name.substr(0, name.find(':'));
+        throw Problem(
+            429,
+            "daily_limit_reached",
+            tr("the daily limit for {} is reached: {}", what, max),
+            json_object({{"limit", what}})
+        );
+    }
+}
+
+void Gateway::charge(const Call& call, std::string_view what, std::int64_t amount) {
+    limit(
+        fmt::format("{}:{}", what, call.key->name), amount, call.key->limits.at(std::string(what))
+    );
+}
+
+Json charges_note(const std::vector<std::string>& counters, std::int64_t amount) {
+    return json_object({{"day", today()}, {"counters", counters}, {"amount", amount}});
+}
+
+void Gateway::refund_if_refused(const Answer& answer, const JsonValue& charges) {
+    if (answer.ok()) {
+        return;
+    }
+    for (const std::string& counter : words_of(charges, "counters")) {
+        db_->run(
+            "UPDATE counters SET n=n-$3 WHERE day=$1 AND name=$2 AND n>=$3",
+            {number_of(charges, "day"), counter, number_of(charges, "amount")}
+        );
+    }
+}
+
+Submission Gateway::charging_points(const Call& call, Amount points, std::string command) {
+    return {
+        .body = std::move(command),
+        .then = {.handler = "charged", .note = charges_note({"points:" + call.key->name}, points)},
+        .alongside = [this, &call, points] { charge(call, "points", points); },
+    };
+}
+
+void Gateway::alarm(std::string_view kind, std::string_view subject, const Message& text) {
+    const std::string id =
+        fmt::format("alarm {} {} {}", today(), kind, mac({"alarm", subject}).substr(0, 32));
+    db_->transaction([&] {
+        if (outbox_->say(id, Message("⚠ ") + text)) {
+            count(fmt::format("alarm {}", kind));
+            log(fmt::format("alarm {}: {}", kind, text.english));
+            if (core_->take_alarm) {
+                core_->take_alarm(kind, text);
+            }
+        }
+    });
+}
+
+Answer Gateway::fetch(
+    const std::string& url, api::ClientRequest request, std::uint32_t timeout_ms
+) {
+    const api::SplitUrl split = api::split_url(url);
+    const std::string server = lowercase(split.server);
+    if (!core_->servers.contains(server) || !is_plain_text(url) || url.contains(' ')) {
+        return {.text = "the settings do not name this server"};
+    }
+    std::unique_lock guard(core_->clients_mutex);
+    Bulkhead& bulkhead =
+        core_->bulkheads.try_emplace(server, server_calls_max, server_callers_max).first->second;
+    guard.unlock();
+    const Bulkhead::Permit permit = bulkhead.enter();
+    if (!permit) {
+        return {.text = "too many requests wait for this server"};
+    }
+    const std::string pool = fmt::format("{} {}", server, timeout_ms);
+    guard.lock();
+    auto idle = core_->idle_clients.extract(pool);
+    guard.unlock();
+    api::Client client = idle ? std::move(idle.mapped())
+                              : api::Client::open({.url = server,
+                                                   .timeout_ms = timeout_ms,
+                                                   .ca_file = {},
+                                                   .reply_bytes_max = 1024 * 1024,
+                                                   .proxy = core_->proxy})
+                                    .value();
+    request.target = split.target;
+    auto reply = client.send(request);
+    if (!reply) {
+        return {.text = reply.error().detail};
+    }
+    guard.lock();
+    core_->idle_clients.emplace(pool, std::move(client));
+    guard.unlock();
+    return {.status = reply->status, .json = json_of(reply->body), .text = std::move(reply->body)};
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,296 @@
+// The scheduler, and the core's own jobs. Each part has a thread, which runs the part's jobs under
+// a lock in the database, so any instance may run them but never two at once. A daily job stores
+// the day of its last success, and therefore runs once after any downtime. Each kind of outbox row
+// has a thread too, so that a slow receiver delays no other kind. While the clock is ahead of the
+// node's, no job starts, because jobs delete what is old and mark days as done.
+
+#include "tools/gateway/core/jobs.h"
+
+#include "ledger/base/text.h"
+#include "tools/gateway/core/registry.h"
+#include "tools/lib/base/format.h"
+#include "tools/lib/client/present_members.h"
+
+#include <condition_variable>
+#include <thread>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::array outbox_kinds{"ledger", "peer", "webhook", "chat"};
+constexpr std::chrono::milliseconds check_interval_min{1'000};
+constexpr std::chrono::milliseconds check_interval_max{5'000};
+constexpr std::chrono::minutes job_patience{5};
+constexpr Day answers_kept_days = 30;
+constexpr TimeS seconds_in_day = 86'400;
+constexpr TimeS key_warning_s = 14 * seconds_in_day;
+
+struct JobIntervals {
+    std::map<std::string, TimeS> by_name;
+};
+
+// A reader, such as a backup, postpones it to a later round.
+void checkpoint_if_due(Gateway& gateway) try {
+    if (gateway.marked("checkpoint") == "due") {
+        gateway.db().truncate_log();
+        gateway.mark("checkpoint", "done");
+    }
+} catch (const DatabaseError& error) {
+    if (!error.is_transient) {
+        throw;
+    }
+}
+
+void delete_old_rows(Gateway& gateway) {
+    gateway.delete_in_pages(
+        "DELETE FROM outbox WHERE id IN (SELECT id FROM outbox WHERE status IS NOT NULL AND due < "
+        "$1 LIMIT 2000)",
+        now() - answers_kept_days * seconds_in_day
+    );
+    gateway.delete_in_pages(
+        "DELETE FROM nonces WHERE id IN (SELECT id FROM nonces WHERE expires < $1 LIMIT 2000)",
+        now() - seconds_in_day
+    );
+    gateway.delete_in_pages(
+        "DELETE FROM counters WHERE (day, name) IN (SELECT day, name FROM counters WHERE day < $1 "
+        "LIMIT 2000)",
+        today() - answers_kept_days
+    );
+    gateway.mark("checkpoint", "due");
+    checkpoint_if_due(gateway);
+}
+
+void check_own_key(Gateway& gateway) {
+    tools::Remote remote(gateway.node().options());
+    const JsonValue key = remote.get_json("/v1/keys/" + gateway.node().key().id().hex());
+    const TimeMs until = tools::read_key(key, gateway.member()).until;
+    if (until / ms_per_s < now() + key_warning_s) {
+        gateway.alarm(
+            "key_ending",
+            "",
+            tr("the gateway's key is valid only until {}", tools::local_time_text(until))
+        );
+    }
+}
+
+}  // namespace
+
+void every(Gateway& gateway, TimeS interval_s, const std::string& name, void (*job)(Gateway&)) {
+    gateway.state<JobIntervals>().by_name[name] = interval_s;
+    gateway.every_round(name, [&gateway, name, job] {
+        job(gateway);
+        gateway.mark("ran " + name, std::to_string(now()));
+    });
+}
+
+void Gateway::delete_in_pages(std::string_view sql, std::int64_t before) {
+    while (!is_stopping_ && db_->run(sql, {before}) > 0) {
+    }
+}
+
+Day Gateway::job_day() const {
+    return day_of(now() - core_->daily_at.value_or(0));
+}
+
+// The counters since the last line, and the gauges.
+void Gateway::say_daily_line() {
+    const std::string day = to_text(civil_from_day(job_day()));
+    if (marked("daily line") == day) {
+        return;
+    }
+    std::map<std::string, std::int64_t> gauges;
+    for (const auto& [name, read] : core_->gauges) {
+        gauges[name] = read();
+    }
+    const auto& read_sentence = state<DailySentence>().read;
+    const Message sentence = read_sentence ? Message(": ", "：") + read_sentence() : Message();
+    db_->transaction([&] {
+        std::map<std::string, std::int64_t> numbers = gauges;
+        for (const Row& row : db_->all(
+                 "SELECT day, name, n, reported FROM counters WHERE is_public = 1 AND n <> reported"
+             )) {
+            const std::string& name = row.text("name");
+            numbers[name.starts_with("alarm ") ? "alarms" : name] +=
+                row.integer("n") - row.integer("reported");
+            db_->run(
+                "UPDATE counters SET reported = $3 WHERE day = $1 AND name = $2",
+                {row.integer("day"), name, row.integer("n")}
+            );
+        }
+        Message line = Message(day) + sentence;
+        Message separator = sentence.empty() ? Message(", ", "，") : Message(". ", "。");
+        for (const auto& [name, number] : numbers) {
+            line += std::exchange(separator, Message(", ", "，")) + look_up(name, "counter") +
+                    Message(fmt::format(" {}", number));
+        }
+        outbox_->say(day, line);
+        mark("daily line", day);
+        log(line.english);
+    });
+}
+
+void Gateway::add_jobs() {
+    state<JobIntervals>();
+    state<DailySentence>();
+    every_round("clock", [this] {
+        outbox_->reset_future_times();
+        if (const TimeS time = now(); since_ > time + clock_tolerance_ms / ms_per_s) {
+            mark("since", std::to_string(time));
+            since_ = time;
+        }
+    });
+    daily("retention", [this] { delete_old_rows(*this); });
+    every_round("checkpoint", [this] { checkpoint_if_due(*this); });
+    daily("key", [this] { check_own_key(*this); });
+    daily("line", [this] { say_daily_line(); });
+    gauge("outbox_open", [this] {
+        return db_->one("SELECT COUNT(*) AS n FROM outbox WHERE status IS NULL")
+            .value()
+            .integer("n");
+    });
+}
+
+bool Gateway::is_due(const Job& job) {
+    if (const auto& intervals = state<JobIntervals>().by_name; intervals.contains(job.name)) {
+        const TimeS last = parse_int<TimeS>(marked("ran " + job.name).value_or("")).value_or(0);
+        return std::abs(now() - last) * (core_->is_always_daily ? 10 : 1) >= intervals.at(job.name);
+    }
+    if (!job.is_daily || core_->is_always_daily) {
+        return true;
+    }
+    // A later day was marked with a wrong clock.
+    const Day latest = day_of(now() + clock_tolerance_ms / ms_per_s);
+    const auto is_done = [&](const Job& each) {
+        const auto text = marked(fmt::format("daily {} {}", each.part, each.name));
+        const auto last = parse_int<Day>(text.value_or(""));
+        return last && *last >= job_day() && *last <= latest;
+    };
+    if (!core_->daily_at || std::chrono::steady_clock::now() < job.paused_until || is_done(job)) {
+        return false;
+    }
+    // The daily line waits for the jobs on which it reports, unless they fail.
+    return job.part != "core" || std::ranges::all_of(core_->jobs, [&](const Job& other) {
+               return other.part == "core" || !other.is_daily || is_done(other) ||
+                      marked(fmt::format("failed {} {}", other.part, other.name)) ==
+                          std::to_string(job_day());
+           });
+}
+
+// REQUIRES: the lock of the job's part.
+bool Gateway::run_job(Job& job, bool is_forced) {
+    const std::string name = job.part + " " + job.name;
+    const std::string day = std::to_string(job_day());
+    try {
+        job.run();
+        if (job.is_daily && !is_stopping_ && marked("daily " + name) != day) {
+            mark("daily " + name, day);
+        }
+        job.failing_since.reset();
+        return true;
+    } catch (...) {
+        const Problem problem = current_problem();
+        core_->health.note(problem);
+        const Message why = tr("the job {} failed: {}", job.name, problem.detail);
+        const auto time = std::chrono::steady_clock::now();
+        if (!job.failing_since || is_forced) {
+            log(why.english);
+        }
+        job.failing_since = job.failing_since.value_or(time);
+        // Soon after a short outage, and less often while the failure lasts.
+        job.paused_until =
+            time +
+            std::min<std::chrono::steady_clock::duration>(time - *job.failing_since, job_patience);
+        if (job.is_daily) {
+            mark("failed " + name, day);
+        }
+        if (job.is_daily || time - *job.failing_since > job_patience) {
+            alarm("job_failed", name, why);
+        }
+        return false;
+    }
+}
+
+std::vector<std::string> Gateway::run_jobs(const std::vector<std::string>& names) {
+    for (const std::string& name : names) {
+        const bool is_known = std::ranges::count(core_->jobs, name, &Job::name) > 0;
+        need(is_known, 404, "job_unknown", tr("this gateway has no job {}", name));
+    }
+    if (node_->is_clock_ahead()) {
+        throw clock_ahead();
+    }
+    outbox_->send_due("ledger", true);  // jobs build on the outcomes
+    std::vector<std::string> failed;
+    for (Job& job : core_->jobs) {
+        if (names.empty() || contains(names, job.name)) {
+            db_->exclusively("jobs " + job.part, true, [&] {
+                if (is_stopping_ || node_->is_clock_ahead() || !run_job(job, true)) {
+                    failed.push_back(job.name);
+                }
+            });
+        }
+    }
+    for (const char* kind : outbox_kinds) {
+        outbox_->send_due(kind, true);
+    }
+    return failed;
+}
+
+std::vector<std::jthread> Gateway::start_jobs() {
+    std::vector<std::jthread> threads;
+    Health& health = core_->health;
+    const auto interval = std::clamp(core_->round, check_interval_min, check_interval_max);
+    const auto repeat = [&](std::chrono::milliseconds pause, std::function<void()> work) {
+        // After a failure, the database is checked before the work runs again.
+        const auto longer = std::max(pause, 2 * interval);
+        threads.emplace_back([=, &health, work = std::move(work)](const std::stop_token& stop) {
+            std::mutex mutex;
+            std::unique_lock held(mutex);
+            std::condition_variable_any stopped;
+            for (std::string logged; !stop.stop_requested(); stopped.wait_for(
+                     held, stop, logged.empty() ? pause : longer, [] { return false; }
+                 )) {
+                try {
+                    work();
+                    logged.clear();
+                } catch (...) {
+                    const Problem problem = current_problem();
+                    health.note(problem);
+                    if (std::exchange(logged, problem.detail.english) != problem.detail.english) {
+                        log(logged);
+                    }
+                }
+            }
+        });
+    };
+    repeat(interval, [this] { core_->health.check_database(*this); });
+    repeat(interval, [this] { core_->health.watch(*this); });
+    std::map<std::string, std::vector<Job*>> by_part;
+    for (Job& job : core_->jobs) {
+        if (!job.is_daily || core_->daily_at || core_->is_always_daily) {
+            by_part[job.part].push_back(&job);
+        }
+    }
+    for (const auto& part : by_part) {
+        repeat(core_->round, [this, part] {
+            db_->exclusively("jobs " + part.first, false, [&] {
+                for (Job* job : part.second) {
+                    if (!is_stopping_ && !node_->is_clock_ahead() && is_due(*job)) {
+                        run_job(*job, false);
+                    }
+                }
+            });
+        });
+    }
+    for (const std::string kind : outbox_kinds) {
+        repeat(std::min(core_->round, std::chrono::milliseconds(1'000)), [this, kind] {
+            // A message would be sent again and again if its answer cannot be stored. Webhook
+            // receivers refuse a wrong time, which would use up the retries.
+            if (core_->health.can_store() && !(kind == "webhook" && node_->is_clock_ahead())) {
+                outbox_->send_due(kind, false);
+            }
+        });
+    }
+    return threads;
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,18 @@
+// What parts can ask of the scheduler, beside Gateway::every_round() and Gateway::daily().
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+namespace tanji::gateway {
+
+// Like Gateway::every_round(), but once in the interval across all instances, and whenever a caller
+// names it. With `daily_at = "always"`, the interval is a tenth as long.
+void every(Gateway& gateway, TimeS interval_s, const std::string& name, void (*job)(Gateway&));
+
+// The state with the sentence that precedes the counters of the daily line, if a part sets one.
+struct DailySentence {
+    std::function<Message()> read;
+};
+
+}  // namespace tanji::gateway

@@ -1,0 +1,139 @@
+// The gateway's side of the ledger: who it is there, and its requests to nodes. Any thread may call
+// it. It pools the failover client (remote.h), authenticates with read grants that the
+// gateway's key signs, and waits briefly when a node limits its rate. Its clock follows the
+// ledger's, and each reply shows how far this machine's clock differs from the node's.
+
+#pragma once
+
+#include "ledger/base/crypto.h"
+#include "ledger/base/time.h"
+#include "ledger/log/envelope.h"
+#include "tools/gateway/core/bulkhead.h"
+#include "tools/gateway/core/fields.h"
+#include "tools/lib/client/remote.h"
+#include "tools/lib/client/replies.h"
+
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tanji::gateway {
+
+// The response of a node, a peer or another server.
+struct Answer {
+    int status = 0;       // 0: there was none
+    JsonValue json = {};  // null unless the body is one JSON value
+    std::string text = {};
+
+    bool ok() const { return status >= 200 && status < 300; }
+    std::string code() const { return json.text_in("code"); }
+    // The same refusal for the gateway's own caller. No response, or a refusal of the gateway's
+    // credential, is 503.
+    Problem problem() const;
+};
+
+// Clocks that differ by more are wrong.
+inline constexpr TimeMs clock_tolerance_ms = 300'000;
+// Requests are served up to this lead, which covers a wrong time zone.
+inline constexpr TimeMs clock_lead_served_ms = 86'400'000;
+// How far this machine's clock is ahead of the node's, as of the last reply. It shows a jump of
+// this clock at once.
+TimeMs clock_lead_ms();
+
+// For all that the gateway signs or stores: this machine's clock, or the node's if this one is
+// behind, or leads by more than the tolerance.
+TimeMs clock_ms();
+TimeS now();
+// For the expiry of tokens and API keys, which no reply of a node may revive: the later clock.
+// While this one leads by more than the tolerance, time continues from when the two last agreed, if
+// they have since the start.
+TimeS credential_time();
+// In the ledger's time zone.
+Day day_of(TimeS time);
+inline Day today() {
+    return day_of(now());
+}
+// 32 random hexadecimal digits.
+std::string random_id();
+
+// Whether a member, as GET /v1/members/{member} has it, is active and has the role now, for
+// this slug if there is one.
+bool has_role(const JsonValue& member, std::string_view role, std::string_view slug = {});
+
+class NodeClient {
+public:
+    // More threads than these get no response instead of waiting for a node.
+    static constexpr std::size_t callers_max = 512;
+
+    NodeClient(const std::vector<std::string>& urls, const std::string& key_file);
+
+    // Learns the ledger and the key's owner. Throws Failure unless the ledger has rules 4 and the
+    // key is a valid service or till key.
+    void connect();
+
+    // These are known after connect().
+    const tools::LedgerInfo& ledger() const { return ledger_; }
+    std::uint64_t rules() const { return ledger_.rules; }
+    const std::string& member() const { return member_; }
+    bool is_till() const { return is_till_; }
+    bool may_sign(std::string_view type) const;
+
+    const SigningKey& key() const { return key_; }
+    const std::string& key_file() const { return key_file_; }
+    // For a tools::Remote without a credential.
+    const tools::ClientOptions& options() const { return options_; }
+    // Authorization and Tanji-Purpose. It is valid for five minutes at least.
+    tools::Fields credential();
+
+    // These return any status. `fields` are added to the credential, or replace its purpose.
+    Answer get(std::string_view target, const tools::Fields& fields = {});
+    // A body of several lines is sent as NDJSON.
+    Answer post(std::string_view target, std::string_view body);
+    // The body of a successful GET. Otherwise throws its problem().
+    JsonValue read(std::string_view target);
+    client::Batch read_batch(const std::string& id);
+    // Calls `take` for each element of a list, page by page.
+    void each(const std::string& target, const std::function<void(const JsonValue&)>& take);
+    // The same for a batch's records with their results. There are none if the node has pruned
+    // them.
+    void each_record(const std::string& batch, const std::function<void(const JsonValue&)>& take);
+
+    // A short read that only a node with a leader answers. It does not queue behind other calls.
+    Answer probe();
+    // Whether the clock leads by more than the tolerance. After a jump, it first asks a node.
+    bool is_clock_ahead();
+
+    // A signed command as an envelope, valid for `command_seconds`. `id` is 32 hexadecimal digits.
+    std::string command(std::string_view id, const tools::Draft& draft) const;
+    // Adds the gateway's signature to an envelope of any payload type.
+    std::string sign(ledger::Envelope envelope) const;
+
+    TimeS command_seconds = 120;
+
+private:
+    static constexpr std::size_t connections_max = 48;  // a node accepts 64 from one address
+
+    Answer ask(const std::function<tools::Reply(tools::Remote&)>& request);
+
+    tools::ClientOptions options_;
+    std::string key_file_;
+    SigningKey key_;
+    tools::LedgerInfo ledger_;
+    std::string member_;
+    bool is_till_ = false;
+    std::vector<std::string> types_;
+
+    Bulkhead bulkhead_{connections_max, callers_max};
+    std::mutex jump_mutex_;  // guards the next member
+    TimeMs probed_offset_ = 0;
+
+    std::mutex mutex_;  // guards what follows
+    std::vector<std::unique_ptr<tools::Remote>> idle_;
+    std::string grant_;
+    TimeS granted_at_ = 0;
+};
+
+}  // namespace tanji::gateway

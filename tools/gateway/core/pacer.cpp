@@ -1,0 +1,39 @@
+#include "tools/gateway/core/pacer.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+
+bool Pacer::shops_sell() {
+    constexpr std::uint64_t leaves = 50;
+    constexpr TimeS recent_s = 300;
+    if (Clock::now() >= next_look_) {
+        NodeClient& node = gateway_.node();
+        const std::uint64_t size = std::max(number_of(node.read("/v1/ledger"), "size"), leaves);
+        const JsonValue page =
+            node.read(fmt::format("/v1/leaves?from={}&limit={}", size - leaves, leaves));
+        for (const JsonValue& each : list_of(page, "data")) {
+            const JsonValue& leaf = member_of(each, "value");
+            const std::string type = text_of(leaf, "type");
+            if (type == "redemption.reserve" || type == "redemption.confirm") {
+                last_sale_ = static_cast<TimeS>(number_of(leaf, "time")) / ms_per_s;
+            }
+        }
+        next_look_ = Clock::now() + std::chrono::seconds(1);
+    }
+    return now() - last_sale_ < recent_s;
+}
+
+void Pacer::wait() {
+    while (Clock::now() < ready_ && !gateway_.is_stopping() && shops_sell()) {
+        std::this_thread::sleep_until(std::min(ready_, next_look_));
+    }
+    began_ = Clock::now();
+}
+
+void Pacer::note_batch(std::size_t records) {
+    const Clock::duration pause = (Clock::now() - began_) * (records > 4 * small_batch ? 99 : 3);
+    ready_ = Clock::now() + std::min<Clock::duration>(pause, std::chrono::seconds(30));
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,472 @@
+// The gateway's HTTP side, on the node's server, which enforces the limits on size, time and rate.
+// It checks origin, API key, scope and token before it parses a body, parses only small bodies
+// without an API key, verifies peer messages against the ledger, and turns exceptions into problem
+// details. Each request has its own thread, so one that waits for a partner delays no other. Logs
+// name a route's pattern, never its path or body. The office's address is a second server, which
+// knows sessions of staff instead of API keys and users' tokens.
+
+#include "api/server/server.h"
+
+#include "api/server/credentials.h"
+#include "ledger/base/text.h"
+#include "tools/gateway/core/registry.h"
+#include "tools/lib/base/format.h"
+#include "tools/lib/client/present_members.h"
+#include "tools/lib/version/version.h"
+
+#include <csignal>
+#include <cstdio>
+#include <future>
+#include <ranges>
+
+#include <systemd/sd-daemon.h>
+
+namespace tanji::assets {
+extern const std::string_view gateway_openapi_json;
+}
+
+namespace tanji::gateway {
+namespace {
+
+// Requests that still find room while every partner hangs.
+constexpr std::size_t spare_requests = 256;
+// The largest valid ones, with 16 assignments or an offer's details, have less than 48 KiB.
+constexpr std::size_t keyless_body_bytes_max = 64UZ * 1024;
+constexpr TimeMs peer_message_life_max_ms = 600'000;
+constexpr std::uint32_t drain_ms = 15'000;
+
+std::string header_of(const api::Request& request, std::string_view name) {
+    const std::string* value = request.field(name);
+    return value != nullptr ? *value : std::string();
+}
+
+void read_request(Call& call, const api::Request& request) {
+    call.line = request.method + " " + request.path;
+    call.address = api::rate_limit_key(request.peer);
+    for (const auto* list : {&request.query, &request.path_parameters}) {
+        for (const api::Parameter& parameter : *list) {
+            call.parameters[parameter.name] = parameter.value;
+        }
+    }
+    std::string& key = call.idempotency_key;
+    key = header_of(request, "idempotency-key");
+    if (key.size() >= 2 && key.starts_with('"') && key.ends_with('"')) {
+        key = key.substr(1, key.size() - 2);
+    }
+    if (call.key == nullptr && request.body.size() > keyless_body_bytes_max) {
+        throw Problem(
+            413, "too_large", tr("the body may have at most {} bytes", keyless_body_bytes_max)
+        );
+    }
+    if (request.method == "PUT") {
+        call.bytes = request.body;
+        return;
+    }
+    call.body = json_of(request.body.empty() ? "{}" : std::string_view(request.body));
+    if (call.body.object() == nullptr) {
+        throw Problem(
+            400,
+            "json_invalid",
+            tr("the body must be one JSON object in UTF-8, without duplicate members")
+        );
+    }
+}
+
+// Whether a route stores times, or decides by this clock what is too late or has ended. The ledger
+// judges sales by its own time.
+bool needs_right_clock(std::string_view line, std::string_view scope) {
+    return line.starts_with("POST") ? scope != "sell" && scope != "refund" && scope != "reserve"
+                                    : scope == "samples";
+}
+
+api::Route route_for(std::string_view line, bool needs_key) {
+    api::Route route;
+    route.name = line;
+    route.method = line.substr(0, line.find(' '));
+    const std::string_view target = line.substr(route.method.size() + 1);
+    route.pattern = target.substr(0, target.find('?'));
+    if (target.contains('?')) {
+        for (const auto name : std::views::split(target.substr(route.pattern.size() + 1), '&')) {
+            route.query.emplace_back(name.begin(), name.end());
+        }
+    }
+    route.body = route.method == "POST"  ? api::BodyRule::fields
+                 : route.method == "PUT" ? api::BodyRule::witness  // the rule for raw bytes
+                                         : api::BodyRule::none;
+    route.bucket = needs_key ? api::Bucket::none : api::Bucket::ip;
+    route.blocking = false;  // see listen()
+    return route;
+}
+
+// REQUIRES: `call.staff` is set.
+void admit_staff(Call& call, StaffRoles roles) {
+    need(call.staff.value().has(roles), 403, "role_missing", tr("your roles do not allow this"));
+    call.key = &call.staff->key;
+}
+
+Problem origin_forbidden() {
+    return {403, "origin_forbidden", tr("pages of this origin may not call the gateway")};
+}
+
+}  // namespace
+
+struct Gateway::Listener {
+    std::vector<std::future<void>> running;  // only the one I/O thread uses it
+    api::Router router;
+    api::Observer observer;
+    std::optional<api::RateLimits> rates;
+    std::optional<api::AdmissionControl> admission;
+    std::unique_ptr<api::Server> server;
+};
+
+JsonValue read_peer_message(const ledger::Envelope& envelope) {
+    JsonValue message = json_of(envelope.payload);
+    const bool is_message = envelope.payload_type == peer_payload_type &&
+                            envelope.signatures.size() == 1 &&
+                            CommandId::from_hex(message.text_in("nonce")) &&
+                            member_of(message, "body").object() != nullptr;
+    return is_message ? std::move(message) : JsonValue();
+}
+
+Json Gateway::answer_peer(const Call& call) {
+    const auto check = [](bool holds) {
+        need(
+            holds,
+            401,
+            "peer_unknown",
+            tr("the message is not signed by a valid key of a known peer, or has expired")
+        );
+    };
+    const auto envelope = ledger::read_any_envelope(to_canonical_text(call.body));
+    check(envelope.has_value());
+    const JsonValue message = read_peer_message(*envelope);
+    const std::string from = message.text_in("from");
+    const TimeMs time = clock_ms();
+    const auto not_after = static_cast<TimeMs>(number_of(message, "not_after"));
+    check(
+        message.text_in("ledger") == node_->ledger().ledger.hex() &&
+        message.text_in("to") == member() && outbox_->has_peer(from) && time < not_after &&
+        not_after <= time + peer_message_life_max_ms
+    );
+    const JsonValue sender = node_->read("/v1/members/" + tools::query_value(from));
+    const ledger::EnvelopeSignature& signature = envelope->signatures.front();
+    check(
+        sender.text_in("status") == "active" &&
+        std::ranges::any_of(
+            list_of(sender, "keys"),
+            [&](const JsonValue& each) {
+                if (each.text_in("keyid") != signature.keyid.hex() ||
+                    !contains(words_of(each, "purposes"), "service")) {
+                    return false;
+                }
+                const ledger::KeyRow key = tools::read_key(each, from);
+                // A key that was revoked a moment ago has an end that this clock may not have
+                // reached.
+                return time + ms_per_s < key.until &&
+                       verify(
+                           key.key,
+                           dsse_message(peer_payload_type, envelope->payload),
+                           signature.sig
+                       );
+            }
+        )
+    );
+    const auto handler = core_->peer_handlers.find(message.text_in("do"));
+    need(
+        handler != core_->peer_handlers.end(),
+        404,
+        "message_unknown",
+        tr("this gateway does not handle such messages")
+    );
+    const auto& [role, handle] = handler->second;
+    check(role.empty() || has_role(sender, role));
+    const std::int64_t stored = db_->run(
+        "INSERT INTO nonces VALUES ($1, $2) ON CONFLICT DO NOTHING",
+        {from + " " + message.text_in("nonce"), not_after / ms_per_s}
+    );
+    need(stored > 0, 409, "message_replayed", tr("this message was received before"));
+    return handle({.from = from, .message = member_of(message, "body")});
+}
+
+// In Prometheus's text format. The counters are those of all instances.
+std::string Gateway::metrics() {
+    std::string counters = "# TYPE tanji_gateway_today gauge\n";
+    std::string alarms = "# TYPE tanji_gateway_alarms_today gauge\n";
+    for (const Row& row :
+         db_->all("SELECT name, n FROM counters WHERE is_public = 1 AND day = $1", {today()})) {
+        if (const std::string& name = row.text("name"); name.starts_with("alarm ")) {
+            alarms += fmt::format(
+                "tanji_gateway_alarms_today{{alarm=\"{}\"}} {}\n", name.substr(6), row.integer("n")
+            );
+        } else {
+            counters +=
+                fmt::format("tanji_gateway_today{{counter=\"{}\"}} {}\n", name, row.integer("n"));
+        }
+    }
+    std::string text = counters + alarms;
+    for (const auto& [name, read] : core_->gauges) {
+        text +=
+            fmt::format("# TYPE tanji_gateway_{0} gauge\ntanji_gateway_{0} {1}\n", name, read());
+    }
+    return text;
+}
+
+void Gateway::add_routes() {
+    route(
+        "GET /v1/gateway",
+        anyone,
+        [this](Call&) {
+            std::vector<std::string> parts;
+            for (const Part& part : core_->parts) {
+                if (has(part.name)) {
+                    parts.push_back(part.name);
+                }
+            }
+            Json about = json_object(
+                {{"member", member()},
+                 {"ledger", node_->ledger().ledger.hex()},
+                 {"version", program_version()},
+                 {"parts", parts}}
+            );
+            for (const auto& [name, value] : core_->descriptions) {
+                about.add(name, value());
+            }
+            return about;
+        },
+        staff_role::no_login
+    );
+    route("GET /v1/openapi.json", anyone, [](Call&) {
+        return Json::raw(assets::gateway_openapi_json);
+    });
+    route(
+        "GET /readyz",
+        anyone,
+        [this](Call& call) {
+            const std::optional<Problem> problem = core_->health.unready();
+            if (problem) {  // not thrown, because each probe would be logged
+                call.status = problem->status;
+                call.content_type = "application/problem+json";
+            }
+            return (problem ? problem->json() : json_object({})).add("ready", !problem);
+        },
+        staff_role::no_login
+    );
+    route("GET /metrics", "metrics", [this](Call& call) {
+        call.content_type = "text/plain; version=0.0.4";
+        return Json::raw(metrics());
+    });
+    route("POST /v1/peer", anyone, [this](Call& call) { return answer_peer(call); });
+    const auto run_named_jobs = [this](Call& call) {
+        FieldReader in = call.fields();
+        const std::vector<std::string> names = in.texts("jobs");
+        in.finish();
+        return json_object({{"failed", run_jobs(names)}});
+    };
+    route("POST /v1/jobs", "jobs", run_named_jobs, staff_role::data | staff_role::manager);
+}
+
+void Gateway::authorise(Call& call, const api::Request& request, const Endpoint& endpoint) const {
+    const std::string& scope = endpoint.scope;
+    if (request.field("origin") != nullptr && !contains(core_->origins, call.origin)) {
+        throw origin_forbidden();
+    }
+    for (const auto& [prefix, check] : core_->token_checks) {
+        if (endpoint.line.contains(" " + prefix)) {
+            check(call);
+        }
+    }
+    if (scope.empty()) {
+        return;
+    }
+    const auto found = core_->api_keys.find(sha256(call.bearer).hex());
+    if (call.bearer.empty() || found == core_->api_keys.end() ||
+        day_of(credential_time()) > found->second.last_day) {
+        throw Problem(
+            401, "api_key_invalid", tr("send a valid API key as Authorization: Bearer KEY")
+        );
+    }
+    call.key = &found->second;
+    if (!contains(call.key->scopes, scope)) {
+        throw Problem(
+            403,
+            "scope_missing",
+            tr("the API key lacks the scope {}", scope),
+            json_object({{"scope", scope}})
+        );
+    }
+}
+
+void Gateway::authorise_staff(Call& call, const api::Request& request, const Endpoint& endpoint)
+    const {
+    const Office& office = core_->office.value();
+    if (request.field("origin") != nullptr && call.origin != office.origin) {
+        throw origin_forbidden();
+    }
+    if (endpoint.roles != staff_role::no_login) {
+        call.staff = office.authenticate(call);
+        admit_staff(call, endpoint.roles.value());
+    }
+}
+
+Json Gateway::run_for_staff(Call& call) {
+    const auto endpoint = std::ranges::find(core_->endpoints, call.route, &Endpoint::pattern);
+    need(
+        endpoint != core_->endpoints.end(),
+        404,
+        "not_found",
+        tr("the gateway no longer has this route")
+    );
+    admit_staff(call, endpoint->roles.value_or(0));
+    return core_->office.value().run(call, endpoint->handler);
+}
+
+api::Response Gateway::answer(
+    const Endpoint& endpoint, const api::Request& request, bool is_office
+) {
+    api::Response response;
+    response.with("Cache-Control", "no-store");
+    if (is_office) {
+        response.with("Content-Security-Policy", core_->office.value().content_policy);
+    }
+    Call call;
+    call.route = endpoint.pattern();
+    call.origin = header_of(request, "origin");
+    call.bearer = api::bearer_token(request.field("authorization")).value_or("");
+    try {
+        try {
+            if (node_->is_clock_ahead() && clock_lead_ms() > clock_lead_served_ms &&
+                needs_right_clock(endpoint.line, endpoint.scope)) {
+                throw clock_ahead();
+            }
+            if (is_office) {
+                authorise_staff(call, request, endpoint);
+            } else {
+                authorise(call, request, endpoint);
+            }
+            read_request(call, request);
+            const Json body = call.staff ? core_->office.value().run(call, endpoint.handler)
+                                         : endpoint.handler(call);
+            response.body = body.text();
+            response.status = call.status;
+            response.content_type = call.content_type;
+        } catch (const Problem& problem) {
+            if (problem.code ==
+                "daily_limit_reached") {  // here, because its transaction was rolled back
+                const Message text =
+                    with_subject(call.key != nullptr ? call.key->name : "", problem.detail);
+                alarm(problem.code, text.english, text);
+            }
+            throw;
+        }
+    } catch (...) {
+        Problem problem = current_problem();
+        core_->health.note(problem);
+        if (problem.status >= 500) {
+            log(fmt::format(
+                "{}: {} {}: {}", endpoint.line, problem.status, problem.code, problem.detail.english
+            ));
+        }
+        if (problem.code == "internal" || problem.code == "database_unavailable" ||
+            problem.code == "node_unavailable") {
+            problem.detail = tr("the gateway cannot complete the request now: try again later");
+        }
+        response.status = problem.status;
+        response.content_type = "application/problem+json";
+        response.body = problem.json().text();
+    }
+    if (call.is_replay && response.status < 500) {
+        response.with("Tanji-Replayed", "true");
+    }
+    if (response.status == 401 || response.status == 503) {
+        response.fields.push_back(
+            response.status == 401 ? api::Field{"WWW-Authenticate", "Bearer"}
+                                   : api::Field{"Retry-After", "1"}
+        );
+    }
+    return response;
+}
+
+std::unique_ptr<Gateway::Listener> Gateway::listen(bool is_office) {
+    auto listener = std::make_unique<Listener>();
+    for (const Endpoint& endpoint : core_->endpoints) {
+        if (is_office ? !endpoint.roles : endpoint.is_office_only) {
+            continue;
+        }
+        const bool needs_key =
+            is_office ? endpoint.roles != staff_role::no_login : !endpoint.scope.empty();
+        api::Route added = route_for(endpoint.line, needs_key);
+        added.handler = [this, &endpoint, is_office, &running = listener->running](
+                            const api::RequestPtr& request, const api::Respond& respond
+                        ) {
+            std::erase_if(running, [](const std::future<void>& each) {
+                return each.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+            });
+            running.push_back(std::async(std::launch::async, [=, this, &endpoint] {
+                respond(answer(endpoint, *request, is_office));
+            }));
+        };
+        listener->router.add(std::move(added));
+    }
+    api::AdmissionSettings rules;
+    rules.limits.connections_per_address = 512;      // a back end has a pool
+    rules.limits.witness_bytes_max = 1024UZ * 1024;  // a part of an upload
+    rules.limits.requests_in_work =
+        spare_requests + NodeClient::callers_max + core_->servers.size() * server_callers_max;
+    rules.cors_origins = is_office ? std::vector<std::string>() : core_->origins;
+    rules.has_public_routes = false;
+    rules.utc_offset_minutes = tools::ledger_zone();
+    rules.proxies = api::TrustedProxies(core_->trusted_proxies);
+    rules.now = tools::now_ms;
+    rules.date = clock_ms;
+    rules.token = [](std::string_view, TimeMs) { return api::Principal(); };  // see authorise()
+    const std::uint32_t rate = core_->requests_a_second;
+    api::RateLimits& rates = listener->rates.emplace(
+        api::Rates{.ip = {.burst = 4 * rate, .per_second = rate}}, listener->observer
+    );
+    const auto& [address, port] = is_office ? core_->office_listen : core_->listen;
+    auto server = api::Server::start(
+        {.address = address, .port = port, .io_threads = 1, .workers = 1, .tls = {}},
+        listener->admission.emplace(std::move(rules), listener->router, rates),
+        listener->observer
+    );
+    if (!server) {
+        tools::fail(tools::Cause::usage, Message(server.error().detail));
+    }
+    listener->server = *std::move(server);
+    return listener;
+}
+
+void Gateway::serve() {
+    sigset_t signals{};
+    sigemptyset(&signals);
+    sigaddset(&signals, SIGTERM);
+    sigaddset(&signals, SIGINT);
+    pthread_sigmask(SIG_BLOCK, &signals, nullptr);  // before any thread starts
+
+    std::vector<std::unique_ptr<Listener>> listeners;
+    listeners.push_back(listen(false));
+    if (core_->office) {
+        listeners.push_back(listen(true));
+    }
+    std::vector<std::jthread> jobs = start_jobs();
+    const std::string& address = core_->listen.address;
+    const std::string host = address.contains(':') ? "[" + address + "]" : address;
+    fmt::print("listening on http://{}:{}\n", host, listeners.front()->server->port());
+    if (core_->office) {
+        fmt::print("the office is at {}\n", core_->office->origin);
+    }
+    static_cast<void>(std::fflush(stdout));
+    sd_notify(0, "READY=1");
+
+    int received = 0;
+    sigwait(&signals, &received);
+    sd_notify(0, "STOPPING=1");
+    is_stopping_ = true;
+    std::ranges::for_each(jobs, &std::jthread::request_stop);
+    for (const auto& listener : listeners) {
+        listener->server->stop(drain_ms);
+        listener->running.clear();  // waits for their threads
+    }
+}
+
+}  // namespace tanji::gateway

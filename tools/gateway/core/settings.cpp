@@ -1,0 +1,325 @@
+// Reads the settings file and adds the parts that it names. The TOML becomes JSON, so that
+// FieldReader validates it like a request and reports every unknown or invalid setting at once.
+
+#include "ledger/base/text.h"
+#include "tools/gateway/core/registry.h"
+#include "tools/lib/base/edited_files.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/base/format.h"
+
+#include <sstream>
+
+#include <toml++/toml.h>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::size_t url_bytes_max = 2'048;
+constexpr std::size_t settings_bytes_max = 1024UZ * 1024;
+
+struct SecretFiles {
+    tools::SecretFile secret;
+    std::optional<tools::SecretFile> token_secret;
+};
+
+JsonValue json_from_toml(const toml::node& node) {
+    if (const toml::table* table = node.as_table()) {
+        JsonValue::Object members;
+        for (const auto& [name, value] : *table) {
+            members.push_back({std::string(name.str()), json_from_toml(value)});
+        }
+        return {std::move(members)};
+    }
+    if (const toml::array* array = node.as_array()) {
+        JsonValue::Array elements;
+        for (const toml::node& element : *array) {
+            elements.push_back(json_from_toml(element));
+        }
+        return {std::move(elements)};
+    }
+    if (node.is_string()) {
+        return {node.as_string()->get()};
+    }
+    if (node.is_boolean()) {
+        return {node.as_boolean()->get()};
+    }
+    if (node.is_integer() && node.as_integer()->get() >= 0) {
+        return {static_cast<std::uint64_t>(node.as_integer()->get())};
+    }
+    std::ostringstream text;
+    text << toml::node_view(node);
+    return {text.str()};
+}
+
+bool is_ip_address(const std::string& text) {
+    return !text.contains('/') && tools::parse_ip_prefix(text);
+}
+
+bool is_http_url(const std::string& url) {
+    const std::string server = api::split_url(url).server;
+    return url.find_first_of(" #") == std::string::npos && !server.contains('@') &&
+           api::Client::open({.url = server, .ca_file = {}});
+}
+
+ListenAddress read_listen_address(FieldReader& in, std::string_view usual) {
+    const std::string listen = in.text_or("listen", usual);
+    const std::size_t colon = listen.rfind(':');
+    const auto port = parse_int<std::uint16_t>(listen.substr(colon + 1));
+    std::string address = listen.substr(0, colon);
+    std::erase_if(address, [](char c) { return c == '[' || c == ']'; });
+    if (!port || !is_ip_address(address)) {
+        in.error("listen", tr("must be an IP address and a port, such as 127.0.0.1:8470"));
+    }
+    return {address, port.value_or(0)};
+}
+
+std::map<std::string, ApiKey> read_api_keys(FieldReader& settings) {
+    std::map<std::string, ApiKey> keys;
+    for (FieldReader& in : settings.objects("api_key")) {
+        ApiKey key{
+            .name = in.text("name", 64), .scopes = in.texts("scopes", api_scopes()), .limits = {}
+        };
+        if (key.scopes.empty()) {
+            in.error("scopes", tr("is required"));
+        }
+        for (const auto& [what, usual] :
+             {std::pair("points", 100'000), {"tickets", 5'000}, {"users", 1'000}, {"codes", 1'000}
+             }) {
+            key.limits[what] =
+                in.integer(fmt::format("{}_a_day", what), 0, FieldReader::integer_max, usual);
+        }
+        const auto last = parse_date(in.text_or("expires", "9999-12-31"));
+        if (!last) {
+            in.error("expires", tr("must be a date such as 2027-12-31"));
+        }
+        key.last_day = day_from_civil(last.value_or(Date()));
+        if (!keys.emplace(in.hex("sha256", 64), key).second) {
+            in.error("sha256", tr("is also that of another API key"));
+        }
+    }
+    return keys;
+}
+
+// `04:00`, in seconds.
+std::optional<TimeS> parse_clock_time(std::string_view text) {
+    if (text.size() != 5 || text[2] != ':') {
+        return std::nullopt;
+    }
+    const unsigned hour = parse_int<unsigned>(text.substr(0, 2)).value_or(24);
+    const unsigned minute = parse_int<unsigned>(text.substr(3)).value_or(60);
+    return hour < 24 && minute < 60 ? std::optional<TimeS>(3'600 * hour + 60 * minute)
+                                    : std::nullopt;
+}
+
+void finish_settings(FieldReader& settings, const std::string& file) try {
+    settings.finish();
+} catch (const Problem& problem) {
+    Message all = tr("{} has invalid settings:", file);
+    for (const FieldError& error : problem.errors) {
+        std::string name = error.pointer.substr(1);
+        std::ranges::replace(name, '/', '.');
+        all += Message("\n  " + name + " ") + error.detail;
+    }
+    if (std::filesystem::is_regular_file(file)) {
+        const Message cause = find_invisible(tools::read_text_file(file, settings_bytes_max));
+        all += cause.empty() ? cause : Message("\n  ") + cause;
+    }
+    tools::fail(tools::Cause::usage, all);
+}
+
+}  // namespace
+
+const std::vector<std::string>& api_scopes() {
+    static const std::vector<std::string> scopes{
+        "users",
+        "links",
+        "rides",
+        "deliveries",
+        "grants",
+        "samples",
+        "pool",
+        "reserve",
+        "sell",
+        "refund",
+        "offers",
+        "jobs",
+        "metrics"
+    };
+    return scopes;
+}
+
+JsonValue settings_from_toml(std::string_view text, const std::string& file) {
+    const auto decoded = decode_text(text);
+    if (!decoded) {
+        tools::fail(tools::Cause::usage, with_subject(file, decoded.error()));
+    }
+    try {
+        return json_from_toml(toml::parse(*decoded));
+    } catch (const toml::parse_error& error) {
+        // The library's description can quote a secret.
+        const auto [line, column] = error.source().begin;
+        const Message what = tr("{} is not valid TOML at line {}, column {}", file, line, column);
+        tools::fail(tools::Cause::usage, with_cause(what, find_mistyped(*decoded, line, column)));
+    }
+}
+
+Gateway::Gateway(const std::filesystem::path& settings_file, std::vector<Part> parts)
+    : settings_json_(
+          settings_from_toml(tools::read_file(settings_file, settings_bytes_max), settings_file)
+      ),
+      settings_(settings_json_),
+      core_(std::make_unique<Core>()) {
+    Core& core = *core_;
+    core.folder = std::filesystem::absolute(settings_file).parent_path();
+    read_server_settings();
+    language_ = settings_.word("language", {"zh", "en"}, "zh");
+    core.round = std::chrono::milliseconds(settings_.integer("round_ms", 10, 3'600'000, 5'000));
+    const std::string daily_at = settings_.text_or("daily_at", "04:00");
+    core.daily_at = parse_clock_time(daily_at);
+    core.is_always_daily = daily_at == "always";
+    if (!core.daily_at && !core.is_always_daily && daily_at != "never") {
+        settings_.error("daily_at", tr("must be a time such as 04:00, or always or never"));
+    }
+    const std::vector<std::string> nodes = settings_.texts("nodes");
+    const auto is_node = [](const std::string& url) {
+        return is_http_url(url) && api::split_url(url).target == "/";
+    };
+    if (nodes.empty() || !std::ranges::all_of(nodes, is_node)) {
+        settings_.error("nodes", tr("must list at least one URL such as http://127.0.0.1:8460"));
+    }
+    node_ = std::make_unique<NodeClient>(nodes, path(settings_, "key"));
+    node_->command_seconds = settings_.integer("command_seconds", 1, 3'600, 120);
+    const std::string database = settings_.text_or("database", "gateway.sqlite", url_bytes_max);
+    db_ = std::make_unique<Database>(
+        database.contains("://") ? database : (core.folder / database).string()
+    );
+    if (!db_->is_postgresql() && (database.contains("://") || database.contains('='))) {
+        settings_.error("database", tr("must be a file or a postgresql:// URL"));
+    }
+    outbox_ = std::make_unique<Outbox>(*this, settings_);
+    outbox_->on("charged", std::bind_front(&Gateway::refund_if_refused, this));
+    const std::filesystem::path secret = path(settings_, "secret");
+    const std::string token_secret = settings_.text_or("token_secret", "", url_bytes_max);
+
+    core.parts = std::move(parts);
+    for (const Part& part : core.parts) {
+        FieldReader in = section(part.name);
+        core.adding = part.name;
+        if (part.add && (part.role.empty() || has(part.name))) {
+            part.add(*this, in);
+        }
+    }
+    core.adding = "core";
+    add_routes();
+    add_jobs();
+    finish_settings(settings_, settings_file);
+
+    auto& files = state<SecretFiles>();
+    files.secret = tools::read_secret_file(secret);
+    if (!token_secret.empty()) {
+        files.token_secret = tools::read_secret_file(core.folder / token_secret);
+    }
+    using std::filesystem::perms;
+    const bool has_secrets = has("chat") || has("webhook") || has("wallet") ||
+                             database.contains('@') || core.proxy.url.contains('@');
+    if (has_secrets && (status(settings_file).permissions() & perms::others_read) != perms::none) {
+        log(fmt::format(
+            "warning: {0} may hold secrets, and other users can read it: run chmod o-r {0}",
+            settings_file.string()
+        ));
+    }
+}
+
+// A mark in the database tells which reading of each file is in use.
+void Gateway::choose_secrets() {
+    const auto choose =
+        [&](const tools::SecretFile& file, Bytes& key, const Bytes& usual, const auto& is_marked) {
+            for (const Bytes& reading : file.readings) {
+                key = reading;
+                if (is_marked()) {
+                    break;
+                }
+                key = usual;
+            }
+            if (!file.flaw.empty() && key == file.literal()) {
+                warn(file.literal_warning());
+            } else if (key != file.literal()) {
+                warn(with_cause(
+                    tr("{} seems to have been saved again, and is read in its original form",
+                       file.path),
+                    file.flaw
+                ));
+            }
+        };
+    const auto& [secret, token_secret] = state<SecretFiles>();
+    const auto secret_mark = marked("secret");
+    choose(secret, core_->secret, secret.likeliest(), [&] {
+        return secret_mark == mac({"check"});
+    });
+    if (!token_secret) {
+        core_->token_secret = mac({"tokens"});
+        return;
+    }
+    // A database with only the first mark is from a release that signed with the literal value.
+    const auto token_mark = marked("token_secret");
+    const auto is_marked = [&] { return token_mark == token_mac({"check"}); };
+    const Bytes& usual =
+        secret_mark && !token_mark ? token_secret->literal() : token_secret->likeliest();
+    choose(*token_secret, core_->token_secret, usual, is_marked);
+    if (!is_marked()) {
+        mark("token_secret", token_mac({"check"}));
+    }
+}
+
+void Gateway::read_server_settings() {
+    Core& core = *core_;
+    core.listen = read_listen_address(settings_, "127.0.0.1:8470");
+    core.trusted_proxies = settings_.texts("trusted_proxies");
+    const auto is_network = [](const auto& text) {
+        return tools::parse_ip_prefix(text).has_value();
+    };
+    if (!std::ranges::all_of(core.trusted_proxies, is_network)) {
+        settings_.error(
+            "trusted_proxies", tr("must list IP addresses or networks such as 10.0.0.0/8")
+        );
+    }
+    core.proxy = {settings_.text_or("proxy", "", url_bytes_max), settings_.texts("no_proxy")};
+    if (!api::Client::open({.url = "http://localhost", .ca_file = {}, .proxy = core.proxy})) {
+        settings_.error("proxy", tr("must be a URL such as http://proxy.example:3128"));
+    }
+    for (std::string& host : core.proxy.except) {
+        host.erase(0, host.starts_with("*.") ? 1 : 0);
+        const std::size_t other =
+            lowercase(host).find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-");
+        if (host.empty() || (other != std::string::npos && !is_ip_address(host))) {
+            settings_.error(
+                "no_proxy", tr("has “{}”: expected one host name or IP address in each entry", host)
+            );
+        }
+    }
+    core.requests_a_second =
+        static_cast<std::uint32_t>(settings_.integer("requests_a_second", 0, 1'000'000, 50));
+    core.api_keys = read_api_keys(settings_);
+}
+
+void Gateway::open_office(FieldReader& in, Office office) {
+    core_->office_listen = read_listen_address(in, usual_office_address);
+    core_->office = std::move(office);
+}
+
+std::filesystem::path Gateway::path(FieldReader& in, std::string_view name) const {
+    return core_->folder / in.text(name, url_bytes_max);
+}
+
+std::string Gateway::url(FieldReader& in, std::string_view name, std::string_view usual) {
+    std::string given =
+        usual.empty() ? in.text(name, url_bytes_max) : in.text_or(name, usual, url_bytes_max);
+    if (is_http_url(given)) {
+        core_->servers.insert(lowercase(api::split_url(given).server));
+    } else {
+        in.error(name, tr("must be an http or https URL"));
+    }
+    return given;
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,153 @@
+#include "tools/gateway/grants/grant_terms.h"
+
+#include "ledger/base/rules.h"
+#include "tools/lib/client/present_members.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+// Returns the programme's schemes.
+std::vector<std::string> load_grant_budget(NodeClient& node, GrantTerms& terms) {
+    const std::string& slug = terms.header.programme.value();
+    const Answer programme = node.get("/v1/programmes/" + tools::query_value(slug));
+    if (programme.status == 404) {
+        terms.flaws.push_back(tr("the ledger has no programme {}", slug));
+        return {};
+    }
+    if (!programme.ok()) {
+        throw programme.problem();
+    }
+    terms.utc_offset_minutes = static_cast<int>(number_of(programme.json, "utc_offset_minutes"));
+    const JsonValue& clearing = member_of(programme.json, "clearing");
+    terms.currency = text_of(clearing, "currency");
+    terms.micro_per_point = amount_of(clearing, "micro_per_point");
+    for (const JsonValue& budget : list_of(programme.json, "budgets")) {
+        if (text_of(budget, "member") == node.member()) {
+            terms.day_budget = amount_of(budget, "day");
+            terms.month_budget = amount_of(budget, "month");
+        }
+    }
+    if (terms.day_budget == 0 || terms.month_budget == 0) {
+        terms.flaws.push_back(tr("the programme {} has no budget for {}", slug, node.member()));
+    }
+    return words_of(programme.json, "schemes");
+}
+
+void load_grant_pack(NodeClient& node, const std::vector<std::string>& listed, GrantTerms& terms) {
+    ledger::BatchHeader& header = terms.header;
+    std::map<std::string, JsonValue> schemes;  // of the programme
+    node.each("/v1/schemes", [&](const JsonValue& scheme) {
+        if (const std::string slug = text_of(scheme, "scheme"); flag_of(scheme, "grants")) {
+            terms.schemes.insert(slug);
+            if (contains(listed, slug)) {
+                schemes[slug] = scheme;
+            }
+        }
+    });
+    if (schemes.empty()) {
+        terms.flaws.push_back(tr("the programme lists no scheme that issues grants"));
+    }
+    node.each("/v1/methodologies", [&](const JsonValue& each) {
+        const std::string ref = text_of(each, "ref");
+        if (slug_of(ref) == "grant" && schemes.contains(text_of(each, "scheme")) &&
+            (header.methodology.empty() || version_of(ref) > version_of(header.methodology))) {
+            header.methodology = ref;
+            header.scheme = text_of(each, "scheme");
+        }
+    });
+    if (header.methodology.empty()) {
+        terms.flaws.push_back(tr("no scheme of the programme has the pack grant@1"));
+        return;
+    }
+    const JsonValue& scheme = schemes.at(header.scheme);
+    terms.reviewers = scheme.find("reviewers") != nullptr ? number_of(scheme, "reviewers") : 1;
+    terms.kept_days =
+        std::max(terms.kept_days, static_cast<Day>(number_of(scheme, "correction_days")));
+    const Answer document = node.get("/v1/methodologies/" + header.methodology);
+    if (!document.ok()) {
+        throw document.problem();
+    }
+    terms.pack = tools::unwrap(tools::Cause::unavailable, ledger::read_methodology(document.text));
+    if (terms.pack.inputs.size() != 1 || terms.pack.keys.size() != 1) {
+        terms.flaws.push_back(tr("{} must have one input and one key", header.methodology));
+    }
+    header.methodology_digest = terms.pack.digest;
+    header.region = terms.pack.regions.at(0);
+
+    // A header names a factor set, although the pack uses none of its factors.
+    node.each("/v1/factors", [&](const JsonValue& each) {
+        if (member_of(each, "superseded").is_null()) {
+            header.factors = text_of(each, "ref");
+            header.factors_digest = Hash::from_hex(text_of(each, "digest")).value();
+        }
+    });
+    if (header.factors.empty()) {
+        terms.flaws.push_back(tr("the ledger has no factor set"));
+    }
+}
+
+void load_grant_rights(NodeClient& node, GrantTerms& terms) {
+    const auto member = tools::read_member(node.read("/v1/members/" + node.member())).member;
+    const ledger::RoleGrant* role =
+        member.grant(ledger::Role::provider, "grant", clock_ms() + 1000);
+    terms.header.rank = role != nullptr ? name_of(role->rank) : "";
+    if (terms.header.rank != "operator" && terms.header.rank != "app") {
+        terms.flaws.push_back(
+            tr("{} lacks the role provider for grant, with the rank operator or app", node.member())
+        );
+    }
+    for (const std::string& type : grant_command_types()) {
+        if (!node.may_sign(type) && type != "activity.revoke") {  // staff can revoke instead
+            terms.flaws.push_back(tr(
+                "the key may not sign {}: tanji-gateway init --key FILE makes one that may", type
+            ));
+        }
+    }
+}
+
+}  // namespace
+
+const std::vector<std::string>& grant_command_types() {
+    static const std::vector<std::string> types{
+        "activity.attest", "activity.revoke", "activity.submit"
+    };
+    return types;
+}
+
+Amount GrantTerms::points_max() const {
+    return std::min({pack.inputs.at(0).max, day_budget, month_budget});
+}
+
+Message GrantTerms::all_flaws() const {
+    Message all;
+    for (const Message& flaw : flaws) {
+        all += all.empty() ? flaw : Message("; ", "；") + flaw;
+    }
+    return all;
+}
+
+GrantTermsPtr GrantSetup::terms(Gateway& gateway, TimeS life_s) {
+    const std::scoped_lock lock(mutex_);
+    if (terms_ && std::abs(now() - terms_->loaded_at) < life_s) {
+        return terms_;
+    }
+    NodeClient& node = gateway.node();
+    const auto loaded = std::make_shared<GrantTerms>();
+    loaded->loaded_at = now();
+    loaded->header.provider = gateway.member();
+    loaded->header.programme = programme;
+    if (const auto rules = number_of(node.read("/v1/ledger"), "rules"); !have_grants(rules)) {
+        loaded->flaws.push_back(tr("grants need rules 5, but the ledger has rules {}", rules));
+    }
+    load_grant_pack(node, load_grant_budget(node, *loaded), *loaded);
+    load_grant_rights(node, *loaded);
+    return terms_ = loaded;
+}
+
+std::string GrantSetup::tag(std::string_view kind, std::string_view text) const {
+    return ledger::event_tag(secret, kind, text).hex();
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,399 @@
+// The part [grants]: its settings and tables, and the routes that store, revoke and show grants.
+// Whatever the ledger lacks for grants is only a warning, because the other parts work without it.
+
+#include "tools/gateway/grants/grants.h"
+
+#include "ledger/base/text.h"
+#include "tools/gateway/grants/grant_batches.h"
+#include "tools/gateway/grants/grant_terms.h"
+#include "tools/gateway/users/credentials.h"
+#include "tools/gateway/users/phones.h"
+#include "tools/lib/base/edited_files.h"
+#include "tools/lib/table/time_column.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::size_t request_grants_max = 1'000;
+constexpr std::size_t grant_id_bytes_max = 128;
+
+// A grant is `waiting`, then `sent` as record `n` of `batch`, and then settled in one of the other
+// states of GET /v1/grants. A batch is `sending` while it is in the outbox, and then has the
+// ledger's state; `issued_at` is NULL until its verdict. A welcome has `account` until that is
+// `closed`. A waiting grant is `held` while the settings lack its `api_key`. A row with 0 points is
+// a revocation that came before its grant.
+constexpr std::string_view grant_tables = R"(
+CREATE TABLE grants (tag TEXT PRIMARY KEY, account TEXT, points BIGINT NOT NULL, reason TEXT,
+    received BIGINT NOT NULL, is_listed BIGINT NOT NULL, state TEXT NOT NULL, batch TEXT, n BIGINT,
+    revokes BIGINT NOT NULL DEFAULT 0, api_key TEXT);
+CREATE INDEX grants_held ON grants (api_key) WHERE state = 'held';
+CREATE INDEX grants_waiting ON grants (is_listed, received) WHERE state = 'waiting';
+CREATE INDEX grants_to_revoke ON grants (batch) WHERE revokes = 1;
+CREATE INDEX grants_by_batch ON grants (batch, n);
+CREATE INDEX grants_by_age ON grants (received);
+CREATE TABLE grant_batches (id TEXT PRIMARY KEY, state TEXT NOT NULL, is_own BIGINT NOT NULL,
+    sent_at BIGINT NOT NULL, points BIGINT NOT NULL, issued_at BIGINT, revocable_until BIGINT);
+CREATE INDEX grant_batches_by_state ON grant_batches (state);
+CREATE INDEX grant_batches_by_issue ON grant_batches (issued_at);
+CREATE TABLE grant_welcomes (login TEXT PRIMARY KEY, tag TEXT NOT NULL, account TEXT, closed BIGINT);
+CREATE INDEX grant_welcomes_by_tag ON grant_welcomes (tag);
+CREATE INDEX grant_welcomes_by_account ON grant_welcomes (account)
+)";
+
+constexpr std::string_view grants_example = R"([grants]
+programme = "green-points"
+secret = "grant.secret"     # back it up, and never change it
+)";
+
+std::string tag_of_grant(Gateway& gateway, const Grant& grant) {
+    return gateway.state<GrantSetup>().tag("points.grant", grant.account + "/" + grant.id);
+}
+
+// The keyed hashes of all by which the user could return, and of the account itself.
+std::vector<std::string> welcome_names(Gateway& gateway, const User& user) {
+    std::vector<std::string> names = logins_of(gateway, user);
+    names.push_back("account " + user.account);
+    if (!user.name.empty()) {
+        names.push_back("counter " + user.name);
+    }
+    if (const std::string phone = phone_digest(gateway, user.account); !phone.empty()) {
+        names.push_back("phone " + phone);
+    }
+    for (std::string& name : names) {
+        name = gateway.mac({"welcome", name});
+    }
+    return names;
+}
+
+void store_welcome(Gateway& gateway, const User& user, const std::string& tag) {
+    for (const std::string& name : welcome_names(gateway, user)) {
+        gateway.db().run(
+            "INSERT INTO grant_welcomes (login, tag, account) VALUES ($1, $2, $3)"
+            " ON CONFLICT DO NOTHING",
+            {name, tag, user.account}
+        );
+    }
+}
+
+bool was_welcomed(Gateway& gateway, const User& user) {
+    return std::ranges::any_of(welcome_names(gateway, user), [&](const std::string& name) {
+        return gateway.db()
+            .one("SELECT tag FROM grant_welcomes WHERE login = $1", {name})
+            .has_value();
+    });
+}
+
+std::optional<Row> find_grant(Gateway& gateway, const std::string& tag) {
+    return gateway.db().one(
+        "SELECT g.state, g.points, batch, revokes, revocable_until FROM grants g"
+        " LEFT JOIN grant_batches ON id = batch WHERE tag = $1",
+        {tag}
+    );
+}
+
+// REQUIRES: inside a transaction.
+std::string_view revoke_grant(Gateway& gateway, const Grant& grant) {
+    Database& db = gateway.db();
+    db.lock("grants");
+    const std::string tag = tag_of_grant(gateway, grant);
+    const auto row = find_grant(gateway, tag);
+    if (!row) {
+        db.run(
+            "INSERT INTO grants (tag, points, received, is_listed, state) VALUES ($1, 0, $2, 0, "
+            "'revoked')",
+            {tag, now()}
+        );
+        return "not_found";
+    }
+    const std::string& state = row->text("state");
+    if (state == "duplicate" || (state == "issued" && row->integer("revocable_until") <= now())) {
+        return "too_late";
+    }
+    db.run("DELETE FROM grant_welcomes WHERE tag = $1", {tag});
+    if (state == "sent" || state == "issued") {
+        db.run("UPDATE grants SET revokes = 1 WHERE tag = $1", {tag});
+        return "revoking";
+    }
+    db.run(
+        "UPDATE grants SET state = 'revoked', account = NULL, reason = NULL WHERE tag = $1", {tag}
+    );
+    return "revoked";
+}
+
+// The grant that a request names, and its user if the account is still to be looked up.
+struct NamedGrant {
+    Grant grant;
+    std::string user;
+    bool is_revoked = false;
+
+    // False if this gateway has no such user.
+    bool find_account(Gateway& gateway) {
+        if (!user.empty()) {
+            const auto row = gateway.db().one("SELECT account FROM users WHERE name = $1", {user});
+            grant.account = row ? row->text("account") : "";
+        }
+        return !grant.account.empty();
+    }
+};
+
+NamedGrant read_grant_name(const Gateway& gateway, FieldReader& in) {
+    NamedGrant named;
+    named.grant.id = in.text("id", grant_id_bytes_max);
+    if (gateway.has("wallet") && in.has("user") && !in.has("account")) {
+        named.user = in.text("user");
+        if (!is_user_name(named.user)) {
+            in.error("user", tr("must have 1 to 64 letters, digits, hyphens or underscores"));
+        }
+    } else {
+        named.grant.account = in.hex("account", 32);
+    }
+    return named;
+}
+
+TimeS read_deed_time(FieldReader& in) {
+    const std::string text = in.text("time", 40);
+    const bool has_date = parse_date(text.substr(0, 10)).has_value();
+    const TimeS time =
+        has_date ? table::TimeColumn().read(text).value_or(table::Moment{}).instant.value_or(0) : 0;
+    if (time <= 0) {
+        in.error("time", tr("is not a time with an offset, such as 2027-06-01T08:30:00+08:00"));
+    }
+    return time;
+}
+
+Json take_grants(Gateway& gateway, const Call& call) {
+    FieldReader body = call.fields();
+    const std::size_t count = list_of(call.body, "grants").size();
+    if (count == 0 || count > request_grants_max) {
+        body.value("grants");
+        body.error("grants", tr("must be a list of 1 to {} grants", request_grants_max));
+        body.finish();
+    }
+    GrantTermsPtr terms;  // a member that may no longer grant can still revoke
+    std::vector<NamedGrant> grants;
+    for (FieldReader& in : body.objects("grants")) {
+        NamedGrant& named = grants.emplace_back(read_grant_name(gateway, in));
+        named.is_revoked = in.boolean("revoked", false);
+        if (named.is_revoked) {
+            for (const char* ignored : {"points", "reason", "time"}) {
+                if (in.has(ignored)) {
+                    in.value(ignored);
+                }
+            }
+            continue;
+        }
+        terms = terms ? terms : need_grant_terms(gateway);
+        named.grant.points = in.integer("points", 1, FieldReader::integer_max);
+        named.grant.reason = in.word("reason", terms->pack.keys.at(0).values);
+        named.grant.time = read_deed_time(in);
+        named.grant.is_listed = count > 1;
+        named.grant.api_key = call.key->name;
+    }
+    body.finish();
+    restore_grants_once(gateway);
+    std::vector<std::string_view> results;
+    gateway.db().transaction([&] {
+        results.clear();
+        Amount room = terms ? room_for_grants(gateway.db(), *terms, count > 1) : 0;
+        for (NamedGrant& named : grants) {
+            results.push_back(
+                !named.find_account(gateway) ? "account_unknown"
+                : named.is_revoked           ? revoke_grant(gateway, named.grant)
+                                             : give_grant(gateway, *terms, named.grant, room)
+            );
+        }
+    });
+    return json_object({{"results", results}});
+}
+
+Json show_grant(Gateway& gateway, const Call& call) {
+    JsonValue::Object members;
+    for (const auto& [name, value] : call.parameters) {
+        members.push_back({name, {value}});
+    }
+    const JsonValue query{std::move(members)};
+    FieldReader in(query);
+    NamedGrant named = read_grant_name(gateway, in);
+    in.finish();
+    restore_grants_once(gateway);
+    const auto found = named.find_account(gateway)
+                           ? state_of_grant(gateway, named.grant.account, named.grant.id)
+                           : std::nullopt;
+    need(found.has_value(), 404, "not_found", tr("this gateway has no such grant"));
+    return json_object(
+        {{"state", found->state}, {"points", found->points}, {"batch", or_null(found->batch)}}
+    );
+}
+
+void check_grant_setup(Gateway& gateway, const std::filesystem::path& secret_file) {
+    GrantSetup& setup = gateway.state<GrantSetup>();
+    setup.secret = tools::read_secret_file(secret_file).likeliest();
+    const std::string check = setup.tag("gateway.check", "");
+    gateway.db().run(
+        "INSERT INTO marks VALUES ('grants.secret', $1) ON CONFLICT DO NOTHING", {check}
+    );
+    if (gateway.marked("grants.secret") != check) {
+        tools::fail(
+            tools::Cause::usage,
+            tr("the database was made with another `grants.secret`: restore that file")
+        );
+    }
+    const GrantTermsPtr terms = setup.terms(gateway);
+    for (const Message& flaw : terms->flaws) {
+        gateway.warn(Message("[grants] ") + flaw);
+    }
+    if (terms->reviewers > 0) {
+        gateway.warn(
+            tr("[grants] each batch waits for a person, until the governors set the review of the "
+               "scheme {} to 0 people",
+               terms->header.scheme)
+        );
+    }
+}
+
+void add_grants(Gateway& gateway, FieldReader& in) {
+    GrantSetup& setup = gateway.state<GrantSetup>();
+    setup.programme = in.text("programme");
+    if (!is_slug(setup.programme)) {
+        in.error("programme", tr("must be the slug of a programme"));
+    }
+    setup.single_s = in.integer("single_seconds", 0, 3'600, 60);
+    setup.list_s = in.integer("list_seconds", 0, 86'400, 3'600);
+    gateway.on_start([&gateway, file = gateway.path(in, "secret")] {
+        check_grant_setup(gateway, file);
+    });
+    gateway.route("POST /v1/grants", "grants", [&gateway](Call& call) {
+        return take_grants(gateway, call);
+    });
+    gateway.route("GET /v1/grants?id&account&user", "grants", [&gateway](Call& call) {
+        return show_grant(gateway, call);
+    });
+    add_grant_jobs(gateway);
+    gateway.gauge("grants_waiting", [&gateway] {
+        return gateway.db()
+            .one("SELECT COUNT(*) AS n FROM grants WHERE state = 'waiting'")
+            ->integer("n");
+    });
+}
+
+}  // namespace
+
+GrantTermsPtr need_grant_terms(Gateway& gateway) {
+    GrantTermsPtr terms = gateway.state<GrantSetup>().terms(gateway);
+    need(terms->flaws.empty(), 409, "grants_unavailable", terms->all_flaws());
+    restore_grants_once(gateway);
+    return terms;
+}
+
+// Lists and single grants each have a month's budget of room, so that a list blocks no apology.
+Amount room_for_grants(Database& db, const GrantTerms& terms, bool is_listed) {
+    db.lock("grants");
+    const auto waiting = db.one(
+        "SELECT CAST(COALESCE(SUM(points), 0) AS BIGINT) AS n FROM grants"
+        " WHERE state = 'waiting' AND is_listed = $1",
+        {is_listed}
+    );
+    return terms.month_budget - waiting.value().integer("n");
+}
+
+std::optional<GrantState> state_of_grant(
+    Gateway& gateway, const std::string& account, const std::string& id
+) {
+    const auto row = find_grant(gateway, tag_of_grant(gateway, {.id = id, .account = account}));
+    if (!row) {
+        return {};
+    }
+    const std::string& state = row->text("state");
+    return GrantState{
+        .state = row->integer("revokes") == 1 && state != "revoked" ? "revoking" : state,
+        .points = row->integer("points"),
+        .batch = row->text("batch"),
+    };
+}
+
+std::string_view give_grant(
+    Gateway& gateway, const GrantTerms& terms, const Grant& grant, Amount& room
+) {
+    Database& db = gateway.db();
+    db.lock("grants");
+    const std::string tag = tag_of_grant(gateway, grant);
+    if (const auto known = db.one("SELECT points FROM grants WHERE tag = $1", {tag})) {
+        if (known->integer("points") != grant.points) {
+            return known->integer("points") == 0 ? "revoked" : "conflict";
+        }
+        db.run(
+            "UPDATE grants SET api_key = NULLIF($2, '') WHERE tag = $1 AND api_key <> $2",
+            {tag, grant.api_key}
+        );
+        return "known";
+    }
+    const int offset = terms.pack.utc_offset_minutes;
+    if (local_day(now(), offset) - local_day(grant.time, offset) >
+        std::min<std::int64_t>(terms.pack.report_within_days, deed_days_max)) {
+        return "too_late";
+    }
+    if (grant.time > now() + clock_tolerance_ms / ms_per_s) {
+        return "in_future";
+    }
+    if (grant.points > terms.points_max()) {
+        return "too_large";
+    }
+    if (UserId::from_hex(grant.account).value().is_zero()) {
+        return "account_unknown";
+    }
+    const auto user = user_of_account(gateway, grant.account);
+    if (user && user->is_closing) {
+        return "account_closed";
+    }
+    if (grant.points > room) {
+        return "queue_full";
+    }
+    if (user && grant.reason == "welcome") {
+        if (was_welcomed(gateway, *user)) {
+            return "already_welcomed";
+        }
+        store_welcome(gateway, *user, tag);
+    }
+    db.run(
+        "INSERT INTO grants (tag, account, points, reason, received, is_listed, state, api_key)"
+        " VALUES ($1, $2, $3, $4, $5, $6, 'waiting', NULLIF($7, ''))",
+        {tag, grant.account, grant.points, grant.reason, now(), grant.is_listed, grant.api_key}
+    );
+    room -= grant.points;
+    return "accepted";
+}
+
+void remember_welcome(Gateway& gateway, const User& user) {
+    Database& db = gateway.db();
+    if (const auto row =
+            db.one("SELECT tag FROM grant_welcomes WHERE account = $1", {user.account})) {
+        store_welcome(gateway, user, row->text("tag"));  // also the logins that were added since
+        db.run(
+            "UPDATE grant_welcomes SET account = NULL, closed = $2 WHERE account = $1",
+            {user.account, now()}
+        );
+    }
+}
+
+Part grants_part() {
+    return {
+        .name = "grants",
+        .role = "provider",
+        .command_types = grant_command_types(),
+        .schema = {grant_tables},
+        .example = grants_example,
+        // Beside an existing section, a new secret would hide the loss of the old one.
+        .files =
+            [](const JsonValue* section) {
+                return section != nullptr
+                           ? Part::Files()
+                           : Part::Files{{"grant.secret", to_hex(random_bytes(32)) + "\n"}};
+            },
+        .add = add_grants,
+        .checks_itself = true,
+    };
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,269 @@
+#include "tools/gateway/intake/deliveries.h"
+
+#include "tools/gateway/ride_data/fact_page.h"
+#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/lib/base/format.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+// Adds to a mark that is at least `min`, and returns its value before.
+std::int64_t advance_mark(
+    Gateway& gateway, std::string_view name, std::int64_t min, std::int64_t step
+) {
+    const std::int64_t next =
+        std::max(min, parse_int<std::int64_t>(gateway.marked(name).value_or("")).value_or(0));
+    gateway.mark(name, std::to_string(next + step));
+    return next;
+}
+
+void mark_due(Database& db, facts::DeliveryId id) {
+    db.run(
+        "INSERT INTO fact_days_due SELECT day, account FROM delivery_days WHERE delivery = $1"
+        " ON CONFLICT DO NOTHING",
+        {id}
+    );
+}
+
+}  // namespace
+
+std::vector<DeliveryRow> find_deliveries(
+    Database& db, std::string_view clauses, const SqlValues& values
+) {
+    std::vector<DeliveryRow> deliveries;
+    for (const Row& row : db.all(fmt::format("SELECT * FROM deliveries {}", clauses), values)) {
+        const auto day = [&](std::string_view column) {
+            return row.is_null(column) ? std::nullopt : std::optional(row.integer(column));
+        };
+        deliveries.push_back({
+            .id = static_cast<facts::DeliveryId>(row.integer("id")),
+            .scene = row.text("scene"),
+            .name = row.text("name"),
+            .name_key = row.text("name_key"),
+            .fingerprint = row.text("fingerprint"),
+            .map = row.text("map"),
+            .arrived = row.integer("arrived"),
+            .as_of = row.integer("as_of"),
+            .is_dated = row.integer("is_dated") != 0,
+            .state = row.text("state"),
+            .reason = row.text("reason"),
+            .replaces = static_cast<facts::DeliveryId>(row.integer("replaces")),
+            .rows = row.integer("row_count"),
+            .first_day = day("first_day"),
+            .last_day = day("last_day"),
+            .decided_by = row.text("decided_by"),
+            .decided = row.integer("decided"),
+        });
+    }
+    return deliveries;
+}
+
+std::optional<DeliveryRow> find_delivery(
+    Database& db, std::string_view clauses, const SqlValues& values
+) {
+    std::vector<DeliveryRow> found =
+        find_deliveries(db, fmt::format("{} LIMIT 1", clauses), values);
+    return found.empty() ? std::nullopt : std::optional(std::move(found.front()));
+}
+
+void with_deliveries_locked(Database& db, const std::function<void()>& work) {
+    db.exclusively("deliveries", true, work);
+}
+
+facts::Stamp take_stamps(Gateway& gateway, std::int64_t count) {
+    return advance_mark(gateway, "rides.stamp", clock_ms() * (stamps_per_s / ms_per_s), 2 * count);
+}
+
+void insert_delivery(Gateway& gateway, DeliveryRow& delivery) {
+    delivery.id = static_cast<facts::DeliveryId>(advance_mark(gateway, "rides.delivery", 1, 1));
+    delivery.arrived = now();
+    gateway.db().run(
+        "INSERT INTO deliveries (id, scene, name, name_key, fingerprint, map, arrived, as_of,"
+        " is_dated, state) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)",
+        {delivery.id,
+         delivery.scene,
+         delivery.name,
+         delivery.name_key,
+         delivery.fingerprint,
+         delivery.map,
+         delivery.arrived,
+         delivery.as_of,
+         delivery.is_dated,
+         delivery.state}
+    );
+}
+
+void update_delivery(Database& db, const DeliveryRow& delivery, bool marks_due) {
+    db.run(
+        "UPDATE deliveries SET as_of = $2, is_dated = $3, state = $4, reason = $5, replaces = $6,"
+        " row_count = $7, decided_by = $8, decided = $9 WHERE id = $1",
+        {delivery.id,
+         delivery.as_of,
+         delivery.is_dated,
+         delivery.state,
+         delivery.reason,
+         delivery.replaces,
+         delivery.rows,
+         delivery.decided_by,
+         delivery.decided}
+    );
+    if (marks_due) {
+        mark_due(db, delivery.id);
+    }
+}
+
+void discard_delivery(Database& db, facts::DeliveryId id) {
+    mark_due(db, id);
+    for (const char* const table : {"delivery_days", "delivery_counts", "delivery_lines"}) {
+        db.run(fmt::format("DELETE FROM {} WHERE delivery = $1", table), {id});
+    }
+    db.run("DELETE FROM deliveries WHERE id = $1", {id});
+}
+
+void RefusedRows::add(std::uint32_t line, std::string_view outcome, const std::string& reason) {
+    add_count(outcome, 1);
+    if (outcome != "repeated" || lines_.size() < lines_max / 2) {
+        lines_.try_emplace(line, outcome, reason);
+    }
+    if (lines_.size() > lines_max) {
+        lines_.erase(std::prev(lines_.end()));
+    }
+}
+
+void RefusedRows::add_count(std::string_view outcome, std::int64_t rows) {
+    counts_[std::string(outcome)] += rows;
+}
+
+std::int64_t RefusedRows::count(std::string_view outcome) const {
+    const auto found = counts_.find(outcome);
+    return found != counts_.end() ? found->second : 0;
+}
+
+void RefusedRows::save_counts(Database& db, facts::DeliveryId id) const {
+    for (const auto& [outcome, rows] : counts_) {
+        db.run(
+            "INSERT INTO delivery_counts VALUES ($1, 0, $2, $3) ON CONFLICT (delivery, is_fact,"
+            " outcome) DO UPDATE SET n = delivery_counts.n + excluded.n",
+            {id, outcome, rows}
+        );
+    }
+}
+
+void RefusedRows::lower_counts(Database& db, facts::DeliveryId id) const {
+    for (const Row& old :
+         db.all("SELECT outcome FROM delivery_counts WHERE delivery = $1 AND is_fact = 0", {id})) {
+        db.run(
+            "UPDATE delivery_counts SET n = $3 WHERE delivery = $1 AND is_fact = 0 AND outcome = $2"
+            " AND n > $3",
+            {id, old.text("outcome"), count(old.text("outcome"))}
+        );
+    }
+}
+
+void RefusedRows::save_lines(Database& db, facts::DeliveryId id) const {
+    std::vector<SqlValues> rows;
+    rows.reserve(lines_.size());
+    for (const auto& [line, refusal] : lines_) {
+        rows.push_back({id, line, refusal.first, refusal.second});
+    }
+    run_in_bulk(db, "INSERT INTO delivery_lines VALUES {}", {}, rows);
+}
+
+std::string_view shown_outcome(const DeliveryRow& delivery, std::string_view of_fact) {
+    const bool is_deleted =
+        of_fact == "erased" || of_fact == "link_ended" || of_fact == "not_linked";
+    if (delivery.state != "live" && !is_deleted) {
+        return delivery.state;
+    }
+    return of_fact == "waiting" ? "pending" : of_fact;
+}
+
+// Rows of unlinked cards are not stored as a count, because a file that comes again adds the facts
+// of newer links page by page.
+Balance balance_of(Database& db, const DeliveryRow& delivery) {
+    Balance balance;
+    std::int64_t rest = delivery.rows;
+    for (const Row& row : db.all(
+             "SELECT is_fact, outcome, n FROM delivery_counts WHERE delivery = $1 AND n <> 0",
+             {delivery.id}
+         )) {
+        const std::string& outcome = row.text("outcome");
+        const bool is_fact = row.integer("is_fact") != 0;
+        balance[std::string(is_fact ? shown_outcome(delivery, outcome) : outcome)] +=
+            row.integer("n");
+        rest -= row.integer("n");
+    }
+    if (rest != 0 && delivery.state != "reading") {
+        balance["not_linked"] += rest;
+    }
+    return balance;
+}
+
+std::int64_t count_refused(Database& db, facts::DeliveryId id, std::string_view outcome) {
+    const auto row = db.one(
+        "SELECT n FROM delivery_counts WHERE delivery = $1 AND is_fact = 0 AND outcome = $2",
+        {id, outcome}
+    );
+    return row ? row->integer("n") : 0;
+}
+
+std::int64_t count_facts(Database& db, facts::DeliveryId id) {
+    return db
+        .one("SELECT SUM(n) AS n FROM delivery_counts WHERE delivery = $1 AND is_fact = 1", {id})
+        .value()
+        .integer("n");
+}
+
+void delete_old_facts(Gateway& gateway, Day day) {
+    Database& db = gateway.db();
+    const auto in_pages = [&](std::string_view sql, const SqlValues& values) {
+        for (std::int64_t deleted = 1; deleted > 0 && !gateway.is_stopping();) {
+            db.transaction([&] {
+                lock_facts(db);
+                advance_mark(gateway, facts_floor_mark, day, 0);  // a longer period restores none
+                deleted = db.run(sql, values);
+            });
+        }
+    };
+    // The daily retry has deleted the rejected facts, unless it failed.
+    db.transaction([&] {
+        lock_facts(db);
+        RejectCounts rejects;
+        for (const Row& row : db.all(
+                 "DELETE FROM fact_days WHERE attention > 0 AND attention = $1 AND day < $2"
+                 " RETURNING day, account, facts",
+                 {std::to_underlying(Attention::rejected), day}
+             )) {
+            for (const facts::Fact& fact : facts_in(row)) {
+                rejects.add(fact, -1);
+            }
+        }
+        rejects.save(db);
+    });
+    in_pages(
+        "DELETE FROM fact_days WHERE (day, account) IN (SELECT day, account FROM fact_days"
+        " WHERE day < $1 ORDER BY day, account LIMIT 10000)",
+        {day}
+    );
+    const TimeS before = start_of_day(day, tools::ledger_zone());
+    for (const DeliveryRow& old :
+         find_deliveries(db, "WHERE first_day < $1 OR arrived < $2", {day, before})) {
+        in_pages(
+            "DELETE FROM delivery_days WHERE delivery = $1 AND (day, account) IN (SELECT day, "
+            "account"
+            " FROM delivery_days WHERE delivery = $1 AND day < $2 ORDER BY day, account LIMIT "
+            "10000)",
+            {old.id, day}
+        );
+        if (old.arrived < before && old.last_day.value_or(0) < day && !gateway.is_stopping()) {
+            db.transaction([&] {
+                lock_facts(db);
+                discard_delivery(db, old.id);
+            });
+        }
+    }
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,441 @@
+#include "tools/gateway/intake/derivation.h"
+
+#include "ledger/base/crypto.h"
+#include "tools/gateway/intake/deliveries.h"
+#include "tools/gateway/office/cases.h"
+#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/lib/rides/zone.h"
+#include "tools/lib/table/encoding.h"
+
+#include <algorithm>
+#include <set>
+
+namespace tanji::gateway {
+namespace {
+
+using facts::AccountDay;
+
+// Each commit rewrites many pages of the indexes of `rides`, so a page is as large as a waiting
+// request can bear.
+constexpr std::size_t derive_page = 4'000;
+
+std::vector<AccountDay> account_days_of(const std::vector<Row>& rows) {
+    std::vector<AccountDay> days;
+    std::ranges::transform(rows, std::back_inserter(days), account_day_of);
+    return days;
+}
+
+// Those of requests are counted by their results.
+void count_rides(Gateway& gateway, const PageResult& result) {
+    std::map<std::string_view, std::int64_t> rides;
+    for (const RideChange& change : result.changes) {
+        ++rides[result_of(change)];
+    }
+    std::int64_t stated = 0;
+    for (const auto& [key, rows] : result.news) {
+        const std::string& outcome = key.second;
+        const Attention attention = attention_of(outcome);
+        if (attention == Attention::lone_tap || outcome == "same_station" ||
+            outcome == "usual_unknown") {
+            gateway.count("ride_rows_skipped", rows.count);
+        } else if (outcome == "too_late" || outcome == "not_linked") {
+            rides[outcome] += rows.count;
+        } else if (attention == Attention::rejected) {
+            rides["invalid"] += rows.count;
+        } else {
+            stated += rows.count;
+        }
+    }
+    rides["known"] = std::max<std::int64_t>(stated - std::ssize(result.changes), 0);
+    for (const auto& [word, count] : rides) {
+        count_result(gateway, word, count);
+    }
+}
+
+// Release 0.3.0 kept the entries that had no exit in their file.
+void inherit_gate_entries(Gateway& gateway) {
+    Database& db = gateway.db();
+    while (!gateway.is_stopping() && db.one("SELECT link FROM gate_entries LIMIT 1")) {
+        const RideRulesPtr rules = gateway.state<RideSetup>().rules(gateway);
+        db.transaction([&] {
+            lock_facts(db);
+            FactPage page(gateway);
+            for (const Row& row : db.all(
+                     "DELETE FROM gate_entries WHERE (link, entered) IN (SELECT link, entered FROM"
+                     " gate_entries LIMIT 1000) RETURNING link, entered, station,"
+                     " (SELECT account FROM links WHERE id = link) AS account"
+                 )) {
+                const auto account = UserId::from_hex(row.text("account"));
+                const std::string station(table::trimmed(from_hex(row.text("station")).value_or(""))
+                );
+                if (!account || !rules->map->gates) {
+                    continue;
+                }
+                facts::Fact entry{
+                    .kind = facts::Fact::Kind::entry,
+                    .start = row.integer("entered"),
+                    .end = row.integer("entered"),
+                    .places = {station, station},
+                    .account = *account,
+                    .link = row.text("link"),
+                };
+                describe_by_map(entry, *rules->map);
+                // Its exit may have come first.
+                db.run(
+                    "INSERT INTO fact_days_due VALUES ($1, $2) ON CONFLICT DO NOTHING",
+                    {day_of(entry.end), Blob{Bytes(account->view())}}
+                );
+                page.find_or_add(std::move(entry))
+                    .statements.push_back({.time = 1, .is_new = false});
+            }
+            page.save();
+        });
+    }
+}
+
+// This release purges in the transaction that ends or erases a link, but 0.3.0 does not. Either
+// changes the sum of the link's two times, and so enters it into the index `links_unpurged`.
+void purge_ended_links(Gateway& gateway) {
+    Database& db = gateway.db();
+    for (const Row& due : db.all("SELECT id FROM links WHERE COALESCE(ended, 0) + COALESCE(erased, "
+                                 "0) <> purged LIMIT 1000")) {
+        db.transaction([&] {
+            lock_facts(db);
+            for (const Row& link : db.all(
+                     "UPDATE links SET purged = COALESCE(ended, 0) + COALESCE(erased, 0)"
+                     " WHERE id = $1 RETURNING account, erased",
+                     {due.text("id")}
+                 )) {
+                // Release 0.3.0 takes no lock, so a page may have added rides during its erasure.
+                if (!link.is_null("erased")) {
+                    forget_rides(db, due.text("id"), link.integer("erased"));
+                    delete_cases_of_link(gateway, due.text("id"), link.integer("erased") + 1);
+                }
+                purge_facts_of(gateway, link.text("account"));
+            }
+        });
+    }
+}
+
+// Adds up the changes of several pages, each ride once.
+class PreviewSums {
+public:
+    PreviewSums(Gateway& gateway, RideValuer& valuer, const FactPage::Deliveries& assumed)
+        : valuer_(valuer),
+          assumed_(assumed) {
+        tools::Remote remote(gateway.node().options());
+        remote.retry_rate_limited();
+        for (const RideRulesPtr& rules : gateway.state<RideSetup>().all_rules(gateway)) {
+            periods_.try_emplace(
+                rules->scene.key, remote, rules->scene.programme, rules->kept_since()
+            );
+        }
+    }
+
+    void add(FactPage& page, const std::vector<AccountDay>& days) {
+        page.load(days);
+        std::set<UserId> accounts;
+        for (const AccountDay& day : days) {
+            accounts.insert(day.account);
+        }
+        std::map<std::string_view, Stated> stated;
+        for (const facts::Fact* const fact : page.facts_of(std::move(accounts))) {
+            for (const facts::Statement& statement : fact->statements) {
+                if (const auto found = assumed_.find(statement.delivery);
+                    found != assumed_.end() && !fact->tag.empty()) {
+                    Stated& of_tag = stated[fact->tag];
+                    of_tag.is_withdrawn = of_tag.is_withdrawn || !found->second.is_live;
+                    of_tag.accepted.insert(
+                        of_tag.accepted.end(), found->second.is_live ? 1 : 0, fact
+                    );
+                }
+            }
+        }
+        const PageResult result = page.derive(valuer_);
+        for (const RideChange& change : result.changes) {
+            if (is_first(change.tag)) {
+                add(change, stated.contains(change.tag));
+            }
+        }
+        for (const auto& [tag, how] : stated) {
+            const StoredRide* const ride = page.ride(std::string(tag));
+            const bool stays =
+                how.is_withdrawn && how.accepted.empty() && ride != nullptr && ride->is_wanted();
+            const bool is_late =
+                std::ranges::count(how.accepted, "too_late", &facts::Fact::outcome) > 0;
+            if ((stays || is_late) && is_first(tag)) {
+                ++(is_late ? preview_.too_late : preview_.supported);
+            }
+        }
+    }
+
+    Preview finish() {
+        constexpr std::size_t losses_shown = 5;
+        std::map<UserId, Int128> points;
+        for (const auto& [key, sums] : micrograms_) {
+            const auto& [account, scene, terms] = key;
+            // A meter's day above its baseline is negative, and the ledger offsets it.
+            const auto earned = [&](Int128 micrograms) {
+                return periods_.at(scene).points_for(
+                    static_cast<Amount>(micrograms / micrograms_per_gram), terms
+                );
+            };
+            points[account] +=
+                periods_.contains(scene) ? earned(sums.second) - earned(sums.first) : 0;
+        }
+        std::vector<Int128>& losses = preview_.largest_losses;
+        for (const auto& [account, change] : points) {
+            preview_.points_added += std::max<Int128>(change, 0);
+            preview_.points_taken += std::max<Int128>(-change, 0);
+            losses.insert(losses.end(), change < 0 ? 1 : 0, -change);
+        }
+        preview_.people = std::ssize(points);
+        preview_.people_losing = std::ssize(losses);
+        preview_.people_taken_from = std::ssize(taken_from_);
+        std::ranges::sort(losses, std::greater());
+        losses.resize(std::min(losses.size(), losses_shown));
+        preview_.digest = fmt::format("{:016x}", digest_);
+        return std::move(preview_);
+    }
+
+private:
+    struct Stated {
+        bool is_withdrawn = false;
+        std::vector<const facts::Fact*> accepted;
+    };
+
+    bool is_first(std::string_view tag) { return seen_.insert(std::hash<std::string_view>()(tag)); }
+
+    void add(const RideChange& change, bool is_stated) {
+        const StoredRide& after = change.after;
+        const StoredRide before = change.before.value_or(StoredRide());
+        if (!before.is_wanted() && !after.is_wanted()) {
+            return;
+        }
+        digest_ += read_u64(sha256(change.tag, after.known.valuation.values).view());
+        if (before.correctable_until != 0 && before.correctable_until <= now()) {
+            ++preview_.too_late;
+            return;
+        }
+        ++(!before.is_wanted() ? preview_.added
+           : after.is_wanted() ? preview_.changed
+                               : preview_.revoked);
+        if (before.is_wanted()) {
+            sums_of(before).first += before.micrograms_to_come;
+        }
+        if (after.is_wanted()) {
+            sums_of(after).second += after.micrograms_to_come;
+        }
+        const bool is_lower = !after.is_wanted() || after.account != before.account ||
+                              after.micrograms_to_come < before.micrograms_to_come;
+        if (is_stated && before.is_wanted() && is_lower) {
+            ++preview_.taken_back;
+            taken_from_.insert(before.account);
+        }
+    }
+
+    std::pair<Int128, Int128>& sums_of(const StoredRide& ride) {
+        const auto periods = periods_.find(ride.scene);
+        const TimeS terms =
+            periods != periods_.end() ? periods->second.start_of(ride.known.end) : 0;
+        return micrograms_[{ride.account, ride.scene, terms}];
+    }
+
+    RideValuer& valuer_;
+    const FactPage::Deliveries& assumed_;
+    std::map<std::string, EarningPeriods> periods_;  // by scene
+    tools::SeenTags seen_;
+    // Before and after, by account, scene and the start of the earning terms.
+    std::map<std::tuple<UserId, std::string, TimeS>, std::pair<Int128, Int128>> micrograms_;
+    std::set<UserId> taken_from_;
+    std::uint64_t digest_ = 0;
+    Preview preview_;
+};
+
+}  // namespace
+
+std::string_view result_of(const RideChange& change) {
+    return !change.after.is_wanted() ? "cancelled" : change.before ? "corrected" : "accepted";
+}
+
+void count_result(Gateway& gateway, std::string_view result, std::int64_t rides) {
+    constexpr std::array<std::string_view, 6> counters{
+        "rides_accepted",
+        "rides_cancelled",
+        "rides_corrected",
+        "rides_invalid",
+        "rides_not_linked",
+        "rides_too_late"
+    };
+    const std::string counter = fmt::format("rides_{}", result);
+    if (rides > 0) {
+        gateway.count(contains(counters, counter) ? counter : "rides_known", rides);
+    }
+}
+
+void raise_ride_alarms(Gateway& gateway, const PageResult& result, const std::string& subject) {
+    std::set<std::string_view> found;
+    for (const RideChange& change : result.changes) {
+        found.insert(
+            change.before && change.before->is_wanted() ? change.outcome : std::string_view()
+        );
+    }
+    for (const auto& [key, rows] : result.news) {
+        found.insert(key.second == "same_times" ? key.second : std::string_view());
+    }
+    const auto alarm_if = [&](bool is_raised, std::string_view kind, const Message& text) {
+        if (is_raised) {
+            gateway.alarm(kind, subject, text);
+        }
+    };
+    alarm_if(
+        found.contains("moved"),
+        "rides_moved",
+        tr("known rides came again with unlinked cards, and are revoked. If the cards were "
+           "damaged, "
+           "withdraw that delivery")
+    );
+    alarm_if(
+        found.contains("lowered"),
+        "rides_lowered",
+        tr("rides were corrected downwards after their links had ended, and are revoked")
+    );
+    alarm_if(
+        found.contains("same_times"),
+        "same_times",
+        tr("a ride overlaps another one of its person, or has the card, start and end of a ride "
+           "with "
+           "another number. The first ride stays: to change it, cancel it or replace its delivery")
+    );
+    alarm_if(
+        result.doubts.contains("stale"),
+        "rows_stale",
+        tr("a file restored values that had been corrected. If it is an old export, withdraw it. "
+           "With rides.strict, such rows do not count")
+    );
+    alarm_if(
+        result.doubts.contains("too_fast") || result.doubts.contains("same_times"),
+        "rides_impossible",
+        tr("rides were taken although they are too fast, or overlap others of their person. With "
+           "rides.strict, they earn nothing")
+    );
+}
+
+bool has_due_days(Database& db) {
+    return db.one("SELECT day FROM fact_days_due ORDER BY day, account LIMIT 1").has_value();
+}
+
+NewRows derive_due(Gateway& gateway, std::size_t pages_max) {
+    Database& db = gateway.db();
+    NewRows news;
+    if (!has_due_days(db)) {
+        return news;
+    }
+    RideValuer valuer(gateway);
+    const std::string subject = random_id();
+    for (; pages_max > 0 && !gateway.is_stopping() && has_due_days(db); --pages_max) {
+        if (gateway.node().is_clock_ahead()) {
+            break;  // deadlines would seem to have passed
+        }
+        PageResult result;
+        db.transaction([&] {
+            lock_facts(db);
+            const std::vector<AccountDay> days = account_days_of(db.all(
+                "SELECT day, account FROM fact_days_due ORDER BY day, account LIMIT $1",
+                {derive_page}
+            ));
+            if (days.empty()) {
+                return;  // another instance was faster
+            }
+            db.run(
+                "DELETE FROM fact_days_due WHERE (day, account) <= ($1, $2)",
+                {days.back().day, Blob{Bytes(days.back().account.view())}}
+            );
+            FactPage page(gateway);
+            page.load(days);
+            result = page.derive(valuer);
+            page.save();
+            if (!has_due_days(db)) {
+                db.run("UPDATE deliveries SET is_restated = 0 WHERE is_restated = 1");
+            }
+            count_rides(gateway, result);
+            raise_ride_alarms(gateway, result, subject);
+        });
+        for (const auto& [key, rows] : result.news) {
+            PageResult::Rows& sum = news[key];
+            sum = {sum.count + rows.count, std::min(sum.first_line, rows.first_line)};
+        }
+    }
+    return news;
+}
+
+void retry_rejects(Gateway& gateway) {
+    std::int64_t days = INT32_MAX;
+    for (const RideRulesPtr& rules : gateway.state<RideSetup>().all_rules(gateway)) {
+        days = std::min(days, rules->versions.front().report_within_days);
+    }
+    Database& db = gateway.db();
+    db.transaction([&] {
+        lock_facts(db);
+        for (const auto& [attention, before] :
+             {std::pair(Attention::lone_tap, today() - days), {Attention::rejected, INT32_MAX}}) {
+            db.run(
+                "INSERT INTO fact_days_due SELECT day, account FROM fact_days WHERE attention > 0"
+                " AND attention = $1 AND day < $2 ON CONFLICT DO NOTHING",
+                {std::to_underlying(attention), before}
+            );
+        }
+    });
+}
+
+void tidy_facts(Gateway& gateway) {
+    Database& db = gateway.db();
+    const auto discard_unread = [&] {
+        for (const DeliveryRow& unread : find_deliveries(db, "WHERE state = 'reading'", {})) {
+            db.transaction([&] {
+                lock_facts(db);
+                discard_delivery(db, unread.id);
+            });
+        }
+    };
+    if (find_delivery(db, "WHERE state = 'reading'", {})) {
+        db.exclusively("deliveries", false, discard_unread);
+    }
+    purge_ended_links(gateway);
+    inherit_gate_entries(gateway);
+}
+
+std::vector<AccountDay> days_of_delivery(
+    Database& db, facts::DeliveryId id, const AccountDay& after, std::size_t limit
+) {
+    return account_days_of(db.all(
+        "SELECT day, account FROM delivery_days WHERE delivery = $1 AND (day, account) > ($2, $3)"
+        " ORDER BY day, account LIMIT $4",
+        {id, after.day, Blob{Bytes(after.account.view())}, limit}
+    ));
+}
+
+Preview preview_deliveries(
+    Gateway& gateway, const FactPage::Deliveries& assumed, const std::vector<AccountDay>* days
+) {
+    RideValuer valuer(gateway);
+    PreviewSums sums(gateway, valuer, assumed);
+    const auto add = [&](const std::vector<AccountDay>& some) {
+        need(!gateway.is_stopping(), 503, "stopping", tr("the gateway is stopping"));
+        FactPage page(gateway, assumed);
+        sums.add(page, some);
+    };
+    for (std::size_t at = 0; days != nullptr && at < days->size(); at += derive_page) {
+        const auto some = std::span(*days).subspan(at, std::min(derive_page, days->size() - at));
+        add({some.begin(), some.end()});
+    }
+    for (const auto& [id, state] : days == nullptr ? assumed : FactPage::Deliveries()) {
+        for (auto some = days_of_delivery(gateway.db(), id, {}, derive_page); !some.empty();
+             some = days_of_delivery(gateway.db(), id, some.back(), derive_page)) {
+            add(some);
+        }
+    }
+    return sums.finish();
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,70 @@
+// Derives the account days that are due, a page in each transaction, and shows in advance what a
+// decision on deliveries would change. Both run the same code, so a preview equals the result
+// unless facts, links or tables change in between.
+
+#pragma once
+
+#include "tools/gateway/ride_data/fact_page.h"
+
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+namespace tanji::gateway {
+
+// By delivery and outcome.
+using NewRows = decltype(PageResult::news);
+
+// Returns the statements that were derived for the first time. Afterwards nothing is due, unless
+// that needs more than `pages_max`, the gateway is stopping or its clock is ahead. REQUIRES:
+// outside a transaction.
+NewRows derive_due(Gateway& gateway, std::size_t pages_max = SIZE_MAX);
+bool has_due_days(Database& db);
+
+// The word of `POST /v1/rides` for a change: `accepted`, `corrected` or `cancelled`.
+std::string_view result_of(const RideChange& change);
+// Adds to the counter of such a result. `erased` and `conflict` count as `known`.
+void count_result(Gateway& gateway, std::string_view result, std::int64_t rides);
+// Raises the alarms for what a page has found, once a day for each subject. REQUIRES: inside its
+// transaction.
+void raise_ride_alarms(Gateway& gateway, const PageResult& result, const std::string& subject);
+
+// Marks the days with rejected facts as due, and those with lone taps past their deadline.
+void retry_rejects(Gateway& gateway);
+
+// Repairs what a crash or release 0.3.0 has left: deliveries without a reader, open entries, and
+// the facts of links that an instance of that release has ended or erased.
+void tidy_facts(Gateway& gateway);
+
+struct Preview {
+    std::int64_t added = 0;  // rides
+    std::int64_t changed = 0;
+    std::int64_t revoked = 0;
+    std::int64_t too_late = 0;   // past a deadline, so that the ledger keeps what it has
+    std::int64_t supported = 0;  // of a withdrawn delivery, but another one states them too
+    std::int64_t people = 0;
+    std::int64_t people_losing = 0;
+    Int128 points_added = 0;  // before caps, net for each person
+    Int128 points_taken = 0;
+    std::vector<Int128> largest_losses;  // in points
+    // The rides that these deliveries state and lower or revoke, and their people.
+    std::int64_t taken_back = 0;
+    std::int64_t people_taken_from = 0;
+    std::string digest;  // of all changes
+};
+
+// What would change if these deliveries had these states. It writes nothing. `days` limits it to
+// some of their account days. REQUIRES: outside a transaction.
+Preview preview_deliveries(
+    Gateway& gateway,
+    const FactPage::Deliveries& assumed,
+    const std::vector<facts::AccountDay>* days = nullptr
+);
+
+// Up to `limit` account days of a delivery, after `after`, by day and account.
+std::vector<facts::AccountDay> days_of_delivery(
+    Database& db, facts::DeliveryId id, const facts::AccountDay& after, std::size_t limit
+);
+
+}  // namespace tanji::gateway

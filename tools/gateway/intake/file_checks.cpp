@@ -1,0 +1,165 @@
+#include "tools/gateway/intake/file_checks.h"
+
+#include "tools/gateway/intake/derivation.h"
+#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/lib/rides/zone.h"
+
+#include <algorithm>
+#include <set>
+
+namespace tanji::gateway {
+namespace {
+
+using facts::Fact;
+
+constexpr std::int64_t people_min = 20;
+constexpr std::int64_t expected_facts_min = 20;
+constexpr std::size_t sampled_days = 200;
+
+// Of a sample of the older delivery's facts, whether the newer one has most at other whole hours.
+bool is_shifted(Database& db, const DeliveryRow& older, const DeliveryRow& newer) {
+    std::vector<SqlValues> accounts;
+    for (const facts::AccountDay& day : days_of_delivery(db, older.id, {}, sampled_days)) {
+        accounts.push_back({Blob{Bytes(day.account.view())}});
+    }
+    // The ends of a delivery's facts, by what a shift leaves unchanged.
+    const auto ends_of = [&](const DeliveryRow& delivery) {
+        constexpr TimeS hour_s = 3'600;
+        std::map<std::string, std::set<TimeS>> ends;
+        for (Day day = delivery.first_day.value_or(1); day <= delivery.last_day.value_or(0);
+             ++day) {
+            for (const Row& row : run_in_bulk(
+                     db,
+                     "SELECT day, account, facts FROM fact_days WHERE day = $1 AND account IN ({})",
+                     {day},
+                     accounts
+                 )) {
+                for (Fact& fact : facts_in(row)) {
+                    if (fact.kind != Fact::Kind::meter_day &&
+                        std::ranges::count(
+                            fact.statements, delivery.id, &facts::Statement::delivery
+                        ) > 0) {
+                        const TimeS end = std::exchange(fact.end, fact.end % hour_s);
+                        fact.start -= end;
+                        fact.tag.clear();
+                        ends[fact.link + fact.value()].insert(end);
+                    }
+                }
+            }
+        }
+        return ends;
+    };
+    const auto before = ends_of(older);
+    const auto after = ends_of(newer);
+    const auto shifted = std::ranges::count_if(before, [&](const auto& each) {
+        const auto found = after.find(each.first);
+        return found != after.end() && std::ranges::none_of(found->second, [&](TimeS end) {
+                   return each.second.contains(end);
+               });
+    });
+    return 2 * shifted > std::ssize(before);
+}
+
+std::optional<Suspicion> find_takings(
+    Gateway& gateway, const FileIntake::Totals& totals, const DeliveryRow& delivery
+) {
+    FactPage::Deliveries assumed{{delivery.id, {true, delivery.is_dated, delivery.as_of}}};
+    if (delivery.replaces != 0) {
+        assumed[delivery.replaces] = {};
+    } else if (std::ssize(totals.revisited) < people_min) {
+        return std::nullopt;
+    }
+    const Preview preview =
+        preview_deliveries(gateway, assumed, delivery.replaces != 0 ? nullptr : &totals.revisited);
+    if (preview.people_taken_from < people_min || 10 * preview.taken_back < totals.tagged) {
+        return std::nullopt;
+    }
+    return Suspicion{
+        "takes_back",
+        tr("it lowers or revokes {} rides of {} people",
+           preview.taken_back,
+           preview.people_taken_from)
+    };
+}
+
+}  // namespace
+
+std::optional<Suspicion> find_reason_to_hold(
+    Gateway& gateway,
+    const IncomingFile& file,
+    FileIntake& intake,
+    const DeliveryRow& delivery,
+    const std::optional<DeliveryRow>& namesake
+) {
+    const std::optional<std::uint64_t> stated = intake.summary().stated_rows;
+    if (stated && *stated != intake.summary().data_rows) {
+        return Suspicion{
+            "count_differs",
+            tr("it states {} rows, but has {}", *stated, intake.summary().data_rows)
+        };
+    }
+    if (!file.mismatch.empty()) {
+        return Suspicion{"count_differs", file.mismatch};
+    }
+    if (delivery.is_dated &&
+        delivery.as_of / stamps_per_s > now() + clock_tolerance_ms / ms_per_s) {
+        return Suspicion{"exported_later", tr("its export time lies in the future")};
+    }
+    Database& db = gateway.db();
+    if (namesake && is_shifted(db, *namesake, delivery)) {
+        return Suspicion{
+            "rides_shifted",
+            tr("it has the name of delivery {} and most of its rides, moved by whole hours. If it "
+               "corrects that delivery, it must replace it",
+               namesake->id)
+        };
+    }
+    const std::int64_t lacking =
+        namesake ? count_facts(db, namesake->id) - intake.totals().shared : 0;
+    if (lacking > 0 && has_date_in_name(file.name)) {
+        return Suspicion{
+            "same_name",
+            tr("it has the name of delivery {}, but lacks {} of its rows. If it corrects that "
+               "delivery, it must replace it",
+               namesake->id,
+               lacking)
+        };
+    }
+    return find_takings(gateway, intake.totals(), delivery);
+}
+
+Message find_shortage(Gateway& gateway, const DeliveryRow& delivery) {
+    Database& db = gateway.db();
+    const std::int64_t taken = count_facts(db, delivery.id);
+    if (delivery.rows > 0 && taken == 0) {
+        const bool has_links = db.one(
+                                     "SELECT id FROM links WHERE ended IS NULL AND "
+                                     "COALESCE(scenes, ',,') LIKE $1 LIMIT 1",
+                                     {"%," + delivery.scene + ",%"}
+        )
+                                   .has_value();
+        return has_links ? tr("none of its {} rows was taken", delivery.rows) : Message();
+    }
+    const Row week =
+        db.one(
+              "SELECT SUM(row_count) AS row_count, SUM((SELECT SUM(n) FROM delivery_counts WHERE"
+              " delivery = id AND is_fact = 1)) AS taken FROM deliveries WHERE state = 'live'"
+              " AND arrived > $1 AND scene = $2 AND name <> '' AND id <> $3",
+              {now() - 7 * tools::day_s, delivery.scene, delivery.id}
+        )
+            .value();
+    const auto expected = static_cast<std::int64_t>(
+        Int128{delivery.rows} * week.integer("taken") /
+        std::max<std::int64_t>(week.integer("row_count"), 1)
+    );
+    // A few small files, such as corrections of linked cards, say nothing about a large one.
+    const bool is_comparable = 2 * week.integer("row_count") >= delivery.rows;
+    return is_comparable && expected >= expected_facts_min && 2 * taken < expected
+               ? tr("{} of its {} rows were taken, and last week's share would be {}",
+                    taken,
+                    delivery.rows,
+                    expected)
+               : Message();
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,343 @@
+#include "tools/gateway/intake/file_delivery.h"
+
+#include "ledger/base/crypto.h"
+#include "tools/gateway/intake/derivation.h"
+#include "tools/gateway/intake/file_checks.h"
+#include "tools/gateway/ride_data/ride_table.h"
+
+#include <algorithm>
+#include <fstream>
+
+namespace tanji::gateway {
+namespace {
+
+// YYYYMMDD, or YYYYMMDDhhmmss.
+bool is_date_stamp(std::string_view digits) {
+    return (digits.size() == 8 || digits.size() == 14) && digits.starts_with("20") &&
+           digits.substr(4, 2) <= "12" && digits.substr(6, 2) <= "31";
+}
+
+// Calls `visit` with the start and length of each run of digits.
+void each_number(const std::string& text, const auto& visit) {
+    for (std::size_t at = 0, size = 0; at < text.size(); at += size + 1) {
+        size = std::min(text.find_first_not_of("0123456789", at), text.size()) - at;
+        visit(at, size);
+    }
+}
+
+Message how_to_decide(facts::DeliveryId id) {
+    return tr("Delivery {} is held until you accept or withdraw it (/v1/deliveries/{})", id, id);
+}
+
+// Release 0.3.0 kept only a digest of each file that it had read.
+bool is_in_ride_files(Gateway& gateway, const RideRules& rules, const std::string& path) {
+    if (!rules.scene.key.empty() || !gateway.db().one("SELECT read_at FROM ride_files LIMIT 1")) {
+        return false;
+    }
+    std::ifstream in(path, std::ios::binary);
+    std::string block(1UZ << 16U, '\0');
+    Sha256 hash;
+    while (in.read(block.data(), std::ssize(block)).gcount() > 0) {
+        hash.update(std::string_view(block.data(), static_cast<std::size_t>(in.gcount())));
+    }
+    const std::string digest = gateway.mac(
+        {"ride file",
+         hash.finish().hex(),
+         sha256(rules.map_text).hex(),
+         rules.import.region,
+         rules.scene.quality}
+    );
+    return gateway.db()
+        .one("SELECT read_at FROM ride_files WHERE digest = $1", {digest})
+        .has_value();
+}
+
+class FileDelivery {
+public:
+    FileDelivery(Gateway& gateway, const RideRulesPtr& rules, const IncomingFile& file)
+        : gateway_(gateway),
+          db_(gateway.db()),
+          rules_(*rules),
+          file_(file),
+          intake_(gateway, rules, file.path) {}
+
+    FileResult run() {
+        if (intake_.summary().ignored_status == tools::IgnoredStatus::cancellations) {
+            throw table::ReadError(tr(
+                "its status column marks rows as cancelled or refunded, but the map ignores that "
+                "column: name it under `only` or `except`"
+            ));
+        }
+        is_inherited_ = is_in_ride_files(gateway_, rules_, file_.path);
+        begin();
+        const bool is_stored =
+            intake_.store(delivery_, is_repeated_, namesake_ ? namesake_->id : 0);
+        // If the clock has jumped ahead, rows were refused as too late.
+        if (!is_stored || !file_.is_complete() || gateway_.node().is_clock_ahead()) {
+            return {};
+        }
+        derive_due(gateway_);  // so that the checks compare with what is wanted now
+        switch_on();
+        return report(derive_due(gateway_));
+    }
+
+private:
+    // Finds the delivery with the same rows, or inserts one.
+    void begin() {
+        const tools::FileSummary& summary = intake_.summary();
+        const SceneSettings& scene = rules_.scene;
+        const std::optional<TimeS> exported = summary.exported ? summary.exported : file_.exported;
+        // Empty files are all alike, but each day's should be listed.
+        const std::string when =
+            fmt::format("{} {}", exported.value_or(0), summary.rows == 0 ? today() : 0);
+        const std::string shown = shown_file_name(file_.name);
+        const DeliveryRow fresh{
+            .scene = scene.key,
+            .name = shown.substr(1, shown.size() - 2),
+            .name_key = gateway_.mac({"file name", scene.key, file_.name}),
+            .fingerprint = gateway_.mac({"file rows", scene.key, summary.fingerprint.view(), when}),
+            .map = gateway_.mac(
+                {"map", rules_.map_text, rules_.import.region, scene.quality, scene.operator_name}
+            ),
+            .as_of = is_inherited_ ? before_inherited
+                                   : exported.value_or(file_.kept_at.value_or(0)) * stamps_per_s,
+            .is_dated = exported.has_value(),
+            .state = "reading",
+            .rows = static_cast<std::int64_t>(summary.rows),
+        };
+        db_.transaction([&] {
+            lock_facts(db_);
+            const auto earlier = find_delivery(
+                db_,
+                "WHERE fingerprint = $1 AND state <> 'reading' ORDER BY id DESC",
+                {fresh.fingerprint}
+            );
+            is_repeated_ = earlier && earlier->map == fresh.map;
+            delivery_ = is_repeated_ ? *earlier : fresh;
+            if (is_repeated_) {
+                return;
+            }
+            // With another map, the same rows replace their earlier reading, at its time.
+            if (earlier && earlier->state != "withdrawn") {
+                delivery_.replaces = earlier->id;
+                delivery_.as_of = delivery_.is_dated ? delivery_.as_of : earlier->as_of;
+                was_held_ = earlier->state == "held" ? earlier->reason : "";
+            } else if (earlier && file_.kept_at) {
+                was_held_ = "asked";  // a new map alone revives no withdrawn file
+            } else if (!is_inherited_) {
+                namesake_ = find_delivery(
+                    db_, "WHERE name_key = $1 AND state = 'live' ORDER BY id DESC", {fresh.name_key}
+                );
+            }
+            delivery_.as_of = delivery_.as_of != 0 ? delivery_.as_of : take_stamps(gateway_);
+            insert_delivery(gateway_, delivery_);
+        });
+    }
+
+    void switch_on() {
+        std::optional<Suspicion> suspicion;
+        if (!is_repeated_) {
+            const DeliveryRow stored = find_delivery(db_, "WHERE id = $1", {delivery_.id}).value();
+            delivery_.first_day = stored.first_day;
+            delivery_.last_day = stored.last_day;
+            suspicion = find_reason_to_hold(gateway_, file_, intake_, delivery_, namesake_);
+            const bool is_strict = gateway_.state<RideSetup>().settings.is_strict;
+            const bool is_held = file_.is_held || !was_held_.empty() || (suspicion && is_strict);
+            delivery_.state = is_held ? "held" : "live";
+            delivery_.reason = suspicion ? suspicion->reason : file_.is_held ? "asked" : was_held_;
+        }
+        const bool is_live = delivery_.state == "live";
+        db_.transaction([&] {
+            lock_facts(db_);
+            const RefusedRows& refused = intake_.totals().refused;
+            if (is_repeated_) {
+                refused.lower_counts(db_, delivery_.id);
+            } else {
+                refused.save_counts(db_, delivery_.id);
+                refused.save_lines(db_, delivery_.id);
+            }
+            update_delivery(db_, delivery_, is_live);
+            if (auto replaced = find_delivery(db_, "WHERE id = $1", {delivery_.replaces});
+                replaced && !is_repeated_ && (is_live || replaced->state == "held")) {
+                replaced->state = "withdrawn";
+                update_delivery(db_, *replaced, true);
+            }
+            if (suspicion && !file_.is_held) {
+                alarm(
+                    suspicion->reason,
+                    suspicion->detail + Message(". ", "。") +
+                        (is_live ? tr("It was taken as delivery {}, because rides.strict is off",
+                                      delivery_.id)
+                                 : how_to_decide(delivery_.id))
+                );
+            }
+            if (delivery_.rows > 0) {
+                gateway_.mark(delivery_mark, std::to_string(now()));
+            }
+        });
+    }
+
+    FileResult report(const NewRows& news) {
+        FileIntake::Totals& totals = intake_.totals();
+        const auto sum_of_faults = [&] {
+            std::int64_t sum = 0;
+            for (const auto& [reason, rows] : totals.faults) {
+                sum += rows.count;
+            }
+            return sum;
+        };
+        const std::int64_t unread = sum_of_faults();
+        for (const auto& [key, rows] : news) {
+            const auto& [id, outcome] = key;
+            if (id == delivery_.id && attention_of(outcome) == Attention::rejected &&
+                outcome != "same_station" && outcome != "too_late" && outcome != "not_linked") {
+                PageResult::Rows& sum = totals.faults[outcome];
+                sum = {sum.count + rows.count, std::min(sum.first_line, rows.first_line)};
+            }
+        }
+        const std::int64_t faulty = sum_of_faults();
+        Message faults = tr("{} rows gave no ride", faulty);
+        for (const auto& [reason, rows] : totals.faults) {
+            faults += tr("; {} × {}, first in line {}", rows.count, reason, rows.first_line);
+        }
+        // Once a ride is lost, the unlinked cards help to tell whether the whole file is at fault.
+        const bool is_unreadable =
+            faulty > 0 && 2 * (faulty + totals.unlinked_faults) > totals.parsed;
+        const bool is_left_out = totals.refused.count("left_out") == delivery_.rows;
+        const Message shortage = is_unreadable || is_inherited_ || delivery_.state == "withdrawn" ||
+                                         (is_left_out && file_.is_shared)
+                                     ? Message()
+                                     : find_shortage(gateway_, delivery_);
+        const auto stale = news.find({delivery_.id, "stale"});
+        db_.transaction([&] {
+            count_result(gateway_, "invalid", unread);
+            count_result(gateway_, "not_linked", totals.unlinked);
+            count_result(gateway_, "too_late", totals.refused.count("too_late"));
+            count_result(
+                gateway_,
+                "known",
+                totals.refused.count("repeated") + (is_repeated_ ? totals.tagged : 0)
+            );
+            gateway_.count("ride_rows_skipped", totals.skipped);
+            if (faulty > 0 && !is_unreadable && !file_.is_held) {
+                alarm("rows_invalid", faults + tr(". Delivery {} lists them", delivery_.id));
+            }
+            if (!shortage.empty() && !file_.is_held) {
+                alarm(
+                    "few_taken",
+                    shortage + tr(". Check its cards, and the balance of delivery {}", delivery_.id)
+                );
+            }
+            if (stale != news.end() && !is_repeated_) {
+                alarm(
+                    "rows_stale",
+                    tr("{} rows repeat values that were corrected, and do not count. If they are "
+                       "right, accept delivery {} with \"newest\"",
+                       stale->second.count,
+                       delivery_.id)
+                );
+            }
+            if (intake_.summary().ignored_status == tools::IgnoredStatus::several_values) {
+                alarm(
+                    "status_ignored",
+                    tr("its status column has several values, and all rows were taken: name those "
+                       "that count under `only` in the map")
+                );
+            }
+            if (is_repeated_ && delivery_.rows > 0 && !file_.is_held) {
+                alarm(
+                    "file_repeated",
+                    tr("it was read before, as delivery {}, which is {}. It undoes no correction",
+                       delivery_.id,
+                       look_up(delivery_.state, "delivery"))
+                );
+            } else if (is_inherited_ && delivery_.rows > 0) {
+                alarm(
+                    "file_repeated", tr("it was read before the upgrade. It undoes no correction")
+                );
+            }
+        });
+        using Fate = FileResult::Fate;
+        return {
+            .fate = gateway_.is_stopping() ? Fate::unfinished
+                    : is_unreadable        ? Fate::unreadable
+                    : shortage.empty()     ? Fate::taken
+                                           : Fate::doubtful,
+            .delivery = delivery_.id,
+            .is_repeated = is_repeated_,
+            .cause = is_unreadable ? faults : Message(),
+            .is_left_out = is_left_out,
+        };
+    }
+
+    void alarm(std::string_view kind, const Message& text) {
+        gateway_.alarm(kind, subject_, with_subject(shown_file_name(file_.name), text));
+    }
+
+    Gateway& gateway_;
+    Database& db_;
+    const RideRules& rules_;
+    const IncomingFile& file_;
+    FileIntake intake_;
+    std::string subject_ = random_id();
+    DeliveryRow delivery_;
+    std::optional<DeliveryRow> namesake_;
+    std::string was_held_;  // the reason for which its earlier reading was
+    bool is_repeated_ = false;
+    bool is_inherited_ = false;  // release 0.3.0 has read these bytes
+};
+
+}  // namespace
+
+std::string shown_file_name(std::string name) {
+    constexpr std::size_t bytes_max = 300;
+    each_number(name, [&](std::size_t at, std::size_t size) {
+        if (size > 4 && !is_date_stamp(name.substr(at, size))) {
+            name.replace(at, size, size, '*');
+        }
+    });
+    return fmt::format("{:?}", name.size() > bytes_max ? name.substr(0, bytes_max) + "…" : name);
+}
+
+bool has_date_in_name(const std::string& name) {
+    bool has_date = false;
+    each_number(name, [&](std::size_t at, std::size_t size) {
+        has_date =
+            has_date || is_date_stamp(name.substr(at, size)) || parse_date(name.substr(at, 10));
+    });
+    return has_date;
+}
+
+FileResult deliver_file(Gateway& gateway, const RideRulesPtr& rules, const IncomingFile& file) {
+    FileResult result;
+    with_deliveries_locked(gateway.db(), [&] {
+        try {
+            result = FileDelivery(gateway, rules, file).run();
+        } catch (const table::ReadError& error) {
+            // The reader's message is redacted.
+            result = {
+                .fate = FileResult::Fate::unreadable,
+                .cause = rules->table_fault().value_or(error.message)
+            };
+        } catch (const Problem& problem) {
+            raise_if_key_missing(gateway, problem);
+            throw;
+        }
+    });
+    return result;
+}
+
+void remind_of_held_files(Gateway& gateway) {
+    constexpr TimeS quiet_s = 3'600;  // its first alarm, or its sender's preview, is recent
+    for (const DeliveryRow& held : find_deliveries(
+             gateway.db(), "WHERE state = 'held' AND arrived < $1 ORDER BY id", {now() - quiet_s}
+         )) {
+        gateway.alarm(
+            held.reason == "asked" ? "file_held" : held.reason,
+            std::to_string(held.id),
+            with_subject('"' + held.name + '"', how_to_decide(held.id))
+        );
+    }
+}
+
+}  // namespace tanji::gateway

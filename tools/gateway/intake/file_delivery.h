@@ -1,0 +1,57 @@
+// Takes one file as a delivery of one scene: it stores the facts, checks the file, switches it on
+// or holds it, and derives its rides. A crash at any point leaves the file without effect, or as if
+// it had been read, so the caller only has to offer it again. The same rows are the same delivery,
+// in any order or format. Alarms name causes and line numbers, and never quote a cell.
+
+#pragma once
+
+#include "tools/gateway/ride_data/ride_rules.h"
+#include "tools/lib/facts/fact.h"
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+
+namespace tanji::gateway {
+
+struct IncomingFile {
+    std::string path;                    // what is read
+    std::string name;                    // as its sender named it, with folders
+    std::optional<TimeS> exported = {};  // as its name says; the map's column goes first
+    Message mismatch = {};               // how a count or checksum beside it disagrees
+    bool is_held = false;                // its sender wants to see the preview first
+    // Asked before its facts count. False discards them, as if its writer had only paused.
+    std::function<bool()> is_complete = [] { return true; };
+    std::optional<TimeS> kept_at = {};  // it arrived then, and nobody has sent it again
+    // Another scene wants its rows, or still may. So it is no fault if this one leaves all out.
+    bool is_shared = false;
+};
+
+struct FileResult {
+    enum class Fate : std::uint8_t {
+        unfinished,  // it has changed, or the gateway is stopping
+        taken,
+        doubtful,    // it gave unusually little, and an alarm says so
+        unreadable,  // no alarm says so yet. Its readable rows may have been taken
+    };
+
+    Fate fate = Fate::unfinished;
+    facts::DeliveryId delivery = 0;  // 0: there is none
+    bool is_repeated = false;        // that delivery had the same rows
+    Message cause = {};              // why it is unreadable
+    bool is_left_out = false;        // the map wants none of its rows
+};
+
+// Throws 503 `event_key_missing` if a linked ride has no key. REQUIRES: outside a transaction.
+FileResult deliver_file(Gateway& gateway, const RideRulesPtr& rules, const IncomingFile& file);
+
+// Escaped, in quotes. More than four digits in a row could be a card, and are masked.
+std::string shown_file_name(std::string name);
+// Such as 20270601 or 2027-06-01.
+bool has_date_in_name(const std::string& name);
+
+// Raises the alarm of each held file again.
+void remind_of_held_files(Gateway& gateway);
+
+}  // namespace tanji::gateway

@@ -1,0 +1,494 @@
+#include "tools/gateway/intake/inbox.h"
+
+#include "tools/gateway/intake/file_delivery.h"
+#include "tools/gateway/intake/inbox_evidence.h"
+#include "tools/lib/rides/stated_rows.h"
+#include "tools/lib/table/packed_file.h"
+
+#include <algorithm>
+#include <cerrno>
+#include <climits>
+#include <csignal>
+#include <fstream>
+#include <sstream>
+#include <utility>
+
+#include <fcntl.h>
+#include <unistd.h>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS aside_s = 7 * tools::day_s;
+constexpr TimeS early_evidence_s = 3'600;
+constexpr TimeS sweep_s = 600;
+constexpr TimeS reload_s = 10;
+constexpr std::size_t unchecked_max = 1'000;
+
+// The kernel refuses a read lease while a process of this machine has the file open for writing.
+// Only the file's owner may ask; for other files the quiet time has to do.
+bool has_writer(const std::filesystem::path& file) {
+    const int descriptor = ::open(file.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+    if (descriptor < 0) {
+        return false;
+    }
+    ::fcntl(descriptor, F_SETSIG, SIGURG);  // a broken lease would send SIGIO, which kills
+    const bool is_open = ::fcntl(descriptor, F_SETLEASE, F_RDLCK) != 0 && errno == EAGAIN;
+    ::close(descriptor);
+    return is_open;
+}
+
+bool ends_with_line(const std::filesystem::path& file) {
+    std::ifstream in(file, std::ios::binary);
+    char last = '\n';
+    in.seekg(-1, std::ios::end).get(last);
+    return last == '\n' || last == '\r' || last == '\0';  // UTF-16
+}
+
+// Many programs write no final newline, so only a change of habit suggests a cut.
+bool seems_cut_off(Gateway& gateway, const std::filesystem::path& file, bool ends_line) {
+    constexpr std::string_view mark = "rides.ends_line";
+    const std::string ending = lowercase(file.extension().string());
+    if (ending != ".csv" && ending != ".tsv" && ending != ".txt") {
+        return false;
+    }
+    const bool did_before = gateway.marked(mark) == "yes";
+    gateway.mark(mark, ends_line ? "yes" : "no");
+    return did_before && !ends_line;
+}
+
+// Whether a symbolic link has replaced the file or one of its folders.
+bool is_diverted(const std::filesystem::path& file) {
+    std::error_code error;
+    return std::filesystem::weakly_canonical(file, error) != file;
+}
+
+bool is_unchanged(const InboxEntry& entry) {
+    return !is_diverted(entry.is_link ? entry.path.parent_path() : entry.path) &&
+           file_version(entry.path) == entry.version;
+}
+
+std::vector<RideRulesPtr> fitting_scenes(std::vector<RideRulesPtr> all, const std::string& file) {
+    std::erase_if(all, [&](const auto& rules) { return !tools::open_mapped(file, *rules->map); });
+    return all;
+}
+
+std::uint64_t count_rows(const table::PackedFile& packed, const std::vector<RideRulesPtr>& scenes) {
+    std::uint64_t rows = 0;
+    for (const std::string& member : packed.members()) {
+        const table::Input input = packed.open(member);
+        if (const auto fitting = fitting_scenes(scenes, input.path()); !fitting.empty()) {
+            const RedactedValues redaction(fitting.front()->map_text);
+            rows += tools::StatedRows(input.path(), fitting.front()->map, {}).summary().data_rows;
+        }
+    }
+    return rows;
+}
+
+std::optional<TimeS> export_time(const RideRules& rules, const std::string& name) {
+    const auto stamp = match_name(rules.scene, name).value().stamp;
+    const auto zone = rules.map->zone ? rules.map->zone : tools::Zone::parse("+08:00");
+    return stamp ? zone->to_utc(*stamp) : std::nullopt;
+}
+
+// A new folder lacks the inbox's setgid bit, which the systemd unit forbids setting.
+void move_aside(
+    const std::filesystem::path& inbox,
+    const std::filesystem::path& file,
+    const std::string& prefix,
+    std::error_code& error
+) {
+    std::filesystem::path to = std::filesystem::canonical(inbox);
+    const auto mode = std::filesystem::status(to).permissions() & std::filesystem::perms::all;
+    for (const auto& part : (aside_folder / file.lexically_relative(to)).parent_path()) {
+        to /= part;
+        if (is_diverted(to)) {
+            error = std::make_error_code(std::errc::not_a_directory);
+            return;
+        }
+        if (std::filesystem::create_directory(to, error)) {
+            std::filesystem::permissions(to, mode, error);
+        }
+    }
+    std::string name = file.filename().string();
+    name.erase(0, std::max<std::size_t>(prefix.size() + name.size(), NAME_MAX) - NAME_MAX);
+    std::filesystem::rename(file, to / (prefix + name), error);
+}
+
+// An uploader may rely on any other folder, even if it is empty.
+bool is_folder_of_past_day(const InboxEntry& entry) {
+    std::string day = entry.path.filename().string();
+    std::erase(day, '-');
+    const Date past = civil_from_day(day_of(now() - aside_s));
+    const auto written = std::chrono::file_clock::to_sys(entry.version.first);
+    return day.size() == 8 && has_date_in_name(day) &&
+           day < fmt::format("{}{:02}{:02}", past.year, past.month, past.day) &&
+           written < std::chrono::sys_seconds(std::chrono::seconds(now() - aside_s));
+}
+
+// Of a finished Spark job that has rows in another part.
+bool is_empty_part(const InboxEntry& entry, const std::vector<InboxEntry>& ready) {
+    const auto is_part = [&](const InboxEntry& each) {
+        return contains(each.evidence, entry.path.parent_path() / "_SUCCESS") &&
+               matches_any({"part-*"}, each.path.filename());
+    };
+    const auto is_full = [&](const auto& each) { return each.version.second > 0 && is_part(each); };
+    return entry.version.second == 0 && is_part(entry) && std::ranges::any_of(ready, is_full);
+}
+
+std::string map_mark(const RideRules& rules) {
+    return "rides.inbox_map " + rules.scene.key;
+}
+
+}  // namespace
+
+struct RideInbox::Reading {
+    std::vector<RideRulesPtr> scenes;  // that want the file
+    bool is_unfinished = false;
+    bool is_kept = false;
+    bool is_skipped = false;  // it is not meant to have rows
+    Message cause = {};       // why it is unreadable
+};
+
+std::vector<InboxEntry> RideInbox::list() const {
+    return list_inbox(setup_.settings, [&](const InboxEntry& entry) { return has_rides(entry); });
+}
+
+bool RideInbox::has_rides(const InboxEntry& entry) const {
+    const auto fits = [&] {
+        return !fitting_scenes(setup_.all_rules(gateway_), entry.path).empty();
+    };
+    return entry.version.second > 0 && tools::try_call(fits).value_or(false);
+}
+
+// Kept files come first, because later ones may correct them.
+std::vector<InboxEntry> RideInbox::find_ready() {
+    std::map<std::filesystem::path, Watched> present;
+    std::vector<InboxEntry> ready;
+    evidence_uses_.clear();
+    for (InboxEntry& entry : list()) {
+        report_if_late(entry);
+        if (entry.kind != InboxEntry::Kind::data) {
+            continue;
+        }
+        std::vector versions{entry.version};
+        for (const std::filesystem::path& file : entry.evidence) {
+            versions.push_back(file_version(file));
+            ++evidence_uses_[file];
+        }
+        const Watched& known = watched_[entry.path];
+        const Watched& watched = present[entry.path] =
+            known.versions == versions ? known : Watched{versions, now()};
+        const TimeS quiet_s = watched.is_early ? early_evidence_s : setup_.settings.inbox_quiet_s;
+        if (entry.kept_at || (entry.obstacle.empty() && !watched.is_read &&
+                              now() - watched.since >= quiet_s && !has_writer(entry.path))) {
+            ready.push_back(std::move(entry));
+        }
+    }
+    watched_ = std::move(present);
+    std::ranges::sort(ready, {}, [](const InboxEntry& entry) {
+        return std::tuple(entry.kept_at.value_or(time_s_max), entry.version.first, entry.name);
+    });
+    return ready;
+}
+
+void RideInbox::read_files() {
+    if (auto ready = find_ready(); !ready.empty() && std::abs(now() - failed_at_) >= reload_s) {
+        read_ready(std::move(ready));
+    }
+    if (std::abs(now() - swept_at_) >= sweep_s) {
+        sweep();
+    }
+}
+
+void RideInbox::report_if_late(const InboxEntry& entry) {
+    const std::string stem = entry.path.parent_path() / entry.path.stem();
+    const auto is_its_file = [&](const std::string& file) {
+        return (file == stem || (file.starts_with(stem + '.') && !file.ends_with(".gz"))) &&
+               ::access(file.c_str(), F_OK) != 0;  // otherwise it belongs to a new file
+    };
+    if (is_checksum_file(entry.path) && std::erase_if(unchecked_, is_its_file) > 0) {
+        gateway_.alarm(
+            "checksum_late",
+            entry.name,
+            tr("{} arrived after its file was read, and was not compared. Set `marker`, so that "
+               "files wait for their checksums",
+               shown_file_name(entry.name))
+        );
+    }
+}
+
+void RideInbox::report_waiting(const std::string& name, const Message& cause) {
+    failed_at_ = now();
+    const Message text = tr("{} and all later files wait: {}", shown_file_name(name), cause);
+    gateway_.alarm("inbox_unread", cause.english, text);
+}
+
+// When a file has to wait, later ones wait too, because they may correct it.
+void RideInbox::read_ready(std::vector<InboxEntry> ready) {
+    auto loaded = tools::try_call([&] { return setup_.all_rules(gateway_); });
+    if (!loaded && loaded.error().cause != tools::Cause::unavailable) {
+        report_waiting(ready.back().name, loaded.error().translatable());
+        return;
+    }
+    const std::vector<RideRulesPtr> all = tools::unwrap(std::move(loaded));
+    changed_maps_.clear();
+    for (const RideRulesPtr& rules : all) {
+        const std::string map = gateway_.mac({"inbox map", rules->map_text});
+        if (const auto before = gateway_.marked(map_mark(*rules)); !before) {
+            gateway_.mark(map_mark(*rules), map);
+        } else if (*before != map) {
+            changed_maps_[map_mark(*rules)] = map;
+        }
+    }
+    std::erase_if(ready, [&](const auto& entry) { return entry.kept_at && changed_maps_.empty(); });
+    if (ready.empty() ||
+        (lacking_ && std::ranges::count(ready, lacking_file_, &InboxEntry::name) > 0 &&
+         lacking_->import.event_keys == all.front()->import.event_keys &&
+         day_of(lacking_->loaded_at) == today())) {
+        return;
+    }
+    for (const RideRulesPtr& rules : all) {
+        if (const auto fault = rules->table_fault()) {
+            report_waiting(ready.front().name, *fault);
+            return;
+        }
+    }
+    const auto mark_maps = [&] {
+        for (const auto& [mark, map] : std::exchange(changed_maps_, {})) {
+            gateway_.mark(mark, map);
+        }
+    };
+    for (const InboxEntry& entry : ready) {
+        if (!entry.kept_at) {
+            mark_maps();
+        }
+        Reading reading{all};
+        std::erase_if(reading.scenes, [&](const RideRulesPtr& rules) {
+            return !match_name(rules->scene, entry.name);
+        });
+        const bool is_readme = matches_any({"readme.txt", "说明.txt"}, entry.path.filename());
+        reading.is_skipped = is_readme ? !has_rides(entry) : is_empty_part(entry, ready);
+        try {
+            if (!reading.is_skipped) {
+                deliver(entry, reading);
+            }
+        } catch (const table::ReadError& error) {
+            reading.cause = error.message;
+        } catch (const Problem& problem) {
+            if (problem.code != "event_key_missing") {
+                throw;
+            }
+            lacking_ = all.front();
+            lacking_file_ = entry.name;
+            return;
+        }
+        if (!reading.is_unfinished && is_unchanged(entry)) {
+            finish(entry, reading);
+        }
+        if (gateway_.is_stopping()) {
+            return;
+        }
+    }
+    mark_maps();
+}
+
+void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
+    static const std::vector<std::string> notes{
+        "*readme*", "*说明*", "*.pdf", "*.doc", "*.docx", "*.ok", "*.md5", "*.sha256", "*_SUCCESS"
+    };
+    reading.is_unfinished =
+        !is_unchanged(entry) || std::ranges::any_of(entry.evidence, is_diverted);
+    if (reading.is_unfinished) {
+        return;
+    }
+    const Mismatch mismatch = compare_with_evidence(entry, [&] {
+        return count_rows(table::PackedFile(entry.path), reading.scenes);
+    });
+    if (mismatch.is_early && !entry.kept_at &&
+        !std::exchange(watched_[entry.path].is_early, true)) {
+        reading.is_unfinished = true;
+        return;
+    }
+    const table::PackedFile packed(entry.path);
+    bool has_table = false;
+    for (const std::string& member : packed.members()) {
+        const table::Input input = packed.open(member);
+        const bool is_note = matches_any(notes, member);
+        std::vector<RideRulesPtr> takers = is_note || reading.scenes.size() > 1
+                                               ? fitting_scenes(reading.scenes, input.path())
+                                               : reading.scenes;
+        if (takers.empty() && !is_note) {
+            takers = {reading.scenes.front()};  // it names the cause
+        }
+        has_table = has_table || !takers.empty();
+        bool is_wanted = false;
+        for (const RideRulesPtr& rules : takers) {
+            if (entry.kept_at && !changed_maps_.contains(map_mark(*rules))) {
+                reading.is_kept = true;
+                continue;
+            }
+            const FileResult result = deliver_file(
+                gateway_,
+                rules,
+                {.path = input.path(),
+                 .name = member.empty() ? entry.name : entry.name + '/' + member,
+                 .exported = export_time(*rules, entry.name),
+                 .mismatch = mismatch.detail,
+                 .is_complete = [&] { return is_unchanged(entry); },
+                 .kept_at = entry.kept_at,
+                 .is_shared = is_wanted || rules != takers.back()}
+            );
+            is_wanted = is_wanted || !result.is_left_out;
+            reading.is_unfinished = result.fate == FileResult::Fate::unfinished;
+            if (reading.is_unfinished) {
+                return;
+            }
+            reading.is_kept = reading.is_kept || result.fate != FileResult::Fate::taken;
+            if (reading.cause.empty() && result.fate == FileResult::Fate::unreadable) {
+                reading.cause =
+                    with_subject(member.empty() ? "" : shown_file_name(member), result.cause);
+            }
+        }
+    }
+    reading.cause = has_table ? reading.cause : tr("there are no rows in it");
+}
+
+void RideInbox::finish(const InboxEntry& entry, const Reading& reading) {
+    Watched& watched = watched_[entry.path];
+    const std::string name = shown_file_name(entry.name);
+    const std::string subject = fmt::format("{} {}", entry.path.string(), watched.since);
+    const bool is_unreadable = !reading.cause.empty();
+    gateway_.db().transaction([&] {
+        gateway_.count(is_unreadable ? "ride_files_unreadable" : "ride_files");
+        if (is_unreadable) {
+            gateway_.alarm(
+                "file_unreadable",
+                subject,
+                tr("{} is in the inbox's folder unreadable for a week: {}. `tanji import "
+                   "--dry-run` shows the values",
+                   name,
+                   reading.cause)
+            );
+        } else if (!entry.kept_at && !reading.is_skipped &&
+                   seems_cut_off(gateway_, entry.path, ends_with_line(entry.path))) {
+            gateway_.alarm(
+                "file_cut_off",
+                subject,
+                with_subject(
+                    name,
+                    tr("unlike the previous file, it has no final newline. If it was cut off, "
+                       "deliver it again")
+                )
+            );
+        }
+    });
+    if (!entry.kept_at && std::ranges::none_of(entry.evidence, is_checksum_file)) {
+        unchecked_.push_front(entry.path);
+        unchecked_.resize(std::min(unchecked_.size(), unchecked_max));
+    }
+    watched.is_read = true;
+    swept_at_ = 0;  // so that the next file with this name starts a new day
+    const std::string prefix = fmt::format("{}-{}-", now(), random_id().substr(0, 4));
+    std::error_code error;
+    const auto put_away = [&](const std::filesystem::path& file, bool is_own) {
+        if (!is_own || (!is_unreadable && !reading.is_kept)) {
+            std::filesystem::remove(file, error);
+        } else if (!entry.kept_at) {
+            move_aside(setup_.settings.inbox, file, prefix, error);
+        }
+    };
+    put_away(entry.path, true);
+    for (const std::filesystem::path& file : entry.evidence) {
+        if (!error && --evidence_uses_[file] == 0) {
+            put_away(file, entry.is_own(file));
+        }
+    }
+    report_staying(entry, error);
+}
+
+void RideInbox::report_staying(const InboxEntry& entry, const std::error_code& error) {
+    if (error) {
+        const std::string name = shown_file_name(entry.name);
+        gateway_.alarm(
+            "file_stays", name, tr("cannot remove {} from the inbox: {}", name, error.message())
+        );
+    }
+}
+
+// The uploader chooses a file's time, so a mark has the time at which each name and version was
+// first seen. Hidden files without rides, such as an uploader's .profile, are not the gateway's.
+// Neither are sub-folders, unless a scene has patterns.
+void RideInbox::sweep() {
+    using Kind = InboxEntry::Kind;
+    constexpr std::string_view mark = "rides.uploads";
+    swept_at_ = now();
+    std::map<std::string, TimeS> seen;
+    const std::string before = gateway_.marked(mark).value_or("");
+    std::istringstream lines(before);
+    for (std::pair<std::string, TimeS> line; lines >> line.first >> line.second;) {
+        seen.insert(line);
+    }
+    std::string waiting;
+    const auto age_of = [&](const InboxEntry& entry, const std::string& version) {
+        const std::string key = gateway_.mac({"upload", entry.name, version});
+        const TimeS since = std::min(seen.try_emplace(key, now()).first->second, now());
+        waiting += fmt::format("{} {}\n", key, since);
+        return now() - since;
+    };
+    const bool has_patterns = setup_.settings.has_patterns();
+    for (const InboxEntry& entry : list()) {
+        std::error_code error;
+        if (entry.kind == Kind::folder) {
+            if (entry.kept_at || (has_patterns && is_folder_of_past_day(entry))) {
+                ::rmdir(entry.path.c_str());  // fails unless it is empty
+            }
+            continue;
+        }
+        if (entry.kind == Kind::hidden &&
+            !matches_any(
+                {"*.[ct]sv*", "*.txt*", "*.json*", "*.xls*", "*.zip*"}, entry.path.filename()
+            ) &&
+            !has_rides(entry)) {
+            continue;
+        }
+        const bool is_upload = entry.kind == Kind::upload || entry.kind == Kind::hidden;
+        const bool expires = (is_upload || entry.kind == Kind::evidence) &&
+                             (has_patterns || !entry.name.contains('/'));
+        const auto [time, size] = entry.version;
+        const std::string version = fmt::format("{} {}", time.time_since_epoch().count(), size);
+        const TimeS age = entry.kept_at ? now() - *entry.kept_at
+                          : expires     ? age_of(entry, version)
+                                        : 0;
+        const std::string name = shown_file_name(entry.name);
+        if (age >= aside_s && is_unchanged(entry) && std::filesystem::remove(entry.path, error)) {
+            if (is_upload && !entry.kept_at) {
+                gateway_.alarm(
+                    "file_abandoned",
+                    entry.name + version,
+                    tr("the unfinished upload {} did not change for a week, and was deleted unread",
+                       name)
+                );
+            }
+        } else if (!entry.kept_at && entry.kind != Kind::evidence &&
+                   !watched_[entry.path].is_read && age_of(entry, "") >= tools::day_s) {
+            const Message cause = !entry.obstacle.empty() ? entry.obstacle
+                                  : is_upload
+                                      ? tr("its upload is not finished")
+                                      : tr("it is still written, or another file blocks it");
+            gateway_.alarm(
+                "inbox_unread",
+                cause.english,
+                tr("{} has been unread in the inbox for a day, and others may be too: {}",
+                   name,
+                   cause)
+            );
+        }
+        report_staying(entry, error);
+    }
+    if (waiting != before) {
+        gateway_.mark(mark, waiting);
+    }
+}
+
+}  // namespace tanji::gateway

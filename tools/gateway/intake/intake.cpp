@@ -1,0 +1,337 @@
+#include "tools/gateway/intake/intake.h"
+
+#include "tools/gateway/links/links.h"
+#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/lib/base/format.h"
+
+#include <algorithm>
+#include <cctype>
+#include <set>
+#include <utility>
+
+namespace tanji::gateway {
+namespace {
+
+using facts::Fact;
+
+constexpr TimeS ride_clock_tolerance_s = 60;
+
+// Gate records have no number but card and time.
+std::string without_card(std::string number, const std::string& card) {
+    constexpr std::size_t shown = 4;
+    std::size_t cut = card.size() > shown ? card.size() - shown : 0;
+    while (cut > 0 && (static_cast<unsigned char>(card[cut]) & 0xC0U) == 0x80U) {
+        ++cut;  // UTF-8
+    }
+    for (std::size_t at = 0; cut > 0 && (at = number.find(card, at)) != std::string::npos; ++at) {
+        number.replace(at, cut, "*");
+    }
+    return number;
+}
+
+// Whether the digest is that of this card in one letter case, or with other leading zeros.
+bool is_respelled_card(
+    Gateway& gateway, std::string card, const std::string& digest, bool is_meter
+) {
+    constexpr std::size_t zeros_max = 20;
+    card.erase(0, card.find_first_not_of('0'));
+    std::string upper = card;
+    for (char& c : upper) {
+        c = static_cast<char>(std::toupper(static_cast<unsigned char>(c)));
+    }
+    for (const std::string& rest : std::set<std::string>{card, upper, lowercase(card)}) {
+        for (std::size_t zeros = 0; zeros <= zeros_max; ++zeros) {
+            if (card_digest(gateway, std::string(zeros, '0') + rest, is_meter) == digest) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+// Such a day must not raise the baselines of the next ones. Its own use stands in for its baseline.
+bool is_out_of_range(const Fact& day, RideValuer& valuer) {
+    facts::Trip trip{&day, nullptr, day.inputs};
+    for (std::size_t i = 0; i < day.mean_days.size(); ++i) {
+        trip.inputs.at(i) = day.mean_days[i] > 0 ? day.thousandths / 1'000 : day.inputs.at(i);
+    }
+    return valuer.value(trip).reason == "input_out_of_range";
+}
+
+void refuse_row(OfferedRow& row, std::string reason, Message detail) {
+    row.outcome = "unreadable";
+    row.why = {row.statement.line, std::move(reason), std::move(detail)};
+}
+
+// A ride counts if a link covers its end, so an entry may lie before the link. A meter's day counts
+// only if the link covers all of it. Of two links that reach the fact, the one that had begun is
+// better, and then the one with consent.
+const CardLink* better_link(const CardLink* best, const CardLink& link, const Fact& fact) {
+    const TimeS latest =
+        fact.kind == Fact::Kind::meter_day ? fact.start : fact.end + fact.longest_s;
+    const bool reaches = !link.is_renewed && link.since <= latest && link.erased < fact.end &&
+                         fact.end <= link.ended.value_or(time_s_max) &&
+                         link.scene_since(fact.scene) <= latest;
+    const auto rank = [&](const CardLink& each) {
+        return std::tuple(each.since <= fact.end, each.has_consent(fact.end), -each.since);
+    };
+    return reaches && (best == nullptr || rank(link) > rank(*best)) ? &link : best;
+}
+
+Fact::Kind fact_kind_of(const tools::StatedRow& stated) {
+    switch (stated.kind) {
+        case tools::StatedRow::Kind::entry:
+            return Fact::Kind::entry;
+        case tools::StatedRow::Kind::exit:
+            return Fact::Kind::exit;
+        case tools::StatedRow::Kind::meter_day:
+            return Fact::Kind::meter_day;
+        case tools::StatedRow::Kind::ride:
+            break;
+    }
+    return stated.row.is_cancelled ? Fact::Kind::cancellation : Fact::Kind::ride;
+}
+
+}  // namespace
+
+Fact fact_of_row(tools::StatedRow stated, const RideRules& rules, const tools::TableMap& map) {
+    tools::SourceRow& row = stated.row;
+    Fact fact{
+        .kind = fact_kind_of(stated), .scene = rules.scene.key, .start = row.start, .end = row.end
+    };
+    const std::string* const key = rules.event_key(row.start, row.end);
+    if (key != nullptr && fact.kind != Fact::Kind::entry) {
+        const Tag tag = tools::tag_of(rules.methodology, *key, row.event);
+        fact.tag = ride_key(tag, rules.methodology.by_interval, row.start);
+    }
+    if (fact.kind != Fact::Kind::cancellation) {
+        // A wrong map could read these from the column of cards.
+        fact.region = row.region == row.subject ? "" : std::move(row.region);
+        fact.places = std::move(stated.places);
+        std::ranges::replace(fact.places, row.subject, std::string("*"));
+        fact.inputs = std::move(row.inputs);
+        fact.keys = std::move(row.keys);
+        fact.thousandths = row.thousandths;
+        fact.number = without_card(std::move(row.event), row.subject);
+        fact.is_of_otherwise = &map != rules.map.get();
+        describe_by_map(fact, map);
+    }
+    return fact;
+}
+
+std::multimap<std::string, CardLink> links_of_cards(
+    Database& db, std::span<const std::string> digests
+) {
+    std::vector<SqlValues> cards;
+    for (const std::string& digest : std::set(digests.begin(), digests.end())) {
+        cards.push_back({digest});
+    }
+    std::multimap<std::string, CardLink> links;
+    const auto sql = fmt::format("SELECT {} FROM links WHERE card IN ({{}})", CardLink::columns);
+    for (const Row& row : run_in_bulk(db, sql, {}, cards)) {
+        links.emplace(row.text("card"), row);
+    }
+    return links;
+}
+
+UserId account_for(
+    const std::multimap<std::string, CardLink>& links, const std::string& digest, const Fact& fact
+) {
+    const CardLink* best = nullptr;
+    for (auto [link, last] = links.equal_range(digest); link != last; ++link) {
+        best = better_link(best, link->second, fact);
+    }
+    return best != nullptr ? best->account : UserId();
+}
+
+RideIntake::RideIntake(
+    Gateway& gateway, FactPage& page, RideValuer& valuer, bool is_repeated, Check check
+)
+    : gateway_(gateway),
+      page_(page),
+      valuer_(valuer),
+      is_repeated_(is_repeated),
+      check_(std::move(check)),
+      latest_end_(now() + ride_clock_tolerance_s) {}
+
+void RideIntake::load(std::span<const OfferedRow> rows) {
+    std::vector<facts::AccountDay> days;
+    std::vector<std::string> tags;
+    for (const OfferedRow& row : rows) {
+        if (!row.fact.account.is_zero()) {
+            days.push_back({row.fact.account, day_of(row.fact.end)});
+        }
+        tags.push_back(row.fact.tag);
+    }
+    page_.load(std::move(days), std::move(tags));
+}
+
+const CardLink* RideIntake::link_of(const OfferedRow& row) const {
+    const CardLink* best = nullptr;
+    for (const CardLink* const link : page_.links_of(row.fact.account)) {
+        best = link->card == row.digest ? better_link(best, *link, row.fact) : best;
+    }
+    return best;
+}
+
+void RideIntake::state(OfferedRow& row, Fact& fact) const {
+    const auto own =
+        std::ranges::find(fact.statements, row.statement.delivery, &facts::Statement::delivery);
+    row.stored = &fact;
+    if (own == fact.statements.end()) {
+        fact.statements.push_back(row.statement);
+        return;
+    }
+    row.outcome = is_repeated_ && own->line == row.statement.line ? "" : "repeated";
+    if (row.statement.time != 0) {  // a request; a file that comes again changes no ride
+        own->time = row.statement.time;
+        own->is_new = true;
+    }
+}
+
+void RideIntake::store_covered(OfferedRow& row) {
+    const Fact& fact = row.fact;
+    const RideRules& rules = *valuer_.rules(fact.scene);
+    const StoredRide* const known = page_.ride(fact.tag);
+    // One day is left for the daily run. An entry or a meter's day may still correct a known ride.
+    const bool may_serve =
+        !is_repeated_ && (fact.kind == Fact::Kind::entry ||
+                          (fact.kind == Fact::Kind::meter_day && fact.end >= rules.kept_since()));
+    const bool is_late =
+        known == nullptr && !may_serve && rules.days_left(fact.start, fact.end) < 1;
+    if (known != nullptr && known->is_final()) {
+        row.outcome = known->state == "erased" ? "erased" : "conflict";
+    } else if (is_late && page_.versions_of(fact).empty()) {
+        row.outcome = "too_late";
+    } else if (fact.end > latest_end_) {
+        refuse_row(
+            row,
+            "in_future",
+            tr("it has not ended yet: report it again after that, or correct the date or the time "
+               "zone")
+        );
+    } else if (fact.tag.empty() && fact.kind != Fact::Kind::entry) {
+        throw Problem(
+            503,
+            "event_key_missing",
+            tr("rides of {} wait, because their event key is not both on the ledger and in the "
+               "folder rides.event_keys, readable only by its owner",
+               to_text(civil_from_day(day_of(fact.end))))
+        );
+    } else if (fact.kind == Fact::Kind::meter_day && fact.thousandths == 0) {
+        // A missing reading is often sent as 0. The catch-up day then lacks its baseline, too.
+        refuse_row(row, "meter_silent", {});
+    } else if (fact.kind == Fact::Kind::meter_day && is_out_of_range(fact, valuer_)) {
+        refuse_row(row, "input_out_of_range", {});
+    } else if (const auto why = check_ ? check_(fact) : std::nullopt) {
+        refuse_row(row, why->reason, why->detail);
+    } else {
+        state(row, page_.find_or_add(fact));
+    }
+}
+
+// The fact has only the tag, and stands where the known ride is.
+void RideIntake::take_back(OfferedRow& row, Fact::Kind kind, const std::string& tag) {
+    const StoredRide& known = *page_.ride(tag);
+    const CardLink* const link = page_.link(known.link);
+    const TimeS end = known.known.end;
+    if (!known.is_wanted() && !link->has_consent(end)) {
+        row.outcome = "repeated";
+        return;
+    }
+    Fact fact{
+        .kind = kind,
+        .scene = known.scene,
+        .tag = tag,
+        .start = end,
+        .end = end,
+        .account = known.account,
+        .link = known.link,
+    };
+    row.outcome = {};
+    state(row, page_.find_or_add(std::move(fact)));
+}
+
+bool RideIntake::store_uncovered(OfferedRow& row, const CardLink* link) {
+    Fact& fact = row.fact;
+    for (Fact* const version : link != nullptr ? page_.versions_of(fact) : std::vector<Fact*>()) {
+        if (version->link == fact.link && version->value() == fact.value()) {
+            state(row, *version);
+            return true;
+        }
+    }
+    row.outcome = "not_linked";
+    const StoredRide* const known = page_.ride(fact.tag);
+    if (known == nullptr || known->card.empty() || known->is_final()) {
+        return link == nullptr || fact.kind != Fact::Kind::entry;
+    }
+    const bool is_meter = valuer_.rules(fact.scene)->is_of_meters();
+    if (fact.kind == Fact::Kind::cancellation) {
+        take_back(row, Fact::Kind::cancellation, fact.tag);
+    } else if (known->card == row.digest) {
+        fact.account = known->account;
+        fact.link = known->link;
+        return false;
+    } else if (is_respelled_card(gateway_, row.card, known->card, is_meter)) {
+        refuse_row(
+            row,
+            "card_damaged",
+            tr("a known ride came again with other leading zeros or letter case in its card, and "
+               "stays as it was. Export cards as text: new rides of damaged cards earn nothing")
+        );
+    } else {
+        take_back(row, Fact::Kind::moved, fact.tag);
+    }
+    return true;
+}
+
+void RideIntake::store(std::span<OfferedRow> rows) {
+    std::vector<OfferedRow*> tried;
+    std::vector<Fact> facts;
+    for (OfferedRow& row : rows) {
+        if (!row.outcome.empty()) {
+            continue;
+        }
+        const CardLink* const link = link_of(row);
+        row.fact.link = link != nullptr ? link->id : "";
+        if (link != nullptr && link->has_consent(row.fact.end)) {
+            store_covered(row);
+        } else if (!store_uncovered(row, link)) {
+            tried.push_back(&row);
+            facts.push_back(row.fact);
+        }
+    }
+    // Without consent no new values are stored, so a lowering correction takes the ride back.
+    if (!tried.empty()) {
+        for (const auto& [index, tag] : page_.find_lowering(valuer_, std::move(facts))) {
+            take_back(*tried[index], Fact::Kind::lowered, tag);
+        }
+    }
+}
+
+void finish_rows(
+    Gateway& gateway,
+    std::span<const OfferedRow> rows,
+    RefusedRows& refused,
+    const std::string& alarm_subject
+) {
+    const Message* damaged = nullptr;
+    for (const OfferedRow& row : rows) {
+        if (!row.outcome.empty() && row.outcome != "not_linked") {
+            refused.add(row.statement.line, row.outcome, row.why.reason);
+        }
+        damaged = row.why.reason == "card_damaged" ? &row.why.detail : damaged;
+    }
+    if (damaged != nullptr) {
+        gateway.alarm("card_damaged", alarm_subject, *damaged);
+    }
+}
+
+void raise_if_key_missing(Gateway& gateway, const Problem& problem) {
+    if (problem.code == "event_key_missing") {
+        gateway.state<RideSetup>().invalidate();
+        gateway.alarm("event_key_missing", "rides", problem.detail);
+    }
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,95 @@
+// Turns the rows of a request or a file into facts, if a link covers them. Of other rows it keeps
+// nothing, except that a known ride has moved to an unlinked card, was cancelled or was lowered.
+// Stating a fact again adds only a statement, so a request may be retried and a file read twice.
+// Links are read again under the page's lock, so no row outlives the end of its link.
+
+#pragma once
+
+#include "tools/gateway/intake/deliveries.h"
+#include "tools/gateway/ride_data/fact_page.h"
+#include "tools/lib/rides/stated_rows.h"
+
+#include <cstdint>
+#include <functional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tanji::gateway {
+
+// A row on its way into a page.
+struct OfferedRow {
+    facts::Fact fact;  // without a link. Its account is zero unless a link may cover it
+    std::string card;
+    std::string digest;  // of the card
+    facts::Statement statement;
+    bool reinstates = false;  // a request names `cancelled`
+
+    // What became of it: `not_linked`, `repeated`, `too_late`, `erased`, `conflict` or
+    // `unreadable`. Empty if it states `stored`.
+    std::string_view outcome = {};
+    tools::RejectedRow why = {};  // if it is unreadable
+    facts::Fact* stored = nullptr;
+};
+
+// The tag is empty without the event key. `map` is the scene's, or its `otherwise`.
+facts::Fact fact_of_row(
+    tools::StatedRow stated, const RideRules& rules, const tools::TableMap& map
+);
+
+// The links that these card digests have or had.
+std::multimap<std::string, CardLink> links_of_cards(
+    Database& db, std::span<const std::string> digests
+);
+// The account whose link had the card when the fact ended. Zero if there is none.
+UserId account_for(
+    const std::multimap<std::string, CardLink>& links,
+    const std::string& digest,
+    const facts::Fact& fact
+);
+
+class RideIntake {
+public:
+    // Why a covered row cannot become a fact, or nothing.
+    using Check = std::function<std::optional<tools::RejectedRow>(const facts::Fact&)>;
+
+    // With `is_repeated`, the delivery may state these rows already.
+    RideIntake(
+        Gateway& gateway, FactPage& page, RideValuer& valuer, bool is_repeated, Check check = {}
+    );
+
+    // Loads all that these rows need, in a few queries.
+    void load(std::span<const OfferedRow> rows);
+    // Sets the empty outcomes. Throws 503 `event_key_missing` if a covered row has no key.
+    // REQUIRES: load() has seen these rows.
+    void store(std::span<OfferedRow> rows);
+
+private:
+    const CardLink* link_of(const OfferedRow& row) const;
+    void store_covered(OfferedRow& row);
+    // False if the row has to be tried out, because it may lower a known ride.
+    bool store_uncovered(OfferedRow& row, const CardLink* link);
+    void take_back(OfferedRow& row, facts::Fact::Kind kind, const std::string& tag);
+    void state(OfferedRow& row, facts::Fact& fact) const;
+
+    Gateway& gateway_;
+    FactPage& page_;
+    RideValuer& valuer_;
+    bool is_repeated_;
+    Check check_;
+    TimeS latest_end_;
+};
+
+// Adds the rows that became no fact to `refused`, and raises `card_damaged`.
+void finish_rows(
+    Gateway& gateway,
+    std::span<const OfferedRow> rows,
+    RefusedRows& refused,
+    const std::string& alarm_subject
+);
+
+// Raises the alarm for the 503 of RideIntake::store(), whose transaction was rolled back.
+void raise_if_key_missing(Gateway& gateway, const Problem& problem);
+
+}  // namespace tanji::gateway

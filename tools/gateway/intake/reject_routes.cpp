@@ -1,0 +1,148 @@
+// Lists the rejected rows that are still kept, and sets aliases for the stations that they name.
+
+#include "tools/gateway/intake/delivery_routes.h"
+#include "tools/gateway/intake/derivation.h"
+#include "tools/lib/base/format.h"
+#include "tools/lib/table/encoding.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::size_t stations_listed_max = 200;
+
+// A known name within the unknown one, as 罗湖 is in 罗湖站, or the other way round. Otherwise one
+// that is spelt alike.
+std::optional<std::string> suggest_station(
+    const std::string& name, const std::vector<std::string>& known
+) {
+    const auto difference = [&](const std::string& other) {
+        const auto [shorter, longer] = std::minmax({name.size(), other.size()});
+        const bool is_part = name.contains(other) || other.contains(name);
+        return is_part && 2 * shorter >= longer ? longer - shorter : SIZE_MAX;
+    };
+    const auto best = std::ranges::min_element(known, {}, difference);
+    if (best != known.end() && difference(*best) != SIZE_MAX) {
+        return *best;
+    }
+    return table::is_ascii(name) ? tools::closest_match(name, known) : std::nullopt;
+}
+
+// A wrong map could have put cards into the column of stations.
+std::string shown_station(const std::string& name) {
+    constexpr std::ptrdiff_t digits_max = 6;
+    const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
+    const bool is_text = name.size() <= station_bytes_max && !json_of(Json(name).text()).is_null();
+    return is_text && std::ranges::count_if(name, is_digit) <= digits_max ? name : "…";
+}
+
+Json list_aliases(Database& db) {
+    return json_array(
+        db.all("SELECT name, station, author, added FROM aliases ORDER BY name"),
+        [](const Row& alias) {
+            return json_object(
+                {{"name", alias.text("name")},
+                 {"station", alias.text("station")},
+                 {"author", alias.text("author")},
+                 {"added", alias.integer("added")}}
+            );
+        }
+    );
+}
+
+Json list_rejects(Gateway& gateway) {
+    using Key = std::pair<std::string, std::string>;  // a scene, and a reason or station
+    std::map<Key, std::int64_t> reasons;
+    std::map<Key, std::int64_t> stations;
+    RideValuer valuer(gateway);
+    // Only a map that takes another column for the station gives more rows than the limit.
+    for (const Row& row :
+         gateway.db().all("SELECT * FROM reject_counts ORDER BY reason DESC LIMIT 10000")) {
+        const std::string& scene = row.text("scene");
+        const std::string& name = row.text("station");
+        if (!row.text("reason").empty()) {
+            reasons[{scene, row.text("reason")}] = row.integer("n");
+        } else if (const tools::DistanceTable* const table = valuer.stations_of(scene);
+                   table != nullptr && !table->has(valuer.resolve(*table, name))) {
+            stations[{scene, shown_station(table::ordinary(name))}] += row.integer("n");
+        }
+    }
+    std::vector<std::pair<Key, std::int64_t>> frequent(stations.begin(), stations.end());
+    std::ranges::sort(frequent, {}, [](const auto& each) {
+        return std::pair(-each.second, each.first);
+    });
+    frequent.resize(std::min(frequent.size(), stations_listed_max));
+    const RideSettings& settings = gateway.state<RideSetup>().settings;
+    const auto reason_json = [&](const auto& each) {
+        const auto& [scene, reason] = each.first;
+        return json_object(
+            {{"scene", settings.name_of(scene)}, {"reason", reason}, {"rides", each.second}}
+        );
+    };
+    const auto station_json = [&](const auto& each) {
+        const auto& [scene, name] = each.first;
+        return json_object(
+            {{"scene", settings.name_of(scene)},
+             {"name", name},
+             {"rides", each.second},
+             {"suggestion", suggest_station(name, valuer.stations_of(scene)->stations())}}
+        );
+    };
+    return json_object(
+        {{"reasons", json_array(reasons, reason_json)},
+         {"stations", json_array(frequent, station_json)},
+         {"aliases", list_aliases(gateway.db())}}
+    );
+}
+
+// Without a station, it removes the alias. Rides that it has given stay.
+Json set_alias(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const std::string name = table::ordinary(table::trimmed(in.text("name", station_bytes_max)));
+    const std::string station =
+        table::ordinary(table::trimmed(in.text_or("station", "", station_bytes_max)));
+    RideValuer valuer(gateway);
+    const auto is_known = [&](const std::string& text) {
+        return std::ranges::any_of(
+            gateway.state<RideSetup>().settings.scenes,
+            [&](const auto& scene) {
+                const tools::DistanceTable* const table = valuer.stations_of(scene.key);
+                return table != nullptr && table->has(text);
+            }
+        );
+    };
+    if (!station.empty() && (name.empty() || is_known(name))) {
+        in.error("name", tr("must be a name that no table of distances has"));
+    }
+    if (!station.empty() && !is_known(station)) {
+        in.error("station", tr("is in no table of distances"));
+    }
+    in.finish();
+    Database& db = gateway.db();
+    db.transaction([&] {
+        lock_facts(db);
+        db.run("DELETE FROM aliases WHERE name = $1", {name});
+        if (!station.empty()) {
+            db.run(
+                "INSERT INTO aliases VALUES ($1, $2, $3, $4)",
+                {name, station, call.key->name, now()}
+            );
+        }
+    });
+    retry_rejects(gateway);
+    derive_due(gateway, 2);
+    call.status = has_due_days(db) ? 202 : 200;
+    return json_object({{"aliases", list_aliases(db)}});
+}
+
+}  // namespace
+
+void add_reject_routes(Gateway& gateway) {
+    const auto list = [&gateway](Call&) { return list_rejects(gateway); };
+    const auto set = [&gateway](Call& call) { return set_alias(gateway, call); };
+    gateway.route("GET /v1/rejects", "deliveries", list, delivery_staff);
+    gateway.route("POST /v1/aliases", "deliveries", set, delivery_staff);
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,406 @@
+#include "tools/gateway/links/links.h"
+
+#include "tools/gateway/links/consent.h"
+#include "tools/gateway/links/sides.h"
+#include "tools/gateway/office/cases.h"
+#include "tools/gateway/ride_data/fact_page.h"
+#include "tools/gateway/ride_data/ride_table.h"
+
+#include <algorithm>
+#include <array>
+#include <mutex>
+#include <set>
+#include <vector>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::string_view links_schema_1 = R"(
+CREATE TABLE tickets (id TEXT PRIMARY KEY, card TEXT NOT NULL, hint TEXT NOT NULL, first_day TEXT,
+    expires BIGINT NOT NULL);
+CREATE INDEX tickets_by_card ON tickets (card);
+CREATE INDEX tickets_by_expiry ON tickets (expires);
+CREATE TABLE terms (digest TEXT PRIMARY KEY, wording TEXT NOT NULL);
+CREATE TABLE links (id TEXT PRIMARY KEY, peer TEXT NOT NULL, account TEXT NOT NULL,
+    card TEXT NOT NULL, hint TEXT NOT NULL, since BIGINT NOT NULL, ended BIGINT, reason TEXT,
+    erased BIGINT, changed BIGINT, terms TEXT NOT NULL, consent TEXT NOT NULL);
+CREATE UNIQUE INDEX links_live ON links (card) WHERE ended IS NULL;
+CREATE INDEX links_by_card ON links (card, ended);
+CREATE INDEX links_by_account ON links (account);
+CREATE INDEX links_by_change ON links (peer, changed, id);
+CREATE INDEX links_by_end ON links (ended) WHERE ended IS NOT NULL;
+CREATE TABLE user_links (id TEXT PRIMARY KEY, peer TEXT NOT NULL, account TEXT NOT NULL,
+    hint TEXT NOT NULL, since BIGINT, ended BIGINT, reason TEXT,
+    erased BIGINT, changed BIGINT, terms TEXT NOT NULL, consent TEXT NOT NULL);
+CREATE INDEX user_links_by_account ON user_links (account);
+CREATE INDEX user_links_by_change ON user_links (peer, changed, id);
+CREATE INDEX user_links_by_end ON user_links (ended) WHERE ended IS NOT NULL
+)";
+
+// For `covers_until` and `scenes`, see ride_data/card_links.h. For `purged`, see
+// purge_ended_links() in rides/derivation.cpp; links that ended before this step have no facts.
+// Release 0.3.0 inserts into `tickets` without naming the columns, so that table cannot grow.
+constexpr std::string_view links_schema_2 = R"(
+ALTER TABLE links ADD COLUMN covers_until BIGINT;
+ALTER TABLE links ADD COLUMN scenes TEXT;
+ALTER TABLE links ADD COLUMN kind TEXT NOT NULL DEFAULT 'card';
+ALTER TABLE links ADD COLUMN purged BIGINT NOT NULL DEFAULT 0;
+ALTER TABLE user_links ADD COLUMN kind TEXT NOT NULL DEFAULT 'card';
+UPDATE links SET purged = COALESCE(ended, 0) + COALESCE(erased, 0)
+    WHERE ended IS NOT NULL OR erased IS NOT NULL;
+CREATE INDEX links_unpurged ON links (id) WHERE COALESCE(ended, 0) + COALESCE(erased, 0) <> purged;
+CREATE INDEX links_covering ON links (ended) WHERE covers_until IS NOT NULL;
+CREATE TABLE ticket_scenes (id TEXT PRIMARY KEY, kind TEXT NOT NULL, scenes TEXT NOT NULL)
+)";
+
+constexpr std::array link_sides = {LinkSide::provider, LinkSide::wallet};
+constexpr std::size_t endings_per_page = 1'000;
+constexpr TimeS endings_grace_s = 120;  // for a restart of the peer
+constexpr TimeS ended_links_kept_s = TimeS{3 * 365 + 1} * 86'400;
+
+// `pattern` has {0} in place of the side's table.
+std::string in_table(LinkSide side, std::string_view pattern) {
+    return fmt::format(fmt::runtime(pattern), side == LinkSide::provider ? "links" : "user_links");
+}
+
+// The peers that have reported their endings since this process started.
+struct AskedPeers {
+    std::mutex mutex;
+    std::set<std::string> members;
+    std::map<std::string, TimeS> silent_since;  // peers in their grace period
+};
+
+bool was_asked(Gateway& gateway, const std::string& peer) {
+    auto& asked = gateway.state<AskedPeers>();
+    const std::scoped_lock lock(asked.mutex);
+    return asked.members.contains(peer);
+}
+
+// Applies an ending that a peer reports. A member that is its own peer has both rows.
+void take_ending(Gateway& gateway, const std::string& peer, const JsonValue& ending) {
+    FieldReader in(ending);
+    const std::string id = in.hex("link", link_id_digits);
+    const std::string reason = in.text_or("reason", "", 32);
+    const TimeS erased = in.integer("erased", 0, time_s_max, 0);
+    in.finish();
+    if (!reason.empty()) {
+        // A consent that is still on its way then creates no link.
+        gateway.db().run("DELETE FROM tickets WHERE id = $1", {id});
+        for (const LinkSide side : link_sides) {
+            const auto sql = in_table(side, "SELECT id FROM {0} WHERE id = $1 AND peer = $2");
+            if (gateway.db().one(sql, {id, peer})) {
+                end_link(gateway, side, id, reason, KnownTo::both_sides);
+            }
+        }
+    }
+    if (erased > 0) {
+        forget_link(gateway, peer, id, erased);
+    }
+}
+
+void alarm_lost_links(Gateway& gateway, const std::string& peer) {
+    gateway.alarm(
+        "links_lost",
+        peer,
+        tr("this gateway or that of {} has lost links, as after restoring a backup: their users "
+           "must link again",
+           peer)
+    );
+}
+
+// Has the peer end a live link that this side lacks. No link in the making is affected: an operator
+// stores its row before the provider does, and lists it only after the provider's answer.
+void end_if_lost(Gateway& gateway, LinkSide side, const std::string& peer, const JsonValue& live) {
+    FieldReader in(live);
+    const std::string id = in.hex("link", link_id_digits);
+    const TimeS changed = in.integer("changed", 0, time_s_max);
+    in.finish();
+    if (gateway.db().one(in_table(side, "SELECT id FROM {0} WHERE id = $1"), {id})) {
+        return;
+    }
+    alarm_lost_links(gateway, peer);
+    if (changed >= gateway.since()) {  // a start with an empty database, by mistake, ends nothing
+        const std::string message = fmt::format("lost {} {}", peer, id);
+        gateway.outbox().forget(message);  // an earlier one that did not arrive
+        gateway.outbox().tell_peer(
+            message, peer, "end", json_object({{"link", id}, {"reason", "lost"}})
+        );
+    }
+}
+
+// One page of a side's recent endings, erasures and live links, for the peer that they concern.
+Json list_endings(Gateway& gateway, const PeerCall& call) {
+    FieldReader in(call.message);
+    const bool is_provider = in.word("at", {"provider", "operator"}) == "provider";
+    FieldReader after = in.object("after");
+    const TimeS changed = after.integer("changed", 0, time_s_max, now() - endings_repeat_s);
+    const std::string id = after.text_or("link", "");
+    in.finish();
+    const auto rows = gateway.db().all(
+        in_table(
+            is_provider ? LinkSide::provider : LinkSide::wallet,
+            "SELECT id, since, reason, erased, changed FROM {0} WHERE peer = $1 "
+            "AND (changed, id) > ($2, $3) ORDER BY changed, id LIMIT $4"
+        ),
+        {call.from, changed, id, endings_per_page}
+    );
+    std::vector<Json> endings;
+    std::vector<Json> live;
+    for (const Row& row : rows) {
+        if (!row.is_null("reason") || !row.is_null("erased")) {
+            endings.push_back(json_object(
+                {{"link", row.text("id")},
+                 {"reason", or_null(row.text("reason"))},
+                 {"erased", row.integer("erased")}}
+            ));
+        }
+        if (row.is_null("reason") && !row.is_null("since")) {
+            live.push_back(
+                json_object({{"link", row.text("id")}, {"changed", row.integer("changed")}})
+            );
+        }
+    }
+    Json next = nullptr;
+    if (rows.size() == endings_per_page) {
+        const Row& last = rows.back();
+        next = json_object({{"changed", last.integer("changed")}, {"link", last.text("id")}});
+    }
+    return json_object({{"data", Json(endings)}, {"live", Json(live)}, {"next", next}});
+}
+
+bool has_links_with(Gateway& gateway, const std::string& peer) {
+    return std::ranges::any_of(link_sides, [&](LinkSide side) {
+        return gateway.db()
+            .one(in_table(side, "SELECT id FROM {0} WHERE peer = $1 LIMIT 1"), {peer})
+            .has_value();
+    });
+}
+
+// Fetches and applies one peer's endings and live links. Returns whether it got all.
+bool fetch_endings(Gateway& gateway, const std::string& peer) {
+    constexpr int pages_max = 100'000;
+    for (const LinkSide side : link_sides) {
+        bool has_more = gateway.has(side == LinkSide::provider ? "rides" : "wallet");
+        Json after = nullptr;
+        for (int pages = 0; has_more; ++pages) {
+            const char* const other = side == LinkSide::provider ? "operator" : "provider";
+            const Answer page = gateway.outbox().ask_peer(
+                peer, "endings", json_object({{"at", other}, {"after", after}})
+            );
+            if (page.code() == "message_unknown" && !has_links_with(gateway, peer)) {
+                break;  // a peer that only exchanges summaries
+            }
+            const bool is_list = page.ok() && member_of(page.json, "data").array() != nullptr;
+            if (!is_list || pages == pages_max || gateway.is_stopping()) {
+                return false;
+            }
+            gateway.db().transaction([&] {
+                for (const JsonValue& ending : list_of(page.json, "data")) {
+                    take_ending(gateway, peer, ending);
+                }
+                for (const JsonValue& live : list_of(page.json, "live")) {
+                    end_if_lost(gateway, side, peer, live);
+                }
+            });
+            after = member_of(page.json, "next");
+            has_more = !member_of(page.json, "next").is_null();
+        }
+    }
+    auto& asked = gateway.state<AskedPeers>();
+    const std::scoped_lock lock(asked.mutex);
+    asked.members.insert(peer);
+    asked.silent_since.erase(peer);
+    return true;
+}
+
+// True once for each grace period that has run out.
+bool take_expired_grace(Gateway& gateway, const std::string& peer) {
+    auto& asked = gateway.state<AskedPeers>();
+    const std::scoped_lock lock(asked.mutex);
+    return asked.silent_since.contains(peer) &&
+           now() - asked.silent_since.at(peer) >= endings_grace_s &&
+           asked.silent_since.erase(peer) > 0;
+}
+
+// Asks the peers that have not answered since the start, or during their grace period.
+void fetch_missing_endings(Gateway& gateway) {
+    for (const std::string& peer : gateway.outbox().peers()) {
+        const bool is_overdue = take_expired_grace(gateway, peer);
+        if (!is_overdue && was_asked(gateway, peer)) {
+            continue;
+        }
+        if (!fetch_endings(gateway, peer) && is_overdue && !gateway.is_stopping()) {
+            gateway.alarm(
+                "endings_unknown", peer, tr("the gateway of {} does not report ended links", peer)
+            );
+        }
+    }
+}
+
+// Returns the first peer with links here that has never answered, or nothing.
+std::string fetch_all_endings(Gateway& gateway) {
+    std::string silent;
+    for (const std::string& peer : gateway.outbox().peers()) {
+        if (fetch_endings(gateway, peer) || !has_links_with(gateway, peer)) {
+            continue;
+        }
+        silent = silent.empty() && !was_asked(gateway, peer) ? peer : silent;
+        auto& asked = gateway.state<AskedPeers>();
+        const std::scoped_lock lock(asked.mutex);
+        asked.silent_since.emplace(peer, now());
+    }
+    return silent;
+}
+
+// REQUIRES: inside a transaction.
+void delete_uncovered_rides(Gateway& gateway, const Row& link) {
+    lock_facts(gateway.db());
+    delete_unsent_rides(gateway.db(), link.text("id"));
+    purge_facts_of(gateway, link.text("account"));
+}
+
+void delete_old_links(Gateway& gateway) {
+    // A cover lasts only while the wallet shows its link, so that the holder can withdraw it.
+    gateway.db().transaction([&] {
+        for (const Row& link : gateway.db().all(
+                 "UPDATE links SET covers_until = NULL WHERE covers_until IS NOT NULL AND ended < "
+                 "$1"
+                 " RETURNING id, account",
+                 {now() - endings_repeat_s}
+             )) {
+            delete_uncovered_rides(gateway, link);
+        }
+    });
+    const auto delete_all = [&](const std::string& sql, TimeS before) {
+        while (gateway.db().run(sql, {before}) > 0 && !gateway.is_stopping()) {
+        }
+    };
+    delete_all(
+        "DELETE FROM tickets WHERE id IN (SELECT id FROM tickets WHERE expires < $1 LIMIT 1000)",
+        now()
+    );
+    gateway.db().run("DELETE FROM ticket_scenes WHERE id NOT IN (SELECT id FROM tickets)");
+    for (const LinkSide side : link_sides) {
+        delete_all(
+            in_table(
+                side, "DELETE FROM {0} WHERE id IN (SELECT id FROM {0} WHERE ended < $1 LIMIT 1000)"
+            ),
+            now() - ended_links_kept_s
+        );
+    }
+}
+
+void add_links(Gateway& gateway, FieldReader&) {
+    if (!gateway.has("rides") && !gateway.has("wallet")) {
+        return;
+    }
+    gateway.state<AskedPeers>();
+    gateway.on_start([&gateway] {
+        if (gateway.outbox().peers().empty()) {
+            gateway.warn(
+                tr("no card can be linked until `peers` names the gateways of the other side")
+            );
+        }
+    });
+    if (gateway.has("rides")) {
+        add_provider_links(gateway);
+    }
+    if (gateway.has("wallet")) {
+        add_operator_links(gateway);
+    }
+    const auto take = [&gateway](const PeerCall& call) {
+        gateway.db().transaction([&] { take_ending(gateway, call.from, call.message); });
+        return json_object({});
+    };
+    gateway.on_peer("end", "", take);
+    gateway.on_peer("forget", "operator", take);
+    gateway.on_peer("endings", "", [&gateway](const PeerCall& call) {
+        return list_endings(gateway, call);
+    });
+    gateway.every_round("first_endings", [&gateway] { fetch_missing_endings(gateway); });
+    gateway.daily("endings", [&gateway] { fetch_all_endings(gateway); });
+    gateway.daily("old_links", [&gateway] { delete_old_links(gateway); });
+}
+
+}  // namespace
+
+bool end_link(
+    Gateway& gateway, LinkSide side, const std::string& id, std::string_view reason, KnownTo known
+) {
+    const bool is_provider = side == LinkSide::provider;
+    auto link = gateway.db().one(
+        in_table(
+            side,
+            "UPDATE {0} SET ended = $2, changed = $2, reason = $3 WHERE id = $1 AND ended IS NULL "
+            "RETURNING id, peer, account"
+        ),
+        {id, now(), reason}
+    );
+    const bool was_live = link.has_value();
+    if (!was_live && reason != "provider") {
+        link = gateway.db().one(
+            is_provider ? "UPDATE links SET changed = $2, reason = $3, covers_until = NULL"
+                          " WHERE id = $1 AND covers_until IS NOT NULL RETURNING id, peer, account"
+                        : "UPDATE user_links SET changed = $2, reason = $3"
+                          " WHERE id = $1 AND reason = 'provider' RETURNING id, peer, account",
+            {id, now(), reason}
+        );
+    }
+    if (!link) {
+        return false;
+    }
+    const std::string name = (is_provider ? "provider " : "operator ") + id;
+    if (is_provider && reason != "renewed") {
+        delete_uncovered_rides(gateway, *link);
+    }
+    if (known == KnownTo::this_side) {
+        gateway.outbox().tell_peer(
+            (was_live ? "end " : "uncover ") + name,
+            link->text("peer"),
+            "end",
+            json_object({{"link", id}, {"reason", reason}})
+        );
+    }
+    if (!was_live) {
+        return false;
+    }
+    Json event = is_provider ? json_object({{"link", id}}) : user_link_event(gateway, *link);
+    gateway.outbox().webhook("link.ended", name, event.add("reason", reason));
+    if (reason == "lost") {
+        alarm_lost_links(gateway, link->text("peer"));
+    }
+    gateway.count("links_ended");
+    return true;
+}
+
+void keep_dispute(Gateway& gateway, const Row& link, const std::string& id, const Dispute& told) {
+    NewCase fields;
+    fields.kind = "not_mine";
+    fields.link = link.text("id");
+    fields.day = told.day;
+    fields.account = link.text("account");
+    const std::int64_t number = open_citizen_case(gateway, id, std::move(fields), told.note).id;
+    add_message(gateway, {.kind = "notified", .case_id = number, .peer = link.text("peer")});
+}
+
+std::string keep_terms(Database& db, const std::string& text) {
+    std::string digest = sha256(text).hex();
+    db.run("INSERT INTO terms VALUES ($1, $2) ON CONFLICT DO NOTHING", {digest, text});
+    return digest;
+}
+
+void learn_endings(Gateway& gateway) {
+    const std::string silent = fetch_all_endings(gateway);
+    need(
+        silent.empty(),
+        503,
+        "peer_unavailable",
+        tr("rides wait until the gateway of {} has reported which links ended", silent)
+    );
+}
+
+Part links_part() {
+    return {.name = "links", .schema = {links_schema_1, links_schema_2}, .add = add_links};
+}
+
+}  // namespace tanji::gateway

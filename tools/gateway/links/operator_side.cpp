@@ -1,0 +1,383 @@
+// The wallet operator's side of a link: it checks that the consent is the account holder's,
+// countersigns it and sends it through the outbox. The row in `user_links` is written first,
+// without `since`, so that closing the account also ends a link whose answer is still missing.
+// Phones and counters share the routes.
+
+#include "tools/gateway/links/consent.h"
+#include "tools/gateway/links/links.h"
+#include "tools/gateway/links/sides.h"
+#include "tools/gateway/users/users.h"
+
+#include <optional>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::int64_t disputes_a_day = 10;
+constexpr std::size_t day_counts_max = 1'000;  // in a provider's status
+
+Json link_json(const Row& link) {
+    const Json ended = link.is_null("ended") ? Json(nullptr) : Json(link.integer("ended"));
+    return json_object(
+        {{"id", link.text("id")},
+         {"provider", link.text("peer")},
+         {"kind", link.text("kind")},
+         {"hint", link.text("hint")},
+         {"since", link.integer("since")},
+         {"ended", ended},
+         {"reason", or_null(link.text("reason"))}}
+    );
+}
+
+std::optional<Row> find_user_link(Gateway& gateway, const User& user, const std::string& id) {
+    return gateway.db().one(
+        "SELECT id, peer, account, kind, hint, since, ended, reason, terms FROM user_links "
+        "WHERE id = $1 AND account = $2",
+        {id, user.account}
+    );
+}
+
+Row link_in_path(Gateway& gateway, const User& user, const Call& call) {
+    const std::string id = call.parameter("id");
+    auto link = CommandId::from_hex(id) ? find_user_link(gateway, user, id) : std::nullopt;
+    if (!link || link->is_null("since")) {
+        throw link_refusal("link_unknown");
+    }
+    return *std::move(link);
+}
+
+// What the ticket's provider says about it: hint, text and first_day.
+JsonValue ask_about_ticket(Gateway& gateway, const std::string& ticket) {
+    const std::string provider = provider_of_ticket(ticket);
+    if (!gateway.outbox().has_peer(provider)) {
+        throw link_refusal("ticket_unknown");
+    }
+    Answer shown = gateway.outbox().ask_peer(provider, "show", json_object({{"ticket", ticket}}));
+    FieldReader in(shown.json);
+    in.text("hint", 16);
+    in.document("text", consent_text_bytes_max);
+    read_day(in, "first_day");
+    if (!shown.ok() || in.has_errors()) {
+        throw link_refusal(shown.code());
+    }
+    return std::move(shown.json);
+}
+
+// A provider of release 0.3.0 has only cards, and names no kind.
+std::string kind_of_ticket(const JsonValue& shown) {
+    return text_of(shown, "kind") == "meter" ? "meter" : "card";
+}
+
+Json preview_link(Gateway& gateway, const User&, const Call& call) {
+    FieldReader in = call.fields();
+    const std::string ticket = in.text("ticket");
+    in.finish();
+    const JsonValue shown = ask_about_ticket(gateway, ticket);
+    return json_object(
+        {{"provider", provider_of_ticket(ticket)},
+         {"kind", kind_of_ticket(shown)},
+         {"hint", text_of(shown, "hint")},
+         {"text", text_of(shown, "text")},
+         {"terms", sha256(text_of(shown, "text")).hex()},
+         {"first_day", or_null(text_of(shown, "first_day"))}}
+    );
+}
+
+// Stores the link and its message, unless the ticket is already in use here.
+void queue_consent(Gateway& gateway, const Consent& consent, const std::string& message) {
+    const JsonValue shown = ask_about_ticket(gateway, consent.ticket);
+    const std::string id = link_of_ticket(consent.ticket);
+    const std::string envelope = gateway.node().sign(consent.envelope);
+    gateway.db().transaction([&] {
+        if (consent.terms != keep_terms(gateway.db(), text_of(shown, "text"))) {
+            throw link_refusal("terms_changed");
+        }
+        const std::int64_t added = gateway.db().run(
+            "INSERT INTO user_links (id, peer, account, hint, terms, consent, kind) "
+            "VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT DO NOTHING",
+            {id,
+             consent.provider,
+             consent.account,
+             text_of(shown, "hint"),
+             consent.terms,
+             envelope,
+             kind_of_ticket(shown)}
+        );
+        if (added > 0) {
+            gateway.outbox().forget(message);  // the refusal of an earlier attempt
+            gateway.outbox().tell_peer(
+                message,
+                consent.provider,
+                "link",
+                json_object({{"consent", Json::raw(envelope)}}),
+                {.handler = "linked", .note = id}
+            );
+        }
+    });
+}
+
+void store_link_answer(Gateway& gateway, const Answer& answer, const std::string& id) {
+    if (answer.status >= 500) {  // the provider may have the link, and the user cannot end it
+        end_link(gateway, LinkSide::wallet, id, "lost");
+    } else if (!answer.ok()) {
+        gateway.db().run("DELETE FROM user_links WHERE id = $1 AND since IS NULL", {id});
+    } else if (const auto link = gateway.db().one(
+                   "UPDATE user_links SET since = $2, changed = $3 WHERE id = $1 "
+                   "RETURNING id, peer, account",
+                   {id, number_of(answer.json, "since"), now()}
+               )) {
+        gateway.outbox().webhook("link.created", "operator " + id, user_link_event(gateway, *link));
+        gateway.count("links_created");
+    }
+}
+
+Json send_consent(Gateway& gateway, const User& user, const Consent& consent) {
+    need(!user.is_closing, 409, "account_closed", tr("this account is being closed"));
+    const std::string id = link_of_ticket(consent.ticket);
+    const std::string message = "link " + id;
+    try {
+        if (!find_user_link(gateway, user, id)) {
+            queue_consent(gateway, consent, message);
+        }
+    } catch (const Problem&) {
+        if (!find_user_link(gateway, user, id)) {  // else a duplicate request has used the ticket
+            throw;
+        }
+    }
+    auto link = find_user_link(gateway, user, id);
+    if (link && link->is_null("since") && link->is_null("ended")) {
+        if (const Answer answer = gateway.outbox().deliver(message); !answer.ok()) {
+            throw link_refusal(answer.code());
+        }
+        link = find_user_link(gateway, user, id);
+    }
+    if (!link || !link->is_null("ended")) {
+        throw link_refusal("ticket_unknown");
+    }
+    return link_json(*link);
+}
+
+Json link_by_phone(Gateway& gateway, const User& user, const Call& call) {
+    const Consent consent = read_consent(call.body, gateway.node().ledger().ledger);
+    need(
+        !user.is_child,
+        403,
+        "guardian_required",
+        tr("a child's card is linked at a counter, with the guardian's form")
+    );
+    if (!consent.key || consent.account != user.account || consent.envelope.signatures.size() > 1) {
+        throw link_refusal("consent_not_signed");
+    }
+    const auto account = read_account(gateway, user.account);
+    if (!account || !account->has_valid_key(to_base64(consent.key->view()))) {
+        throw link_refusal("consent_not_signed");
+    }
+    return send_consent(gateway, user, consent);
+}
+
+Json link_at_counter(Gateway& gateway, const User& user, const Call& call) {
+    FieldReader in = call.fields();
+    Consent consent;
+    consent.ticket = in.text("ticket");
+    consent.provider = provider_of_ticket(consent.ticket);
+    consent.account = user.account;
+    consent.terms = in.hex("terms", 64);
+    const Json payload = json_object(
+        {{"do", "link"},
+         {"ledger", gateway.node().ledger().ledger.hex()},
+         {"to", consent.provider},
+         {"ticket", consent.ticket},
+         {"account", consent.account},
+         {"terms", consent.terms},
+         {"first_day", or_null(text_of_day(read_day(in, "first_day")))},
+         {"paper", in.hex("paper", 64)}}
+    );
+    in.finish();
+    consent.envelope.payload_type = consent_payload_type;
+    consent.envelope.payload = payload.text();
+    return send_consent(gateway, user, consent);
+}
+
+Json list_user_links(Gateway& gateway, const User& user, const Call&) {
+    return json_object({{"data", links_of(gateway, user.account)}});
+}
+
+// Of the provider's answer to `status`, only what the specification names. Null if its days are
+// malformed.
+Json rides_in_status(const JsonValue& status) {
+    if (list_of(status, "days").size() > day_counts_max) {
+        return nullptr;
+    }
+    Json rides = json_object({});
+    for (const char* const name : {"unsent", "unsent_grams", "waiting"}) {
+        rides.add(name, number_of(status, name));
+    }
+    const std::uint64_t delivery = number_of(status, "last_delivery");
+    rides.add("last_delivery", delivery > 0 ? Json(delivery) : Json(nullptr));
+    if (const std::uint64_t until = number_of(status, "covers_until"); until > 0) {
+        rides.add("covers_until", until);
+    }
+    std::vector<Json> days;
+    for (const JsonValue& each : list_of(status, "days")) {
+        const auto day = parse_date(text_of(each, "day"));
+        const std::string outcome = text_of(each, "outcome");
+        if (!day || outcome.size() > 64) {
+            return nullptr;
+        }
+        days.push_back(json_object(
+            {{"day", to_text(*day)}, {"outcome", outcome}, {"count", number_of(each, "count")}}
+        ));
+    }
+    return member_of(status, "days").array() != nullptr ? rides.add("days", days) : rides;
+}
+
+// Also ends a link that the provider has ended, or has lost with a restored backup.
+Json user_link_status(Gateway& gateway, const User& user, const Call& call, bool wants_days) {
+    Row link = link_in_path(gateway, user, call);
+    const std::string id = link.text("id");
+    Json rides = nullptr;
+    if (link.is_null("ended") || link.text("reason") == "provider") {
+        const std::string& peer = link.text("peer");
+        const Json asked = json_object({{"link", id}, {"days", wants_days}});
+        const Answer status = wants_days ? gateway.outbox().ask_peer_for_page(peer, "status", asked)
+                                         : gateway.outbox().ask_peer(peer, "status", asked);
+        const std::string reason = status.code() == "link_unknown"
+                                       ? "lost"
+                                       : FieldReader(status.json).text_or("reason", "", 32);
+        if (!reason.empty() && (status.ok() || reason == "lost")) {
+            gateway.db().transaction([&] { end_link(gateway, LinkSide::wallet, id, reason); });
+            link = link_in_path(gateway, user, call);
+        }
+        if (status.ok() && (link.is_null("ended") || number_of(status.json, "covers_until") > 0)) {
+            rides = rides_in_status(status.json);
+        }
+    }
+    const auto terms =
+        gateway.db().one("SELECT wording FROM terms WHERE digest = $1", {link.text("terms")});
+    return link_json(link).add({{"text", terms ? terms->text("wording") : ""}, {"rides", rides}});
+}
+
+Json show_user_link(Gateway& gateway, const User& user, const Call& call) {
+    const std::string days = call.parameter("days");
+    need(
+        days.empty() || days == "true" || days == "false",
+        400,
+        "query_invalid",
+        tr("the parameter {} is not valid", "days")
+    );
+    return user_link_status(gateway, user, call, days == "true");
+}
+
+Json end_user_link(Gateway& gateway, const User& user, const Call& call) {
+    call.fields().finish();
+    const std::string id = link_in_path(gateway, user, call).text("id");
+    gateway.db().transaction([&] { end_link(gateway, LinkSide::wallet, id, "user"); });
+    return link_json(link_in_path(gateway, user, call));
+}
+
+// The same complaint has the same id, so a retry reaches the provider once.
+Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
+    const Row link = link_in_path(gateway, user, call);
+    FieldReader in = call.fields();
+    const Dispute told = read_dispute(in);
+    if (told.day > to_text(civil_from_day(today()))) {
+        in.error("day", tr("must not be in the future"));
+    }
+    in.finish();
+    Json message = json_object(
+        {{"link", link.text("id")},
+         {"day", told.day},
+         {"note", or_null(told.note)},
+         {"batch", or_null(told.batch)},
+         {"index", told.batch.empty() ? Json(nullptr) : Json(told.index)}}
+    );
+    const std::string id = gateway.mac({"dispute", message.text()}).substr(0, link_id_digits);
+    message.add("dispute", id);
+    gateway.db().transaction([&] {
+        if (gateway.outbox().tell_peer("dispute " + id, link.text("peer"), "dispute", message)) {
+            const std::string person = gateway.mac({"disputes", user.account}).substr(0, 16);
+            gateway.limit("disputes:" + person, 1, disputes_a_day);
+            keep_dispute(gateway, link, id, told);
+        }
+    });
+    return json_object({{"dispute", id}});
+}
+
+}  // namespace
+
+Json user_link_event(Gateway& gateway, const Row& link) {
+    User unknown{};
+    unknown.account = link.text("account");
+    return user_json(user_of_account(gateway, unknown.account).value_or(unknown))
+        .add({{"link", link.text("id")}, {"provider", link.text("peer")}});
+}
+
+Json links_of(Gateway& gateway, std::string_view account) {
+    const auto links = gateway.db().all(
+        "SELECT id, peer, kind, hint, since, ended, reason FROM user_links WHERE account = $1 "
+        "AND since IS NOT NULL AND (ended IS NULL OR ended > $2) ORDER BY since, id",
+        {account, now() - endings_repeat_s}
+    );
+    return json_array(links, link_json);
+}
+
+Json link_with_days(Gateway& gateway, const User& user, const Call& call) {
+    return user_link_status(gateway, user, call, true);
+}
+
+void end_links_of(Gateway& gateway, std::string_view account) {
+    for (const Row& link : gateway.db().all(
+             "SELECT id FROM user_links WHERE account = $1 AND (ended IS NULL OR reason = "
+             "'provider')",
+             {account}
+         )) {
+        end_link(gateway, LinkSide::wallet, link.text("id"), "closed");
+    }
+}
+
+void forget_rides_of(Gateway& gateway, std::string_view account, TimeS at) {
+    for (const Row& link : gateway.db().all(
+             "UPDATE user_links SET erased = $2, changed = $3 WHERE account = $1 "
+             "AND COALESCE(erased, 0) < $2 RETURNING id, peer",
+             {account, at, now()}
+         )) {
+        gateway.outbox().tell_peer(
+            fmt::format("forget {} {}", link.text("id"), at),
+            link.text("peer"),
+            "forget",
+            json_object({{"link", link.text("id")}, {"erased", at}})
+        );
+    }
+}
+
+void add_operator_links(Gateway& gateway) {
+    using Handler = Json (*)(Gateway&, const User&, const Call&);
+    const auto add =
+        [&gateway](const char* method, const char* path, Handler phone, Handler counter) {
+            gateway.route(
+                fmt::format("{} /v1/me/links{}", method, path),
+                anyone,
+                [&gateway, phone](Call& call) {
+                    return phone(gateway, user_of_token(gateway, call), call);
+                }
+            );
+            gateway.route(
+                fmt::format("{} /v1/users/{{user}}/links{}", method, path),
+                "users",
+                [&gateway, counter](Call& call) {
+                    return counter(gateway, user_named(gateway, call.parameter("user")), call);
+                }
+            );
+        };
+    add("GET", "", list_user_links, list_user_links);
+    add("POST", "", link_by_phone, link_at_counter);
+    add("POST", "/preview", preview_link, preview_link);
+    add("GET", "/{id}?days", show_user_link, show_user_link);
+    add("POST", "/{id}/end", end_user_link, end_user_link);
+    add("POST", "/{id}/dispute", dispute_ride, dispute_ride);
+    gateway.outbox().on("linked", [&gateway](const Answer& answer, const JsonValue& id) {
+        store_link_answer(gateway, answer, *id.string());
+    });
+}
+
+}  // namespace tanji::gateway

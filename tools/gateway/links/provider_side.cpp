@@ -1,0 +1,448 @@
+// The provider's side of a link: it issues tickets for cards whose holder it knows, and turns a
+// countersigned consent into the card's one live link. No request leads from a card to an account.
+
+#include "tools/gateway/links/consent.h"
+#include "tools/gateway/links/links.h"
+#include "tools/gateway/links/scene_terms.h"
+#include "tools/gateway/links/sides.h"
+#include "tools/gateway/office/audit.h"
+#include "tools/gateway/office/cases.h"
+#include "tools/gateway/ride_data/fact_page.h"
+#include "tools/gateway/ride_data/ride_rules.h"
+#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/lib/base/format.h"
+#include "tools/lib/table/number_column.h"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <set>
+#include <vector>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS ticket_life_s = 600;
+constexpr std::int64_t cards_per_account_max = 3;  // and as many meters
+constexpr TimeS until_tolerance_s = 60;            // for the caller's clock
+constexpr Day status_days = 31;
+
+// The member of a request that has the number.
+std::string kind_in(const FieldReader& in) {
+    return in.has("meter") ? "meter" : "card";
+}
+
+// The card or meter as the reader of ride files normalises it.
+std::string read_card(FieldReader& in) {
+    const std::string given = in.text(kind_in(in), 200);
+    const std::string card = table::NameColumn().read(given).value_or("");
+    if (card.empty() || table::is_uninformative(card) || table::is_placeholder(card)) {
+        in.error(kind_in(in), tr("is a placeholder, or a number that a spreadsheet has shortened"));
+    }
+    return card;
+}
+
+// When a new link of the card begins. Refuses a first day that reaches into an earlier link.
+TimeS start_of_link(Database& db, const std::string& card, const std::string& first_day) {
+    const auto date = parse_date(first_day);
+    if (!date) {
+        return now();
+    }
+    const TimeS start = start_of_day(day_from_civil(*date), tools::ledger_zone());
+    if (db.one(
+            "SELECT id FROM links WHERE card = $1 AND (ended IS NULL OR ended >= $2) LIMIT 1",
+            {card, start}
+        )) {
+        throw link_refusal("first_day_taken");
+    }
+    return start;
+}
+
+// Staff could use a ticket themselves, so theirs replaces no link.
+Json issue_ticket(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const std::string card = read_card(in);
+    const std::string kind = kind_in(in);
+    const std::string scenes = gateway.state<SceneTerms>().read_scenes(in, kind);
+    const auto first_day = read_day(in, "first_day");
+    const Day earliest = first_day ? today() - report_within_days(gateway) : 0;
+    if (first_day && (*first_day < earliest || *first_day > today())) {
+        in.error("first_day", tr("must be between {} and today", text_of_day(earliest)));
+    }
+    in.finish();
+    const std::string digest = card_digest(gateway, card, kind == "meter");
+    const std::string ticket = gateway.member() + "." + random_id();
+    const std::string link = link_of_ticket(ticket);
+    const TimeS expires = now() + ticket_life_s;
+    gateway.db().transaction([&] {
+        const char* const live_link = "SELECT id FROM links WHERE card = $1 AND ended IS NULL";
+        need(
+            !call.staff || !gateway.db().one(live_link, {digest}),
+            409,
+            "card_linked",
+            tr("This number is already linked. Its holder can unlink it in their wallet. If they "
+               "cannot, identify them, and unlink it here first")
+        );
+        audit_object(gateway, call, link);
+        gateway.charge(call, "tickets");
+        start_of_link(gateway.db(), digest, text_of_day(first_day));
+        gateway.db().run(
+            "INSERT INTO tickets VALUES ($1, $2, $3, NULLIF($4, ''), $5)",
+            {link, digest, hint_of_card(card), text_of_day(first_day), expires}
+        );
+        gateway.db().run("INSERT INTO ticket_scenes VALUES ($1, $2, $3)", {link, kind, scenes});
+    });
+    return json_object({{"ticket", ticket}, {"link", link}, {"expires_at", expires}});
+}
+
+// Also voids the open tickets, which could link a lost card again. If no link is live, a request
+// without `until` is the holder's withdrawal of the remaining cover.
+Json end_links_of_card(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const bool is_by_id = in.has("link");
+    const std::string key = is_by_id ? in.hex("link", link_id_digits)
+                                     : card_digest(gateway, read_card(in), in.has("meter"));
+    const TimeS until = in.integer("until", 1, now() + until_tolerance_s, 0);
+    in.finish();
+    const std::string where = is_by_id ? " WHERE id = $1" : " WHERE card = $1";
+    std::vector<std::string> ended;
+    gateway.db().transaction([&] {
+        ended.clear();
+        gateway.db().run("DELETE FROM tickets" + where, {key});
+        for (const Row& link :
+             gateway.db().all("SELECT id FROM links" + where + " AND ended IS NULL", {key})) {
+            if (until > 0) {
+                gateway.db().run(
+                    "UPDATE links SET covers_until = $2 WHERE id = $1 AND ended IS NULL",
+                    {link.text("id"), std::min(until, now())}
+                );
+            }
+            if (end_link(gateway, LinkSide::provider, link.text("id"), "provider")) {
+                ended.push_back(link.text("id"));
+                audit_object(gateway, call, link.text("id"));
+            }
+        }
+        if (ended.empty() && until == 0) {
+            for (const Row& link : gateway.db().all(
+                     "SELECT id FROM links" + where + " AND covers_until > 0", {key}
+                 )) {
+                audit_object(gateway, call, link.text("id"));
+                end_link(gateway, LinkSide::provider, link.text("id"), "user");
+            }
+        }
+    });
+    return json_object({{"ended", ended}});
+}
+
+// A ticket of release 0.3.0 is for a card and the first scene.
+std::optional<Row> find_ticket(Database& db, const std::string& id) {
+    return db.one(
+        "SELECT id, card, hint, first_day, COALESCE(kind, 'card') AS kind, COALESCE(scenes, ',,')"
+        " AS scenes FROM tickets LEFT JOIN ticket_scenes USING (id) WHERE id = $1 AND expires > $2",
+        {id, now()}
+    );
+}
+
+Json show_ticket(Gateway& gateway, const PeerCall& call) {
+    const auto ticket = find_ticket(gateway.db(), link_of_ticket(text_of(call.message, "ticket")));
+    if (!ticket) {
+        throw link_refusal("ticket_unknown");
+    }
+    return json_object(
+        {{"hint", ticket->text("hint")},
+         {"first_day", or_null(ticket->text("first_day"))},
+         {"kind", ticket->text("kind")},
+         {"text", gateway.state<SceneTerms>().text_of_scenes(ticket->text("scenes"))}}
+    );
+}
+
+// The envelope is kept as evidence, so it needs the operator's signature itself.
+void check_countersigned(Gateway& gateway, const Consent& consent, const std::string& peer) {
+    const auto& signatures = consent.envelope.signatures;
+    const KeyId last = signatures.empty() ? KeyId() : signatures.back().keyid;
+    const Answer key = gateway.node().get("/v1/keys/" + last.hex());
+    if (!key.ok() && key.status != 404) {
+        throw key.problem();
+    }
+    const auto signer = PublicKey::from_base64(text_of(key.json, "public"));
+    if (text_of(key.json, "owner") != peer || !signer || !consent.is_signed_by(*signer)) {
+        throw link_refusal("consent_not_signed");
+    }
+}
+
+// Makes the consent the live link of the ticket's card, and returns when it begins. If the same
+// account had the card, the link continues the older one and takes over its rides, except the
+// unsent ones of scenes that it lacks.
+TimeS store_link(
+    Gateway& gateway, const std::string& peer, const Consent& consent, const Row& ticket
+) {
+    Database& db = gateway.db();
+    const std::string& id = ticket.text("id");
+    const std::string& card = ticket.text("card");
+    const auto& terms = gateway.state<SceneTerms>();
+    std::string scenes = ticket.text("scenes");
+    if (consent.terms != keep_terms(db, terms.text_of_scenes(scenes)) ||
+        consent.first_day != ticket.text("first_day")) {
+        throw link_refusal("terms_changed");
+    }
+    lock_facts(db);
+    db.lock("card " + card);
+    db.lock("cards of " + consent.account);
+    TimeS since = start_of_link(db, card, consent.first_day);
+    bool is_renewed = false;
+    if (const auto older = db.one(
+            fmt::format(
+                "SELECT peer, {} FROM links WHERE card = $1 AND ended IS NULL", CardLink::columns
+            ),
+            {card}
+        )) {
+        is_renewed = older->text("account") == consent.account && older->text("peer") == peer;
+        if (is_renewed) {
+            since = older->integer("since");
+            delete_unsent_rides(db, older->text("id"), scenes);
+            scenes = terms.renewed_scenes(scenes, CardLink(*older));
+            move_rides(db, older->text("id"), id);
+        }
+        end_link(
+            gateway, LinkSide::provider, older->text("id"), is_renewed ? "renewed" : "replaced"
+        );
+    }
+    const auto cards = db.all(
+        "SELECT id FROM links WHERE account = $1 AND ended IS NULL AND kind = $2",
+        {consent.account, ticket.text("kind")}
+    );
+    if (std::ssize(cards) >= cards_per_account_max) {
+        throw link_refusal("too_many_cards");
+    }
+    db.run(
+        "INSERT INTO links (id, peer, account, card, hint, since, terms, consent, changed, kind, "
+        "scenes) "
+        "VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
+        {id,
+         peer,
+         consent.account,
+         card,
+         ticket.text("hint"),
+         since,
+         consent.terms,
+         to_text(consent.envelope),
+         now(),
+         ticket.text("kind"),
+         scenes}
+    );
+    if (is_renewed) {
+        purge_facts_of(gateway, consent.account);
+    }
+    gateway.outbox().webhook(
+        "link.created",
+        "provider " + id,
+        json_object({{"link", id}, {"first_day", or_null(consent.first_day)}})
+    );
+    gateway.count("links_created");
+    return since;
+}
+
+// A refusal rolls the transaction back, so the ticket stays valid and the older link live.
+Json accept_consent(Gateway& gateway, const PeerCall& call) {
+    const Consent consent =
+        read_consent(member_of(call.message, "consent"), gateway.node().ledger().ledger);
+    check_countersigned(gateway, consent, call.from);
+    const std::string id = link_of_ticket(consent.ticket);
+    TimeS since = 0;
+    gateway.db().transaction([&] {
+        const auto ticket = find_ticket(gateway.db(), id);
+        if (ticket && gateway.db().run("DELETE FROM tickets WHERE id = $1", {id}) > 0) {
+            since = store_link(gateway, call.from, consent, *ticket);
+            return;
+        }
+        const auto known = gateway.db().one(
+            "SELECT since FROM links WHERE id = $1 AND peer = $2 AND account = $3 "
+            "AND ended IS NULL",
+            {id, call.from, consent.account}
+        );
+        if (!known) {
+            throw link_refusal("ticket_unknown");
+        }
+        since = known->integer("since");
+    });
+    return json_object({{"link", id}, {"since", since}});
+}
+
+// The link that the message names, if it is the sender's.
+Row link_of_peer(Gateway& gateway, const PeerCall& call) {
+    auto link = gateway.db().one(
+        "SELECT id, card, account, reason, covers_until FROM links WHERE id = $1 AND peer = $2",
+        {FieldReader(call.message).hex("link", link_id_digits), call.from}
+    );
+    if (!link) {
+        throw link_refusal("link_unknown");
+    }
+    return *std::move(link);
+}
+
+// How many of the link's recent rides have each outcome, by day. It names no station or time.
+Json count_link_days(Database& db, const Row& link) {
+    std::set<std::string> ids;
+    for (const Row& row : db.all(
+             "SELECT id FROM links WHERE card = $1 AND account = $2 AND (id = $3 OR reason = "
+             "'renewed')",
+             {link.text("card"), link.text("account"), link.text("id")}
+         )) {
+        ids.insert(row.text("id"));
+    }
+    std::vector<SqlValues> days;
+    for (Day day = today() - status_days; day <= today(); ++day) {
+        days.push_back({day});
+    }
+    std::vector<facts::Fact> rows;
+    std::vector<SqlValues> tags;
+    for (const Row& row : run_in_bulk(
+             db,
+             "SELECT day, account, facts FROM fact_days WHERE account = $1 AND day IN ({})",
+             {Blob{Bytes(UserId::from_hex(link.text("account")).value().view())}},
+             days
+         )) {
+        for (const facts::Fact& fact : facts_in(row)) {
+            const bool is_current = std::ranges::any_of(fact.statements, [](const auto& each) {
+                return each.standing == facts::Statement::Standing::current;
+            });
+            const bool is_row = fact.kind == facts::Fact::Kind::entry
+                                    ? fact.outcome == "exit_missing"
+                                    : fact.kind != facts::Fact::Kind::reinstatement;
+            if (is_current && is_row && ids.contains(fact.link)) {
+                rows.push_back(fact);
+                tags.push_back({fact.tag});
+            }
+        }
+    }
+    std::map<std::string, std::string> verdicts = verdicts_of_rides(db, tags);
+    std::set<std::pair<std::string, std::string>> seen;  // a ride and its cancellation count once
+    std::map<std::pair<Day, std::string>, std::uint64_t> counts;
+    for (const facts::Fact& fact : rows) {
+        const std::string& verdict = verdicts.try_emplace(fact.tag, "ride").first->second;
+        const std::string& outcome = fact.outcome.empty() ? verdict : fact.outcome;
+        if (fact.tag.empty() || seen.emplace(fact.tag, outcome).second) {
+            ++counts[{day_of(fact.end - 1), outcome}];
+        }
+    }
+    std::vector<Json> found;
+    found.reserve(counts.size());
+    for (const auto& [key, count] : counts) {
+        found.push_back(json_object(
+            {{"day", text_of_day(key.first)}, {"outcome", key.second}, {"count", count}}
+        ));
+    }
+    return found;
+}
+
+Json report_link_status(Gateway& gateway, const PeerCall& call) {
+    const Row link = link_of_peer(gateway, call);
+    const LinkRides rides = rides_of_link(gateway.db(), link.text("id"));
+    const bool wants_days = FieldReader(call.message).boolean("days", false);
+    return json_object(
+        {{"reason", or_null(link.text("reason"))},
+         {"covers_until", link.integer("covers_until")},
+         {"days", wants_days ? count_link_days(gateway.db(), link) : Json(nullptr)},
+         {"unsent", rides.unsent},
+         {"unsent_grams", std::max<Amount>(rides.unsent_grams, 0)},
+         {"waiting", rides.waiting},
+         {"last_delivery", rides.last_delivery}}
+    );
+}
+
+Json report_dispute(Gateway& gateway, const PeerCall& call) {
+    const std::string link = link_of_peer(gateway, call).text("id");
+    FieldReader in(call.message);
+    in.text("link");
+    const std::string dispute = in.hex("dispute", link_id_digits);
+    const Dispute told = read_dispute(in);
+    in.finish();
+    const auto ride = gateway.db().one(
+        "SELECT number FROM rides WHERE batch = $1 AND n = $2 AND link = $3",
+        {told.batch, told.index, link}
+    );
+    gateway.outbox().webhook(
+        "ride.disputed",
+        link + dispute,
+        json_object(
+            {{"link", link},
+             {"dispute", dispute},
+             {"day", told.day},
+             {"note", or_null(told.note)},
+             {"ride", or_null(ride ? ride->text("number") : "")}}
+        )
+    );
+    NewCase fields;
+    fields.kind = "not_mine";
+    fields.link = link;
+    fields.day = told.day;
+    if (!take_peer_case(gateway, call.from, dispute, std::move(fields))) {
+        const Message text =
+            tr("{} has used up today's cases, so its further disputes open none", call.from);
+        gateway.alarm("disputes_without_case", call.from, text);
+    }
+    gateway.count("disputes");
+    return json_object({});
+}
+
+}  // namespace
+
+std::string hint_of_card(const std::string& card) {
+    std::size_t start = card.size();
+    for (int characters = 0; start > 0 && characters < 4;) {
+        characters += (static_cast<unsigned char>(card[--start]) & 0xC0U) != 0x80U ? 1 : 0;
+    }
+    return card.substr(start);
+}
+
+void end_links_of_unknown_account(Gateway& gateway, std::string_view account) {
+    gateway.db().transaction([&] {
+        for (const Row& link :
+             gateway.db().all("SELECT id FROM links WHERE account = $1", {account})) {
+            end_link(gateway, LinkSide::provider, link.text("id"), "account_unknown");
+        }
+    });
+}
+
+void forget_link(Gateway& gateway, const std::string& peer, const std::string& id, TimeS at) {
+    Database& db = gateway.db();
+    const auto named = db.one(
+        "SELECT card, account FROM links WHERE id = $1 AND peer = $2 AND COALESCE(erased, 0) < $3",
+        {id, peer, at}
+    );
+    if (!named) {
+        return;
+    }
+    lock_facts(db);
+    // A link that renewed this one meanwhile has its rides.
+    for (const Row& link : db.all(
+             "UPDATE links SET erased = $3, since = CASE WHEN since > $3 THEN since ELSE $3 + 1 "
+             "END, covers_until = CASE WHEN covers_until > $3 THEN covers_until END "
+             "WHERE card = $1 AND account = $2 AND COALESCE(erased, 0) < $3 RETURNING id",
+             {named->text("card"), named->text("account"), at}
+         )) {
+        forget_rides(db, link.text("id"), at);
+        delete_cases_of_link(gateway, link.text("id"));
+    }
+    purge_facts_of(gateway, named->text("account"));
+}
+
+void add_provider_links(Gateway& gateway) {
+    gateway.state<SceneTerms>().configure(gateway);
+    const StaffRoles clerks = staff_role::clerk | staff_role::manager;
+    gateway.route(
+        "POST /v1/link-tickets", "links", std::bind_front(issue_ticket, std::ref(gateway)), clerks
+    );
+    gateway.route(
+        "POST /v1/links/end", "links", std::bind_front(end_links_of_card, std::ref(gateway)), clerks
+    );
+    const auto on = [&gateway](const char* verb, Json (*handler)(Gateway&, const PeerCall&)) {
+        gateway.on_peer(verb, "operator", std::bind_front(handler, std::ref(gateway)));
+    };
+    on("show", show_ticket);
+    on("link", accept_consent);
+    on("status", report_link_status);
+    on("dispute", report_dispute);
+}
+
+}  // namespace tanji::gateway

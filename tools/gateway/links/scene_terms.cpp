@@ -1,0 +1,98 @@
+#include "tools/gateway/links/scene_terms.h"
+
+#include "tools/gateway/links/consent.h"
+#include "tools/gateway/ride_data/ride_rules.h"
+#include "tools/lib/base/files.h"
+
+#include <algorithm>
+#include <array>
+
+namespace tanji::gateway {
+namespace {
+
+std::string load_consent_text(Gateway& gateway, const std::filesystem::path& file) {
+    constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
+    std::string text = tools::read_file(file, consent_text_bytes_max);
+    text.erase(0, text.starts_with(byte_order_mark) ? byte_order_mark.size() : 0);
+    if (text.find_first_not_of(" \t\r\n") == std::string::npos ||
+        json_of(Json(text).text()).is_null()) {
+        tools::fail("{}: the consent text must be plain UTF-8, and not empty", file.string());
+    }
+    if (std::ranges::any_of(
+            std::array{"【草稿", "〔报送方〕", "[A draft", "[provider]"},
+            [&](const char* mark) { return text.contains(mark); }
+        )) {
+        gateway.warn(tr("{} is still the draft that init wrote: edit it", file.string()));
+    }
+    return text;
+}
+
+}  // namespace
+
+void SceneTerms::configure(Gateway& gateway) {
+    FieldReader settings = gateway.section("rides");
+    std::vector files{gateway.path(settings, "terms")};
+    for (FieldReader& scene : settings.objects("scene")) {
+        files.push_back(scene.has("terms") ? gateway.path(scene, "terms") : files.front());
+    }
+    gateway.on_start([this, &gateway, files] {
+        auto& setup = gateway.state<RideSetup>();
+        std::string all = ",";
+        for (std::size_t i = 0; i < files.size(); ++i) {
+            const SceneSettings& scene = setup.settings.scenes.at(i);
+            std::string text = i > 0 && files[i] == files.front()
+                                   ? scenes_.front().text
+                                   : load_consent_text(gateway, files[i]);
+            const char* const kind =
+                setup.rules(gateway, scene.key)->is_of_meters() ? "meter" : "card";
+            scenes_.push_back({scene.name, scene.key, kind, std::move(text)});
+            all += scene.key + ',';
+        }
+        if (text_of_scenes(all).size() > consent_text_bytes_max) {
+            tools::fail("the consent texts together exceed {} bytes", consent_text_bytes_max);
+        }
+    });
+}
+
+std::string SceneTerms::read_scenes(FieldReader& in, const std::string& kind) const {
+    std::vector<Scene> fitting = scenes_;
+    std::erase_if(fitting, [&](const Scene& scene) { return scene.kind != kind; });
+    std::vector<std::string> names;
+    std::ranges::transform(fitting, std::back_inserter(names), &Scene::name);
+    const std::vector<std::string> named = in.texts("scenes", names);
+    if (fitting.empty()) {
+        in.error(kind, tr("is of a kind for which this gateway has no scene"));
+    } else if (in.has("scenes") && named.empty()) {
+        in.error("scenes", tr("must name at least one scene"));
+    }
+    std::string scenes = ",";
+    for (const Scene& scene : fitting) {
+        if (named.empty() ? scene.text == fitting.front().text : contains(named, scene.name)) {
+            scenes += scene.key + ',';
+        }
+    }
+    return scenes;
+}
+
+std::string SceneTerms::text_of_scenes(const std::string& scenes) const {
+    std::string text;
+    for (const Scene& scene : scenes_) {
+        if (scene.is_in(scenes) && !text.contains(scene.text)) {
+            text += (text.empty() ? "" : "\n") + scene.text;
+        }
+    }
+    return text;
+}
+
+std::string SceneTerms::renewed_scenes(const std::string& scenes, const CardLink& older) const {
+    std::string renewed = ",";
+    for (const Scene& scene : scenes_) {
+        const TimeS since = std::min(older.scene_since(scene.key), now());
+        if (scene.is_in(scenes)) {
+            renewed += since == 0 ? scene.key + ',' : fmt::format("{}={},", scene.key, since);
+        }
+    }
+    return renewed;
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,41 @@
+// What a provider's ticket offers: a card or a meter, some scenes, and the consent text that covers
+// them. Each scene has a text, by default that of `[rides]`. The holder signs all different texts
+// of the ticket's scenes as one, so a link covers no scene whose text its holder has not seen.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+#include "tools/gateway/ride_data/card_links.h"
+
+#include <string>
+#include <vector>
+
+namespace tanji::gateway {
+
+// Its functions write `scenes` like CardLink::scenes.
+class SceneTerms {
+public:
+    // Reads the settings now, and texts and maps when the gateway starts.
+    void configure(Gateway& gateway);
+
+    // The member `scenes` of a request for a ticket. By default it has the first scene of this
+    // kind, `card` or `meter`, and all others of the kind with the same text.
+    std::string read_scenes(FieldReader& in, const std::string& kind) const;
+    std::string text_of_scenes(const std::string& scenes) const;
+    // The scenes of a link that renews `older`. Those that it adds begin now.
+    std::string renewed_scenes(const std::string& scenes, const CardLink& older) const;
+
+private:
+    struct Scene {
+        std::string name;
+        std::string key;
+        std::string kind;
+        std::string text;
+
+        bool is_in(const std::string& scenes) const { return scenes.contains(',' + key + ','); }
+    };
+
+    std::vector<Scene> scenes_;
+};
+
+}  // namespace tanji::gateway

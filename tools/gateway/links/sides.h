@@ -1,0 +1,55 @@
+// What both sides of a link share. Each has a table with the same lifecycle: a row is live until
+// `ended` is set, which never changes again. `changed` is when this gateway stored the link, its
+// ending or an erasure, and decides how long its peer can fetch that.
+//
+// A provider may end a link and still cover its earlier rides. The holder withdraws that consent by
+// ending the link again: the reason `provider` then gives way to the new one at both sides, which
+// reaches peers of any release, and restored backups, like a first ending.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+namespace tanji::gateway {
+
+enum class LinkSide : std::uint8_t { provider, wallet };
+
+// How long endings are repeated and shown. No backup may be older.
+inline constexpr TimeS endings_repeat_s = TimeS{30} * 86'400;
+
+// Who knows of an ending already.
+enum class KnownTo : std::uint8_t { this_side, both_sides };
+
+// Ends a link unless it has ended, and queues its webhook and the message to the peer. Returns
+// whether it was live. If the provider had ended it, this ends its cover. REQUIRES: inside a
+// transaction.
+bool end_link(
+    Gateway& gateway,
+    LinkSide side,
+    const std::string& id,
+    std::string_view reason,
+    KnownTo known = KnownTo::this_side
+);
+
+// The data of a webhook at an operator: the user, link and provider.
+Json user_link_event(Gateway& gateway, const Row& link);
+
+// Applies an erasure that the link's operator reports. REQUIRES: inside a transaction.
+void forget_link(Gateway& gateway, const std::string& peer, const std::string& id, TimeS at);
+
+struct Dispute;
+// At an operator: opens the case of a dispute that was just queued for the provider. REQUIRES:
+// inside a transaction; `link` has id, peer and account.
+void keep_dispute(Gateway& gateway, const Row& link, const std::string& id, const Dispute& told);
+
+// Stores a consent text under its digest, and returns that.
+std::string keep_terms(Database& db, const std::string& text);
+
+void add_provider_links(Gateway& gateway);
+void add_operator_links(Gateway& gateway);
+
+}  // namespace tanji::gateway

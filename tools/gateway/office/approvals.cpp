@@ -1,0 +1,147 @@
+#include "tools/gateway/office/approvals.h"
+
+#include "tools/gateway/office/cases.h"
+#include "tools/gateway/office/office.h"
+#include "tools/gateway/office/staff.h"
+
+namespace tanji::gateway {
+namespace {
+
+struct ApprovalNeeded {
+    NewCase fields;
+};
+
+// The stored request as a call of its author. A retry after a crash has the same idempotency key.
+Call call_of_request(Gateway& gateway, const Row& row, const Call& approval) {
+    const JsonValue request = json_of(row.text("request"));
+    const JsonValue& asked = member_of(request, "call");
+    Call call;
+    call.route = text_of(asked, "route");
+    call.line = text_of(asked, "line");
+    for (const JsonMember& parameter : *member_of(asked, "parameters").object()) {
+        call.parameters[parameter.name] = *parameter.value.string();
+    }
+    call.body = member_of(asked, "body");
+    call.address = approval.address;
+    call.idempotency_key = fmt::format("approval {} {}", row.integer("id"), row.integer("opened"));
+    call.approval = Approval{
+        row.integer("id"), approval.staff.value().number, sha256(row.text("request")).hex()
+    };
+    call.staff = find_staff(gateway, row.integer("author"));
+    need(
+        call.staff.has_value(),
+        409,
+        "author_disabled",
+        tr("the author's login is disabled: reject the request")
+    );
+    return call;
+}
+
+Problem preview_changed() {
+    return {
+        409, "preview_changed", tr("the result would differ from that preview: look at the new one")
+    };
+}
+
+Json approve_request(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const std::string digest = in.hex("digest", 64);
+    in.finish();
+    const std::int64_t manager = call.staff.value().number;
+    Json result = nullptr;
+    gateway.db().exclusively(fmt::format("approval {}", number_parameter(call, "case")), true, [&] {
+        const Row row = case_in_path(gateway, call);
+        need_open_case(row.is_null("closed"));
+        need(
+            row.integer("author") != manager,
+            403,
+            "own_request",
+            tr("another manager must approve your request")
+        );
+        if (row.is_null("request") || sha256(row.text("request")).hex() != digest) {
+            throw preview_changed();
+        }
+        Call approved = call_of_request(gateway, row, call);
+        result = gateway.run_for_staff(approved);
+        close_case(
+            gateway, row.integer("id"), "approved", manager
+        );  // if it no longer needed approval
+    });
+    return json_object({{"result", result}});
+}
+
+}  // namespace
+
+void need_approval(Gateway& gateway, const Call& call, const RiskyRequest& request) {
+    if (!call.staff) {
+        return;
+    }
+    Json parameters = json_object({});
+    for (const auto& [name, value] : call.parameters) {
+        parameters.add(name, value);
+    }
+    const Json asked = json_object({
+        {"author", call.staff->number},
+        {"route", call.route},
+        {"line", call.line},
+        {"parameters", parameters},
+        {"body", json_of(request.body.value_or(call.body))},
+    });
+    const std::string stored = json_object({{"call", asked}, {"preview", request.preview}}).text();
+    if (call.approval && call.approval->digest == sha256(stored).hex()) {
+        need_open_case(
+            close_case(gateway, call.approval->case_id, "approved", call.approval->manager)
+        );
+        return;
+    }
+    throw ApprovalNeeded{{
+        .source = "request",
+        .kind = request.kind,
+        .topic = "request " + sha256(asked.text()).hex(),
+        .account = request.account,
+        .author = call.staff->number,
+        .request = stored,
+    }};
+}
+
+Json run_or_defer(Gateway& gateway, Call& call, const Gateway::Handler& handler) try {
+    return handler(call);
+} catch (const ApprovalNeeded& needed) {
+    if (call.approval) {
+        gateway.db().run(
+            "UPDATE cases SET request = $2 WHERE id = $1 AND closed IS NULL",
+            {call.approval->case_id, needed.fields.request}
+        );
+        throw preview_changed();
+    }
+    OpenedCase opened;
+    gateway.db().transaction([&] {
+        opened = open_case(gateway, needed.fields);
+        gateway.outbox().say(
+            fmt::format("approval {}", opened.id),
+            tr("case {} waits for a manager's approval", opened.id)
+        );
+    });
+    call.status = 202;
+    return json_object({{"approval", opened.id}});
+}
+
+Json request_json(const Row& row) {
+    if (row.is_null("request")) {
+        return nullptr;
+    }
+    const JsonValue request = json_of(row.text("request"));
+    return json_object(
+        {{"preview", member_of(request, "preview")}, {"digest", sha256(row.text("request")).hex()}}
+    );
+}
+
+void add_approval_route(Gateway& gateway) {
+    gateway.office_route(
+        "POST /v1/cases/{case}/approve",
+        staff_role::manager,
+        std::bind_front(approve_request, std::ref(gateway))
+    );
+}
+
+}  // namespace tanji::gateway

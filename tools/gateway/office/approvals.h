@@ -1,0 +1,35 @@
+// Approval by a second person. A risky request of staff is stored as a case, with a preview of its
+// effect, and answered with 202. A manager other than its author approves the digest of both. The
+// gateway then runs the handler again as the author, and the transaction of its effect closes the
+// case, so it executes once. If the preview has changed, the case gets the new one and stays open.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+#include <optional>
+#include <string>
+
+namespace tanji::gateway {
+
+struct RiskyRequest {
+    std::string kind;
+    Json preview;              // all that the manager needs to decide, and no time of the call
+    std::string account = {};  // whom it concerns; their erasure deletes it
+    // Stored and run in place of the call's body, if that has something that must not be stored.
+    std::optional<Json> body = {};
+};
+// Returns if a manager has approved exactly this, or the caller has an API key. Otherwise it throws
+// something that only run_or_defer() catches. REQUIRES: inside the transaction of the effect; the
+// request is valid.
+void need_approval(Gateway& gateway, const Call& call, const RiskyRequest& request);
+
+// The handler's answer, or 202 with {approval: CASE}.
+Json run_or_defer(Gateway& gateway, Call& call, const Gateway::Handler& handler);
+
+// A case's {preview, digest}, or null if it is no request.
+Json request_json(const Row& row);
+
+void add_approval_route(Gateway& gateway);
+
+}  // namespace tanji::gateway

@@ -1,0 +1,150 @@
+#include "tools/gateway/office/audit.h"
+
+#include "ledger/base/text.h"
+#include "tools/gateway/office/office.h"
+#include "tools/gateway/office/staff.h"
+
+namespace tanji::gateway {
+namespace {
+
+// The status of a row whose call has not ended, or has crashed.
+constexpr int unfinished = 0;
+
+void begin_audit_row(Gateway& gateway, Call& call) {
+    if (call.audit_row == 0) {
+        call.audit_row = audit_event(
+            gateway,
+            {.staff = call.staff.value().number,
+             .address = call.address,
+             .action = call.route,
+             .status = unfinished}
+        );
+    }
+}
+
+// The path's parameter, unless it is an account. Only a success shows that it is no free text.
+std::string object_of_call(const Call& call) {
+    const std::size_t begin = call.route.find('{') + 1;
+    const std::string name = call.route.substr(begin, call.route.find('}') - begin);
+    return begin == 0 || name == "account" ? "" : call.parameter(name);
+}
+
+void end_audit_row(Gateway& gateway, const Call& call, int status) {
+    if (call.audit_row != 0) {
+        gateway.db().run(
+            "UPDATE audit SET status = $2, object = COALESCE(object, NULLIF($3, '')), ground = "
+            "COALESCE(NULLIF($4, ''), ground) WHERE id = $1",
+            {call.audit_row,
+             status,
+             status < 300 ? object_of_call(call) : "",
+             call.approval ? fmt::format("approval {}", call.approval->case_id) : ""}
+        );
+    }
+}
+
+// Each filter has an index, so only one can be given.
+std::vector<Row> read_audit_page(Database& db, const Call& call) {
+    SqlValues values{
+        number_parameter(call, "after", FieldReader::integer_max), office_page_rows + 1
+    };
+    std::string filter;
+    for (const std::string_view column : {"staff", "account", "action"}) {
+        if (const std::string text = call.parameter(column); !text.empty()) {
+            need(
+                filter.empty() && is_plain_text(text),
+                400,
+                "query_invalid",
+                tr("the parameter {} is not valid", column)
+            );
+            filter = fmt::format("AND {} = $3", column);
+            values.push_back(column == "staff" ? SqlValue(number_parameter(call, column)) : text);
+        }
+    }
+    return db.all(
+        fmt::format("SELECT * FROM audit WHERE id < $1 {} ORDER BY id DESC LIMIT $2", filter),
+        values
+    );
+}
+
+Json audit_row_json(Gateway& gateway, const Row& row) {
+    return json_object({
+        {"id", row.integer("id")},
+        {"time", row.integer("at")},
+        {"staff", staff_json(gateway, row.integer("staff"))},
+        {"address", or_null(row.text("address"))},
+        {"action", row.text("action")},
+        {"object", or_null(row.text("object"))},
+        {"account", or_null(row.text("account"))},
+        {"ground", or_null(row.text("ground"))},
+        {"status", integer_or_null(row, "status")},
+    });
+}
+
+}  // namespace
+
+std::int64_t audit_event(Gateway& gateway, const AuditEvent& event) {
+    std::int64_t id = 0;
+    gateway.db().transaction([&] {
+        id = next_number(gateway, "audit");
+        gateway.db().run(
+            "INSERT INTO audit (id, at, staff, address, action, object, status) VALUES ($1, $2, "
+            "$3, $4, $5, NULLIF($6, ''), NULLIF(CAST($7 AS BIGINT), 0))",
+            {id, now(), event.staff, event.address, event.action, event.object, event.status}
+        );
+    });
+    return id;
+}
+
+void audit_person(Gateway& gateway, Call& call, std::string_view account, std::string_view ground) {
+    begin_audit_row(gateway, call);
+    gateway.db().run(
+        "UPDATE audit SET account = $2, ground = $3 WHERE id = $1",
+        {call.audit_row, account, ground}
+    );
+}
+
+void audit_object(Gateway& gateway, Call& call, std::string_view id) {
+    if (call.staff) {
+        begin_audit_row(gateway, call);
+        gateway.db().run(
+            "UPDATE audit SET object = NULLIF(COALESCE(object || ' ', '') || $2, '') WHERE id = $1",
+            {call.audit_row, id}
+        );
+    }
+}
+
+Json run_audited(Gateway& gateway, Call& call, const std::function<Json()>& handle) {
+    if (call.route.starts_with("POST") && call.parameter("dry_run") != "true") {
+        begin_audit_row(gateway, call);
+    }
+    try {
+        Json answer = handle();
+        end_audit_row(gateway, call, call.status);
+        return answer;
+    } catch (const Problem& problem) {
+        end_audit_row(gateway, call, problem.status);
+        throw;
+    }
+}
+
+void delete_old_audit_rows(Gateway& gateway) {
+    gateway.delete_in_pages(
+        "DELETE FROM audit WHERE at < $1 AND id IN (SELECT id FROM audit ORDER BY id LIMIT 2000)",
+        now() - office_kept_s
+    );
+}
+
+void add_audit_route(Gateway& gateway) {
+    gateway.office_route(
+        "GET /v1/audit?after&staff&account&action",
+        staff_role::auditor,
+        [&gateway](const Call& call) {
+            return page_of(
+                read_audit_page(gateway.db(), call),
+                std::bind_front(audit_row_json, std::ref(gateway))
+            );
+        }
+    );
+}
+
+}  // namespace tanji::gateway

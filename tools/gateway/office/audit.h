@@ -1,0 +1,41 @@
+// The audit trail: who did what, to whose account, on which ground. A row is stored before its
+// action or read, which therefore fails if it cannot be logged. Rows have no free text or search
+// terms, so they can outlast an erasure. No route changes or deletes them.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+#include <cstdint>
+#include <functional>
+#include <string>
+#include <string_view>
+
+namespace tanji::gateway {
+
+// Logs that this call of staff reads or changes a person's data. The person sees it. `ground` is a
+// fixed word and at most a number, such as "case 17". REQUIRES: outside a transaction, so that a
+// refusal keeps the row; before any of the data is returned or changed.
+void audit_person(Gateway& gateway, Call& call, std::string_view account, std::string_view ground);
+
+// Logs this call, if it is of staff, and adds an ID to the row's object. An empty one leaves that
+// to the path. REQUIRES: the ID is no free text.
+void audit_object(Gateway& gateway, Call& call, std::string_view id = {});
+
+// Logs each POST of staff, and the status of each call that has a row.
+Json run_audited(Gateway& gateway, Call& call, const std::function<Json()>& handle);
+
+// What has no session.
+struct AuditEvent {
+    std::int64_t staff = 0;
+    std::string address = {};
+    std::string action;
+    std::string object = {};
+    int status = 200;
+};
+std::int64_t audit_event(Gateway& gateway, const AuditEvent& event);
+
+void delete_old_audit_rows(Gateway& gateway);
+void add_audit_route(Gateway& gateway);
+
+}  // namespace tanji::gateway

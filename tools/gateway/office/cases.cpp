@@ -1,0 +1,225 @@
+#include "tools/gateway/office/cases.h"
+
+#include "tools/gateway/office/office.h"
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::int64_t alarm_texts_max = 10;
+constexpr TimeS case_due_s = TimeS{3} * 86'400;
+
+std::string topic_of_peer(const std::string& peer, const std::string& reference) {
+    return fmt::format("peer {} {}", peer, reference);
+}
+
+// `condition` is SQL. The case goes first, which waits for whoever is adding a message to it.
+std::int64_t delete_cases_where(Database& db, std::string_view condition, const SqlValues& values) {
+    const auto deleted =
+        db.all(fmt::format("DELETE FROM cases WHERE {} RETURNING id", condition), values);
+    for (const Row& row : deleted) {
+        db.run("DELETE FROM messages WHERE case_id = $1", {row.integer("id")});
+    }
+    return std::ssize(deleted);
+}
+
+}  // namespace
+
+OpenedCase open_case(Gateway& gateway, const NewCase& fields) {
+    Database& db = gateway.db();
+    OpenedCase opened;
+    db.transaction([&] {
+        db.lock("cases");
+        const auto known = db.one(
+            "UPDATE cases SET times = times + 1, request = NULLIF($2, '') WHERE topic = $1 AND "
+            "closed IS NULL RETURNING id",
+            {fields.topic, fields.request}
+        );
+        opened = {
+            .id = known ? known->integer("id") : next_number(gateway, "cases"), .is_new = !known
+        };
+        if (known) {
+            return;
+        }
+        db.run(
+            "INSERT INTO cases (id, source, kind, topic, times, account, link, redemption, day, "
+            "peer, author, request, opened, due) "
+            "VALUES ($1, $2, $3, $4, 1, NULLIF($5, ''), NULLIF($6, ''), NULLIF($7, ''), NULLIF($8, "
+            "''), NULLIF($9, ''), $10, NULLIF($11, ''), $12, $13)",
+            {opened.id,
+             fields.source,
+             fields.kind,
+             fields.topic,
+             fields.account,
+             fields.link,
+             fields.redemption,
+             fields.day,
+             fields.peer,
+             fields.author,
+             fields.request,
+             now(),
+             fields.due}
+        );
+    });
+    return opened;
+}
+
+OpenedCase open_citizen_case(
+    Gateway& gateway, const std::string& reference, NewCase fields, const std::string& text
+) {
+    fields.source = "citizen";
+    fields.topic = "citizen " + reference;
+    fields.due = now() + case_due_s;
+    const OpenedCase opened = open_case(gateway, fields);
+    if (opened.is_new) {
+        add_message(gateway, {.kind = "complaint", .case_id = opened.id, .text = Message(text)});
+    }
+    return opened;
+}
+
+bool take_peer_case(
+    Gateway& gateway, const std::string& peer, const std::string& reference, NewCase fields
+) {
+    if (gateway.count("peer_cases:" + peer) > peer_cases_a_day) {
+        return false;
+    }
+    fields.source = "peer";
+    fields.topic = topic_of_peer(peer, reference);
+    fields.peer = peer;
+    fields.due = now() + case_due_s;
+    open_case(gateway, fields);
+    return true;
+}
+
+std::vector<std::int64_t> open_requests_about(
+    Gateway& gateway, const std::string& account, std::int64_t id
+) {
+    std::vector<std::int64_t> ids;
+    for (const Row& row : gateway.db().all(
+             "SELECT id, request FROM cases WHERE account = $1 AND id > $2 AND closed IS NULL AND "
+             "request IS NOT NULL ORDER BY id",
+             {account, id}
+         )) {
+        const JsonValue request = json_of(row.text("request"));
+        if (std::cmp_equal(number_of(member_of(request, "preview"), "case"), id)) {
+            ids.push_back(row.integer("id"));
+        }
+    }
+    return ids;
+}
+
+bool close_case(Gateway& gateway, std::int64_t id, std::string_view outcome, std::int64_t closer) {
+    const char* const sql =
+        "UPDATE cases SET closed = $2, outcome = $3, closer = $4, holder = NULL "
+        "WHERE id = $1 AND closed IS NULL RETURNING account";
+    const auto closed = gateway.db().one(sql, {id, now(), outcome, closer});
+    if (closed && !closed->is_null("account")) {
+        for (const std::int64_t request :
+             open_requests_about(gateway, closed->text("account"), id)) {
+            gateway.db().one(sql, {request, now(), "obsolete", closer});
+        }
+    }
+    return closed.has_value();
+}
+
+void add_message(Gateway& gateway, const NewMessage& message) {
+    gateway.db().run(
+        "INSERT INTO messages (id, at, kind, account, case_id, author, peer, wording, wording_zh, "
+        "points) "
+        "VALUES ($1, $2, $3, NULLIF($4, ''), $5, $6, NULLIF($7, ''), NULLIF($8, ''), NULLIF($9, "
+        "''), $10)",
+        {next_number(gateway, "messages"),
+         now(),
+         message.kind,
+         message.account,
+         message.case_id,
+         message.author,
+         message.peer,
+         message.text.english,
+         message.text.chinese,
+         message.points}
+    );
+}
+
+void keep_alarm(Gateway& gateway, std::string_view kind, const Message& text) {
+    const OpenedCase opened = open_case(
+        gateway,
+        {.source = "alarm", .kind = std::string(kind), .topic = fmt::format("alarm {}", kind)}
+    );
+    add_message(gateway, {.kind = "alarm", .case_id = opened.id, .text = text});
+    gateway.db().run(
+        "DELETE FROM messages WHERE case_id = $1 AND kind = 'alarm' AND id NOT IN "
+        "(SELECT id FROM messages WHERE case_id = $1 AND kind = 'alarm' ORDER BY id DESC LIMIT $2)",
+        {opened.id, alarm_texts_max}
+    );
+}
+
+std::string_view state_of_case(const Row& row) {
+    return !row.is_null("closed")                            ? "closed"
+           : row.is_null("holder") && row.is_null("outcome") ? "open"
+                                                             : "waiting";
+}
+
+std::string reference_of_case(const Row& row) {
+    return row.text("topic").substr(row.text("topic").rfind(' ') + 1);
+}
+
+void forget_case_at(Gateway& gateway, const std::string& peer, const Row& row) {
+    if (gateway.outbox().has_peer(peer)) {
+        const Json message = json_object({{"case", reference_of_case(row)}});
+        const std::string id = fmt::format("forget_case {} {}", peer, row.integer("id"));
+        gateway.outbox().tell_peer(id, peer, "forget_case", message);
+    }
+}
+
+void delete_cases_of_account(Gateway& gateway, std::string_view account, TimeS before) {
+    Database& db = gateway.db();
+    for (const Row& row : db.all(
+             "DELETE FROM cases WHERE account = $1 AND opened < $2 RETURNING id, topic",
+             {account, before}
+         )) {
+        for (const Row& message : db.all(
+                 "DELETE FROM messages WHERE case_id = $1 RETURNING peer", {row.integer("id")}
+             )) {
+            if (!message.is_null("peer")) {
+                forget_case_at(gateway, message.text("peer"), row);
+            }
+        }
+        // It has the citizen's note, and would arrive after the erasure.
+        db.run("DELETE FROM outbox WHERE id = $1", {"dispute " + reference_of_case(row)});
+    }
+    db.run("DELETE FROM messages WHERE account = $1 AND at < $2", {account, before});
+}
+
+void delete_peer_case(Gateway& gateway, const std::string& peer, const std::string& reference) {
+    delete_cases_where(
+        gateway.db(), "topic = $1 AND peer IS NOT NULL", {topic_of_peer(peer, reference)}
+    );
+}
+
+void delete_cases_of_link(Gateway& gateway, std::string_view link, TimeS before) {
+    delete_cases_where(gateway.db(), "link = $1 AND opened < $2", {link, before});
+}
+
+void delete_old_cases(Gateway& gateway) {
+    Database& db = gateway.db();
+    const TimeS before = now() - office_kept_s;
+    if (!gateway.has("office")) {  // nobody can close them
+        db.run("UPDATE cases SET closed = opened WHERE closed IS NULL AND opened < $1", {before});
+    }
+    for (std::int64_t deleted = 1; deleted > 0 && !gateway.is_stopping();) {
+        db.transaction([&] {
+            deleted = delete_cases_where(
+                db,
+                "id IN (SELECT id FROM cases WHERE closed < $1 ORDER BY closed, id LIMIT 500)",
+                {before}
+            );
+        });
+    }
+    gateway.delete_in_pages(
+        "DELETE FROM messages WHERE id IN (SELECT id FROM messages WHERE case_id IS NULL AND at < "
+        "$1 LIMIT 2000)",
+        before
+    );
+}
+
+}  // namespace tanji::gateway

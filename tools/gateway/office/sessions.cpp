@@ -1,0 +1,241 @@
+#include "tools/gateway/office/sessions.h"
+
+#include "ledger/base/text.h"
+#include "tools/gateway/office/audit.h"
+#include "tools/gateway/office/login_factors.h"
+#include "tools/gateway/office/office.h"
+#include "tools/gateway/office/staff.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS session_idle_s = 1'800;
+constexpr TimeS session_life_s = TimeS{12} * 3'600;
+constexpr TimeS session_touch_s = 60;
+constexpr TimeS login_pause_s = 900;
+constexpr std::int64_t failures_of_login_max = 5;
+constexpr std::int64_t failures_of_address_max = 50;
+constexpr std::ptrdiff_t password_characters_min = 12;
+
+// An attempt counts as a failure until it has succeeded, so concurrent ones cannot exceed the
+// limit. REQUIRES: inside a transaction.
+void charge_login_attempt(Gateway& gateway, const std::string& counter, std::int64_t max) {
+    const TimeS time = credential_time();
+    gateway.db().run("DELETE FROM login_failures WHERE id = $1 AND until <= $2", {counter, time});
+    const auto failures = gateway.db().one(
+        "INSERT INTO login_failures VALUES ($1, 1, $2) ON CONFLICT (id) DO UPDATE SET n = "
+        "login_failures.n + 1 RETURNING n",
+        {counter, time + login_pause_s}
+    );
+    const std::int64_t count = failures.value().integer("n");
+    need(count <= max, 429, "login_paused", tr("too many failed logins: try again in 15 minutes"));
+    if (count == max) {
+        gateway.db().run(
+            "UPDATE login_failures SET until = $2 WHERE id = $1", {counter, time + login_pause_s}
+        );
+    }
+}
+
+// REQUIRES: inside a transaction.
+Json begin_session(Gateway& gateway, const Call& call, std::int64_t number) {
+    const std::string token = "ts1." + to_base64url(random_bytes(32));
+    const TimeS time = credential_time();
+    gateway.db().run(
+        "INSERT INTO sessions VALUES ($1, $2, $3, $3)",
+        {gateway.token_mac({"session", token}), number, time}
+    );
+    gateway.db().run("UPDATE staff SET last_login = $2 WHERE id = $1", {number, time});
+    audit_event(gateway, {.staff = number, .address = call.address, .action = call.route});
+    return staff_json(gateway, number).add("token", token);
+}
+
+// REQUIRES: inside a transaction; the password was right.
+bool accept_code(Gateway& gateway, const Row& person, const std::string& code) {
+    Database& db = gateway.db();
+    const std::int64_t number = person.integer("id");
+    const auto step = step_of_code(gateway.decrypt("totp", person.text("totp")), code, now());
+    if (step) {
+        return db.run(
+                   "UPDATE staff SET totp_step = $2, wrong_codes = 0 WHERE id = $1 AND totp_step < "
+                   "$2 AND wrong_codes < $3 AND password = $4",
+                   {number, *step, wrong_codes_max, person.text("password")}
+               ) == 1;
+    }
+    const auto counted = db.one(
+        "UPDATE staff SET wrong_codes = wrong_codes + 1 WHERE id = $1 RETURNING wrong_codes",
+        {number}
+    );
+    if (counted.value().integer("wrong_codes") == wrong_codes_max) {
+        gateway.alarm(
+            "staff_locked",
+            std::to_string(number),
+            tr("staff number {} is locked after five wrong codes with the right password: reset "
+               "the login",
+               number)
+        );
+    }
+    return false;
+}
+
+Json log_in_staff(Gateway& gateway, const Call& call) {
+    Database& db = gateway.db();
+    FieldReader in = call.fields();
+    const std::string login = lowercase(in.text("login"));
+    const std::string password = in.text("password");
+    const std::string code = in.text("code", 16);
+    in.finish();
+    const std::string of_address = gateway.mac({"login failures", call.address});
+    const std::string of_login = gateway.mac({"login failures", call.address, login});
+    db.transaction([&] {
+        charge_login_attempt(gateway, of_address, failures_of_address_max);
+        charge_login_attempt(gateway, of_login, failures_of_login_max);
+    });
+    const auto person = db.one("SELECT id, password, totp FROM staff WHERE login = $1", {login});
+    const bool knows_password = is_password_of(person ? person->text("password") : "", password);
+    std::optional<Json> session;
+    db.transaction([&] {
+        session.reset();
+        if (knows_password && accept_code(gateway, person.value(), code)) {
+            db.run("UPDATE login_failures SET n = n - 1 WHERE id = $1", {of_address});
+            db.run("DELETE FROM login_failures WHERE id = $1", {of_login});
+            session = begin_session(gateway, call, person->integer("id"));
+        } else {
+            const std::int64_t number = person ? person->integer("id") : 0;
+            audit_event(
+                gateway,
+                {.staff = number, .address = call.address, .action = call.route, .status = 401}
+            );
+        }
+    });
+    need(
+        session.has_value(),
+        401,
+        "login_refused",
+        tr("the login, password or code is wrong, or the code was used")
+    );
+    return *session;
+}
+
+// The browser chooses the TOTP secret, so whoever passes the link on never sees it.
+Json enrol_staff(Gateway& gateway, const Call& call) {
+    const auto need_invitation = [](bool holds) {
+        need(
+            holds,
+            404,
+            "invitation_unknown",
+            tr("this invitation or its code is wrong, used or expired")
+        );
+    };
+    FieldReader in = call.fields();
+    const std::string digest =
+        sha256(in.text_or("token", "") + lowercase(in.text_or("invitation_code", ""))).hex();
+    const auto person = gateway.db().one(
+        "SELECT id, login, name FROM staff WHERE invitation = $1 AND invited_until > $2",
+        {digest, credential_time()}
+    );
+    need_invitation(person.has_value());
+    const bool is_first = person->is_null("login");
+    const std::string login = is_first ? read_login(in) : person->text("login");
+    const std::string name = is_first ? in.text("name", 64) : person->text("name");
+    const std::string password = in.text("password");
+    const auto begins_character = [](char c) { return (c & 0xC0) != 0x80; };
+    if (std::ranges::count_if(password, begins_character) < password_characters_min) {
+        in.error("password", tr("must have at least {} characters", password_characters_min));
+    }
+    const Bytes secret = from_hex(in.hex("secret", 40)).value();
+    const auto step = step_of_code(secret, in.text("code", 16), now());
+    if (!step) {
+        in.error("code", tr("is not the app's current code: check the phone's clock"));
+    }
+    in.finish();
+    const std::string hash = hash_password(password);
+    Json session = nullptr;
+    gateway.db().transaction([&] {
+        if (is_first) {
+            need_free_login(gateway, login);
+        }
+        const std::int64_t changed = gateway.db().run(
+            "UPDATE staff SET invitation = NULL, login = $2, name = $3, password = $4, totp = $5, "
+            "totp_step = $6 WHERE invitation = $1",
+            {digest, login, name, hash, gateway.encrypt("totp", secret), step}
+        );
+        need_invitation(changed == 1);
+        session = begin_session(gateway, call, person->integer("id"));
+    });
+    return session;
+}
+
+// The demo's staff have no factors, and their logins are not valid ones.
+Json enter_demo(Gateway& gateway, const Call& call) {
+    FieldReader in = call.fields();
+    const std::string role = in.word("role", staff_role_names());
+    in.finish();
+    Json session = nullptr;
+    gateway.db().transaction([&] {
+        gateway.db().lock("staff");
+        const auto known =
+            gateway.db().one("SELECT id FROM staff WHERE login = $1", {"demo " + role});
+        const std::int64_t number = known ? known->integer("id") : next_number(gateway, "staff");
+        gateway.db().run(
+            "INSERT INTO staff (id, login, name, roles, is_demo) VALUES ($1, $2, '', $3, 1) ON "
+            "CONFLICT (id) DO UPDATE SET roles = excluded.roles, is_demo = 1",
+            {number, "demo " + role, roles_named({role})}
+        );
+        session = begin_session(gateway, call, number);
+    });
+    return session;
+}
+
+}  // namespace
+
+Staff staff_of_session(Gateway& gateway, const Call& call) {
+    const std::string token = gateway.token_mac({"session", call.bearer});
+    const TimeS time = credential_time();
+    const auto session = gateway.db().one(
+        "SELECT staff, used FROM sessions WHERE token = $1 AND used > $2 AND began > $3",
+        {token, time - session_idle_s, time - session_life_s}
+    );
+    std::optional<Staff> staff =
+        session ? find_staff(gateway, session->integer("staff")) : std::nullopt;
+    need(staff.has_value(), 401, "session_invalid", tr("the session has ended: log in again"));
+    if (session->integer("used") + session_touch_s < time) {
+        gateway.db().run("UPDATE sessions SET used = $2 WHERE token = $1", {token, time});
+    }
+    return *std::move(staff);
+}
+
+void add_sessions(Gateway& gateway) {
+    const auto route = [&gateway](std::string_view line, StaffRoles roles, auto handler) {
+        gateway.office_route(line, roles, std::bind_front(handler, std::ref(gateway)));
+    };
+    route("POST /v1/session", staff_role::no_login, log_in_staff);
+    route("POST /v1/session/enrol", staff_role::no_login, enrol_staff);
+    gateway.office_route("GET /v1/session", staff_role::any, [&gateway](const Call& call) {
+        return staff_json(gateway, call.staff.value().number);
+    });
+    gateway.office_route("POST /v1/session/end", staff_role::any, [&gateway](const Call& call) {
+        gateway.db().run(
+            "DELETE FROM sessions WHERE token = $1", {gateway.token_mac({"session", call.bearer})}
+        );
+        return json_object({});
+    });
+    gateway.daily("sessions", [&gateway] {
+        gateway.db().run("DELETE FROM sessions WHERE began < $1", {now() - session_life_s});
+        gateway.db().run("DELETE FROM login_failures WHERE until < $1", {now()});
+    });
+    if (gateway.state<OfficeSettings>().is_demo) {
+        route("POST /v1/session/demo", staff_role::no_login, enter_demo);
+        gateway.on_start([&gateway] {
+            if (!gateway.node().ledger().demo) {
+                tools::fail(
+                    "office.demo is only allowed while `tanjid demo` runs the ledger: remove this "
+                    "setting"
+                );
+            }
+        });
+    }
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,349 @@
+#include "tools/gateway/office/staff.h"
+
+#include "ledger/base/text.h"
+#include "tools/gateway/office/approvals.h"
+#include "tools/gateway/office/audit.h"
+#include "tools/gateway/office/office.h"
+#include "tools/gateway/office/sessions.h"
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS invitation_life_s = 86'400;
+
+std::vector<std::string> names_of_roles(StaffRoles roles) {
+    std::vector<std::string> names = staff_role_names();
+    std::erase_if(names, [&](const std::string& name) {
+        return (roles & roles_named({name})) == 0;
+    });
+    return names;
+}
+
+StaffRoles roles_of_row(const Row& person) {
+    return static_cast<StaffRoles>(person.integer("roles"));
+}
+
+StaffRoles read_roles(FieldReader& in) {
+    const StaffRoles roles = roles_named(in.texts("roles", staff_role_names()));
+    if (roles == 0) {
+        in.error("roles", tr("is required"));
+    } else if ((roles & staff_role::administrator) != 0 && roles != staff_role::administrator) {
+        in.error("roles", tr("cannot give an administrator another role"));
+    }
+    return roles;
+}
+
+Json staff_row_json(const Row& person) {
+    return json_object({
+        {"staff", person.integer("id")},
+        {"login", or_null(person.text("login"))},
+        {"name", or_null(person.text("name"))},
+        {"roles", names_of_roles(roles_of_row(person))},
+    });
+}
+
+std::string_view state_of_staff(Gateway& gateway, const Row& person) {
+    if (!person.is_null("invitation")) {
+        return person.integer("invited_until") > credential_time() ? "invited" : "expired";
+    }
+    if (!find_staff(gateway, person.integer("id"))) {
+        return "disabled";
+    }
+    return person.integer("wrong_codes") >= wrong_codes_max ? "locked" : "active";
+}
+
+// Only administrators see an invitation's code, and only the approving manager its link.
+Json listed_staff_json(Gateway& gateway, const Call& call, const Row& person) {
+    const bool shows_code = call.staff.value().has(staff_role::administrator) &&
+                            !person.is_null("invitation") && !person.is_null("invitation_code");
+    return staff_row_json(person).add(
+        {{"state", state_of_staff(gateway, person)},
+         {"invitation_code",
+          or_null(shows_code ? gateway.decrypt("invitation", person.text("invitation_code")) : "")},
+         {"last_login", integer_or_null(person, "last_login")}}
+    );
+}
+
+Row staff_in_path(Gateway& gateway, const Call& call) {
+    auto person =
+        gateway.db().one("SELECT * FROM staff WHERE id = $1", {number_parameter(call, "staff")});
+    need(person.has_value(), 404, "not_found", tr("the office has no such member of staff"));
+    return *std::move(person);
+}
+
+std::int64_t insert_staff(
+    Gateway& gateway, const std::string& login, const std::string& name, StaffRoles roles
+) {
+    const std::int64_t number = next_number(gateway, "staff");
+    gateway.db().run(
+        "INSERT INTO staff (id, login, name, roles) VALUES ($1, NULLIF($2, ''), $3, $4)",
+        {number, login, name, roles}
+    );
+    return number;
+}
+
+// Ends the person's factors, invitation and sessions.
+void disable_staff(Gateway& gateway, std::int64_t number) {
+    gateway.db().run(
+        "UPDATE staff SET invitation = NULL, password = NULL, totp = NULL, totp_step = 0, "
+        "wrong_codes = 0, is_demo = 0 WHERE id = $1",
+        {number}
+    );
+    gateway.db().run("DELETE FROM sessions WHERE staff = $1", {number});
+}
+
+// Returns when it expires.
+TimeS store_invitation(Gateway& gateway, std::int64_t number, const std::string& digest) {
+    disable_staff(gateway, number);
+    const TimeS expires = credential_time() + invitation_life_s;
+    gateway.db().run(
+        "UPDATE staff SET invitation = $2, invited_until = $3, invitation_code = NULL WHERE id = "
+        "$1",
+        {number, digest, expires}
+    );
+    gateway.outbox().say(
+        "invitation " + digest,
+        tr("an invitation to the office was made for staff number {}", number)
+    );
+    return expires;
+}
+
+// Enrolment needs the link and the code, if there is one. REQUIRES: inside a transaction.
+Invitation invite(
+    Gateway& gateway, std::int64_t number, const std::string& login, const std::string& code
+) {
+    const std::string token = random_id();
+    Invitation made{
+        .staff = number,
+        .link = fmt::format("{}/#/enrol?token={}", gateway.state<OfficeSettings>().origin, token),
+        .expires = store_invitation(gateway, number, sha256(token + code).hex()),
+    };
+    made.link += login.empty() ? "" : "&login=" + login;
+    if (!code.empty()) {
+        made.link += "&needs=code";
+        gateway.db().run(
+            "UPDATE staff SET invitation_code = $2 WHERE id = $1",
+            {number, gateway.encrypt("invitation", code)}
+        );
+    }
+    return made;
+}
+
+std::string new_invitation_code() {
+    return random_id().substr(0, 12);
+}
+
+Json list_staff(Gateway& gateway, const Call& call) {
+    auto rows = gateway.db().all(
+        "SELECT * FROM staff WHERE id > $1 ORDER BY id LIMIT $2",
+        {number_parameter(call, "after"), office_page_rows + 1}
+    );
+    return page_of(
+        std::move(rows), std::bind_front(listed_staff_json, std::ref(gateway), std::cref(call))
+    );
+}
+
+Json invite_new_staff(Gateway& gateway, const Call& call) {
+    FieldReader in = call.fields();
+    const std::string login = read_login(in);
+    const std::string name = in.text("name", 64);
+    const StaffRoles roles = read_roles(in);
+    in.finish();
+    Invitation made;
+    gateway.db().transaction([&] {
+        need_free_login(gateway, login);
+        const Json preview =
+            json_object({{"login", login}, {"name", name}, {"roles", names_of_roles(roles)}});
+        need_approval(gateway, call, {.kind = "staff_invitation", .preview = preview});
+        made = invite(
+            gateway, insert_staff(gateway, login, name, roles), login, new_invitation_code()
+        );
+    });
+    return made.json();
+}
+
+Json reset_staff(Gateway& gateway, const Call& call) {
+    call.fields().finish();
+    Invitation made;
+    gateway.db().transaction([&] {
+        const Row person = staff_in_path(gateway, call);
+        const Json preview = staff_row_json(person).add("state", state_of_staff(gateway, person));
+        need_approval(gateway, call, {.kind = "staff_reset", .preview = preview});
+        made = invite(gateway, person.integer("id"), person.text("login"), new_invitation_code());
+    });
+    return made.json();
+}
+
+Json change_roles(Gateway& gateway, const Call& call) {
+    FieldReader in = call.fields();
+    const StaffRoles roles = read_roles(in);
+    in.finish();
+    gateway.db().transaction([&] {
+        const Row person = staff_in_path(gateway, call);
+        need(
+            !call.approval || call.approval->manager != person.integer("id"),
+            403,
+            "own_request",
+            tr("another manager must approve a change of your roles")
+        );
+        const Json preview = staff_row_json(person).add("new_roles", names_of_roles(roles));
+        need_approval(gateway, call, {.kind = "staff_roles", .preview = preview});
+        gateway.db().run(
+            "UPDATE staff SET roles = $2 WHERE id = $1", {person.integer("id"), roles}
+        );
+    });
+    return listed_staff_json(gateway, call, staff_in_path(gateway, call));
+}
+
+// It needs no approval, so that a stolen login ends at once.
+Json disable_at_once(Gateway& gateway, const Call& call) {
+    call.fields().finish();
+    const std::int64_t number = staff_in_path(gateway, call).integer("id");
+    need(
+        number != call.staff.value().number,
+        409,
+        "own_login",
+        tr("you cannot disable your own login")
+    );
+    gateway.db().transaction([&] {
+        disable_staff(gateway, number);
+        gateway.outbox().say(
+            fmt::format("disabled {}", call.audit_row),
+            tr("the login of staff number {} was disabled", number)
+        );
+    });
+    return listed_staff_json(gateway, call, staff_in_path(gateway, call));
+}
+
+// `tanji found` prints the links before there is a database, so the settings have their digests.
+void add_first_invitations(Gateway& gateway, FieldReader& in) {
+    FieldReader first = in.object("first_invitations");
+    std::vector<std::pair<StaffRoles, std::string>> digests;
+    for (const char* role : {"administrator", "manager"}) {
+        if (first.has(role)) {
+            digests.emplace_back(roles_named({role}), first.hex(role, 64));
+        }
+    }
+    gateway.on_start([&gateway, digests] {
+        gateway.db().transaction([&] {
+            gateway.db().lock("staff");
+            if (gateway.db().one("SELECT id FROM staff LIMIT 1")) {
+                return;
+            }
+            for (const auto& [roles, digest] : digests) {
+                store_invitation(gateway, insert_staff(gateway, "", "", roles), digest);
+            }
+        });
+    });
+}
+
+}  // namespace
+
+const std::vector<std::string>& staff_role_names() {
+    static const std::vector<std::string> names{
+        "clerk", "data", "manager", "finance", "administrator", "auditor"
+    };
+    return names;
+}
+
+StaffRoles roles_named(const std::vector<std::string>& names) {
+    StaffRoles roles = 0;
+    for (StaffRoles bit = 1; const std::string& name : staff_role_names()) {
+        roles |= contains(names, name) ? bit : 0;
+        bit *= 2;
+    }
+    return roles;
+}
+
+std::optional<Staff> find_staff(Gateway& gateway, std::int64_t number) {
+    const OfficeSettings& settings = gateway.state<OfficeSettings>();
+    const auto person = gateway.db().one(
+        "SELECT login, roles FROM staff WHERE id = $1 AND (password IS NOT NULL OR is_demo * $2 = "
+        "1)",
+        {number, settings.is_demo}
+    );
+    if (!person) {
+        return std::nullopt;
+    }
+    const ApiKey key{
+        .name = "staff " + person->text("login"),
+        .scopes = {},
+        .limits = {{"tickets", settings.tickets_a_day}}
+    };
+    return Staff{.number = number, .roles = roles_of_row(*person), .key = key};
+}
+
+Json staff_json(Gateway& gateway, std::int64_t number) {
+    const auto person =
+        gateway.db().one("SELECT id, login, name, roles FROM staff WHERE id = $1", {number});
+    return person ? staff_row_json(*person) : nullptr;
+}
+
+std::string read_login(FieldReader& in) {
+    std::string login = lowercase(in.text("login", 32));
+    if (login.size() < 2 ||
+        login.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-_") != std::string::npos) {
+        in.error("login", tr("must have 2 to 32 letters, digits, dots, hyphens or underscores"));
+    }
+    return login;
+}
+
+void need_free_login(Gateway& gateway, const std::string& login) {
+    gateway.db().lock("staff");
+    const bool is_taken =
+        gateway.db().one("SELECT id FROM staff WHERE login = $1", {login}).has_value();
+    need(!is_taken, 409, "login_taken", tr("another member of staff has this login"));
+}
+
+Json Invitation::json() const {
+    return json_object({{"staff", staff}, {"link", link}, {"expires_at", expires}});
+}
+
+Invitation invite_from_terminal(
+    Gateway& gateway,
+    const std::string& login,
+    const std::string& name,
+    const std::vector<std::string>& roles
+) {
+    need(gateway.has("office"), 400, "office_missing", tr("the settings have no section [office]"));
+    Invitation made;
+    gateway.db().transaction([&] {
+        gateway.db().lock("staff");
+        const auto old =
+            gateway.db().one("SELECT * FROM staff WHERE login = $1", {lowercase(login)});
+        const JsonValue given = json_of(json_object(
+            {{"login", login},
+             {"name", name.empty() && old ? old->text("name") : name},
+             {"roles", roles.empty() && old ? names_of_roles(roles_of_row(*old)) : roles}}
+        ));
+        FieldReader in(given);
+        const std::string valid_login = read_login(in);
+        const std::string valid_name = in.text("name", 64);
+        const StaffRoles valid_roles = read_roles(in);
+        in.finish();
+        const std::int64_t number =
+            old ? old->integer("id") : insert_staff(gateway, valid_login, "", 0);
+        gateway.db().run(
+            "UPDATE staff SET name = $2, roles = $3 WHERE id = $1",
+            {number, valid_name, valid_roles}
+        );
+        made = invite(gateway, number, valid_login, "");
+        audit_event(gateway, {.action = "staff invite", .object = std::to_string(number)});
+    });
+    return made;
+}
+
+void add_staff(Gateway& gateway, FieldReader& in) {
+    using staff_role::administrator, staff_role::auditor, staff_role::manager;
+    const auto route = [&gateway](std::string_view line, StaffRoles roles, auto handler) {
+        gateway.office_route(line, roles, std::bind_front(handler, std::ref(gateway)));
+    };
+    route("GET /v1/staff?after", administrator | auditor | manager, list_staff);
+    route("POST /v1/staff", administrator, invite_new_staff);
+    route("POST /v1/staff/{staff}/reset", administrator, reset_staff);
+    route("POST /v1/staff/{staff}/roles", administrator, change_roles);
+    route("POST /v1/staff/{staff}/disable", administrator | manager, disable_at_once);
+    add_first_invitations(gateway, in);
+}
+
+}  // namespace tanji::gateway

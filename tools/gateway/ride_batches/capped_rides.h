@@ -1,0 +1,35 @@
+// Finds the rides that a methodology's caps have cut or capped, and for which there is room again.
+// The ledger charges caps in the order of submission, and never revisits a record. So after a
+// decrease, only a correction with the same values gives such a ride what is now left.
+//
+// The ledger shows no window's use, so this adds up the column `charged` of an account's rides.
+// Records of other senders in the same window cause a correction that gains nothing; `capped` then
+// keeps the expected result, and the ride is resent only when that changes.
+//
+// Only the accounts in `cap_checks` are replayed. An account enters before or with each change that
+// can make room, and with a newly capped ride. It leaves when a replay finds nothing left to do, so
+// a crash loses nothing.
+
+#pragma once
+
+#include "tools/gateway/ride_data/ride_rules.h"
+
+#include <map>
+#include <string>
+#include <vector>
+
+namespace tanji::gateway {
+
+// Copies the ledger's results into `charged` and `capped`, for each decided batch under caps that
+// is new or has changed, such as by a verifier's revocation.
+void learn_charges(Gateway& gateway, const RideRules& rules);
+
+// By tag, the micrograms that a ride would count if it were resent now.
+using Resends = std::map<std::string, Amount>;
+
+// A waiting correction uses a window twice. So an account gets rides of one batch only, and none
+// while one of its corrections waits. Rides of other scenes than these wait. REQUIRES: for each,
+// learn_charges() ran after the last verdict.
+Resends find_resends(Database& db, const std::vector<RideRulesPtr>& learnt);
+
+}  // namespace tanji::gateway

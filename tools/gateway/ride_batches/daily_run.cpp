@@ -1,0 +1,712 @@
+#include "tools/gateway/ride_batches/daily_run.h"
+
+#include "ledger/carbon/activities/batch_records.h"
+#include "ledger/carbon/methodology/cap.h"
+#include "ledger/carbon/parties/anonymity_set.h"
+#include "ledger/log/command.h"
+#include "tools/gateway/core/pacer.h"
+#include "tools/gateway/intake/derivation.h"
+#include "tools/gateway/links/links.h"
+#include "tools/gateway/ride_batches/capped_rides.h"
+#include "tools/gateway/ride_batches/ride_verdicts.h"
+#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/lib/client/compose.h"
+#include "tools/lib/rides/closed_accounts.h"
+#include "tools/lib/rides/plausibility.h"
+#include "tools/lib/rides/zone.h"
+#include "tools/lib/verify/sampling.h"
+
+#include <algorithm>
+#include <map>
+#include <ranges>
+#include <set>
+#include <utility>
+
+namespace tanji::gateway {
+namespace {
+
+struct DueRide {
+    std::string tag;
+    std::string wanted;  // empty: it is cancelled
+    std::int64_t n = 0;  // in its old batch
+    Amount micrograms = 0;
+};
+using DueRides = std::vector<DueRide>;
+
+// Takes the rides of the first accounts: about `size`, or half of them, and at most `max`. As far
+// as `max` allows, they and the rest are k-anonymous. With `may_wait`, it takes none rather than
+// all.
+DueRides take_batch(
+    DueRides& rides, std::size_t size, std::size_t max, std::uint64_t k, bool may_wait
+) {
+    std::vector<std::pair<std::size_t, Int128>> people;  // where their rides end, and the sum
+    for (std::size_t i = 0; i < rides.size(); ++i) {
+        if (i == 0 || rides[i].wanted.compare(0, 32, rides[i - 1].wanted, 0, 32) != 0) {
+            people.emplace_back();
+        }
+        people.back() = {i + 1, people.back().second + rides[i].micrograms};
+    }
+    std::size_t cuts = people.size();  // so many people can go, and leave enough
+    for (ledger::AnonymitySet rest; cuts > 0 && (rest.is_empty() || !rest.is_enough(k));) {
+        rest.add(people[--cuts].second);
+    }
+    const std::size_t least = rides.size() <= size             ? size
+                              : rides.size() < size + size / 2 ? rides.size() / 2
+                                                               : size;
+    std::size_t end = std::min(max, rides.size());
+    ledger::AnonymitySet first;
+    for (std::size_t i = 0; i < people.size() && people[i].first <= max; ++i) {
+        end = people[i].first;
+        first.add(people[i].second);
+        if (end >= least && i < cuts && first.is_enough(k)) {
+            break;
+        }
+    }
+    const auto last =
+        rides.begin() + static_cast<std::ptrdiff_t>(may_wait && end == rides.size() ? 0 : end);
+    DueRides taken(std::move_iterator(rides.begin()), std::move_iterator{last});
+    rides.erase(rides.begin(), last);
+    return taken;
+}
+
+// What the rides of one command have in common.
+struct RideGroup {
+    std::string old_batch;  // that it corrects or revokes
+    std::string region;     // empty for a revocation
+    Date month;
+    std::size_t documents = 0;  // the evaluator's choice
+    TimeS terms = 0;            // the start of the programme's earning terms
+    // The verifier may stop these for a person, and other rides must not wait with them.
+    bool is_heavy = false;
+    bool is_resent = false;
+
+    auto operator<=>(const RideGroup&) const = default;
+};
+
+// Sends the due rides of one scene.
+class RideRun {
+public:
+    RideRun(Gateway& gateway, Pacer& pacer, std::string scene, const Resends& resends)
+        : gateway_(gateway),
+          db_(gateway.db()),
+          pacer_(pacer),
+          scene_(std::move(scene)),
+          resends_(resends) {}
+
+    void send_in_passes();
+
+private:
+    struct RidesChanged {};
+
+    void load_rules();
+    EarningPeriods read_periods() const;
+    // False if rides changed under it, or became due in another way. Then another pass is needed.
+    bool send_all();
+    bool changes_terms(const Row& row, const ledger::Record& wanted) const;
+    bool needs_new_plan(const Answer& refusal, const RideGroup& group);
+    void take_page(const std::vector<Row>& page);
+    void drop_forbidden(const Row& row);
+    void send_open(bool is_last);
+    void send(const RideGroup& group, DueRides rides);
+    bool keep_correctable(const client::Batch& old, DueRides& rides);
+    void submit(const RideGroup& group, const ledger::BatchHeader& header, DueRides rides);
+    std::string upload(
+        const std::string& id,
+        const std::vector<tools::ImportedRecord>& records,
+        const RideGroup& group,
+        const ledger::BatchHeader& header
+    ) const;
+    void revoke(const std::string& batch, std::span<const DueRide> rides);
+    Answer try_out(std::string_view target, const std::string& body) const;
+    void execute(const std::string& id, const Submission& submission);
+    void restate(std::span<const DueRide> rides, std::string_view state, bool is_counted = true);
+    void alarm_refusal(const Answer& answer) const;
+
+    Gateway& gateway_;
+    Database& db_;
+    Pacer& pacer_;
+    std::string scene_;
+    const Resends& resends_;
+    RideRulesPtr rules_;
+    std::optional<RideEvaluator> maker_;
+    EarningPeriods periods_;
+    std::map<RideGroup, DueRides> open_;  // each by account
+    std::set<Day> uncovered_;
+    std::set<std::string> unrevocable_;  // tags of records that count nothing
+    bool is_complete_ = true;
+};
+
+void RideRun::load_rules() {
+    maker_.reset();
+    rules_ = gateway_.state<RideSetup>().rules(gateway_, scene_);
+    maker_.emplace(rules_->import, rules_->versions, rules_->factors);
+}
+
+EarningPeriods RideRun::read_periods() const {
+    tools::Remote remote(gateway_.node().options());
+    remote.retry_rate_limited();
+    return {remote, *rules_->header.programme, rules_->kept_since()};
+}
+
+void RideRun::send_in_passes() {
+    constexpr int passes_max = 5;
+    for (int pass = 0; pass < passes_max && !send_all(); ++pass) {
+    }
+}
+
+// A correction keeps its batch's terms, so such a ride is revoked and sent anew, if that is
+// possible.
+bool RideRun::changes_terms(const Row& row, const ledger::Record& wanted) const {
+    const std::string& tag = row.text("tag");
+    return periods_.start_of(ride_record(tag, row.text("counted")).end) !=
+               periods_.start_of(wanted.end) &&
+           rules_->days_left(wanted.start, wanted.end) >= 1 && !unrevocable_.contains(tag);
+}
+
+// Applies the erasure or the end of this ride's link.
+void RideRun::drop_forbidden(const Row& row) {
+    db_.transaction([&] {
+        lock_facts(db_);
+        if (row.integer("ended") <= row.integer("erased")) {
+            forget_rides(db_, row.text("link"), row.integer("erased"));
+        } else {
+            delete_unsent_rides(db_, row.text("link"));
+            is_complete_ = is_complete_ && row.is_null("counted");
+        }
+        purge_facts_of(gateway_, row.text(row.is_null("account") ? "person" : "account"));
+    });
+}
+
+void RideRun::take_page(const std::vector<Row>& page) {
+    const Amount grams = gateway_.state<RideSetup>().settings.daily_grams;
+    const DayTotals heavy = heavy_days(db_, page, grams * micrograms_per_gram);
+    std::map<std::string_view, DueRides> settled;
+    for (const Row& row : page) {
+        DueRide ride{row.text("tag"), row.text("wanted"), row.integer("n")};
+        const bool is_counted = !row.is_null("counted");
+        RideGroup group{is_counted ? row.text("batch") : "", {}, {}};
+        if (row.integer("ended") <= row.integer("erased")) {
+            drop_forbidden(row);
+            continue;
+        }
+        const bool has_room = resends_.contains(ride.tag) && !row.is_null("live");
+        if (ride.wanted == row.text("counted") && !(has_room && is_counted)) {
+            settled[is_counted ? "issued" : "cancelled"].push_back(std::move(ride));
+            continue;
+        }
+        if (!ride.wanted.empty()) {
+            if (row.is_null("live")) {
+                drop_forbidden(row);
+                continue;
+            }
+            tools::ImportedRecord made;
+            const ledger::Record& record = made.record = ride_record(ride.tag, ride.wanted);
+            if (!is_counted && rules_->days_left(record.start, record.end) < 0) {
+                settled["too_late"].push_back(std::move(ride));
+                continue;
+            }
+            const Day day = counted_day(rules_->methodology, record.start, record.end);
+            const auto documents = maker_->evaluate(made);
+            if (!documents) {
+                uncovered_.insert(day);
+                continue;
+            }
+            ride.micrograms = made.micrograms;
+            if (!is_counted || !changes_terms(row, record)) {
+                group.region = record.region;
+                group.month = civil_from_day(day);
+                group.month.day = 1;
+                group.documents = *documents;
+                group.terms = periods_.start_of(record.end);
+                group.is_resent = !is_counted && !row.is_null("batch");
+                group.is_heavy =
+                    !has_room &&
+                    heavy.contains({row.text("person"), tools::day_of_total(record.end)});
+            }
+        }
+        open_[group].push_back(std::move(ride));
+    }
+    for (const auto& [state, rides] : settled) {
+        restate(rides, state);
+    }
+}
+
+// Until the last page, half a batch stays, so that no group ends with a small one.
+void RideRun::send_open(bool is_last) {
+    const ledger::Methodology& methodology = rules_->methodology;
+    const std::size_t line_bytes =
+        320 + 22 * methodology.inputs.size() + 6 * methodology.keys.size();
+    const std::size_t batch_max =
+        std::min(ledger::batch_records_max, (ledger::ndjson_bytes_max - 65'536) / line_bytes);
+    for (auto& [group, rides] : open_) {
+        const std::size_t max = group.region.empty() ? tanji::ranges_max : batch_max;
+        while (!rides.empty() && !gateway_.is_stopping()) {
+            const bool is_small = rides.size() > Pacer::small_batch && pacer_.shops_sell();
+            const std::size_t size = is_small ? std::min(Pacer::small_batch, max) : max;
+            if (!is_last && rides.size() < size + size / 2) {
+                break;
+            }
+            DueRides batch = take_batch(rides, size, max, rules_->k_anonymity, !is_last);
+            const std::size_t records = batch.size();
+            if (records == 0) {
+                break;
+            }
+            pacer_.wait();
+            send(group, std::move(batch));
+            pacer_.note_batch(records);
+        }
+    }
+}
+
+bool RideRun::send_all() {
+    is_complete_ = true;
+    load_rules();
+    periods_ = read_periods();
+    uncovered_.clear();
+    for (auto page = due_rides(db_, scene_, ""); !page.empty() && !gateway_.is_stopping();
+         page = due_rides(db_, scene_, page.back().text("person"))) {
+        take_page(page);
+        send_open(false);
+    }
+    send_open(true);
+    if (!uncovered_.empty()) {
+        gateway_.alarm(
+            "factor_missing",
+            scene_,
+            tr("rides of {} to {} wait, because no factor set that the gateway may use covers "
+               "them. "
+               "The governors must publish one before their deadline",
+               to_text(civil_from_day(*uncovered_.begin())),
+               to_text(civil_from_day(*uncovered_.rbegin())))
+        );
+    }
+    need(!gateway_.is_stopping(), 503, "stopping", tr("the gateway is stopping"));
+    return is_complete_;
+}
+
+void RideRun::send(const RideGroup& group, DueRides rides) try {
+    if (rides.empty() || gateway_.is_stopping()) {
+        return;
+    }
+    ledger::BatchHeader header = rules_->header;
+    if (!group.old_batch.empty()) {
+        std::vector<SqlValues> tags;
+        for (const DueRide& ride : rides) {
+            tags.push_back({ride.tag});
+        }
+        run_in_bulk(db_, recheck_caps_sql("counted", "rides WHERE tag IN ({})"), {}, tags);
+        const client::Batch old = gateway_.node().read_batch(group.old_batch);
+        if (!keep_correctable(old, rides)) {
+            return;
+        }
+        if (old.programme) {
+            header.programme = *old.programme;
+        }
+    }
+    group.region.empty() ? revoke(group.old_batch, rides) : submit(group, header, std::move(rides));
+} catch (const RidesChanged&) {
+    is_complete_ = false;
+}
+
+// Removes the rides whose old records were erased or revoked. False if none is left to send.
+bool RideRun::keep_correctable(const client::Batch& old, DueRides& rides) {
+    const std::set<std::int64_t> erased = record_indexes(old.erased);
+    const std::set<std::int64_t> released = record_indexes(old.released);
+    DueRides gone;
+    std::erase_if(rides, [&](const DueRide& ride) {
+        if (erased.contains(ride.n) && !ride.wanted.empty()) {
+            db_.transaction([&] { erase_rides(gateway_, old.id, {ride.n}); });
+            return true;
+        }
+        const bool is_gone = released.contains(ride.n) || old.state != "issued";
+        if (is_gone) {
+            gone.push_back(ride);
+        }
+        return is_gone;
+    });
+    restate(gone, "new", false);
+    is_complete_ = is_complete_ && gone.empty();
+    if (!rides.empty() && old.correctable_until.value() / ms_per_s <= now()) {
+        restate(std::exchange(rides, {}), "too_late");
+    }
+    return !rides.empty();
+}
+
+std::string RideRun::upload(
+    const std::string& id,
+    const std::vector<tools::ImportedRecord>& records,
+    const RideGroup& group,
+    const ledger::BatchHeader& header
+) const {
+    tools::BatchDraft draft;
+    draft.region = group.region;
+    draft.imported = {records.front()};  // it names the corrected batch
+    for (const tools::ImportedRecord& each : records) {
+        draft.records.push_back(each.record);
+    }
+    tools::draw_salts(draft.records);
+    const ledger::BatchHeader complete =
+        header_of(draft, maker_->documents(group.documents), header);
+    std::string lines = gateway_.node().command(id, client::submit_batch(complete));
+    for (const ledger::Record& record : draft.records) {
+        append_text(lines += '\n', record);
+    }
+    return lines;
+}
+
+// Whether the refusal reveals a version of the programme, or a withdrawal of the methodology, that
+// this pass did not know.
+bool RideRun::needs_new_plan(const Answer& refusal, const RideGroup& group) {
+    if (text_of(refusal.json, "reason") == "rate_changes") {
+        return read_periods() != periods_;
+    }
+    if (refusal.code() != "methodology_not_valid") {
+        return false;
+    }
+    const std::string& ref = maker_->documents(group.documents).methodology->ref;
+    if (!gateway_.marked(withdrawal_mark(ref))) {
+        gateway_.mark(withdrawal_mark(ref), "");
+        gateway_.state<RideSetup>().invalidate();
+    }
+    // A second refusal of that version is an alarm, once the rules are up to date.
+    return gateway_.state<RideSetup>().rules(gateway_, scene_)->withdrawn != rules_->withdrawn;
+}
+
+void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, DueRides rides) {
+    constexpr std::string_view target = "/v1/activities";
+    std::vector<tools::ImportedRecord> records;
+    for (const DueRide& ride : rides) {
+        tools::ImportedRecord& made = records.emplace_back();
+        made.record = ride_record(ride.tag, ride.wanted);
+        made.corrects = CommandId::from_hex(group.old_batch);
+        maker_->evaluate(made);  // sets `required`; the dry run names what is wrong
+    }
+    const auto drop = [&](const auto& is_dropped) {
+        std::size_t kept = 0;
+        for (std::size_t i = 0; i < rides.size(); ++i) {
+            if (!is_dropped(i)) {
+                std::swap(rides[kept], rides[i]);
+                std::swap(records[kept++], records[i]);
+            }
+        }
+        rides.resize(kept);
+        records.resize(kept);
+    };
+    const auto ineligible = [](const Answer& answer) {
+        return number_of(member_of(member_of(answer.json, "result"), "counts"), "ineligible");
+    };
+    const auto unlink = [&](const UserId account) {
+        end_links_of_unknown_account(gateway_, account.hex());
+        drop([&](std::size_t i) { return records[i].record.account == account; });
+    };
+    bool has_searched = false;
+    while (!rides.empty() && !gateway_.is_stopping()) {
+        const std::string id = tools::new_id(now() * ms_per_s).hex();
+        std::string body = upload(id, records, group, header);
+        const Answer tried = try_out(target, body);
+        const std::size_t index = std::min(number_of(tried.json, "index"), rides.size() - 1);
+        const auto unqualified =
+            std::ranges::count(records, false, &tools::ImportedRecord::required);
+        if (tried.code() == "activity_conflict") {
+            restate(std::exchange(rides, {}), "conflict");
+        } else if (text_of(tried.json, "reason") == "account_unknown") {
+            unlink(records[index].record.account);
+        } else if (tried.code() == "period_too_old") {
+            // The history horizon refuses a batch for its first day.
+            const auto day = [&](const tools::ImportedRecord& each) {
+                return local_day(each.record.start, rules_->methodology.utc_offset_minutes);
+            };
+            const Day first = day(std::ranges::min(records, {}, day));
+            DueRides late;
+            drop([&](std::size_t i) {
+                const bool is_late = day(records[i]) == first;
+                if (is_late) {
+                    late.push_back(rides[i]);
+                }
+                return is_late;
+            });
+            restate(late, "too_late");
+        } else if (tried.code() == "record_invalid") {
+            alarm_refusal(tried);
+            restate({&rides[index], 1}, "wrong");
+            drop([&](std::size_t i) { return i == index; });
+        } else if (!tried.ok()) {
+            if (needs_new_plan(tried, group)) {
+                throw RidesChanged{};
+            }
+            alarm_refusal(tried);
+            return;
+        } else if (std::cmp_greater(ineligible(tried), unqualified) &&
+                   !std::exchange(has_searched, true)) {
+            tools::ClosedAccounts closed;
+            closed.search(records, [&](const std::vector<tools::ImportedRecord>& part) {
+                const Answer answer = try_out(target, upload(id, part, group, header));
+                return answer.ok() ? std::optional(ineligible(answer)) : std::nullopt;
+            });
+            std::set<UserId> accounts;
+            for (const tools::ImportedRecord& each : records) {
+                if (closed.has(each.record.account)) {
+                    accounts.insert(each.record.account);
+                }
+            }
+            std::ranges::for_each(accounts, unlink);
+        } else {
+            std::vector<SqlValues> rows;
+            for (const DueRide& ride : rides) {
+                rows.push_back({ride.tag, std::to_string(rows.size()), ride.wanted});
+            }
+            const std::string sql =
+                std::string(claim_rides_sql) + "wanted = v.column3 RETURNING tag";
+            const auto claim = [&] {
+                if (run_in_bulk(db_, sql, {id}, rows).size() != rows.size()) {
+                    throw RidesChanged{};
+                }
+            };
+            const Then then{"rides.submitted", json_object({{"id", id}, {"rides", rows.size()}})};
+            execute(id, {std::move(body), then, claim, std::string(target)});
+            return;
+        }
+    }
+}
+
+// A record that never counted, such as a capped one, cannot be revoked. Bisection finds it.
+void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
+    std::vector<std::uint32_t> records;
+    std::vector<SqlValues> tags;
+    for (const DueRide& ride : rides) {
+        records.push_back(static_cast<std::uint32_t>(ride.n));
+        tags.push_back({ride.tag, ride.wanted});
+    }
+    const std::string id = tools::new_id(now() * ms_per_s).hex();
+    const client::ActivityRevoke revocation{
+        .batch = batch, .records = tools::ranges_of(records), .reason = "other", .free = true
+    };
+    std::string body = gateway_.node().command(id, revocation.draft());
+    const Answer tried = try_out("/v1/commands", body);
+    // The next pass sends those that are still wanted.
+    is_complete_ = is_complete_ && std::ranges::all_of(rides, [](const DueRide& ride) {
+                       return ride.wanted.empty();
+                   });
+    if (tried.code() == "index_invalid" && rides.size() > 1) {
+        revoke(batch, rides.first(rides.size() / 2));
+        revoke(batch, rides.subspan(rides.size() / 2));
+    } else if (tried.code() == "index_invalid" || tried.code() == "batch_state") {
+        for (const DueRide& ride : rides) {
+            if (ride.wanted.empty()) {
+                restate({&ride, 1}, "cancelled");
+            } else {
+                unrevocable_.insert(ride.tag);
+            }
+        }
+    } else if (!tried.ok()) {
+        alarm_refusal(tried);
+    } else {
+        const auto claim = [&] {
+            const std::vector<Row> claimed = run_in_bulk(
+                db_,
+                "UPDATE rides SET state = 'revoking' FROM (VALUES {}) AS v WHERE tag = v.column1"
+                " AND state || '' = 'new' AND COALESCE(wanted, '') = v.column2 RETURNING tag",
+                {},
+                tags
+            );
+            if (claimed.size() != tags.size()) {
+                throw RidesChanged{};
+            }
+        };
+        const Then then{"rides.revoked", json_object({{"id", id}, {"batch", batch}})};
+        execute(id, {std::move(body), then, claim});
+    }
+}
+
+Answer RideRun::try_out(std::string_view target, const std::string& body) const {
+    Answer answer = gateway_.node().post(fmt::format("{}?dry_run=true", target), body);
+    if (!answer.ok() && (answer.problem().is_retryable() || answer.code() == "command_expired")) {
+        throw answer.problem();  // the job runs again soon, and not only tomorrow
+    }
+    return answer;
+}
+
+void RideRun::execute(const std::string& id, const Submission& submission) {
+    db_.transaction([&] {
+        gateway_.outbox().queue(id, submission);
+        db_.run(
+            "INSERT INTO ride_batches (id, state, is_own, sent_at) VALUES ($1, 'sending', 1, $2)",
+            {id, now()}
+        );
+    });
+    if (const Answer answer = gateway_.outbox().deliver(id); !answer.ok()) {
+        throw answer.problem();  // the handler has released the rides, and the job runs again
+    }
+}
+
+// Unless `is_counted`, the ledger no longer has their old records.
+void RideRun::restate(std::span<const DueRide> rides, std::string_view state, bool is_counted) {
+    if (rides.empty()) {
+        return;
+    }
+    std::vector<SqlValues> rows;
+    for (const DueRide& ride : rides) {
+        rows.push_back({ride.tag, ride.wanted});
+    }
+    db_.transaction([&] {
+        const std::vector<Row> changed = run_in_bulk(
+            db_,
+            "UPDATE rides SET state = $1, counted = CASE WHEN $2 = 1 THEN counted END"
+            " FROM (VALUES {}) AS v WHERE tag = v.column1 AND state || '' = 'new'"
+            " AND COALESCE(wanted, '') = v.column2 RETURNING tag",
+            {state, is_counted},
+            rows
+        );
+        if (state == "conflict" || state == "wrong" || state == "too_late") {
+            gateway_.count(fmt::format("rides_{}", state), std::ssize(changed));
+        }
+        if (state == "too_late") {
+            gateway_.alarm(
+                "rides_too_late",
+                "",
+                tr("the deadline has passed for rides or corrections that were not yet sent")
+            );
+        }
+    });
+}
+
+void RideRun::alarm_refusal(const Answer& answer) const {
+    const Problem problem = answer.problem();
+    gateway_.alarm(
+        "rides_refused",
+        problem.code,
+        tr("the ledger would refuse rides: {}: {}", problem.code, problem.detail)
+    );
+}
+
+// Runs steps that do not depend on each other. The job fails after all have had their turn.
+class IndependentSteps {
+public:
+    void run(const std::function<void()>& step) try { step(); } catch (...) {
+        failure_ = failure_ ? failure_ : std::current_exception();
+    }
+    void finish() const {
+        if (failure_) {
+            std::rethrow_exception(failure_);
+        }
+    }
+
+private:
+    std::exception_ptr failure_;
+};
+
+// Of one scene, or of all.
+void delete_rides_before(Gateway& gateway, TimeS before, const std::optional<std::string>& scene) {
+    for (std::optional<TimeS> from = 0; from && !gateway.is_stopping();) {
+        for (const Row& ride : gateway.db().all(
+                 "DELETE FROM rides WHERE tag IN (SELECT tag FROM rides WHERE ended >= $3 AND "
+                 "ended < $1"
+                 " AND COALESCE(scene, '') = COALESCE($4, scene, '') AND state NOT IN ('sent', "
+                 "'revoking')"
+                 " AND NOT EXISTS (SELECT id FROM ride_batches WHERE id = batch"
+                 " AND correctable_until > $2) ORDER BY ended LIMIT 5000) RETURNING ended",
+                 {before, now(), *std::exchange(from, std::nullopt), scene}
+             )) {
+            from = std::max(from.value_or(0), ride.integer("ended"));
+        }
+    }
+}
+
+}  // namespace
+
+void send_due_rides(Gateway& gateway) {
+    Database& db = gateway.db();
+    RideSetup& setup = gateway.state<RideSetup>();
+    IndependentSteps steps;
+    steps.run([&] { derive_due(gateway); });
+    for (const Row& open : db.all("SELECT id FROM ride_batches WHERE state = 'sending'")) {
+        gateway.outbox().deliver(open.text("id"));
+    }
+    follow_ride_verdicts(gateway);
+    steps.run([&] { follow_revocations(gateway); });
+    std::map<std::string, TimeS> oldest;  // of the due rides, by scene
+    for (const Row& row :
+         db.all("SELECT COALESCE(scene, '') AS scene, MIN(ended) AS ended FROM rides"
+                " WHERE state = 'new' GROUP BY 1")) {
+        oldest[row.text("scene")] = row.integer("ended");
+    }
+    if (!oldest.empty()) {
+        learn_endings(gateway);
+    }
+    setup.invalidate();
+    Pacer pacer(gateway);
+    Resends resends;
+    std::vector<RideRulesPtr> learnt;
+    for (const SceneSettings& scene : setup.settings.scenes) {
+        const auto due = oldest.extract(scene.key);
+        steps.run([&] {
+            const RideRulesPtr rules = setup.rules(gateway, scene.key);
+            if (due) {  // a batch with one of these rides was submitted after it ended
+                adopt_batches(gateway, *rules, due.mapped());
+                follow_ride_verdicts(gateway);
+            }
+            learn_charges(gateway, *rules);
+            if (due) {
+                RideRun(gateway, pacer, scene.key, resends).send_in_passes();
+            }
+            learnt.push_back(setup.rules(gateway, scene.key));
+        });
+    }
+    for (const auto& [scene, ended] : oldest) {
+        gateway.alarm(
+            "scene_unknown",
+            scene,
+            tr("rides of the scene {} wait, because the settings no longer have it", scene)
+        );
+    }
+    // After a crash, the next run finds these rides unchanged, and then finds their room again.
+    if (resends = find_resends(db, learnt); !resends.empty()) {
+        learn_endings(gateway);
+        db.transaction([&] {
+            for (const auto& [tag, expected] : resends) {
+                db.run("UPDATE rides SET state = 'new' WHERE tag = $1 AND state = 'issued'", {tag});
+            }
+        });
+        for (const RideRulesPtr& rules : learnt) {
+            steps.run([&] { RideRun(gateway, pacer, rules->scene.key, resends).send_in_passes(); });
+        }
+        db.transaction([&] {
+            for (const auto& [tag, expected] : resends) {
+                db.run(
+                    "UPDATE rides SET capped = $2 WHERE tag = $1 AND state = 'sent'",
+                    {tag, expected}
+                );
+            }
+        });
+    }
+    steps.finish();
+}
+
+void delete_old_rides(Gateway& gateway) {
+    RideSetup& setup = gateway.state<RideSetup>();
+    IndependentSteps steps;
+    TimeS before = now();
+    std::int64_t report_days = 0;
+    for (const SceneSettings& scene : setup.settings.scenes) {
+        steps.run([&] {
+            const RideRulesPtr rules = setup.rules(gateway, scene.key);
+            before = std::min(before, rules->kept_since());
+            report_days =
+                std::max<std::int64_t>(report_days, rules->versions.front().report_within_days + 1);
+            delete_rides_before(gateway, rules->kept_since(), scene.key);
+        });
+    }
+    steps.finish();
+    delete_rides_before(
+        gateway, before, std::nullopt
+    );  // of scenes that the settings no longer have
+    Database& db = gateway.db();
+    db.run("DELETE FROM ride_files WHERE read_at < $1", {before});
+    db.run(
+        "DELETE FROM ride_batches WHERE state IN ('issued', 'revoked', 'rejected', 'lapsed')"
+        " AND sent_at < $1 AND correctable_until < $2",
+        {before - report_days * tools::day_s, now()}
+    );
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,55 @@
+// A provider's links, as far as they decide whose rides count.
+
+#pragma once
+
+#include "ledger/base/amount.h"
+#include "ledger/base/ids.h"
+#include "ledger/base/time.h"
+#include "tools/gateway/core/database.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+namespace tanji::gateway {
+
+struct CardLink {
+    static constexpr std::string_view columns =
+        "id, card, account, since, ended, reason, erased, covers_until, scenes";
+
+    explicit CardLink(const Row& row)
+        : id(row.text("id")),
+          card(row.text("card")),
+          account(UserId::from_hex(row.text("account")).value_or(UserId())),
+          since(row.integer("since")),
+          ended(row.is_null("ended") ? std::nullopt : std::optional(row.integer("ended"))),
+          is_renewed(row.text("reason") == "renewed"),
+          erased(row.integer("erased")),
+          covers_until(row.integer("covers_until")),
+          scenes(row.is_null("scenes") ? ",," : row.text("scenes")) {}
+
+    // Whether new values of a ride that ended then may be stored and sent.
+    bool has_consent(TimeS end) const { return !ended || end <= covers_until; }
+    // When a renewal added the scene: 0 if the link always had it, and time_s_max if it lacks it.
+    TimeS scene_since(const std::string& scene) const {
+        const std::size_t added = scenes.find(',' + scene + '=');
+        if (added == std::string::npos) {
+            return scenes.contains(',' + scene + ',') ? 0 : time_s_max;
+        }
+        const std::size_t first = added + scene.size() + 2;
+        return parse_amount(scenes.substr(first, scenes.find(',', first) - first))
+            .value_or(time_s_max);
+    }
+
+    std::string id;
+    std::string card;  // its digest
+    UserId account;
+    TimeS since;
+    std::optional<TimeS> ended;
+    bool is_renewed;     // a later link of the same card and account continues it
+    TimeS erased;        // rides up to then
+    TimeS covers_until;  // of an ended link
+    std::string scenes;  // such as ",,bus,ferry=1798761600,". The first scene's name is empty
+};
+
+}  // namespace tanji::gateway

@@ -1,0 +1,566 @@
+#include "tools/gateway/ride_data/fact_page.h"
+
+#include "ledger/base/crypto.h"
+#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/lib/base/format.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+using facts::AccountDay;
+using facts::Fact;
+
+std::pair<TimeS, std::size_t> key_of_fact(const Fact& fact) {
+    return {fact.end, std::hash<std::string>()(fact.tag)};
+}
+
+Blob blob_of(const UserId& account) {
+    return {Bytes(account.view())};
+}
+
+StoredRide stored_ride(const Row& row) {
+    StoredRide ride{
+        .link = row.text("link"),
+        .card = row.text("card"),
+        .account = UserId::from_hex(row.text("account")).value_or(UserId()),
+        .scene = row.text("scene"),
+        .number = row.text("number"),
+        .state = row.text("state"),
+        .refused = row.text("refused"),
+        .known =
+            {.valuation = {.values = row.text("wanted"), .micrograms = row.integer("micrograms")},
+             .basis = row.integer("basis"),
+             .start = ride_record("", row.text("wanted")).start,
+             .end = row.integer("ended")},
+        .is_cancelled = row.integer("cancelled") != 0,
+        .micrograms_to_come = row.integer("micrograms"),
+        .correctable_until = row.integer("correctable_until"),
+        .derived = row.is_null("derived") ? std::nullopt : std::optional(row.integer("derived")),
+    };
+    ride.known.account = ride.account;
+    const bool is_on_ledger = row.integer("is_on_ledger") != 0;
+    ride.is_dropped =
+        ride.state == "revoking" || (!is_on_ledger && (!ride.is_wanted() || ride.state != "new"));
+    if (ride.state == "wrong" || ride.state == "too_late") {
+        ride.micrograms_to_come = is_on_ledger ? row.integer("micrograms_before") : 0;
+    }
+    return ride;
+}
+
+// Gives each fact the other places of its tag.
+void connect_versions(std::span<Fact* const> facts) {
+    std::unordered_map<std::string_view, std::vector<AccountDay>> places;
+    for (const Fact* const fact : facts) {
+        const AccountDay place{fact->account, day_of(fact->end)};
+        if (!fact->tag.empty() && !contains(places[fact->tag], place)) {
+            places[fact->tag].push_back(place);
+        }
+    }
+    for (Fact* const fact : facts) {
+        if (!fact->tag.empty()) {
+            fact->elsewhere = places[fact->tag];
+            std::erase(fact->elsewhere, AccountDay{fact->account, day_of(fact->end)});
+        }
+    }
+}
+
+}  // namespace
+
+void lock_facts(Database& db) {
+    db.lock("facts");
+}
+
+std::vector<Fact> facts_in(const Row& row) {
+    auto facts = facts::decode_facts(row.text("facts"));
+    if (!facts) {
+        throw DatabaseError("a row of fact_days is damaged, or from a newer tanji-gateway");
+    }
+    for (Fact& fact : *facts) {
+        fact.account = account_day_of(row).account;
+    }
+    return *std::move(facts);
+}
+
+AccountDay account_day_of(const Row& row) {
+    return {UserId::from(row.text("account")).value(), row.integer("day")};
+}
+
+std::int64_t StoredRide::checksum() const {
+    const Hash hash = sha256(is_cancelled ? "1" : "0", known.valuation.values);
+    return static_cast<std::int64_t>(read_u64(hash.view()) >> 1U);
+}
+
+FactPage::FactPage(Gateway& gateway, const Deliveries& assumed)
+    : gateway_(gateway),
+      db_(gateway.db()),
+      floor_(parse_amount(gateway.marked(facts_floor_mark).value_or("")).value_or(0)),
+      deliveries_(assumed.begin(), assumed.end()) {
+    deliveries_[facts::inherited] = {.is_live = true, .is_dated = true};
+}
+
+// --- Reading ---
+
+bool FactPage::exists(facts::DeliveryId id) {
+    const auto [found, is_new] = deliveries_.try_emplace(id);
+    if (is_new) {
+        if (const auto row = db_.one(
+                "SELECT state, is_dated, as_of, is_restated FROM deliveries WHERE id = $1", {id}
+            )) {
+            found->second = {
+                .is_live = row->text("state") == "live",
+                .is_dated = row->integer("is_dated") != 0,
+                .as_of = row->integer("as_of"),
+                .is_restated = row->integer("is_restated") != 0,
+            };
+        }
+    }
+    return found->second.has_value();
+}
+
+facts::Delivery FactPage::delivery(facts::DeliveryId id) {
+    return exists(id) ? *deliveries_.at(id) : facts::Delivery();
+}
+
+void FactPage::read_links(const std::vector<AccountDay>& days) {
+    std::vector<SqlValues> accounts;
+    for (const AccountDay& day : days) {
+        if (accounts_.try_emplace(day.account).second) {
+            accounts.push_back({day.account.hex()});
+        }
+    }
+    const auto sql = fmt::format("SELECT {} FROM links WHERE account IN ({{}})", CardLink::columns);
+    for (const Row& row : run_in_bulk(db_, sql, {}, accounts)) {
+        const CardLink& link = links_.try_emplace(row.text("id"), row).first->second;
+        accounts_[link.account].push_back(&link);
+    }
+}
+
+void FactPage::read_days(std::vector<AccountDay> days) {
+    std::erase_if(days, [&](const AccountDay& day) { return !days_.try_emplace(day).second; });
+    read_links(days);
+    std::map<Day, std::vector<SqlValues>> accounts;
+    for (const AccountDay& day : days) {
+        accounts[day.day].push_back({blob_of(day.account)});
+    }
+    // The link that continues a renewed one is the last of that card which was not renewed.
+    const auto continued = [&](const Fact& fact) {
+        const CardLink* const old = link(fact.link);
+        const CardLink* next = nullptr;
+        for (const CardLink* const other : accounts_[fact.account]) {
+            if (old != nullptr && old->is_renewed && other->card == old->card &&
+                !other->is_renewed && other->since <= std::max(old->since, other->erased + 1) &&
+                other->ended.value_or(time_s_max) >= old->ended) {
+                next = other;
+            }
+        }
+        return next != nullptr ? next->id : fact.link;
+    };
+    for (const auto& [day, of_day] : accounts) {
+        for (const Row& row : run_in_bulk(
+                 db_,
+                 "SELECT day, account, facts FROM fact_days WHERE day = $1 AND account IN ({})",
+                 {day},
+                 of_day
+             )) {
+            StoredDay& stored = days_[account_day_of(row)];
+            stored.bytes = row.text("facts");
+            for (Fact& fact : facts_in(row)) {
+                fact.link = continued(fact);
+                stored.facts.emplace(key_of_fact(fact), std::move(fact));
+            }
+        }
+    }
+    read_inheritable(days);
+}
+
+void FactPage::read_inheritable(const std::vector<AccountDay>& days) {
+    if (!has_inheritable_) {
+        has_inheritable_ =
+            db_.one(
+                   "SELECT link FROM rides WHERE derived IS NULL AND link IS NOT NULL"
+                   " ORDER BY link, ended LIMIT 1"
+            )
+                .has_value();
+    }
+    std::vector<SqlValues> probes;
+    for (const AccountDay& day : *has_inheritable_ ? days : std::vector<AccountDay>()) {
+        for (const CardLink* const link : accounts_[day.account]) {
+            probes.push_back({link->id, std::to_string(start_of_day(day.day, tools::ledger_zone()))}
+            );
+        }
+    }
+    for (const Row& row : run_in_bulk(
+             db_,
+             "SELECT tag, link, ended, wanted FROM (VALUES {}) AS v CROSS JOIN rides"
+             " WHERE derived IS NULL AND link = v.column1 AND ended >= CAST(v.column2 AS BIGINT)"
+             " AND ended < CAST(v.column2 AS BIGINT) + 86400 AND wanted IS NOT NULL",
+             {},
+             probes
+         )) {
+        StoredDay& stored = days_[{link(row.text("link"))->account, day_of(row.integer("ended"))}];
+        stored.inheritable.push_back(row.text("tag"));
+        stored.first = std::min(stored.first, ride_record("", row.text("wanted")).start);
+        stored.last = std::max(stored.last, row.integer("ended"));
+    }
+}
+
+// A ride names the place of the fact that decides it, and that fact names all others of its tag.
+void FactPage::read_rides(const std::vector<std::string>& tags, std::vector<AccountDay>& days) {
+    std::vector<SqlValues> unknown;
+    for (const std::string& tag : tags) {
+        if (!tag.empty() && rides_.try_emplace(tag).second) {
+            unknown.push_back({tag});
+        }
+    }
+    std::ranges::sort(unknown, {}, [](const SqlValues& tag) -> auto& { return tag[0].bytes; });
+    for (const Row& row : run_in_bulk(
+             db_,
+             "SELECT tag, link, card, account, scene, number, state, wanted, micrograms, basis,"
+             " rides.ended, cancelled, derived, micrograms_before, refused,"
+             " CASE WHEN COALESCE(sent, counted) IS NULL THEN 0 ELSE 1 END AS is_on_ledger,"
+             " (SELECT correctable_until FROM ride_batches WHERE id = batch AND counted IS NOT "
+             "NULL)"
+             " AS correctable_until FROM rides LEFT JOIN links ON links.id = link WHERE tag IN "
+             "({})",
+             {},
+             unknown
+         )) {
+        const StoredRide& ride = rides_[row.text("tag")].emplace(stored_ride(row));
+        if (!row.is_null("account")) {
+            days.push_back({ride.account, day_of(ride.known.end)});
+            uninherited_.push_back(row.text("tag"));
+        }
+    }
+}
+
+void FactPage::load(std::vector<AccountDay> days, std::vector<std::string> tags) {
+    while (!days.empty() || !tags.empty()) {
+        read_rides(std::exchange(tags, {}), days);
+        read_days(days);
+        for (const AccountDay& day : std::exchange(days, {})) {
+            StoredDay& stored = days_[day];
+            if (std::exchange(stored.is_loaded, true)) {
+                continue;
+            }
+            unexpanded_.insert(day);
+            unpurged_.insert(day.account);
+            tags.insert(tags.end(), stored.inheritable.begin(), stored.inheritable.end());
+            for (const auto& [key, fact] : stored.facts) {
+                count(fact, -1);
+                rejects_.add(fact, -1);
+                tags.push_back(fact.tag);
+                days.insert(days.end(), fact.elsewhere.begin(), fact.elsewhere.end());
+                for (const facts::Statement& statement : fact.statements) {
+                    stored.deliveries.insert(statement.delivery);
+                }
+            }
+        }
+    }
+}
+
+void FactPage::prefetch() {
+    std::vector<AccountDay> around;
+    for (const AccountDay& day : unexpanded_) {
+        Day reach = 1;
+        for (const auto& [key, fact] : days_[day].facts) {
+            reach = std::max(reach, fact.days_before());
+        }
+        for (Day other = day.day - reach; other <= day.day + reach; ++other) {
+            around.push_back({day.account, other});
+        }
+    }
+    read_days(std::move(around));
+}
+
+// Loads the days with which a loaded one can pair or overlap, and those whose baseline it is.
+void FactPage::load_adjacent() {
+    // Each day of a meter touches the next, which would load its whole history.
+    const auto can_meet = [](const Fact& fact) { return fact.kind != Fact::Kind::meter_day; };
+    const auto are_connected = [&](const AccountDay& earlier, const AccountDay& later) {
+        TimeS last = days_[earlier].last;
+        TimeS first = days_[later].first;
+        for (const auto& [key, fact] : days_[earlier].facts) {
+            last = can_meet(fact) ? std::max(last, fact.end + fact.longest_s) : last;
+        }
+        for (const auto& [key, fact] : days_[later].facts) {
+            first = can_meet(fact) ? std::min(first, fact.start) : first;
+        }
+        return first <= last;
+    };
+    while (!unexpanded_.empty()) {
+        prefetch();
+        std::vector<AccountDay> more;
+        for (const AccountDay& day : std::exchange(unexpanded_, {})) {
+            const auto shifted = [&](Day days) { return AccountDay{day.account, day.day + days}; };
+            for (const Day side : {-1, 1}) {
+                if (are_connected(std::min(day, shifted(side)), std::max(day, shifted(side)))) {
+                    more.push_back(shifted(side));
+                }
+            }
+            for (const auto& [key, fact] : days_[day].facts) {
+                for (Day later = 1; !days_[day].is_follower && later <= fact.days_before();
+                     ++later) {
+                    StoredDay& follower = days_[shifted(later)];
+                    if (!follower.is_loaded && !follower.facts.empty()) {
+                        follower.is_follower = true;
+                        more.push_back(shifted(later));
+                    }
+                }
+            }
+        }
+        load(std::move(more));
+    }
+}
+
+// --- What is loaded ---
+
+const StoredRide* FactPage::ride(const std::string& tag) const {
+    const auto found = rides_.find(tag);
+    return found != rides_.end() && found->second ? &*found->second : nullptr;
+}
+
+const CardLink* FactPage::link(const std::string& id) const {
+    const auto found = links_.find(id);
+    return found != links_.end() ? &found->second : nullptr;
+}
+
+std::vector<const CardLink*> FactPage::links_of(const UserId& account) const {
+    const auto found = accounts_.find(account);
+    return found != accounts_.end() ? found->second : std::vector<const CardLink*>();
+}
+
+std::vector<Fact*> FactPage::versions_of(const Fact& fact) {
+    const AccountDay day{fact.account, day_of(fact.end)};
+    if (const auto found = days_.find(day); found == days_.end() || !found->second.is_loaded) {
+        load({day});
+    }
+    std::vector<Fact*> versions;
+    const auto [first, last] = days_[day].facts.equal_range(key_of_fact(fact));
+    for (auto each = first; each != last; ++each) {
+        if (each->second.tag == fact.tag && !each->second.statements.empty()) {
+            versions.push_back(&each->second);
+        }
+    }
+    return versions;
+}
+
+std::vector<Fact*> FactPage::facts_of(std::set<UserId> accounts) {
+    std::vector<Fact*> found;
+    std::vector<UserId> queue(accounts.begin(), accounts.end());
+    const auto include = [&](const UserId& account) {
+        if (accounts.insert(account).second) {
+            queue.push_back(account);
+        }
+    };
+    for (std::size_t i = 0; i < queue.size(); ++i) {
+        const UserId account = queue[i];
+        for (auto day = days_.lower_bound({account, 0});
+             day != days_.end() && day->first.account == account;
+             ++day) {
+            for (auto& [key, fact] : day->second.facts) {
+                if (!day->second.is_loaded || fact.statements.empty()) {
+                    continue;
+                }
+                found.push_back(&fact);
+                for (const AccountDay& other : fact.elsewhere) {
+                    include(other.account);
+                }
+                if (const StoredRide* const stored = ride(fact.tag)) {
+                    include(stored->account);
+                }
+            }
+        }
+    }
+    connect_versions(found);
+    return found;
+}
+
+std::vector<std::set<UserId>> FactPage::groups() const {
+    std::set<UserId> moved;
+    for (const auto& [day, stored] : days_) {
+        for (const auto& [key, fact] : stored.facts) {
+            const StoredRide* const known = fact.tag.empty() ? nullptr : ride(fact.tag);
+            if (known != nullptr && known->account != day.account) {
+                moved.insert({day.account, known->account});
+            }
+            for (const AccountDay& other : fact.elsewhere) {
+                moved.insert({day.account, other.account});
+            }
+        }
+    }
+    std::vector groups{moved};
+    for (const auto& [account, links] : accounts_) {
+        if (!moved.contains(account)) {
+            groups.push_back({account});
+        }
+    }
+    return groups;
+}
+
+Fact& FactPage::find_or_add(Fact fact) {
+    for (Fact* const version : versions_of(fact)) {
+        if (version->link == fact.link && version->value() == fact.value()) {
+            return *version;
+        }
+    }
+    const AccountDay day{fact.account, day_of(fact.end)};
+    unexpanded_.insert(day);
+    fact.statements.clear();
+    return days_[day].facts.emplace(key_of_fact(fact), std::move(fact))->second;
+}
+
+// --- Writing ---
+
+// A reinstatement is no row of its own.
+void FactPage::count(const Fact& fact, std::int64_t sign, std::string_view outcome) {
+    for (const facts::Statement& statement : fact.statements) {
+        if (statement.delivery != facts::inherited && fact.kind != Fact::Kind::reinstatement) {
+            const std::string name(outcome.empty() ? fact.outcome_of(statement) : outcome);
+            tally_[{statement.delivery, name}] += sign;
+        }
+    }
+}
+
+void FactPage::save_days() {
+    std::vector<SqlValues> written;
+    std::vector<SqlValues> stated;
+    std::map<facts::DeliveryId, std::pair<Day, Day>> ranges;
+    for (auto& [place, stored] : days_) {
+        if (!stored.is_loaded) {
+            continue;
+        }
+        std::vector<Fact*> facts;
+        std::set<facts::DeliveryId> deliveries;
+        Attention attention = Attention::none;
+        for (auto& [key, fact] : stored.facts) {
+            if (!fact.statements.empty()) {
+                facts.push_back(&fact);
+                count(fact, 1);
+                rejects_.add(fact, 1);
+                attention = std::max(attention, attention_of(fact.outcome));
+            }
+            for (const facts::Statement& statement : fact.statements) {
+                deliveries.insert(statement.delivery);
+            }
+        }
+        const Blob account = blob_of(place.account);
+        for (const facts::DeliveryId id : deliveries) {
+            if (stored.deliveries.erase(id) == 0 && id != facts::inherited) {
+                stated.push_back({id, place.day, account});
+                auto& range = ranges.try_emplace(id, place.day, place.day).first->second;
+                range = {std::min(range.first, place.day), std::max(range.second, place.day)};
+            }
+        }
+        for (const facts::DeliveryId id : stored.deliveries) {
+            db_.run(
+                "DELETE FROM delivery_days WHERE day = $1 AND account = $2 AND delivery = $3",
+                {place.day, account, id}
+            );
+        }
+        if (facts.empty() && !stored.bytes.empty()) {
+            db_.run("DELETE FROM fact_days WHERE day = $1 AND account = $2", {place.day, account});
+            db_.run(
+                "DELETE FROM fact_days_due WHERE day = $1 AND account = $2", {place.day, account}
+            );
+        } else if (Bytes bytes = encode_facts(facts); !facts.empty() && bytes != stored.bytes) {
+            written.push_back(
+                {place.day, account, std::to_underlying(attention), Blob{std::move(bytes)}}
+            );
+        }
+    }
+    run_in_bulk(
+        db_,
+        "INSERT INTO fact_days VALUES {} ON CONFLICT (day, account)"
+        " DO UPDATE SET attention = excluded.attention, facts = excluded.facts",
+        {},
+        written
+    );
+    run_in_bulk(db_, "INSERT INTO delivery_days VALUES {} ON CONFLICT DO NOTHING", {}, stated);
+    for (const auto& [id, range] : ranges) {
+        db_.run(
+            "UPDATE deliveries SET first_day = CASE WHEN first_day < $2 THEN first_day ELSE $2 END,"
+            " last_day = CASE WHEN last_day > $3 THEN last_day ELSE $3 END WHERE id = $1",
+            {id, range.first, range.second}
+        );
+    }
+}
+
+void FactPage::save_rides() {
+    // In the order of accounts, in which the daily run then updates them.
+    std::vector<std::pair<const std::string*, const StoredRide*>> rides;
+    rides.reserve(changed_.size());
+    for (const std::string& tag : changed_) {
+        rides.emplace_back(&tag, ride(tag));
+    }
+    std::ranges::sort(rides, {}, [](const auto& each) {
+        return std::tie(each.second->account, *each.first);
+    });
+    const auto or_sql_null = [](const std::string& text) {
+        return text.empty() ? SqlValue() : SqlValue(text);
+    };
+    std::vector<SqlValues> rows;
+    rows.reserve(rides.size());
+    for (const auto& [tag, each] : rides) {
+        rows.push_back({
+            *tag,
+            each->link,
+            or_sql_null(each->scene),
+            each->known.end,
+            or_sql_null(each->number),
+            each->known.valuation.micrograms,
+            or_sql_null(each->known.valuation.values),
+            each->is_cancelled,
+            each->known.basis,
+            each->checksum(),
+            "new",
+        });
+    }
+    run_in_bulk(
+        db_,
+        "INSERT INTO rides (tag, link, scene, ended, number, micrograms, wanted, cancelled, basis,"
+        " derived, state) VALUES {} ON CONFLICT (tag) DO UPDATE SET link = excluded.link,"
+        " scene = excluded.scene, ended = excluded.ended, number = excluded.number,"
+        " micrograms = excluded.micrograms, wanted = excluded.wanted, basis = excluded.basis,"
+        " derived = excluded.derived, cancelled = excluded.cancelled, rejections = 0,"
+        " micrograms_before = CASE WHEN rides.wanted = COALESCE(rides.sent, rides.counted)"
+        " THEN rides.micrograms ELSE rides.micrograms_before END,"
+        " state = CASE WHEN rides.state IN ('sent', 'revoking') THEN rides.state ELSE 'new' END"
+        " WHERE rides.state NOT IN ('erased', 'conflict')",
+        {},
+        rows
+    );
+    rows.clear();
+    for (const std::string& tag : rebased_) {
+        if (const StoredRide& each = *ride(tag); !changed_.contains(tag)) {
+            rows.push_back({tag, std::to_string(each.known.basis), std::to_string(each.checksum())}
+            );
+        }
+    }
+    run_in_bulk(
+        db_,
+        "UPDATE rides SET basis = CAST(v.column2 AS BIGINT), derived = CAST(v.column3 AS BIGINT)"
+        " FROM (VALUES {}) AS v WHERE tag = v.column1 AND link IS NOT NULL RETURNING tag",
+        {},
+        rows
+    );
+}
+
+void FactPage::save() {
+    facts_of(std::move(groups().front()));  // connects the versions
+    save_days();
+    save_rides();
+    rejects_.save(db_);
+    for (const auto& [key, change] : tally_) {
+        if (change != 0 && exists(key.first)) {
+            db_.run(
+                "INSERT INTO delivery_counts VALUES ($1, 1, $2, $3) ON CONFLICT (delivery, is_fact,"
+                " outcome) DO UPDATE SET n = delivery_counts.n + excluded.n",
+                {key.first, key.second, change}
+            );
+        }
+    }
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,193 @@
+// The provider's facts in the database, and the step from them to the table `rides`.
+//
+//     fact_days       the facts of one account and day, in one value (tools/lib/facts/fact.h)
+//     fact_days_due   those that have to be derived again
+//     delivery_days   those of which a delivery states some
+//     delivery_counts how many of a delivery's rows have each outcome
+//
+// A FactPage is a unit of work over some account days. It also loads all that their rides depend
+// on: other versions of their tags, adjacent days, and a meter's earlier days. save() then keeps
+// all four tables and `rides` consistent. Whatever else has written `wanted` in `rides`, such as
+// release 0.3.0, is inherited as a fact when a page first meets it, so no migration is needed.
+//
+// A page deletes the facts that may not stay: those of erased rides, those of ended links that
+// support no sent ride, and rejected ones after their deadline. If such a fact decides its tag, all
+// versions go, because an older one would otherwise count again.
+
+#pragma once
+
+#include "tools/gateway/ride_data/card_links.h"
+#include "tools/gateway/ride_data/reject_counts.h"
+#include "tools/gateway/ride_data/ride_valuer.h"
+#include "tools/lib/facts/derive.h"
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <span>
+#include <string>
+#include <unordered_map>
+#include <vector>
+
+namespace tanji::gateway {
+
+// The values of `fact_days.attention`.
+enum class Attention : std::uint8_t { none, lone_tap, rejected };
+Attention attention_of(std::string_view outcome);
+
+// The mark with the first day whose facts are still kept.
+inline constexpr std::string_view facts_floor_mark = "rides.floor";
+
+// Serialises the transactions that write facts or end links. REQUIRES: inside a transaction.
+void lock_facts(Database& db);
+
+// The facts of a row of `fact_days`. Throws a DatabaseError if they are damaged.
+std::vector<facts::Fact> facts_in(const Row& row);
+facts::AccountDay account_day_of(const Row& row);
+
+// A row of `rides`.
+struct StoredRide {
+    std::string link;  // empty: it is erased
+    std::string card;  // the digest of the link's
+    UserId account;
+    std::string scene;
+    std::string number;
+    std::string state;
+    std::string refused;     // values that are not sent again
+    facts::KnownRide known;  // without values unless it is wanted; `end` is always set
+    bool is_cancelled = false;
+    bool is_dropped = false;        // neither on the ledger nor due, so it can only be sent anew
+    Amount micrograms_to_come = 0;  // what the ledger has, or will have
+    TimeS correctable_until = 0;    // 0 unless it is counted
+    std::optional<std::int64_t> derived;  // the checksum() of what a page last wrote
+
+    bool is_wanted() const { return !known.valuation.values.empty(); }
+    bool is_final() const { return state == "erased" || state == "conflict"; }
+    std::int64_t checksum() const;
+};
+
+// A change of `wanted` or `cancelled`.
+struct RideChange {
+    std::string tag;
+    std::optional<StoredRide> before;
+    StoredRide after;
+    std::string outcome;  // of the fact that decides; empty if none is live
+};
+
+struct PageResult {
+    struct Rows {
+        std::int64_t count = 0;
+        std::uint32_t first_line = UINT32_MAX;
+    };
+
+    std::vector<RideChange> changes;
+    std::set<std::string_view> doubts;
+    // The statements that were derived for the first time, by delivery and outcome. An entry
+    // counts only if it has no exit.
+    std::map<std::pair<facts::DeliveryId, std::string>, Rows> news;
+};
+
+// REQUIRES: a page that is saved lives inside one transaction, after lock_facts().
+class FactPage final : private facts::Context {
+public:
+    using Deliveries = std::map<facts::DeliveryId, facts::Delivery>;
+
+    // `assumed` replaces the stored states of these deliveries. Such a page must not be saved.
+    explicit FactPage(Gateway& gateway, const Deliveries& assumed = {});
+
+    void load(std::vector<facts::AccountDay> days, std::vector<std::string> tags = {});
+    // Reads ahead what derive() will need for the loaded days, in a few queries.
+    void prefetch();
+
+    // These three see only what is loaded. The first two return null if there is none.
+    const StoredRide* ride(const std::string& tag) const;
+    const CardLink* link(const std::string& id) const;
+    std::vector<const CardLink*> links_of(const UserId& account) const;
+    // The facts with the tag, end and account of this one.
+    std::vector<facts::Fact*> versions_of(const facts::Fact& fact);
+    // The facts of these accounts, and of all that share a tag with them.
+    std::vector<facts::Fact*> facts_of(std::set<UserId> accounts);
+
+    // Returns the stored fact with this value and link. It is added, without a statement, if there
+    // is none. save() drops facts without statements.
+    facts::Fact& find_or_add(facts::Fact fact);
+
+    // Deletes what links, erasures and discarded deliveries no longer allow.
+    void purge();
+    // Derives the loaded days, or only those of `accounts`, and changes their rides in memory.
+    PageResult derive(RideValuer& valuer, const std::set<UserId>* accounts = nullptr);
+    // Of facts without consent: the index of each that would lower a known ride, and its tag.
+    std::map<std::size_t, std::string> find_lowering(
+        RideValuer& valuer, std::vector<facts::Fact> facts
+    );
+
+    void save();
+
+private:
+    using Tally = std::map<std::pair<facts::DeliveryId, std::string>, std::int64_t>;
+
+    struct StoredDay {
+        Bytes bytes;                                                      // as stored
+        std::multimap<std::pair<TimeS, std::size_t>, facts::Fact> facts;  // by end and tag
+        std::vector<std::string> inheritable;    // the tags of rides that are older than the facts
+        TimeS first = time_s_max;                // when one of those starts
+        TimeS last = 0;                          // and ends
+        std::set<facts::DeliveryId> deliveries;  // as stored
+        bool is_loaded = false;                  // otherwise it is only read
+        bool is_follower = false;                // loaded because its baseline may change
+    };
+
+    bool is_strict() const override { return valuer_->is_strict(); }
+    facts::Delivery delivery(facts::DeliveryId id) override;
+    facts::Valuation value(const facts::Trip& trip) override;
+    const facts::KnownRide* known(const std::string& tag) override;
+
+    // fact_page.cpp: reading and writing
+    void read_links(const std::vector<facts::AccountDay>& days);
+    void read_days(std::vector<facts::AccountDay> days);
+    void read_inheritable(const std::vector<facts::AccountDay>& days);
+    void read_rides(const std::vector<std::string>& tags, std::vector<facts::AccountDay>& days);
+    bool exists(facts::DeliveryId id);
+    void load_adjacent();
+    // The loaded accounts, each alone, except that all whose tags have moved are one group. Small
+    // groups stay in the processor's cache.
+    std::vector<std::set<UserId>> groups() const;
+    void count(const facts::Fact& fact, std::int64_t sign, std::string_view outcome = {});
+    void save_days();
+    void save_rides();
+
+    // fact_rules.cpp: what happens to facts and rides
+    bool has_consent(const facts::Fact& fact) const;
+    void purge(const std::vector<facts::Fact*>& facts);
+    void inherit(const std::string& tag, StoredRide& stored);
+    void prepare(RideValuer& valuer);
+    std::vector<facts::Fact*> earlier_meter_days(std::span<facts::Fact* const> facts);
+    void apply(const std::string& tag, const facts::Ride& ride, PageResult& result);
+    void take_news(facts::Fact& fact, PageResult& result);
+    void remove(facts::Fact& fact, std::string_view outcome);
+
+    Gateway& gateway_;
+    Database& db_;
+    RideValuer* valuer_ = nullptr;
+    Day floor_;
+    std::optional<bool> has_inheritable_;
+    std::map<facts::DeliveryId, std::optional<facts::Delivery>> deliveries_;
+    std::unordered_map<std::string, CardLink> links_;
+    std::map<UserId, std::vector<const CardLink*>> accounts_;
+    std::map<facts::AccountDay, StoredDay> days_;
+    std::unordered_map<std::string, std::optional<StoredRide>> rides_;
+
+    std::set<facts::AccountDay> unexpanded_;  // their adjacent days may have to be loaded
+    std::set<UserId> unpurged_;
+    std::vector<std::string> uninherited_;
+    std::set<std::string> changed_;  // rides
+    std::set<std::string> rebased_;  // rides with only another basis or checksum
+    Tally tally_;
+    RejectCounts rejects_;
+};
+
+// Applies the ending or erasure of an account's links to its facts. REQUIRES: inside a transaction.
+void purge_facts_of(Gateway& gateway, const std::string& account);
+
+}  // namespace tanji::gateway

@@ -1,0 +1,379 @@
+// The part of FactPage that decides: which facts may stay, what is inherited from the table
+// `rides`, and how derived rides change that table.
+
+#include "tools/gateway/ride_data/fact_page.h"
+#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/lib/base/format.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+using facts::Fact;
+
+bool is_removal(const Fact& fact) {
+    return fact.takes_back() || fact.kind == Fact::Kind::cancellation;
+}
+
+bool is_settled(const Fact* fact) {
+    return !std::ranges::all_of(fact->statements, &facts::Statement::is_new);
+}
+
+// Unlike is_settled(), this stays true when a delivery repeats its statement.
+bool was_derived(const Fact* fact) {
+    return std::ranges::any_of(fact->statements, [](const facts::Statement& each) {
+        return !each.is_new || each.standing != facts::Statement::Standing::waiting;
+    });
+}
+
+bool decides_its_tag(const Fact& fact) {
+    return !fact.tag.empty() && (fact.outcome.empty() || is_removal(fact)) &&
+           std::ranges::count(
+               fact.statements, facts::Statement::Standing::current, &facts::Statement::standing
+           ) > 0;
+}
+
+}  // namespace
+
+Attention attention_of(std::string_view outcome) {
+    constexpr std::array<std::string_view, 8> final{
+        "", "ride", "stale", "superseded", "cancelled", "moved", "lowered", "usual_unknown"
+    };
+    return contains(final, outcome)                                  ? Attention::none
+           : outcome == "entry_missing" || outcome == "exit_missing" ? Attention::lone_tap
+                                                                     : Attention::rejected;
+}
+
+bool FactPage::has_consent(const Fact& fact) const {
+    const CardLink* const of_fact = link(fact.link);
+    return of_fact != nullptr && of_fact->has_consent(fact.end) &&
+           of_fact->scene_since(fact.scene) <= fact.end + fact.longest_s;
+}
+
+// Without an outcome, the balances keep the present ones.
+void FactPage::remove(Fact& fact, std::string_view outcome) {
+    count(fact, 1, outcome);
+    fact.statements.clear();
+}
+
+void FactPage::purge() {
+    load_adjacent();
+    const std::set<UserId> accounts = std::exchange(unpurged_, {});
+    for (const std::set<UserId>& group : accounts.size() > 1 ? groups() : std::vector{accounts}) {
+        purge(facts_of(group));
+    }
+}
+
+void FactPage::purge(const std::vector<Fact*>& facts) {
+    const auto supports_ride = [&](const Fact& fact) {
+        const StoredRide* const stored = ride(fact.tag);
+        return stored != nullptr && stored->is_wanted() && stored->link == fact.link &&
+               (is_removal(fact) || stored->derived == stored->checksum());
+    };
+    std::set<std::pair<std::string, TimeS>> needed_entries;  // by link and time
+    for (const Fact* const fact : facts) {
+        if (fact->kind == Fact::Kind::exit && supports_ride(*fact)) {
+            needed_entries.emplace(fact->link, ride(fact->tag)->known.start);
+        }
+    }
+    std::map<std::string, std::string_view> removed_tags;
+    for (Fact* const fact : facts) {
+        std::erase_if(fact->statements, [&](const auto& each) { return !exists(each.delivery); });
+        const CardLink* const of_fact = link(fact->link);
+        const StoredRide* const stored = ride(fact->tag);
+        const bool is_erased = (of_fact != nullptr && fact->end <= of_fact->erased) ||
+                               (stored != nullptr && stored->state == "erased");
+        const bool is_needed = fact->kind == Fact::Kind::entry
+                                   ? needed_entries.contains({fact->link, fact->end})
+                                   : supports_ride(*fact);
+        if (is_erased || (!has_consent(*fact) && !is_needed)) {
+            const std::string_view outcome = is_erased ? "erased" : "link_ended";
+            if (decides_its_tag(*fact)) {
+                removed_tags[fact->tag] = outcome;
+            }
+            remove(*fact, outcome);
+        }
+    }
+    for (Fact* const fact : facts) {
+        if (const auto removed = removed_tags.find(fact->tag); removed != removed_tags.end()) {
+            remove(*fact, removed->second);
+        }
+    }
+}
+
+// A ride that no page wrote becomes a fact, which is newer than all that were derived before. So
+// does a ride whose own facts are deleted, as a version that is newer only than inherited ones.
+void FactPage::inherit(const std::string& tag, StoredRide& stored) {
+    Fact fact{
+        .kind = stored.is_wanted()    ? Fact::Kind::ride
+                : stored.is_cancelled ? Fact::Kind::cancellation
+                                      : Fact::Kind::moved,
+        .scene = stored.scene,
+        .tag = tag,
+        .start = stored.known.end,
+        .end = stored.known.end,
+        .account = stored.account,
+        .link = stored.link,
+    };
+    const std::vector<Fact*> versions = versions_of(fact);
+    const bool is_foreign = stored.derived != stored.checksum();
+    const bool is_complete = std::ranges::any_of(versions, [&](const Fact* version) {
+        const Day first_needed = day_of(stored.known.start) - version->days_before();
+        const bool has_all = first_needed >= std::min(floor_, day_of(stored.known.end));
+        return was_derived(version) && (!stored.is_wanted() || has_all);
+    });
+    if (stored.is_final() || (!is_foreign && (is_complete || fact.kind == Fact::Kind::moved))) {
+        return;
+    }
+    facts::Statement statement{.time = 1, .is_new = false};
+    bool is_cancelled = false;
+    for (const Fact* const other :
+         stored.derived ? facts_of({stored.account}) : std::vector<Fact*>()) {
+        is_cancelled =
+            is_cancelled || (other->tag == tag && other->kind == Fact::Kind::cancellation);
+        for (const facts::Statement& each : other->statements) {
+            // A repeated file keeps its time, and a repeated request does not.
+            const bool is_earlier =
+                !each.is_new ||
+                (each.time == 0 && each.standing != facts::Statement::Standing::waiting);
+            if (other->tag == tag && is_earlier &&
+                (is_foreign || each.delivery == facts::inherited)) {
+                statement.time =
+                    std::max({statement.time, each.time + 1, delivery(each.delivery).as_of + 1});
+            }
+        }
+    }
+    const auto add = [&](const Fact& inherited) -> Fact& {
+        Fact& added = find_or_add(inherited);
+        std::erase_if(added.statements, [&](const facts::Statement& each) {
+            return each.delivery == facts::inherited && each.time <= statement.time;
+        });
+        added.statements.push_back(statement);
+        return added;
+    };
+    if (is_cancelled && stored.is_wanted()) {
+        Fact reinstatement = fact;
+        reinstatement.kind = Fact::Kind::reinstatement;
+        add(reinstatement);
+    }
+    if (stored.is_wanted()) {
+        const ledger::Record record = ride_record(tag, stored.known.valuation.values);
+        fact.start = record.start;
+        fact.region = record.region;
+        fact.inputs = record.inputs;
+        fact.keys = record.keys;
+        fact.number = stored.number;
+        if (const RideRules* const rules = valuer_->rules(fact.scene)) {
+            describe_by_map(fact, *rules->map);
+        }
+    }
+    const Fact& added = add(fact);
+    if (is_foreign || std::ranges::none_of(versions, was_derived)) {
+        stored.known.basis = facts::Trip{&added, nullptr, added.inputs}.basis();
+    }
+    stored.derived = stored.checksum();
+    rebased_.insert(tag);
+}
+
+void FactPage::prepare(RideValuer& valuer) {
+    valuer_ = &valuer;
+    while (!unexpanded_.empty() || !unpurged_.empty() || !uninherited_.empty()) {
+        purge();
+        for (const std::string& tag : std::exchange(uninherited_, {})) {
+            inherit(tag, *rides_.at(tag));
+        }
+    }
+}
+
+facts::Valuation FactPage::value(const facts::Trip& trip) {
+    facts::Valuation valuation = valuer_->value(trip);
+    const StoredRide* const stored = ride(trip.fact->tag);
+    const bool needs_sending =
+        stored == nullptr ||
+        (stored->is_dropped && stored->known.valuation.values != valuation.values);
+    // One day is left for the daily run.
+    if (valuation.reason.empty() && needs_sending &&
+        valuer_->rules(trip.fact->scene)->days_left(trip.start(), trip.fact->end) < 1) {
+        return {.reason = "too_late"};
+    }
+    return valuation;
+}
+
+const facts::KnownRide* FactPage::known(const std::string& tag) {
+    const StoredRide* const stored = ride(tag);
+    return stored != nullptr && stored->is_wanted() ? &stored->known : nullptr;
+}
+
+std::vector<Fact*> FactPage::earlier_meter_days(std::span<Fact* const> facts) {
+    std::set<facts::AccountDay> days;
+    for (const Fact* const fact : facts) {
+        for (Day back = 1; back <= fact->days_before(); ++back) {
+            days.insert({fact->account, day_of(fact->end) - back});
+        }
+    }
+    std::vector<Fact*> earlier;
+    for (const facts::AccountDay& day : days) {
+        for (auto& [key, fact] : days_.at(day).facts) {
+            earlier.push_back(&fact);
+        }
+    }
+    return earlier;
+}
+
+// `ride` has no fact if no live delivery states the tag.
+void FactPage::apply(const std::string& tag, const facts::Ride& ride, PageResult& result) {
+    std::optional<StoredRide>& stored = rides_.at(tag);
+    const Fact* const fact = ride.fact;
+    facts::Valuation valuation = ride.valuation;
+    if (stored ? stored->is_final() : valuation.values.empty() && !ride.is_cancelled) {
+        return;
+    }
+    // Values that the verifier has revoked do not return.
+    if (stored && valuation.values == stored->refused &&
+        stored->known.valuation.values != stored->refused) {
+        valuation = {};
+    }
+    // Without consent, a ride stays as the ledger has it, or is revoked.
+    if (fact != nullptr && !has_consent(*fact)) {
+        const bool stays = !stored || fact->outcome == "usual_unknown" ||
+                           (!valuation.values.empty() && fact->account == stored->account &&
+                            valuation.micrograms >= stored->known.valuation.micrograms);
+        if (stays) {
+            return;
+        }
+        valuation = {};
+    }
+    if (stored && stored->known.valuation.values == valuation.values &&
+        stored->is_cancelled == ride.is_cancelled) {
+        if (stored->is_wanted() && std::exchange(stored->known.basis, ride.basis) != ride.basis) {
+            rebased_.insert(tag);
+        }
+        return;
+    }
+    StoredRide after = stored.value_or(StoredRide());
+    if (fact != nullptr) {
+        after.link = fact->link;
+        after.card = link(fact->link) != nullptr ? link(fact->link)->card : "";
+        after.account = after.known.account = fact->account;
+        after.scene = fact->scene;
+        after.known.start = (ride.entry != nullptr ? ride.entry : fact)->start;
+        after.known.end = fact->end;
+    }
+    after.number = fact != nullptr && !valuation.values.empty() ? fact->number : "";
+    after.micrograms_to_come = valuation.micrograms;
+    after.known.valuation = std::move(valuation);
+    after.known.basis = ride.basis;
+    after.is_cancelled = ride.is_cancelled;
+    after.is_dropped = after.is_dropped && !after.is_wanted();
+    after.derived = after.checksum();
+    result.changes.push_back({tag, stored, after, fact != nullptr ? fact->outcome : ""});
+    stored = std::move(after);
+    changed_.insert(tag);
+}
+
+// Also deletes the fact if it can no longer give a ride.
+void FactPage::take_news(Fact& fact, PageResult& result) {
+    const RideRules* const rules = valuer_->rules(fact.scene);
+    const Attention attention = attention_of(fact.outcome);
+    const bool is_expired = attention != Attention::none && fact.kind != Fact::Kind::meter_day &&
+                            rules != nullptr && rules->days_left(fact.start, fact.end) < 0;
+    // An entry shortly before the link began counts only together with its exit.
+    const CardLink* const of_fact = link(fact.link);
+    const bool is_before_link =
+        attention == Attention::lone_tap && of_fact != nullptr &&
+        fact.end < std::max(of_fact->since, of_fact->scene_since(fact.scene));
+    const bool came_late = is_expired && attention == Attention::lone_tap && !is_settled(&fact);
+    const std::string_view instead = is_before_link ? "not_linked" : came_late ? "too_late" : "";
+    for (facts::Statement& statement : fact.statements) {
+        if (!delivery(statement.delivery).is_live || !std::exchange(statement.is_new, false)) {
+            continue;
+        }
+        const std::string outcome(instead.empty() ? fact.outcome_of(statement) : instead);
+        if (fact.kind != Fact::Kind::reinstatement &&
+            (fact.kind != Fact::Kind::entry || outcome == "exit_missing" || outcome == "stale")) {
+            PageResult::Rows& rows = result.news[{statement.delivery, outcome}];
+            rows = {rows.count + 1, std::min(rows.first_line, statement.line)};
+        }
+    }
+    if (is_expired || is_before_link) {
+        remove(fact, instead);
+    }
+}
+
+PageResult FactPage::derive(RideValuer& valuer, const std::set<UserId>* accounts) {
+    prepare(valuer);
+    PageResult result;
+    for (const std::set<UserId>& group : accounts != nullptr ? std::vector{*accounts} : groups()) {
+        const std::vector<Fact*> facts = facts_of(group);
+        facts::Derived derived = facts::derive(facts, earlier_meter_days(facts), *this);
+        result.doubts.merge(derived.doubts);
+        for (const Fact* const fact : facts) {
+            if (!fact->tag.empty()) {
+                derived.rides.try_emplace(fact->tag);
+            }
+        }
+        for (const auto& [tag, ride] : derived.rides) {
+            apply(tag, ride, result);
+        }
+        for (Fact* const fact : facts) {
+            take_news(*fact, result);
+        }
+    }
+    return result;
+}
+
+std::map<std::size_t, std::string> FactPage::find_lowering(
+    RideValuer& valuer, std::vector<Fact> facts
+) {
+    prepare(valuer);
+    const std::size_t tried = facts.size();
+    std::set<UserId> accounts;
+    for (Fact& fact : facts) {
+        fact.statements = {{.time = INT64_MAX}};
+        fact.mean_days.clear();
+        accounts.insert(fact.account);
+    }
+    for (const Fact* const stored : facts_of(std::move(accounts))) {
+        facts.push_back(*stored);
+    }
+    std::vector<Fact*> all;
+    std::ranges::transform(facts, std::back_inserter(all), [](Fact& fact) { return &fact; });
+    std::map<std::size_t, std::string> lowering;
+    for (const auto& [tag, each] : facts::derive(all, {}, *this).rides) {
+        const facts::KnownRide* const before = known(tag);
+        if (before == nullptr || each.valuation.values.empty() ||
+            each.valuation.micrograms >= before->valuation.micrograms) {
+            continue;
+        }
+        for (const Fact* const part : {each.fact, each.entry}) {
+            if (part != nullptr && part < facts.data() + tried) {
+                lowering[static_cast<std::size_t>(part - facts.data())] = tag;
+                break;
+            }
+        }
+    }
+    return lowering;
+}
+
+void purge_facts_of(Gateway& gateway, const std::string& account) {
+    Database& db = gateway.db();
+    lock_facts(db);
+    const UserId id = UserId::from_hex(account).value_or(UserId());
+    std::vector<facts::AccountDay> days;
+    for (const Row& row : db.all(
+             "WITH RECURSIVE days (day) AS (SELECT MIN(day) FROM fact_days UNION ALL"
+             " SELECT (SELECT MIN(day) FROM fact_days WHERE fact_days.day > days.day) FROM days"
+             " WHERE day IS NOT NULL) SELECT fact_days.day, account FROM days CROSS JOIN fact_days"
+             " WHERE fact_days.day = days.day AND account = $1",
+             {Blob{Bytes(id.view())}}
+         )) {
+        days.push_back(account_day_of(row));
+    }
+    FactPage page(gateway);
+    page.load(std::move(days));
+    page.purge();
+    page.save();
+}
+
+}  // namespace tanji::gateway

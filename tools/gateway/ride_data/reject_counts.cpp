@@ -1,0 +1,42 @@
+#include "tools/gateway/ride_data/reject_counts.h"
+
+#include "tools/gateway/ride_data/fact_page.h"
+
+namespace tanji::gateway {
+
+void RejectCounts::add(const facts::Fact& fact, std::int64_t sign) {
+    using Kind = facts::Fact::Kind;
+    if (attention_of(fact.outcome) != Attention::rejected) {
+        return;
+    }
+    if (fact.kind != Kind::entry) {
+        changes_[{fact.outcome, fact.scene, ""}] += sign;
+    }
+    const std::size_t places = fact.outcome == "distance_unknown" ? fact.places.size() : 0;
+    const std::size_t end = std::min(places, fact.kind == Kind::entry ? 1UZ : 2UZ);
+    for (std::size_t i = fact.kind == Kind::exit ? 1 : 0; i < end; ++i) {
+        changes_[{"", fact.scene, fact.places[i].substr(0, station_bytes_max + 1)}] += sign;
+    }
+}
+
+void RejectCounts::save(Database& db) const {
+    for (const auto& [key, change] : changes_) {
+        const auto& [reason, scene, station] = key;
+        if (change != 0) {
+            db.run(
+                "INSERT INTO reject_counts VALUES ($1, $2, $3, $4) ON CONFLICT (reason, scene,"
+                " station) DO UPDATE SET n = reject_counts.n + excluded.n",
+                {reason, scene, Blob{station}, change}
+            );
+        }
+        if (change < 0) {
+            db.run(
+                "DELETE FROM reject_counts WHERE reason = $1 AND scene = $2 AND station = $3"
+                " AND n <= 0",
+                {reason, scene, Blob{station}}
+            );
+        }
+    }
+}
+
+}  // namespace tanji::gateway

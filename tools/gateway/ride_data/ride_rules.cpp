@@ -1,0 +1,241 @@
+#include "tools/gateway/ride_data/ride_rules.h"
+
+#include "ledger/carbon/activities/batch_records.h"
+#include "tools/lib/base/edited_files.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/client/documents.h"
+#include "tools/lib/rides/distance.h"
+#include "tools/lib/rides/names.h"
+#include "tools/lib/rides/plausibility.h"
+#include "tools/lib/rides/row_reader.h"
+#include "tools/lib/rides/table_map.h"
+#include "tools/lib/rides/zone.h"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS ride_rules_life_s = 10;
+
+void load_ride_map(
+    Gateway& gateway, const SceneSettings& settings, tools::Remote& remote, RideRules& rules
+) {
+    const std::string name = settings.map.filename().string();
+    const tools::BuiltinMap* const builtin = tools::find_builtin_map(name);
+    std::error_code error;
+    const bool is_builtin = builtin != nullptr && !std::filesystem::exists(settings.map, error);
+    rules.map_text =
+        is_builtin ? std::string(builtin->text) : tools::read_text_file(settings.map, 64UZ * 1024);
+    const tools::MapTitle about = tools::unwrap(name, tools::read_map_title(rules.map_text));
+    std::string ref = settings.methodology.empty() ? about.methodology : settings.methodology;
+    if (is_slug(settings.methodology)) {
+        ref = about.methodology.starts_with(ref + '@') ? about.methodology : ref + "@1";
+    }
+    if (!is_ref(ref)) {
+        tools::fail("rides.methodology or the map must name a methodology of the ledger");
+    }
+    const ledger::Methodology& methodology = rules.methodology = load_methodology(&remote, ref);
+    std::vector<Message> slips;
+    const std::string folder = settings.map.parent_path().string();
+    const tools::MapAnswers answers{.operator_name = settings.operator_name};
+    rules.map = tools::unwrap(
+        name,
+        read_map(rules.map_text, methodology, tools::MapRules::current, folder, slips, answers)
+    );
+    if (methodology.by_interval != rules.is_of_meters() || !rules.map->evidence.empty()) {
+        tools::fail(
+            "the gateway takes no evidence files, and intervals only from a map with [meter]: use "
+            "tanji import"
+        );
+    }
+    std::string region = settings.region.empty() ? about.region : settings.region;
+    region = region.empty() && methodology.regions.size() == 1
+                 ? methodology.regions.front()
+                 : tools::find_region(region).value_or("");
+    if (region.empty() || !methodology.covers(region)) {
+        tools::fail("rides.region or the map must name a region that {} covers", ref);
+    }
+    rules.import.region = region;
+    rules.import.quality =
+        settings.quality.empty() ? methodology.discounts_ppm.rbegin()->first : settings.quality[0];
+    if (!methodology.discounts_ppm.contains(rules.import.quality)) {
+        tools::fail("rides.quality must be a quality that {} has", ref);
+    }
+    rules.versions = is_ref(settings.methodology) ? std::vector{methodology}
+                                                  : alike_versions(remote, methodology);
+    std::erase_if(rules.versions, [&](const ledger::Methodology& each) {
+        return !each.covers(region) || !each.discounts_ppm.contains(rules.import.quality);
+    });
+    for (const ledger::Methodology& each : rules.versions) {
+        if (gateway.marked(withdrawal_mark(each.ref))) {
+            rules.withdrawn.insert(each.ref);
+        }
+    }
+    // The version in the provider's own map holds while it is in force. Then the newest follows.
+    const bool is_own = settings.methodology.empty() && !is_builtin;
+    std::ranges::sort(rules.versions, {}, [&](const ledger::Methodology& each) {
+        const bool is_held = is_own && each.ref == ref;
+        return std::tuple(rules.withdrawn.contains(each.ref), !is_held, -version_of(each.ref));
+    });
+}
+
+// Files that are no key of the ledger are ignored: next year's may arrive before its digest.
+void load_ride_keys(
+    const std::filesystem::path& folder,
+    const std::vector<ledger::YearKey>& stated,
+    RideRules& rules
+) {
+    std::map<Hash, std::string> keys;
+    for (const std::string& name : tools::file_names(folder)) {
+        if (const auto file =
+                tools::try_call([&] { return tools::read_secret_file(folder / name); })) {
+            const std::string key = tools::event_key_in(*file, stated);
+            keys[sha256(key)] = key;
+        }
+    }
+    for (const ledger::YearKey& each : stated) {
+        rules.import.event_keys[static_cast<int>(each.year)][each.from] = keys[each.digest];
+    }
+}
+
+RideRulesPtr load_ride_rules(
+    Gateway& gateway, const SceneSettings& settings, const std::filesystem::path& event_keys
+) {
+    tools::Remote remote(gateway.node().options());
+    remote.retry_rate_limited();
+    const auto rules = std::make_shared<RideRules>();
+    rules->scene = settings;
+    rules->loaded_at = now();
+    load_ride_map(gateway, settings, remote, *rules);
+    const std::string& ref = rules->methodology.ref;
+    rules->factors = settings.factors.empty()
+                         ? accepted_factor_sets(remote, rules->versions.front(), clock_ms())
+                         : std::vector{load_factors(&remote, settings.factors)};
+    rules->import.methodology = &rules->methodology;
+    rules->import.factors = &rules->factors.front();
+    rules->import.ledger_rules = gateway.node().ledger().rules;
+    rules->import.account_salt = "unused";  // the link names the account
+    const ledger::Genesis genesis = load_genesis(remote);
+    rules->k_anonymity = genesis.k_anonymity;
+    load_ride_keys(event_keys, event_keys_of(remote, genesis), *rules);
+
+    ledger::BatchHeader& header = rules->header;
+    header.provider = gateway.member();
+    header.programme = settings.programme;
+    header.rank = rank_of_provider(remote, genesis, header.provider, ref);
+    for (const JsonValue& each : remote.get_list("/v1/methodologies")) {
+        if (text_of(each, "ref") == ref) {
+            header.scheme = text_of(each, "scheme");
+        }
+    }
+    for (const JsonValue& each : remote.get_list("/v1/schemes")) {
+        if (text_of(each, "scheme") == header.scheme) {
+            rules->correction_days = static_cast<std::int64_t>(number_of(each, "correction_days"));
+        }
+    }
+    return rules;
+}
+
+}  // namespace
+
+const std::string* RideRules::event_key(TimeS start, TimeS end) const {
+    return import.event_key(civil_from_day(counted_day(methodology, start, end)).year, end);
+}
+
+std::int64_t RideRules::days_left(TimeS start, TimeS end) const {
+    return counted_day(methodology, start, end) + versions.front().report_within_days -
+           local_day(now(), methodology.utc_offset_minutes);
+}
+
+TimeS RideRules::kept_since() const {
+    return now() -
+           std::max(correction_days, versions.front().report_within_days + 1) * tools::day_s;
+}
+
+std::optional<Message> RideRules::table_fault() const try {
+    for (const tools::TableMap* each = map.get(); each != nullptr; each = each->otherwise.get()) {
+        for (const tools::InputSource& input : each->inputs) {
+            if (const auto* way = std::get_if<tools::BetweenStations>(&input)) {
+                const tools::DistanceTable loaded(way->file, way->to.empty());
+            }
+        }
+    }
+    return std::nullopt;
+} catch (const table::ReadError& error) {
+    return error.message;
+}
+
+void describe_by_map(facts::Fact& fact, const tools::TableMap& map) {
+    const bool has_both_times = (!map.start.empty() && !map.end.empty()) || !map.lasts.empty();
+    fact.is_gated = map.gates.has_value();
+    fact.is_timed_journey = (has_both_times || !tools::may_be_assumed(fact.end - fact.start)) &&
+                            tools::is_journey(map.kind);
+    fact.longest_s = fact.kind == facts::Fact::Kind::entry ? map.gates->longest_s : 0;
+    for (std::size_t i = 0; fact.kind == facts::Fact::Kind::meter_day && i < map.inputs.size();
+         ++i) {
+        const auto* const mean = std::get_if<tools::MeanOfDaysBefore>(&map.inputs[i]);
+        fact.mean_days.push_back(static_cast<std::uint16_t>(mean != nullptr ? mean->days : 0));
+    }
+}
+
+bool RideSettings::has_patterns() const {
+    return std::ranges::any_of(scenes, [](const auto& scene) { return !scene.files.empty(); });
+}
+
+const SceneSettings* RideSettings::find_scene(std::string_view name) const {
+    const auto found = std::ranges::find(scenes, name, &SceneSettings::name);
+    return found != scenes.end() ? &*found : nullptr;
+}
+
+RideRulesPtr RideSetup::rules(Gateway& gateway, const std::string& scene) {
+    const std::scoped_lock lock(mutex_);
+    RideRulesPtr& held = rules_[scene];
+    if (!held || std::abs(now() - held->loaded_at) > ride_rules_life_s) {
+        const SceneSettings& of_scene = *settings.find_scene(settings.name_of(scene));
+        held = load_ride_rules(gateway, of_scene, settings.event_keys);
+    }
+    return held;
+}
+
+std::vector<RideRulesPtr> RideSetup::all_rules(Gateway& gateway) {
+    std::vector<RideRulesPtr> all;
+    all.reserve(settings.scenes.size());
+    for (const SceneSettings& scene : settings.scenes) {
+        all.push_back(rules(gateway, scene.key));
+    }
+    return all;
+}
+
+void RideSetup::invalidate() {
+    const std::scoped_lock lock(mutex_);
+    rules_.clear();
+}
+
+std::string withdrawal_mark(const std::string& methodology) {
+    return "rides.withdrawn " + methodology;
+}
+
+std::vector<client::Batch> batches_since(Gateway& gateway, TimeS since) {
+    constexpr TimeS tolerance_s = 300;
+    tools::Remote remote(gateway.node().options());  // without a credential, the list is cheaper
+    remote.retry_rate_limited();
+    const std::string list = fmt::format(
+        "/v1/activities?provider={}&from={}",
+        gateway.member(),
+        std::max<TimeS>(since - tolerance_s, 0) * ms_per_s
+    );
+    std::vector<client::Batch> batches;
+    for (const JsonValue& each : remote.get_list(list)) {
+        batches.push_back(client::read_batch(each, gateway.node().rules()));
+    }
+    return batches;
+}
+
+std::int64_t report_within_days(Gateway& gateway) {
+    return gateway.state<RideSetup>().rules(gateway)->versions.front().report_within_days;
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,118 @@
+// What turns a ride into a record: the settings of [rides], the column map, and the ledger's
+// methodology, factors and event keys. They are loaded as `tanji import` loads them, so both
+// programs give an event the same tag. A snapshot is immutable, and is replaced after ten seconds,
+// so new keys, factors and maps need no restart.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+#include "tools/gateway/ride_data/ride_documents.h"
+#include "tools/lib/facts/fact.h"
+#include "tools/lib/rides/record_maker.h"
+#include "tools/lib/rides/table_map.h"
+
+#include <filesystem>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+namespace tanji::gateway {
+
+// One kind of activity: `[rides]` itself, or a `[[rides.scene]]`.
+struct SceneSettings {
+    std::string name;
+    std::string key;  // in the database: empty for the first scene, otherwise its name
+    std::filesystem::path map;
+    std::string programme;
+    // These override the map, unless they are empty.
+    std::string methodology;
+    std::string region;
+    std::string operator_name;
+    std::string factors;
+    std::string quality;
+    // Of the inbox (inbox_listing.h).
+    std::vector<std::string> files;  // patterns; none: every file outside sub-folders
+    std::string marker;              // for which a file waits; empty: none
+};
+
+struct RideSettings {
+    std::vector<SceneSettings> scenes;  // not empty
+    std::filesystem::path event_keys;
+    std::filesystem::path inbox;  // empty: there is none
+    TimeS inbox_quiet_s = 0;
+    Amount daily_grams = 0;  // of one person; riders above it get batches of their own
+    bool is_strict = false;  // it refuses what release 0.3.0 took
+
+    bool has_patterns() const;
+    // Null if no scene has this name.
+    const SceneSettings* find_scene(std::string_view name) const;
+    // The name of the scene with this key, which may be gone from the settings.
+    const std::string& name_of(const std::string& key) const {
+        // NOLINTNEXTLINE(bugprone-return-const-ref-from-parameter): callers use it at once
+        return key.empty() ? scenes.front().name : key;
+    }
+};
+
+// Of one scene.
+struct RideRules {
+    SceneSettings scene;
+    ledger::Methodology methodology;  // the version for which the map was read
+    // What rides may use, in the order of preference.
+    std::vector<ledger::Methodology> versions;
+    std::vector<ledger::FactorSet> factors;
+    std::set<std::string> withdrawn;  // the versions with a withdrawal_mark()
+    tools::ImportRules import;        // refers to `methodology` and the first factor set
+    tools::TableMapPtr map;
+    std::string map_text;
+    ledger::BatchHeader header;  // without what follows from the records
+    std::int64_t correction_days = 0;
+    std::uint64_t k_anonymity = 1;
+    TimeS loaded_at = 0;
+
+    bool is_of_meters() const { return map->meter.has_value(); }
+    // Null if the ledger or the folder lacks the key for this ride.
+    const std::string* event_key(TimeS start, TimeS end) const;
+    // For how many more days the ledger accepts the ride; 0 on the last one.
+    std::int64_t days_left(TimeS start, TimeS end) const;
+    // Rides that ended earlier can be neither reported nor, as a rule, corrected.
+    TimeS kept_since() const;
+    // Why a table of distances that the map names cannot be read. It quotes no ride.
+    std::optional<Message> table_fault() const;
+};
+using RideRulesPtr = std::shared_ptr<const RideRules>;
+
+// Sets what the map says about all facts of this kind.
+void describe_by_map(facts::Fact& fact, const tools::TableMap& map);
+
+// The state of this part in a gateway.
+class RideSetup {
+public:
+    RideSettings settings;
+
+    // Both throw a Failure if a file is wrong or no node answers. REQUIRES: outside a transaction,
+    // and a scene has this key.
+    RideRulesPtr rules(Gateway& gateway, const std::string& scene = {});
+    std::vector<RideRulesPtr> all_rules(Gateway& gateway);
+    // The next calls load them again.
+    void invalidate();
+
+private:
+    std::mutex mutex_;
+    std::map<std::string, RideRulesPtr> rules_;  // by key
+};
+
+// Before rules 5, nodes do not list withdrawals. This mark records that the ledger has refused a
+// version, which then comes last.
+std::string withdrawal_mark(const std::string& methodology);
+
+// The provider's batches that were submitted since then, also by other programs.
+std::vector<client::Batch> batches_since(Gateway& gateway, TimeS since);
+
+// Of the provider's methodology. REQUIRES: outside a transaction, because it may ask a node.
+std::int64_t report_within_days(Gateway& gateway);
+
+}  // namespace tanji::gateway

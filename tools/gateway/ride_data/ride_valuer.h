@@ -1,0 +1,57 @@
+// Turns a trip into the values of a record, with the present tables of distances, aliases and
+// documents of its scene. It reads each table once, when a trip first needs it.
+
+#pragma once
+
+#include "tools/gateway/ride_data/ride_rules.h"
+#include "tools/lib/facts/derive.h"
+#include "tools/lib/rides/distance.h"
+
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace tanji::gateway {
+
+// Not thread-safe.
+class RideValuer {
+public:
+    // REQUIRES: outside a transaction, because it may ask a node.
+    explicit RideValuer(Gateway& gateway);
+
+    bool is_strict() const { return is_strict_; }
+    // Null if the settings no longer have this scene.
+    const RideRules* rules(const std::string& scene) const;
+
+    // `why` gets the detail of a rejection.
+    facts::Valuation value(const facts::Trip& trip, Message* why = nullptr);
+
+    // The table of the map's first input that has one. Null if there is none, or it is unreadable.
+    const tools::DistanceTable* stations_of(const std::string& scene);
+    // The station that the table knows by this name, or else its alias, or else the name.
+    const std::string& resolve(const tools::DistanceTable& table, const std::string& name);
+
+private:
+    struct Scene {
+        explicit Scene(RideRulesPtr loaded);
+
+        RideRulesPtr rules;
+        RideEvaluator evaluator;
+    };
+
+    const tools::DistanceTable* table_of(const tools::BetweenStations& source);
+    // Fills in the inputs that come from tables. Returns why it cannot.
+    std::string_view add_distances(
+        const facts::Trip& trip, const tools::TableMap& map, std::vector<Amount>& inputs
+    );
+
+    Database& db_;
+    bool is_strict_;
+    std::map<std::string, Scene> scenes_;
+    std::map<std::string, std::optional<tools::DistanceTable>> tables_;  // by file
+    std::optional<std::map<std::string, std::string>> aliases_;
+};
+
+}  // namespace tanji::gateway

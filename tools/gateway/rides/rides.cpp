@@ -1,0 +1,353 @@
+// The provider's part: its settings, routes and jobs. Requests and files become facts (intake.h),
+// derivation.h computes rides from them, and daily_run.h takes those to the ledger. The deadline of
+// an event key and a day without rides are alarms, because nothing else would fail in time.
+
+#include "ledger/base/rules.h"
+#include "tools/gateway/intake/delivery_routes.h"
+#include "tools/gateway/intake/derivation.h"
+#include "tools/gateway/intake/file_delivery.h"
+#include "tools/gateway/intake/inbox.h"
+#include "tools/gateway/intake/ride_requests.h"
+#include "tools/gateway/intake/uploads.h"
+#include "tools/gateway/links/links.h"
+#include "tools/gateway/office/audit.h"
+#include "tools/gateway/ride_batches/daily_run.h"
+#include "tools/gateway/ride_batches/ride_verdicts.h"
+#include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/rides/summary.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/rides/record_maker.h"
+#include "tools/lib/rides/table_map.h"
+#include "tools/lib/table/number_column.h"
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS verdict_poll_s = 300;
+
+constexpr std::string_view rides_example = R"([rides]
+map = "rides.toml"          # what the columns of your files mean
+programme = "green-points"
+event_keys = "event-keys"   # a folder with the ledger's event keys
+terms = "consent.txt"
+strict = true               # holds suspect files, and refuses impossible rides
+inbox = "inbox"             # under systemd, other users can only reach /var/spool/tanji-gateway
+files = ["*.csv", "*.tsv", "*.txt", "*.json", "*.jsonl", "*.xml", "*.xlsx", "*.gz", "*.zip"]
+)";
+
+constexpr std::string_view event_keys_note =
+    "Put each event key here, such as event-2027.hex, with mode 0600.\n"
+    "请把每年的事件密钥（如 event-2027.hex）放在此处，权限设为 0600。\n";
+
+constexpr std::string_view ride_map_example =
+    R"(# Replace this with the output of `tanji import --make-map FILE`.
+methodology = "{}"
+operator = {}
+zone = "Asia/Shanghai"
+
+[columns]
+account = "card"
+number = "number"
+start = "start"
+end = "end"
+{})";
+
+// For the section's methodology if it is built in, and otherwise for rides with a distance.
+std::string example_ride_map(const JsonValue* section) {
+    const std::string name = section != nullptr ? section->text_in("operator") : "";
+    const std::string carrier = Json(name.empty() ? "SZMC" : name).text();
+    constexpr std::string_view column = "\n[inputs.{0}]\ncolumn = \"{0}\"\nunit = \"{1}\"\n";
+    for (const tools::BuiltinMap& document : tools::ready_documents()) {
+        const auto read = ledger::read_methodology(document.text);
+        if (read && section != nullptr && read->ref == section->text_in("methodology")) {
+            std::string inputs;
+            for (const ledger::Input& each : read->inputs) {
+                inputs += each.min == each.max
+                              ? fmt::format("\n[inputs.{}]\nvalue = {}\n", each.name, each.min)
+                              : fmt::format(column, each.name, each.unit.text());
+            }
+            return fmt::format(ride_map_example, read->ref, carrier, inputs);
+        }
+    }
+    const std::string distance = fmt::format(column, "distance_m", "m");
+    return fmt::format(ride_map_example, "metro-shenzhen@1", carrier, distance);
+}
+
+// The example map takes the section's operator, so that `tanji import` names rides alike.
+Part::Files first_ride_files(const JsonValue* section) {
+    const tools::BuiltinMap* const map =
+        section != nullptr ? tools::find_builtin_map(section->text_in("map")) : nullptr;
+    const bool is_of_meters = map != nullptr && std::string_view(map->text).contains("\n[meter]");
+    Part::Files files{{"consent.txt", std::string(example_consent(is_of_meters))}};
+    if (map == nullptr) {
+        files.emplace_back("rides.toml", example_ride_map(section));
+    }
+    files.emplace_back("event-keys/README", event_keys_note);
+    return files;
+}
+
+Json show_ride_rows(Gateway& gateway, Call& call) {
+    audit_object(gateway, call);
+    const std::string batch = call.parameter("batch");
+    Database& db = gateway.db();
+    need(
+        CommandId::from_hex(batch) && db.one("SELECT id FROM ride_batches WHERE id = $1", {batch}),
+        404,
+        "not_found",
+        tr("this gateway has no rides of such a batch")
+    );
+    std::vector<Json> rows;
+    for (const Row& ride : db.all(
+             "SELECT n, number, link, state FROM rides WHERE batch = $1 UNION ALL"
+             " SELECT old_n, number, link, state FROM rides WHERE old_batch = $1 ORDER BY 1",
+             {batch}
+         )) {
+        rows.push_back(json_object({
+            {"index", ride.integer("n")},
+            {"number", or_null(ride.text("number"))},
+            {"link", call.staff ? Json(nullptr) : Json(ride.text("link"))},
+            {"state", ride.text("state")},
+        }));
+    }
+    return json_object({{"batch", batch}, {"data", rows}});
+}
+
+Message event_key_lack(int year) {
+    return tr(
+        "the event key for {} is not both on the ledger and in the folder rides.event_keys, "
+        "readable only by its owner",
+        year
+    );
+}
+
+void check_ride_supply(Gateway& gateway) {
+    const TimeS last = parse_amount(gateway.marked(delivery_mark).value_or("")).value_or(0);
+    const bool is_future = last > now() + clock_tolerance_ms / ms_per_s;
+    if (now() - std::max(is_future ? 0 : last, gateway.since()) > tools::day_s) {
+        gateway.alarm("no_rides", "", tr("no rides have arrived for more than 24 hours"));
+    }
+    const std::vector<SceneSettings>& scenes = gateway.state<RideSetup>().settings.scenes;
+    for (const SceneSettings& scene : scenes) {
+        const auto newest = find_delivery(
+            gateway.db(), "WHERE scene = $1 AND first_day IS NOT NULL ORDER BY id DESC", {scene.key}
+        );
+        // A day's requests count from the first one.
+        const TimeS patience_s = newest && newest->name.empty() ? 2 * tools::day_s : tools::day_s;
+        if (scenes.size() > 1 &&
+            now() - (newest ? newest->arrived : gateway.since()) > patience_s) {
+            gateway.alarm(
+                "no_rides",
+                scene.name,
+                tr("the scene {} has had no delivery for a day: do its files still fit its map?",
+                   scene.name)
+            );
+        }
+    }
+    const RideRulesPtr rules = gateway.state<RideSetup>().rules(gateway);
+    const Date date = civil_from_day(local_day(now(), rules->methodology.utc_offset_minutes));
+    constexpr int october = 10;
+    for (int year = date.year; year <= date.year + (date.month >= october ? 1 : 0); ++year) {
+        if (rules->import.event_key(year, time_s_max) == nullptr) {
+            gateway.alarm("event_key_missing", std::to_string(year), event_key_lack(year));
+        }
+    }
+}
+
+SceneSettings read_scene(Gateway& gateway, FieldReader& in, const SceneSettings* first) {
+    const std::string name =
+        first != nullptr ? in.text("name", 32) : in.text_or("name", "rides", 32);
+    if (!is_slug(name)) {
+        in.error(
+            "name", tr("must be 2 to 32 lower-case letters, digits or hyphens, a letter first")
+        );
+    }
+    const SceneSettings usual = first != nullptr ? *first : SceneSettings();
+    const std::vector<std::string> files = in.has("files") ? in.texts("files") : usual.files;
+    if (in.has("files") && (files.empty() || !std::ranges::all_of(files, is_file_pattern))) {
+        in.error(
+            "files",
+            tr("must list patterns, each with at most one stamp such as {}", "{YYYYMMDD_hhmmss}")
+        );
+    }
+    return {
+        .name = name,
+        .key = first != nullptr ? name : "",
+        .map = gateway.path(in, "map"),
+        .programme =
+            first != nullptr ? in.text_or("programme", usual.programme) : in.text("programme"),
+        .methodology = in.text_or("methodology", ""),
+        .region = in.text_or("region", usual.region),
+        .operator_name = in.text_or("operator", ""),
+        .factors = in.text_or("factors", ""),
+        .quality = in.text_or("quality", "", 1),
+        .files = files,
+        .marker = in.has("marker") ? in.word("marker", inbox_markers()) : "",
+    };
+}
+
+RideSettings read_ride_settings(Gateway& gateway, FieldReader& in) {
+    RideSettings settings{
+        .scenes = {read_scene(gateway, in, nullptr)},
+        .event_keys = gateway.path(in, "event_keys"),
+        .inbox = in.has("inbox") ? gateway.path(in, "inbox") : "",
+        .inbox_quiet_s = in.integer("inbox_quiet_s", 0, tools::day_s, 60),
+        .daily_grams = in.integer("grams_a_person_and_day", 1, 1'000'000'000, 8'000),
+        .is_strict = in.boolean("strict", false),
+    };
+    for (FieldReader& other : in.objects("scene")) {
+        SceneSettings scene = read_scene(gateway, other, &settings.scenes.front());
+        if (settings.find_scene(scene.name) != nullptr) {
+            other.error("name", tr("is also that of another scene"));
+        }
+        settings.scenes.push_back(std::move(scene));
+    }
+    return settings;
+}
+
+void check_scene(Gateway& gateway, const RideRules& rules) {
+    const std::string fixed = tools::read_map_title(rules.map_text).value().operator_name;
+    const std::string& carrier = rules.map->operator_name;
+    if (!fixed.empty() && fixed != "?" && fixed != carrier &&
+        table::NameColumn().read(fixed) != carrier) {
+        gateway.warn(
+            tr("rides.operator overrides the map's operator {}: run tanji import with "
+               "--operator {}, or rides are paid twice",
+               fixed,
+               carrier)
+        );
+    }
+    const auto is_used = [&](const std::string& ref) {
+        return std::ranges::count(rules.versions, ref, &ledger::Methodology::ref) > 0;
+    };
+    const std::string& named = rules.methodology.ref;
+    gateway.node().each("/v1/methodologies", [&](const JsonValue& each) {
+        const std::string ref = text_of(each, "ref");
+        if (!is_ref(rules.scene.methodology) && slug_of(ref) == slug_of(named) &&
+            version_of(ref) > version_of(named) && !is_used(ref)) {
+            gateway.warn(
+                tr("the scene {} cannot follow from {} to {}: name the version to use in "
+                   "`methodology`",
+                   rules.scene.name,
+                   named,
+                   ref)
+            );
+        }
+    });
+    const std::string& programme = rules.scene.programme;
+    if (gateway.node().get("/v1/programmes/" + tools::query_value(programme)).status == 404) {
+        tools::fail("rides.programme: the ledger has no programme {}", programme);
+    }
+    if (const auto fault = rules.table_fault();
+        fault && !gateway.state<RideSetup>().settings.inbox.empty()) {
+        gateway.warn(*fault);
+    }
+}
+
+void add_rides(Gateway& gateway, FieldReader& in) {
+    RideSetup& setup = gateway.state<RideSetup>();
+    setup.settings = read_ride_settings(gateway, in);
+    const auto methodologies = std::make_shared<std::set<std::string>>();
+    gateway.describe("methodologies", [methodologies] { return Json(*methodologies); });
+    gateway.on_start([&gateway, &setup, methodologies] {
+        for (const RideRulesPtr& rules : setup.all_rules(gateway)) {
+            methodologies->emplace(slug_of(rules->methodology.ref));
+            check_scene(gateway, *rules);
+        }
+        const RideRulesPtr rules = setup.rules(gateway);
+        // Only a warning, because links and the other parts work without the key.
+        if (rules->event_key(now(), now()) == nullptr) {
+            log(tr("warning: {}", event_key_lack(civil_from_day(today()).year))
+                    .in(gateway.language()));
+        }
+        if (const std::uint64_t version = gateway.node().rules(); !settle_shortfalls(version)) {
+            log(tr("warning: under rules {}, points that were spent are paid again if their ride "
+                   "is cancelled and reported again. Rules 5 prevent that",
+                   version)
+                    .in(gateway.language()));
+        }
+        if (!setup.settings.inbox.empty()) {
+            tools::make_folder(setup.settings.inbox);
+        }
+    });
+    gateway.route("POST /v1/rides", "rides", [&gateway](Call& call) {
+        return take_rides(gateway, call);
+    });
+    gateway.route(
+        "GET /v1/rows/{batch}",
+        "rides",
+        [&gateway](Call& call) { return show_ride_rows(gateway, call); },
+        staff_role::manager
+    );
+    add_delivery_routes(gateway);
+    add_reject_routes(gateway);
+    add_upload_routes(gateway);
+    add_ride_handlers(gateway);
+    gateway.describe("strict", [&setup] { return Json(setup.settings.is_strict); });
+
+    gateway.every_round("rides_tidy", [&gateway] { tidy_facts(gateway); });
+    if (!setup.settings.inbox.empty()) {
+        const auto inbox = std::make_shared<RideInbox>(gateway);
+        gateway.every_round("rides_inbox", [inbox] { inbox->read_files(); });
+        gateway.daily("rides_old_files", [inbox] { inbox->sweep(); });
+    }
+    gateway.every_round("rides_derive", [&gateway] { derive_due(gateway); });
+    gateway.every_round("rides_verdicts", [&gateway, polled = TimeS{0}]() mutable {
+        if (now() - polled >= verdict_poll_s) {
+            polled = now();
+            follow_ride_verdicts(gateway);
+        }
+    });
+    gateway.daily("rides_retry", [&gateway] {
+        retry_rejects(gateway);
+        derive_due(gateway);
+    });
+    gateway.daily("rides_send", [&gateway] { send_due_rides(gateway); });
+    gateway.daily("rides_check", [&gateway] {
+        remind_of_held_files(gateway);
+        check_ride_supply(gateway);
+    });
+    gateway.daily("rides_retention", [&gateway, &setup] {
+        delete_old_rides(gateway);
+        TimeS kept_since = now();
+        for (const RideRulesPtr& rules : setup.all_rules(gateway)) {
+            kept_since = std::min(kept_since, rules->kept_since());
+        }
+        delete_old_facts(gateway, day_of(kept_since));
+    });
+    add_ride_summary(gateway);
+
+    for (const auto& [name, sql] : {
+             std::pair("rides_unsent", "SELECT COUNT(*) AS n FROM rides WHERE state = 'new'"),
+             std::pair(
+                 "deliveries_held", "SELECT COUNT(*) AS n FROM deliveries WHERE state = 'held'"
+             ),
+             std::pair(
+                 "ride_batches_waiting",
+                 "SELECT COUNT(*) AS n FROM ride_batches WHERE state = 'submitted'"
+             ),
+         }) {
+        gateway.gauge(name, [&gateway, query = sql] {
+            return gateway.db().one(query)->integer("n");
+        });
+    }
+}
+
+}  // namespace
+
+Part rides_part() {
+    return {
+        .name = "rides",
+        .role = "provider",
+        .command_types = {"activity.revoke", "activity.submit"},
+        .schema = ride_schema(),
+        .example = rides_example,
+        .files = first_ride_files,
+        .add = add_rides,
+    };
+}
+
+}  // namespace tanji::gateway

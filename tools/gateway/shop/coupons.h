@@ -1,0 +1,30 @@
+// Coupons: a merchant's own codes, which customers get in their wallets without a till.
+//
+//     coupon_offers   each offer's counters. Its codes are numbered, and `taken` names the next
+//     coupons         each code, encrypted. With an order it is sending, then sent or burned
+//
+// One transaction assigns a code and queues its confirmation, so an order has one code, and a code
+// one order. Rows are never deleted, so a code that comes again is recognised.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+#include <string_view>
+
+namespace tanji::gateway {
+
+// The purpose of the codes' encryption and keyed hash, and the lock of both tables.
+inline constexpr std::string_view coupon_purpose = "coupon";
+
+// Of a row of `coupon_offers`.
+inline std::int64_t coupons_left(const Row& offer) {
+    return offer.integer("imported") - offer.integer("taken");
+}
+inline bool are_coupons_low(const Row& offer) {
+    return coupons_left(offer) <= offer.integer("low_at");
+}
+
+void add_coupon_job(Gateway& gateway);
+
+}  // namespace tanji::gateway

@@ -1,0 +1,97 @@
+// One command per Idempotency-Key. The command's id follows from the key, so the ledger refuses a
+// second one also when the outbox has lost the first. The gateway then compares the request with
+// what the ledger shows of the first command, and reports that outcome only to the same request.
+
+#include "tools/gateway/shop/shop.h"
+
+#include <algorithm>
+#include <array>
+
+namespace tanji::gateway {
+namespace {
+
+// What the ledger shows of an applied command, under the names that the command's body has. It
+// seals the bodies of redemptions. Null if the command did not concern this purchase.
+JsonValue applied_terms(Gateway& gateway, const JsonValue& status, const std::string& redemption) {
+    NodeClient& node = gateway.node();
+    const std::string id = status.text_in("command");
+    const std::string type = status.text_in("type");
+    if (type.starts_with("offer.")) {
+        const JsonValue leaf =
+            json_of(node.read("/v1/commands/" + id + "/receipt").text_in("leaf"));
+        const JsonValue payload = json_of(leaf.text_in("payload"));
+        return member_of(payload, "body");
+    }
+    if (type == "redemption.reserve") {
+        return node.read("/v1/redemptions/" + id);
+    }
+    const JsonValue found = node.read(
+        type == "redemption.release"
+            ? "/v1/redemptions/" + redemption
+            : sales_after(gateway, std::to_string(number_of(status, "leaf_index") - 1), 1)
+    );
+    for (const JsonValue& each : list_of(found, type == "redemption.release" ? "steps" : "data")) {
+        if (each.text_in("command") == id) {
+            return each;
+        }
+    }
+    return {};
+}
+
+// `payload` is the command that the request would send now. Its defaults may have changed since, so
+// only what identifies the deal and what the request states are compared.
+bool is_same_request(
+    Gateway& gateway, const Call& call, const JsonValue& payload, const JsonValue& status
+) {
+    if (status.text_in("type") != payload.text_in("type")) {
+        return false;
+    }
+    constexpr std::array<std::string_view, 6> identifying{
+        "account", "offer", "points", "quantity", "redemption", "units"
+    };
+    const JsonValue& body = member_of(payload, "body");
+    const JsonValue terms = applied_terms(gateway, status, body.text_in("redemption"));
+    const auto differs = [&](const JsonMember& member) {
+        const JsonValue* applied = terms.find(member.name);
+        return applied != nullptr &&
+               to_canonical_text(*applied) != to_canonical_text(member.value) &&
+               (contains(identifying, member.name) || call.body.find(member.name) != nullptr);
+    };
+    return !terms.is_null() && std::ranges::none_of(*body.object(), differs);
+}
+
+}  // namespace
+
+JsonValue execute_once(
+    Gateway& gateway, Call& call, const std::function<Submission(const std::string& id)>& prepare
+) {
+    need(
+        !call.idempotency_key.empty(),
+        400,
+        "idempotency_key_missing",
+        tr("send the header Idempotency-Key, with your order number for example")
+    );
+    const std::string id =
+        gateway.mac({"command", call.key->name, call.idempotency_key}).substr(0, 32);
+    // A retry may serialise the same fields in another order.
+    JsonValue::Object fields = *call.body.object();
+    std::ranges::sort(fields, {}, &JsonMember::name);
+    const std::string request = call.line + " " + to_canonical_text({std::move(fields)});
+    try {
+        return gateway.outbox().execute(id, request, [&] { return prepare(id); }, &call.is_replay);
+    } catch (Problem& problem) {
+        if (problem.code != "already_executed") {
+            throw;
+        }
+        const JsonValue status = gateway.node().read("/v1/commands/" + id);
+        const std::string outcome = status.text_in("status");
+        if (outcome == "applied" &&
+            !is_same_request(gateway, call, payload_in(prepare(id).body), status)) {
+            throw key_reused();
+        }
+        problem.more = json_object({{"command", id}, {"outcome", outcome}});
+        throw;
+    }
+}
+
+}  // namespace tanji::gateway

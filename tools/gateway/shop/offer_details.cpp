@@ -1,0 +1,211 @@
+// What a wallet shows of an offer beyond the ledger: icon, address, opening hours and the text of
+// its terms. Merchants sign these and post them to wallet operators' gateways, which check the key
+// on the ledger and serve them to anyone. So a wallet reads all shops from one origin, depends on
+// no shop's server, and its operator needs no list of shops. The latest signed time wins, so a
+// replay cannot restore older details.
+
+#include "ledger/base/text.h"
+#include "ledger/carbon/points/offer.h"
+#include "tools/gateway/shop/shop.h"
+#include "tools/gateway/users/users.h"
+#include "tools/lib/client/present_members.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <map>
+#include <ranges>
+#include <string>
+#include <vector>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::string_view details_payload_type = "application/vnd.tanji.offer-details+json";
+constexpr std::size_t detail_line_bytes = 256;
+constexpr std::size_t detail_terms_bytes = 2'000;
+constexpr std::size_t offers_a_request_max = 25;  // the longest IDs still fit into a request target
+constexpr TimeMs details_clock_skew_ms = 600'000;
+
+constexpr std::string_view details_table =
+    "CREATE TABLE offer_details (offer TEXT PRIMARY KEY, signed_ms BIGINT NOT NULL, "
+    "details TEXT NOT NULL)";
+
+Json read_translations(FieldReader& in, std::string_view name) {
+    if (!in.has(name)) {
+        return nullptr;
+    }
+    FieldReader given = in.object(name);
+    if (!given.has("zh") && !given.has("en")) {
+        in.error(name, tr("needs zh, en or both"));
+    }
+    Json texts = json_object({});
+    for (const std::string_view language : {"zh", "en"}) {
+        if (given.has(language)) {
+            texts.add(
+                language,
+                name == "terms" ? given.document(language, detail_terms_bytes)
+                                : given.text(language, detail_line_bytes)
+            );
+        }
+    }
+    return texts;
+}
+
+// Validates the remaining fields and stores them. Returns the details as they are served.
+Json store_details(Gateway& gateway, FieldReader& in, const std::string& offer, TimeMs time) {
+    const std::vector<std::string> icons{
+        "bag", "bike", "card", "charge", "drink", "food", "gift", "meter", "ride", "voucher"
+    };
+    Json details = json_object({{"offer", offer}, {"time", time}});
+    details.add("icon", or_null(in.has("icon") ? in.word("icon", icons) : ""));
+    for (const std::string_view name : {"address", "hours", "terms"}) {
+        details.add(name, read_translations(in, name));
+    }
+    in.finish();
+    read_offer(gateway, offer);
+    // Details from the future were stored with a wrong clock.
+    const std::int64_t stored = gateway.db().run(
+        "INSERT INTO offer_details VALUES ($1, $2, $3) ON CONFLICT (offer) DO UPDATE "
+        "SET signed_ms = excluded.signed_ms, details = excluded.details "
+        "WHERE offer_details.signed_ms <= excluded.signed_ms OR offer_details.signed_ms > $4",
+        {offer, time, details.text(), clock_ms() + 2 * details_clock_skew_ms}
+    );
+    need(stored > 0, 409, "details_outdated", tr("newer details of this offer are stored"));
+    return details;
+}
+
+// Whether the signer could revise the offer on the ledger.
+bool is_signed_by_merchant(
+    Gateway& gateway, const ledger::Envelope& envelope, const std::string& offer
+) {
+    const std::string merchant = offer.substr(0, offer.find('.'));
+    const Answer member = gateway.node().get("/v1/members/" + merchant);
+    if (!member.ok() && member.status != 404) {
+        throw member.problem();
+    }
+    const auto has_signed = [&](const JsonValue& each) {
+        const ledger::KeyRow key = tools::read_key(each, merchant);
+        // A key that was revoked a moment ago has an end that this clock may not have reached.
+        const TimeMs time = clock_ms() + ms_per_s;
+        return (key.command || contains(key.types, "offer.revise")) && key.from <= time &&
+               time < key.until && is_signed_with(envelope, each.text_in("public"));
+    };
+    return member.ok() && has_role(member.json, "merchant") &&
+           std::ranges::any_of(list_of(member.json, "keys"), has_signed);
+}
+
+Json take_signed_details(Gateway& gateway, const Call& call) {
+    FieldReader request = call.fields();
+    const ledger::Envelope envelope = read_envelope_field(request);
+    request.finish();
+    const JsonValue payload = json_of(envelope.payload);
+    FieldReader in(payload);
+    const std::string offer = in.text("offer");
+    need(
+        envelope.payload_type == details_payload_type &&
+            in.text("ledger") == gateway.node().ledger().ledger.hex() &&
+            ledger::is_offer_id(offer) && is_signed_by_merchant(gateway, envelope, offer),
+        401,
+        "signature_invalid",
+        tr("the details are not signed for this ledger by a key that may revise the offer")
+    );
+    const TimeMs time = in.integer("time", 0, FieldReader::integer_max);
+    if (std::abs(time - clock_ms()) > details_clock_skew_ms) {
+        in.error("time", tr("is more than ten minutes off: check the device's clock"));
+    }
+    return store_details(gateway, in, offer, time);
+}
+
+// Setting details is idempotent, so the caller's retry replaces the outbox.
+Json set_own_details(
+    Gateway& gateway, const Call& call, const std::map<std::string, std::string>& wallets
+) {
+    need_command_type(gateway, "offer.revise");
+    const std::string offer = offer_in_path(gateway, call);
+    need_offer_role(call, [&] { return suits_coupons(read_offer(gateway, offer)); });
+    FieldReader in = call.fields();
+    Json details = store_details(gateway, in, offer, clock_ms());
+    Json payload = details;
+    payload.add("ledger", gateway.node().ledger().ledger.hex());
+    const std::string envelope = gateway.node().sign(
+        {.payload_type = std::string(details_payload_type), .payload = payload.text()}
+    );
+    api::ClientRequest request;
+    request.method = "POST";
+    request.fields = {{"Content-Type", "application/json"}};
+    request.body = json_object({{"envelope", Json::raw(envelope)}}).text();
+    std::string failed;
+    for (const auto& [name, url] : wallets) {
+        if (const Answer answer = gateway.fetch(url + "/v1/offer-details", request); !answer.ok()) {
+            failed += (failed.empty() ? "" : ", ") + name;
+            failed += answer.code().empty() ? "" : " (" + answer.code() + ")";
+        }
+    }
+    need(
+        failed.empty(),
+        503,
+        "wallet_unavailable",
+        tr("these wallet gateways did not store the details: {}", failed)
+    );
+    return details;
+}
+
+Json list_details(Gateway& gateway, const Call& call) {
+    const std::string list = call.parameter("offers");
+    std::vector<std::string> offers;
+    for (const auto offer : std::views::split(list, ',')) {
+        offers.emplace_back(offer.begin(), offer.end());
+    }
+    need(
+        !offers.empty() && offers.size() <= offers_a_request_max &&
+            std::ranges::all_of(offers, ledger::is_offer_id),
+        400,
+        "query_invalid",
+        tr("`offers` must be 1 to {} offer IDs, separated by commas", offers_a_request_max)
+    );
+    std::vector<Json> found;
+    for (const std::string& offer : offers) {
+        if (const auto row =
+                gateway.db().one("SELECT details FROM offer_details WHERE offer = $1", {offer})) {
+            found.push_back(Json::raw(row->text("details")));
+        }
+    }
+    return json_object({{"data", found}});
+}
+
+void add_offer_details(Gateway& gateway, FieldReader&) {
+    if (gateway.has("wallet") || gateway.has("shop")) {
+        gateway.route("GET /v1/offer-details?offers", anyone, [&gateway](const Call& call) {
+            return list_details(gateway, call);
+        });
+    }
+    if (gateway.has("wallet")) {
+        gateway.route("POST /v1/offer-details", anyone, [&gateway](const Call& call) {
+            return take_signed_details(gateway, call);
+        });
+    }
+    if (gateway.has("shop")) {
+        FieldReader in = gateway.section("shop").object("wallets");
+        std::map<std::string, std::string> wallets;
+        for (const std::string& name : in.names()) {
+            const std::string url = gateway.url(in, name);
+            wallets.emplace(name, url.substr(0, url.find_last_not_of('/') + 1));
+        }
+        gateway.route(
+            "POST /v1/offers/{offer}/details",
+            "offers",
+            [&gateway, wallets](const Call& call) {
+                return set_own_details(gateway, call, wallets);
+            },
+            offer_staff
+        );
+    }
+}
+
+}  // namespace
+
+Part offer_details_part() {
+    return {.name = "offer_details", .schema = {details_table}, .add = add_offer_details};
+}
+
+}  // namespace tanji::gateway

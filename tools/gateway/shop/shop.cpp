@@ -1,0 +1,342 @@
+#include "tools/gateway/shop/shop.h"
+
+#include "ledger/base/crypto.h"
+#include "ledger/carbon/points/offer.h"
+#include "ledger/carbon/points/pickup_code.h"
+#include "tools/gateway/users/users.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <utility>
+
+namespace tanji::gateway {
+namespace {
+
+// The log entry of the last sale that was counted.
+constexpr std::string_view sales_mark = "sales";
+constexpr std::size_t sale_reason_bytes = 64;
+constexpr std::size_t sale_invoice_bytes = 40;
+
+// The node's milliseconds as seconds. Null stays null.
+Json seconds_or_null(const JsonValue& object, std::string_view name) {
+    const std::uint64_t* time = member_of(object, name).integer();
+    return time != nullptr ? Json(static_cast<TimeMs>(*time) / ms_per_s) : Json(nullptr);
+}
+
+std::string redemption_in_path(const Call& call) {
+    const std::string id = call.parameter("id");
+    const auto parsed = CommandId::from_hex(id);
+    need(
+        parsed && *parsed != CommandId{}, 404, "redemption_unknown", tr("there is no such purchase")
+    );
+    return id;
+}
+
+// The node answers alike for another merchant's purchase and for an unknown one.
+client::Redemption read_own_redemption(Gateway& gateway, const std::string& id) {
+    const Answer answer = gateway.node().get("/v1/redemptions/" + id);
+    if (answer.ok()) {
+        client::Redemption held = client::read_redemption(answer.json, gateway.node().rules());
+        // An operator that also sells can read its users' purchases at other merchants.
+        if (held.merchant == gateway.member()) {
+            return held;
+        }
+    } else if (answer.status != 404 && answer.code() != "forbidden") {
+        throw answer.problem();
+    }
+    throw Problem(404, "redemption_unknown", tr("there is no such purchase"));
+}
+
+// What confirm, release and refund answer. `points` names the amount in the command's result.
+Json redemption_step(const JsonValue& outcome, const std::string& id, std::string_view points) {
+    const JsonValue& result = member_of(outcome, "result");
+    return logged_as(outcome).add({
+        {"redemption", id},
+        {"state", result.text_in("state")},
+        {"points", amount_of(result, points)},
+    });
+}
+
+Json show_own_redemption(Gateway& gateway, const Call& call) {
+    const std::string id = redemption_in_path(call);
+    const client::Redemption held = read_own_redemption(gateway, id);
+    const Message& title = held.title.value();
+    const auto seconds = [](std::optional<TimeMs> time) {
+        return time ? Json(*time / ms_per_s) : nullptr;
+    };
+    return json_object({
+        {"redemption", id},
+        {"state", held.state},
+        {"offer", held.offer},
+        {"title", json_object({{"zh", title.chinese}, {"en", title.english}})},
+        {"quantity", held.quantity},
+        {"invoice", held.invoice},
+        {"points", held.points},
+        {"confirmed", held.confirmed},
+        {"refunded", held.refunded},
+        {"reserved_at", seconds(held.reserved_at)},
+        {"hold_until", seconds(held.hold_until)},
+        {"confirmed_at", seconds(held.confirmed_at)},
+        {"refund_until", seconds(held.refund_until)},
+    });
+}
+
+Json confirm_by_code(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const auto code = ledger::read_pickup_code(in.text("code"));
+    if (!code) {
+        in.error("code", tr("is not a pickup code: 44 letters and digits that begin with TJ"));
+    }
+    const std::string offer = in.text_or("offer", "");
+    const std::int64_t points = in.integer("points", 1, FieldReader::integer_max, 0);
+    const std::string invoice = in.text_or("invoice", "", sale_invoice_bytes);
+    in.finish();
+    const ledger::PickupCode shown = code.value_or(ledger::PickupCode{});
+    const std::string redemption = shown.redemption.hex();
+    std::optional<client::Redemption> held;
+    const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
+        held = read_own_redemption(gateway, redemption);
+        const std::string& reserved = held->offer;
+        need(
+            offer.empty() || reserved == offer || reserved == gateway.member() + "." + offer,
+            409,
+            "offer_mismatch",
+            tr("this code is for the offer {}", reserved)
+        );
+        const client::RedemptionConfirm confirm{
+            .redemption = redemption,
+            .points = points > 0 ? points : held->points,
+            .pickup = shown.secret.hex(),
+            .invoice = invoice,
+        };
+        return Submission{
+            .body = gateway.node().command(id, confirm.draft(gateway.node().rules()))
+        };
+    });
+    Json answer = redemption_step(outcome, redemption, "points");
+    if (held) {
+        return answer.add({{"offer", held->offer}, {"quantity", held->quantity}});
+    }
+    // A retry: offer and quantity never change. The sale is made, so no other field may fail it.
+    const JsonValue sold = gateway.node().read("/v1/redemptions/" + redemption);
+    return answer.add(
+        {{"offer", member_of(sold, "offer")}, {"quantity", member_of(sold, "quantity")}}
+    );
+}
+
+Json release_own_redemption(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const std::string reason = in.text_or("reason", "cancelled", sale_reason_bytes);
+    in.finish();
+    const std::string redemption = redemption_in_path(call);
+    const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
+        read_own_redemption(gateway, redemption);
+        const client::RedemptionRelease release{.redemption = redemption, .reason = reason};
+        return Submission{.body = gateway.node().command(id, release.draft())};
+    });
+    return redemption_step(outcome, redemption, "returned");
+}
+
+Json refund_own_sale(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const std::int64_t points = in.integer("points", 1, FieldReader::integer_max);
+    const std::int64_t units = in.integer("units", 0, 100, -1);
+    const std::string reason = in.text_or("reason", "refund", sale_reason_bytes);
+    in.finish();
+    const std::string redemption = redemption_in_path(call);
+    const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
+        const client::Redemption sale = read_own_redemption(gateway, redemption);
+        const client::RedemptionRefund refund{
+            .redemption = redemption,
+            .points = points,
+            .units = units < 0 ? sale.refunded_units(points) : static_cast<std::uint64_t>(units),
+            .reason = reason,
+        };
+        return gateway.charging_points(call, points, gateway.node().command(id, refund.draft()));
+    });
+    return redemption_step(outcome, redemption, "points");
+}
+
+// The secret follows from the command's id, so a retry gets the same code and no table has it.
+ledger::PickupCode counter_pickup_code(const Gateway& gateway, const std::string& id) {
+    const std::string secret = gateway.mac({"pickup", id}).substr(0, 20);
+    return {
+        .redemption = CommandId::from_hex(id).value_or(CommandId{}),
+        .secret = ledger::PickupSecret::from_hex(secret).value_or(ledger::PickupSecret{}),
+    };
+}
+
+Json reserve_at_counter(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const std::string user = in.text("user");
+    const std::string offer = in.text("offer");
+    if (!ledger::is_offer_id(offer)) {
+        in.error("offer", tr("must be the merchant, a dot and the offer's name"));
+    }
+    const std::int64_t quantity = in.integer("quantity", 1, 100, 1);
+    const std::int64_t agreed = in.integer("points", 1, FieldReader::integer_max, 0);
+    const std::int64_t hold_s = in.integer("hold_s", 60, 86'400, 0);
+    const std::string order = in.document("order", 10'000);
+    in.finish();
+    const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
+        const std::string account = user_named(gateway, user).account;
+        const client::OfferTerms terms = read_offer(gateway, offer).terms;
+        // The ledger refuses a total that is not the price, so the bound changes no valid one.
+        const Amount price = std::min(terms.price, FieldReader::integer_max);
+        const Amount points = agreed > 0 ? agreed : price * quantity;
+        const ledger::PickupCode code = counter_pickup_code(gateway, id);
+        const client::RedemptionReserve reserve{
+            .account = account,
+            .offer = offer,
+            .quantity = static_cast<std::uint64_t>(quantity),
+            .points = points,
+            .hold_s = hold_s > 0 ? static_cast<std::uint64_t>(hold_s) : terms.hold_s_max,
+            .instruction = sha256(order),
+            .pickup = ledger::pickup_commitment(code.redemption, code.secret),
+        };
+        const tools::Draft draft = reserve.draft(gateway.node().rules());
+        return gateway.charging_points(call, points, gateway.node().command(id, draft));
+    });
+    const std::string id = outcome.text_in("command");
+    return redemption_step(outcome, id, "points")
+        .add({
+            {"offer", offer},
+            {"quantity", quantity},
+            {"code", to_text(counter_pickup_code(gateway, id))},
+            {"hold_until", seconds_or_null(member_of(outcome, "result"), "hold_until")},
+        });
+}
+
+// Counters and webhooks begin with the first start, and then also cover downtime.
+void begin_sales(Gateway& gateway) {
+    const std::uint64_t size = number_of(gateway.node().read("/v1/ledger"), "size");
+    gateway.db().transaction([&] {
+        gateway.db().lock(sales_mark);
+        if (gateway.marked(sales_mark).value_or("").empty()) {
+            gateway.mark(sales_mark, std::to_string(size - 1));
+        }
+    });
+}
+
+void announce_sale(Gateway& gateway, const JsonValue& sale) {
+    const std::string kind = sale.text_in("kind");
+    if (kind != "sale" && kind != "refund") {
+        return;
+    }
+    gateway.count(kind == "sale" ? "sales" : "refunds");
+    Json data = logged_as(sale).add("points", amount_of(sale, "points"));
+    for (const std::string_view name : {"redemption", "offer", "quantity", "invoice"}) {
+        data.add(name, member_of(sale, name));
+    }
+    gateway.outbox().webhook(kind + ".created", sale.text_in("command"), data);
+}
+
+// Reads the ledger, so sales of the merchant's other tills count too.
+void follow_sales(Gateway& gateway) {
+    const std::string after = gateway.marked(sales_mark).value_or("");
+    if (after.empty()) {
+        return;
+    }
+    const auto read = std::bind_front(&NodeClient::read, &gateway.node());
+    tools::each_page(sales_after(gateway, after, 500), read, [&](const JsonValue::Array& sales) {
+        if (!sales.empty()) {
+            gateway.db().transaction([&] {
+                for (const JsonValue& sale : sales) {
+                    announce_sale(gateway, sale);
+                }
+                gateway.mark(sales_mark, std::to_string(number_of(sales.back(), "leaf_index")));
+            });
+        }
+        return !gateway.is_stopping();
+    });
+}
+
+void add_shop(Gateway& gateway, FieldReader& section) {
+    const std::string programme = section.text("programme");
+    if (!is_slug(programme)) {
+        section.error("programme", tr("must be the name of a programme, such as green-points"));
+    }
+    const auto route = [&](std::string_view line, std::string_view scope, auto* handle) {
+        gateway.route(line, scope, [&gateway, handle](Call& call) {
+            return handle(gateway, call);
+        });
+    };
+    route("POST /v1/redemptions/confirm", "sell", confirm_by_code);
+    route("POST /v1/redemptions/{id}/release", "sell", release_own_redemption);
+    route("GET /v1/redemptions/{id}", "sell", show_own_redemption);
+    std::int64_t staff_points = 100'000;
+    if (gateway.has("office")) {
+        FieldReader office = gateway.section("office");
+        staff_points = office.integer("refund_points_a_day", 0, 1'000'000'000, staff_points);
+    }
+    const auto refund = [&gateway, staff_points](Call& call) {
+        if (call.staff) {
+            call.staff->key.limits["points"] = staff_points;
+        }
+        return refund_own_sale(gateway, call);
+    };
+    const StaffRoles clerks = staff_role::clerk | staff_role::manager;
+    gateway.route("POST /v1/redemptions/{id}/refund", "refund", refund, clerks);
+    add_offer_routes(gateway, programme);
+    gateway.on_start([&gateway, programme] {
+        if (gateway.node().get("/v1/programmes/" + programme).status == 404) {
+            tools::fail(
+                tools::Cause::usage, tr("shop.programme: the ledger has no programme {}", programme)
+            );
+        }
+        begin_sales(gateway);
+    });
+    gateway.every_round("sales", [&gateway] { follow_sales(gateway); });
+}
+
+}  // namespace
+
+std::string sales_after(Gateway& gateway, std::string_view leaf, int limit) {
+    const NodeClient& node = gateway.node();
+    const std::string key = node.is_till() ? "&key=" + node.key().id().hex() : "";
+    return fmt::format(
+        "/v1/sales?merchant={}&after={}&limit={}{}", gateway.member(), leaf, limit, key
+    );
+}
+
+Json logged_as(const JsonValue& outcome) {
+    return json_object({
+        {"command", member_of(outcome, "command")},
+        {"leaf_index", member_of(outcome, "leaf_index")},
+        {"time", seconds_or_null(outcome, "time")},
+    });
+}
+
+Part shop_part() {
+    return {
+        .name = "shop",
+        .role = "merchant",
+        .command_types =
+            {"offer.close",
+             "offer.publish",
+             "offer.restock",
+             "offer.revise",
+             "redemption.confirm",
+             "redemption.refund",
+             "redemption.release"},
+        .example =
+            "[shop]\nprogramme = \"green-points\"  # whose points buy new offers\n"
+            "# wallets = { wallet = \"https://gateway.wallet.example\" }  # get offer details\n",
+        .add = add_shop,
+    };
+}
+
+Part reserve_part() {
+    const auto add = [](Gateway& gateway, FieldReader&) {
+        if (gateway.has("wallet")) {
+            gateway.route("POST /v1/redemptions", "reserve", [&gateway](Call& call) {
+                return reserve_at_counter(gateway, call);
+            });
+        }
+    };
+    return {.name = "reserve", .add = add};
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,42 @@
+// Sales for back ends that have an API key and send plain JSON. A merchant's gateway confirms,
+// releases and refunds purchases, manages offers, and reports sales and refunds by webhook. An
+// operator's gateway reserves for accounts without keys. Each POST is one ledger command, executed
+// once per Idempotency-Key. The ledger holds all state except the position of the webhooks.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+#include <string>
+#include <string_view>
+
+namespace tanji::gateway {
+
+// Who manages offers and coupons in the office.
+inline constexpr StaffRoles offer_staff = staff_role::data | staff_role::manager;
+
+// The routes of the scope `offers`. New offers take points of this programme.
+void add_offer_routes(Gateway& gateway, const std::string& programme);
+
+// Executes the command of an API call once per Idempotency-Key, like Outbox::execute(), and marks a
+// replay. `prepare` gets the command's id, and must change nothing.
+JsonValue execute_once(
+    Gateway& gateway, Call& call, const std::function<Submission(const std::string& id)>& prepare
+);
+// The node's list of the sales and refunds after a leaf that the gateway's key may read.
+std::string sales_after(Gateway& gateway, std::string_view leaf, int limit);
+
+// Throws 403 `key_insufficient` unless the gateway's key may sign this type.
+void need_command_type(Gateway& gateway, std::string_view type);
+// The full ID of this merchant's offer in the request's path. Throws 404 `offer_unknown`.
+std::string offer_in_path(const Gateway& gateway, const Call& call);
+// An offer as the node shows it. Throws 404 `offer_unknown`.
+client::Offer read_offer(Gateway& gateway, const std::string& offer);
+bool suits_coupons(const client::Offer& offer);
+// Throws 403 `role_missing` if data staff ask for something that is not about coupons.
+void need_offer_role(const Call& call, const std::function<bool()>& is_about_coupons);
+
+// The members that every answer to a command has: where the log records it, and when.
+Json logged_as(const JsonValue& outcome);
+
+}  // namespace tanji::gateway

@@ -1,0 +1,320 @@
+#include "tools/gateway/support/people.h"
+
+#include "ledger/base/text.h"
+#include "tools/gateway/office/audit.h"
+#include "tools/gateway/office/cases.h"
+#include "tools/gateway/office/office.h"
+#include "tools/gateway/users/phones.h"
+#include "tools/lib/client/commands.h"
+#include "tools/lib/table/encoding.h"
+
+#include <algorithm>
+#include <functional>
+#include <vector>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::size_t support_code_digits = 8;
+constexpr TimeS support_code_life_s = 1'800;  // and how long it then shows the details
+constexpr std::int64_t search_misses_max = 10;
+constexpr TimeS search_miss_life_s = 3'600;
+
+// `code` is a keyed hash, and NULL once it is used. `staff` entered the last used one, and sees the
+// details `until` then, also if the person gets a new code meanwhile.
+constexpr std::string_view people_tables = R"(
+CREATE TABLE support_codes (account TEXT PRIMARY KEY, code TEXT UNIQUE, expires BIGINT NOT NULL,
+    staff BIGINT, until BIGINT);
+CREATE TABLE search_misses (staff BIGINT, id TEXT, at BIGINT NOT NULL, PRIMARY KEY (staff, id))
+)";
+
+struct PeopleSettings {
+    std::int64_t freezes_a_day = 0;  // of one person
+};
+
+Json make_support_code(Gateway& gateway, const Call& call) {
+    const User user = user_of_token(gateway, call);
+    call.fields().finish();
+    Database& db = gateway.db();
+    const TimeS expires = credential_time() + support_code_life_s;
+    std::string code;
+    db.transaction([&] {
+        db.lock("support codes");
+        std::string digest;
+        do {
+            const std::uint64_t random = std::stoull(random_id().substr(0, 16), nullptr, 16);
+            code = fmt::format("{:08}", random % 100'000'000);
+            digest = gateway.mac({"support code", code});
+        } while (db.one("SELECT account FROM support_codes WHERE code = $1", {digest}));
+        db.run(
+            "INSERT INTO support_codes (account, code, expires) VALUES ($1, $2, $3) ON CONFLICT "
+            "(account) DO UPDATE SET code = excluded.code, expires = excluded.expires",
+            {user.account, digest, expires}
+        );
+    });
+    return json_object({{"code", code}, {"expires_at", expires}});
+}
+
+// Empty unless the code is valid and unused.
+std::string use_support_code(Gateway& gateway, const std::string& code, std::int64_t staff) {
+    const TimeS time = credential_time();
+    const auto used = gateway.db().one(
+        "UPDATE support_codes SET code = NULL, staff = $2, until = $3 WHERE code = $1 AND expires "
+        "> $4 RETURNING account",
+        {gateway.mac({"support code", code}), staff, time + support_code_life_s, time}
+    );
+    return used ? used->text("account") : "";
+}
+
+// By phone number, account or order. Empty if there is none.
+std::string search_account(Gateway& gateway, const std::string& query) {
+    if (!UserId::from_hex(query)) {
+        return account_of_phone(gateway, query).value_or("");
+    }
+    if (user_of_account(gateway, query)) {
+        return query;
+    }
+    const Answer order = gateway.node().get("/v1/redemptions/" + query);
+    if (!order.ok() && order.status != 403 && order.status != 404) {
+        throw order.problem();
+    }
+    const auto user = user_of_account(gateway, text_of(order.json, "account"));
+    return user ? user->account : "";
+}
+
+// Beyond the limit, a match is refused like a miss.
+Json find_person(Gateway& gateway, Call& call) {
+    FieldReader in = call.fields();
+    const std::string query = table::name_key(table::ordinary(in.text("query", 128)));
+    if (query.size() < support_code_digits) {
+        in.error("query", tr("is too short: the last digits of a number are not enough"));
+    }
+    in.finish();
+    const bool is_code = query.size() == support_code_digits;
+    const std::int64_t staff = call.staff.value().number;
+    std::string account = is_code ? "" : search_account(gateway, query);
+    Database& db = gateway.db();
+    db.transaction([&] {
+        db.lock(fmt::format("searches {}", staff));
+        db.run(
+            "DELETE FROM search_misses WHERE staff = $1 AND at <= $2",
+            {staff, credential_time() - search_miss_life_s}
+        );
+        need(
+            std::ssize(db.all("SELECT at FROM search_misses WHERE staff = $1", {staff})) <
+                search_misses_max,
+            429,
+            "search_paused",
+            tr("Ten searches found nobody within an hour. Ask a colleague, or try again later")
+        );
+        if (is_code) {
+            account = use_support_code(gateway, query, staff);
+        }
+        if (account.empty()) {
+            db.run(
+                "INSERT INTO search_misses VALUES ($1, $2, $3)",
+                {staff, random_id(), credential_time()}
+            );
+        }
+    });
+    need(
+        !account.empty(),
+        404,
+        "person_unknown",
+        is_code ? tr("This support code is wrong, used or expired. Ask the person for a new one")
+                : tr("Nobody has this phone number, account or order. Ask for a support code")
+    );
+    audit_person(gateway, call, account, is_code ? "code" : "search");
+    return json_object({{"account", account}});
+}
+
+// The person of a path, and why this member of staff may see them.
+struct PersonAccess {
+    User user;
+    std::vector<Row> open_cases;
+    std::string ground = "search";
+    std::optional<TimeS> code_until = {};
+
+    bool has_details() const { return ground != "search"; }
+};
+
+// Logs the access.
+PersonAccess open_person(Gateway& gateway, Call& call) {
+    const std::string account = call.parameter("account");
+    PersonAccess access{
+        .user =
+            need_user(UserId::from_hex(account) ? user_of_account(gateway, account) : std::nullopt),
+        // `source || ''` keeps the planner from scanning all citizens' open cases.
+        .open_cases = gateway.db().all(
+            "SELECT id, kind, link, day FROM cases WHERE account = $1 AND source || '' = 'citizen' "
+            "AND closed IS NULL ORDER BY id LIMIT $2",
+            {account, office_page_rows}
+        ),
+    };
+    // The person who asks for a rebinding has not yet shown that the account is theirs.
+    const auto own_case = std::ranges::find_if(access.open_cases, [](const Row& row) {
+        return row.text("kind") != "rebind";
+    });
+    if (const auto code = gateway.db().one(
+            "SELECT until FROM support_codes WHERE account = $1 AND staff = $2 AND until > $3",
+            {account, call.staff.value().number, credential_time()}
+        )) {
+        access.ground = "code";
+        access.code_until = code->integer("until");
+    } else if (own_case != access.open_cases.end()) {
+        access.ground = fmt::format("case {}", own_case->integer("id"));
+    }
+    audit_person(gateway, call, account, access.ground);
+    return access;
+}
+
+Json show_person(Gateway& gateway, Call& call) {
+    const PersonAccess access = open_person(gateway, call);
+    const std::string& account = access.user.account;
+    const std::string after = call.parameter("orders_after");
+    const Json cases = json_array(access.open_cases, [](const Row& row) {
+        return json_object({
+            {"case", row.integer("id")},
+            {"kind", row.text("kind")},
+            {"link", or_null(row.text("link"))},
+            {"day", or_null(row.text("day"))},
+        });
+    });
+    return person_state(gateway, account)
+        .add({
+            {"cases", cases},
+            {"ground", access.ground},
+            {"code_until", access.code_until},
+            {"details", access.has_details() ? person_details(gateway, account, after) : nullptr},
+        });
+}
+
+Json show_person_link(Gateway& gateway, Call& call) {
+    const PersonAccess access = open_person(gateway, call);
+    need(
+        access.has_details(),
+        403,
+        "support_code_required",
+        tr("This needs the person's support code, or an open case that they made")
+    );
+    return person_link_days(gateway, access.user, call);
+}
+
+// The ledger refuses the second freeze of a double click, which is then not charged.
+Json freeze_person(Gateway& gateway, Call& call) {
+    call.fields().finish();
+    const std::string account = open_person(gateway, call).user.account;
+    const std::int64_t staff = call.staff.value().number;
+    const std::string counter = fmt::format("staff_freezes:{}", staff);
+    const client::AccountFreeze freeze{
+        account, Hash::from_hex(gateway.mac({"audit", std::to_string(call.audit_row)}))
+    };
+    const Json note =
+        json_object({{"account", account}, {"staff", staff}, {"charges", charges_note({counter})}});
+    const std::int64_t max = gateway.state<PeopleSettings>().freezes_a_day;
+    const std::string id = random_id();
+    gateway.outbox().execute("freeze " + id, account, [&] {
+        return Submission{
+            .body = gateway.node().command(id, freeze.draft()),
+            .then = {.handler = "staff_froze", .note = note},
+            .alongside = [&] { gateway.limit(counter, 1, max); },
+        };
+    });
+    return json_object({});
+}
+
+void end_staff_freeze(Gateway& gateway, const Answer& answer, const JsonValue& note) {
+    gateway.refund_if_refused(answer, member_of(note, "charges"));
+    if (answer.ok()) {
+        add_message(
+            gateway,
+            {.kind = "frozen",
+             .account = text_of(note, "account"),
+             .author = static_cast<std::int64_t>(number_of(note, "staff")),
+             .text = tr(
+                 "Customer service has frozen your account. Points still arrive, but nobody can "
+                 "spend them. The freeze ends when you have recovered the account on a new phone, "
+                 "or after 30 days. If you did not ask for this, contact customer service."
+             )}
+        );
+    }
+}
+
+// By the route of an audit row.
+std::string_view kind_of_staff_read(std::string_view action) {
+    return action == "POST /v1/people/find"                  ? "search"
+           : action == "GET /v1/people/{account}"            ? "account"
+           : action == "GET /v1/people/{account}/links/{id}" ? "days"
+           : action == "POST /v1/people/{account}/freeze"    ? "freeze"
+           : action == "GET /v1/cases/{case}"                ? "case"
+           : action.starts_with("GET")                       ? "read"
+                                                             : "change";
+}
+
+Json list_staff_reads(Gateway& gateway, const Call& call) {
+    const User user = user_of_token(gateway, call);
+    auto rows = gateway.db().all(
+        "SELECT * FROM audit WHERE account = $1 AND id < $2 ORDER BY id DESC LIMIT $3",
+        {user.account,
+         number_parameter(call, "after", FieldReader::integer_max),
+         office_page_rows + 1}
+    );
+    return page_of(std::move(rows), [](const Row& row) {
+        const std::string& ground = row.text("ground");
+        const std::size_t space = ground.find(' ');
+        const std::int64_t status = row.integer("status");
+        return json_object({
+            {"id", row.integer("id")},
+            {"time", row.integer("at")},
+            {"staff", row.integer("staff")},
+            {"kind", kind_of_staff_read(row.text("action"))},
+            {"ground", ground.substr(0, space)},
+            {"case", parse_int<std::int64_t>(ground.substr(space + 1))},
+            {"refused", status >= 400 && status < 500},
+        });
+    });
+}
+
+void add_people(Gateway& gateway, FieldReader&) {
+    const auto bound = [&gateway](auto handler) {
+        return std::bind_front(handler, std::ref(gateway));
+    };
+    FieldReader in = gateway.section("office");
+    if (const std::string page = in.text_or("wallet_page", "", 2'048); !page.empty()) {
+        if (!(page.starts_with("https://") || page.starts_with("http://")) || page.contains('#')) {
+            in.error("wallet_page", tr("must be an http or https URL without #"));
+        }
+        gateway.describe("wallet_page", [page] { return Json(page); });
+    }
+    if (const std::string hotline = in.text_or("hotline", "", 32); !hotline.empty()) {
+        gateway.describe("hotline", [hotline] { return Json(hotline); });
+    }
+    gateway.state<PeopleSettings>().freezes_a_day = in.integer("freezes_a_day", 0, 1'000'000, 20);
+    if (!gateway.has("wallet")) {
+        return;
+    }
+    gateway.route("GET /v1/me/reads?after", anyone, bound(list_staff_reads));
+    gateway.outbox().on("staff_froze", bound(end_staff_freeze));
+    if (!gateway.has("office")) {
+        return;
+    }
+    gateway.route("POST /v1/me/support-code", anyone, bound(make_support_code));
+    constexpr StaffRoles roles = staff_role::clerk | staff_role::manager;
+    gateway.office_route("POST /v1/people/find", roles, bound(find_person));
+    gateway.office_route("GET /v1/people/{account}?orders_after", roles, bound(show_person));
+    gateway.office_route("GET /v1/people/{account}/links/{id}", roles, bound(show_person_link));
+    gateway.office_route("POST /v1/people/{account}/freeze", roles, bound(freeze_person));
+    gateway.daily("support_codes", [&gateway] {
+        gateway.db().run(
+            "DELETE FROM support_codes WHERE expires < $1", {now() - support_code_life_s}
+        );
+    });
+}
+
+}  // namespace
+
+Part people_part() {
+    return {.name = "people", .schema = {people_tables}, .add = add_people};
+}
+
+}  // namespace tanji::gateway

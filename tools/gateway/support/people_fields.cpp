@@ -1,0 +1,175 @@
+// What a clerk may see of a person. Each answer is built from named fields of the replies of node
+// and provider, so a field that they add later does not reach a clerk. Times become days, and a
+// provider's words are checked against lists.
+
+#include "ledger/base/text.h"
+#include "tools/gateway/links/consent.h"
+#include "tools/gateway/links/links.h"
+#include "tools/gateway/support/people.h"
+#include "tools/gateway/users/phones.h"
+
+#include <algorithm>
+#include <ranges>
+#include <set>
+#include <vector>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS person_history_s = TimeS{31} * 86'400;
+
+// Those of api/js/src/app/outcomes.ts.
+constexpr std::string_view explained_outcomes =
+    " cancelled capped conflict crosses_year distance_unknown entry_missing event_key_missing"
+    " exit_missing factor_missing in_future input_malformed input_out_of_range issued"
+    " key_unknown key_value lowered malformed methodology_not_valid moved refused"
+    " region_not_covered ride same_station same_times scene_unknown stale superseded"
+    " time_invalid too_fast too_late unsent unverified usual_unknown ";
+constexpr std::string_view known_link_endings =
+    " account_unknown closed lost provider renewed replaced user ";
+
+std::string known_or_other(const std::string& word, std::string_view known) {
+    return !word.contains(' ') && known.contains(' ' + word + ' ') ? word : "other";
+}
+
+// The day of a member in the node's milliseconds, or null.
+Json ledger_day_in(const JsonValue& object, std::string_view name) {
+    const auto time = static_cast<TimeMs>(number_of(object, name));
+    return time == 0 ? nullptr : Json(text_of_day(day_of(time / ms_per_s)));
+}
+
+// The same for a peer's seconds, which may be any number.
+Json peer_day_in(const JsonValue& object, std::string_view name) {
+    const auto time = static_cast<TimeS>(number_of(object, name));
+    return time == 0 ? nullptr : Json(text_of_day(day_of(std::clamp<TimeS>(time, 0, now()))));
+}
+
+Json link_for_clerk(const JsonValue& link) {
+    const std::string reason = text_of(link, "reason");
+    const JsonValue& rides = member_of(link, "rides");
+    const bool has_cover = number_of(rides, "covers_until") > 0;
+    return json_object({
+        {"id", text_of(link, "id")},
+        {"provider", text_of(link, "provider")},
+        {"kind", text_of(link, "kind")},
+        {"hint", hint_of_card(text_of(link, "hint"))},
+        {"first_day", peer_day_in(link, "since")},
+        {"last_day", has_cover ? peer_day_in(rides, "covers_until") : peer_day_in(link, "ended")},
+        {"reason", or_null(reason.empty() ? "" : known_or_other(reason, known_link_endings))},
+    });
+}
+
+Json day_for_clerk(const JsonValue& counted) {
+    return json_object({
+        {"day", text_of(counted, "day")},
+        {"outcome", known_or_other(text_of(counted, "outcome"), explained_outcomes)},
+        {"count", number_of(counted, "count")},
+    });
+}
+
+Json points_for_clerk(const JsonValue& points) {
+    const JsonValue& next = member_of(points, "next_expiring");
+    const Json expiring =
+        json_object({{"on", text_of(next, "on")}, {"points", amount_of(next, "points")}});
+    return json_object({
+        {"programme", text_of(points, "programme")},
+        {"title", member_of(points, "title")},
+        {"available", amount_of(points, "available")},
+        {"pending", amount_of(points, "pending")},
+        {"held", amount_of(points, "held")},
+        {"shortfall", amount_of(points, "shortfall")},
+        {"expiring", next.is_null() ? nullptr : expiring},
+    });
+}
+
+// Without grams, which would give a ride's distance exactly.
+Json history_line_for_clerk(const JsonValue& line) {
+    const JsonValue& source = member_of(line, "source");
+    const std::string provider = text_of(source, "provider");
+    const bool is_grant = !member_of(source, "grant").is_null();
+    const auto points = parse_int<std::int64_t>(text_of(line, "amount")).value_or(0);
+    return json_object({
+        {"day", ledger_day_in(line, "time")},
+        {"kind", is_grant ? "grant" : text_of(source, "kind")},
+        {"programme", text_of(line, "unit")},
+        {"points", Json::raw(std::to_string(points))},
+        {"member", or_null(provider.empty() ? text_of(source, "merchant") : provider)},
+        {"ride_day", or_null(text_of(source, "day"))},
+    });
+}
+
+Json order_for_clerk(const JsonValue& order) {
+    return json_object({
+        {"order", text_of(order, "redemption")},
+        {"day", ledger_day_in(order, "reserved_at")},
+        {"title", member_of(order, "title")},
+        {"merchant", text_of(order, "merchant")},
+        {"quantity", number_of(order, "quantity")},
+        {"points", amount_of(order, "points")},
+        {"refunded", amount_of(order, "refunded")},
+        {"state", text_of(order, "state")},
+    });
+}
+
+}  // namespace
+
+Json person_state(Gateway& gateway, const std::string& account) {
+    const JsonValue view = gateway.node().read("/v1/accounts/" + account);
+    const bool is_frozen = text_of(view, "state") == "frozen";
+    return json_object({
+        {"account", account},
+        {"phone", or_null(phone_hint(gateway, account))},
+        {"state", text_of(view, "state")},
+        {"frozen_until", is_frozen ? ledger_day_in(view, "frozen_until") : nullptr},
+        {"change", or_null(text_of(member_of(view, "change"), "kind"))},
+        {"has_keys", !list_of(view, "keys").empty()},
+    });
+}
+
+Json person_links(Gateway& gateway, const std::string& account) {
+    const JsonValue links = json_of(json_object({{"data", links_of(gateway, account)}}));
+    return json_array(list_of(links, "data"), link_for_clerk);
+}
+
+Json person_details(Gateway& gateway, const std::string& account, const std::string& after) {
+    const std::string path = "/v1/accounts/" + account;
+    const JsonValue home = gateway.node().read(path + "/home");
+    const std::string cursor = after.empty() ? "" : "&cursor=" + tools::query_value(after);
+    const JsonValue orders = gateway.node().read(path + "/orders?limit=50" + cursor);
+    const JsonValue history = gateway.node().read(fmt::format(
+        "{}/history?expand=source&limit=200&from={}", path, (now() - person_history_s) * ms_per_s
+    ));
+    std::set<std::string> programmes;
+    for (const JsonValue& points : list_of(home, "points")) {
+        programmes.insert(text_of(points, "programme"));
+    }
+    std::vector<Json> lines;
+    for (const JsonValue& line : list_of(history, "data")) {
+        if (programmes.contains(text_of(line, "unit")) && text_of(line, "amount") != "0") {
+            lines.push_back(history_line_for_clerk(line));
+        }
+    }
+    return json_object({
+        {"points", json_array(list_of(home, "points"), points_for_clerk)},
+        {"history", lines},
+        {"history_more", !member_of(history, "next").is_null()},
+        {"orders", json_array(list_of(orders, "data"), order_for_clerk)},
+        {"orders_next", or_null(text_of(orders, "next"))},
+        {"links", person_links(gateway, account)},
+    });
+}
+
+Json person_link_days(Gateway& gateway, const User& user, const Call& call) {
+    const JsonValue link = json_of(link_with_days(gateway, user, call));
+    const JsonValue& rides = member_of(link, "rides");
+    const bool has_days = member_of(rides, "days").array() != nullptr;
+    const Json shown = json_object({
+        {"delivered", peer_day_in(rides, "last_delivery")},
+        {"days", has_days ? json_array(list_of(rides, "days"), day_for_clerk) : nullptr},
+    });
+    return link_for_clerk(link).add(
+        {{"today", text_of_day(today())}, {"rides", rides.is_null() ? nullptr : shown}}
+    );
+}
+
+}  // namespace tanji::gateway

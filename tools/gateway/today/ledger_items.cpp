@@ -1,0 +1,154 @@
+#include "tools/gateway/today/ledger_items.h"
+
+#include "ledger/base/text.h"
+#include "tools/lib/client/anchor_gaps.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+// A verifier's program runs daily.
+constexpr TimeS verdict_patience_s = 86'400;
+// The outbox remembers a line for 30 days.
+constexpr TimeS announced_s = TimeS{28} * 86'400;
+constexpr std::size_t months_listed_max = 50;
+
+using LedgerMembers = std::map<std::string, JsonValue>;
+
+TimeS ledger_seconds(const JsonValue& object, std::string_view name) {
+    return static_cast<TimeS>(number_of(object, name)) / ms_per_s;
+}
+
+// A provider of `grant` alone only gives points.
+bool provides_rides(const JsonValue& member) {
+    return std::ranges::any_of(list_of(member, "roles"), [&](const JsonValue& role) {
+        return std::ranges::any_of(words_of(role, "scope"), [&](const std::string& slug) {
+            return slug != "grant" && has_role(member, "provider", slug);
+        });
+    });
+}
+
+void add_proposals(Gateway& gateway, LedgerMembers& members, std::vector<Json>& items) {
+    gateway.node().each("/v1/proposals?state=open", [&](const JsonValue& proposal) {
+        const std::string id = proposal.text_in("id");
+        const std::string type = member_of(proposal, "action").text_in("type");
+        const auto approvals = std::ranges::count_if(list_of(proposal, "votes"), [](auto& vote) {
+            return flag_of(vote, "approve") && flag_of(vote, "governs");
+        });
+        TodayItem item{"proposal", proposal.text_in("opener"), words_of(proposal, "missing")};
+        item.add(ledger_seconds(proposal, "opened_at"), type, approvals);
+        items.push_back(item.json().add({
+            {"id", id},
+            {"needed", number_of(proposal, "needed")},
+            {"due", ledger_seconds(proposal, "expires_at")},
+        }));
+        const JsonValue& name = member_of(members[item.member], "name");
+        const Message line =
+            tr("{} has opened the proposal {} ({}). Read and sign it only on your own node's page",
+               Message(name.text_in("en"), name.text_in("zh")),
+               id,
+               type);
+        if (now() - item.since < announced_s) {
+            gateway.outbox().say("proposal " + id, line);
+        }
+    });
+}
+
+// Each node gets its own anchors, so the item waits for the member whose node was asked.
+void add_anchor_gaps(Gateway& gateway, std::vector<Json>& items) {
+    const tools::GetJson get = [&](const std::string& target) {
+        return gateway.node().read(target);
+    };
+    const JsonValue about = get("/v1/ledger");
+    const std::vector<std::string>& kinds = gateway.state<ExpectedAnchors>().kinds;
+    for (const tools::AnchorGap& gap : tools::find_anchor_gaps(get, about, clock_ms(), kinds)) {
+        TodayItem item{gap.since == 0 ? "anchor_missing" : "anchor_late", about.text_in("member")};
+        items.push_back(item.add(gap.since / ms_per_s, gap.kind).json());
+    }
+}
+
+// It waits for the verifier that has stopped it, or else for all that may verify it.
+TodayItem waiting_batch(
+    const JsonValue& batch, const LedgerMembers& members, const StopsByMember& stops
+) {
+    const std::string provider = batch.text_in("provider");
+    const std::string methodology = batch.text_in("methodology");
+    TodayItem item{"batches_waiting", provider, {}};
+    for (const auto& [slug, member] : members) {
+        if (slug != provider && has_role(member, "verifier", slug_of(methodology))) {
+            const std::string id = batch.text_in("id");
+            const std::string reason = stops.contains(slug) ? stops.at(slug).text_in(id) : "";
+            if (is_cause_code(reason)) {
+                return {item.kind, provider, {slug}, 0, 0, {reason}};
+            }
+            item.waits_for.push_back(slug);
+        }
+    }
+    return item;
+}
+
+}  // namespace
+
+Json read_ledger_items(Gateway& gateway, const StopsByMember& stops) {
+    LedgerMembers members;
+    std::vector<std::string> providers;
+    gateway.node().each("/v1/members", [&](const JsonValue& member) {
+        members[member.text_in("member")] = member;
+        if (provides_rides(member)) {
+            providers.push_back(member.text_in("member"));
+        }
+    });
+    // Batches with the same provider, verifiers and reason are one item, which names the first.
+    std::map<std::string, std::pair<TodayItem, std::string>> groups;
+    gateway.node().each("/v1/activities?state=submitted", [&](const JsonValue& batch) {
+        const TodayItem item = waiting_batch(batch, members, stops);
+        const TimeS since = ledger_seconds(batch, "submitted_at");
+        const bool is_late = now() - since >= verdict_patience_s;
+        if (!flag_of(batch, "grants") && (is_late || !item.causes.empty())) {
+            const auto found = groups.try_emplace(item.json().text(), item, batch.text_in("id"));
+            const auto rides = static_cast<std::int64_t>(number_of(batch, "count"));
+            found.first->second.first.add(since, "", rides);
+        }
+    });
+    std::vector<Json> items;
+    for (const auto& [item, batch] : std::views::values(groups)) {
+        items.push_back(item.json().add("id", batch));
+    }
+    add_proposals(gateway, members, items);
+    add_anchor_gaps(gateway, items);
+    return json_object({{"providers", providers}, {"items", items}});
+}
+
+Json read_month_items(Gateway& gateway) {
+    std::vector<Json> items;
+    TodayItem rest{"months_more", gateway.member(), {}};
+    gateway.node().each("/v1/clearing/months", [&](const JsonValue& month) {
+        const bool is_closed = month.text_in("state") == "closed";
+        const Amount unpaid = amount_of(month, "value") - amount_of(month, "paid");
+        if (unpaid <= 0 || (!is_closed && month.text_in("state") != "over")) {
+            return;
+        }
+        TodayItem item{"month_unpaid", month.text_in("payee"), {month.text_in("payer")}};
+        if (!is_closed) {
+            item.kind = "month_unclosed";
+            item.waits_for.push_back(item.member);
+        }
+        item.add(ledger_seconds(month, is_closed ? "closed_at" : "ends_at"));
+        if (items.size() == months_listed_max) {
+            rest.add(item.since);
+            return;
+        }
+        items.push_back(item.json().add({
+            {"month", month.text_in("month")},
+            {"unpaid", tools::json_amount(unpaid)},
+            {"currency", month.text_in("currency")},
+        }));
+    });
+    if (rest.count > 0) {
+        items.push_back(rest.json());
+    }
+    return json_object({{"items", items}});
+}
+
+}  // namespace tanji::gateway

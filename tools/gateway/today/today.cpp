@@ -1,0 +1,285 @@
+// Today (docs/office/today.md). Jobs store what node and peers last said, so a request reads only
+// the database. A source that is silent keeps its last figures, and is an item itself.
+
+#include "ledger/base/text.h"
+#include "tools/gateway/core/jobs.h"
+#include "tools/gateway/today/ledger_items.h"
+
+#include <algorithm>
+#include <future>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS ledger_interval_s = 60;
+
+// {state, since, reported, body} of a peer, of `/ledger` or of `/months`. Null before its first
+// job. `since` is when the state began, and `reported` when the body came.
+JsonValue stored_source(Gateway& gateway, const std::string& name) {
+    return json_of(gateway.marked("today " + name).value_or(""));
+}
+
+void store_source(
+    Gateway& gateway, const std::string& name, std::string_view state, const Json& body
+) {
+    const JsonValue old = stored_source(gateway, name);
+    const bool is_silent = state == "silent";
+    const Json source = json_object({
+        {"state", state},
+        {"since", old.text_in("state") == state ? Json(number_of(old, "since")) : Json(now())},
+        {"reported", is_silent ? Json(number_of(old, "reported")) : Json(now())},
+        {"body", is_silent ? Json(member_of(old, "body")) : body},
+    });
+    gateway.mark("today " + name, source);
+}
+
+void store_from_node(Gateway& gateway, const std::string& name, const std::function<Json()>& read) {
+    try {
+        store_source(gateway, name, "answers", read());
+    } catch (const Problem&) {
+        store_source(gateway, name, "silent", nullptr);
+    }
+}
+
+void ask_for_summary(Gateway& gateway, const std::string& peer) {
+    const Answer answer = gateway.outbox().ask_peer(peer, "summary", json_object({}));
+    const auto summary = answer.ok() ? checked_summary(answer, peer) : std::nullopt;
+    const std::string_view state = summary                                 ? "answers"
+                                   : answer.ok()                           ? "invalid"
+                                   : answer.code() == "summary_not_shared" ? "not_shared"
+                                   : answer.code() == "message_unknown"    ? "older"
+                                   : answer.code() == "peer_unknown"       ? "refuses"
+                                                                           : "silent";
+    store_source(gateway, peer, state, summary);
+    if (state != "silent") {
+        gateway.mark(
+            "today stops " + peer, summary ? Json(member_of(answer.json, "stops")) : nullptr
+        );
+    }
+}
+
+// All at once, so that a slow peer delays no other.
+void ask_for_summaries(Gateway& gateway) {
+    std::vector<std::future<void>> calls;
+    for (const std::string& peer : gateway.outbox().peers()) {
+        calls.push_back(std::async(std::launch::async, ask_for_summary, std::ref(gateway), peer));
+    }
+    std::ranges::for_each(calls, &std::future<void>::get);
+}
+
+void store_ledger_items(Gateway& gateway) {
+    StopsByMember stops{{gateway.member(), json_of(gateway.state<SummaryParts>().stops())}};
+    for (const std::string& peer : gateway.outbox().peers()) {
+        stops.emplace(peer, stored_source(gateway, "stops " + peer));
+    }
+    store_from_node(gateway, "/ledger", [&] { return read_ledger_items(gateway, stops); });
+}
+
+void store_month_items(Gateway& gateway) {
+    store_from_node(gateway, "/months", [&] { return read_month_items(gateway); });
+}
+
+// One that has an outcome is answered, and waits only for its goodwill.
+std::vector<Row> oldest_open_cases(Database& db, std::string_view source) {
+    return db.all(
+        "SELECT kind, opened, due, holder, author FROM cases WHERE source = $1 AND closed IS NULL "
+        "AND outcome IS NULL ORDER BY id LIMIT $2",
+        {source, item_rows_max}
+    );
+}
+
+Json own_summary(Gateway& gateway) {
+    std::vector<Json> items;
+    const Json rides = gateway.state<SummaryParts>().rides(items);
+    gateway.state<SummaryParts>().sample(items);
+    TodayItem alarms{"alarms", gateway.member()};
+    for (const Row& row : oldest_open_cases(gateway.db(), "alarm")) {
+        alarms.add(row.integer("opened"), row.text("kind"));
+    }
+    if (alarms.count > 0) {
+        items.push_back(alarms.json());
+    }
+    return json_object({{"items", items}, {"rides", rides}});
+}
+
+StaffRoles roles_that_act(std::string_view kind) {
+    const StaffRoles others =
+        kind.starts_with("cases_")                        ? staff_role::clerk
+        : kind.starts_with("month") || kind == "proposal" ? staff_role::finance
+        : kind == "requests" || kind == "peer_missing" || kind.starts_with("anchor_")
+            ? 0
+            : staff_role::data;
+    return others | staff_role::manager;
+}
+
+// Today as one person sees it.
+class TodayView {
+public:
+    TodayView(Gateway& gateway, Staff staff) : gateway_(gateway), staff_(std::move(staff)) {
+        for (const char* const source : {"citizen", "peer", "request"}) {
+            add_cases(source);
+        }
+        add_members();
+        add_items(member_of(ledger_, "body"));
+        const JsonValue months = stored_source(gateway, "/months");
+        add_items(member_of(months, "body"));
+        const bool has_ledger = ledger_.text_in("state") != "silent";
+        add_silence("node_silent", gateway.member(), has_ledger ? months : ledger_);
+    }
+
+    Json json() const {
+        return json_object({{"time", now()}, {"ledger_read", number_of(ledger_, "reported")}}
+        ).add({{"yesterday", yesterday_}, {"items", items_}, {"members", members_}});
+    }
+
+    Message sentence() const {
+        const Message tasks = tr("items that need a person: {}", items_.size());
+        return received_ == 0
+                   ? tasks
+                   : tr("rides yesterday: {}, credited: {}, awaiting verification: {}; {}",
+                        received_,
+                        issued_,
+                        waiting_,
+                        tasks);
+    }
+
+private:
+    void add(JsonValue item, bool is_allowed = true) {
+        const bool is_for_you = is_allowed && staff_.has(roles_that_act(item.text_in("kind"))) &&
+                                contains(words_of(item, "waits_for"), gateway_.member());
+        std::erase_if(std::get<JsonValue::Object>(item.value), [&](const JsonMember& member) {
+            return member.name == "unpaid" && !staff_.has(roles_that_act("month"));
+        });
+        items_.push_back(Json(item).add("for_you", is_for_you));
+    }
+
+    void add_items(const JsonValue& body) {
+        std::ranges::for_each(list_of(body, "items"), [&](const JsonValue& item) { add(item); });
+    }
+
+    void add_silence(const std::string& kind, const std::string& member, const JsonValue& source) {
+        const std::string state = source.text_in("state");
+        if (state == "silent" || state == "invalid" || state == "refuses") {
+            const auto since = static_cast<TimeS>(number_of(source, "since"));
+            add(json_of(TodayItem{kind, member}.add(since, state).json()));
+        }
+    }
+
+    // An overdue case waits for this member, also if another holds it. Nobody approves their own
+    // request.
+    void add_cases(const std::string& source) {
+        const std::vector<Row> rows = oldest_open_cases(gateway_.db(), source);
+        std::map<std::pair<std::string, bool>, TodayItem> groups;
+        for (const Row& row : rows) {
+            const bool is_request = source == "request";
+            TodayItem item{is_request ? "requests" : "cases_open", gateway_.member()};
+            if (!is_request && !row.is_null("due") && row.integer("due") < now()) {
+                item.kind = "cases_overdue";
+            } else if (!row.is_null("holder")) {
+                item = {"cases_forwarded", item.member, {row.text("holder")}};
+            }
+            const bool is_own = is_request && row.integer("author") == staff_.number;
+            const auto found = groups.try_emplace({item.json().text(), is_own}, item);
+            found.first->second.add(row.integer("opened"), is_request ? row.text("kind") : source);
+        }
+        for (const auto& [key, item] : groups) {
+            add(json_of(item.json().add("more", std::ssize(rows) == item_rows_max)), !key.second);
+        }
+    }
+
+    // Providers, shops and verifiers need not hear from every provider.
+    void add_members() {
+        const std::string& self = gateway_.member();
+        const Json own = json_object({{"state", "answers"}, {"body", own_summary(gateway_)}});
+        add_member(self, json_of(own));
+        for (const std::string& peer : gateway_.outbox().peers()) {
+            if (peer != self) {
+                add_member(peer, stored_source(gateway_, peer));
+            }
+        }
+        const bool needs_all =
+            gateway_.has("wallet") ||
+            !(gateway_.has("rides") || gateway_.has("shop") || gateway_.has("verdicts"));
+        for (const std::string& provider : providers_) {
+            if (needs_all && provider != self && !gateway_.outbox().has_peer(provider)) {
+                add_member(provider, json_of(R"({"state":"missing"})"));
+                add(json_of(TodayItem{"peer_missing", provider, {self}}.json()));
+            }
+        }
+    }
+
+    // Only the ledger's providers of rides can report them, or fail to.
+    void add_member(const std::string& member, const JsonValue& source) {
+        const bool is_provider = contains(providers_, member);
+        const JsonValue& rides = member_of(member_of(source, "body"), "rides");
+        if (is_provider && rides.text_in("day") == yesterday_) {
+            const JsonValue& outcomes = member_of(rides, "outcomes");
+            for (const JsonMember& outcome : *outcomes.object()) {
+                received_ += number_of(outcomes, outcome.name);
+            }
+            issued_ += number_of(outcomes, "issued");
+            waiting_ += number_of(outcomes, "new") + number_of(outcomes, "sent");
+        }
+        add_silence("peer_silent", member, source);
+        for (const JsonValue& item : list_of(member_of(source, "body"), "items")) {
+            if (is_provider || item.text_in("kind") != "no_rides") {
+                add(item);
+            }
+        }
+        members_.push_back(json_object({
+            {"member", member},
+            {"is_provider", is_provider},
+            {"state", source.is_null() ? "unasked" : source.text_in("state")},
+            {"reported", number_of(source, "reported")},
+            {"rides", is_provider ? Json(rides) : nullptr},
+        }));
+    }
+
+    Gateway& gateway_;
+    Staff staff_;
+    JsonValue ledger_ = stored_source(gateway_, "/ledger");
+    std::vector<std::string> providers_ = words_of(member_of(ledger_, "body"), "providers");
+    std::string yesterday_ = to_text(civil_from_day(today() - 1));
+    std::vector<Json> items_;
+    std::vector<Json> members_;
+    std::uint64_t received_ = 0;
+    std::uint64_t issued_ = 0;
+    std::uint64_t waiting_ = 0;
+};
+
+void add_today(Gateway& gateway, FieldReader&) {
+    const SummaryParts& parts = gateway.state<SummaryParts>();
+    FieldReader in = gateway.section("office");
+    const std::vector<std::string> readers = in.texts("share_with");
+    for (const std::string& reader : readers) {
+        if (!gateway.outbox().has_peer(reader)) {
+            in.error("share_with", tr("must list only members that are in `peers`"));
+        }
+    }
+    gateway.state<ExpectedAnchors>().kinds = in.texts("anchors", {"chain", "timestamp", "witness"});
+    gateway.on_peer("summary", "", [&gateway, &parts, readers](const PeerCall& call) {
+        const Message refusal = tr("this gateway does not share its summary with you");
+        need(contains(readers, call.from), 403, "summary_not_shared", refusal);
+        return own_summary(gateway).add("stops", parts.stops());
+    });
+    if (!gateway.has("office")) {
+        return;
+    }
+    every(gateway, summary_interval_s, "today_peers", ask_for_summaries);
+    every(gateway, ledger_interval_s, "today_ledger", store_ledger_items);
+    every(gateway, summary_interval_s, "today_months", store_month_items);
+    gateway.state<DailySentence>().read = [&gateway] { return TodayView(gateway, {}).sentence(); };
+    gateway.office_route(
+        "GET /v1/today",
+        staff_role::clerk | staff_role::data | staff_role::manager | staff_role::finance,
+        [&gateway](Call& call) { return TodayView(gateway, call.staff.value()).json(); }
+    );
+}
+
+}  // namespace
+
+Part today_part() {
+    return {.name = "today", .add = add_today};
+}
+
+}  // namespace tanji::gateway

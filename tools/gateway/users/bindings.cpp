@@ -1,0 +1,184 @@
+// Which logins belong to which account. A login has one account. An account's first login is in
+// `users`. Its keys add at most one more of each way to `other_logins`. A key may be stolen, so an
+// added login has no more rights than that key: it recovers nothing, and ends with the key.
+//
+// That table also has the keyed hash of WeChat's unionid, as a "union login" that opens no session.
+// It is the same under all AppIDs of one Open Platform account. It belongs to the first login if
+// that is WeChat's, and otherwise to the added one.
+
+#include "tools/gateway/users/users.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+std::string way_of_login(const std::string& login) {
+    return login.substr(0, login.find(' '));
+}
+
+// As "WAY ISSUER".
+std::string issuer_of_login(const std::string& login) {
+    return login.substr(0, login.find(' ', login.find(' ') + 1));
+}
+
+bool began_with_wechat(const User& user) {
+    return way_of_login(user.login) == "wechat";
+}
+
+// Counting locks the row, so no login is added while a report drops the added ones.
+std::int64_t count_lost_phones(Gateway& gateway, const std::string& account, std::int64_t more) {
+    return gateway.count("lost:" + gateway.mac({"lost", account}).substr(0, 16), more);
+}
+
+// Replaces the account's login of this way.
+void store_other_login(
+    Gateway& gateway, const std::string& login, const std::string& account, const std::string& adder
+) {
+    gateway.db().run(
+        "INSERT INTO other_logins (login, account, way, adder) VALUES ($1, $2, $3, $4) "
+        "ON CONFLICT (account, way) DO UPDATE SET login=excluded.login, adder=excluded.adder",
+        {login, account, way_of_login(login), adder}
+    );
+}
+
+void drop_added_login(Gateway& gateway, const User& user, const std::string& way) {
+    gateway.db().run(
+        "DELETE FROM other_logins WHERE account=$1 AND way IN ($2, $3)",
+        {user.account, way, way == "wechat" && !began_with_wechat(user) ? "union" : ""}
+    );
+}
+
+std::vector<Row> added_logins_of(Gateway& gateway, const User& user) {
+    return gateway.db().all(
+        "SELECT * FROM other_logins WHERE account=$1 AND way<>'union' ORDER BY way", {user.account}
+    );
+}
+
+// If a person got two accounts before the unionid was known, the first to log in keeps it.
+void store_union_login(Gateway& gateway, const Session& session, const User& user) {
+    const std::string& login = session.union_login;
+    if (login.empty() || (began_with_wechat(user) && session.login != user.login)) {
+        return;
+    }
+    gateway.db().lock("login " + login);
+    if (!user_of_login(gateway, login)) {
+        store_other_login(gateway, login, user.account, "");
+    }
+}
+
+}  // namespace
+
+std::optional<User> user_of_login(Gateway& gateway, std::string_view login) {
+    const auto row = gateway.db().one(
+        "SELECT * FROM users WHERE login=$1 UNION ALL "
+        "SELECT u.* FROM other_logins o JOIN users u ON u.account=o.account WHERE o.login=$1",
+        {login}
+    );
+    return row ? std::optional(user_of_row(*row)) : std::nullopt;
+}
+
+void need_no_account(Gateway& gateway, const std::string& login) {
+    if (const auto user = user_of_login(gateway, login)) {
+        throw Problem(
+            409,
+            "account_exists",
+            tr("This login already has an account"),
+            json_object({{"account", user->account}})
+        );
+    }
+}
+
+std::vector<std::string> logins_of(Gateway& gateway, const User& user) {
+    std::vector<std::string> logins(user.login.empty() ? 0 : 1, user.login);
+    for (const Row& row :
+         gateway.db().all("SELECT login FROM other_logins WHERE account=$1", {user.account})) {
+        logins.push_back(row.text("login"));
+    }
+    return logins;
+}
+
+std::vector<std::string> login_ways_of(Gateway& gateway, const User& user) {
+    std::vector<std::string> ways(user.login.empty() ? 0 : 1, way_of_login(user.login));
+    for (const Row& row : added_logins_of(gateway, user)) {
+        ways.push_back(row.text("way"));
+    }
+    return ways;
+}
+
+std::optional<User> recognise_login(Gateway& gateway, const Session& session) {
+    std::optional<User> user = user_of_login(gateway, session.login);
+    if (session.union_login.empty() ||
+        user.has_value() == user_of_login(gateway, session.union_login).has_value()) {
+        return user;
+    }
+    gateway.db().transaction([&] {
+        gateway.db().lock("login " + session.login);
+        if (user = user_of_login(gateway, session.login); user) {
+            store_union_login(gateway, session, *user);
+        } else if (user = user_of_login(gateway, session.union_login); user) {
+            gateway.db().run(
+                began_with_wechat(*user)
+                    ? "UPDATE users SET login=$1 WHERE account=$2"
+                    : "UPDATE other_logins SET login=$1 WHERE account=$2 AND way='wechat'",
+                {session.login, user->account}
+            );
+        }
+    });
+    return user_of_login(gateway, session.login);
+}
+
+bool bind_login(
+    Gateway& gateway, const Session& session, const std::string& account, const std::string& adder
+) {
+    const std::string& login = session.login;
+    gateway.db().lock("login " + login);
+    if (const auto known = user_of_login(gateway, login)) {
+        return known->account == account;
+    }
+    const auto first = gateway.db().run(
+        "UPDATE users SET login=$1 WHERE account=$2 AND login IS NULL", {login, account}
+    );
+    if (first == 0 && (adder.empty() || count_lost_phones(gateway, account, 0) > 0)) {
+        return false;
+    }
+    const User user = need_user(user_of_account(gateway, account));
+    if (first == 0) {
+        const std::string issuer = issuer_of_login(login);
+        const auto has_issuer = [&](const Row& row) {
+            return issuer_of_login(row.text("login")) == issuer;
+        };
+        if (issuer_of_login(user.login) == issuer ||
+            std::ranges::any_of(added_logins_of(gateway, user), has_issuer)) {
+            return false;
+        }
+        drop_added_login(gateway, user, way_of_login(login));  // of a former issuer or AppID
+        store_other_login(gateway, login, account, adder);
+        const User added{.account = account, .name = user.name, .login = login};
+        gateway.outbox().webhook("login.added", random_id(), user_json(added));
+    }
+    store_union_login(gateway, session, user);
+    return true;
+}
+
+void drop_logins_of_ended_keys(
+    Gateway& gateway, const User& user, const std::optional<client::AccountView>& view
+) {
+    for (const Row& row : added_logins_of(gateway, user)) {
+        if (!view || !view->has_valid_key(row.text("adder"))) {
+            drop_added_login(gateway, user, row.text("way"));
+        }
+    }
+}
+
+void drop_added_logins(Gateway& gateway, const User& user) {
+    gateway.db().transaction([&] {
+        count_lost_phones(gateway, user.account, 1);
+        gateway.db().run(
+            "DELETE FROM other_logins WHERE account=$1 AND way<>$2",
+            {user.account, began_with_wechat(user) ? "union" : ""}
+        );
+    });
+}
+
+}  // namespace tanji::gateway

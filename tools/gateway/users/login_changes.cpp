@@ -1,0 +1,285 @@
+#include "tools/gateway/users/login_changes.h"
+
+#include "tools/gateway/office/cases.h"
+#include "tools/gateway/users/phones.h"
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS rebinding_wait_seconds = 3 * 86'400;
+constexpr TimeS ended_rebinding_seconds = 30 * 86'400;
+constexpr std::int64_t rebindings_asked_a_day = 3;
+// After the recovery. Later, a thief of the key could be the one who asks.
+constexpr TimeS recovered_key_seconds = 30 * 86'400;
+
+bool is_pending_rebinding(const std::optional<Rebinding>& rebinding) {
+    return rebinding && (rebinding->state == "asked" || rebinding->state == "waiting");
+}
+
+void set_rebinding_state(Gateway& gateway, Rebinding& rebinding, std::string state) {
+    rebinding.at = now() + (state == "waiting" ? rebinding_wait_seconds : 0);
+    rebinding.state = std::move(state);
+    gateway.db().run(
+        "UPDATE rebindings SET state=$2, at=$3, case_id=$4 WHERE account=$1",
+        {rebinding.account, rebinding.state, rebinding.at, rebinding.case_id}
+    );
+}
+
+// The webhook names the login that `user` had.
+void tell_of_rebinding(
+    Gateway& gateway, const User& user, const std::string& state, TimeS at, const Message& text
+) {
+    add_message(gateway, {.kind = "rebind_" + state, .account = user.account, .text = text});
+    gateway.outbox().webhook(
+        "login.rebinding", random_id(), user_json(user).add({{"state", state}, {"at", at}})
+    );
+}
+
+std::int64_t open_rebinding_case(Gateway& gateway, const std::string& account) {
+    const NewCase fields{
+        .source = "citizen",
+        .kind = "rebind",
+        .topic = "rebind " + account,
+        .account = account,
+        .due = now() + rebinding_wait_seconds,
+    };
+    return open_case(gateway, fields).id;
+}
+
+// The gateway's key cannot end the freeze, so staff get a case.
+void stop_waiting_rebinding(
+    Gateway& gateway, Rebinding& rebinding, const std::string& state, const Message& text
+) {
+    rebinding.case_id = open_rebinding_case(gateway, rebinding.account);
+    set_rebinding_state(gateway, rebinding, state);
+    const User user = need_user(user_of_account(gateway, rebinding.account));
+    tell_of_rebinding(gateway, user, state, now(), text);
+}
+
+// Returns false if the login has another account.
+bool change_login(Gateway& gateway, const std::string& login, const std::string& account) {
+    const User before = need_user(user_of_account(gateway, account));
+    gateway.db().lock("login " + login);
+    if (user_of_login(gateway, login).value_or(before).account != account) {
+        return false;
+    }
+    gateway.db().run("DELETE FROM other_logins WHERE account=$1", {account});
+    gateway.db().run("UPDATE users SET login=$1 WHERE account=$2", {login, account});
+    const Message text = tr("Your account has a new login. Its earlier logins no longer work");
+    tell_of_rebinding(gateway, before, "done", now(), text);
+    return true;
+}
+
+Json ask_for_rebinding(Gateway& gateway, const Call& call) {
+    const Session session = session_of(gateway, call.bearer);
+    call.fields().finish();
+    need_phone(session);
+    need_no_account(gateway, session.login);
+    Database& db = gateway.db();
+    const std::string account = account_of_phone(gateway, session.phone).value_or("");
+    need(
+        gateway.has("office") &&
+            db.one("SELECT account FROM phones WHERE account=$1 AND is_proven=1", {account}),
+        409,
+        "rebinding_impossible",
+        tr("No account can be moved with this number. Contact the operator")
+    );
+    db.transaction([&] {
+        const auto last = lock_rebinding(gateway, account);
+        db.lock("login " + session.login);
+        if (is_pending_rebinding(find_rebinding(gateway, session.login))) {
+            return;
+        }
+        need(
+            !is_pending_rebinding(last),
+            409,
+            "rebinding_pending",
+            tr("Another login has already asked for this account. Contact the operator")
+        );
+        gateway.limit("rebindings:" + phone_digest(gateway, account), 1, rebindings_asked_a_day);
+        db.run("DELETE FROM rebindings WHERE account=$1 OR login=$2", {account, session.login});
+        db.run(
+            "INSERT INTO rebindings VALUES ($1, $2, 'asked', $3, $4)",
+            {account, session.login, open_rebinding_case(gateway, account), now()}
+        );
+    });
+    return find_rebinding(gateway, session.login).value().json();
+}
+
+void finish_rebindings(Gateway& gateway) {
+    const std::vector<Row> due = gateway.db().all(
+        "SELECT account FROM rebindings WHERE state='waiting' AND at<=$1 LIMIT 100", {now()}
+    );
+    for (const Row& row : due) {
+        gateway.db().transaction([&] {
+            auto rebinding = lock_rebinding(gateway, row.text("account"));
+            if (!rebinding || rebinding->state != "waiting" || rebinding->at > now()) {
+                return;
+            }
+            if (change_login(gateway, rebinding->login, rebinding->account)) {
+                set_rebinding_state(gateway, *rebinding, "done");
+            } else {
+                const Message text =
+                    tr("Your login stays the same, because the new one has another "
+                       "account by now. The operator was asked to end the freeze");
+                stop_waiting_rebinding(gateway, *rebinding, "refused", text);
+            }
+        });
+    }
+}
+
+// A restored backup may lack a cancellation, so each holder is told again.
+void restart_rebinding_waits(Gateway& gateway) {
+    Database& db = gateway.db();
+    // A wait that ends this late has just been restarted by another instance.
+    const TimeS restarted = now() + rebinding_wait_seconds - 300;
+    for (const Row& row : db.all("SELECT account FROM rebindings WHERE state='waiting'")) {
+        db.transaction([&] {
+            auto rebinding = lock_rebinding(gateway, row.text("account"));
+            if (rebinding && rebinding->state == "waiting" && rebinding->at < restarted &&
+                user_of_account(gateway, rebinding->account)) {
+                begin_rebinding_wait(gateway, *rebinding);
+            }
+        });
+    }
+}
+
+}  // namespace
+
+Json Rebinding::json() const {
+    const Json end = state == "waiting" ? Json(at) : Json(nullptr);
+    return json_object({{"state", state}, {"case", case_id}, {"at", end}});
+}
+
+// An erasure deletes the case, which also ends the request.
+std::optional<Rebinding> find_rebinding(Gateway& gateway, std::string_view account_or_login) {
+    const auto row = gateway.db().one(
+        "SELECT r.*, c.id AS open_case FROM rebindings r LEFT JOIN cases c ON c.id=r.case_id "
+        "AND c.closed IS NULL WHERE r.account=$1 OR r.login=$1",
+        {account_or_login}
+    );
+    if (!row) {
+        return {};
+    }
+    const bool is_refused = row->text("state") == "asked" && row->is_null("open_case");
+    return Rebinding{
+        .account = row->text("account"),
+        .login = row->text("login"),
+        .state = is_refused ? "refused" : row->text("state"),
+        .case_id = row->integer("case_id"),
+        .at = row->integer("at"),
+    };
+}
+
+std::optional<Rebinding> lock_rebinding(Gateway& gateway, const std::string& account) {
+    gateway.db().lock("rebinding " + account);
+    return find_rebinding(gateway, account);
+}
+
+void begin_rebinding_wait(Gateway& gateway, Rebinding& rebinding) {
+    set_rebinding_state(gateway, rebinding, "waiting");
+    tell_of_rebinding(
+        gateway,
+        need_user(user_of_account(gateway, rebinding.account)),
+        "waiting",
+        rebinding.at,
+        tr("Somebody has proved your phone number, and asked to use your account with another "
+           "login. The account is frozen, and moves in three days. If that was not you, cancel it")
+    );
+}
+
+bool cancel_rebinding(Gateway& gateway, const std::string& account) {
+    auto rebinding = lock_rebinding(gateway, account);
+    if (!is_pending_rebinding(rebinding)) {
+        return false;
+    }
+    if (rebinding->state == "asked") {
+        close_case(gateway, rebinding->case_id, "cancelled", 0);
+        set_rebinding_state(gateway, *rebinding, "cancelled");
+    } else {
+        const Message text =
+            tr("You have cancelled the change of login. The operator was asked to end the freeze");
+        stop_waiting_rebinding(gateway, *rebinding, "cancelled", text);
+    }
+    return true;
+}
+
+void forget_login_changes(Gateway& gateway, const std::string& account) {
+    gateway.db().run("DELETE FROM rebindings WHERE account=$1", {account});
+    gateway.db().run("DELETE FROM recovered_keys WHERE account=$1", {account});
+}
+
+void note_recovery_key(
+    Gateway& gateway, const std::string& account, const std::string& key, TimeS until
+) {
+    gateway.db().run(
+        "INSERT INTO recovered_keys (account, digest, until) VALUES ($1, $2, $3) "
+        "ON CONFLICT (account, digest) DO UPDATE SET until=$3 WHERE recovered_keys.until>0",
+        {account, gateway.mac({"recovered key", key}), until}
+    );
+}
+
+void note_recovered_keys(Gateway& gateway, const client::AccountView& view) {
+    for (const auto& key : view.keys.value()) {
+        if (!view.has_valid_key(key.public_key) && !key.until) {
+            const TimeS until = view.change.value().at / ms_per_s + recovered_key_seconds;
+            note_recovery_key(gateway, view.account, key.public_key, until);
+        }
+    }
+}
+
+bool may_replace_login(Gateway& gateway, const std::string& account) {
+    return gateway.db()
+        .one("SELECT until FROM recovered_keys WHERE account=$1 AND until>$2", {account, now()})
+        .has_value();
+}
+
+void replace_login_by_key(
+    Gateway& gateway, const std::string& login, const std::string& account, const std::string& key
+) {
+    cancel_rebinding(gateway, account);
+    const auto used = gateway.db().run(
+        "UPDATE recovered_keys SET until=0 WHERE account=$1 AND digest=$2 AND until>$3",
+        {account, gateway.mac({"recovered key", key}), now()}
+    );
+    need(
+        used == 1,
+        403,
+        "key_not_recovered",
+        tr("Only a key that the operator has recovered in the last 30 days can replace the login")
+    );
+    need(
+        change_login(gateway, login, account),
+        409,
+        "account_exists",
+        tr("This login already has an account")
+    );
+}
+
+void add_login_changes(Gateway& gateway) {
+    gateway.route(
+        "POST /v1/me/rebinding", anyone, std::bind_front(ask_for_rebinding, std::ref(gateway))
+    );
+    gateway.route("POST /v1/me/rebinding/cancel", anyone, [&gateway](Call& call) {
+        const User user = user_of_token(gateway, call);
+        call.fields().finish();
+        bool was_pending = false;
+        gateway.db().transaction([&] { was_pending = cancel_rebinding(gateway, user.account); });
+        return json_object({{"cancelled", was_pending}});
+    });
+    gateway.on_start([&gateway] {
+        if (gateway.away_since()) {
+            restart_rebinding_waits(gateway);
+        }
+    });
+    gateway.every_round("rebindings", [&gateway] { finish_rebindings(gateway); });
+    gateway.daily("old_rebindings", [&gateway] {
+        gateway.db().run(
+            "DELETE FROM rebindings WHERE state<>'waiting' AND at<$1 AND NOT EXISTS "
+            "(SELECT id FROM cases WHERE id=case_id AND (closed IS NULL OR closed>=$1))",
+            {now() - ended_rebinding_seconds}
+        );
+    });
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,54 @@
+// The two ways in which an account's first login is replaced (docs/office/rebinding.md).
+//
+// A rebinding is `asked` by a login that has proved the account's number, and only that request
+// names the new login, so staff cannot choose it. Once staff have approved it, it is `waiting`
+// for three days, and then `done`. Until then the account's logins and keys can make it
+// `cancelled`. It is `refused` if its case closes without an approval, or the new login gets
+// another account. It is deleted 30 days after it and its case have ended.
+//
+// Without the number, the operator recovers the account with its command key, and the recovered
+// key replaces the login.
+
+#pragma once
+
+#include "tools/gateway/users/users.h"
+
+namespace tanji::gateway {
+
+struct Rebinding {
+    std::string account;
+    std::string login;  // the new one
+    std::string state;
+    std::int64_t case_id = 0;
+    TimeS at = 0;  // the end of the wait, or the last change
+
+    Json json() const;
+};
+// The last one of an account, or the one that a login has asked for.
+std::optional<Rebinding> find_rebinding(Gateway& gateway, std::string_view account_or_login);
+// Reads it after other changes of this account's login have ended. REQUIRES: inside a transaction,
+// like the next three functions.
+std::optional<Rebinding> lock_rebinding(Gateway& gateway, const std::string& account);
+// Tells the holder, and starts the three days.
+void begin_rebinding_wait(Gateway& gateway, Rebinding& rebinding);
+// Returns false if none was pending.
+bool cancel_rebinding(Gateway& gateway, const std::string& account);
+void forget_login_changes(Gateway& gateway, const std::string& account);
+
+// The key may replace the login before `until`. 0 is final: it marks a recovery that the gateway
+// signs, whose holder needs no other login.
+void note_recovery_key(
+    Gateway& gateway, const std::string& account, const std::string& key, TimeS until
+);
+// Marks the other keys of the account's pending recovery as recovered by the command key.
+void note_recovered_keys(Gateway& gateway, const client::AccountView& view);
+bool may_replace_login(Gateway& gateway, const std::string& account);
+// Throws 403 `key_not_recovered` or 409 `account_exists`. REQUIRES: inside a transaction; the key
+// is valid, and has signed for the login's token.
+void replace_login_by_key(
+    Gateway& gateway, const std::string& login, const std::string& account, const std::string& key
+);
+
+void add_login_changes(Gateway& gateway);
+
+}  // namespace tanji::gateway

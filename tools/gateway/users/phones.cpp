@@ -1,0 +1,239 @@
+#include "tools/gateway/users/phones.h"
+
+#include "ledger/base/text.h"
+#include "tools/gateway/users/login_changes.h"
+#include "tools/lib/table/encoding.h"
+
+namespace tanji::gateway {
+namespace {
+
+// A month of caps, and a month in which the first account's rides could still be reported.
+constexpr std::int64_t usual_phone_wait_days = 62;
+
+// A row without `digest` records only when the counter saw an ID.
+constexpr std::string_view phone_tables = R"(
+CREATE TABLE phones (account TEXT PRIMARY KEY, digest TEXT UNIQUE, number BLOB,
+    is_proven BIGINT NOT NULL DEFAULT 0, id_seen BIGINT);
+CREATE TABLE held_phones (digest TEXT PRIMARY KEY, since BIGINT NOT NULL);
+CREATE INDEX held_phones_by_age ON held_phones (since)
+)";
+
+std::string digest_of_phone(Gateway& gateway, std::string_view number) {
+    return gateway.mac({"phone", number});
+}
+
+// Its row of `openings`, and its lock.
+std::string phone_reservation(Gateway& gateway, std::string_view number) {
+    return "phone " + digest_of_phone(gateway, number);
+}
+
+void hold_digest(Gateway& gateway, const std::string& digest) {
+    gateway.db().run(
+        "INSERT INTO held_phones (digest, since) VALUES ($1, $2) "
+        "ON CONFLICT (digest) DO UPDATE SET since=excluded.since",
+        {digest, now()}
+    );
+}
+
+void store_phone(
+    Gateway& gateway, const std::string& account, const std::string& number, bool is_proven
+) {
+    gateway.db().lock("phone of " + account);
+    const std::string digest = digest_of_phone(gateway, number);
+    const auto* const sql = "SELECT * FROM phones WHERE account=$1 AND digest<>$2 AND is_proven=1";
+    if (const auto old = gateway.db().one(sql, {account, digest})) {
+        hold_digest(gateway, old->text("digest"));
+    }
+    gateway.db().run("UPDATE phones SET digest=NULL, number=NULL WHERE digest=$1", {digest});
+    gateway.db().run(
+        "INSERT INTO phones (account, digest, number, is_proven) VALUES ($1, $2, $3, $4) "
+        "ON CONFLICT (account) DO UPDATE SET digest=excluded.digest, number=excluded.number, "
+        "is_proven=excluded.is_proven",
+        {account, digest, gateway.encrypt("phone", number), is_proven}
+    );
+}
+
+// The number can take the account's login, so a key, which may be stolen, must not change it.
+Json set_own_phone(Gateway& gateway, const Call& call) {
+    const Session session = session_of(gateway, call.bearer);
+    call.fields().finish();
+    need_phone(session);
+    gateway.db().transaction([&] {
+        const User user = user_of_token(gateway, call);
+        need(
+            session.login == user.login,
+            403,
+            "login_not_first",
+            tr("Use the login with which you opened the account")
+        );
+        cancel_rebinding(gateway, user.account);  // the login is not lost
+        need_free_phone(gateway, session.phone, user.account);
+        store_phone(gateway, user.account, session.phone, true);
+    });
+    return json_object({{"phone", last_digits(session.phone)}});
+}
+
+}  // namespace
+
+std::string normal_phone(std::string_view typed) {
+    std::string text = table::ordinary(table::trimmed(typed));
+    std::erase_if(text, [](char each) { return std::string_view(" -()").contains(each); });
+    if (text.starts_with("00")) {
+        text.replace(0, 2, "+");
+    } else if (!text.starts_with('+')) {
+        text.insert(0, text.starts_with("86") ? "+" : "+86");
+    }
+    const bool has_length = text.starts_with("+86") ? text.size() == 14 && text[3] == '1'
+                                                    : text.size() >= 8 && text.size() <= 16;
+    const bool is_digits = text.find_first_not_of("0123456789", 1) == std::string::npos;
+    return has_length && is_digits && text[1] != '0' ? text : "";
+}
+
+std::string last_digits(std::string_view number) {
+    return number.empty() ? "" : std::string(number.substr(number.size() - 4));
+}
+
+std::string seal_phone(Gateway& gateway, std::string_view number) {
+    return number.empty() ? "" : to_base64url(gateway.encrypt("phone", number).bytes);
+}
+
+std::string unseal_phone(Gateway& gateway, std::string_view sealed) {
+    return sealed.empty() ? "" : gateway.decrypt("phone", from_base64url(sealed).value_or(""));
+}
+
+std::optional<std::string> account_of_phone(Gateway& gateway, std::string_view typed) {
+    const std::string digest = digest_of_phone(gateway, normal_phone(typed));
+    const auto row = gateway.db().one("SELECT account FROM phones WHERE digest=$1", {digest});
+    return row ? std::optional(row->text("account")) : std::nullopt;
+}
+
+std::string phone_hint(Gateway& gateway, std::string_view account) {
+    const auto row = gateway.db().one(
+        "SELECT number FROM phones WHERE account=$1 AND number IS NOT NULL", {account}
+    );
+    return row ? last_digits(gateway.decrypt("phone", row->text("number"))) : "";
+}
+
+std::string phone_digest(Gateway& gateway, std::string_view account) {
+    const auto row = gateway.db().one("SELECT digest FROM phones WHERE account=$1", {account});
+    return row ? row->text("digest") : "";
+}
+
+void need_phone(const Session& session) {
+    need(
+        !session.phone.empty(),
+        403,
+        "phone_required",
+        tr("This needs a verified phone number. Log in again, and allow access to your number")
+    );
+}
+
+void need_free_phone(Gateway& gateway, const std::string& number, std::string_view account) {
+    const std::string reservation = phone_reservation(gateway, number);
+    gateway.db().lock(reservation);
+    // One statement, because a reservation can turn into an account's number at any time.
+    const auto other = gateway.db().one(
+        "SELECT is_proven FROM phones WHERE digest=$1 AND account<>$2 AND (is_proven=1 OR $2='') "
+        "UNION ALL SELECT 0 FROM openings WHERE login=$3",
+        {digest_of_phone(gateway, number), account, reservation}
+    );
+    if (other) {
+        const bool can_rebind = gateway.has("office") && other->integer("is_proven") != 0;
+        throw Problem(
+            409,
+            "phone_taken",
+            tr("This phone number already has an account. If a counter recorded it, ask there for "
+               "a claim code"),
+            json_object({{"can_rebind", can_rebind}})
+        );
+    }
+}
+
+void need_no_hold(Gateway& gateway, std::string_view number, std::string_view name) {
+    const auto row = gateway.db().one(
+        "SELECT MAX(since) AS since FROM held_phones WHERE digest IN ($1, $2)",
+        {digest_of_phone(gateway, number), gateway.mac({"held", name})}
+    );
+    const TimeS until = row->integer("since") + gateway.state<PhoneCheck>().wait_seconds;
+    if (until > now()) {
+        throw Problem(
+            409,
+            "phone_held",
+            tr("You have recently closed an account, or changed its number. You can open a new "
+               "one from {} on",
+               to_text(civil_from_day(day_of(until) + 1))),
+            json_object({{"until", until}})
+        );
+    }
+}
+
+void reserve_phone(Gateway& gateway, const std::string& number, std::string_view account) {
+    need_free_phone(gateway, number, account);
+    need_no_hold(gateway, number);
+    gateway.db().run(
+        "INSERT INTO openings (login) VALUES ($1)", {phone_reservation(gateway, number)}
+    );
+}
+
+void end_phone_reservation(
+    Gateway& gateway, const std::string& number, const std::string& account
+) {
+    gateway.db().run("DELETE FROM openings WHERE login=$1", {phone_reservation(gateway, number)});
+    if (!account.empty()) {
+        store_phone(gateway, account, number, true);
+    }
+}
+
+void record_at_counter(
+    Gateway& gateway, const std::string& account, const std::string& number, bool has_seen_id
+) {
+    if (!number.empty() && account_of_phone(gateway, number) != account) {
+        need_free_phone(gateway, number, "");
+        gateway.db().lock("phone of " + account);
+        need(
+            phone_digest(gateway, account).empty(),
+            409,
+            "user_exists",
+            tr("A user of this name exists, with another phone number")
+        );
+        store_phone(gateway, account, number, false);
+    }
+    if (has_seen_id) {
+        gateway.db().run(
+            "INSERT INTO phones (account, id_seen) VALUES ($1, $2) "
+            "ON CONFLICT (account) DO UPDATE SET id_seen=COALESCE(phones.id_seen, $2)",
+            {account, now()}
+        );
+    }
+}
+
+void release_phone(Gateway& gateway, const User& user) {
+    if (const std::string digest = phone_digest(gateway, user.account); !digest.empty()) {
+        hold_digest(gateway, digest);
+    }
+    if (!user.name.empty() && gateway.state<PhoneCheck>().is_required) {
+        hold_digest(gateway, gateway.mac({"held", user.name}));
+    }
+    gateway.db().run("DELETE FROM phones WHERE account=$1", {user.account});
+}
+
+void add_phone_check(Gateway& gateway, FieldReader& in) {
+    PhoneCheck& check = gateway.state<PhoneCheck>();
+    check.is_required = in.boolean("phone", false);
+    check.wait_seconds = in.integer("phone_wait_days", 0, 1'000, usual_phone_wait_days) * 86'400;
+    gateway.describe("phone", [&check] { return Json(check.is_required); });
+    gateway.route("POST /v1/me/phone", anyone, std::bind_front(set_own_phone, std::ref(gateway)));
+    gateway.daily("held_phones", [&gateway, &check] {
+        gateway.delete_in_pages(
+            "DELETE FROM held_phones WHERE digest IN "
+            "(SELECT digest FROM held_phones WHERE since<$1 LIMIT 2000)",
+            now() - check.wait_seconds
+        );
+    });
+}
+
+Part phones_part() {
+    return {.name = "phones", .schema = {phone_tables}};
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,88 @@
+#include "tools/gateway/users/users.h"
+
+#include "tools/gateway/users/credentials.h"
+
+namespace tanji::gateway {
+namespace {
+
+std::optional<User> user_if(const std::optional<Row>& row) {
+    return row ? std::optional(user_of_row(*row)) : std::nullopt;
+}
+
+}  // namespace
+
+User user_of_row(const Row& row) {
+    return {
+        .account = row.text("account"),
+        .name = row.text("name"),
+        .login = row.text("login"),
+        .is_child = !row.is_null("guardian"),
+        .is_closing = !row.is_null("closes_at"),
+    };
+}
+
+User need_user(std::optional<User> user) {
+    if (!user) {
+        throw Problem(404, "account_unknown", tr("This user has no account here"));
+    }
+    return *std::move(user);
+}
+
+std::optional<User> user_of_account(Gateway& gateway, std::string_view account) {
+    return user_if(gateway.db().one("SELECT * FROM users WHERE account=$1", {account}));
+}
+
+User user_named(Gateway& gateway, std::string_view name) {
+    return need_user(
+        is_user_name(name) ? user_if(gateway.db().one("SELECT * FROM users WHERE name=$1", {name}))
+                           : std::nullopt
+    );
+}
+
+User user_of_token(Gateway& gateway, const Call& call) {
+    const Session session = session_of(gateway, call.bearer);
+    return need_user(
+        session.login.empty() ? user_of_account(gateway, session.account)
+                              : user_of_login(gateway, session.login)
+    );
+}
+
+Json user_json(const User& user) {
+    const std::size_t way = user.login.find(' ');
+    const std::string subject = user.login.substr(user.login.find(' ', way + 1) + 1);
+    const Json login = json_object({{"way", user.login.substr(0, way)}, {"subject", subject}});
+    return json_object({
+        {"account", user.account},
+        {"user", or_null(user.name)},
+        {"login", user.login.empty() ? Json(nullptr) : login},
+    });
+}
+
+std::optional<client::AccountView> read_account(Gateway& gateway, const std::string& account) {
+    const Answer answer = gateway.node().get("/v1/accounts/" + account);
+    if (answer.status == 403 || answer.status == 404) {
+        return {};
+    }
+    if (!answer.ok()) {
+        throw answer.problem();
+    }
+    client::AccountView view = client::read_account(answer.json, gateway.node().rules());
+    return view.kind == "user" ? std::optional(std::move(view)) : std::nullopt;
+}
+
+void add_new_user(Gateway& gateway, const std::string& account) {
+    gateway.db().run(
+        "INSERT INTO users (account, joined, counted_to) VALUES ($1, $2, 0) ON CONFLICT DO NOTHING",
+        {account, now()}
+    );
+}
+
+void add_older_user(Gateway& gateway, const client::AccountView& account) {
+    gateway.db().run(
+        "INSERT INTO users (account, joined, erased, review_at) VALUES ($1, $2, $3, 0) "
+        "ON CONFLICT DO NOTHING",
+        {account.account, now(), account.erasure_asked_at.value_or(0)}
+    );
+}
+
+}  // namespace tanji::gateway

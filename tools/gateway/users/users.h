@@ -1,0 +1,104 @@
+// Who a wallet operator's users are: their logins, their sessions, and their accounts on the
+// ledger. It stores which login belongs to which account, and no user's key. A login is bound to an
+// account only after the ledger has applied its opening or claim, or a valid key of the account has
+// signed. Otherwise a user could name another's account and then recover it.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tanji::gateway {
+
+// --- For all parts ---
+
+struct User {
+    std::string account;
+    std::string name;   // that the counter gave; or empty
+    std::string login;  // the first one, as "WAY ISSUER SUBJECT"; or empty
+    bool is_child = false;
+    bool is_closing = false;
+};
+
+// The user of the request's token. Throws 401 `token_invalid` or 404 `account_unknown`.
+User user_of_token(Gateway& gateway, const Call& call);
+// Throws 404 `account_unknown`.
+User user_named(Gateway& gateway, std::string_view name);
+std::optional<User> user_of_account(Gateway& gateway, std::string_view account);
+// An object with `account`, `user` and `login`, for the data of webhooks.
+Json user_json(const User& user);
+
+// What the node shows of an account. Nothing unless it is a user's, in this member's custody.
+std::optional<client::AccountView> read_account(Gateway& gateway, const std::string& account);
+
+// Reads the field `envelope`, which must have exactly one signature.
+ledger::Envelope read_envelope_field(FieldReader& in);
+// Whether that signature is of this key, given in base64.
+bool is_signed_with(const ledger::Envelope& envelope, std::string_view key);
+
+// --- For the wallet ---
+
+User user_of_row(const Row& row);
+// Throws 404 `account_unknown` if there is none.
+User need_user(std::optional<User> user);
+
+// Adds a user whose account the gateway has just opened. Does nothing if it knows the account.
+void add_new_user(Gateway& gateway, const std::string& account);
+// The same for an account with a past, as read_account() shows it. A job then counts its grams.
+void add_older_user(Gateway& gateway, const client::AccountView& account);
+
+// What a token proves.
+struct Session {
+    std::string login;    // empty after a login with the phone's key
+    std::string account;  // only after such a login
+    TimeS began = 0;
+    std::string union_login = {};  // see bindings.cpp; only if the login had no account
+    bool is_fresh = true;          // the provider authenticated the person when it began
+    std::string phone = {};        // the number that the provider has verified; see phones.h
+};
+// Throws 401 `token_invalid`.
+Session session_of(Gateway& gateway, std::string_view token);
+// The digest that a recovery in this session has to name.
+std::string evidence_of(Gateway& gateway, const Session& session);
+
+std::optional<User> user_of_login(Gateway& gateway, std::string_view login);
+// Throws 409 `account_exists` if the login has one.
+void need_no_account(Gateway& gateway, const std::string& login);
+// All logins of the user, also the union login.
+std::vector<std::string> logins_of(Gateway& gateway, const User& user);
+// The ways of the user's logins, beginning with the first.
+std::vector<std::string> login_ways_of(Gateway& gateway, const User& user);
+// The user of a login that has just succeeded, whose union login is then stored. An unknown login
+// replaces the WeChat login of the account that has its union login.
+std::optional<User> recognise_login(Gateway& gateway, const Session& session);
+// Returns false if the login has another account, or the account another login. The key
+// `adder`, unless empty, adds a login of an issuer or AppID of which the account has none, except
+// on the day on which a phone was reported lost. REQUIRES: inside a transaction.
+bool bind_login(
+    Gateway& gateway, const Session& session, const std::string& account, const std::string& adder
+);
+// Removes the added logins whose key is no longer valid in `view`, which read_account() returned.
+// REQUIRES: inside a transaction.
+void drop_logins_of_ended_keys(
+    Gateway& gateway, const User& user, const std::optional<client::AccountView>& view
+);
+// For the report of a lost phone, whose finder could have added a login.
+void drop_added_logins(Gateway& gateway, const User& user);
+
+// Text that only this gateway can make, valid until `expires`. Its content is readable.
+std::string make_credential(
+    Gateway& gateway, std::string_view purpose, std::string_view content, TimeS expires
+);
+struct Credential;
+// Nothing if it is forged, expired or made for another purpose.
+std::optional<Credential> check_credential(
+    Gateway& gateway, std::string_view purpose, std::string_view text
+);
+
+void add_logins(Gateway& gateway, FieldReader& in);
+
+}  // namespace tanji::gateway

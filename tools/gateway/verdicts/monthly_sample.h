@@ -1,0 +1,40 @@
+// The monthly check by people of what the program has signed. After a month ends, the verifier's
+// draw key selects 73 of its grams across all batches (monetary-unit sampling), which no provider
+// can predict. The draw is stored once. A wrong record stops the program until people lift the
+// stop, and so does a result that is missing on the 20th of the next month.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+#include <filesystem>
+#include <functional>
+#include <optional>
+#include <string>
+
+namespace tanji::gateway {
+
+// Why the program leaves batches to people.
+struct VerdictStop {
+    std::string reason;  // the alarm is `verdict_` and this
+    Message text;
+};
+
+// 2027-06
+std::string sample_month_of(Day day);
+
+// The stop that the samples demand now.
+std::optional<VerdictStop> stop_by_samples(Database& db);
+// The newest result, for the public statement.
+Message last_sample_text(Database& db);
+
+// The lines of a batch's records as JSON, one call each. Returns false if the node refuses for
+// good, as after the correction period.
+bool each_record_line(
+    Gateway& gateway, const std::string& batch, const std::function<void(const JsonValue&)>& take
+);
+
+// `draw_key` is a key file; empty means the gateway's own key.
+void add_monthly_sample(Gateway& gateway, const std::filesystem::path& draw_key);
+
+}  // namespace tanji::gateway

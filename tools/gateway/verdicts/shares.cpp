@@ -1,0 +1,215 @@
+#include "tools/gateway/verdicts/shares.h"
+
+#include "tools/gateway/verdicts/monthly_sample.h"
+#include "tools/lib/rides/plausibility.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+// Longer than the shipped methodologies accept late reports.
+constexpr Day shares_kept_days = 92;
+// While the node does not tell of erasures. Nodes complete one within seven days.
+constexpr Day unconfirmed_shares_kept_days = 6;
+constexpr std::size_t share_bytes = 20;  // person, micrograms, record + 1
+
+void each_share(ByteView bytes, const auto& take) {
+    for (; bytes.size() >= share_bytes; bytes.remove_prefix(share_bytes)) {
+        const auto ug = static_cast<std::int64_t>(read_u64(bytes.substr(8)));
+        const std::int64_t record = std::int64_t{read_u32(bytes.substr(16))} - 1;
+        take(static_cast<std::int64_t>(read_u64(bytes)), Share{ug, record});
+    }
+}
+
+// If the node no longer shows the records, the stored shares stay.
+void read_shares_again(Gateway& gateway, const client::Batch& batch, const std::string& provider) {
+    Shares shares{provider};
+    const auto take = [&](const JsonValue& line) { shares.add_line(gateway, line, 1); };
+    const bool is_known = batch.state == "revoked" || each_record_line(gateway, batch.id, take);
+    gateway.db().transaction([&] {
+        gateway.db().run(
+            "UPDATE verdict_batches SET leaves = $2, scene = COALESCE(scene, $3), "
+            "correctable_until = $4 WHERE id = $1",
+            {batch.id,
+             batch.leaves.size(),
+             slug_of(batch.methodology),
+             batch.correctable_until.value_or(0) / ms_per_s}
+        );
+        if (is_known) {
+            shares.save(gateway.db(), batch.id);
+        }
+    });
+}
+
+// `erased` is sorted.
+void delete_erased(
+    Database& db, const std::string& batch, const std::vector<std::int64_t>& erased
+) {
+    Shares kept;
+    for (const Row& row : db.all("SELECT * FROM verdict_parts WHERE batch = $1", {batch})) {
+        each_share(row.text("shares"), [&](std::int64_t person, const Share& share) {
+            if (!std::ranges::binary_search(erased, share.record)) {
+                kept.days[row.integer("day")][person] = share;
+            }
+        });
+    }
+    kept.save(db, batch);
+    db.run("UPDATE verdict_batches SET erased = $2 WHERE id = $1", {batch, erased.size()});
+}
+
+}  // namespace
+
+void Shares::add(const Gateway& gateway, const std::string& account, TimeS end, Share share) {
+    const std::string hash = gateway.mac({"verdict person", provider, account});
+    Share& sum = days[tools::day_of_total(end)][std::stoll(hash.substr(0, 15), nullptr, 16)];
+    sum = {.ug = sum.ug + share.ug, .record = std::max(sum.record, share.record)};
+}
+
+void Shares::add_line(const Gateway& gateway, const JsonValue& line, int sign) {
+    const JsonValue& record = member_of(line, "record");
+    const Int128 ug = parse_signed(text_of(member_of(line, "result"), "ug")).value_or(0);
+    if (ug != 0 && text_of(line, "later").empty() && record.find("end") != nullptr) {
+        const auto end = static_cast<TimeS>(number_of(record, "end"));
+        const auto index = sign > 0 ? static_cast<std::int64_t>(number_of(line, "index")) : -1;
+        add(gateway, text_of(record, "account"), end, {sign * ug, index});
+    }
+}
+
+void forget_figures(Database& db, const std::string& batch) {
+    db.run(
+        "DELETE FROM verdict_figures WHERE (day, provider, scene) IN (SELECT day, provider, scene "
+        "FROM verdict_parts JOIN verdict_batches ON id = batch WHERE batch = $1)",
+        {batch}
+    );
+}
+
+void Shares::save(Database& db, const std::string& batch) const {
+    forget_figures(db, batch);
+    db.run("DELETE FROM verdict_parts WHERE batch = $1", {batch});
+    for (const auto& [day, people] : days) {
+        Bytes bytes;
+        for (const auto& [person, share] : people) {
+            append_u64(bytes, static_cast<std::uint64_t>(person));
+            append_u64(bytes, static_cast<std::uint64_t>(share.ug));
+            append_u32(bytes, static_cast<std::uint32_t>(share.record + 1));
+        }
+        db.run("INSERT INTO verdict_parts VALUES ($1, $2, $3)", {batch, day, Blob{bytes}});
+    }
+    forget_figures(db, batch);
+}
+
+DayShares shares_on(Database& db, const SceneDay& of, bool with_checked) {
+    DayShares shares;
+    for (const Row& row : db.all(
+             "SELECT shares FROM verdict_parts CROSS JOIN verdict_batches WHERE id = batch AND day "
+             "= $1 "
+             "AND provider = $2 AND scene = COALESCE($3, scene) AND state IN ('issued', $4)",
+             {of.day, of.provider, of.scene, with_checked ? "checked" : "issued"}
+         )) {
+        each_share(row.text("shares"), [&](std::int64_t person, const Share& share) {
+            shares.emplace_back(person, static_cast<std::int64_t>(share.ug));
+        });
+    }
+    std::ranges::sort(shares);
+    return shares;
+}
+
+DayFigures figures_of(const DayShares& shares) {
+    DayFigures figures;
+    for (std::size_t n = 0; n < shares.size(); ++n) {
+        figures.people += n == 0 || shares[n].first != shares[n - 1].first ? 1 : 0;
+        figures.ug += shares[n].second;
+    }
+    return figures;
+}
+
+DayFigures issued_figures(Database& db, const SceneDay& of) {
+    if (const auto row = db.one(
+            "SELECT * FROM verdict_figures WHERE day = $1 AND provider = $2 AND scene = $3",
+            {of.day, of.provider, of.scene}
+        )) {
+        return {row->integer("people"), row->integer("ug")};
+    }
+    const DayFigures sums = figures_of(shares_on(db, of, false));
+    if (sums.people >= deviation_people_min) {
+        db.run(
+            "INSERT INTO verdict_figures VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING",
+            {of.day, of.provider, of.scene, sums.people, static_cast<std::int64_t>(sums.ug)}
+        );
+    }
+    return sums;
+}
+
+void follow_issued(Gateway& gateway, bool is_needed) {
+    const TimeS began = now();
+    const TimeS last =
+        parse_int<TimeS>(gateway.marked("verdicts followed").value_or("")).value_or(0);
+    if (!is_needed && day_of(last) == day_of(began)) {
+        return;
+    }
+    std::map<std::string, Row> open;
+    TimeS from = began;
+    for (const Row& row : gateway.db().all(
+             "SELECT id, provider, submitted, leaves FROM verdict_batches WHERE state = 'issued' "
+             "AND submitted > $1 AND (leaves IS NULL OR correctable_until >= $2)",
+             {began - (TimeS{shares_kept_days} * 86'400), last}
+         )) {
+        open.emplace(row.text("id"), row);
+        from = std::min(from, row.integer("submitted"));
+    }
+    const auto follow = [&](const JsonValue& each) {
+        const auto known = open.find(text_of(each, "id"));
+        if (known != open.end() && !gateway.is_stopping() &&
+            known->second.integer("leaves") != std::ssize(list_of(each, "leaves"))) {
+            read_shares_again(
+                gateway,
+                client::read_batch(each, gateway.node().rules()),
+                known->second.text("provider")
+            );
+        }
+    };
+    gateway.node().each(fmt::format("/v1/activities?from={}", from * ms_per_s), follow);
+    if (!gateway.is_stopping()) {
+        gateway.mark("verdicts followed", std::to_string(began));
+    }
+}
+
+void delete_old_shares(Gateway& gateway) {
+    Database& db = gateway.db();
+    db.run("DELETE FROM verdict_parts WHERE day < $1", {today() - shares_kept_days});
+    for (const Row& row : db.all("SELECT id, provider, scene, submitted, erased FROM "
+                                 "verdict_batches WHERE state = 'issued' "
+                                 "AND id IN (SELECT batch FROM verdict_parts)")) {
+        if (gateway.is_stopping()) {
+            return;
+        }
+        const std::string& id = row.text("id");
+        const Answer batch = gateway.node().get("/v1/activities/" + id);
+        if (!batch.ok() && batch.problem().is_retryable()) {
+            throw batch.problem();
+        }
+        auto erased = batch.ok() ? client::read_batch(batch.json, gateway.node().rules()).erased
+                                 : std::nullopt;
+        if (erased && std::ssize(*erased) != row.integer("erased")) {
+            std::ranges::sort(*erased);
+            db.transaction([&] { delete_erased(db, id, *erased); });
+        } else if (!erased &&
+                   today() - day_of(row.integer("submitted")) >= unconfirmed_shares_kept_days) {
+            // Later weeks are compared with these figures.
+            for (const Row& part : db.all("SELECT day FROM verdict_parts WHERE batch = $1", {id})) {
+                issued_figures(db, {row.text("provider"), row.text("scene"), part.integer("day")});
+            }
+            db.run("DELETE FROM verdict_parts WHERE batch = $1", {id});
+            log("the node does not list the erased records of batch " + id +
+                ", so its daily totals were deleted");
+        }
+    }
+    db.run("DELETE FROM verdict_shares");
+    while (!gateway.is_stopping() &&
+           db.run("DELETE FROM verdict_people WHERE (day, person) IN "
+                  "(SELECT day, person FROM verdict_people LIMIT 5000)") > 0) {
+    }
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,714 @@
+// Daily attestation by a program. It recomputes every waiting batch, and signs with the method
+// `program` unless a stop condition holds. It never rejects: a stopped batch waits for a person,
+// who is told daily. All waiting batches of a provider are examined before any is signed, so that
+// splitting a day into batches hides neither a person's total nor a deviation. A verdict needs no
+// outbox row, because a batch takes only one. It ignores grants, which their grantor attests.
+//
+//     checked    recomputed; signed as soon as nothing holds it
+//     stopped    only people decide it
+//     left       not for this program: see why_left()
+//     issued     accepted by either; `month` is set if the program signed
+
+#include "ledger/carbon/methodology/factor_set.h"
+#include "ledger/carbon/methodology/methodology.h"
+#include "tools/gateway/core/pacer.h"
+#include "tools/gateway/today/summary.h"
+#include "tools/gateway/verdicts/impossible_rides.h"
+#include "tools/gateway/verdicts/monthly_sample.h"
+#include "tools/gateway/verdicts/shares.h"
+#include "tools/lib/verify/objections.h"
+#include "tools/lib/verify/recheck.h"
+#include "tools/lib/verify/sampling.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+#include <vector>
+
+namespace tanji::gateway {
+namespace {
+
+// `verdict_shares`, `verdict_people` and `verdict_days` are used only by release 0.3.0.
+constexpr std::string_view verdicts_schema_1 = R"(
+CREATE TABLE verdict_batches (id TEXT PRIMARY KEY, provider TEXT NOT NULL, state TEXT NOT NULL,
+    reason TEXT, submitted BIGINT NOT NULL, ug BIGINT NOT NULL, month TEXT, report TEXT NOT NULL);
+CREATE INDEX verdict_batches_by_state ON verdict_batches (state, provider);
+CREATE INDEX verdict_batches_by_month ON verdict_batches (month);
+CREATE TABLE verdict_shares (batch TEXT, day BIGINT, person BIGINT, ug BIGINT NOT NULL,
+    PRIMARY KEY (batch, day, person)) WITHOUT ROWID;
+CREATE INDEX verdict_shares_by_person ON verdict_shares (day, person);
+CREATE TABLE verdict_people (day BIGINT, person BIGINT, ug BIGINT NOT NULL,
+    PRIMARY KEY (day, person)) WITHOUT ROWID;
+CREATE TABLE verdict_days (provider TEXT, day BIGINT, people BIGINT NOT NULL, ug BIGINT NOT NULL,
+    PRIMARY KEY (provider, day));
+CREATE TABLE verdict_wrong (tag TEXT PRIMARY KEY);
+CREATE TABLE samples (month TEXT PRIMARY KEY, records TEXT, proof TEXT, result TEXT, stops BIGINT)
+)";
+
+// `scene` is the methodology's slug, and empty for meters. `leaves` and `erased` count what the
+// shares in `verdict_parts` reflect; `leaves` is NULL in rows of 0.3.0. `told` is the day of the
+// last alarm. `verdict_figures` caches sums of issued shares.
+constexpr std::string_view verdicts_schema_2 = R"(
+ALTER TABLE verdict_batches ADD COLUMN scene TEXT;
+ALTER TABLE verdict_batches ADD COLUMN leaves BIGINT;
+ALTER TABLE verdict_batches ADD COLUMN erased BIGINT;
+ALTER TABLE verdict_batches ADD COLUMN correctable_until BIGINT;
+ALTER TABLE verdict_batches ADD COLUMN told BIGINT NOT NULL DEFAULT 0;
+CREATE TABLE verdict_parts (batch TEXT, day BIGINT, shares BLOB NOT NULL, PRIMARY KEY (batch, day));
+CREATE INDEX verdict_parts_by_day ON verdict_parts (day);
+CREATE TABLE verdict_figures (day BIGINT, provider TEXT, scene TEXT, people BIGINT NOT NULL,
+    ug BIGINT NOT NULL, PRIMARY KEY (day, provider, scene))
+)";
+
+constexpr std::string_view verdicts_example = R"([verdicts]
+strict = true                    # excludes impossible rides; false: only an alarm
+grams_a_person_and_day = 8000
+# providers = ["metro"]          # default: all providers of the ledger
+# conflicts_percent = { metro = 2 }
+# draw_key = "draw.key"          # the key file of `tanji key draw`; default: the gateway's key
+# origins = ["https://node.example"]  # nodes whose verifier console shows the monthly sample
+)";
+
+constexpr std::int64_t ug_in_gram = 1'000'000;
+constexpr std::int64_t deviation_percent = 20;
+constexpr Day deviation_weeks = 4;
+
+struct VerdictSettings {
+    std::vector<std::string> providers;  // empty: those of the ledger
+    std::int64_t grams_a_person_and_day = 0;
+    std::map<std::string, std::int64_t> conflicts_percent;
+    bool is_strict = false;
+};
+
+bool is_grant(const JsonValue& batch) {
+    return batch.find("grants") != nullptr;
+}
+
+bool deviates(const DayFigures& day, const DayFigures& usual, bool is_complete) {
+    const Int128 expected = usual.ug * day.people;
+    const Int128 excess = day.ug * usual.people - expected;
+    const Int128 off = is_complete ? std::max(excess, -excess) : excess;
+    return day.people >= deviation_people_min && expected > 0 &&
+           off * 100 >= expected * deviation_percent;
+}
+
+std::int64_t grams_a_person(const DayFigures& day) {
+    return static_cast<std::int64_t>(day.ug / day.people / ug_in_gram);
+}
+
+// One run for one provider. Its public functions are called in their order.
+class Attestation {
+public:
+    Attestation(Gateway& gateway, const VerdictSettings& settings, std::string provider)
+        : gateway_(gateway),
+          db_(gateway.db()),
+          settings_(settings),
+          provider_(std::move(provider)) {}
+
+    // Sorts out what is decided or not for the program. Returns whether a batch needs examining.
+    bool prepare(const std::vector<client::Batch>& waiting) {
+        for (const char* const state : {"checked", "stopped", "left"}) {
+            for (const std::string& id : batches_in(state)) {
+                if (std::ranges::count(waiting, id, &client::Batch::id) == 0) {
+                    settle(id);
+                }
+            }
+        }
+        const JsonValue own = gateway_.node().read("/v1/members/" + gateway_.member());
+        const JsonValue provider = gateway_.node().read("/v1/members/" + provider_);
+        std::map<std::string, std::pair<Message, std::vector<std::string>>> left;  // by reason
+        for (const client::Batch& batch : waiting) {
+            db_.run(
+                "INSERT INTO verdict_batches (id, provider, state, submitted, ug, report) "
+                "VALUES ($1, $2, 'left', $3, 0, '') ON CONFLICT DO NOTHING",
+                {batch.id, provider_, batch.submitted_at.value() / ms_per_s}
+            );
+            const Row row =
+                *db_.one("SELECT state, leaves FROM verdict_batches WHERE id = $1", {batch.id});
+            if (row.text("state") != "left" && row.text("state") != "checked") {
+                continue;
+            }
+            if (const auto why = why_left(batch, own, provider)) {
+                left[why->reason].first = why->text;
+                left[why->reason].second.push_back(batch.id);
+            } else if (row.text("state") == "left" || row.is_null("leaves")) {
+                unexamined_.emplace(batch.block, batch);
+            }
+        }
+        for (const auto& [reason, each] : left) {
+            stop(each.second, "left", {reason, each.first});
+        }
+        return !unexamined_.empty();
+    }
+
+    // REQUIRES: follow_issued() ran after prepare().
+    void run() {
+        for (const auto& [block, batch] : unexamined_) {
+            if (gateway_.is_stopping()) {
+                return;
+            }
+            examine(batch);
+        }
+        totals_.clear();
+        stop_deviations();
+        sign_checked();
+        remind();
+    }
+
+private:
+    // What recompute() learns of a batch.
+    struct Examined {
+        Shares shares;  // without impossible rides, if they are excluded
+        Amount drawable_ug = 0;
+        std::string scene = {};
+        std::vector<std::uint32_t> impossible = {};
+    };
+
+    // The ledger's dry run decides the other rules of independence.
+    std::optional<VerdictStop> why_left(
+        const client::Batch& batch, const JsonValue& own, const JsonValue& provider
+    ) const {
+        if (provider_ == gateway_.member() ||
+            !has_role(own, "verifier", slug_of(batch.methodology))) {
+            return VerdictStop{"other_verifier", tr("only another verifier may attest them")};
+        }
+        if (settings_.providers.empty() ? !has_role(provider, "provider")
+                                        : !contains(settings_.providers, provider_)) {
+            return VerdictStop{
+                "provider",
+                tr("the member is not in verdicts.providers, or no longer an active provider")
+            };
+        }
+        return std::nullopt;
+    }
+
+    std::vector<std::string> batches_in(std::string_view state) {
+        std::vector<std::string> ids;
+        for (const Row& row : db_.all(
+                 "SELECT id FROM verdict_batches WHERE state = $1 AND provider = $2 "
+                 "ORDER BY submitted, id",
+                 {state, provider_}
+             )) {
+            ids.push_back(row.text("id"));
+        }
+        return ids;
+    }
+
+    // Tells people about the batches of which they have not heard this reason today.
+    void stop(const std::vector<std::string>& ids, std::string_view state, const VerdictStop& why) {
+        constexpr std::size_t named_max = 5;
+        db_.transaction([&] {
+            std::int64_t stopped = 0;
+            std::size_t added = 0;
+            std::string names;
+            for (const std::string& id : ids) {
+                stopped += db_.run(
+                    "UPDATE verdict_batches SET state = $2, reason = $3, told = 0 "
+                    "WHERE id = $1 AND COALESCE(reason, '') <> $3",
+                    {id, state, why.reason}
+                );
+                const std::int64_t untold = db_.run(
+                    "UPDATE verdict_batches SET told = $2 WHERE id = $1 AND told <> $2",
+                    {id, today()}
+                );
+                if (untold > 0 && ++added <= named_max + 1) {
+                    names += (added > 1 ? ", " : "") + (added > named_max ? "…" : id);
+                }
+            }
+            if (added > 0) {
+                gateway_.count("batches_stopped", stopped);
+                gateway_.alarm(
+                    "verdict_" + why.reason,
+                    names,
+                    tr("a person has to decide: {}. Batches of {} ({}): {}",
+                       why.text,
+                       provider_,
+                       added,
+                       names)
+                );
+            }
+        });
+    }
+
+    // The batches in other states meet their reason again in each run.
+    void remind() {
+        std::map<std::string, std::vector<std::string>> by_reason;
+        for (const Row& row : db_.all(
+                 "SELECT id, reason FROM verdict_batches WHERE state = 'stopped' AND provider = $1 "
+                 "ORDER BY submitted, id",
+                 {provider_}
+             )) {
+            by_reason[row.text("reason")].push_back(row.text("id"));
+        }
+        for (const auto& [reason, ids] : by_reason) {
+            stop(ids, "stopped", {reason, tr("the program stopped earlier ({})", reason)});
+        }
+    }
+
+    // A correction adds only its difference to the stored shares of the records that it replaces.
+    void subtract_replaced(Shares& shares, const client::Batch& batch) {
+        if (!db_.one("SELECT day FROM verdict_parts WHERE batch = $1 LIMIT 1", {batch.corrects})) {
+            return;
+        }
+        std::set<std::uint64_t> replaced;
+        each_record_line(gateway_, batch.id, [&](const JsonValue& line) {
+            if (const JsonValue& old = member_of(line, "replaces"); !old.is_null()) {
+                replaced.insert(number_of(old, "index"));
+            }
+        });
+        each_record_line(gateway_, *batch.corrects, [&](const JsonValue& line) {
+            if (replaced.contains(number_of(line, "index"))) {
+                shares.add_line(gateway_, line, -1);
+            }
+        });
+    }
+
+    std::string document(std::string_view kind, const std::string& ref) {
+        const std::string target = fmt::format("/v1/{}/{}", kind, ref);
+        if (!documents_.contains(target)) {
+            Answer answer = gateway_.node().get(target);
+            if (!answer.ok()) {
+                throw answer.problem();
+            }
+            documents_[target] = std::move(answer.text);
+        }
+        return documents_[target];
+    }
+
+    // What the batch alone shows.
+    std::optional<VerdictStop> recompute(const client::Batch& batch, Examined& examined) {
+        const std::string& id = batch.id;
+        const Answer lines = gateway_.node().get("/v1/activities/" + id + "/records");
+        if (lines.status == 403 || lines.status == 410) {
+            return VerdictStop{
+                "unreadable", tr("the node does not show the records ({})", lines.code())
+            };
+        }
+        if (!lines.ok()) {
+            throw lines.problem();
+        }
+        const auto methodology =
+            ledger::read_methodology(document("methodologies", batch.methodology));
+        const auto factors = ledger::read_factor_set(document("factors", batch.factors));
+        std::set<std::string> wrong_tags;
+        for (const Row& row : db_.all("SELECT tag FROM verdict_wrong")) {
+            wrong_tags.insert(row.text("tag"));
+        }
+        std::optional<VerdictStop> found;
+        std::int64_t conflicts = 0;
+        std::size_t counting = 0;
+        const auto checked = tools::try_call([&] {
+            const ledger::Methodology rules = tools::unwrap(tools::Cause::unproven, methodology);
+            auto records = tools::parse_records(lines.text, id);
+            examined.scene = rules.by_interval ? "" : slug_of(batch.methodology);
+            if (!batch.corrects) {  // it may keep a ride that is older than these checks
+                examined.impossible = find_impossible_rides(rules, records);
+            }
+            for (std::size_t n = 0; n < records.size(); ++n) {
+                const auto& [record, outcome, micrograms] = records[n];
+                const Amount drawable = tools::drawable_micrograms(outcome, micrograms);
+                examined.drawable_ug += drawable;
+                conflicts += outcome == "conflict" ? 1 : 0;
+                counting += drawable > 0 ? 1U : 0U;
+                if (drawable > 0 &&
+                    !(settings_.is_strict && std::ranges::binary_search(examined.impossible, n))) {
+                    const Share share{micrograms, static_cast<std::int64_t>(n)};
+                    examined.shares.add(gateway_, record.account.hex(), record.end, share);
+                }
+                if (drawable > 0 && wrong_tags.contains(record.tag.hex())) {
+                    found = {"record_resent", tr("record {} was wrong in a monthly sample", n)};
+                }
+            }
+            return tools::recheck(
+                std::move(records),
+                batch.header,
+                rules,
+                tools::unwrap(tools::Cause::unproven, factors)
+            );
+        });
+        if (!checked || !checked->holds({})) {
+            return VerdictStop{
+                "recomputation", tr("the recomputation differs from the node's data")
+            };
+        }
+        const auto own_percent = settings_.conflicts_percent.find(provider_);
+        const std::int64_t percent =
+            own_percent != settings_.conflicts_percent.end() ? own_percent->second : 2;
+        if (conflicts * 100 > std::ssize(checked->records) * percent) {
+            return VerdictStop{
+                "conflicts",
+                tr("{} of {} records are conflicts, which is more than {} %",
+                   conflicts,
+                   checked->records.size(),
+                   percent)
+            };
+        }
+        // A verdict cannot exclude so many.
+        const std::size_t count = examined.impossible.size();
+        if (settings_.is_strict && count > 0 && (count == counting || count > ranges_max)) {
+            return VerdictStop{"impossible", tr("{} records are too fast or overlap", count)};
+        }
+        return found;
+    }
+
+    // Counts what is issued, and what the program is about to sign.
+    std::optional<VerdictStop> exceeded_grams(const Shares& shares) {
+        for (const auto& [day, people] : shares.days) {
+            if (!totals_.contains(day)) {
+                totals_[day] = shares_on(db_, {provider_, std::nullopt, day}, true);
+            }
+            for (const auto& [person, share] : people) {
+                Int128 ug = share.ug;
+                for (const auto& other : std::ranges::equal_range(
+                         totals_[day], person, {}, &DayShares::value_type::first
+                     )) {
+                    ug += other.second;
+                }
+                const auto grams = static_cast<std::int64_t>(ug / ug_in_gram);
+                if (share.ug > 0 && grams > settings_.grams_a_person_and_day) {
+                    return VerdictStop{
+                        "daily_grams",
+                        tr("the person of record {} has {} g on {}, and the limit is {} g",
+                           share.record,
+                           grams,
+                           to_text(civil_from_day(day)),
+                           settings_.grams_a_person_and_day)
+                    };
+                }
+            }
+        }
+        return std::nullopt;
+    }
+
+    void add_to_totals(const Shares& shares) {
+        for (const auto& [day, people] : shares.days) {
+            DayShares added;
+            for (const auto& [person, share] : people) {
+                added.emplace_back(person, static_cast<std::int64_t>(share.ug));
+            }
+            const DayShares before = std::exchange(totals_[day], {});
+            totals_[day].resize(before.size() + added.size());
+            std::ranges::merge(before, added, totals_[day].begin());
+        }
+    }
+
+    void examine(const client::Batch& batch) {
+        const std::string& id = batch.id;
+        Examined examined{.shares = {provider_}};
+        const auto found = recompute(batch, examined);
+        subtract_replaced(examined.shares, batch);
+        const auto why = found ? found : exceeded_grams(examined.shares);
+        // The verdict has its digest, and the salt hides its sum.
+        Json report = json_object(
+            {{"tanji", "recheck/1"},
+             {"batch", id},
+             {"time", now() * ms_per_s},
+             {"salt", random_id()},
+             {"method", "program"},
+             {"records", batch.count},
+             {"drawable_ug", tools::json_amount(examined.drawable_ug)}}
+        );
+        if (settings_.is_strict && !examined.impossible.empty()) {
+            report.add("impossible", examined.impossible);
+        }
+        db_.transaction([&] {
+            db_.run(
+                "UPDATE verdict_batches SET state = 'checked', reason = NULL, ug = $2, report = "
+                "$3, "
+                "scene = $4, leaves = 1 WHERE id = $1",
+                {id, examined.drawable_ug, report.text(), examined.scene}
+            );
+            examined.shares.save(db_, id);
+            if (why) {
+                stop({id}, "stopped", *why);
+            } else if (!examined.impossible.empty()) {
+                gateway_.alarm(
+                    "impossible_rides",
+                    id,
+                    tr("batch {} of {} has {} records that are too fast or overlap, first record "
+                       "{}: {}",
+                       id,
+                       provider_,
+                       examined.impossible.size(),
+                       examined.impossible.front(),
+                       settings_.is_strict ? tr("the program excludes them")
+                                           : tr("they count, because verdicts.strict is not set"))
+                );
+            }
+        });
+        if (!why) {
+            add_to_totals(examined.shares);
+        }
+    }
+
+    // Each scene is compared with its own past, except meters, whose savings follow the weather. A
+    // day that had not ended when its batches came can only be too high. If people have accepted a
+    // deviating day, late rides that add up to 2 % pass.
+    void stop_deviations() {
+        for (const Row& added : db_.all(
+                 "SELECT day, scene, MAX(submitted) AS submitted FROM verdict_batches "
+                 "JOIN verdict_parts ON batch = id WHERE state = 'checked' AND provider = $1 "
+                 "AND scene <> '' GROUP BY day, scene ORDER BY 1, 2",
+                 {provider_}
+             )) {
+            const Day day = added.integer("day");
+            const std::string& scene = added.text("scene");
+            DayFigures usual;
+            for (Day week = 1; week <= deviation_weeks; ++week) {
+                const DayFigures then = issued_figures(db_, {provider_, scene, day - (7 * week)});
+                if (then.people >= deviation_people_min) {
+                    usual = {usual.people + then.people, usual.ug + then.ug};
+                }
+            }
+            const DayFigures after = figures_of(shares_on(db_, {provider_, scene, day}, true));
+            const bool is_complete = day < day_of(added.integer("submitted"));
+            if (!deviates(after, usual, is_complete)) {
+                continue;
+            }
+            const DayFigures before = issued_figures(db_, {provider_, scene, day});
+            if (deviates(before, usual, is_complete) &&
+                std::max(after.ug - before.ug, before.ug - after.ug) <= before.ug / 50) {
+                continue;
+            }
+            std::vector<std::string> ids = batches_in("checked");
+            std::erase_if(ids, [&](const std::string& id) {
+                return !db_.one(
+                    "SELECT day FROM verdict_parts JOIN verdict_batches ON id = batch WHERE batch "
+                    "= $1 AND day = $2 AND scene = $3",
+                    {id, day, scene}
+                );
+            });
+            const Message text =
+                tr("{} has {} g a person, and that weekday had {} g in the last four weeks",
+                   to_text(civil_from_day(day)),
+                   grams_a_person(after),
+                   grams_a_person(usual));
+            stop(ids, "stopped", {"deviation", text});
+        }
+    }
+
+    // Returns the ledger's refusal, or nothing.
+    std::string sign(const std::string& id) {
+        const std::string report =
+            db_.one("SELECT report FROM verdict_batches WHERE id = $1", {id})->text("report");
+        const JsonValue reported = json_of(report);
+        std::vector<std::uint32_t> excluded;
+        for (const JsonValue& index : list_of(reported, "impossible")) {
+            excluded.push_back(static_cast<std::uint32_t>(*index.integer()));
+        }
+        const Message statement = tr(
+            "A program recomputed all {} records. No person saw them, and they were not compared "
+            "with their source. Last sample by people: {}.",
+            number_of(reported, "records"),
+            last_sample_text(db_)
+        );
+        const client::ActivityAttest attest{
+            .batch = id,
+            .is_drawn = true,
+            .verdict = excluded.empty() ? "accept" : "accept_except",
+            .except = tools::ranges_of(excluded),
+            .report = sha256(report),
+            .method = "program",
+            .statement = statement.chinese + "\n" + statement.english,
+        };
+        const std::string verdict =
+            gateway_.node().command(random_id(), attest.draft(gateway_.node().rules()));
+        // A refusal would stay public.
+        Answer answer = gateway_.node().post("/v1/commands?dry_run=true", verdict);
+        if (answer.ok()) {
+            answer = gateway_.node().post("/v1/commands", verdict);
+        }
+        pacer_.note_batch(number_of(json_of(report), "records"));
+        if (!answer.ok() && answer.problem().is_retryable()) {
+            throw answer.problem();
+        }
+        return answer.ok() ? "" : answer.code();
+    }
+
+    bool has_open_objection(const std::string& id) {
+        bool is_found = false;
+        gateway_.node().each(
+            tools::open_objections_path(gateway_.node().read("/v1/activities/" + id)),
+            [&](const JsonValue&) { is_found = true; }
+        );
+        return is_found;
+    }
+
+    // These stops end with their cause, so their batches stay `checked`.
+    void sign_checked() {
+        std::map<std::string, std::vector<std::string>> refused;
+        for (const std::string& id : batches_in("checked")) {
+            pacer_.wait();
+            if (const auto why = stop_by_samples(db_)) {
+                stop(batches_in("checked"), "checked", *why);
+                return;
+            }
+            const std::string code = gateway_.is_stopping()   ? "attestation_too_early"
+                                     : has_open_objection(id) ? "objection"
+                                                              : sign(id);
+            if (code.empty() || code == "batch_state") {
+                settle(id);
+            } else if (code != "attestation_too_early") {
+                refused[code].push_back(id);
+            } else if (!gateway_.is_stopping()) {  // so that a later objection is told again
+                db_.run(
+                    "UPDATE verdict_batches SET reason = NULL WHERE id = $1 AND reason = "
+                    "'objection'",
+                    {id}
+                );
+            }
+        }
+        for (const auto& [code, ids] : refused) {
+            if (code == "review_required") {
+                stop(ids, "checked", {code, tr("the scheme requires signatures of people")});
+            } else if (code == "objection") {
+                stop(ids, "checked", {code, tr("a member has objected")});
+            } else if (code == "sample_incomplete") {
+                const Message text = tr("records of a rejected or wrong sample came again");
+                stop(ids, "stopped", {"record_resent", text});
+            } else {
+                stop(ids, "checked", {"refused", tr("the ledger refuses the verdict ({})", code)});
+            }
+        }
+    }
+
+    // Follows the ledger's verdict, whether this program or people signed it.
+    void settle(const std::string& id) {
+        const JsonValue facts = gateway_.node().read("/v1/activities/" + id);
+        const client::Batch batch = client::read_batch(facts, gateway_.node().rules());
+        if (batch.state == "submitted") {
+            return;
+        }
+        const bool is_own = batch.method == "program" && batch.verifier == gateway_.member();
+        const bool counts = batch.issued_at && !is_grant(facts);  // 0.3.0 also stored grants
+        db_.transaction([&] {
+            // After a lost database session, another instance may be settling it too.
+            db_.lock("verdict " + id);
+            const auto row = db_.one("SELECT state FROM verdict_batches WHERE id = $1", {id});
+            if (!row || row->text("state") == "issued") {
+                return;
+            }
+            if (counts && row->text("state") != "left") {
+                add_issued(batch, is_own ? std::optional(sample_month_of(today())) : std::nullopt);
+            } else {
+                Shares().save(db_, id);
+                db_.run("DELETE FROM verdict_batches WHERE id = $1", {id});
+            }
+        });
+    }
+
+    // Shares already reflect the verdict's leaf only if the program signed, and the batch corrects
+    // nothing. follow_issued() reads the others again.
+    void add_issued(const client::Batch& batch, const std::optional<std::string>& month) {
+        db_.run(
+            "UPDATE verdict_batches SET state = 'issued', reason = NULL, month = $2, "
+            "leaves = leaves + $3, correctable_until = $4 WHERE id = $1",
+            {batch.id,
+             month,
+             month && !batch.corrects ? 1 : 0,
+             batch.correctable_until.value_or(0) / ms_per_s}
+        );
+        forget_figures(db_, batch.id);
+        if (month) {
+            db_.run("INSERT INTO samples (month) VALUES ($1) ON CONFLICT DO NOTHING", {month});
+            gateway_.count("batches_signed");
+        }
+    }
+
+    Gateway& gateway_;
+    Database& db_;
+    const VerdictSettings& settings_;
+    std::string provider_;
+    Pacer pacer_{gateway_};
+    std::map<std::string, std::string> documents_;
+    std::multimap<std::uint64_t, client::Batch> unexamined_;  // by block
+    std::map<Day, DayShares> totals_;                         // of issued and checked batches
+};
+
+void attest_waiting(Gateway& gateway, const VerdictSettings& settings) {
+    std::map<std::string, std::vector<client::Batch>> waiting;  // by provider
+    for (const Row& row : gateway.db().all(
+             "SELECT provider FROM verdict_batches WHERE state IN ('checked', 'stopped', 'left')"
+         )) {
+        waiting.try_emplace(row.text("provider"));
+    }
+    gateway.node().each("/v1/activities?state=submitted", [&](const JsonValue& each) {
+        if (!is_grant(each)) {
+            waiting[text_of(each, "provider")].push_back(
+                client::read_batch(each, gateway.node().rules())
+            );
+        }
+    });
+    std::vector<Attestation> runs;
+    bool has_new = false;
+    for (const auto& [provider, batches] : waiting) {
+        has_new = runs.emplace_back(gateway, settings, provider).prepare(batches) || has_new;
+    }
+    follow_issued(gateway, has_new);
+    std::ranges::for_each(runs, &Attestation::run);
+}
+
+Json read_stops(Database& db) {
+    Json stops = json_object({});
+    for (const Row& row : db.all(
+             "SELECT id, reason FROM verdict_batches WHERE state IN ('checked', 'stopped', 'left') "
+             "AND reason <> 'other_verifier' ORDER BY submitted DESC LIMIT 1000"
+         )) {
+        stops.add(row.text("id"), row.text("reason"));
+    }
+    return stops;
+}
+
+void add_verdicts(Gateway& gateway, FieldReader& in) {
+    VerdictSettings settings;
+    settings.providers = in.texts("providers");
+    if (in.has("providers") &&
+        (settings.providers.empty() || !std::ranges::all_of(settings.providers, is_slug))) {
+        in.error("providers", tr("must list the members whose batches the program attests"));
+    }
+    settings.grams_a_person_and_day = in.integer("grams_a_person_and_day", 1, 1'000'000'000, 8'000);
+    settings.is_strict = in.boolean("strict", false);
+    FieldReader percents = in.object("conflicts_percent");
+    for (const std::string& provider :
+         in.has("providers") ? settings.providers : percents.names()) {
+        if (is_slug(provider)) {
+            settings.conflicts_percent[provider] = percents.integer(provider, 0, 100, 2);
+        }
+    }
+    gateway.allow_origins(in.texts("origins"));
+    gateway.on_start([&gateway, named = settings.conflicts_percent] {
+        for (const auto& [provider, percent] : named) {
+            if (gateway.node().get("/v1/members/" + provider).status == 404) {
+                tools::fail("[verdicts]: the ledger has no member {}", provider);
+            }
+        }
+    });
+    gateway.daily("verdicts", [&gateway, settings] { attest_waiting(gateway, settings); });
+    add_monthly_sample(gateway, in.has("draw_key") ? gateway.path(in, "draw_key") : "");
+    gateway.daily("old_totals", [&gateway] { delete_old_shares(gateway); });
+    gateway.state<SummaryParts>().stops = [&gateway] { return read_stops(gateway.db()); };
+    gateway.gauge("batches_for_people", [&gateway] {
+        return gateway.db()
+            .one(
+                "SELECT COUNT(reason) AS n FROM verdict_batches WHERE state IN ('checked', "
+                "'stopped', 'left')"
+            )
+            ->integer("n");
+    });
+}
+
+}  // namespace
+
+Part verdicts_part() {
+    return {
+        .name = "verdicts",
+        .role = "verifier",
+        .command_types = {"activity.attest"},
+        .schema = {verdicts_schema_1, verdicts_schema_2},
+        .example = verdicts_example,
+        .add = add_verdicts,
+    };
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,360 @@
+// Follows the node's notices: adds up grams by month, passes notices on as webhooks, and carries
+// out erasures and closures. A page's effects and its cursor are one transaction, so each notice
+// counts once, also after a crash or a restored backup. Where notices do not tell enough (an older
+// account, a deficit, a recovery, a closure, pruned notices), a review reads the account itself.
+
+#include "ledger/base/text.h"
+#include "tools/gateway/campaigns/campaigns.h"
+#include "tools/gateway/grants/grants.h"
+#include "tools/gateway/links/links.h"
+#include "tools/gateway/office/cases.h"
+#include "tools/gateway/users/login_changes.h"
+#include "tools/gateway/users/phones.h"
+#include "tools/gateway/wallet/wallet.h"
+
+#include <algorithm>
+#include <vector>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::int64_t reviews_a_round = 1'000;
+constexpr TimeS review_pause_seconds = 60;
+
+// After pruned notices all accounts are recounted in order. This mark has the last one so far.
+constexpr std::string_view recount_mark = "recounted";
+constexpr std::string_view recount_done = "z";  // beyond every account
+
+std::string recounted_up_to(Gateway& gateway) {
+    return gateway.marked(recount_mark).value_or(std::string(recount_done));
+}
+
+// The node gives milliseconds. 0 for null.
+TimeS seconds_in(const JsonValue& object, std::string_view name) {
+    return static_cast<TimeMs>(number_of(object, name)) / ms_per_s;
+}
+
+// A correction of a month that was erased lowers the total that was kept.
+void add_grams(Gateway& gateway, const std::string& account, const JsonValue& part) {
+    Database& db = gateway.db();
+    const std::string month = (text_of(part, "month") + text_of(part, "day")).substr(0, 7);
+    const auto sum = db.one(
+        "INSERT INTO earned (account, month, grams) VALUES ($1, $2, $3) "
+        "ON CONFLICT (account, month) DO UPDATE SET grams=earned.grams+excluded.grams "
+        "RETURNING grams",
+        {account, month, parse_int<std::int64_t>(text_of(part, "grams")).value_or(0)}
+    );
+    if (const std::int64_t grams = sum->integer("grams"); grams <= 0) {
+        db.run("DELETE FROM earned WHERE account=$1 AND month=$2", {account, month});
+        db.run(
+            "UPDATE users SET kept_grams=CASE WHEN kept_grams>$2 THEN kept_grams-$2 ELSE 0 END "
+            "WHERE account=$1",
+            {account, -grams}
+        );
+    }
+}
+
+// Replaces the months with the node's. Of those behind the history horizon it knows only the sum.
+// They stay as far as they fit into it, and the rest gets the month ''.
+void replace_months(Gateway& gateway, const std::string& account, const JsonValue& earned) {
+    Database& db = gateway.db();
+    const JsonValue& pruned = member_of(earned, "pruned");
+    const std::vector<Row> old = db.all(
+        "SELECT month, grams FROM earned WHERE account=$1 AND month<>'' AND month<=$2 ORDER BY "
+        "month",
+        {account, text_of(pruned, "through")}
+    );
+    db.run("DELETE FROM earned WHERE account=$1", {account});
+    std::int64_t left = parse_int<std::int64_t>(text_of(pruned, "grams")).value_or(0);
+    const auto keep = [&](const std::string& month, std::int64_t grams) {
+        if (grams > 0) {
+            db.run(
+                "INSERT INTO earned (account, month, grams) VALUES ($1, $2, $3)",
+                {account, month, grams}
+            );
+            left -= grams;
+        }
+    };
+    for (const Row& row : old) {
+        keep(row.text("month"), std::min(left, row.integer("grams")));
+    }
+    keep("", left);
+    for (const JsonValue& month : list_of(earned, "months")) {
+        add_grams(gateway, account, month);
+    }
+}
+
+// Keeps only the total. Does nothing for an erasure that was carried out.
+void erase_user(Gateway& gateway, const User& user, std::uint64_t asked_ms) {
+    const auto changed = gateway.db().run(
+        "UPDATE users SET erased=$2, "
+        "kept_grams=kept_grams+(SELECT COALESCE(SUM(grams), 0) FROM earned WHERE account=$1) "
+        "WHERE account=$1 AND erased<$2",
+        {user.account, asked_ms}
+    );
+    if (changed == 0) {
+        return;
+    }
+    gateway.db().run("DELETE FROM earned WHERE account=$1", {user.account});
+    leave_all_groups(gateway, user.account);
+    delete_cases_of_account(gateway, user.account);
+    gateway.db().run("DELETE FROM support_codes WHERE account=$1", {user.account});
+    forget_in_campaigns(gateway, user.account);
+    gateway.db().run("DELETE FROM other_logins WHERE account=$1 AND way='union'", {user.account});
+    forget_rides_of(gateway, user.account, static_cast<TimeMs>(asked_ms) / ms_per_s);
+    gateway.outbox().webhook(
+        "account.erased", fmt::format("{} {}", user.account, asked_ms), user_json(user)
+    );
+}
+
+void delete_office_data(Gateway& gateway, const User& user) {
+    release_phone(gateway, user);
+    forget_login_changes(gateway, user.account);
+    delete_cases_of_account(gateway, user.account);
+    gateway.db().run("DELETE FROM support_codes WHERE account=$1", {user.account});
+    forget_in_campaigns(gateway, user.account);
+}
+
+// An instance of release 0.3.0 erases and deletes users without knowing these tables.
+void delete_leftovers(Gateway& gateway) {
+    for (const Row& row : gateway.db().all(
+             "SELECT DISTINCT account, erased FROM (SELECT account, opened AS at FROM cases "
+             "UNION ALL SELECT account, at FROM messages "
+             "UNION ALL SELECT account, NULL FROM phones UNION ALL SELECT account, NULL FROM "
+             "recovered_keys) AS kept LEFT JOIN users USING (account) "
+             "WHERE account IS NOT NULL AND (erased IS NULL OR at < erased / 1000) LIMIT 10000"
+         )) {
+        const User user{.account = row.text("account"), .name = {}, .login = {}};
+        gateway.db().transaction([&] {
+            if (row.is_null("erased")) {
+                delete_office_data(gateway, user);
+            } else {
+                delete_cases_of_account(gateway, user.account, row.integer("erased") / ms_per_s);
+            }
+        });
+    }
+}
+
+void delete_user(Gateway& gateway, const User& user) {
+    remember_welcome(gateway, user);
+    delete_office_data(gateway, user);
+    leave_all_groups(gateway, user.account);
+    gateway.db().run("DELETE FROM earned WHERE account=$1", {user.account});
+    gateway.db().run("DELETE FROM claims WHERE account=$1", {user.account});
+    gateway.db().run("DELETE FROM pool_consents WHERE account=$1", {user.account});
+    gateway.db().run("DELETE FROM pool_commands WHERE account=$1", {user.account});
+    gateway.db().run("DELETE FROM other_logins WHERE account=$1", {user.account});
+    gateway.db().run("DELETE FROM users WHERE account=$1", {user.account});
+    gateway.outbox().webhook("account.closed", user.account, user_json(user));
+}
+
+void take_notice(Gateway& gateway, const JsonValue& notice, const std::string& recounted) {
+    Database& db = gateway.db();
+    const std::string account = text_of(notice, "account");
+    const std::string kind = text_of(notice, "kind");
+    const auto row = db.one("SELECT * FROM users WHERE account=$1", {account});
+    if (!row) {
+        if (kind == "erased") {  // of a closed account, whose ended links are still known
+            forget_rides_of(gateway, account, seconds_in(notice, "time"));
+        }
+        return;
+    }
+    const User user = user_of_row(*row);
+    const std::string id = text_of(notice, "id");
+    const std::int64_t leaf = parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0);
+    const bool awaits_recount = row->is_null("counted_to") || user.account > recounted;
+    const bool is_counted = !row->is_null("counted_to") && leaf < row->integer("counted_to");
+    if (kind == "earned" && text_of(notice, "cause") == "issue") {
+        const Amount counted = is_counted ? amount_of(notice, "grams") : 0;
+        note_issued_ride(gateway, account, seconds_in(notice, "time"), counted);
+    }
+    if (kind == "earned" && !awaits_recount && !is_counted) {
+        const bool may_change_undated =
+            text_of(notice, "cause") != "issue" &&
+            db.one("SELECT grams FROM earned WHERE account=$1 AND month=''", {account});
+        if (flag_of(notice, "recount") || may_change_undated) {
+            db.run("UPDATE users SET counted_to=NULL, review_at=0 WHERE account=$1", {account});
+        } else {
+            for (const JsonValue& day : list_of(notice, "days")) {
+                add_grams(gateway, user.account, day);
+            }
+        }
+    } else if (kind == "erased") {
+        erase_user(gateway, user, number_of(notice, "time"));
+    } else if (kind == "closing" || kind == "recovery" || kind == "objected" || kind == "settled") {
+        db.run("UPDATE users SET review_at=0 WHERE account=$1", {user.account});
+    }
+    if (kind == "closing") {
+        end_links_of(gateway, user.account);
+    }
+    if (gateway.outbox().wants("notice." + kind)) {
+        gateway.outbox().webhook("notice." + kind, id, user_json(user).add("notice", notice));
+    }
+}
+
+std::string notices_from_now(Gateway& gateway) {
+    return text_of(gateway.node().read("/v1/notices?after=now"), "next");
+}
+
+// The job's lock ends with its database session, so another instance may have taken over.
+// REQUIRES: inside a transaction.
+void hold_notice_cursor(Gateway& gateway, const std::string& after) {
+    gateway.db().lock("notices");
+    const bool is_unmoved = gateway.marked("notices").value_or("now") == after;
+    need(is_unmoved, 503, "job_overtaken", tr("another instance has taken over the job"));
+}
+
+void follow_notices(Gateway& gateway) {
+    for (bool is_caught_up = false; !is_caught_up && !gateway.is_stopping();) {
+        const std::string after = gateway.marked("notices").value_or("now");
+        const Answer page = gateway.node().get(
+            "/v1/notices?include=earned,erased&limit=500&after=" + tools::query_value(after)
+        );
+        if (page.code() == "pruned") {
+            const std::string next = notices_from_now(gateway);
+            gateway.alarm(
+                "notices_pruned",
+                "",
+                tr("The node has pruned unread notices. Their webhooks are lost, and all accounts "
+                   "are read again")
+            );
+            gateway.db().transaction([&] {
+                hold_notice_cursor(gateway, after);
+                gateway.mark("notices", next);
+                gateway.mark(recount_mark, "0");
+            });
+            return;
+        }
+        if (!page.ok()) {
+            throw page.problem();
+        }
+        is_caught_up = flag_of(page.json, "caught_up");
+        if (const std::string next = text_of(page.json, "next"); next != after) {
+            gateway.db().transaction([&] {
+                hold_notice_cursor(gateway, after);
+                const std::string recounted = recounted_up_to(gateway);
+                for (const JsonValue& notice : list_of(page.json, "notices")) {
+                    take_notice(gateway, notice, recounted);
+                }
+                gateway.mark("notices", next);
+            });
+        }
+    }
+}
+
+// Only a registrar can settle a dispute, so the operator's staff have to refer it. The case lasts
+// as long as the dispute, and shows them no details of the person. REQUIRES: inside the
+// transaction that then stores `is_disputed`.
+void keep_dispute_case(Gateway& gateway, const std::string& account, bool is_disputed) {
+    Database& db = gateway.db();
+    const std::string topic = "alarm recovery_disputed " + account;
+    const auto before = db.one("SELECT is_disputed FROM users WHERE account=$1", {account});
+    if (!before || (before->integer("is_disputed") != 0) == is_disputed) {
+        return;
+    }
+    if (is_disputed) {
+        open_case(
+            gateway,
+            {.source = "alarm", .kind = "recovery_disputed", .topic = topic, .account = account}
+        );
+    } else if (const auto row =
+                   db.one("SELECT id FROM cases WHERE topic=$1 AND closed IS NULL", {topic})) {
+        close_case(gateway, row->integer("id"), "done", 0);
+    }
+}
+
+// With `recounts`, it also replaces the months, after an erasure that no notice told of.
+void review_user(Gateway& gateway, const User& user, bool recounts) {
+    Database& db = gateway.db();
+    const std::string cursor = gateway.marked("notices").value_or("now");
+    const auto view = read_account(gateway, user.account);
+    const JsonValue earned = recounts && view
+                                 ? gateway.node().read("/v1/accounts/" + user.account + "/earned")
+                                 : JsonValue{};
+    const auto change = view ? view->change : std::nullopt;
+    const bool is_disputed = change && change->kind == "disputed";
+    const TimeS recovers =
+        is_disputed || (change && change->kind == "recovery") ? change->at / ms_per_s : 0;
+    const TimeS closes = view ? view->closed_at.value_or(0) / ms_per_s : 0;
+    const TimeS due = std::max(closes, recovers);
+    const TimeS again = due == 0 ? 0 : std::max(due + 1, now() + review_pause_seconds);
+    const auto unless_zero = [](TimeS time) { return time != 0 ? time : SqlValue(); };
+    db.transaction([&] {
+        hold_notice_cursor(gateway, cursor);
+        if (!earned.is_null()) {
+            erase_user(
+                gateway, user, static_cast<std::uint64_t>(view->erasure_asked_at.value_or(0))
+            );
+            replace_months(gateway, user.account, earned);
+            db.run(
+                "UPDATE users SET counted_to=$2 WHERE account=$1",
+                {user.account, number_of(member_of(earned, "as_of"), "size")}
+            );
+        }
+        keep_dispute_case(gateway, user.account, is_disputed);
+        db.run(
+            "UPDATE users SET closes_at=$2, recovers_at=$3, is_disputed=$4, review_at=$5 "
+            "WHERE account=$1",
+            {user.account,
+             unless_zero(closes),
+             unless_zero(recovers),
+             is_disputed,
+             unless_zero(again)}
+        );
+        drop_logins_of_ended_keys(gateway, user, view);
+        if (recovers != 0) {
+            note_recovered_keys(gateway, *view);
+        }
+        if (closes != 0) {
+            end_links_of(gateway, user.account);
+        }
+        if (view && view->state == "closed") {
+            delete_user(gateway, user);
+        }
+    });
+}
+
+// It does a limited amount of work, so that notices need not wait.
+void review_users(Gateway& gateway) {
+    Database& db = gateway.db();
+    const std::vector<Row> due = db.all(
+        "SELECT * FROM users WHERE review_at<=$1 ORDER BY review_at LIMIT $2",
+        {now(), reviews_a_round}
+    );
+    for (std::size_t i = 0; i < due.size() && !gateway.is_stopping(); ++i) {
+        review_user(gateway, user_of_row(due[i]), due[i].is_null("counted_to"));
+    }
+    const std::string after = recounted_up_to(gateway);
+    if (after == recount_done) {
+        return;
+    }
+    const std::vector<Row> page = db.all(
+        "SELECT * FROM users WHERE account>$1 ORDER BY account LIMIT $2", {after, reviews_a_round}
+    );
+    for (const Row& row : page) {
+        if (gateway.is_stopping()) {
+            return;
+        }
+        review_user(gateway, user_of_row(row), true);
+    }
+    const bool is_full = std::ssize(page) == reviews_a_round;
+    gateway.mark(recount_mark, is_full ? page.back().text("account") : recount_done);
+}
+
+}  // namespace
+
+void add_notice_jobs(Gateway& gateway) {
+    // The cursor has to be older than the first user.
+    gateway.on_start([&gateway] {
+        gateway.db().exclusively("first notice", true, [&] {
+            if (!gateway.marked("notices")) {
+                gateway.mark("notices", notices_from_now(gateway));
+            }
+        });
+    });
+    gateway.every_round("notices", [&gateway] { follow_notices(gateway); });
+    gateway.every_round("reviews", [&gateway] { review_users(gateway); });
+    gateway.daily("leftovers", [&gateway] { delete_leftovers(gateway); });
+}
+
+}  // namespace tanji::gateway

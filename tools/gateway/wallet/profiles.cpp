@@ -1,0 +1,283 @@
+// What users see of themselves beyond the ledger: the lifetime total, grams by month, their rank
+// and their groups. A request reads only the user's own rows, whatever the number of users, because
+// deciles and group sums are computed once a night. Groups exist only in this database.
+
+#include "tools/gateway/links/links.h"
+#include "tools/gateway/users/credentials.h"
+#include "tools/gateway/users/login_changes.h"
+#include "tools/gateway/users/phones.h"
+#include "tools/gateway/wallet/wallet.h"
+
+#include <algorithm>
+#include <vector>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::int64_t ranked_people_min = 20;
+constexpr std::int64_t groups_of_user_max = 5;
+constexpr std::size_t group_name_bytes_max = 120;
+constexpr TimeS invitation_seconds = 7 * 86'400;
+
+std::string running_month() {
+    return to_text(civil_from_day(today())).substr(0, 7);
+}
+
+// Decile k is the greatest amount among the lowest k tenths of those who earned this month.
+void compute_deciles(Gateway& gateway) {
+    Database& db = gateway.db();
+    const std::string month = running_month();
+    const std::int64_t people =
+        db.one("SELECT COUNT(*) AS n FROM earned WHERE month=$1", {month})->integer("n");
+    std::vector<std::int64_t> deciles;
+    for (std::int64_t k = 1; k < 10 && people >= ranked_people_min; ++k) {
+        const auto row = db.one(
+            "SELECT grams FROM earned WHERE month=$1 ORDER BY grams LIMIT 1 OFFSET $2",
+            {month, (people * k + 9) / 10 - 1}
+        );
+        deciles.push_back(row ? row->integer("grams") : 0);
+    }
+    gateway.mark("deciles", json_object({{month, deciles}}));
+}
+
+Json rank_of(Gateway& gateway, const std::string& month, std::int64_t grams) {
+    const JsonValue marked = json_of(gateway.marked("deciles").value_or(""));
+    const JsonValue::Array& deciles = list_of(marked, month);
+    const auto is_below = [grams](const JsonValue& decile) {
+        return std::cmp_less(*decile.integer(), grams);
+    };
+    return deciles.empty() ? Json(nullptr) : Json(10 * std::ranges::count_if(deciles, is_below));
+}
+
+void compute_group_sums(Gateway& gateway) {
+    const std::string month = running_month();
+    for (std::string after; !gateway.is_stopping();) {
+        const std::vector<Row> page = gateway.db().all(
+            "SELECT id, (SELECT COALESCE(SUM(e.grams), 0) FROM group_members m CROSS JOIN earned e "
+            "WHERE m.group_id=g.id AND e.account=m.account AND e.month=$1) AS grams "
+            "FROM user_groups g WHERE id>$2 ORDER BY id LIMIT 500",
+            {month, after}
+        );
+        if (page.empty()) {
+            return;
+        }
+        gateway.db().transaction([&] {
+            for (const Row& row : page) {
+                gateway.db().run(
+                    "UPDATE user_groups SET month=$2, grams=$3 WHERE id=$1",
+                    {row.text("id"), month, row.integer("grams")}
+                );
+            }
+        });
+        after = page.back().text("id");
+    }
+}
+
+Json group_json(const Row& group) {
+    return json_object({
+        {"name", group.text("name")},
+        {"kind", group.text("kind")},
+        {"people", group.integer("people")},
+    });
+}
+
+std::vector<Row> groups_of(Gateway& gateway, const std::string& account) {
+    return gateway.db().all(
+        "SELECT g.* FROM group_members m JOIN user_groups g ON g.id=m.group_id "
+        "WHERE m.account=$1 ORDER BY m.group_id",
+        {account}
+    );
+}
+
+void need_invitation(bool holds) {
+    need(holds, 404, "invitation_unknown", tr("This invitation is wrong or has expired"));
+}
+
+Row invited_group(Gateway& gateway, std::string_view invitation) {
+    const auto read = check_credential(gateway, "invitation", invitation);
+    auto group =
+        gateway.db().one("SELECT * FROM user_groups WHERE id=$1", {read ? read->content : ""});
+    need_invitation(group.has_value());
+    return *std::move(group);
+}
+
+void join_group(Gateway& gateway, const std::string& account, const std::string& group) {
+    Database& db = gateway.db();
+    const auto added = db.run(
+        "INSERT INTO group_members (account, group_id) VALUES ($1, $2) ON CONFLICT DO NOTHING",
+        {account, group}
+    );
+    need_invitation(
+        db.run("UPDATE user_groups SET people=people+$2 WHERE id=$1", {group, added}) == 1
+    );
+    need(
+        std::ssize(groups_of(gateway, account)) <= groups_of_user_max,
+        409,
+        "too_many_groups",
+        tr("You can be in {} groups at most", groups_of_user_max)
+    );
+}
+
+// A repeated request finds the group among the user's own, and makes no second one.
+void found_group(
+    Gateway& gateway, const std::string& account, const std::string& name, const std::string& kind
+) {
+    const auto is_same = [&](const Row& group) {
+        return group.text("name") == name && group.text("kind") == kind;
+    };
+    if (std::ranges::none_of(groups_of(gateway, account), is_same)) {
+        const std::string id = random_id();
+        gateway.db().run(
+            "INSERT INTO user_groups (id, name, kind, people) VALUES ($1, $2, $3, 0)",
+            {id, name, kind}
+        );
+        join_group(gateway, account, id);
+    }
+}
+
+// The last member takes the group along.
+void leave_group(Gateway& gateway, const std::string& account, const std::string& group) {
+    Database& db = gateway.db();
+    if (db.run("DELETE FROM group_members WHERE account=$1 AND group_id=$2", {account, group}) >
+        0) {
+        db.run("UPDATE user_groups SET people=people-1 WHERE id=$1", {group});
+        db.run("DELETE FROM user_groups WHERE id=$1 AND people=0", {group});
+    }
+}
+
+Json profile_of(Gateway& gateway, const User& user) {
+    // One statement, so that a concurrent erasure cannot make grams count twice.
+    const std::vector<Row> rows = gateway.db().all(
+        "SELECT u.*, e.month, e.grams FROM users u LEFT JOIN earned e ON e.account=u.account "
+        "WHERE u.account=$1 ORDER BY e.month",
+        {user.account}
+    );
+    need_user(rows.empty() ? std::nullopt : std::optional(user));
+    const Row& own = rows.front();
+    const std::string month = running_month();
+    std::int64_t total = own.integer("kept_grams");
+    std::int64_t this_month = 0;
+    std::int64_t undated = 0;
+    std::vector<Json> months;
+    for (const Row& row : rows) {
+        if (!row.is_null("month") && row.text("month").empty()) {
+            undated = row.integer("grams");
+        } else if (!row.is_null("month")) {
+            const std::int64_t grams = row.integer("grams");
+            months.push_back(json_object({{"month", row.text("month")}, {"grams", grams}}));
+            total += grams;
+            this_month += row.text("month") == month ? grams : 0;
+        }
+    }
+    std::vector<Json> groups;
+    for (const Row& group : groups_of(gateway, user.account)) {
+        const std::string& id = group.text("id");
+        groups.push_back(group_json(group).add({
+            {"id", id},
+            {"grams", group.text("month") == month ? Json(group.integer("grams")) : Json(nullptr)},
+            {"invitation",
+             make_credential(gateway, "invitation", id, credential_time() + invitation_seconds)},
+        }));
+    }
+    const Json recovery = json_object(
+        {{"at", own.integer("recovers_at")}, {"disputed", own.integer("is_disputed") != 0}}
+    );
+    const std::string& current = gateway.state<WalletPolicy>().digest;
+    const auto rebinding = find_rebinding(gateway, user.account);
+    const bool is_rebinding = rebinding && rebinding->state == "waiting";
+    return json_object({
+        {"account", user.account},
+        {"joined", own.integer("joined")},
+        {"logins", login_ways_of(gateway, user)},
+        {"phone", or_null(phone_hint(gateway, user.account))},
+        {"rebinds_at", is_rebinding ? Json(rebinding->at) : Json(nullptr)},
+        {"may_replace_login", may_replace_login(gateway, user.account)},
+        {"policy", json_object({{"accepted", or_null(own.text("policy"))}, {"current", current}})},
+        {"closes_at", own.is_null("closes_at") ? Json(nullptr) : Json(own.integer("closes_at"))},
+        {"recovery", own.is_null("recovers_at") ? Json(nullptr) : recovery},
+        {"counting", own.is_null("counted_to")},
+        {"lifetime_grams", total + undated},
+        {"undated_grams", undated},
+        {"months", months},
+        {"ahead_of_percent", rank_of(gateway, month, this_month)},
+        {"groups", groups},
+        {"links", links_of(gateway, user.account)},
+    });
+}
+
+Json change_profile(Gateway& gateway, const Call& call, const User& user) {
+    FieldReader in = call.fields();
+    const std::string policy = in.has("policy") ? in.hex("policy", 64) : "";
+    const std::string left = in.has("leave_group") ? in.hex("leave_group", 32) : "";
+    const std::string invitation = in.text_or("join_group", "");
+    FieldReader group = in.object("new_group");
+    const bool founds = in.has("new_group");
+    const std::string name = founds ? group.text("name", group_name_bytes_max) : "";
+    const std::string kind = founds ? group.word("kind", {"class", "family", "company"}) : "";
+    if (!in.boolean("share_grams", false) && (founds || !invitation.empty())) {
+        in.error("share_grams", tr("must be true, because a group's sum reveals members' grams"));
+    }
+    // Only the counter can check a person's age.
+    const bool is_over_14 = call.key != nullptr && in.boolean("over_14", false);
+    in.finish();
+    Database& db = gateway.db();
+    db.transaction([&] {
+        db.lock("groups " + user.account);
+        need_user(user_of_account(gateway, user.account));
+        if (!policy.empty()) {
+            need_policy(gateway, policy);
+            db.run(
+                "UPDATE users SET policy=$2, accepted=$3 WHERE account=$1",
+                {user.account, policy, now()}
+            );
+        }
+        if (is_over_14) {
+            db.run("UPDATE users SET guardian=NULL WHERE account=$1", {user.account});
+        }
+        leave_group(gateway, user.account, left);
+        if (founds) {
+            found_group(gateway, user.account, name, kind);
+        }
+        if (!invitation.empty()) {
+            join_group(gateway, user.account, invited_group(gateway, invitation).text("id"));
+        }
+    });
+    return profile_of(gateway, user);
+}
+
+}  // namespace
+
+void leave_all_groups(Gateway& gateway, const std::string& account) {
+    gateway.db().lock("groups " + account);
+    for (const Row& group : groups_of(gateway, account)) {
+        leave_group(gateway, account, group.text("id"));
+    }
+}
+
+void add_profiles(Gateway& gateway) {
+    gateway.route("GET /v1/me", anyone, [&gateway](Call& call) {
+        return profile_of(gateway, user_of_token(gateway, call));
+    });
+    gateway.route("POST /v1/me", anyone, [&gateway](Call& call) {
+        return change_profile(gateway, call, user_of_token(gateway, call));
+    });
+    gateway.route("GET /v1/users/{user}", "users", [&gateway](Call& call) {
+        return profile_of(gateway, user_named(gateway, call.parameter("user")));
+    });
+    gateway.route("POST /v1/users/{user}", "users", [&gateway](Call& call) {
+        return change_profile(gateway, call, user_named(gateway, call.parameter("user")));
+    });
+    gateway.route("POST /v1/me/groups/preview", anyone, [&gateway](Call& call) {
+        session_of(gateway, call.bearer);
+        FieldReader in = call.fields();
+        const std::string invitation = in.text("invitation");
+        in.finish();
+        return group_json(invited_group(gateway, invitation));
+    });
+    gateway.daily("ranks", [&gateway] {
+        compute_deciles(gateway);
+        compute_group_sums(gateway);
+    });
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,458 @@
+// How people get an account, or get it back: with a phone, whose command the gateway cosigns and
+// sends; at the counter, without keys; and with a claim code, which gives such an account its first
+// key. The cosigned envelope leaves the gateway only after the ledger has applied it, so no caller
+// can evade the daily limits. A row of `openings` allows each login and each phone number
+// one opening or claim at a time.
+
+#include "ledger/log/command.h"
+#include "tools/gateway/users/credentials.h"
+#include "tools/gateway/users/login_changes.h"
+#include "tools/gateway/users/phones.h"
+#include "tools/gateway/wallet/wallet.h"
+
+#include <vector>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr TimeS recovery_login_seconds = 600;
+constexpr TimeS cosigned_seconds_max = 900;
+constexpr TimeS claim_seconds = 7 * 86'400;
+constexpr std::size_t claim_characters = 16;
+constexpr std::int64_t users_for_a_recovery = 500;
+// Of one login or account. Refused commands use up no shared limit, but each leaves a leaf.
+constexpr std::int64_t own_attempts_a_day = 100;
+
+struct SignupLimits {
+    std::int64_t signups = 0;
+    std::int64_t signups_of_address = 0;
+    std::int64_t recoveries = 0;
+};
+
+// A phone's request for the gateway's signature.
+struct CosignRequest {
+    Session session;
+    ledger::Envelope envelope;
+    ledger::Command command;
+    std::string account;
+    std::string policy;
+    std::string claim;
+    bool is_over_14 = false;
+    bool is_lost = false;
+};
+
+void need_signable(bool holds) {
+    need(
+        holds,
+        403,
+        "not_signed",
+        tr("The gateway signs only the opening or recovery of your own account")
+    );
+}
+
+void need_age(bool holds) {
+    need(
+        holds,
+        403,
+        "guardian_required",
+        tr("Children under 14 join at a counter, with a form signed by their guardian")
+    );
+}
+
+Problem claim_unknown() {
+    return {404, "claim_unknown", tr("This code is wrong, used or expired")};
+}
+
+std::string claim_digest(Gateway& gateway, std::string_view typed) {
+    return gateway.mac({"claim", normal_claim_code(typed)});
+}
+
+// The account that a login may claim with this code.
+std::string claimed_account(Gateway& gateway, const Session& session, std::string_view code) {
+    need_signable(!session.login.empty());
+    need_no_account(gateway, session.login);
+    const auto row = gateway.db().one(
+        "SELECT account FROM claims WHERE code=$1 AND expires>$2",
+        {claim_digest(gateway, code), now()}
+    );
+    if (!row) {
+        throw claim_unknown();
+    }
+    return row->text("account");
+}
+
+bool is_keyless(const std::optional<client::AccountView>& account) {
+    return account && account->state != "closed" && account->keys.value().empty();
+}
+
+// Returns whether this is the day's first attempt of the login or account.
+bool count_attempt(Gateway& gateway, std::string_view what, std::string_view owner) {
+    const std::string counter =
+        fmt::format("own_{}:{}", what, gateway.mac({"attempts", owner}).substr(0, 16));
+    gateway.limit(counter, 1, own_attempts_a_day);
+    return gateway.count(counter, 0) == 1;
+}
+
+// The insert waits for a concurrent end of the login's opening, so the check sees its user.
+void begin_opening(Gateway& gateway, const std::string& login) {
+    const auto added = gateway.db().run(
+        "INSERT INTO openings (login) VALUES ($1) ON CONFLICT DO NOTHING", {login}
+    );
+    need(added == 1, 409, "opening_pending", tr("Your account is being opened. Try again soon"));
+    need_no_account(gateway, login);
+}
+
+// What the gateway stores of a person who joined. `note` has `account` and `policy`, and either
+// `login` and `union`, or `name` and `guardian`.
+void record_user(Gateway& gateway, const JsonValue& note) {
+    const std::string account = text_of(note, "account");
+    gateway.db().run(
+        "UPDATE users SET policy=$2, accepted=$3, name=COALESCE(name, NULLIF($4, '')), "
+        "guardian=COALESCE(guardian, NULLIF($5, '')) WHERE account=$1",
+        {account, text_of(note, "policy"), now(), text_of(note, "name"), text_of(note, "guardian")}
+    );
+    if (const std::string login = text_of(note, "login"); !login.empty()) {
+        const Session session{.login = login, .account = {}, .union_login = text_of(note, "union")};
+        bind_login(gateway, session, account, "");
+    }
+}
+
+void end_opening(Gateway& gateway, const Answer& answer, const JsonValue& note) {
+    const std::string account = text_of(note, "account");
+    gateway.db().run("DELETE FROM openings WHERE login=$1", {text_of(note, "login")});
+    gateway.refund_if_refused(answer, member_of(note, "charges"));
+    if (const std::string number = unseal_phone(gateway, text_of(note, "phone")); !number.empty()) {
+        end_phone_reservation(gateway, number, answer.ok() ? account : "");
+    }
+    if (answer.ok()) {
+        add_new_user(gateway, account);
+        record_user(gateway, note);
+        gateway.db().run("DELETE FROM claims WHERE account=$1", {account});
+    } else {
+        gateway.db().run(
+            "UPDATE claims SET login=NULL WHERE account=$1 AND login=$2",
+            {account, text_of(note, "login")}
+        );
+    }
+}
+
+Submission joining(Gateway& gateway, const CosignRequest& request) {
+    need_policy(gateway, request.policy);
+    if (gateway.state<PhoneCheck>().is_required && !request.session.login.starts_with("demo ")) {
+        need_phone(request.session);
+    }
+    const Json note = json_object({
+        {"account", request.account},
+        {"policy", request.policy},
+        {"login", request.session.login},
+        {"union", request.session.union_login},
+        {"phone", seal_phone(gateway, request.session.phone)},
+    });
+    return {.body = {}, .then = {.handler = "opened", .note = note}};
+}
+
+Submission opening(Gateway& gateway, const CosignRequest& request, const std::string& address) {
+    const JsonValue& body = request.command.body;
+    need_signable(text_of(body, "kind") == "user" && member_of(body, "owner").is_null());
+    need_no_account(gateway, request.session.login);
+    need_age(request.is_over_14);
+    Submission submission = joining(gateway, request);
+    const std::string from =
+        "signups_of_address:" + gateway.mac({"address", address}).substr(0, 16);
+    submission.then.note.add("charges", charges_note({from, "signups"}));
+    submission.alongside = [&gateway, &request, from] {
+        const SignupLimits& limits = gateway.state<SignupLimits>();
+        begin_opening(gateway, request.session.login);
+        if (!request.session.phone.empty()) {
+            reserve_phone(gateway, request.session.phone, "");
+        }
+        count_attempt(gateway, "signups", request.session.login);
+        gateway.limit(from, 1, limits.signups_of_address);
+        gateway.limit("signups", 1, limits.signups);
+    };
+    return submission;
+}
+
+Submission claiming(Gateway& gateway, const CosignRequest& request) {
+    const std::string& account = request.account;
+    need_signable(claimed_account(gateway, request.session, request.claim) == account);
+    const auto user = user_of_account(gateway, account);
+    if (!user || !is_keyless(read_account(gateway, account))) {
+        throw claim_unknown();
+    }
+    need_age(request.is_over_14 || user->is_child);
+    Submission submission = joining(gateway, request);
+    submission.alongside = [&gateway, &request] {
+        begin_opening(gateway, request.session.login);
+        if (!request.session.phone.empty()) {
+            reserve_phone(gateway, request.session.phone, request.account);
+        }
+        const auto taken = gateway.db().run(
+            "UPDATE claims SET login=$1 WHERE code=$2 AND login IS NULL",
+            {request.session.login, claim_digest(gateway, request.claim)}
+        );
+        if (taken == 0) {
+            throw claim_unknown();
+        }
+        gateway.count("claims");
+    };
+    return submission;
+}
+
+// The shared limit counts accounts, because all concurrent requests of one pass the dry run.
+void limit_recoveries(Gateway& gateway, std::string_view counter, const std::string& account) {
+    if (!count_attempt(gateway, counter, account)) {
+        return;
+    }
+    const Amount users = parse_amount(gateway.marked("users").value_or("0")).value_or(0);
+    gateway.limit(
+        counter, 1, gateway.state<SignupLimits>().recoveries + users / users_for_a_recovery
+    );
+}
+
+// It comes before the recovery, so a lost phone is stopped even if the recovery is refused.
+void freeze_lost(Gateway& gateway, const CosignRequest& request) {
+    const std::string evidence = evidence_of(gateway, request.session);
+    const std::string id = gateway.mac({"freeze", request.command.id.hex()}).substr(0, 32);
+    const client::AccountFreeze freeze{request.account, Hash::from_hex(evidence)};
+    try {
+        gateway.outbox().execute("freeze " + id, request.account, [&] {
+            return Submission{
+                .body = gateway.node().command(id, freeze.draft()),
+                .alongside = [&] { limit_recoveries(gateway, "freezes", request.account); },
+            };
+        });
+    } catch (const Problem& problem) {
+        if (problem.code != "account_frozen") {
+            throw;
+        }
+    }
+}
+
+Submission recovering(Gateway& gateway, const CosignRequest& request) {
+    const auto user = user_of_login(gateway, request.session.login);
+    need_signable(user && user->account == request.account);
+    need(
+        request.session.is_fresh && request.session.login == user->login,
+        403,
+        "login_not_fresh",
+        tr("This login cannot recover an account. Use another login, or contact the operator")
+    );
+    need(
+        request.session.began > credential_time() - recovery_login_seconds,
+        401,
+        "login_too_old",
+        tr("Log in again to recover your account")
+    );
+    if (request.is_lost) {
+        drop_added_logins(gateway, *user);
+        freeze_lost(gateway, request);
+    }
+    const auto alongside = [&] {
+        limit_recoveries(gateway, "recoveries", request.account);
+        note_recovery_key(gateway, request.account, words_of(request.command.body, "keys")[0], 0);
+        cancel_rebinding(gateway, request.account);  // the login is not lost
+    };
+    return {.body = {}, .alongside = alongside};
+}
+
+CosignRequest read_cosign_request(Gateway& gateway, const Call& call) {
+    CosignRequest request;
+    request.session = session_of(gateway, call.bearer);
+    FieldReader in = call.fields();
+    request.envelope = read_envelope_field(in);
+    const auto command = ledger::read_command(request.envelope.payload);
+    request.claim = in.text_or("claim", "");
+    request.is_lost = in.boolean("lost", false);
+    const bool joins = !request.claim.empty() || (command && command->type == "account.open");
+    request.policy = joins || in.has("policy") ? in.hex("policy", 64) : "";
+    request.is_over_14 = in.boolean("over_14", false);
+    if (joins && !in.has("over_14")) {
+        in.error("over_14", tr("is required"));
+    }
+    in.finish();
+
+    need_signable(command && request.envelope.payload_type == ledger::command_payload_type);
+    request.command = *command;
+    request.account = text_of(command->body, "account");
+    const std::vector<std::string> keys = words_of(command->body, "keys");
+    const bool is_recovery =
+        command->type == "account.recover" &&
+        text_of(command->body, "evidence") == evidence_of(gateway, request.session);
+    // A dry run would pass without the new key's signature, and the command then leave a leaf.
+    need_signable(
+        !request.session.login.empty() && (command->type == "account.open" || is_recovery) &&
+        command->version == 1 && command->not_after <= (now() + cosigned_seconds_max) * ms_per_s &&
+        keys.size() == 1 && is_signed_with(request.envelope, keys[0])
+    );
+    return request;
+}
+
+Json cosign_for_phone(Gateway& gateway, const Call& call) {
+    const CosignRequest request = read_cosign_request(gateway, call);
+    const std::string envelope = gateway.node().sign(request.envelope);
+    // Another login that presents the same envelope gets 422, and so cannot take the account.
+    const std::string asked = request.session.login + '\n' + request.envelope.payload;
+    gateway.outbox().execute("cosign " + request.command.id.hex(), asked, [&] {
+        Submission submission = request.command.type == "account.open"
+                                    ? opening(gateway, request, call.address)
+                                : request.claim.empty() ? recovering(gateway, request)
+                                                        : claiming(gateway, request);
+        submission.body = envelope;
+        return submission;
+    });
+    return Json::raw(envelope);
+}
+
+Json look_up_claim(Gateway& gateway, const Call& call) {
+    const Session session = session_of(gateway, call.bearer);
+    FieldReader in = call.fields();
+    const std::string code = in.text("code");
+    in.finish();
+    return json_object({
+        {"account", claimed_account(gateway, session, code)},
+        {"evidence", evidence_of(gateway, session)},
+    });
+}
+
+std::string read_user_name(FieldReader& in) {
+    std::string name = in.text("user");
+    if (!is_user_name(name)) {
+        in.error("user", tr("must have 1 to 64 letters, digits, hyphens or underscores"));
+    }
+    return name;
+}
+
+// The account's id follows from the name, so the counter finds it again after a lost database. A
+// closed account's id cannot be used again, so the name then leads to the next one.
+void open_keyless(Gateway& gateway, const Call& call, const std::string& name, Json note) {
+    std::string account;
+    std::optional<client::AccountView> view;
+    for (int closed = 0; account.empty() || (view && view->state == "closed"); ++closed) {
+        account = gateway.mac({"counter", name, std::to_string(closed)}).substr(0, 32);
+        view = read_account(gateway, account);
+    }
+    note.add("account", account);
+    if (view) {
+        gateway.db().transaction([&] {
+            add_older_user(gateway, *view);
+            record_user(gateway, json_of(note));
+        });
+        return;
+    }
+    note.add("charges", charges_note({"users:" + call.key->name, "signups"}));
+    gateway.outbox().execute("open " + account, account, [&] {
+        return Submission{
+            .body = gateway.node().command(random_id(), client::AccountOpen{account}.draft()),
+            .then = {.handler = "opened", .note = note},
+            .alongside =
+                [&] {
+                    gateway.charge(call, "users");
+                    gateway.limit("signups", 1, gateway.state<SignupLimits>().signups);
+                },
+            .keeps_refusal = false,
+        };
+    });
+}
+
+Json open_at_counter(Gateway& gateway, const Call& call) {
+    FieldReader in = call.fields();
+    const std::string name = read_user_name(in);
+    const std::string policy = in.hex("policy", 64);
+    const std::string guardian = in.has("guardian") ? in.hex("guardian", 64) : "";
+    const bool is_over_14 = in.boolean("over_14", false);
+    if (!in.has("over_14")) {
+        in.error("over_14", tr("is required"));
+    }
+    const std::string number = normal_phone(in.text_or("phone", "", 64));
+    if (number.empty() && in.has("phone")) {
+        in.error("phone", tr("must be a mobile number, with its country code unless that is +86"));
+    }
+    const bool has_seen_id = in.boolean("id_seen", false);
+    if (!has_seen_id && gateway.state<PhoneCheck>().is_required) {
+        in.error("id_seen", tr("must be true: check the person's ID"));
+    }
+    in.finish();
+    need_age(is_over_14 || !guardian.empty());
+    need_policy(gateway, policy);
+    if (!gateway.db().one("SELECT account FROM users WHERE name=$1", {name})) {
+        gateway.db().transaction([&] {
+            if (!number.empty()) {
+                need_free_phone(gateway, number, "");
+            }
+            need_no_hold(gateway, number, name);
+        });
+        const Json note = json_object({{"policy", policy}, {"name", name}, {"guardian", guardian}});
+        open_keyless(gateway, call, name, note);
+    }
+    const User user = user_named(gateway, name);
+    need(
+        user.is_child == !guardian.empty(),
+        409,
+        "user_exists",
+        tr("A user of this name exists, with another answer about a guardian")
+    );
+    gateway.db().transaction([&] { record_at_counter(gateway, user.account, number, has_seen_id); }
+    );
+    return json_object({{"user", name}, {"account", user.account}});
+}
+
+Json issue_claim_code(Gateway& gateway, const Call& call) {
+    FieldReader in = call.fields();
+    const std::string name = in.has("account") ? "" : read_user_name(in);
+    std::string account = in.has("account") ? in.hex("account", 32) : "";
+    in.finish();
+    account = name.empty() ? account : user_named(gateway, name).account;
+    const auto view = read_account(gateway, account);
+    if (!view || view->state == "closed") {
+        need_user(std::nullopt);
+    }
+    const std::string code = claim_code_of(random_bytes(claim_characters));
+    const TimeS expires = now() + claim_seconds;
+    gateway.db().transaction([&] {
+        const auto stored = gateway.db().run(
+            "INSERT INTO claims (account, code, expires) VALUES ($1, $2, $3) ON CONFLICT (account) "
+            "DO UPDATE SET code=excluded.code, expires=excluded.expires WHERE claims.login IS NULL",
+            {account, claim_digest(gateway, code), expires}
+        );
+        need(
+            is_keyless(view) && stored == 1,
+            409,
+            "account_has_keys",
+            tr("This account already has a phone. Its holder recovers it by logging in")
+        );
+        add_older_user(gateway, *view);
+        gateway.charge(call, "codes");
+    });
+    return json_object({{"code", code}, {"account", account}, {"expires_at", expires}});
+}
+
+}  // namespace
+
+void add_signup(Gateway& gateway, FieldReader& in) {
+    constexpr std::int64_t most = 1'000'000'000;
+    gateway.state<SignupLimits>() = {
+        .signups = in.integer("signups_a_day", 0, most, 10'000),
+        .signups_of_address = in.integer("signups_an_address", 0, most, 200),
+        .recoveries = in.integer("recoveries_a_day", 0, most, 100),
+    };
+    gateway.outbox().on("opened", [&gateway](const Answer& answer, const JsonValue& note) {
+        end_opening(gateway, answer, note);
+    });
+    const auto route = [&gateway](std::string_view line, std::string_view scope, auto handler) {
+        gateway.route(line, scope, [&gateway, handler](Call& call) {
+            return handler(gateway, call);
+        });
+    };
+    route("POST /v1/me/cosign", anyone, cosign_for_phone);
+    route("POST /v1/me/claim", anyone, look_up_claim);
+    route("POST /v1/users", "users", open_at_counter);
+    route("POST /v1/claim-codes", "users", issue_claim_code);
+    gateway.daily("users", [&gateway] {
+        gateway.db().run("DELETE FROM claims WHERE expires<$1 AND login IS NULL", {now()});
+        const auto users = gateway.db().one("SELECT COUNT(*) AS n FROM users");
+        gateway.mark("users", std::to_string(users->integer("n")));
+    });
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,135 @@
+#include "tools/gateway/wallet/wallet.h"
+
+#include "tools/gateway/users/login_changes.h"
+#include "tools/gateway/users/phones.h"
+#include "tools/lib/base/files.h"
+
+#include <vector>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::size_t policy_bytes_max = 256UZ * 1024;
+
+// `kept_grams` is what remains of erased months. Notices count from the leaf `counted_to` on, and
+// not at all while it is NULL. `erased` is in milliseconds of ledger time.
+constexpr std::string_view wallet_tables = R"(
+CREATE TABLE users (account TEXT PRIMARY KEY, login TEXT UNIQUE, name TEXT UNIQUE,
+    joined BIGINT NOT NULL, policy TEXT, accepted BIGINT, guardian TEXT,
+    kept_grams BIGINT NOT NULL DEFAULT 0, counted_to BIGINT, erased BIGINT NOT NULL DEFAULT 0,
+    closes_at BIGINT, recovers_at BIGINT, is_disputed BIGINT, review_at BIGINT);
+CREATE INDEX users_to_review ON users (review_at) WHERE review_at IS NOT NULL;
+CREATE TABLE earned (account TEXT, month TEXT, grams BIGINT NOT NULL,
+    PRIMARY KEY (account, month)) WITHOUT ROWID;
+CREATE INDEX earned_by_month ON earned (month, grams);
+CREATE TABLE openings (login TEXT PRIMARY KEY);
+CREATE TABLE claims (account TEXT PRIMARY KEY, code TEXT NOT NULL UNIQUE, login TEXT,
+    expires BIGINT NOT NULL);
+CREATE TABLE used_attempts (expires BIGINT, id TEXT, PRIMARY KEY (expires, id)) WITHOUT ROWID;
+CREATE TABLE user_groups (id TEXT PRIMARY KEY, name TEXT NOT NULL, kind TEXT NOT NULL,
+    people BIGINT NOT NULL, month TEXT, grams BIGINT);
+CREATE TABLE group_members (account TEXT, group_id TEXT,
+    PRIMARY KEY (account, group_id)) WITHOUT ROWID;
+CREATE INDEX members_by_group ON group_members (group_id)
+)";
+
+// `terms` is NULL after a withdrawal, and `month` is the last in which credits were pooled. A
+// command loses its envelope when it is withdrawn or answered.
+constexpr std::string_view pooling_tables = R"(
+CREATE TABLE pool_consents (account TEXT PRIMARY KEY, terms TEXT, since BIGINT NOT NULL,
+    month TEXT, grams BIGINT NOT NULL DEFAULT 0);
+CREATE TABLE pool_commands (id TEXT PRIMARY KEY, account TEXT NOT NULL, grams BIGINT NOT NULL,
+    expires BIGINT NOT NULL, envelope TEXT, is_answered BIGINT NOT NULL);
+CREATE INDEX pool_commands_by_account ON pool_commands (account)
+)";
+
+// See users/bindings.cpp. The cascade is for older instances on PostgreSQL, which delete only the
+// user.
+constexpr std::string_view login_tables = R"(
+CREATE TABLE other_logins (login TEXT PRIMARY KEY,
+    account TEXT NOT NULL REFERENCES users ON DELETE CASCADE, way TEXT NOT NULL,
+    adder TEXT NOT NULL, UNIQUE (account, way))
+)";
+
+constexpr std::string_view wallet_example = R"([wallet]
+policy = "privacy-policy.txt"
+# providers = { metro = "https://app.metro.example/link" }
+# pooling = { terms = "pooling.txt", reward = { zh = "…", en = "…" } }
+
+[wallet.login]
+# phone = true  # sign-up needs a verified phone number
+# origins = ["https://wallet.example"]
+# wechat = { appid = "wx…", secret = "…" }
+# oidc = { issuer = "https://id.example", client = "wallet", secret = "…", redirect = "https://wallet.example/" }
+)";
+
+constexpr std::string_view policy_example =
+    "请用您的用户协议和隐私政策替换本文。\nReplace this text with your terms and privacy policy.\n"
+    "\n如赠送新人积分，请保留下句。Keep the next sentence if you give a welcome bonus.\n"
+    "为防止重复领取新人积分，账户注销后，我们会将登录标识和手机号的带密钥哈希值保留一年。\n"
+    "To prevent a second welcome bonus, we keep a keyed hash of your login and phone number for a "
+    "year after you close your account.\n";
+
+void add_wallet(Gateway& gateway, FieldReader& in) {
+    WalletPolicy& policy = gateway.state<WalletPolicy>();
+    gateway.on_start([&gateway, &policy, file = gateway.path(in, "policy")] {
+        policy.text = tools::read_file(file, policy_bytes_max);
+        policy.digest = sha256(policy.text).hex();
+        if (policy.text.empty() || !parse_json(Json(policy.text).text())) {
+            tools::fail("{} must be a text in UTF-8, and not empty", file.string());
+        }
+        if (policy.text.contains("请用您的用户协议") || policy.text.contains("Replace this text")) {
+            gateway.warn(tr("{} is still the draft that init wrote: edit it", file.string()));
+        }
+    });
+    gateway.describe("policy", [&policy] {
+        return json_object({{"digest", policy.digest}, {"text", policy.text}});
+    });
+
+    FieldReader pages = in.object("providers");
+    std::vector<Json> providers;
+    for (const std::string& name : pages.names()) {
+        providers.push_back(json_object({{"provider", name}, {"url", pages.text(name, 2'048)}}));
+    }
+    gateway.describe("providers", [providers] { return Json(providers); });
+
+    gateway.authenticate("/v1/me", [&gateway](const Call& call) {
+        session_of(gateway, call.bearer);
+    });
+    FieldReader login = in.object("login");
+    add_logins(gateway, login);
+    add_phone_check(gateway, login);
+    add_login_changes(gateway);
+    add_signup(gateway, in);
+    add_notice_jobs(gateway);
+    add_profiles(gateway);
+    add_pooling(gateway, in);
+}
+
+}  // namespace
+
+Part wallet_part() {
+    return {
+        .name = "wallet",
+        .role = "operator",
+        .command_types = {"account.freeze", "account.open", "account.recover"},
+        .schema = {wallet_tables, pooling_tables, login_tables},
+        .example = wallet_example,
+        .files =
+            [](const JsonValue*) {
+                return Part::Files{{"privacy-policy.txt", std::string(policy_example)}};
+            },
+        .add = add_wallet,
+    };
+}
+
+void need_policy(Gateway& gateway, std::string_view digest) {
+    need(
+        digest == gateway.state<WalletPolicy>().digest,
+        409,
+        "policy_changed",
+        tr("The terms have changed. Read and accept them again")
+    );
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,29 @@
+// The wallet operator's part: sign-up and recovery, the counter, notices, totals, groups and
+// pooling. Its schema also has the tables of users/users.h.
+
+#pragma once
+
+#include "tools/gateway/users/users.h"
+
+#include <string>
+#include <string_view>
+
+namespace tanji::gateway {
+
+// The terms and privacy policy that users accept.
+struct WalletPolicy {
+    std::string text;
+    std::string digest;
+};
+// Throws 409 `policy_changed` unless this is the current policy's digest.
+void need_policy(Gateway& gateway, std::string_view digest);
+
+// REQUIRES: inside a transaction.
+void leave_all_groups(Gateway& gateway, const std::string& account);
+
+void add_signup(Gateway& gateway, FieldReader& in);
+void add_notice_jobs(Gateway& gateway);
+void add_profiles(Gateway& gateway);
+void add_pooling(Gateway& gateway, FieldReader& in);
+
+}  // namespace tanji::gateway
