@@ -18,22 +18,11 @@ constexpr Day shown_nights = 93;
 constexpr TimeS counted_batches_s = TimeS{70} * 86'400;
 constexpr TimeS money_wait_s = 300;
 
-// A token is valid only at the node that made it, so this request never fails over. The other
-// requests stay with another node after an outage of the first.
-Answer ask_first_node_for_money(const NodeClient& node, const std::string& token) {
-    tools::ClientOptions first = node.options();
-    first.nodes = first.nodes.substr(0, first.nodes.find(','));
-    const tools::Fields fields{{"Authorization", "Bearer " + token}, {"Tanji-Purpose", "gateway"}};
-    tools::Remote remote(first);
-    const auto reply = tools::try_call([&] { return remote.get("/v1/money", fields); });
-    return reply ? Answer{.status = reply->status, .json = json_of(reply->body)} : Answer{};
-}
-
 // The file is read each time, so a new token needs no restart.
 JsonValue read_money_view(Gateway& gateway, const std::filesystem::path& token_file) {
     NodeClient& node = gateway.node();
     need(
-        have_grants(number_of(node.read("/v1/ledger"), "rules")),
+        have_grants(node.refresh_rules()),
         409,
         "rules_too_old",
         tr("Exact money needs rules 5. The governors must first vote for that upgrade")
@@ -45,7 +34,7 @@ JsonValue read_money_view(Gateway& gateway, const std::filesystem::path& token_f
            gateway.member());
     const auto token = tools::try_call([&] { return tools::read_token_file(token_file); });
     need(token && !token->empty(), 409, "token_missing", remedy);
-    Answer answer = ask_first_node_for_money(node, *token);
+    Answer answer = node.get_with_token("/v1/money", *token);
     need(answer.status != 401, 409, "token_refused", remedy);
     need(
         answer.status != 403,

@@ -96,7 +96,7 @@ Gateway::~Gateway() = default;
 
 std::vector<Message> Gateway::start() {
     node_->connect();
-    tools::Remote remote(node_->options());
+    tools::Remote remote = node_->anonymous();
     const JsonValue own = tools::fetch_member(remote, member());
     for (const Part& part : core_->parts) {
         if (!part.role.empty() && has(part.name) && !part.checks_itself) {

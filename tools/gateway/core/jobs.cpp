@@ -61,7 +61,7 @@ void delete_old_rows(Gateway& gateway) {
 }
 
 void check_own_key(Gateway& gateway) {
-    tools::Remote remote(gateway.node().options());
+    tools::Remote remote = gateway.node().anonymous();
     const JsonValue key = remote.get_json("/v1/keys/" + gateway.node().key().id().hex());
     const TimeMs until = tools::read_key(key, gateway.member()).until;
     if (until / ms_per_s < now() + key_warning_s) {
@@ -264,6 +264,7 @@ std::vector<std::jthread> Gateway::start_jobs() {
     };
     repeat(interval, [this] { core_->health.check_database(*this); });
     repeat(interval, [this] { core_->health.watch(*this); });
+    repeat(interval, [this] { node_->refresh_rules(); });
     std::map<std::string, std::vector<Job*>> by_part;
     for (Job& job : core_->jobs) {
         if (!job.is_daily || core_->daily_at || core_->is_always_daily) {

@@ -60,7 +60,49 @@ Answer answer_of_node(tools::Caught<tools::Reply> reply) {
     return {.status = reply->status, .json = json_of(reply->body), .text = std::move(reply->body)};
 }
 
+// `value` is null or empty if the field is missing or has another type.
+decltype(auto) present(const auto& value, std::string_view name) {
+    if (!value) {
+        tools::fail(tools::Cause::unavailable, tr("the node's reply has no valid field {}", name));
+    }
+    return *value;
+}
+
 }  // namespace
+
+const JsonValue& required_field(const JsonValue& object, std::string_view name) {
+    return present(object.find(name), name);
+}
+
+std::string required_text(const JsonValue& object, std::string_view name) {
+    return present(member_of(object, name).string(), name);
+}
+
+std::int64_t required_number(const JsonValue& object, std::string_view name) {
+    return static_cast<std::int64_t>(present(member_of(object, name).integer(), name));
+}
+
+Amount required_amount(const JsonValue& object, std::string_view name) {
+    return present(parse_int<Amount>(object.text_in(name)), name);
+}
+
+const JsonValue::Array& required_list(const JsonValue& object, std::string_view name) {
+    return present(member_of(object, name).array(), name);
+}
+
+BatchRecord read_batch_record(const JsonValue& line) {
+    BatchRecord read;
+    read.index = required_number(line, "index");
+    if (const JsonValue& record = member_of(line, "record"); record.find("erased") == nullptr) {
+        read.record = present(ledger::read_record(to_canonical_text(record)), "record");
+        read.outcome = required_text(member_of(line, "result"), "outcome");
+        read.micrograms = required_amount(member_of(line, "result"), "ug");
+    }
+    if (!required_field(line, "later").is_null()) {
+        read.later = required_text(line, "later");
+    }
+    return read;
+}
 
 Problem Answer::problem() const {
     if (status == 0 || status == 401 || code().empty()) {
@@ -132,6 +174,7 @@ void NodeClient::connect() {
     key_ = tools::require_private(tools::load_key(key_file_));
     tools::Remote remote(options_);
     ledger_ = tools::fetch_ledger_info(remote);
+    rules_ = ledger_.rules;
     learning_time([&] { return remote.get("/v1/ledger"); });
     if (!have_service_keys(ledger_.rules)) {
         tools::fail(
@@ -160,6 +203,17 @@ void NodeClient::connect() {
     if (tools::read_key(row, member_).until <= clock_ms()) {
         tools::fail(Cause::usage, tr("{} has expired or was revoked", key_file_));
     }
+}
+
+std::uint64_t NodeClient::refresh_rules() {
+    if (rules_ < newest_rules) {
+        rules_ = static_cast<std::uint64_t>(required_number(read("/v1/ledger"), "rules"));
+    }
+    return rules_;
+}
+
+std::string NodeClient::first_node() const {
+    return options_.nodes.substr(0, options_.nodes.find(','));
 }
 
 bool NodeClient::may_sign(std::string_view type) const {
@@ -249,6 +303,38 @@ Answer NodeClient::post(std::string_view target, std::string_view body) {
     });
 }
 
+Answer NodeClient::get_with_token(std::string_view target, const std::string& token) const {
+    const tools::Fields fields{{"Authorization", "Bearer " + token}, {"Tanji-Purpose", "gateway"}};
+    tools::Remote remote(tools::ClientOptions{.nodes = first_node()});
+    return answer_of_node(tools::try_call([&] { return remote.get(target, fields); }));
+}
+
+tools::Remote NodeClient::anonymous() const {
+    tools::Remote remote(options_);
+    remote.retry_rate_limited();
+    return remote;
+}
+
+Answer NodeClient::dry_run(std::string_view target, std::string_view body) {
+    Answer answer = post(fmt::format("{}?dry_run=true", target), body);
+    if (!answer.ok() && (answer.problem().is_retryable() || answer.code() == "command_expired")) {
+        throw answer.problem();
+    }
+    return answer;
+}
+
+Answer NodeClient::execute(const tools::Draft& draft, std::string_view query) {
+    const std::string envelope = command(random_id(), draft);
+    Answer answer = dry_run("/v1/commands", envelope);
+    if (answer.ok()) {
+        answer = post(fmt::format("/v1/commands{}", query), envelope);
+    }
+    if (!answer.ok() && answer.problem().is_retryable()) {
+        throw answer.problem();
+    }
+    return answer;
+}
+
 JsonValue NodeClient::read(std::string_view target) {
     Answer answer = get(target);
     if (!answer.ok() || answer.json.is_null()) {
@@ -261,20 +347,22 @@ client::Batch NodeClient::read_batch(const std::string& id) {
     return client::read_batch(read("/v1/activities/" + id), rules());
 }
 
-void NodeClient::each_record(
-    const std::string& batch, const std::function<void(const JsonValue&)>& take
-) {
+std::vector<BatchRecord> NodeClient::read_records(const std::string& batch) {
     const Answer listed =
         get("/v1/activities/" + batch + "/records", {{"Accept", "application/x-ndjson"}});
-    if (!listed.ok() && listed.code() != "pruned") {
+    if (listed.code() == "pruned") {
+        return {};
+    }
+    if (!listed.ok()) {
         throw listed.problem();
     }
+    std::vector<BatchRecord> records;
     for (const auto line : std::views::split(listed.text, '\n')) {
-        if (const JsonValue each = json_of({line.begin(), line.end()});
-            each.find("result") != nullptr) {
-            take(each);
+        if (!line.empty()) {
+            records.push_back(read_batch_record(json_of({line.begin(), line.end()})));
         }
     }
+    return records;
 }
 
 void NodeClient::each(

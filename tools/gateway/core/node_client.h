@@ -1,21 +1,24 @@
-// The gateway's side of the ledger: who it is there, and its requests to nodes. Any thread may call
-// it. It pools the failover client (remote.h), authenticates with read grants that the
-// gateway's key signs, and waits briefly when a node limits its rate. Its clock follows the
-// ledger's, and each reply shows how far this machine's clock differs from the node's.
+// The gateway's only client of the nodes. Any thread may call it. It pools failover clients
+// (remote.h), authenticates with read grants that the gateway's key signs, and waits briefly when a
+// node limits its rate. It also keeps the gateway's clock: the header Date of each reply shows how
+// far this machine's clock differs from the node's.
 
 #pragma once
 
 #include "ledger/base/crypto.h"
 #include "ledger/base/time.h"
 #include "ledger/log/envelope.h"
+#include "ledger/log/record.h"
 #include "tools/gateway/core/bulkhead.h"
 #include "tools/gateway/core/fields.h"
 #include "tools/lib/client/remote.h"
 #include "tools/lib/client/replies.h"
 
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -35,7 +38,28 @@ struct Answer {
     Problem problem() const;
 };
 
-// Clocks that differ by more are wrong.
+// Getters for the fields of a node's reply that decide a payment. The lenient ones of json_fields.h
+// would read a missing field as 0 or empty, and so could pay twice or never. These throw a Failure
+// that names the field. required_field() also accepts null.
+const JsonValue& required_field(const JsonValue& object, std::string_view name);
+std::string required_text(const JsonValue& object, std::string_view name);
+std::int64_t required_number(const JsonValue& object, std::string_view name);
+Amount required_amount(const JsonValue& object, std::string_view name);
+const JsonValue::Array& required_list(const JsonValue& object, std::string_view name);
+
+// One record of a batch, with the ledger's result.
+struct BatchRecord {
+    std::int64_t index = 0;
+    std::optional<ledger::Record> record;  // nothing if it was erased
+    std::string outcome;                   // such as `counted`; empty if it was erased
+    Amount micrograms = 0;
+    // What has happened to the record since: nothing, `excluded`, `revoked`, `freed` or `replaced`.
+    std::string later;
+};
+// Reads a line of GET /v1/activities/{id}/records. Throws like required_field().
+BatchRecord read_batch_record(const JsonValue& line);
+
+// If the gateway's clock and the node's differ by more than this, one of them is wrong.
 inline constexpr TimeMs clock_tolerance_ms = 300'000;
 // Requests are served up to this lead, which covers a wrong time zone.
 inline constexpr TimeMs clock_lead_served_ms = 86'400'000;
@@ -76,30 +100,50 @@ public:
 
     // These are known after connect().
     const tools::LedgerInfo& ledger() const { return ledger_; }
-    std::uint64_t rules() const { return ledger_.rules; }
     const std::string& member() const { return member_; }
     bool is_till() const { return is_till_; }
     bool may_sign(std::string_view type) const;
 
+    // The ledger's rules version, as of the last refresh_rules(). Governors can activate a new
+    // version at any time, so each instance refreshes it every few seconds.
+    std::uint64_t rules() const { return rules_; }
+    // Asks a node, unless the ledger already has the newest version that this release knows.
+    // Returns rules(). Throws like read().
+    std::uint64_t refresh_rules();
+
     const SigningKey& key() const { return key_; }
     const std::string& key_file() const { return key_file_; }
-    // For a tools::Remote without a credential.
-    const tools::ClientOptions& options() const { return options_; }
-    // Authorization and Tanji-Purpose. It is valid for five minutes at least.
+    // The URL of the first node in the settings.
+    std::string first_node() const;
+    // The header fields Authorization and Tanji-Purpose, valid for five minutes at least.
     tools::Fields credential();
 
     // These return any status. `fields` are added to the credential, or replace its purpose.
     Answer get(std::string_view target, const tools::Fields& fields = {});
     // A body of several lines is sent as NDJSON.
     Answer post(std::string_view target, std::string_view body);
+    // A GET with a member's bearer token. A token is valid only at the node that made it, so this
+    // asks the first node, and never fails over.
+    Answer get_with_token(std::string_view target, const std::string& token) const;
+    // A client without the gateway's credential, for one thread. Use it for public data: for a
+    // member, the node would also read each batch's records.
+    tools::Remote anonymous() const;
+
+    // Returns the dry run's success or final refusal. Throws if a later attempt may succeed, so
+    // that the calling job runs again soon.
+    Answer dry_run(std::string_view target, std::string_view body);
+    // Signs and sends a command without the outbox, for callers that can see on the ledger whether
+    // it was executed. A dry run comes first, because the log would keep a refused command.
+    // Returns and throws like dry_run().
+    Answer execute(const tools::Draft& draft, std::string_view query = {});
+
     // The body of a successful GET. Otherwise throws its problem().
     JsonValue read(std::string_view target);
     client::Batch read_batch(const std::string& id);
     // Calls `take` for each element of a list, page by page.
     void each(const std::string& target, const std::function<void(const JsonValue&)>& take);
-    // The same for a batch's records with their results. There are none if the node has pruned
-    // them.
-    void each_record(const std::string& batch, const std::function<void(const JsonValue&)>& take);
+    // There are none if the node has pruned them.
+    std::vector<BatchRecord> read_records(const std::string& batch);
 
     // A short read that only a node with a leader answers. It does not queue behind other calls.
     Answer probe();
@@ -122,6 +166,7 @@ private:
     std::string key_file_;
     SigningKey key_;
     tools::LedgerInfo ledger_;
+    std::atomic<std::uint64_t> rules_ = 0;
     std::string member_;
     bool is_till_ = false;
     std::vector<std::string> types_;

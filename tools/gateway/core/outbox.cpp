@@ -230,8 +230,7 @@ JsonValue Outbox::execute(
     const auto store = [&] {
         const Submission submission = prepare();
         if (submission.needs_dry_run) {
-            const Answer tried =
-                gateway_.node().post(submission.target + "?dry_run=true", submission.body);
+            const Answer tried = gateway_.node().dry_run(submission.target, submission.body);
             if (tried.code() == "id_reused") {
                 throw already_executed();
             }

@@ -73,7 +73,6 @@ private:
     struct Revoked {};
 
     std::string batch_id(std::string_view time, std::string_view records_root) const;
-    std::vector<JsonValue> records_of(const std::string& id);
     void adopt(const client::Batch& batch);
 
     void follow();
@@ -89,8 +88,7 @@ private:
     void drop_invalid(std::vector<Row>& grants);
     void give_up(const Row& grant, std::string_view state);
 
-    Answer try_out(std::string_view target, const std::string& body);
-    Answer execute(const tools::Draft& draft);
+    Answer execute(const tools::Draft& draft) { return node_.execute(draft, "?until=certified"); }
     void alarm_refusal(const Answer& answer);
     void alarm_unpaid();
 
@@ -108,19 +106,13 @@ std::string GrantRun::batch_id(std::string_view time, std::string_view records_r
     return std::string(time) + setup_.tag("gateway.batch", text).substr(0, 32 - time.size());
 }
 
-// None if the node has pruned them.
-std::vector<JsonValue> GrantRun::records_of(const std::string& id) {
-    std::vector<JsonValue> records;
-    node_.each_record(id, [&](const JsonValue& each) { records.push_back(each); });
-    return records;
-}
-
 void GrantRun::adopt(const client::Batch& batch) {
     const std::string& id = batch.id;
-    const std::string root = text_of(batch.header, "records_root");
+    const std::string root = required_text(batch.header, "records_root");
     const bool is_own = id == batch_id(id.substr(0, batch_time_digits), root);
     const bool has_tags = is_own && (batch.state == "submitted" || batch.issued_at);
-    const std::vector<JsonValue> records = has_tags ? records_of(id) : std::vector<JsonValue>();
+    const std::vector<BatchRecord> records =
+        has_tags ? node_.read_records(id) : std::vector<BatchRecord>();
     const TimeS sent = batch.submitted_at.value() / ms_per_s;
     db_.transaction([&] {
         db_.lock("grants");
@@ -133,10 +125,9 @@ void GrantRun::adopt(const client::Batch& batch) {
             return;
         }
         Amount points = 0;
-        for (const JsonValue& each : records) {
-            const auto record = ledger::read_record(to_canonical_text(member_of(each, "record")));
-            if (!record || record->is_erased() ||
-                text_of(member_of(each, "result"), "outcome") == "conflict") {
+        for (const BatchRecord& each : records) {
+            const auto& record = each.record;
+            if (!record || each.outcome == "conflict") {
                 continue;
             }
             const auto& keys = terms_->pack.keys;
@@ -154,7 +145,7 @@ void GrantRun::adopt(const client::Batch& batch) {
                  has_reason ? keys[0].values[key] : "",
                  sent,
                  id,
-                 number_of(each, "index")}
+                 each.index}
             );
         }
         db_.run("UPDATE grant_batches SET points = $2 WHERE id = $1", {id, points});
@@ -188,10 +179,9 @@ void GrantRun::compare() {
     const std::string list = fmt::format(
         "/v1/activities?provider={}&from={}", node_.member(), std::max<TimeS>(from, 0) * ms_per_s
     );
-    tools::Remote remote(node_.options());  // without a credential, the list is cheaper
-    remote.retry_rate_limited();
+    tools::Remote remote = node_.anonymous();
     for (const JsonValue& each : remote.get_list(list)) {
-        if (terms_->schemes.contains(text_of(each, "scheme")) &&
+        if (terms_->schemes.contains(required_text(each, "scheme")) &&
             !db_.one("SELECT id FROM grant_batches WHERE id = $1", {text_of(each, "id")})) {
             adopt(client::read_batch(each, node_.rules()));
         }
@@ -253,8 +243,8 @@ bool GrantRun::settle(const std::string& id) {
         return false;
     }
     const bool has_uncounted = number_of(member_of(reply, "counts"), "counted") < batch.count;
-    const std::vector<JsonValue> records =
-        batch.issued_at && has_uncounted ? records_of(id) : std::vector<JsonValue>();
+    const std::vector<BatchRecord> records =
+        batch.issued_at && has_uncounted ? node_.read_records(id) : std::vector<BatchRecord>();
     db_.transaction([&] {
         db_.lock("grants");
         db_.run(
@@ -262,7 +252,9 @@ bool GrantRun::settle(const std::string& id) {
             " WHERE id = $1",
             {id,
              batch.state,
-             batch.programme == setup_.programme ? amount_of(reply, "points") : 0,
+             batch.programme == setup_.programme && !required_field(reply, "points").is_null()
+                 ? required_amount(reply, "points")
+                 : 0,
              batch.issued_at.value_or(0) / ms_per_s,
              batch.correctable_until.value_or(0) / ms_per_s}
         );
@@ -277,9 +269,9 @@ bool GrantRun::settle(const std::string& id) {
                 {id, n, state}
             );
         };
-        for (const JsonValue& each : records) {
-            const std::string outcome = text_of(member_of(each, "result"), "outcome");
-            const auto n = static_cast<std::int64_t>(number_of(each, "index"));
+        for (const BatchRecord& each : records) {
+            const std::string& outcome = each.outcome;
+            const std::int64_t n = each.index;
             if (outcome == "conflict") {
                 restate(n, "duplicate");
             } else if (outcome != "counted" && outcome != "cut" &&
@@ -451,13 +443,15 @@ void GrantRun::drop_invalid(std::vector<Row>& grants) {
     std::vector<Row> kept;
     for (std::span<const Row> rest = grants; !rest.empty() && !gateway_.is_stopping();) {
         const auto part = rest.first(std::min(rest.size(), probed_grants_max));
-        const Answer tried = try_out("/v1/activities", upload(part).body);
+        const Answer tried = node_.dry_run("/v1/activities", upload(part).body);
         const bool has_invalid = tried.code() == "record_invalid";
-        const std::size_t valid = has_invalid ? number_of(tried.json, "index") : part.size();
+        const std::size_t valid =
+            has_invalid ? static_cast<std::size_t>(required_number(tried.json, "index"))
+                        : part.size();
         std::ranges::copy(part.first(valid), std::back_inserter(kept));
         rest = rest.subspan(valid);
         if (has_invalid) {
-            const std::string reason = text_of(tried.json, "reason");
+            const std::string reason = required_text(tried.json, "reason");
             if (reason == "in_future") {  // a fault of the clock, not of the grant
                 throw tried.problem();
             }
@@ -490,7 +484,7 @@ bool GrantRun::send(bool with_lists) try {
         return false;
     }
     Upload batch = upload(grants);
-    const Answer tried = try_out("/v1/activities", batch.body);
+    const Answer tried = node_.dry_run("/v1/activities", batch.body);
     if (tried.code() == "record_invalid") {
         const std::size_t before = grants.size();
         drop_invalid(grants);
@@ -535,28 +529,6 @@ bool GrantRun::send(bool with_lists) try {
     return page.size() == ledger::batch_records_max;
 } catch (const Revoked&) {
     return true;
-}
-
-Answer GrantRun::try_out(std::string_view target, const std::string& body) {
-    Answer answer = node_.post(fmt::format("{}?dry_run=true", target), body);
-    if (!answer.ok() && (answer.problem().is_retryable() || answer.code() == "command_expired")) {
-        throw answer.problem();
-    }
-    return answer;
-}
-
-// The dry run comes first, because a refusal would stay public. These commands need no outbox: the
-// batch shows whether they were executed.
-Answer GrantRun::execute(const tools::Draft& draft) {
-    const std::string command = node_.command(random_id(), draft);
-    Answer answer = try_out("/v1/commands", command);
-    if (answer.ok()) {
-        answer = node_.post("/v1/commands?until=certified", command);
-    }
-    if (!answer.ok() && answer.problem().is_retryable()) {
-        throw answer.problem();
-    }
-    return answer;
 }
 
 void GrantRun::alarm_refusal(const Answer& answer) {

@@ -19,14 +19,15 @@ std::vector<std::string> load_grant_budget(NodeClient& node, GrantTerms& terms) 
     if (!programme.ok()) {
         throw programme.problem();
     }
-    terms.utc_offset_minutes = static_cast<int>(number_of(programme.json, "utc_offset_minutes"));
+    terms.utc_offset_minutes =
+        static_cast<int>(required_number(programme.json, "utc_offset_minutes"));
     const JsonValue& clearing = member_of(programme.json, "clearing");
     terms.currency = text_of(clearing, "currency");
-    terms.micro_per_point = amount_of(clearing, "micro_per_point");
+    terms.micro_per_point = required_amount(clearing, "micro_per_point");
     for (const JsonValue& budget : list_of(programme.json, "budgets")) {
         if (text_of(budget, "member") == node.member()) {
-            terms.day_budget = amount_of(budget, "day");
-            terms.month_budget = amount_of(budget, "month");
+            terms.day_budget = required_amount(budget, "day");
+            terms.month_budget = required_amount(budget, "month");
         }
     }
     if (terms.day_budget == 0 || terms.month_budget == 0) {
@@ -63,8 +64,7 @@ void load_grant_pack(NodeClient& node, const std::vector<std::string>& listed, G
     }
     const JsonValue& scheme = schemes.at(header.scheme);
     terms.reviewers = scheme.find("reviewers") != nullptr ? number_of(scheme, "reviewers") : 1;
-    terms.kept_days =
-        std::max(terms.kept_days, static_cast<Day>(number_of(scheme, "correction_days")));
+    terms.kept_days = std::max<Day>(terms.kept_days, required_number(scheme, "correction_days"));
     const Answer document = node.get("/v1/methodologies/" + header.methodology);
     if (!document.ok()) {
         throw document.problem();
@@ -138,7 +138,7 @@ GrantTermsPtr GrantSetup::terms(Gateway& gateway, TimeS life_s) {
     loaded->loaded_at = now();
     loaded->header.provider = gateway.member();
     loaded->header.programme = programme;
-    if (const auto rules = number_of(node.read("/v1/ledger"), "rules"); !have_grants(rules)) {
+    if (const auto rules = node.refresh_rules(); !have_grants(rules)) {
         loaded->flaws.push_back(tr("grants need rules 5, but the ledger has rules {}", rules));
     }
     load_grant_pack(node, load_grant_budget(node, *loaded), *loaded);

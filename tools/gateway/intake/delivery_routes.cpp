@@ -183,7 +183,8 @@ Json preview_json(Gateway& gateway, const Preview& preview) {
         {"points_added", tools::json_amount(preview.points_added)},
         {"points_taken", tools::json_amount(preview.points_taken)},
         {"largest_losses", json_array(preview.largest_losses, tools::json_amount)},
-        {"may_pay_again", !settle_shortfalls(gateway.node().rules()) && preview.revoked > 0},
+        {"may_pay_again", !settle_shortfalls(gateway.node().refresh_rules()) && preview.revoked > 0
+        },
         {"digest", preview.digest},
     });
 }

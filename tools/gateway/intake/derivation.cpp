@@ -123,8 +123,7 @@ public:
     PreviewSums(Gateway& gateway, RideValuer& valuer, const FactPage::Deliveries& assumed)
         : valuer_(valuer),
           assumed_(assumed) {
-        tools::Remote remote(gateway.node().options());
-        remote.retry_rate_limited();
+        tools::Remote remote = gateway.node().anonymous();
         for (const RideRulesPtr& rules : gateway.state<RideSetup>().all_rules(gateway)) {
             periods_.try_emplace(
                 rules->scene.key, remote, rules->scene.programme, rules->kept_since()

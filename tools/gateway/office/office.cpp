@@ -122,8 +122,7 @@ void add_office(Gateway& gateway, FieldReader& in) {
     if (!settings.origin.starts_with("https://") && !is_loopback_origin(settings.origin)) {
         in.error("origin", tr("must begin with https://, unless it is a loopback address"));
     }
-    const std::string& first_node = gateway.node().options().nodes;
-    const std::string node = read_origin(in, "node", first_node.substr(0, first_node.find(',')));
+    const std::string node = read_origin(in, "node", gateway.node().first_node());
     settings.is_demo = in.boolean("demo", false);
     settings.tickets_a_day = in.integer("tickets_a_day", 0, 1'000'000, 100);
     gateway.open_office(

@@ -14,21 +14,19 @@ namespace {
 // Rows of tag, micrograms, and 1 if a cap withheld some.
 std::vector<SqlValues> read_charges(NodeClient& node, const std::string& batch) {
     std::vector<SqlValues> rows;
-    node.each_record(batch, [&](const JsonValue& each) {
-        const JsonValue& result = member_of(each, "result");
-        const std::string outcome = text_of(result, "outcome");
-        const std::string later = text_of(each, "later");
+    for (const auto& [index, record, outcome, micrograms, later] : node.read_records(batch)) {
         // The ledger frees capped records with the last record of their batch that counts.
         const bool is_capped = (outcome == "cut" && later.empty()) ||
                                (outcome == "capped" && (later.empty() || later == "freed"));
         const bool uses_caps = later.empty() || later == "revoked";
-        const auto record = ledger::read_record(to_canonical_text(member_of(each, "record")));
-        if (record && !record->is_erased()) {
+        if (record) {
             rows.push_back(
-                {ride_key(*record), uses_caps ? text_of(result, "ug") : "0", is_capped ? "1" : "0"}
+                {ride_key(*record),
+                 std::to_string(uses_caps ? micrograms : 0),
+                 is_capped ? "1" : "0"}
             );
         }
-    });
+    }
     return rows;
 }
 

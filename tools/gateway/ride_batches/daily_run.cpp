@@ -117,7 +117,6 @@ private:
         const ledger::BatchHeader& header
     ) const;
     void revoke(const std::string& batch, std::span<const DueRide> rides);
-    Answer try_out(std::string_view target, const std::string& body) const;
     void execute(const std::string& id, const Submission& submission);
     void restate(std::span<const DueRide> rides, std::string_view state, bool is_counted = true);
     void alarm_refusal(const Answer& answer) const;
@@ -143,8 +142,7 @@ void RideRun::load_rules() {
 }
 
 EarningPeriods RideRun::read_periods() const {
-    tools::Remote remote(gateway_.node().options());
-    remote.retry_rate_limited();
+    tools::Remote remote = gateway_.node().anonymous();
     return {remote, *rules_->header.programme, rules_->kept_since()};
 }
 
@@ -393,7 +391,8 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
         records.resize(kept);
     };
     const auto ineligible = [](const Answer& answer) {
-        return number_of(member_of(member_of(answer.json, "result"), "counts"), "ineligible");
+        const JsonValue& counts = member_of(member_of(answer.json, "result"), "counts");
+        return static_cast<std::uint64_t>(required_number(counts, "ineligible"));
     };
     const auto unlink = [&](const UserId account) {
         end_links_of_unknown_account(gateway_, account.hex());
@@ -403,14 +402,16 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
     while (!rides.empty() && !gateway_.is_stopping()) {
         const std::string id = tools::new_id(now() * ms_per_s).hex();
         std::string body = upload(id, records, group, header);
-        const Answer tried = try_out(target, body);
-        const std::size_t index = std::min(number_of(tried.json, "index"), rides.size() - 1);
+        const Answer tried = gateway_.node().dry_run(target, body);
+        const auto refused_index = [&] {
+            return static_cast<std::size_t>(required_number(tried.json, "index"));
+        };
         const auto unqualified =
             std::ranges::count(records, false, &tools::ImportedRecord::required);
         if (tried.code() == "activity_conflict") {
             restate(std::exchange(rides, {}), "conflict");
         } else if (text_of(tried.json, "reason") == "account_unknown") {
-            unlink(records[index].record.account);
+            unlink(records.at(refused_index()).record.account);
         } else if (tried.code() == "period_too_old") {
             // The history horizon refuses a batch for its first day.
             const auto day = [&](const tools::ImportedRecord& each) {
@@ -427,8 +428,9 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
             });
             restate(late, "too_late");
         } else if (tried.code() == "record_invalid") {
+            const std::size_t index = refused_index();
             alarm_refusal(tried);
-            restate({&rides[index], 1}, "wrong");
+            restate({&rides.at(index), 1}, "wrong");
             drop([&](std::size_t i) { return i == index; });
         } else if (!tried.ok()) {
             if (needs_new_plan(tried, group)) {
@@ -440,7 +442,8 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
                    !std::exchange(has_searched, true)) {
             tools::ClosedAccounts closed;
             closed.search(records, [&](const std::vector<tools::ImportedRecord>& part) {
-                const Answer answer = try_out(target, upload(id, part, group, header));
+                const Answer answer =
+                    gateway_.node().dry_run(target, upload(id, part, group, header));
                 return answer.ok() ? std::optional(ineligible(answer)) : std::nullopt;
             });
             std::set<UserId> accounts;
@@ -482,7 +485,7 @@ void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
         .batch = batch, .records = tools::ranges_of(records), .reason = "other", .free = true
     };
     std::string body = gateway_.node().command(id, revocation.draft());
-    const Answer tried = try_out("/v1/commands", body);
+    const Answer tried = gateway_.node().dry_run("/v1/commands", body);
     // The next pass sends those that are still wanted.
     is_complete_ = is_complete_ && std::ranges::all_of(rides, [](const DueRide& ride) {
                        return ride.wanted.empty();
@@ -516,14 +519,6 @@ void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
         const Then then{"rides.revoked", json_object({{"id", id}, {"batch", batch}})};
         execute(id, {std::move(body), then, claim});
     }
-}
-
-Answer RideRun::try_out(std::string_view target, const std::string& body) const {
-    Answer answer = gateway_.node().post(fmt::format("{}?dry_run=true", target), body);
-    if (!answer.ok() && (answer.problem().is_retryable() || answer.code() == "command_expired")) {
-        throw answer.problem();  // the job runs again soon, and not only tomorrow
-    }
-    return answer;
 }
 
 void RideRun::execute(const std::string& id, const Submission& submission) {

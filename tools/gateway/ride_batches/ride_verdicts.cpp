@@ -45,8 +45,9 @@ std::int64_t release_rides(
 std::set<std::int64_t> records_named_wrong(NodeClient& node, const client::Batch& batch) {
     const JsonValue found =
         node.read(fmt::format("/v1/leaves/{}", batch.leaves.at(batch.leaves.size() - 1)));
-    const auto leaf = ledger::read_leaf(text_of(found, "text"));
-    const JsonValue verdict = json_of(leaf ? leaf->payload : "");
+    const ledger::Leaf leaf =
+        tools::unwrap(tools::Cause::unavailable, ledger::read_leaf(required_text(found, "text")));
+    const JsonValue verdict = json_of(leaf.payload);
     std::set<std::int64_t> named;
     for (const JsonValue& range : list_of(member_of(verdict, "body"), "except")) {
         const JsonValue::Array& ends = *range.array();
@@ -85,8 +86,9 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
         if (!listed.ok() && listed.code() != "pruned") {
             throw listed.problem();
         }
-        for (const JsonValue& each : list_of(listed.json, "data")) {
-            conflicts.push_back({number_of(member_of(each, "conflict"), "record")});
+        for (const JsonValue& each :
+             listed.ok() ? required_list(listed.json, "data") : JsonValue::Array()) {
+            conflicts.push_back({required_number(member_of(each, "conflict"), "record")});
         }
     }
     Database& db = gateway.db();
@@ -154,13 +156,11 @@ void apply_revocations(Gateway& gateway, const client::Batch& batch) {
     }
     std::vector<SqlValues> revoked;
     if (!run_in_bulk(db, "SELECT n FROM rides WHERE " + counted, {batch.id}, released).empty()) {
-        gateway.node().each_record(batch.id, [&](const JsonValue& each) {
-            const std::string later = text_of(each, "later");
-            if ((later == "revoked" || later == "freed") &&
-                text_of(member_of(each, "result"), "outcome") != "capped") {
-                revoked.push_back({number_of(each, "index")});
+        for (const BatchRecord& each : gateway.node().read_records(batch.id)) {
+            if ((each.later == "revoked" || each.later == "freed") && each.outcome != "capped") {
+                revoked.push_back({each.index});
             }
-        });
+        }
     }
     db.transaction([&] {
         run_in_bulk(db, recheck_caps_sql("counted", "rides WHERE " + rides), {batch.id}, revoked);
@@ -183,14 +183,12 @@ void apply_revocations(Gateway& gateway, const client::Batch& batch) {
 void adopt_batch(Gateway& gateway, const client::Batch& batch) {
     Database& db = gateway.db();
     std::vector<SqlValues> rows;
-    gateway.node().each_record(batch.id, [&](const JsonValue& each) {
-        const auto record = ledger::read_record(to_canonical_text(member_of(each, "record")));
-        if (record && !record->is_erased() && text_of(each, "later").empty() &&
-            text_of(member_of(each, "result"), "outcome") != "conflict") {
-            const std::string n = std::to_string(number_of(each, "index"));
-            rows.push_back({ride_key(*record), n, ride_values(*record)});
+    for (const auto& [index, record, outcome, micrograms, later] :
+         gateway.node().read_records(batch.id)) {
+        if (record && later.empty() && outcome != "conflict") {
+            rows.push_back({ride_key(*record), std::to_string(index), ride_values(*record)});
         }
-    });
+    }
     const std::string sql = std::string(claim_rides_sql) +
                             "CASE WHEN counted IS NOT NULL THEN batch <> $1 ELSE wanted IS NULL OR"
                             " substr(wanted, 1, 32) = substr(v.column3, 1, 32) END RETURNING tag";
@@ -258,9 +256,7 @@ void add_ride_handlers(Gateway& gateway) {
 }
 
 void follow_ride_verdicts(Gateway& gateway) {
-    tools::Remote remote(gateway.node().options()
-    );  // with a credential, the node reads the records
-    remote.retry_rate_limited();
+    tools::Remote remote = gateway.node().anonymous();
     for (const Row& batch :
          gateway.db().all("SELECT id FROM ride_batches WHERE state = 'submitted' ORDER BY sent_at"
          )) {

@@ -3,7 +3,7 @@
 #include "ledger/base/json_fields.h"
 #include "ledger/carbon/activities/batch_records.h"
 #include "ledger/carbon/methodology/catalogue.h"
-#include "tools/gateway/core/fields.h"
+#include "tools/gateway/core/node_client.h"
 #include "tools/lib/client/documents.h"
 
 #include <algorithm>
@@ -72,16 +72,16 @@ std::vector<ledger::FactorSet> accepted_factor_sets(
 // A version hides each older one that begins no earlier (version_at() in programme.h).
 EarningPeriods::EarningPeriods(tools::Remote& remote, const std::string& programme, TimeS since) {
     const std::string path = "/v1/programmes/" + tools::query_value(programme);
-    for (std::uint64_t n = number_of(remote.get_json(path), "version"); n > 0; --n) {
+    for (std::int64_t n = required_number(remote.get_json(path), "version"); n > 0; --n) {
         const JsonValue version = remote.get_json(fmt::format("{}@{}", path, n));
         const auto first_day = n > 1 ? parse_date(text_of(version, "earns_from")) : std::nullopt;
-        const auto offset = static_cast<int>(number_of(version, "utc_offset_minutes"));
+        const auto offset = static_cast<int>(required_number(version, "utc_offset_minutes"));
         const TimeS start = first_day ? start_of_day(day_from_civil(*first_day), offset) : 0;
         if (periods_.empty() || start < periods_.back().start) {
-            const auto rate = [&](std::string_view name) {
-                return parse_amount(text_of(member_of(version, "rate"), name)).value_or(1);
-            };
-            periods_.push_back({start, rate("points"), rate("grams")});
+            const JsonValue& rate = member_of(version, "rate");
+            periods_.push_back(
+                {start, required_amount(rate, "points"), required_amount(rate, "grams")}
+            );
         }
         if (start <= since) {
             return;

@@ -104,8 +104,7 @@ void load_ride_keys(
 RideRulesPtr load_ride_rules(
     Gateway& gateway, const SceneSettings& settings, const std::filesystem::path& event_keys
 ) {
-    tools::Remote remote(gateway.node().options());
-    remote.retry_rate_limited();
+    tools::Remote remote = gateway.node().anonymous();
     const auto rules = std::make_shared<RideRules>();
     rules->scene = settings;
     rules->loaded_at = now();
@@ -116,7 +115,7 @@ RideRulesPtr load_ride_rules(
                          : std::vector{load_factors(&remote, settings.factors)};
     rules->import.methodology = &rules->methodology;
     rules->import.factors = &rules->factors.front();
-    rules->import.ledger_rules = gateway.node().ledger().rules;
+    rules->import.ledger_rules = gateway.node().refresh_rules();
     rules->import.account_salt = "unused";  // the link names the account
     const ledger::Genesis genesis = load_genesis(remote);
     rules->k_anonymity = genesis.k_anonymity;
@@ -133,7 +132,7 @@ RideRulesPtr load_ride_rules(
     }
     for (const JsonValue& each : remote.get_list("/v1/schemes")) {
         if (text_of(each, "scheme") == header.scheme) {
-            rules->correction_days = static_cast<std::int64_t>(number_of(each, "correction_days"));
+            rules->correction_days = required_number(each, "correction_days");
         }
     }
     return rules;
@@ -220,8 +219,7 @@ std::string withdrawal_mark(const std::string& methodology) {
 
 std::vector<client::Batch> batches_since(Gateway& gateway, TimeS since) {
     constexpr TimeS tolerance_s = 300;
-    tools::Remote remote(gateway.node().options());  // without a credential, the list is cheaper
-    remote.retry_rate_limited();
+    tools::Remote remote = gateway.node().anonymous();
     const std::string list = fmt::format(
         "/v1/activities?provider={}&from={}",
         gateway.member(),

@@ -49,10 +49,7 @@ bool skip_sold_coupons(Gateway& gateway, const JsonValue& order) {
     while (const auto next = gateway.db().one(next_coupon_query, {offer})) {
         confirm.voucher = seal_coupon(gateway, *next, "").commitment;
         const std::string command = node.command(random_id(), confirm.draft(node.rules()));
-        const Answer tried = node.post("/v1/commands?dry_run=true", command);
-        if (!tried.ok() && (tried.problem().is_retryable() || tried.code() == "command_expired")) {
-            throw tried.problem();
-        }
+        const Answer tried = node.dry_run("/v1/commands", command);
         if (tried.code() != "voucher_reused") {
             return tried.ok();
         }

@@ -512,17 +512,8 @@ private:
             .method = "program",
             .statement = statement.chinese + "\n" + statement.english,
         };
-        const std::string verdict =
-            gateway_.node().command(random_id(), attest.draft(gateway_.node().rules()));
-        // A refusal would stay public.
-        Answer answer = gateway_.node().post("/v1/commands?dry_run=true", verdict);
-        if (answer.ok()) {
-            answer = gateway_.node().post("/v1/commands", verdict);
-        }
+        const Answer answer = gateway_.node().execute(attest.draft(gateway_.node().rules()));
         pacer_.note_batch(number_of(json_of(report), "records"));
-        if (!answer.ok() && answer.problem().is_retryable()) {
-            throw answer.problem();
-        }
         return answer.ok() ? "" : answer.code();
     }
 
