@@ -545,8 +545,8 @@ void Database::upgrade(std::string_view part, const std::vector<std::string_view
                 step = sql_replaced(sql_replaced(step, " BLOB", " BYTEA"), " WITHOUT ROWID", "");
             }
             sql_transaction->script(step);
-            run("INSERT INTO schema_steps VALUES ($1, $2) ON CONFLICT (part) DO UPDATE SET steps = "
-                "excluded.steps",
+            run("INSERT INTO schema_steps (part, steps) VALUES ($1, $2)"
+                " ON CONFLICT (part) DO UPDATE SET steps = excluded.steps",
                 {part, done + 1});
         });
     }
@@ -568,6 +568,33 @@ void Database::copy_to(const std::string& file) {
         throw DatabaseError("SQLite: cannot read " + pool_->address);
     }
     pool_->connect()->query("VACUUM INTO $1", {file});
+}
+
+std::vector<Row> run_in_bulk(
+    Database& db, std::string_view sql, const SqlValues& common, std::span<const SqlValues> rows
+) {
+    std::vector<Row> selected;
+    // Three sizes, because each statement stays prepared.
+    for (const std::size_t count : {128UZ, 16UZ, 1UZ}) {
+        if (rows.size() < count) {
+            continue;
+        }
+        std::string tuples;
+        const std::size_t width = rows.front().size();
+        for (std::size_t i = 0; i < count * width; ++i) {
+            const char* const before = i == 0 ? "(" : i % width == 0 ? "), (" : ", ";
+            tuples += fmt::format("{}${}", before, common.size() + i + 1);
+        }
+        const std::string statement = fmt::format(fmt::runtime(sql), tuples + ')');
+        for (; rows.size() >= count; rows = rows.subspan(count)) {
+            SqlValues values = common;
+            for (const SqlValues& row : rows.first(count)) {
+                values.insert(values.end(), row.begin(), row.end());
+            }
+            std::ranges::move(db.all(statement, values), std::back_inserter(selected));
+        }
+    }
+    return selected;
 }
 
 }  // namespace tanji::gateway

@@ -13,6 +13,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <stdexcept>
 #include <string>
 #include <string_view>
@@ -120,5 +121,13 @@ private:
     struct Pool;
     std::unique_ptr<Pool> pool_;
 };
+
+// Runs a statement for many rows, some hundred at a time, and returns what it selects. `{}` in
+// `sql` becomes `($2, $3), ($4, $5), …`, numbered after the `common` values. In `(VALUES {}) AS v`
+// the columns are v.column1, v.column2 and so on. PostgreSQL takes them for text, so pass numbers
+// there as text, and CAST them.
+std::vector<Row> run_in_bulk(
+    Database& db, std::string_view sql, const SqlValues& common, std::span<const SqlValues> rows
+);
 
 }  // namespace tanji::gateway

@@ -132,24 +132,20 @@ std::vector<Message> Gateway::start() {
         warn(*flaw);
     }
     db_->upgrade("core", core_schema());
-    const auto first_value = [&](std::string_view name, const std::string& value) {
-        db_->run("INSERT INTO marks VALUES ($1, $2) ON CONFLICT DO NOTHING", {name, value});
-        return marked(name).value_or("");
-    };
-    if (const std::string owner = first_value("member", member()); owner != member()) {
+    if (const std::string owner = mark_if_absent("member", member()); owner != member()) {
         tools::fail(
             tools::Cause::usage,
             tr("the database belongs to {}, but the key to {}", owner, member())
         );
     }
     choose_secrets();
-    if (first_value("secret", mac({"check"})) != mac({"check"})) {
+    if (mark_if_absent("secret", mac({"check"})) != mac({"check"})) {
         tools::fail(
             tools::Cause::usage,
             tr("the database was made with another `secret`: restore that file")
         );
     }
-    since_ = parse_int<TimeS>(first_value("since", std::to_string(now()))).value_or(0);
+    since_ = parse_int<TimeS>(mark_if_absent("since", std::to_string(now()))).value_or(0);
     for (const Part& part : core_->parts) {
         db_->upgrade(part.name, part.schema);
     }
@@ -248,8 +244,29 @@ std::optional<std::string> Gateway::marked(std::string_view name) {
 
 void Gateway::mark(std::string_view name, std::string_view value) {
     db_->run(
-        "INSERT INTO marks VALUES ($1, $2) ON CONFLICT (name) DO UPDATE SET value = excluded.value",
+        "INSERT INTO marks (name, value) VALUES ($1, $2)"
+        " ON CONFLICT (name) DO UPDATE SET value = excluded.value",
         {name, value}
+    );
+}
+
+std::string Gateway::mark_if_absent(std::string_view name, std::string_view value) {
+    db_->run(
+        "INSERT INTO marks (name, value) VALUES ($1, $2) ON CONFLICT DO NOTHING", {name, value}
+    );
+    return marked(name).value_or("");
+}
+
+bool Gateway::store_nonce(std::string_view id, TimeS expires) {
+    const std::int64_t added = db_->run(
+        "INSERT INTO nonces (id, expires) VALUES ($1, $2) ON CONFLICT DO NOTHING", {id, expires}
+    );
+    return added > 0;
+}
+
+void Gateway::delete_nonces_before(TimeS time) {
+    delete_in_pages(
+        "DELETE FROM nonces WHERE id IN (SELECT id FROM nonces WHERE expires < $1 LIMIT 2000)", time
     );
 }
 
@@ -260,6 +277,27 @@ std::int64_t Gateway::count(std::string_view name, std::int64_t amount) {
         {today(), name, amount, !name.contains(':')}
     );
     return row.value().integer("n");
+}
+
+std::map<std::string, std::int64_t> Gateway::take_unreported_counts() {
+    std::map<std::string, std::int64_t> increases;
+    for (const Row& row :
+         db_->all("SELECT * FROM counters WHERE is_public = 1 AND n <> reported")) {
+        increases[row.text("name")] += row.integer("n") - row.integer("reported");
+        db_->run(
+            "UPDATE counters SET reported = $3 WHERE day = $1 AND name = $2",
+            {row.integer("day"), row.text("name"), row.integer("n")}
+        );
+    }
+    return increases;
+}
+
+void Gateway::delete_counters_before(Day day) {
+    delete_in_pages(
+        "DELETE FROM counters WHERE (day, name) IN"
+        " (SELECT day, name FROM counters WHERE day < $1 LIMIT 2000)",
+        day
+    );
 }
 
 void Gateway::limit(std::string_view name, std::int64_t amount, std::int64_t max) {
@@ -299,7 +337,8 @@ void Gateway::refund_if_refused(const Answer& answer, const JsonValue& charges) 
 Submission Gateway::charging_points(const Call& call, Amount points, std::string command) {
     return {
         .body = std::move(command),
-        .then = {.handler = "charged", .note = charges_note({"points:" + call.key->name}, points)},
+        .completion =
+            {.handler = "charged", .note = charges_note({"points:" + call.key->name}, points)},
         .alongside = [this, &call, points] { charge(call, "points", points); },
     };
 }
@@ -308,7 +347,7 @@ void Gateway::alarm(std::string_view kind, std::string_view subject, const Messa
     const std::string id =
         fmt::format("alarm {} {} {}", today(), kind, mac({"alarm", subject}).substr(0, 32));
     db_->transaction([&] {
-        if (outbox_->say(id, Message("⚠ ") + text)) {
+        if (outbox_->queue_chat(id, Message("⚠ ") + text)) {
             count(fmt::format("alarm {}", kind));
             log(fmt::format("alarm {}: {}", kind, text.english));
             if (core_->take_alarm) {

@@ -244,8 +244,12 @@ public:
     // Whether the settings have an API key with this name and scope.
     bool has_api_key(std::string_view name, std::string_view scope) const;
 
+    // Marks are a small key-value store that all instances share, for cursors and the times of
+    // last runs.
     std::optional<std::string> marked(std::string_view name);
     void mark(std::string_view name, std::string_view value);
+    // Sets a mark unless it has a value, and returns the value that it has now.
+    std::string mark_if_absent(std::string_view name, std::string_view value);
     // When this database was first used, in ledger time.
     TimeS since() const { return since_; }
     // When an instance last ran on this database, if that was over ten minutes before this start.
@@ -301,6 +305,13 @@ private:
     void read_server_settings();
     void choose_secrets();
 
+    // False if a peer has sent this nonce before.
+    bool store_nonce(std::string_view id, TimeS expires);
+    void delete_nonces_before(TimeS time);
+    // How much each public counter has grown since the last call. REQUIRES: inside a transaction.
+    std::map<std::string, std::int64_t> take_unreported_counts();
+    void delete_counters_before(Day day);
+
     void add_routes();
     void authorise(Call& call, const api::Request& request, const Endpoint& endpoint) const;
     void authorise_staff(Call& call, const api::Request& request, const Endpoint& endpoint) const;
@@ -311,7 +322,7 @@ private:
 
     void add_jobs();
     Day job_day() const;
-    void say_daily_line();
+    void queue_daily_line();
     bool is_due(const Job& job);
     bool run_job(Job& job, bool is_forced);
     std::vector<std::jthread> start_jobs();

@@ -110,7 +110,7 @@ void Health::follow(
         streak.is_raised = true;
     } else {
         log(fmt::format("alarm {}: {}", kind, fault->english));
-        streak.is_raised = gateway.outbox().say_now(Message("⚠ ") + *fault);
+        streak.is_raised = gateway.outbox().send_chat_now(Message("⚠ ") + *fault);
     }
 }
 

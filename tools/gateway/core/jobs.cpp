@@ -41,25 +41,6 @@ void checkpoint_if_due(Gateway& gateway) try {
     }
 }
 
-void delete_old_rows(Gateway& gateway) {
-    gateway.delete_in_pages(
-        "DELETE FROM outbox WHERE id IN (SELECT id FROM outbox WHERE status IS NOT NULL AND due < "
-        "$1 LIMIT 2000)",
-        now() - answers_kept_days * seconds_in_day
-    );
-    gateway.delete_in_pages(
-        "DELETE FROM nonces WHERE id IN (SELECT id FROM nonces WHERE expires < $1 LIMIT 2000)",
-        now() - seconds_in_day
-    );
-    gateway.delete_in_pages(
-        "DELETE FROM counters WHERE (day, name) IN (SELECT day, name FROM counters WHERE day < $1 "
-        "LIMIT 2000)",
-        today() - answers_kept_days
-    );
-    gateway.mark("checkpoint", "due");
-    checkpoint_if_due(gateway);
-}
-
 void check_own_key(Gateway& gateway) {
     tools::Remote remote = gateway.node().anonymous();
     const JsonValue key = remote.get_json("/v1/keys/" + gateway.node().key().id().hex());
@@ -93,7 +74,7 @@ Day Gateway::job_day() const {
 }
 
 // The counters since the last line, and the gauges.
-void Gateway::say_daily_line() {
+void Gateway::queue_daily_line() {
     const std::string day = to_text(civil_from_day(job_day()));
     if (marked("daily line") == day) {
         return;
@@ -106,16 +87,8 @@ void Gateway::say_daily_line() {
     const Message sentence = read_sentence ? Message(": ", "：") + read_sentence() : Message();
     db_->transaction([&] {
         std::map<std::string, std::int64_t> numbers = gauges;
-        for (const Row& row : db_->all(
-                 "SELECT day, name, n, reported FROM counters WHERE is_public = 1 AND n <> reported"
-             )) {
-            const std::string& name = row.text("name");
-            numbers[name.starts_with("alarm ") ? "alarms" : name] +=
-                row.integer("n") - row.integer("reported");
-            db_->run(
-                "UPDATE counters SET reported = $3 WHERE day = $1 AND name = $2",
-                {row.integer("day"), name, row.integer("n")}
-            );
+        for (const auto& [name, increase] : take_unreported_counts()) {
+            numbers[name.starts_with("alarm ") ? "alarms" : name] += increase;
         }
         Message line = Message(day) + sentence;
         Message separator = sentence.empty() ? Message(", ", "，") : Message(". ", "。");
@@ -123,7 +96,7 @@ void Gateway::say_daily_line() {
             line += std::exchange(separator, Message(", ", "，")) + look_up(name, "counter") +
                     Message(fmt::format(" {}", number));
         }
-        outbox_->say(day, line);
+        outbox_->queue_chat(day, line);
         mark("daily line", day);
         log(line.english);
     });
@@ -139,10 +112,16 @@ void Gateway::add_jobs() {
             since_ = time;
         }
     });
-    daily("retention", [this] { delete_old_rows(*this); });
+    daily("retention", [this] {
+        outbox_->delete_answered_before(now() - answers_kept_days * seconds_in_day);
+        delete_nonces_before(now() - seconds_in_day);
+        delete_counters_before(today() - answers_kept_days);
+        mark("checkpoint", "due");
+        checkpoint_if_due(*this);
+    });
     every_round("checkpoint", [this] { checkpoint_if_due(*this); });
     daily("key", [this] { check_own_key(*this); });
-    daily("line", [this] { say_daily_line(); });
+    daily("line", [this] { queue_daily_line(); });
     gauge("outbox_open", [this] {
         return db_->one("SELECT COUNT(*) AS n FROM outbox WHERE status IS NULL")
             .value()

@@ -106,7 +106,7 @@ struct Outbox::Entry {
     std::string kind;
     std::string target = {};  // a node's path or a peer's name. URLs can hold secrets
     std::string body;
-    Then then = {};
+    Completion completion = {};
     std::string digest = {};
     bool keeps_refusal = true;
 };
@@ -183,8 +183,8 @@ bool Outbox::insert(const Entry& entry, TimeS due) {
                 entry.kind,
                 entry.target,
                 entry.body,
-                entry.then.handler,
-                entry.then.note.text(),
+                entry.completion.handler,
+                entry.completion.note.text(),
                 entry.digest,
                 entry.keeps_refusal,
                 due}
@@ -197,7 +197,7 @@ bool Outbox::queue(const std::string& id, const Submission& submission, std::str
         .kind = "ledger",
         .target = submission.target,
         .body = submission.body,
-        .then = submission.then,
+        .completion = submission.completion,
         .digest = gateway_.mac({"request", request}),
         .keeps_refusal = submission.keeps_refusal,
     };
@@ -312,16 +312,17 @@ Answer Outbox::ask_peer_for_page(
     return answer;
 }
 
-bool Outbox::tell_peer(
+bool Outbox::queue_for_peer(
     const std::string& id,
     const std::string& member,
     std::string_view verb,
     const Json& message,
-    const Then& then
+    const Completion& completion
 ) {
     const Json body = json_object({{"do", verb}, {"body", message}});
     return insert(
-        {.id = id, .kind = "peer", .target = member, .body = body.text(), .then = then}, now()
+        {.id = id, .kind = "peer", .target = member, .body = body.text(), .completion = completion},
+        now()
     );
 }
 
@@ -350,11 +351,11 @@ std::string Outbox::chat_body(const Message& line) const {
     return json_object({{"msgtype", "text"}, {"text", json_object({{"content", text}})}}).text();
 }
 
-bool Outbox::say(const std::string& id, const Message& line) {
+bool Outbox::queue_chat(const std::string& id, const Message& line) {
     return insert({.id = "chat " + id, .kind = "chat", .body = chat_body(line)}, now());
 }
 
-bool Outbox::say_now(const Message& line) {
+bool Outbox::send_chat_now(const Message& line) {
     return chat_url_.empty() || robot_took(post_json(gateway_, chat_url_, chat_body(line)));
 }
 
@@ -382,6 +383,18 @@ void Outbox::reset_future_times() {
 
 void Outbox::forget(const std::string& id) {
     gateway_.db().run("DELETE FROM outbox WHERE id = $1 AND status IS NOT NULL", {id});
+}
+
+void Outbox::cancel(const std::string& id) {
+    gateway_.db().run("DELETE FROM outbox WHERE id = $1", {id});
+}
+
+void Outbox::delete_answered_before(TimeS time) {
+    gateway_.delete_in_pages(
+        "DELETE FROM outbox WHERE id IN"
+        " (SELECT id FROM outbox WHERE status IS NOT NULL AND due < $1 LIMIT 2000)",
+        time
+    );
 }
 
 std::optional<Answer> Outbox::send_command(const Row& row) {

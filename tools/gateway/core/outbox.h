@@ -24,15 +24,15 @@ class Gateway;
 
 inline constexpr std::string_view peer_payload_type = "application/vnd.tanji.peer+json";
 
-// What happens with the final answer: the handler of Outbox::on(), and what it has to know.
-struct Then {
+// The handler of Outbox::on() that gets a row's final answer, and the note that it gets with it.
+struct Completion {
     std::string handler = {};
     Json note = nullptr;
 };
 
 struct Submission {
     std::string body;  // an envelope; for a batch, its records follow, one per line
-    Then then = {};
+    Completion completion = {};
     // Runs in the transaction that stores the row. If it throws, nothing is stored or sent.
     std::function<void()> alongside = {};
     std::string target = "/v1/commands";
@@ -83,27 +83,30 @@ public:
     // seconds for each. After one without a response, the next 30 seconds have none at once.
     Answer ask_peer_for_page(const std::string& member, std::string_view verb, const Json& message);
     // Queues a message, unless a row has this id. Returns whether it did.
-    bool tell_peer(
+    bool queue_for_peer(
         const std::string& id,
         const std::string& member,
         std::string_view verb,
         const Json& message,
-        const Then& then = {}
+        const Completion& completion = {}
     );
     // Sends a queued row now, or returns its stored answer. Throws 503 `outcome_unknown` if there
     // is no final one yet. REQUIRES: outside a transaction.
     Answer deliver(const std::string& id);
     // Deletes a row that has its answer.
     void forget(const std::string& id);
+    // Deletes a row even if it was not sent yet. Its handler never runs.
+    void cancel(const std::string& id);
+    void delete_answered_before(TimeS time);
 
     // Whether the settings ask for webhooks of this type.
     bool wants(std::string_view type) const;
     // Queues a webhook, once per type and id.
     void webhook(std::string_view type, std::string_view id, const Json& data);
     // Queues a line for the chat robot, once per id. Returns whether the id is new.
-    bool say(const std::string& id, const Message& line);
+    bool queue_chat(const std::string& id, const Message& line);
     // Sends a line at once, without the database. Returns false if the robot did not take it.
-    bool say_now(const Message& line);
+    bool send_chat_now(const Message& line);
     // Corrects the rows that were stored while a clock was ahead.
     void reset_future_times();
 

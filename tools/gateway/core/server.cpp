@@ -180,11 +180,8 @@ Json Gateway::answer_peer(const Call& call) {
     );
     const auto& [role, handle] = handler->second;
     check(role.empty() || has_role(sender, role));
-    const std::int64_t stored = db_->run(
-        "INSERT INTO nonces VALUES ($1, $2) ON CONFLICT DO NOTHING",
-        {from + " " + message.text_in("nonce"), not_after / ms_per_s}
-    );
-    need(stored > 0, 409, "message_replayed", tr("this message was received before"));
+    const bool is_new = store_nonce(from + " " + message.text_in("nonce"), not_after / ms_per_s);
+    need(is_new, 409, "message_replayed", tr("this message was received before"));
     return handle({.from = from, .message = member_of(message, "body")});
 }
 

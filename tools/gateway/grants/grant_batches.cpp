@@ -521,8 +521,8 @@ bool GrantRun::send(bool with_lists) try {
             gateway_.mark(grant_list_mark, std::to_string(now()));
         }
     };
-    const Then then{"grants.submitted", json_object({{"id", batch.id}})};
-    gateway_.outbox().queue(batch.id, {std::move(batch.body), then, claim, "/v1/activities"});
+    const Completion completion{"grants.submitted", json_object({{"id", batch.id}})};
+    gateway_.outbox().queue(batch.id, {std::move(batch.body), completion, claim, "/v1/activities"});
     if (const Answer answer = gateway_.outbox().deliver(batch.id); !answer.ok()) {
         throw answer.problem();  // the handler has released the grants
     }

@@ -122,7 +122,7 @@ void end_if_lost(Gateway& gateway, LinkSide side, const std::string& peer, const
     if (changed >= gateway.since()) {  // a start with an empty database, by mistake, ends nothing
         const std::string message = fmt::format("lost {} {}", peer, id);
         gateway.outbox().forget(message);  // an earlier one that did not arrive
-        gateway.outbox().tell_peer(
+        gateway.outbox().queue_for_peer(
             message, peer, "end", json_object({{"link", id}, {"reason", "lost"}})
         );
     }
@@ -354,7 +354,7 @@ bool end_link(
         delete_uncovered_rides(gateway, *link);
     }
     if (known == KnownTo::this_side) {
-        gateway.outbox().tell_peer(
+        gateway.outbox().queue_for_peer(
             (was_live ? "end " : "uncover ") + name,
             link->text("peer"),
             "end",

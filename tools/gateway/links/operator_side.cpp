@@ -105,7 +105,7 @@ void queue_consent(Gateway& gateway, const Consent& consent, const std::string& 
         );
         if (added > 0) {
             gateway.outbox().forget(message);  // the refusal of an earlier attempt
-            gateway.outbox().tell_peer(
+            gateway.outbox().queue_for_peer(
                 message,
                 consent.provider,
                 "link",
@@ -294,7 +294,9 @@ Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
     const std::string id = gateway.mac({"dispute", message.text()}).substr(0, link_id_digits);
     message.add("dispute", id);
     gateway.db().transaction([&] {
-        if (gateway.outbox().tell_peer("dispute " + id, link.text("peer"), "dispute", message)) {
+        if (gateway.outbox().queue_for_peer(
+                "dispute " + id, link.text("peer"), "dispute", message
+            )) {
             const std::string person = gateway.mac({"disputes", user.account}).substr(0, 16);
             gateway.limit("disputes:" + person, 1, disputes_a_day);
             keep_dispute(gateway, link, id, told);
@@ -341,7 +343,7 @@ void forget_rides_of(Gateway& gateway, std::string_view account, TimeS at) {
              "AND COALESCE(erased, 0) < $2 RETURNING id, peer",
              {account, at, now()}
          )) {
-        gateway.outbox().tell_peer(
+        gateway.outbox().queue_for_peer(
             fmt::format("forget {} {}", link.text("id"), at),
             link.text("peer"),
             "forget",

@@ -117,7 +117,7 @@ Json run_or_defer(Gateway& gateway, Call& call, const Gateway::Handler& handler)
     OpenedCase opened;
     gateway.db().transaction([&] {
         opened = open_case(gateway, needed.fields);
-        gateway.outbox().say(
+        gateway.outbox().queue_chat(
             fmt::format("approval {}", opened.id),
             tr("case {} waits for a manager's approval", opened.id)
         );

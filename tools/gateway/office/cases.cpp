@@ -167,7 +167,7 @@ void forget_case_at(Gateway& gateway, const std::string& peer, const Row& row) {
     if (gateway.outbox().has_peer(peer)) {
         const Json message = json_object({{"case", reference_of_case(row)}});
         const std::string id = fmt::format("forget_case {} {}", peer, row.integer("id"));
-        gateway.outbox().tell_peer(id, peer, "forget_case", message);
+        gateway.outbox().queue_for_peer(id, peer, "forget_case", message);
     }
 }
 
@@ -185,7 +185,7 @@ void delete_cases_of_account(Gateway& gateway, std::string_view account, TimeS b
             }
         }
         // It has the citizen's note, and would arrive after the erasure.
-        db.run("DELETE FROM outbox WHERE id = $1", {"dispute " + reference_of_case(row)});
+        gateway.outbox().cancel("dispute " + reference_of_case(row));
     }
     db.run("DELETE FROM messages WHERE account = $1 AND at < $2", {account, before});
 }

@@ -101,7 +101,7 @@ TimeS store_invitation(Gateway& gateway, std::int64_t number, const std::string&
         "$1",
         {number, digest, expires}
     );
-    gateway.outbox().say(
+    gateway.outbox().queue_chat(
         "invitation " + digest,
         tr("an invitation to the office was made for staff number {}", number)
     );
@@ -207,7 +207,7 @@ Json disable_at_once(Gateway& gateway, const Call& call) {
     );
     gateway.db().transaction([&] {
         disable_staff(gateway, number);
-        gateway.outbox().say(
+        gateway.outbox().queue_chat(
             fmt::format("disabled {}", call.audit_row),
             tr("the login of staff number {} was disabled", number)
         );

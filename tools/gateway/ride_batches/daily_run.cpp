@@ -465,8 +465,10 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
                     throw RidesChanged{};
                 }
             };
-            const Then then{"rides.submitted", json_object({{"id", id}, {"rides", rows.size()}})};
-            execute(id, {std::move(body), then, claim, std::string(target)});
+            const Completion completion{
+                "rides.submitted", json_object({{"id", id}, {"rides", rows.size()}})
+            };
+            execute(id, {std::move(body), completion, claim, std::string(target)});
             return;
         }
     }
@@ -516,8 +518,8 @@ void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
                 throw RidesChanged{};
             }
         };
-        const Then then{"rides.revoked", json_object({{"id", id}, {"batch", batch}})};
-        execute(id, {std::move(body), then, claim});
+        const Completion completion{"rides.revoked", json_object({{"id", id}, {"batch", batch}})};
+        execute(id, {std::move(body), completion, claim});
     }
 }
 

@@ -312,31 +312,4 @@ ledger::Record ride_record(const std::string& tag, const std::string& values) {
     return record;
 }
 
-std::vector<Row> run_in_bulk(
-    Database& db, std::string_view sql, const SqlValues& common, std::span<const SqlValues> rows
-) {
-    std::vector<Row> selected;
-    // Three sizes, because each statement stays prepared.
-    for (const std::size_t count : {128UZ, 16UZ, 1UZ}) {
-        if (rows.size() < count) {
-            continue;
-        }
-        std::string tuples;
-        const std::size_t width = rows.front().size();
-        for (std::size_t i = 0; i < count * width; ++i) {
-            const char* const before = i == 0 ? "(" : i % width == 0 ? "), (" : ", ";
-            tuples += fmt::format("{}${}", before, common.size() + i + 1);
-        }
-        const std::string statement = fmt::format(fmt::runtime(sql), tuples + ')');
-        for (; rows.size() >= count; rows = rows.subspan(count)) {
-            SqlValues values = common;
-            for (const SqlValues& row : rows.first(count)) {
-                values.insert(values.end(), row.begin(), row.end());
-            }
-            std::ranges::move(db.all(statement, values), std::back_inserter(selected));
-        }
-    }
-    return selected;
-}
-
 }  // namespace tanji::gateway

@@ -93,10 +93,4 @@ std::string ride_key(const ledger::Record& record);
 std::string ride_values(const ledger::Record& record);
 ledger::Record ride_record(const std::string& tag, const std::string& values);
 
-// Runs a statement for many rows, some hundred at a time, and returns what it selects. `{}` in
-// `sql` becomes `($2, $3), ($4, $5), …`, numbered after the `common` values.
-std::vector<Row> run_in_bulk(
-    Database& db, std::string_view sql, const SqlValues& common, std::span<const SqlValues> rows
-);
-
 }  // namespace tanji::gateway

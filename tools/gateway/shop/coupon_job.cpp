@@ -98,7 +98,7 @@ bool assign_coupon(Gateway& gateway, const JsonValue& order, bool may_sell) {
     gateway.outbox().queue(
         "coupon confirm " + id,
         {.body = gateway.node().command(random_id(), confirm.draft(gateway.node().rules())),
-         .then = {"coupon_confirmed", json_object({{"redemption", id}, {"offer", offer}})}}
+         .completion = {"coupon_confirmed", json_object({{"redemption", id}, {"offer", offer}})}}
     );
     return true;
 }

@@ -216,7 +216,7 @@ Json freeze_person(Gateway& gateway, Call& call) {
     gateway.outbox().execute("freeze " + id, account, [&] {
         return Submission{
             .body = gateway.node().command(id, freeze.draft()),
-            .then = {.handler = "staff_froze", .note = note},
+            .completion = {.handler = "staff_froze", .note = note},
             .alongside = [&] { gateway.limit(counter, 1, max); },
         };
     });

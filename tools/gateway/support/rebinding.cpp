@@ -54,7 +54,8 @@ Submission rebinding_freeze(Gateway& gateway, const Rebinding& rebinding, const 
     const client::AccountFreeze freeze{rebinding.account, Hash::from_hex(gateway.mac({name}))};
     return {
         .body = gateway.node().command(random_id(), freeze.draft()),
-        .then = {.handler = "rebinding freeze", .note = json_object({{"case", rebinding.case_id}})},
+        .completion =
+            {.handler = "rebinding freeze", .note = json_object({{"case", rebinding.case_id}})},
     };
 }
 

@@ -50,7 +50,7 @@ void add_proposals(Gateway& gateway, LedgerMembers& members, std::vector<Json>& 
                id,
                type);
         if (now() - item.since < announced_s) {
-            gateway.outbox().say("proposal " + id, line);
+            gateway.outbox().queue_chat("proposal " + id, line);
         }
     });
 }

@@ -109,7 +109,7 @@ void draw_month(Gateway& gateway, const std::string& month) {
             "UPDATE samples SET records = $2, proof = $3 WHERE month = $1 AND records IS NULL",
             {month, records.text(), proof.hex()}
         );
-        gateway.outbox().say(
+        gateway.outbox().queue_chat(
             "sample drawn " + month,
             tr("the sample of {} is drawn: check it in the verifier console before the 20th", month)
         );
@@ -160,7 +160,7 @@ void lift_stop(Gateway& gateway, const std::string& month, const Row& sample) {
         if (gateway.db().run(
                 "UPDATE samples SET stops = 0 WHERE month = $1 AND stops = 1", {month}
             ) > 0) {
-            gateway.outbox().say(
+            gateway.outbox().queue_chat(
                 "sample lifted " + month, tr("people lifted the stop after the sample of {}", month)
             );
         }

@@ -148,7 +148,7 @@ Submission joining(Gateway& gateway, const CosignRequest& request) {
         {"union", request.session.union_login},
         {"phone", seal_phone(gateway, request.session.phone)},
     });
-    return {.body = {}, .then = {.handler = "opened", .note = note}};
+    return {.body = {}, .completion = {.handler = "opened", .note = note}};
 }
 
 Submission opening(Gateway& gateway, const CosignRequest& request, const std::string& address) {
@@ -159,7 +159,7 @@ Submission opening(Gateway& gateway, const CosignRequest& request, const std::st
     Submission submission = joining(gateway, request);
     const std::string from =
         "signups_of_address:" + gateway.mac({"address", address}).substr(0, 16);
-    submission.then.note.add("charges", charges_note({from, "signups"}));
+    submission.completion.note.add("charges", charges_note({from, "signups"}));
     submission.alongside = [&gateway, &request, from] {
         const SignupLimits& limits = gateway.state<SignupLimits>();
         begin_opening(gateway, request.session.login);
@@ -344,7 +344,7 @@ void open_keyless(Gateway& gateway, const Call& call, const std::string& name, J
     gateway.outbox().execute("open " + account, account, [&] {
         return Submission{
             .body = gateway.node().command(random_id(), client::AccountOpen{account}.draft()),
-            .then = {.handler = "opened", .note = note},
+            .completion = {.handler = "opened", .note = note},
             .alongside =
                 [&] {
                     gateway.charge(call, "users");
