@@ -153,6 +153,7 @@ set_target_properties(node_tests PROPERTIES UNITY_BUILD_BATCH_SIZE 32)
 tanji_tests(table     LINK table PkgConfig::zip)
 tanji_tests(facts     LINK facts)
 tanji_tests(seal      LINK seal)
+tanji_tests(gateway_tables LINK gateway)
 tanji_tests(tools     LINK cli HOT proof ledger anchor)
 target_sources(tools_tests PRIVATE anchor/stamp_authority.cpp)
 
