@@ -1,3 +1,4 @@
+#include "ledger/log/entry.h"
 #include "tools/gateway/core/node_client.h"
 
 #include <gmock/gmock.h>

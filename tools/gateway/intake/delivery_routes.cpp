@@ -127,11 +127,7 @@ private:
                 " FROM delivery_days d CROSS JOIN fact_days f WHERE delivery = $1"
                 " AND (d.day, d.account) > ($2, $3) AND f.day = d.day AND f.account = d.account"
                 " ORDER BY d.day, d.account LIMIT $4",
-                {delivery_.id,
-                 last.day,
-                 Blob{Bytes(last.account.view())},
-                 scanned_page,
-                 needs_attention}
+                {delivery_.id, last.day, blob_of(last.account), scanned_page, needs_attention}
             );
             for (const Row& row : days) {
                 skipped = row.integer("day") == last.day ? skipped + 1 : 1;
@@ -292,7 +288,7 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
                 update_delivery(db, each, true);
             }
             if (is_newest) {
-                db.run("UPDATE deliveries SET is_restated = 1 WHERE id = $1", {changed.front().id});
+                begin_restatement(db, changed.front().id);
             }
             gateway.count(accepts ? "deliveries_accepted" : "deliveries_withdrawn");
         });

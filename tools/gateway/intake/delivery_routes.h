@@ -4,7 +4,7 @@
 
 #pragma once
 
-#include "tools/gateway/intake/deliveries.h"
+#include "tools/gateway/ride_data/deliveries.h"
 
 namespace tanji::gateway {
 

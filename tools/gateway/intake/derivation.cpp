@@ -1,8 +1,8 @@
 #include "tools/gateway/intake/derivation.h"
 
 #include "ledger/base/crypto.h"
-#include "tools/gateway/intake/deliveries.h"
-#include "tools/gateway/office/cases.h"
+#include "tools/gateway/links/links.h"
+#include "tools/gateway/ride_data/deliveries.h"
 #include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/rides/zone.h"
 #include "tools/lib/table/encoding.h"
@@ -18,12 +18,6 @@ using facts::AccountDay;
 // Each commit rewrites many pages of the indexes of `rides`, so a page is as large as a waiting
 // request can bear.
 constexpr std::size_t derive_page = 4'000;
-
-std::vector<AccountDay> account_days_of(const std::vector<Row>& rows) {
-    std::vector<AccountDay> days;
-    std::ranges::transform(rows, std::back_inserter(days), account_day_of);
-    return days;
-}
 
 // Those of requests are counted by their results.
 void count_rides(Gateway& gateway, const PageResult& result) {
@@ -60,11 +54,7 @@ void inherit_gate_entries(Gateway& gateway) {
         db.transaction([&] {
             lock_facts(db);
             FactPage page(gateway);
-            for (const Row& row : db.all(
-                     "DELETE FROM gate_entries WHERE (link, entered) IN (SELECT link, entered FROM"
-                     " gate_entries LIMIT 1000) RETURNING link, entered, station,"
-                     " (SELECT account FROM links WHERE id = link) AS account"
-                 )) {
+            for (const Row& row : take_gate_entries(db)) {
                 const auto account = UserId::from_hex(row.text("account"));
                 const std::string station(table::trimmed(from_hex(row.text("station")).value_or(""))
                 );
@@ -80,39 +70,11 @@ void inherit_gate_entries(Gateway& gateway) {
                     .link = row.text("link"),
                 };
                 describe_by_map(entry, *rules->map);
-                // Its exit may have come first.
-                db.run(
-                    "INSERT INTO fact_days_due VALUES ($1, $2) ON CONFLICT DO NOTHING",
-                    {day_of(entry.end), Blob{Bytes(account->view())}}
-                );
+                mark_day_due(db, {*account, day_of(entry.end)});  // its exit may have come first
                 page.find_or_add(std::move(entry))
                     .statements.push_back({.time = 1, .is_new = false});
             }
             page.save();
-        });
-    }
-}
-
-// This release purges in the transaction that ends or erases a link, but 0.3.0 does not. Either
-// changes the sum of the link's two times, and so enters it into the index `links_unpurged`.
-void purge_ended_links(Gateway& gateway) {
-    Database& db = gateway.db();
-    for (const Row& due : db.all("SELECT id FROM links WHERE COALESCE(ended, 0) + COALESCE(erased, "
-                                 "0) <> purged LIMIT 1000")) {
-        db.transaction([&] {
-            lock_facts(db);
-            for (const Row& link : db.all(
-                     "UPDATE links SET purged = COALESCE(ended, 0) + COALESCE(erased, 0)"
-                     " WHERE id = $1 RETURNING account, erased",
-                     {due.text("id")}
-                 )) {
-                // Release 0.3.0 takes no lock, so a page may have added rides during its erasure.
-                if (!link.is_null("erased")) {
-                    forget_rides(db, due.text("id"), link.integer("erased"));
-                    delete_cases_of_link(gateway, due.text("id"), link.integer("erased") + 1);
-                }
-                purge_facts_of(gateway, link.text("account"));
-            }
         });
     }
 }
@@ -320,10 +282,6 @@ void raise_ride_alarms(Gateway& gateway, const PageResult& result, const std::st
     );
 }
 
-bool has_due_days(Database& db) {
-    return db.one("SELECT day FROM fact_days_due ORDER BY day, account LIMIT 1").has_value();
-}
-
 NewRows derive_due(Gateway& gateway, std::size_t pages_max) {
     Database& db = gateway.db();
     NewRows news;
@@ -339,23 +297,16 @@ NewRows derive_due(Gateway& gateway, std::size_t pages_max) {
         PageResult result;
         db.transaction([&] {
             lock_facts(db);
-            const std::vector<AccountDay> days = account_days_of(db.all(
-                "SELECT day, account FROM fact_days_due ORDER BY day, account LIMIT $1",
-                {derive_page}
-            ));
+            const std::vector<AccountDay> days = take_due_days(db, derive_page);
             if (days.empty()) {
                 return;  // another instance was faster
             }
-            db.run(
-                "DELETE FROM fact_days_due WHERE (day, account) <= ($1, $2)",
-                {days.back().day, Blob{Bytes(days.back().account.view())}}
-            );
             FactPage page(gateway);
             page.load(days);
             result = page.derive(valuer);
             page.save();
             if (!has_due_days(db)) {
-                db.run("UPDATE deliveries SET is_restated = 0 WHERE is_restated = 1");
+                finish_restatements(db);
             }
             count_rides(gateway, result);
             raise_ride_alarms(gateway, result, subject);
@@ -376,14 +327,8 @@ void retry_rejects(Gateway& gateway) {
     Database& db = gateway.db();
     db.transaction([&] {
         lock_facts(db);
-        for (const auto& [attention, before] :
-             {std::pair(Attention::lone_tap, today() - days), {Attention::rejected, INT32_MAX}}) {
-            db.run(
-                "INSERT INTO fact_days_due SELECT day, account FROM fact_days WHERE attention > 0"
-                " AND attention = $1 AND day < $2 ON CONFLICT DO NOTHING",
-                {std::to_underlying(attention), before}
-            );
-        }
+        mark_days_with_attention_due(db, Attention::lone_tap, today() - days);
+        mark_days_with_attention_due(db, Attention::rejected, INT32_MAX);
     });
 }
 
@@ -410,7 +355,7 @@ std::vector<AccountDay> days_of_delivery(
     return account_days_of(db.all(
         "SELECT day, account FROM delivery_days WHERE delivery = $1 AND (day, account) > ($2, $3)"
         " ORDER BY day, account LIMIT $4",
-        {id, after.day, Blob{Bytes(after.account.view())}, limit}
+        {id, after.day, blob_of(after.account), limit}
     ));
 }
 

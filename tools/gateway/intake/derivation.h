@@ -20,7 +20,6 @@ using NewRows = decltype(PageResult::news);
 // that needs more than `pages_max`, the gateway is stopping or its clock is ahead. REQUIRES:
 // outside a transaction.
 NewRows derive_due(Gateway& gateway, std::size_t pages_max = SIZE_MAX);
-bool has_due_days(Database& db);
 
 // The word of `POST /v1/rides` for a change: `accepted`, `corrected` or `cancelled`.
 std::string_view result_of(const RideChange& change);

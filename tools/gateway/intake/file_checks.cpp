@@ -20,7 +20,7 @@ constexpr std::size_t sampled_days = 200;
 bool is_shifted(Database& db, const DeliveryRow& older, const DeliveryRow& newer) {
     std::vector<SqlValues> accounts;
     for (const facts::AccountDay& day : days_of_delivery(db, older.id, {}, sampled_days)) {
-        accounts.push_back({Blob{Bytes(day.account.view())}});
+        accounts.push_back({blob_of(day.account)});
     }
     // The ends of a delivery's facts, by what a shift leaves unchanged.
     const auto ends_of = [&](const DeliveryRow& delivery) {

@@ -119,21 +119,6 @@ Fact fact_of_row(tools::StatedRow stated, const RideRules& rules, const tools::T
     return fact;
 }
 
-std::multimap<std::string, CardLink> links_of_cards(
-    Database& db, std::span<const std::string> digests
-) {
-    std::vector<SqlValues> cards;
-    for (const std::string& digest : std::set(digests.begin(), digests.end())) {
-        cards.push_back({digest});
-    }
-    std::multimap<std::string, CardLink> links;
-    const auto sql = fmt::format("SELECT {} FROM links WHERE card IN ({{}})", CardLink::columns);
-    for (const Row& row : run_in_bulk(db, sql, {}, cards)) {
-        links.emplace(row.text("card"), row);
-    }
-    return links;
-}
-
 UserId account_for(
     const std::multimap<std::string, CardLink>& links, const std::string& digest, const Fact& fact
 ) {
@@ -200,7 +185,7 @@ void RideIntake::store_covered(OfferedRow& row) {
     const bool is_late =
         known == nullptr && !may_serve && rules.days_left(fact.start, fact.end) < 1;
     if (known != nullptr && known->is_final()) {
-        row.outcome = known->state == "erased" ? "erased" : "conflict";
+        row.outcome = known->state == RideState::erased ? "erased" : "conflict";
     } else if (is_late && page_.versions_of(fact).empty()) {
         row.outcome = "too_late";
     } else if (fact.end > latest_end_) {

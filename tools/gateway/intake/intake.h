@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "tools/gateway/intake/deliveries.h"
+#include "tools/gateway/ride_data/deliveries.h"
 #include "tools/gateway/ride_data/fact_page.h"
 #include "tools/lib/rides/stated_rows.h"
 
@@ -38,10 +38,6 @@ facts::Fact fact_of_row(
     tools::StatedRow stated, const RideRules& rules, const tools::TableMap& map
 );
 
-// The links that these card digests have or had.
-std::multimap<std::string, CardLink> links_of_cards(
-    Database& db, std::span<const std::string> digests
-);
 // The account whose link had the card when the fact ended. Zero if there is none.
 UserId account_for(
     const std::multimap<std::string, CardLink>& links,

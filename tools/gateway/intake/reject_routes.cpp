@@ -125,7 +125,7 @@ Json set_alias(Gateway& gateway, Call& call) {
         db.run("DELETE FROM aliases WHERE name = $1", {name});
         if (!station.empty()) {
             db.run(
-                "INSERT INTO aliases VALUES ($1, $2, $3, $4)",
+                "INSERT INTO aliases (name, station, author, added) VALUES ($1, $2, $3, $4)",
                 {name, station, call.key->name, now()}
             );
         }

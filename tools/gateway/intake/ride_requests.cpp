@@ -1,9 +1,9 @@
 #include "tools/gateway/intake/ride_requests.h"
 
-#include "tools/gateway/intake/deliveries.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/intake/intake.h"
 #include "tools/gateway/links/links.h"
+#include "tools/gateway/ride_data/deliveries.h"
 #include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/rides/names.h"
 #include "tools/lib/table/number_column.h"

@@ -110,14 +110,14 @@ Consent read_consent(const JsonValue& envelope, const Hash& ledger) {
 Dispute read_dispute(FieldReader& in) {
     constexpr std::size_t note_bytes_max = 1'000;
     in.text("day");
-    Dispute told;
-    told.day = text_of_day(read_day(in, "day"));
-    told.note = in.has("note") ? in.document("note", note_bytes_max) : "";
+    Dispute dispute;
+    dispute.day = text_of_day(read_day(in, "day"));
+    dispute.note = in.has("note") ? in.document("note", note_bytes_max) : "";
     if (in.has("batch") || in.has("index")) {
-        told.batch = in.hex("batch", 32);
-        told.index = static_cast<std::uint32_t>(in.integer("index", 0, 9'999));
+        dispute.batch = in.hex("batch", 32);
+        dispute.index = static_cast<std::uint32_t>(in.integer("index", 0, 9'999));
     }
-    return told;
+    return dispute;
 }
 
 Problem link_refusal(std::string_view code) {

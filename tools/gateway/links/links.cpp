@@ -3,8 +3,6 @@
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/links/sides.h"
 #include "tools/gateway/office/cases.h"
-#include "tools/gateway/ride_data/fact_page.h"
-#include "tools/gateway/ride_data/ride_table.h"
 
 #include <algorithm>
 #include <array>
@@ -38,7 +36,7 @@ CREATE INDEX user_links_by_end ON user_links (ended) WHERE ended IS NOT NULL
 )";
 
 // For `covers_until` and `scenes`, see ride_data/card_links.h. For `purged`, see
-// purge_ended_links() in rides/derivation.cpp; links that ended before this step have no facts.
+// purge_ended_links() in provider_side.cpp; links that ended before this step have no facts.
 // Release 0.3.0 inserts into `tickets` without naming the columns, so that table cannot grow.
 constexpr std::string_view links_schema_2 = R"(
 ALTER TABLE links ADD COLUMN covers_until BIGINT;
@@ -64,16 +62,16 @@ std::string in_table(LinkSide side, std::string_view pattern) {
 }
 
 // The peers that have reported their endings since this process started.
-struct AskedPeers {
+struct PeerReports {
     std::mutex mutex;
     std::set<std::string> members;
     std::map<std::string, TimeS> silent_since;  // peers in their grace period
 };
 
-bool was_asked(Gateway& gateway, const std::string& peer) {
-    auto& asked = gateway.state<AskedPeers>();
-    const std::scoped_lock lock(asked.mutex);
-    return asked.members.contains(peer);
+bool has_reported(Gateway& gateway, const std::string& peer) {
+    auto& reports = gateway.state<PeerReports>();
+    const std::scoped_lock lock(reports.mutex);
+    return reports.members.contains(peer);
 }
 
 // Applies an ending that a peer reports. A member that is its own peer has both rows.
@@ -85,7 +83,7 @@ void take_ending(Gateway& gateway, const std::string& peer, const JsonValue& end
     in.finish();
     if (!reason.empty()) {
         // A consent that is still on its way then creates no link.
-        gateway.db().run("DELETE FROM tickets WHERE id = $1", {id});
+        void_ticket(gateway.db(), id);
         for (const LinkSide side : link_sides) {
             const auto sql = in_table(side, "SELECT id FROM {0} WHERE id = $1 AND peer = $2");
             if (gateway.db().one(sql, {id, peer})) {
@@ -206,27 +204,27 @@ bool fetch_endings(Gateway& gateway, const std::string& peer) {
             has_more = !member_of(page.json, "next").is_null();
         }
     }
-    auto& asked = gateway.state<AskedPeers>();
-    const std::scoped_lock lock(asked.mutex);
-    asked.members.insert(peer);
-    asked.silent_since.erase(peer);
+    auto& reports = gateway.state<PeerReports>();
+    const std::scoped_lock lock(reports.mutex);
+    reports.members.insert(peer);
+    reports.silent_since.erase(peer);
     return true;
 }
 
 // True once for each grace period that has run out.
 bool take_expired_grace(Gateway& gateway, const std::string& peer) {
-    auto& asked = gateway.state<AskedPeers>();
-    const std::scoped_lock lock(asked.mutex);
-    return asked.silent_since.contains(peer) &&
-           now() - asked.silent_since.at(peer) >= endings_grace_s &&
-           asked.silent_since.erase(peer) > 0;
+    auto& reports = gateway.state<PeerReports>();
+    const std::scoped_lock lock(reports.mutex);
+    return reports.silent_since.contains(peer) &&
+           now() - reports.silent_since.at(peer) >= endings_grace_s &&
+           reports.silent_since.erase(peer) > 0;
 }
 
 // Asks the peers that have not answered since the start, or during their grace period.
 void fetch_missing_endings(Gateway& gateway) {
     for (const std::string& peer : gateway.outbox().peers()) {
         const bool is_overdue = take_expired_grace(gateway, peer);
-        if (!is_overdue && was_asked(gateway, peer)) {
+        if (!is_overdue && has_reported(gateway, peer)) {
             continue;
         }
         if (!fetch_endings(gateway, peer) && is_overdue && !gateway.is_stopping()) {
@@ -244,57 +242,19 @@ std::string fetch_all_endings(Gateway& gateway) {
         if (fetch_endings(gateway, peer) || !has_links_with(gateway, peer)) {
             continue;
         }
-        silent = silent.empty() && !was_asked(gateway, peer) ? peer : silent;
-        auto& asked = gateway.state<AskedPeers>();
-        const std::scoped_lock lock(asked.mutex);
-        asked.silent_since.emplace(peer, now());
+        silent = silent.empty() && !has_reported(gateway, peer) ? peer : silent;
+        auto& reports = gateway.state<PeerReports>();
+        const std::scoped_lock lock(reports.mutex);
+        reports.silent_since.emplace(peer, now());
     }
     return silent;
-}
-
-// REQUIRES: inside a transaction.
-void delete_uncovered_rides(Gateway& gateway, const Row& link) {
-    lock_facts(gateway.db());
-    delete_unsent_rides(gateway.db(), link.text("id"));
-    purge_facts_of(gateway, link.text("account"));
-}
-
-void delete_old_links(Gateway& gateway) {
-    // A cover lasts only while the wallet shows its link, so that the holder can withdraw it.
-    gateway.db().transaction([&] {
-        for (const Row& link : gateway.db().all(
-                 "UPDATE links SET covers_until = NULL WHERE covers_until IS NOT NULL AND ended < "
-                 "$1"
-                 " RETURNING id, account",
-                 {now() - endings_repeat_s}
-             )) {
-            delete_uncovered_rides(gateway, link);
-        }
-    });
-    const auto delete_all = [&](const std::string& sql, TimeS before) {
-        while (gateway.db().run(sql, {before}) > 0 && !gateway.is_stopping()) {
-        }
-    };
-    delete_all(
-        "DELETE FROM tickets WHERE id IN (SELECT id FROM tickets WHERE expires < $1 LIMIT 1000)",
-        now()
-    );
-    gateway.db().run("DELETE FROM ticket_scenes WHERE id NOT IN (SELECT id FROM tickets)");
-    for (const LinkSide side : link_sides) {
-        delete_all(
-            in_table(
-                side, "DELETE FROM {0} WHERE id IN (SELECT id FROM {0} WHERE ended < $1 LIMIT 1000)"
-            ),
-            now() - ended_links_kept_s
-        );
-    }
 }
 
 void add_links(Gateway& gateway, FieldReader&) {
     if (!gateway.has("rides") && !gateway.has("wallet")) {
         return;
     }
-    gateway.state<AskedPeers>();
+    gateway.state<PeerReports>();
     gateway.on_start([&gateway] {
         if (gateway.outbox().peers().empty()) {
             gateway.warn(
@@ -319,7 +279,10 @@ void add_links(Gateway& gateway, FieldReader&) {
     });
     gateway.every_round("first_endings", [&gateway] { fetch_missing_endings(gateway); });
     gateway.daily("endings", [&gateway] { fetch_all_endings(gateway); });
-    gateway.daily("old_links", [&gateway] { delete_old_links(gateway); });
+    gateway.daily("old_links", [&gateway] {
+        delete_old_provider_links(gateway, now() - ended_links_kept_s);
+        delete_old_operator_links(gateway, now() - ended_links_kept_s);
+    });
 }
 
 }  // namespace
@@ -328,31 +291,12 @@ bool end_link(
     Gateway& gateway, LinkSide side, const std::string& id, std::string_view reason, KnownTo known
 ) {
     const bool is_provider = side == LinkSide::provider;
-    auto link = gateway.db().one(
-        in_table(
-            side,
-            "UPDATE {0} SET ended = $2, changed = $2, reason = $3 WHERE id = $1 AND ended IS NULL "
-            "RETURNING id, peer, account"
-        ),
-        {id, now(), reason}
-    );
-    const bool was_live = link.has_value();
-    if (!was_live && reason != "provider") {
-        link = gateway.db().one(
-            is_provider ? "UPDATE links SET changed = $2, reason = $3, covers_until = NULL"
-                          " WHERE id = $1 AND covers_until IS NOT NULL RETURNING id, peer, account"
-                        : "UPDATE user_links SET changed = $2, reason = $3"
-                          " WHERE id = $1 AND reason = 'provider' RETURNING id, peer, account",
-            {id, now(), reason}
-        );
-    }
+    const auto [link, was_live] = is_provider ? store_provider_ending(gateway, id, reason)
+                                              : store_operator_ending(gateway.db(), id, reason);
     if (!link) {
         return false;
     }
     const std::string name = (is_provider ? "provider " : "operator ") + id;
-    if (is_provider && reason != "renewed") {
-        delete_uncovered_rides(gateway, *link);
-    }
     if (known == KnownTo::this_side) {
         gateway.outbox().queue_for_peer(
             (was_live ? "end " : "uncover ") + name,
@@ -373,19 +317,23 @@ bool end_link(
     return true;
 }
 
-void keep_dispute(Gateway& gateway, const Row& link, const std::string& id, const Dispute& told) {
+void keep_dispute(
+    Gateway& gateway, const Row& link, const std::string& id, const Dispute& dispute
+) {
     NewCase fields;
     fields.kind = "not_mine";
     fields.link = link.text("id");
-    fields.day = told.day;
+    fields.day = dispute.day;
     fields.account = link.text("account");
-    const std::int64_t number = open_citizen_case(gateway, id, std::move(fields), told.note).id;
+    const std::int64_t number = open_citizen_case(gateway, id, std::move(fields), dispute.note).id;
     add_message(gateway, {.kind = "notified", .case_id = number, .peer = link.text("peer")});
 }
 
 std::string keep_terms(Database& db, const std::string& text) {
     std::string digest = sha256(text).hex();
-    db.run("INSERT INTO terms VALUES ($1, $2) ON CONFLICT DO NOTHING", {digest, text});
+    db.run(
+        "INSERT INTO terms (digest, wording) VALUES ($1, $2) ON CONFLICT DO NOTHING", {digest, text}
+    );
     return digest;
 }
 

@@ -52,44 +52,44 @@ JsonValue ask_about_ticket(Gateway& gateway, const std::string& ticket) {
     if (!gateway.outbox().has_peer(provider)) {
         throw link_refusal("ticket_unknown");
     }
-    Answer shown = gateway.outbox().ask_peer(provider, "show", json_object({{"ticket", ticket}}));
-    FieldReader in(shown.json);
+    Answer details = gateway.outbox().ask_peer(provider, "show", json_object({{"ticket", ticket}}));
+    FieldReader in(details.json);
     in.text("hint", 16);
     in.document("text", consent_text_bytes_max);
     read_day(in, "first_day");
-    if (!shown.ok() || in.has_errors()) {
-        throw link_refusal(shown.code());
+    if (!details.ok() || in.has_errors()) {
+        throw link_refusal(details.code());
     }
-    return std::move(shown.json);
+    return std::move(details.json);
 }
 
 // A provider of release 0.3.0 has only cards, and names no kind.
-std::string kind_of_ticket(const JsonValue& shown) {
-    return text_of(shown, "kind") == "meter" ? "meter" : "card";
+std::string kind_of_ticket(const JsonValue& details) {
+    return text_of(details, "kind") == "meter" ? "meter" : "card";
 }
 
 Json preview_link(Gateway& gateway, const User&, const Call& call) {
     FieldReader in = call.fields();
     const std::string ticket = in.text("ticket");
     in.finish();
-    const JsonValue shown = ask_about_ticket(gateway, ticket);
+    const JsonValue details = ask_about_ticket(gateway, ticket);
     return json_object(
         {{"provider", provider_of_ticket(ticket)},
-         {"kind", kind_of_ticket(shown)},
-         {"hint", text_of(shown, "hint")},
-         {"text", text_of(shown, "text")},
-         {"terms", sha256(text_of(shown, "text")).hex()},
-         {"first_day", or_null(text_of(shown, "first_day"))}}
+         {"kind", kind_of_ticket(details)},
+         {"hint", text_of(details, "hint")},
+         {"text", text_of(details, "text")},
+         {"terms", sha256(text_of(details, "text")).hex()},
+         {"first_day", or_null(text_of(details, "first_day"))}}
     );
 }
 
 // Stores the link and its message, unless the ticket is already in use here.
 void queue_consent(Gateway& gateway, const Consent& consent, const std::string& message) {
-    const JsonValue shown = ask_about_ticket(gateway, consent.ticket);
+    const JsonValue details = ask_about_ticket(gateway, consent.ticket);
     const std::string id = link_of_ticket(consent.ticket);
     const std::string envelope = gateway.node().sign(consent.envelope);
     gateway.db().transaction([&] {
-        if (consent.terms != keep_terms(gateway.db(), text_of(shown, "text"))) {
+        if (consent.terms != keep_terms(gateway.db(), text_of(details, "text"))) {
             throw link_refusal("terms_changed");
         }
         const std::int64_t added = gateway.db().run(
@@ -98,10 +98,10 @@ void queue_consent(Gateway& gateway, const Consent& consent, const std::string& 
             {id,
              consent.provider,
              consent.account,
-             text_of(shown, "hint"),
+             text_of(details, "hint"),
              consent.terms,
              envelope,
-             kind_of_ticket(shown)}
+             kind_of_ticket(details)}
         );
         if (added > 0) {
             gateway.outbox().forget(message);  // the refusal of an earlier attempt
@@ -238,9 +238,10 @@ Json user_link_status(Gateway& gateway, const User& user, const Call& call, bool
     Json rides = nullptr;
     if (link.is_null("ended") || link.text("reason") == "provider") {
         const std::string& peer = link.text("peer");
-        const Json asked = json_object({{"link", id}, {"days", wants_days}});
-        const Answer status = wants_days ? gateway.outbox().ask_peer_for_page(peer, "status", asked)
-                                         : gateway.outbox().ask_peer(peer, "status", asked);
+        const Json request = json_object({{"link", id}, {"days", wants_days}});
+        const Answer status = wants_days
+                                  ? gateway.outbox().ask_peer_for_page(peer, "status", request)
+                                  : gateway.outbox().ask_peer(peer, "status", request);
         const std::string reason = status.code() == "link_unknown"
                                        ? "lost"
                                        : FieldReader(status.json).text_or("reason", "", 32);
@@ -279,17 +280,17 @@ Json end_user_link(Gateway& gateway, const User& user, const Call& call) {
 Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
     const Row link = link_in_path(gateway, user, call);
     FieldReader in = call.fields();
-    const Dispute told = read_dispute(in);
-    if (told.day > to_text(civil_from_day(today()))) {
+    const Dispute dispute = read_dispute(in);
+    if (dispute.day > to_text(civil_from_day(today()))) {
         in.error("day", tr("must not be in the future"));
     }
     in.finish();
     Json message = json_object(
         {{"link", link.text("id")},
-         {"day", told.day},
-         {"note", or_null(told.note)},
-         {"batch", or_null(told.batch)},
-         {"index", told.batch.empty() ? Json(nullptr) : Json(told.index)}}
+         {"day", dispute.day},
+         {"note", or_null(dispute.note)},
+         {"batch", or_null(dispute.batch)},
+         {"index", dispute.batch.empty() ? Json(nullptr) : Json(dispute.index)}}
     );
     const std::string id = gateway.mac({"dispute", message.text()}).substr(0, link_id_digits);
     message.add("dispute", id);
@@ -299,7 +300,7 @@ Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
             )) {
             const std::string person = gateway.mac({"disputes", user.account}).substr(0, 16);
             gateway.limit("disputes:" + person, 1, disputes_a_day);
-            keep_dispute(gateway, link, id, told);
+            keep_dispute(gateway, link, id, dispute);
         }
     });
     return json_object({{"dispute", id}});
@@ -327,6 +328,23 @@ Json link_with_days(Gateway& gateway, const User& user, const Call& call) {
     return user_link_status(gateway, user, call, true);
 }
 
+StoredEnding store_operator_ending(Database& db, const std::string& id, std::string_view reason) {
+    auto link = db.one(
+        "UPDATE user_links SET ended = $2, changed = $2, reason = $3"
+        " WHERE id = $1 AND ended IS NULL RETURNING id, peer, account",
+        {id, now(), reason}
+    );
+    const bool was_live = link.has_value();
+    if (!was_live && reason != "provider") {
+        link = db.one(
+            "UPDATE user_links SET changed = $2, reason = $3"
+            " WHERE id = $1 AND reason = 'provider' RETURNING id, peer, account",
+            {id, now(), reason}
+        );
+    }
+    return {link, was_live};
+}
+
 void end_links_of(Gateway& gateway, std::string_view account) {
     for (const Row& link : gateway.db().all(
              "SELECT id FROM user_links WHERE account = $1 AND (ended IS NULL OR reason = "
@@ -350,6 +368,14 @@ void forget_rides_of(Gateway& gateway, std::string_view account, TimeS at) {
             json_object({{"link", link.text("id")}, {"erased", at}})
         );
     }
+}
+
+void delete_old_operator_links(Gateway& gateway, TimeS ended_before) {
+    gateway.delete_in_pages(
+        "DELETE FROM user_links WHERE id IN"
+        " (SELECT id FROM user_links WHERE ended < $1 LIMIT 1000)",
+        ended_before
+    );
 }
 
 void add_operator_links(Gateway& gateway) {

@@ -87,10 +87,13 @@ Json issue_ticket(Gateway& gateway, Call& call) {
         gateway.charge(call, "tickets");
         start_of_link(gateway.db(), digest, text_of_day(first_day));
         gateway.db().run(
-            "INSERT INTO tickets VALUES ($1, $2, $3, NULLIF($4, ''), $5)",
+            "INSERT INTO tickets (id, card, hint, first_day, expires)"
+            " VALUES ($1, $2, $3, NULLIF($4, ''), $5)",
             {link, digest, hint_of_card(card), text_of_day(first_day), expires}
         );
-        gateway.db().run("INSERT INTO ticket_scenes VALUES ($1, $2, $3)", {link, kind, scenes});
+        gateway.db().run(
+            "INSERT INTO ticket_scenes (id, kind, scenes) VALUES ($1, $2, $3)", {link, kind, scenes}
+        );
     });
     return json_object({{"ticket", ticket}, {"link", link}, {"expires_at", expires}});
 }
@@ -190,12 +193,8 @@ TimeS store_link(
     db.lock("cards of " + consent.account);
     TimeS since = start_of_link(db, card, consent.first_day);
     bool is_renewed = false;
-    if (const auto older = db.one(
-            fmt::format(
-                "SELECT peer, {} FROM links WHERE card = $1 AND ended IS NULL", CardLink::columns
-            ),
-            {card}
-        )) {
+    if (const auto older =
+            db.one("SELECT * FROM links WHERE card = $1 AND ended IS NULL", {card})) {
         is_renewed = older->text("account") == consent.account && older->text("peer") == peer;
         if (is_renewed) {
             since = older->integer("since");
@@ -215,9 +214,8 @@ TimeS store_link(
         throw link_refusal("too_many_cards");
     }
     db.run(
-        "INSERT INTO links (id, peer, account, card, hint, since, terms, consent, changed, kind, "
-        "scenes) "
-        "VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
+        "INSERT INTO links (id, peer, account, card, hint, since, terms, consent, changed, kind,"
+        " scenes) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
         {id,
          peer,
          consent.account,
@@ -251,7 +249,7 @@ Json accept_consent(Gateway& gateway, const PeerCall& call) {
     TimeS since = 0;
     gateway.db().transaction([&] {
         const auto ticket = find_ticket(gateway.db(), id);
-        if (ticket && gateway.db().run("DELETE FROM tickets WHERE id = $1", {id}) > 0) {
+        if (ticket && void_ticket(gateway.db(), id)) {
             since = store_link(gateway, call.from, consent, *ticket);
             return;
         }
@@ -299,7 +297,7 @@ Json count_link_days(Database& db, const Row& link) {
     for (const Row& row : run_in_bulk(
              db,
              "SELECT day, account, facts FROM fact_days WHERE account = $1 AND day IN ({})",
-             {Blob{Bytes(UserId::from_hex(link.text("account")).value().view())}},
+             {blob_of(UserId::from_hex(link.text("account")).value())},
              days
          )) {
         for (const facts::Fact& fact : facts_in(row)) {
@@ -354,35 +352,42 @@ Json report_dispute(Gateway& gateway, const PeerCall& call) {
     const std::string link = link_of_peer(gateway, call).text("id");
     FieldReader in(call.message);
     in.text("link");
-    const std::string dispute = in.hex("dispute", link_id_digits);
-    const Dispute told = read_dispute(in);
+    const std::string id = in.hex("dispute", link_id_digits);
+    const Dispute dispute = read_dispute(in);
     in.finish();
     const auto ride = gateway.db().one(
         "SELECT number FROM rides WHERE batch = $1 AND n = $2 AND link = $3",
-        {told.batch, told.index, link}
+        {dispute.batch, dispute.index, link}
     );
     gateway.outbox().webhook(
         "ride.disputed",
-        link + dispute,
+        link + id,
         json_object(
             {{"link", link},
-             {"dispute", dispute},
-             {"day", told.day},
-             {"note", or_null(told.note)},
+             {"dispute", id},
+             {"day", dispute.day},
+             {"note", or_null(dispute.note)},
              {"ride", or_null(ride ? ride->text("number") : "")}}
         )
     );
     NewCase fields;
     fields.kind = "not_mine";
     fields.link = link;
-    fields.day = told.day;
-    if (!take_peer_case(gateway, call.from, dispute, std::move(fields))) {
+    fields.day = dispute.day;
+    if (!take_peer_case(gateway, call.from, id, std::move(fields))) {
         const Message text =
             tr("{} has used up today's cases, so its further disputes open none", call.from);
         gateway.alarm("disputes_without_case", call.from, text);
     }
     gateway.count("disputes");
     return json_object({});
+}
+
+// REQUIRES: inside a transaction.
+void delete_uncovered_rides(Gateway& gateway, const Row& link) {
+    lock_facts(gateway.db());
+    delete_unsent_rides(gateway.db(), link.text("id"));
+    purge_facts_of(gateway, link.text("account"));
 }
 
 }  // namespace
@@ -393,6 +398,32 @@ std::string hint_of_card(const std::string& card) {
         characters += (static_cast<unsigned char>(card[--start]) & 0xC0U) != 0x80U ? 1 : 0;
     }
     return card.substr(start);
+}
+
+bool void_ticket(Database& db, const std::string& id) {
+    return db.run("DELETE FROM tickets WHERE id = $1", {id}) > 0;
+}
+
+StoredEnding store_provider_ending(
+    Gateway& gateway, const std::string& id, std::string_view reason
+) {
+    auto link = gateway.db().one(
+        "UPDATE links SET ended = $2, changed = $2, reason = $3"
+        " WHERE id = $1 AND ended IS NULL RETURNING id, peer, account",
+        {id, now(), reason}
+    );
+    const bool was_live = link.has_value();
+    if (!was_live && reason != "provider") {
+        link = gateway.db().one(
+            "UPDATE links SET changed = $2, reason = $3, covers_until = NULL"
+            " WHERE id = $1 AND covers_until IS NOT NULL RETURNING id, peer, account",
+            {id, now(), reason}
+        );
+    }
+    if (link && reason != "renewed") {
+        delete_uncovered_rides(gateway, *link);
+    }
+    return {link, was_live};
 }
 
 void end_links_of_unknown_account(Gateway& gateway, std::string_view account) {
@@ -425,6 +456,54 @@ void forget_link(Gateway& gateway, const std::string& peer, const std::string& i
         delete_cases_of_link(gateway, link.text("id"));
     }
     purge_facts_of(gateway, named->text("account"));
+}
+
+// This release purges in the transaction that ends or erases a link, but 0.3.0 does not. Either
+// changes the sum of the link's two times, and so enters it into the index `links_unpurged`.
+void purge_ended_links(Gateway& gateway) {
+    Database& db = gateway.db();
+    for (const Row& due :
+         db.all("SELECT id FROM links WHERE COALESCE(ended, 0) + COALESCE(erased, 0) <> purged"
+                " LIMIT 1000")) {
+        db.transaction([&] {
+            lock_facts(db);
+            for (const Row& link : db.all(
+                     "UPDATE links SET purged = COALESCE(ended, 0) + COALESCE(erased, 0)"
+                     " WHERE id = $1 RETURNING account, erased",
+                     {due.text("id")}
+                 )) {
+                // Release 0.3.0 takes no lock, so a page may have added rides during its erasure.
+                if (!link.is_null("erased")) {
+                    forget_rides(db, due.text("id"), link.integer("erased"));
+                    delete_cases_of_link(gateway, due.text("id"), link.integer("erased") + 1);
+                }
+                purge_facts_of(gateway, link.text("account"));
+            }
+        });
+    }
+}
+
+void delete_old_provider_links(Gateway& gateway, TimeS ended_before) {
+    // An ended link covers earlier rides only while the wallet shows it, so that the holder can
+    // withdraw that consent.
+    gateway.db().transaction([&] {
+        for (const Row& link : gateway.db().all(
+                 "UPDATE links SET covers_until = NULL"
+                 " WHERE covers_until IS NOT NULL AND ended < $1 RETURNING id, account",
+                 {now() - endings_repeat_s}
+             )) {
+            delete_uncovered_rides(gateway, link);
+        }
+    });
+    gateway.delete_in_pages(
+        "DELETE FROM tickets WHERE id IN (SELECT id FROM tickets WHERE expires < $1 LIMIT 1000)",
+        now()
+    );
+    gateway.db().run("DELETE FROM ticket_scenes WHERE id NOT IN (SELECT id FROM tickets)");
+    gateway.delete_in_pages(
+        "DELETE FROM links WHERE id IN (SELECT id FROM links WHERE ended < $1 LIMIT 1000)",
+        ended_before
+    );
 }
 
 void add_provider_links(Gateway& gateway) {

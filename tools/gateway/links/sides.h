@@ -11,6 +11,7 @@
 #include "tools/gateway/core/gateway.h"
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -35,6 +36,24 @@ bool end_link(
     KnownTo known = KnownTo::this_side
 );
 
+// The part of end_link() that writes one side's table. A provider also deletes the rides that the
+// consent no longer covers.
+struct StoredEnding {
+    std::optional<Row> link;  // with id, peer and account; nothing if no row changed
+    bool was_live = false;
+};
+StoredEnding store_provider_ending(
+    Gateway& gateway, const std::string& id, std::string_view reason
+);
+StoredEnding store_operator_ending(Database& db, const std::string& id, std::string_view reason);
+
+// Deletes the ticket that would create this link. Returns whether there was one.
+bool void_ticket(Database& db, const std::string& id);
+
+// Retention. A provider also deletes expired tickets.
+void delete_old_provider_links(Gateway& gateway, TimeS ended_before);
+void delete_old_operator_links(Gateway& gateway, TimeS ended_before);
+
 // The data of a webhook at an operator: the user, link and provider.
 Json user_link_event(Gateway& gateway, const Row& link);
 
@@ -44,7 +63,7 @@ void forget_link(Gateway& gateway, const std::string& peer, const std::string& i
 struct Dispute;
 // At an operator: opens the case of a dispute that was just queued for the provider. REQUIRES:
 // inside a transaction; `link` has id, peer and account.
-void keep_dispute(Gateway& gateway, const Row& link, const std::string& id, const Dispute& told);
+void keep_dispute(Gateway& gateway, const Row& link, const std::string& id, const Dispute& dispute);
 
 // Stores a consent text under its digest, and returns that.
 std::string keep_terms(Database& db, const std::string& text);

@@ -11,26 +11,8 @@
 namespace tanji::gateway {
 namespace {
 
-// Rows of tag, micrograms, and 1 if a cap withheld some.
-std::vector<SqlValues> read_charges(NodeClient& node, const std::string& batch) {
-    std::vector<SqlValues> rows;
-    for (const auto& [index, record, outcome, micrograms, later] : node.read_records(batch)) {
-        // The ledger frees capped records with the last record of their batch that counts.
-        const bool is_capped = (outcome == "cut" && later.empty()) ||
-                               (outcome == "capped" && (later.empty() || later == "freed"));
-        const bool uses_caps = later.empty() || later == "revoked";
-        if (record) {
-            rows.push_back(
-                {ride_key(*record),
-                 std::to_string(uses_caps ? micrograms : 0),
-                 is_capped ? "1" : "0"}
-            );
-        }
-    }
-    return rows;
-}
-
-// Older rides of such a window are deleted, so its use is unknown.
+// Whether the day or month over which the record's caps count begins before `time`. Retention has
+// then deleted some rides of that window, so its use is unknown.
 bool begins_before(
     const ledger::Methodology& methodology, const ledger::Record& record, TimeS time
 ) {
@@ -59,12 +41,12 @@ Resends resends_of_account(
         return {};
     }
     std::erase_if(rides, [&](const Row& ride) { return !scenes.contains(ride.text("scene")); });
-    tools::ImportedRecord made;
+    tools::ImportedRecord evaluated;
     const auto evaluate = [&](const Row& ride, std::string_view column) {
         RideEvaluator& evaluator = scenes.at(ride.text("scene")).evaluator;
-        made = {};
-        made.record = ride_record(ride.text("tag"), ride.text(column));
-        const auto choice = ride.is_null(column) ? std::nullopt : evaluator.evaluate(made);
+        evaluated = {};
+        evaluated.record = ride_record(ride.text("tag"), ride.text(column));
+        const auto choice = ride.is_null(column) ? std::nullopt : evaluator.evaluate(evaluated);
         return choice ? evaluator.documents(*choice).methodology : nullptr;
     };
     std::ranges::sort(rides, {}, [](const Row& ride) {
@@ -73,29 +55,29 @@ Resends resends_of_account(
     ledger::WindowMap windows;
     for (const Row& ride : rides) {
         if (const auto* const version = evaluate(ride, "counted")) {
-            raise_windows(*version, made.record, ride.integer("charged"), windows);
+            raise_windows(*version, evaluated.record, ride.integer("charged"), windows);
         }
         if (const auto* const version = evaluate(ride, "sent")) {
-            raise_windows(*version, made.record, made.micrograms, windows);
+            raise_windows(*version, evaluated.record, evaluated.micrograms, windows);
         }
     }
     Resends resends;
     std::string batch;
     for (const Row& ride : rides) {
-        const bool may_resend = !ride.is_null("capped") && ride.text("state") == "issued" &&
-                                ride.integer("correctable_until") > now() &&
-                                !ride.is_null("live") &&
-                                (batch.empty() || batch == ride.text("batch"));
+        const bool may_resend =
+            !ride.is_null("capped") && ride_state_of(ride) == RideState::issued &&
+            ride.integer("correctable_until") > now() && !ride.is_null("live") &&
+            (batch.empty() || batch == ride.text("batch"));
         const auto* const version = may_resend ? evaluate(ride, "counted") : nullptr;
         if (version == nullptr ||
-            begins_before(*version, made.record, scenes.at(ride.text("scene")).kept_since)) {
+            begins_before(*version, evaluated.record, scenes.at(ride.text("scene")).kept_since)) {
             continue;
         }
         ledger::WindowMap after = windows;
-        lower_windows(*version, made.record, ride.integer("charged"), after);
-        const Date date = date_of(*version, made.record);
+        lower_windows(*version, evaluated.record, ride.integer("charged"), after);
+        const Date date = date_of(*version, evaluated.record);
         const Amount expected =
-            charge(*version, made.micrograms, account, made.record.tag.hex(), date, after)
+            charge(*version, evaluated.micrograms, account, evaluated.record.tag.hex(), date, after)
                 .micrograms;
         if (expected > ride.integer("charged") && expected != ride.integer("capped")) {
             resends[ride.text("tag")] = expected;
@@ -128,45 +110,23 @@ void learn_charges(Gateway& gateway, const RideRules& rules) {
             )) {
             continue;
         }
-        const std::vector<SqlValues> rows = read_charges(gateway.node(), batch.id);
-        const std::string recheck = recheck_caps_sql(
-            "counted",
-            "(VALUES {}) AS v CROSS JOIN rides WHERE tag = v.column1 AND batch || '' = $1"
-            " AND (charged > CAST(v.column2 AS BIGINT) OR (v.column3 = '1' AND (capped IS NULL"
-            " OR (SELECT leaves FROM ride_batches WHERE id = $1) = 0)))"
-        );
-        db.transaction([&] {
-            run_in_bulk(db, recheck, {batch.id}, rows);
-            run_in_bulk(
-                db,
-                "UPDATE rides SET charged = CAST(v.column2 AS BIGINT), capped = CASE"
-                " WHEN v.column3 = '0' THEN NULL WHEN capped > CAST(v.column2 AS BIGINT) THEN "
-                "capped"
-                " ELSE 0 END FROM (VALUES {}) AS v WHERE tag = v.column1 AND batch || '' = $1"
-                " AND (charged <> CAST(v.column2 AS BIGINT) OR capped IS NOT NULL"
-                " OR v.column3 = '1') RETURNING tag",
-                {batch.id},
-                rows
-            );
-            db.run(
-                "UPDATE ride_batches SET leaves = $2 WHERE id = $1", {batch.id, batch.leaves.size()}
-            );
-        });
+        const std::vector<BatchRecord> records = gateway.node().read_records(batch.id);
+        db.transaction([&] { store_cap_charges(db, batch.id, records, batch.leaves.size()); });
     }
 }
 
-Resends find_resends(Database& db, const std::vector<RideRulesPtr>& learnt) {
+Resends find_resends(Database& db, const std::vector<RideRulesPtr>& current_scenes) {
     CappedScenes scenes;
-    for (const RideRulesPtr& rules : learnt) {
+    for (const RideRulesPtr& rules : current_scenes) {
         scenes.try_emplace(rules->scene.key, *rules);
     }
     const auto is_changing = [&](const Row& ride) {
         return !ride.is_null("counted") &&
-               (ride.text("state") == "new" || ride.text("state") == "revoking" ||
-                !scenes.contains(ride.text("scene")));
+               (ride_state_of(ride) == RideState::due ||
+                ride_state_of(ride) == RideState::revoking || !scenes.contains(ride.text("scene")));
     };
     Resends resends;
-    std::vector<SqlValues> done;
+    std::vector<std::string> done;
     for (const Row& row :
          db.all("SELECT account FROM cap_checks EXCEPT"
                 " SELECT substr(counted, 1, 32) FROM rides WHERE old_batch IS NOT NULL")) {
@@ -174,11 +134,11 @@ Resends find_resends(Database& db, const std::vector<RideRulesPtr>& learnt) {
         const std::vector<Row> rides = rides_of_account(db, account);
         Resends found = resends_of_account(rides, account, scenes);
         if (found.empty() && std::ranges::none_of(rides, is_changing)) {
-            done.push_back({account});
+            done.push_back(account);
         }
         resends.merge(found);
     }
-    run_in_bulk(db, "DELETE FROM cap_checks WHERE account IN ({}) RETURNING account", {}, done);
+    finish_cap_checks(db, done);
     return resends;
 }
 

@@ -30,6 +30,6 @@ using Resends = std::map<std::string, Amount>;
 // A waiting correction uses a window twice. So an account gets rides of one batch only, and none
 // while one of its corrections waits. Rides of other scenes than these wait. REQUIRES: for each,
 // learn_charges() ran after the last verdict.
-Resends find_resends(Database& db, const std::vector<RideRulesPtr>& learnt);
+Resends find_resends(Database& db, const std::vector<RideRulesPtr>& current_scenes);
 
 }  // namespace tanji::gateway

@@ -25,17 +25,12 @@
 namespace tanji::gateway {
 namespace {
 
-struct DueRide {
-    std::string tag;
-    std::string wanted;  // empty: it is cancelled
-    std::int64_t n = 0;  // in its old batch
-    Amount micrograms = 0;
-};
 using DueRides = std::vector<DueRide>;
 
-// Takes the rides of the first accounts: about `size`, or half of them, and at most `max`. As far
-// as `max` allows, they and the rest are k-anonymous. With `may_wait`, it takes none rather than
-// all.
+// Removes and returns the next batch of `rides`, which are sorted by account. It has about `size`
+// rides, or half of all if the rest would be small, and never more than `max`. A batch's totals
+// can become public, so as far as `max` allows, both the batch and the rest are k-anonymous. With
+// `may_wait`, more rides are to come, and it takes none rather than all.
 DueRides take_batch(
     DueRides& rides, std::size_t size, std::size_t max, std::uint64_t k, bool may_wait
 ) {
@@ -76,8 +71,10 @@ struct RideGroup {
     Date month;
     std::size_t documents = 0;  // the evaluator's choice
     TimeS terms = 0;            // the start of the programme's earning terms
-    // The verifier may stop these for a person, and other rides must not wait with them.
+    // These riders exceed the daily grams above which the verifier holds a batch for a check by a
+    // person. They get their own batch, so that other rides do not wait with them.
     bool is_heavy = false;
+    // These rides were in a batch before. They go apart, so that a second rejection hits no others.
     bool is_resent = false;
 
     auto operator<=>(const RideGroup&) const = default;
@@ -96,6 +93,7 @@ public:
     void send_in_passes();
 
 private:
+    // Thrown when a command was planned from rides or documents that have changed since.
     struct RidesChanged {};
 
     void load_rules();
@@ -104,13 +102,13 @@ private:
     bool send_all();
     bool changes_terms(const Row& row, const ledger::Record& wanted) const;
     bool needs_new_plan(const Answer& refusal, const RideGroup& group);
-    void take_page(const std::vector<Row>& page);
+    void plan_page(const std::vector<Row>& page);
     void drop_forbidden(const Row& row);
-    void send_open(bool is_last);
+    void send_planned(bool is_last);
     void send(const RideGroup& group, DueRides rides);
     bool keep_correctable(const client::Batch& old, DueRides& rides);
     void submit(const RideGroup& group, const ledger::BatchHeader& header, DueRides rides);
-    std::string upload(
+    std::string signed_batch(
         const std::string& id,
         const std::vector<tools::ImportedRecord>& records,
         const RideGroup& group,
@@ -118,7 +116,7 @@ private:
     ) const;
     void revoke(const std::string& batch, std::span<const DueRide> rides);
     void execute(const std::string& id, const Submission& submission);
-    void restate(std::span<const DueRide> rides, std::string_view state, bool is_counted = true);
+    void settle(std::span<const DueRide> rides, RideState state);
     void alarm_refusal(const Answer& answer) const;
 
     Gateway& gateway_;
@@ -127,18 +125,18 @@ private:
     std::string scene_;
     const Resends& resends_;
     RideRulesPtr rules_;
-    std::optional<RideEvaluator> maker_;
+    std::optional<RideEvaluator> evaluator_;
     EarningPeriods periods_;
-    std::map<RideGroup, DueRides> open_;  // each by account
+    std::map<RideGroup, DueRides> planned_;  // each by account
     std::set<Day> uncovered_;
     std::set<std::string> unrevocable_;  // tags of records that count nothing
     bool is_complete_ = true;
 };
 
 void RideRun::load_rules() {
-    maker_.reset();
+    evaluator_.reset();
     rules_ = gateway_.state<RideSetup>().rules(gateway_, scene_);
-    maker_.emplace(rules_->import, rules_->versions, rules_->factors);
+    evaluator_.emplace(rules_->import, rules_->versions, rules_->factors);
 }
 
 EarningPeriods RideRun::read_periods() const {
@@ -152,8 +150,9 @@ void RideRun::send_in_passes() {
     }
 }
 
-// A correction keeps its batch's terms, so such a ride is revoked and sent anew, if that is
-// possible.
+// Whether a correction moves the ride into another period of the programme's earning terms. The
+// ledger pays a correction by its old batch's terms, so such a ride is revoked and then submitted
+// as a new one. That is not done if its deadline is near, or its record cannot be revoked.
 bool RideRun::changes_terms(const Row& row, const ledger::Record& wanted) const {
     const std::string& tag = row.text("tag");
     return periods_.start_of(ride_record(tag, row.text("counted")).end) !=
@@ -175,10 +174,16 @@ void RideRun::drop_forbidden(const Row& row) {
     });
 }
 
-void RideRun::take_page(const std::vector<Row>& page) {
+// Decides what each due ride needs, and adds it to the group of that command:
+//
+//     `wanted` equals `counted`   nothing, unless a cap has room for it again
+//     no `counted`                a batch: the group has a region
+//     both, and they differ       a correction: the group has a region and the old batch
+//     no `wanted`                 a revocation: the group has only the old batch
+void RideRun::plan_page(const std::vector<Row>& page) {
     const Amount grams = gateway_.state<RideSetup>().settings.daily_grams;
     const DayTotals heavy = heavy_days(db_, page, grams * micrograms_per_gram);
-    std::map<std::string_view, DueRides> settled;
+    std::map<RideState, DueRides> settled;
     for (const Row& row : page) {
         DueRide ride{row.text("tag"), row.text("wanted"), row.integer("n")};
         const bool is_counted = !row.is_null("counted");
@@ -189,7 +194,8 @@ void RideRun::take_page(const std::vector<Row>& page) {
         }
         const bool has_room = resends_.contains(ride.tag) && !row.is_null("live");
         if (ride.wanted == row.text("counted") && !(has_room && is_counted)) {
-            settled[is_counted ? "issued" : "cancelled"].push_back(std::move(ride));
+            settled[is_counted ? RideState::issued : RideState::cancelled].push_back(std::move(ride)
+            );
             continue;
         }
         if (!ride.wanted.empty()) {
@@ -197,19 +203,19 @@ void RideRun::take_page(const std::vector<Row>& page) {
                 drop_forbidden(row);
                 continue;
             }
-            tools::ImportedRecord made;
-            const ledger::Record& record = made.record = ride_record(ride.tag, ride.wanted);
+            tools::ImportedRecord evaluated;
+            const ledger::Record& record = evaluated.record = ride_record(ride.tag, ride.wanted);
             if (!is_counted && rules_->days_left(record.start, record.end) < 0) {
-                settled["too_late"].push_back(std::move(ride));
+                settled[RideState::too_late].push_back(std::move(ride));
                 continue;
             }
             const Day day = counted_day(rules_->methodology, record.start, record.end);
-            const auto documents = maker_->evaluate(made);
+            const auto documents = evaluator_->evaluate(evaluated);
             if (!documents) {
                 uncovered_.insert(day);
                 continue;
             }
-            ride.micrograms = made.micrograms;
+            ride.micrograms = evaluated.micrograms;
             if (!is_counted || !changes_terms(row, record)) {
                 group.region = record.region;
                 group.month = civil_from_day(day);
@@ -222,21 +228,22 @@ void RideRun::take_page(const std::vector<Row>& page) {
                     heavy.contains({row.text("person"), tools::day_of_total(record.end)});
             }
         }
-        open_[group].push_back(std::move(ride));
+        planned_[group].push_back(std::move(ride));
     }
     for (const auto& [state, rides] : settled) {
-        restate(rides, state);
+        settle(rides, state);
     }
 }
 
-// Until the last page, half a batch stays, so that no group ends with a small one.
-void RideRun::send_open(bool is_last) {
+// Sends the groups that have enough rides for a batch, or all after the last page. Until then, half
+// a batch stays in each group, so that none ends with a small batch.
+void RideRun::send_planned(bool is_last) {
     const ledger::Methodology& methodology = rules_->methodology;
     const std::size_t line_bytes =
         320 + 22 * methodology.inputs.size() + 6 * methodology.keys.size();
     const std::size_t batch_max =
         std::min(ledger::batch_records_max, (ledger::ndjson_bytes_max - 65'536) / line_bytes);
-    for (auto& [group, rides] : open_) {
+    for (auto& [group, rides] : planned_) {
         const std::size_t max = group.region.empty() ? tanji::ranges_max : batch_max;
         while (!rides.empty() && !gateway_.is_stopping()) {
             const bool is_small = rides.size() > Pacer::small_batch && pacer_.shops_sell();
@@ -263,17 +270,16 @@ bool RideRun::send_all() {
     uncovered_.clear();
     for (auto page = due_rides(db_, scene_, ""); !page.empty() && !gateway_.is_stopping();
          page = due_rides(db_, scene_, page.back().text("person"))) {
-        take_page(page);
-        send_open(false);
+        plan_page(page);
+        send_planned(false);
     }
-    send_open(true);
+    send_planned(true);
     if (!uncovered_.empty()) {
         gateway_.alarm(
             "factor_missing",
             scene_,
             tr("rides of {} to {} wait, because no factor set that the gateway may use covers "
-               "them. "
-               "The governors must publish one before their deadline",
+               "them. The governors must publish one before their deadline",
                to_text(civil_from_day(*uncovered_.begin())),
                to_text(civil_from_day(*uncovered_.rbegin())))
         );
@@ -288,11 +294,7 @@ void RideRun::send(const RideGroup& group, DueRides rides) try {
     }
     ledger::BatchHeader header = rules_->header;
     if (!group.old_batch.empty()) {
-        std::vector<SqlValues> tags;
-        for (const DueRide& ride : rides) {
-            tags.push_back({ride.tag});
-        }
-        run_in_bulk(db_, recheck_caps_sql("counted", "rides WHERE tag IN ({})"), {}, tags);
+        request_cap_checks(db_, rides);
         const client::Batch old = gateway_.node().read_batch(group.old_batch);
         if (!keep_correctable(old, rides)) {
             return;
@@ -306,31 +308,33 @@ void RideRun::send(const RideGroup& group, DueRides rides) try {
     is_complete_ = false;
 }
 
-// Removes the rides whose old records were erased or revoked. False if none is left to send.
+// Keeps only the rides whose records in `old` can still be corrected or revoked, and returns
+// whether there are any. If the ledger has erased a record, its ride is erased too. If the record
+// no longer counts, the next pass submits its ride as a new one.
 bool RideRun::keep_correctable(const client::Batch& old, DueRides& rides) {
-    const std::set<std::int64_t> erased = record_indexes(old.erased);
-    const std::set<std::int64_t> released = record_indexes(old.released);
+    const RecordIndexes erased = record_indexes(old.erased);
+    const RecordIndexes released = record_indexes(old.released);
     DueRides gone;
     std::erase_if(rides, [&](const DueRide& ride) {
-        if (erased.contains(ride.n) && !ride.wanted.empty()) {
-            db_.transaction([&] { erase_rides(gateway_, old.id, {ride.n}); });
+        if (erased.contains(ride.index) && !ride.wanted.empty()) {
+            db_.transaction([&] { erase_rides(gateway_, old.id, {ride.index}); });
             return true;
         }
-        const bool is_gone = released.contains(ride.n) || old.state != "issued";
+        const bool is_gone = released.contains(ride.index) || old.state != "issued";
         if (is_gone) {
             gone.push_back(ride);
         }
         return is_gone;
     });
-    restate(gone, "new", false);
+    clear_counted_values(db_, gone);
     is_complete_ = is_complete_ && gone.empty();
     if (!rides.empty() && old.correctable_until.value() / ms_per_s <= now()) {
-        restate(std::exchange(rides, {}), "too_late");
+        settle(std::exchange(rides, {}), RideState::too_late);
     }
     return !rides.empty();
 }
 
-std::string RideRun::upload(
+std::string RideRun::signed_batch(
     const std::string& id,
     const std::vector<tools::ImportedRecord>& records,
     const RideGroup& group,
@@ -344,7 +348,7 @@ std::string RideRun::upload(
     }
     tools::draw_salts(draft.records);
     const ledger::BatchHeader complete =
-        header_of(draft, maker_->documents(group.documents), header);
+        header_of(draft, evaluator_->documents(group.documents), header);
     std::string lines = gateway_.node().command(id, client::submit_batch(complete));
     for (const ledger::Record& record : draft.records) {
         append_text(lines += '\n', record);
@@ -361,7 +365,7 @@ bool RideRun::needs_new_plan(const Answer& refusal, const RideGroup& group) {
     if (refusal.code() != "methodology_not_valid") {
         return false;
     }
-    const std::string& ref = maker_->documents(group.documents).methodology->ref;
+    const std::string& ref = evaluator_->documents(group.documents).methodology->ref;
     if (!gateway_.marked(withdrawal_mark(ref))) {
         gateway_.mark(withdrawal_mark(ref), "");
         gateway_.state<RideSetup>().invalidate();
@@ -370,14 +374,17 @@ bool RideRun::needs_new_plan(const Answer& refusal, const RideGroup& group) {
     return gateway_.state<RideSetup>().rules(gateway_, scene_)->withdrawn != rules_->withdrawn;
 }
 
+// Submits one batch or correction. The ledger refuses a whole batch for one bad record, and would
+// log that refusal. So this repeats the dry run, and each time removes the rides that it objects
+// to, until the rest passes.
 void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, DueRides rides) {
     constexpr std::string_view target = "/v1/activities";
     std::vector<tools::ImportedRecord> records;
     for (const DueRide& ride : rides) {
-        tools::ImportedRecord& made = records.emplace_back();
-        made.record = ride_record(ride.tag, ride.wanted);
-        made.corrects = CommandId::from_hex(group.old_batch);
-        maker_->evaluate(made);  // sets `required`; the dry run names what is wrong
+        tools::ImportedRecord& evaluated = records.emplace_back();
+        evaluated.record = ride_record(ride.tag, ride.wanted);
+        evaluated.corrects = CommandId::from_hex(group.old_batch);
+        evaluator_->evaluate(evaluated);  // sets `required`; the dry run names what is wrong
     }
     const auto drop = [&](const auto& is_dropped) {
         std::size_t kept = 0;
@@ -401,18 +408,18 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
     bool has_searched = false;
     while (!rides.empty() && !gateway_.is_stopping()) {
         const std::string id = tools::new_id(now() * ms_per_s).hex();
-        std::string body = upload(id, records, group, header);
-        const Answer tried = gateway_.node().dry_run(target, body);
+        std::string body = signed_batch(id, records, group, header);
+        const Answer dry_run = gateway_.node().dry_run(target, body);
         const auto refused_index = [&] {
-            return static_cast<std::size_t>(required_number(tried.json, "index"));
+            return static_cast<std::size_t>(required_number(dry_run.json, "index"));
         };
         const auto unqualified =
             std::ranges::count(records, false, &tools::ImportedRecord::required);
-        if (tried.code() == "activity_conflict") {
-            restate(std::exchange(rides, {}), "conflict");
-        } else if (text_of(tried.json, "reason") == "account_unknown") {
+        if (dry_run.code() == "activity_conflict") {
+            settle(std::exchange(rides, {}), RideState::conflict);
+        } else if (text_of(dry_run.json, "reason") == "account_unknown") {
             unlink(records.at(refused_index()).record.account);
-        } else if (tried.code() == "period_too_old") {
+        } else if (dry_run.code() == "period_too_old") {
             // The history horizon refuses a batch for its first day.
             const auto day = [&](const tools::ImportedRecord& each) {
                 return local_day(each.record.start, rules_->methodology.utc_offset_minutes);
@@ -426,24 +433,27 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
                 }
                 return is_late;
             });
-            restate(late, "too_late");
-        } else if (tried.code() == "record_invalid") {
+            settle(late, RideState::too_late);
+        } else if (dry_run.code() == "record_invalid") {
             const std::size_t index = refused_index();
-            alarm_refusal(tried);
-            restate({&rides.at(index), 1}, "wrong");
+            alarm_refusal(dry_run);
+            settle({&rides.at(index), 1}, RideState::wrong);
             drop([&](std::size_t i) { return i == index; });
-        } else if (!tried.ok()) {
-            if (needs_new_plan(tried, group)) {
+        } else if (!dry_run.ok()) {
+            if (needs_new_plan(dry_run, group)) {
                 throw RidesChanged{};
             }
-            alarm_refusal(tried);
+            alarm_refusal(dry_run);
             return;
-        } else if (std::cmp_greater(ineligible(tried), unqualified) &&
+        } else if (std::cmp_greater(ineligible(dry_run), unqualified) &&
                    !std::exchange(has_searched, true)) {
+            // More records are ineligible than the methodology explains, so some accounts are
+            // closed.
+            // The reply has only their count, so further dry runs bisect the batch.
             tools::ClosedAccounts closed;
             closed.search(records, [&](const std::vector<tools::ImportedRecord>& part) {
                 const Answer answer =
-                    gateway_.node().dry_run(target, upload(id, part, group, header));
+                    gateway_.node().dry_run(target, signed_batch(id, part, group, header));
                 return answer.ok() ? std::optional(ineligible(answer)) : std::nullopt;
             });
             std::set<UserId> accounts;
@@ -454,19 +464,13 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
             }
             std::ranges::for_each(accounts, unlink);
         } else {
-            std::vector<SqlValues> rows;
-            for (const DueRide& ride : rides) {
-                rows.push_back({ride.tag, std::to_string(rows.size()), ride.wanted});
-            }
-            const std::string sql =
-                std::string(claim_rides_sql) + "wanted = v.column3 RETURNING tag";
             const auto claim = [&] {
-                if (run_in_bulk(db_, sql, {id}, rows).size() != rows.size()) {
+                if (!claim_rides_for_batch(db_, id, rides)) {
                     throw RidesChanged{};
                 }
             };
             const Completion completion{
-                "rides.submitted", json_object({{"id", id}, {"rides", rows.size()}})
+                "rides.submitted", json_object({{"id", id}, {"rides", rides.size()}})
             };
             execute(id, {std::move(body), completion, claim, std::string(target)});
             return;
@@ -477,44 +481,35 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
 // A record that never counted, such as a capped one, cannot be revoked. Bisection finds it.
 void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
     std::vector<std::uint32_t> records;
-    std::vector<SqlValues> tags;
     for (const DueRide& ride : rides) {
-        records.push_back(static_cast<std::uint32_t>(ride.n));
-        tags.push_back({ride.tag, ride.wanted});
+        records.push_back(static_cast<std::uint32_t>(ride.index));
     }
     const std::string id = tools::new_id(now() * ms_per_s).hex();
     const client::ActivityRevoke revocation{
         .batch = batch, .records = tools::ranges_of(records), .reason = "other", .free = true
     };
     std::string body = gateway_.node().command(id, revocation.draft());
-    const Answer tried = gateway_.node().dry_run("/v1/commands", body);
-    // The next pass sends those that are still wanted.
+    const Answer dry_run = gateway_.node().dry_run("/v1/commands", body);
+    // A ride that is revoked although it is wanted (see changes_terms()) needs another pass.
     is_complete_ = is_complete_ && std::ranges::all_of(rides, [](const DueRide& ride) {
                        return ride.wanted.empty();
                    });
-    if (tried.code() == "index_invalid" && rides.size() > 1) {
+    if (dry_run.code() == "index_invalid" && rides.size() > 1) {
         revoke(batch, rides.first(rides.size() / 2));
         revoke(batch, rides.subspan(rides.size() / 2));
-    } else if (tried.code() == "index_invalid" || tried.code() == "batch_state") {
+    } else if (dry_run.code() == "index_invalid" || dry_run.code() == "batch_state") {
         for (const DueRide& ride : rides) {
             if (ride.wanted.empty()) {
-                restate({&ride, 1}, "cancelled");
+                settle({&ride, 1}, RideState::cancelled);
             } else {
                 unrevocable_.insert(ride.tag);
             }
         }
-    } else if (!tried.ok()) {
-        alarm_refusal(tried);
+    } else if (!dry_run.ok()) {
+        alarm_refusal(dry_run);
     } else {
         const auto claim = [&] {
-            const std::vector<Row> claimed = run_in_bulk(
-                db_,
-                "UPDATE rides SET state = 'revoking' FROM (VALUES {}) AS v WHERE tag = v.column1"
-                " AND state || '' = 'new' AND COALESCE(wanted, '') = v.column2 RETURNING tag",
-                {},
-                tags
-            );
-            if (claimed.size() != tags.size()) {
+            if (!claim_rides_for_revocation(db_, id, rides)) {
                 throw RidesChanged{};
             }
         };
@@ -523,41 +518,26 @@ void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
     }
 }
 
+// One transaction stores the command and claims its rides, and only then is it sent. After a crash
+// the outbox sends the same bytes again, which the ledger executes once.
 void RideRun::execute(const std::string& id, const Submission& submission) {
-    db_.transaction([&] {
-        gateway_.outbox().queue(id, submission);
-        db_.run(
-            "INSERT INTO ride_batches (id, state, is_own, sent_at) VALUES ($1, 'sending', 1, $2)",
-            {id, now()}
-        );
-    });
+    gateway_.outbox().queue(id, submission);
     if (const Answer answer = gateway_.outbox().deliver(id); !answer.ok()) {
         throw answer.problem();  // the handler has released the rides, and the job runs again
     }
 }
 
-// Unless `is_counted`, the ledger no longer has their old records.
-void RideRun::restate(std::span<const DueRide> rides, std::string_view state, bool is_counted) {
+// Calls settle_due_rides(), and counts the rides that earn nothing.
+void RideRun::settle(std::span<const DueRide> rides, RideState state) {
     if (rides.empty()) {
         return;
     }
-    std::vector<SqlValues> rows;
-    for (const DueRide& ride : rides) {
-        rows.push_back({ride.tag, ride.wanted});
-    }
     db_.transaction([&] {
-        const std::vector<Row> changed = run_in_bulk(
-            db_,
-            "UPDATE rides SET state = $1, counted = CASE WHEN $2 = 1 THEN counted END"
-            " FROM (VALUES {}) AS v WHERE tag = v.column1 AND state || '' = 'new'"
-            " AND COALESCE(wanted, '') = v.column2 RETURNING tag",
-            {state, is_counted},
-            rows
-        );
-        if (state == "conflict" || state == "wrong" || state == "too_late") {
-            gateway_.count(fmt::format("rides_{}", state), std::ssize(changed));
+        const std::int64_t settled = settle_due_rides(db_, rides, state);
+        if (state != RideState::issued && state != RideState::cancelled) {
+            gateway_.count(fmt::format("rides_{}", ride_states().name(state)), settled);
         }
-        if (state == "too_late") {
+        if (state == RideState::too_late) {
             gateway_.alarm(
                 "rides_too_late",
                 "",
@@ -592,20 +572,9 @@ private:
     std::exception_ptr failure_;
 };
 
-// Of one scene, or of all.
 void delete_rides_before(Gateway& gateway, TimeS before, const std::optional<std::string>& scene) {
     for (std::optional<TimeS> from = 0; from && !gateway.is_stopping();) {
-        for (const Row& ride : gateway.db().all(
-                 "DELETE FROM rides WHERE tag IN (SELECT tag FROM rides WHERE ended >= $3 AND "
-                 "ended < $1"
-                 " AND COALESCE(scene, '') = COALESCE($4, scene, '') AND state NOT IN ('sent', "
-                 "'revoking')"
-                 " AND NOT EXISTS (SELECT id FROM ride_batches WHERE id = batch"
-                 " AND correctable_until > $2) ORDER BY ended LIMIT 5000) RETURNING ended",
-                 {before, now(), *std::exchange(from, std::nullopt), scene}
-             )) {
-            from = std::max(from.value_or(0), ride.integer("ended"));
-        }
+        from = delete_page_of_rides(gateway.db(), *from, before, scene);
     }
 }
 
@@ -633,7 +602,7 @@ void send_due_rides(Gateway& gateway) {
     setup.invalidate();
     Pacer pacer(gateway);
     Resends resends;
-    std::vector<RideRulesPtr> learnt;
+    std::vector<RideRulesPtr> current_scenes;
     for (const SceneSettings& scene : setup.settings.scenes) {
         const auto due = oldest.extract(scene.key);
         steps.run([&] {
@@ -646,7 +615,7 @@ void send_due_rides(Gateway& gateway) {
             if (due) {
                 RideRun(gateway, pacer, scene.key, resends).send_in_passes();
             }
-            learnt.push_back(setup.rules(gateway, scene.key));
+            current_scenes.push_back(setup.rules(gateway, scene.key));
         });
     }
     for (const auto& [scene, ended] : oldest) {
@@ -656,23 +625,21 @@ void send_due_rides(Gateway& gateway) {
             tr("rides of the scene {} wait, because the settings no longer have it", scene)
         );
     }
-    // After a crash, the next run finds these rides unchanged, and then finds their room again.
-    if (resends = find_resends(db, learnt); !resends.empty()) {
+    // Resends capped rides that have room again. After a crash here, the next run settles them as
+    // `issued`, because their values are unchanged, and find_resends() then finds them again.
+    if (resends = find_resends(db, current_scenes); !resends.empty()) {
         learn_endings(gateway);
         db.transaction([&] {
             for (const auto& [tag, expected] : resends) {
-                db.run("UPDATE rides SET state = 'new' WHERE tag = $1 AND state = 'issued'", {tag});
+                reopen_capped_ride(db, tag);
             }
         });
-        for (const RideRulesPtr& rules : learnt) {
+        for (const RideRulesPtr& rules : current_scenes) {
             steps.run([&] { RideRun(gateway, pacer, rules->scene.key, resends).send_in_passes(); });
         }
         db.transaction([&] {
             for (const auto& [tag, expected] : resends) {
-                db.run(
-                    "UPDATE rides SET capped = $2 WHERE tag = $1 AND state = 'sent'",
-                    {tag, expected}
-                );
+                expect_cap_charge(db, tag, expected);
             }
         });
     }
@@ -694,16 +661,10 @@ void delete_old_rides(Gateway& gateway) {
         });
     }
     steps.finish();
-    delete_rides_before(
-        gateway, before, std::nullopt
-    );  // of scenes that the settings no longer have
-    Database& db = gateway.db();
-    db.run("DELETE FROM ride_files WHERE read_at < $1", {before});
-    db.run(
-        "DELETE FROM ride_batches WHERE state IN ('issued', 'revoked', 'rejected', 'lapsed')"
-        " AND sent_at < $1 AND correctable_until < $2",
-        {before - report_days * tools::day_s, now()}
-    );
+    // Also the rides of scenes that the settings no longer have.
+    delete_rides_before(gateway, before, std::nullopt);
+    delete_file_digests_before(gateway.db(), before);
+    delete_ride_batches_before(gateway.db(), before - report_days * tools::day_s);
 }
 
 }  // namespace tanji::gateway

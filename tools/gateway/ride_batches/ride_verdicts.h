@@ -4,6 +4,7 @@
 #pragma once
 
 #include "tools/gateway/ride_data/ride_rules.h"
+#include "tools/gateway/ride_data/ride_table.h"
 
 namespace tanji::gateway {
 
@@ -14,12 +15,14 @@ void add_ride_handlers(Gateway& gateway);
 void follow_ride_verdicts(Gateway& gateway);
 // Issued rides that someone else has revoked become `wrong`.
 void follow_revocations(Gateway& gateway);
-// Gives due rides the batches since then that this database lacks, as after a restored backup.
+// Calls adopt_ride_batch() for the provider's batches since then that this database did not send.
+// Otherwise a restored backup would send their rides a second time.
 void adopt_batches(Gateway& gateway, const RideRules& rules, TimeS since);
 
-// A node that has pruned the records lists none.
-std::set<std::int64_t> record_indexes(const std::optional<std::vector<std::int64_t>>& list);
+// A batch's `erased` or `released`. Empty if the node has pruned the records, and so omits the
+// list.
+RecordIndexes record_indexes(const std::optional<std::vector<std::int64_t>>& list);
 // Erases the rides of these records, and their facts. REQUIRES: inside a transaction.
-void erase_rides(Gateway& gateway, const std::string& batch, const std::set<std::int64_t>& records);
+void erase_rides(Gateway& gateway, const std::string& batch, const RecordIndexes& records);
 
 }  // namespace tanji::gateway

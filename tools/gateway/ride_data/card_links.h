@@ -7,16 +7,16 @@
 #include "ledger/base/time.h"
 #include "tools/gateway/core/database.h"
 
+#include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace tanji::gateway {
 
 struct CardLink {
-    static constexpr std::string_view columns =
-        "id, card, account, since, ended, reason, erased, covers_until, scenes";
-
     explicit CardLink(const Row& row)
         : id(row.text("id")),
           card(row.text("card")),
@@ -51,5 +51,12 @@ struct CardLink {
     TimeS covers_until;  // of an ended link
     std::string scenes;  // such as ",,bus,ferry=1798761600,". The first scene's name is empty
 };
+
+// The links that these card digests have or had.
+std::multimap<std::string, CardLink> links_of_cards(
+    Database& db, std::span<const std::string> digests
+);
+// Each row of `accounts` has one account, in hexadecimal.
+std::vector<CardLink> links_of_accounts(Database& db, std::span<const SqlValues> accounts);
 
 }  // namespace tanji::gateway

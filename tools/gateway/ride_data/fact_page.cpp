@@ -1,6 +1,7 @@
 #include "tools/gateway/ride_data/fact_page.h"
 
 #include "ledger/base/crypto.h"
+#include "tools/gateway/ride_data/deliveries.h"
 #include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/base/format.h"
 
@@ -12,12 +13,15 @@ namespace {
 using facts::AccountDay;
 using facts::Fact;
 
-std::pair<TimeS, std::size_t> key_of_fact(const Fact& fact) {
-    return {fact.end, std::hash<std::string>()(fact.tag)};
+constexpr std::string_view facts_floor_mark = "rides.floor";
+
+// The first day whose facts are still kept.
+Day facts_floor(Gateway& gateway) {
+    return parse_amount(gateway.marked(facts_floor_mark).value_or("")).value_or(0);
 }
 
-Blob blob_of(const UserId& account) {
-    return {Bytes(account.view())};
+std::pair<TimeS, std::size_t> key_of_fact(const Fact& fact) {
+    return {fact.end, std::hash<std::string>()(fact.tag)};
 }
 
 StoredRide stored_ride(const Row& row) {
@@ -27,7 +31,7 @@ StoredRide stored_ride(const Row& row) {
         .account = UserId::from_hex(row.text("account")).value_or(UserId()),
         .scene = row.text("scene"),
         .number = row.text("number"),
-        .state = row.text("state"),
+        .state = ride_state_of(row),
         .refused = row.text("refused"),
         .known =
             {.valuation = {.values = row.text("wanted"), .micrograms = row.integer("micrograms")},
@@ -41,9 +45,9 @@ StoredRide stored_ride(const Row& row) {
     };
     ride.known.account = ride.account;
     const bool is_on_ledger = row.integer("is_on_ledger") != 0;
-    ride.is_dropped =
-        ride.state == "revoking" || (!is_on_ledger && (!ride.is_wanted() || ride.state != "new"));
-    if (ride.state == "wrong" || ride.state == "too_late") {
+    ride.is_dropped = ride.state == RideState::revoking ||
+                      (!is_on_ledger && (!ride.is_wanted() || ride.state != RideState::due));
+    if (ride.state == RideState::wrong || ride.state == RideState::too_late) {
         ride.micrograms_to_come = is_on_ledger ? row.integer("micrograms_before") : 0;
     }
     return ride;
@@ -83,10 +87,6 @@ std::vector<Fact> facts_in(const Row& row) {
     return *std::move(facts);
 }
 
-AccountDay account_day_of(const Row& row) {
-    return {UserId::from(row.text("account")).value(), row.integer("day")};
-}
-
 std::int64_t StoredRide::checksum() const {
     const Hash hash = sha256(is_cancelled ? "1" : "0", known.valuation.values);
     return static_cast<std::int64_t>(read_u64(hash.view()) >> 1U);
@@ -95,7 +95,7 @@ std::int64_t StoredRide::checksum() const {
 FactPage::FactPage(Gateway& gateway, const Deliveries& assumed)
     : gateway_(gateway),
       db_(gateway.db()),
-      floor_(parse_amount(gateway.marked(facts_floor_mark).value_or("")).value_or(0)),
+      floor_(facts_floor(gateway)),
       deliveries_(assumed.begin(), assumed.end()) {
     deliveries_[facts::inherited] = {.is_live = true, .is_dated = true};
 }
@@ -130,9 +130,8 @@ void FactPage::read_links(const std::vector<AccountDay>& days) {
             accounts.push_back({day.account.hex()});
         }
     }
-    const auto sql = fmt::format("SELECT {} FROM links WHERE account IN ({{}})", CardLink::columns);
-    for (const Row& row : run_in_bulk(db_, sql, {}, accounts)) {
-        const CardLink& link = links_.try_emplace(row.text("id"), row).first->second;
+    for (const CardLink& stored : links_of_accounts(db_, accounts)) {
+        const CardLink& link = links_.try_emplace(stored.id, stored).first->second;
         accounts_[link.account].push_back(&link);
     }
 }
@@ -220,10 +219,9 @@ void FactPage::read_rides(const std::vector<std::string>& tags, std::vector<Acco
              "SELECT tag, link, card, account, scene, number, state, wanted, micrograms, basis,"
              " rides.ended, cancelled, derived, micrograms_before, refused,"
              " CASE WHEN COALESCE(sent, counted) IS NULL THEN 0 ELSE 1 END AS is_on_ledger,"
-             " (SELECT correctable_until FROM ride_batches WHERE id = batch AND counted IS NOT "
-             "NULL)"
-             " AS correctable_until FROM rides LEFT JOIN links ON links.id = link WHERE tag IN "
-             "({})",
+             " (SELECT correctable_until FROM ride_batches WHERE id = batch"
+             " AND counted IS NOT NULL) AS correctable_until"
+             " FROM rides LEFT JOIN links ON links.id = link WHERE tag IN ({})",
              {},
              unknown
          )) {
@@ -425,8 +423,7 @@ void FactPage::count(const Fact& fact, std::int64_t sign, std::string_view outco
 
 void FactPage::save_days() {
     std::vector<SqlValues> written;
-    std::vector<SqlValues> stated;
-    std::map<facts::DeliveryId, std::pair<Day, Day>> ranges;
+    std::map<facts::DeliveryId, std::vector<AccountDay>> newly_stated;
     for (auto& [place, stored] : days_) {
         if (!stored.is_loaded) {
             continue;
@@ -448,22 +445,15 @@ void FactPage::save_days() {
         const Blob account = blob_of(place.account);
         for (const facts::DeliveryId id : deliveries) {
             if (stored.deliveries.erase(id) == 0 && id != facts::inherited) {
-                stated.push_back({id, place.day, account});
-                auto& range = ranges.try_emplace(id, place.day, place.day).first->second;
-                range = {std::min(range.first, place.day), std::max(range.second, place.day)};
+                newly_stated[id].push_back(place);
             }
         }
         for (const facts::DeliveryId id : stored.deliveries) {
-            db_.run(
-                "DELETE FROM delivery_days WHERE day = $1 AND account = $2 AND delivery = $3",
-                {place.day, account, id}
-            );
+            remove_delivery_day(db_, id, place);
         }
         if (facts.empty() && !stored.bytes.empty()) {
             db_.run("DELETE FROM fact_days WHERE day = $1 AND account = $2", {place.day, account});
-            db_.run(
-                "DELETE FROM fact_days_due WHERE day = $1 AND account = $2", {place.day, account}
-            );
+            drop_due_day(db_, place);
         } else if (Bytes bytes = encode_facts(facts); !facts.empty() && bytes != stored.bytes) {
             written.push_back(
                 {place.day, account, std::to_underlying(attention), Blob{std::move(bytes)}}
@@ -472,79 +462,51 @@ void FactPage::save_days() {
     }
     run_in_bulk(
         db_,
-        "INSERT INTO fact_days VALUES {} ON CONFLICT (day, account)"
-        " DO UPDATE SET attention = excluded.attention, facts = excluded.facts",
+        "INSERT INTO fact_days (day, account, attention, facts) VALUES {}"
+        " ON CONFLICT (day, account) DO UPDATE"
+        " SET attention = excluded.attention, facts = excluded.facts",
         {},
         written
     );
-    run_in_bulk(db_, "INSERT INTO delivery_days VALUES {} ON CONFLICT DO NOTHING", {}, stated);
-    for (const auto& [id, range] : ranges) {
-        db_.run(
-            "UPDATE deliveries SET first_day = CASE WHEN first_day < $2 THEN first_day ELSE $2 END,"
-            " last_day = CASE WHEN last_day > $3 THEN last_day ELSE $3 END WHERE id = $1",
-            {id, range.first, range.second}
-        );
+    for (const auto& [id, days] : newly_stated) {
+        add_delivery_days(db_, id, days);
     }
 }
 
 void FactPage::save_rides() {
     // In the order of accounts, in which the daily run then updates them.
-    std::vector<std::pair<const std::string*, const StoredRide*>> rides;
-    rides.reserve(changed_.size());
+    std::vector<std::pair<const std::string*, const StoredRide*>> changed;
+    changed.reserve(changed_.size());
     for (const std::string& tag : changed_) {
-        rides.emplace_back(&tag, ride(tag));
+        changed.emplace_back(&tag, ride(tag));
     }
-    std::ranges::sort(rides, {}, [](const auto& each) {
+    std::ranges::sort(changed, {}, [](const auto& each) {
         return std::tie(each.second->account, *each.first);
     });
-    const auto or_sql_null = [](const std::string& text) {
-        return text.empty() ? SqlValue() : SqlValue(text);
-    };
-    std::vector<SqlValues> rows;
-    rows.reserve(rides.size());
-    for (const auto& [tag, each] : rides) {
-        rows.push_back({
-            *tag,
-            each->link,
-            or_sql_null(each->scene),
-            each->known.end,
-            or_sql_null(each->number),
-            each->known.valuation.micrograms,
-            or_sql_null(each->known.valuation.values),
-            each->is_cancelled,
-            each->known.basis,
-            each->checksum(),
-            "new",
+    std::vector<DerivedRide> rides;
+    rides.reserve(changed.size());
+    for (const auto& [tag, each] : changed) {
+        rides.push_back({
+            .tag = *tag,
+            .link = each->link,
+            .scene = each->scene,
+            .number = each->number,
+            .wanted = each->known.valuation.values,
+            .ended = each->known.end,
+            .micrograms = each->known.valuation.micrograms,
+            .is_cancelled = each->is_cancelled,
+            .basis = each->known.basis,
+            .checksum = each->checksum(),
         });
     }
-    run_in_bulk(
-        db_,
-        "INSERT INTO rides (tag, link, scene, ended, number, micrograms, wanted, cancelled, basis,"
-        " derived, state) VALUES {} ON CONFLICT (tag) DO UPDATE SET link = excluded.link,"
-        " scene = excluded.scene, ended = excluded.ended, number = excluded.number,"
-        " micrograms = excluded.micrograms, wanted = excluded.wanted, basis = excluded.basis,"
-        " derived = excluded.derived, cancelled = excluded.cancelled, rejections = 0,"
-        " micrograms_before = CASE WHEN rides.wanted = COALESCE(rides.sent, rides.counted)"
-        " THEN rides.micrograms ELSE rides.micrograms_before END,"
-        " state = CASE WHEN rides.state IN ('sent', 'revoking') THEN rides.state ELSE 'new' END"
-        " WHERE rides.state NOT IN ('erased', 'conflict')",
-        {},
-        rows
-    );
-    rows.clear();
+    store_wanted_rides(db_, rides);
+    rides.clear();
     for (const std::string& tag : rebased_) {
         if (const StoredRide& each = *ride(tag); !changed_.contains(tag)) {
-            rows.push_back({tag, std::to_string(each.known.basis), std::to_string(each.checksum())}
-            );
+            rides.push_back({.tag = tag, .basis = each.known.basis, .checksum = each.checksum()});
         }
     }
-    run_in_bulk(
-        db_,
-        "UPDATE rides SET basis = CAST(v.column2 AS BIGINT), derived = CAST(v.column3 AS BIGINT)"
-        " FROM (VALUES {}) AS v WHERE tag = v.column1 AND link IS NOT NULL RETURNING tag",
-        {},
-        rows
-    );
+    rebase_rides(db_, rides);
 }
 
 void FactPage::save() {
@@ -554,11 +516,54 @@ void FactPage::save() {
     rejects_.save(db_);
     for (const auto& [key, change] : tally_) {
         if (change != 0 && exists(key.first)) {
-            db_.run(
-                "INSERT INTO delivery_counts VALUES ($1, 1, $2, $3) ON CONFLICT (delivery, is_fact,"
-                " outcome) DO UPDATE SET n = delivery_counts.n + excluded.n",
-                {key.first, key.second, change}
-            );
+            add_to_balance(db_, key.first, /*is_fact=*/true, key.second, change);
+        }
+    }
+}
+
+void delete_old_facts(Gateway& gateway, Day day) {
+    Database& db = gateway.db();
+    const auto in_pages = [&](const std::function<std::int64_t()>& delete_page) {
+        for (std::int64_t deleted = 1; deleted > 0 && !gateway.is_stopping();) {
+            db.transaction([&] {
+                lock_facts(db);
+                // The floor never falls, because a longer retention period restores no fact.
+                gateway.mark(facts_floor_mark, std::to_string(std::max(facts_floor(gateway), day)));
+                deleted = delete_page();
+            });
+        }
+    };
+    // The daily retry has deleted the rejected facts, unless it failed.
+    db.transaction([&] {
+        lock_facts(db);
+        RejectCounts rejects;
+        for (const Row& row : db.all(
+                 "DELETE FROM fact_days WHERE attention > 0 AND attention = $1 AND day < $2"
+                 " RETURNING day, account, facts",
+                 {std::to_underlying(Attention::rejected), day}
+             )) {
+            for (const facts::Fact& fact : facts_in(row)) {
+                rejects.add(fact, -1);
+            }
+        }
+        rejects.save(db);
+    });
+    in_pages([&] {
+        return db.run(
+            "DELETE FROM fact_days WHERE (day, account) IN (SELECT day, account FROM fact_days"
+            " WHERE day < $1 ORDER BY day, account LIMIT 10000)",
+            {day}
+        );
+    });
+    const TimeS before = start_of_day(day, tools::ledger_zone());
+    for (const DeliveryRow& old :
+         find_deliveries(db, "WHERE first_day < $1 OR arrived < $2", {day, before})) {
+        in_pages([&] { return remove_page_of_delivery_days(db, old.id, day); });
+        if (old.arrived < before && old.last_day.value_or(0) < day && !gateway.is_stopping()) {
+            db.transaction([&] {
+                lock_facts(db);
+                discard_delivery(db, old.id);
+            });
         }
     }
 }

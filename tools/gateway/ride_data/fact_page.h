@@ -1,14 +1,13 @@
-// The provider's facts in the database, and the step from them to the table `rides`.
-//
-//     fact_days       the facts of one account and day, in one value (tools/lib/facts/fact.h)
-//     fact_days_due   those that have to be derived again
-//     delivery_days   those of which a delivery states some
-//     delivery_counts how many of a delivery's rows have each outcome
+// The owner of `fact_days`, and the step from a provider's facts to the table `rides`. A fact is
+// one version of a ride, gate tap, meter day or cancellation, with the deliveries that state it
+// (tools/lib/facts/fact.h). A row has all facts of one account and day, an account day, in one
+// value. A correction adds a fact and overwrites none, so withdrawing its delivery undoes it.
 //
 // A FactPage is a unit of work over some account days. It also loads all that their rides depend
-// on: other versions of their tags, adjacent days, and a meter's earlier days. save() then keeps
-// all four tables and `rides` consistent. Whatever else has written `wanted` in `rides`, such as
-// release 0.3.0, is inherited as a fact when a page first meets it, so no migration is needed.
+// on: other versions of their tags, adjacent days, and a meter's earlier days. save() then writes
+// the facts, the rides and the deliveries' balances together. If something else has written a
+// ride's `wanted`, such as release 0.3.0, a page inherits that value as a fact when it first loads
+// the ride, so no migration is needed.
 //
 // A page deletes the facts that may not stay: those of erased rides, those of ended links that
 // support no sent ride, and rejected ones after their deadline. If such a fact decides its tag, all
@@ -17,7 +16,9 @@
 #pragma once
 
 #include "tools/gateway/ride_data/card_links.h"
+#include "tools/gateway/ride_data/due_days.h"
 #include "tools/gateway/ride_data/reject_counts.h"
+#include "tools/gateway/ride_data/ride_table.h"
 #include "tools/gateway/ride_data/ride_valuer.h"
 #include "tools/lib/facts/derive.h"
 
@@ -32,19 +33,14 @@
 
 namespace tanji::gateway {
 
-// The values of `fact_days.attention`.
-enum class Attention : std::uint8_t { none, lone_tap, rejected };
+// What a fact with this outcome needs.
 Attention attention_of(std::string_view outcome);
-
-// The mark with the first day whose facts are still kept.
-inline constexpr std::string_view facts_floor_mark = "rides.floor";
 
 // Serialises the transactions that write facts or end links. REQUIRES: inside a transaction.
 void lock_facts(Database& db);
 
 // The facts of a row of `fact_days`. Throws a DatabaseError if they are damaged.
 std::vector<facts::Fact> facts_in(const Row& row);
-facts::AccountDay account_day_of(const Row& row);
 
 // A row of `rides`.
 struct StoredRide {
@@ -53,7 +49,7 @@ struct StoredRide {
     UserId account;
     std::string scene;
     std::string number;
-    std::string state;
+    RideState state = RideState::due;
     std::string refused;     // values that are not sent again
     facts::KnownRide known;  // without values unless it is wanted; `end` is always set
     bool is_cancelled = false;
@@ -63,7 +59,7 @@ struct StoredRide {
     std::optional<std::int64_t> derived;  // the checksum() of what a page last wrote
 
     bool is_wanted() const { return !known.valuation.values.empty(); }
-    bool is_final() const { return state == "erased" || state == "conflict"; }
+    bool is_final() const { return state == RideState::erased || state == RideState::conflict; }
     std::int64_t checksum() const;
 };
 
@@ -189,5 +185,8 @@ private:
 
 // Applies the ending or erasure of an account's links to its facts. REQUIRES: inside a transaction.
 void purge_facts_of(Gateway& gateway, const std::string& account);
+
+// Deletes the facts that ended before `day`, and the deliveries that have no later ones.
+void delete_old_facts(Gateway& gateway, Day day);
 
 }  // namespace tanji::gateway

@@ -83,7 +83,7 @@ void FactPage::purge(const std::vector<Fact*>& facts) {
         const CardLink* const of_fact = link(fact->link);
         const StoredRide* const stored = ride(fact->tag);
         const bool is_erased = (of_fact != nullptr && fact->end <= of_fact->erased) ||
-                               (stored != nullptr && stored->state == "erased");
+                               (stored != nullptr && stored->state == RideState::erased);
         const bool is_needed = fact->kind == Fact::Kind::entry
                                    ? needed_entries.contains({fact->link, fact->end})
                                    : supports_ride(*fact);
@@ -366,7 +366,7 @@ void purge_facts_of(Gateway& gateway, const std::string& account) {
              " SELECT (SELECT MIN(day) FROM fact_days WHERE fact_days.day > days.day) FROM days"
              " WHERE day IS NOT NULL) SELECT fact_days.day, account FROM days CROSS JOIN fact_days"
              " WHERE fact_days.day = days.day AND account = $1",
-             {Blob{Bytes(id.view())}}
+             {blob_of(id)}
          )) {
         days.push_back(account_day_of(row));
     }

@@ -24,8 +24,9 @@ void RejectCounts::save(Database& db) const {
         const auto& [reason, scene, station] = key;
         if (change != 0) {
             db.run(
-                "INSERT INTO reject_counts VALUES ($1, $2, $3, $4) ON CONFLICT (reason, scene,"
-                " station) DO UPDATE SET n = reject_counts.n + excluded.n",
+                "INSERT INTO reject_counts (reason, scene, station, n) VALUES ($1, $2, $3, $4)"
+                " ON CONFLICT (reason, scene, station)"
+                " DO UPDATE SET n = reject_counts.n + excluded.n",
                 {reason, scene, Blob{station}, change}
             );
         }

@@ -1,5 +1,6 @@
 #include "tools/gateway/ride_data/ride_table.h"
 
+#include "ledger/carbon/activities/batch_records.h"
 #include "ledger/carbon/methodology/cap.h"
 #include "tools/lib/rides/plausibility.h"
 #include "tools/lib/rides/zone.h"
@@ -11,6 +12,23 @@
 
 namespace tanji::gateway {
 namespace {
+
+// Conditions such as `state || '' = 'new'` and `ended + 0` hide a column from the query planner.
+// Otherwise it may scan that column's index, which its statistics can call empty, instead of
+// looking up each key.
+
+// The row's `ended` becomes $2, the present, because the time of a ride is personal data too.
+constexpr std::string_view erase_ride_sql =
+    "UPDATE rides SET state = 'erased', ended = $2, link = NULL, number = NULL, micrograms = 0,"
+    " wanted = NULL, sent = NULL, counted = NULL, batch = NULL, n = NULL, old_batch = NULL,"
+    " old_n = NULL, micrograms_before = 0, charged = 0, capped = NULL, refused = NULL";
+
+// The rides that count with some records of the batch $1, and that no command concerns.
+constexpr std::string_view counted_records_sql =
+    "batch = $1 AND n IN ({}) AND state NOT IN ('sent', 'revoking') AND counted IS NOT NULL";
+
+// A ride becomes `wrong` with this many failed batches.
+constexpr int ride_rejections_max = 2;
 
 // The index by link is partitioned into quarters of a day, so that a day's rides are written to few
 // of its pages. A lookup probes each partition.
@@ -24,18 +42,153 @@ std::string for_rides_of_link(std::string_view statement, std::string_view rest 
     );
 }
 
+// One row for each value, for run_in_bulk().
+std::vector<SqlValues> as_rows(const auto& values) {
+    std::vector<SqlValues> rows;
+    rows.reserve(values.size());
+    for (const auto& value : values) {
+        rows.push_back({value});
+    }
+    return rows;
+}
+
+std::int64_t count_wrong(const std::vector<Row>& rides) {
+    return std::ranges::count(rides, RideState::wrong, ride_state_of);
+}
+
+// A statement that enters accounts into `cap_checks`: those in the column `sent` or `counted` of
+// the rows that `source` selects. `source` is what follows FROM, and ends in a WHERE clause.
+std::string recheck_caps_sql(std::string_view column, std::string_view source) {
+    return fmt::format(
+        "INSERT INTO cap_checks (account) SELECT substr({0}, 1, 32) FROM {1} AND {0} IS NOT NULL"
+        " ON CONFLICT DO NOTHING RETURNING account",
+        column,
+        source
+    );
+}
+
+// Puts the due rides that meet `condition` into a batch, from rows of tag, index and values.
+// Returns their number.
+std::size_t put_rides_into_batch(
+    Database& db,
+    const std::string& batch,
+    std::span<const SqlValues> rows,
+    std::string_view condition
+) {
+    const std::string sql = fmt::format(
+        "UPDATE rides SET state = 'sent', sent = v.column3, batch = $1,"
+        " n = CAST(v.column2 AS BIGINT), old_batch = CASE WHEN counted IS NOT NULL THEN batch END,"
+        " old_n = CASE WHEN counted IS NOT NULL THEN n END FROM (VALUES {{}}) AS v"
+        " WHERE tag = v.column1 AND state || '' = 'new' AND {} RETURNING tag",
+        condition
+    );
+    return run_in_bulk(db, sql, {batch}, rows).size();
+}
+
+// Updates the rides that are still as the daily run has read them. Returns their number.
+std::int64_t update_due_rides(
+    Database& db,
+    std::span<const DueRide> rides,
+    std::string_view assignment,
+    const SqlValues& values = {}
+) {
+    std::vector<SqlValues> rows;
+    for (const DueRide& ride : rides) {
+        rows.push_back({ride.tag, ride.wanted});
+    }
+    const std::string sql = fmt::format(
+        "UPDATE rides SET {} FROM (VALUES {{}}) AS v WHERE tag = v.column1"
+        " AND state || '' = 'new' AND COALESCE(wanted, '') = v.column2 RETURNING tag",
+        assignment
+    );
+    return std::ssize(run_in_bulk(db, sql, values, rows));
+}
+
+void insert_sending_command(Database& db, const std::string& id) {
+    db.run(
+        "INSERT INTO ride_batches (id, state, is_own, sent_at) VALUES ($1, 'sending', 1, $2)",
+        {id, now()}
+    );
+}
+
+// Takes the sent rides with the indexes `first` to `last` out of a batch that has not issued them,
+// and adds to their `rejections`. Those concern only the values that were sent, so a ride whose
+// `wanted` has changed starts again at 0. A correction points back to the record that still
+// counts. Returns how many rides became `wrong`.
+std::int64_t release_rides(
+    Database& db,
+    const std::string& batch,
+    int rejections,
+    std::int64_t first = 0,
+    std::int64_t last = ledger::batch_records_max
+) {
+    db.all(
+        recheck_caps_sql("sent", "rides WHERE batch = $1 AND n BETWEEN $2 AND $3"),
+        {batch, first, last}
+    );
+    return count_wrong(db.all(
+        "UPDATE rides SET state = CASE WHEN wanted = sent AND rejections + $2 >= $5 THEN 'wrong'"
+        " ELSE 'new' END, rejections = CASE WHEN wanted = sent THEN rejections + $2 ELSE 0 END,"
+        " sent = NULL, batch = COALESCE(old_batch, batch), n = COALESCE(old_n, n),"
+        " old_batch = NULL, old_n = NULL, capped = capped * 0"
+        " WHERE batch = $1 AND n BETWEEN $3 AND $4 AND state = 'sent' RETURNING state",
+        {batch, rejections, first, last, ride_rejections_max}
+    ));
+}
+
 }  // namespace
 
+const StateMachine<RideState>& ride_states() {
+    using enum RideState;
+    static const StateMachine<RideState> machine{{
+        {due, "new", {sent, revoking, issued, cancelled, wrong, too_late, conflict, erased}},
+        {sent, "sent", {issued, due, wrong, conflict, erased}},
+        {revoking, "revoking", {cancelled, due, erased}},
+        {issued, "issued", {due, wrong, erased}},
+        {cancelled, "cancelled", {due, erased}},
+        {wrong, "wrong", {due, erased}},
+        {too_late, "too_late", {due, wrong, erased}},
+        {conflict, "conflict", {erased}},
+        {erased, "erased", {}},
+    }};
+    return machine;
+}
+
+// A decided batch becomes `submitted` again when it adopts more rides.
+const BatchStates& ride_batch_states() {
+    using enum BatchState;
+    static const BatchStates machine{{
+        {sending, "sending", {submitted}},
+        {submitted, "submitted", {issued, revoked, rejected, lapsed}},
+        {issued, "issued", {submitted}},
+        {revoked, "revoked", {submitted}},
+        {rejected, "rejected", {submitted}},
+        {lapsed, "lapsed", {submitted}},
+    }};
+    return machine;
+}
+
+RideState ride_state_of(const Row& row) {
+    return ride_states().parse(row.text("state"));
+}
+
+// The columns of `rides` that the header does not explain:
+//
+//     batch, n           the ride's newest record: its batch, and its index there
+//     old_batch, old_n   while a correction waits, the record that still counts
+//     micrograms         those of `wanted`
+//     micrograms_before  those of the values that the ledger got before `wanted` changed
+//     rejections         how often a batch with `wanted` has failed
+//     refused            the values that somebody else has last revoked
+//     charged            what `counted` uses of the methodology's caps
+//     capped             NULL unless a cap withheld some; then 0, or what a resend should count
+//     scene              NULL for the first scene
+//     basis, derived     DerivedRide's `basis` and `checksum`
+//
+// An adopted batch has `is_own` 0. Each command that concerns a batch adds a leaf to it on the
+// ledger: `leaves` and `followed` are how many it had when its charges and its revocations were
+// last copied. Only release 0.3.0 adds rows to `gate_entries` and `ride_files`.
 std::vector<std::string_view> ride_schema() {
-    // While a correction waits, `old_batch` and `old_n` name the record that still counts.
-    // `micrograms_before` are those of the values that the ledger got before the correction.
-    // `ride_batches` has the batches and revocations of this database, and adopted batches.
-    // `charged` is what `counted` uses of the methodology's caps, as of the batch's `leaves`.
-    // `capped` is NULL unless a cap withheld some. For it and `cap_checks`, see
-    // rides/capped_rides.h. `scene` is NULL for the first one. `refused` has the values that the
-    // verifier last revoked. For `basis`, `derived` and the third step's tables, see fact_page.h
-    // and rides/deliveries.h. Only release 0.3.0 writes `gate_entries` and `ride_files`. `followed`
-    // is the number of a batch's leaves whose revocations are applied.
     return {
         R"(
 CREATE TABLE rides (tag TEXT PRIMARY KEY, link TEXT, ended BIGINT NOT NULL, number TEXT,
@@ -99,172 +252,6 @@ CREATE INDEX deliveries_listed_by_state ON deliveries (state, id))"
     };
 }
 
-void delete_unsent_rides(Database& db, const std::string& link, std::string_view kept_scenes) {
-    const std::string uncovered =
-        "AND ended + 0 > COALESCE((SELECT covers_until FROM links WHERE id = $1), 0)"
-        " AND $2 NOT LIKE '%,' || COALESCE(scene, '') || ',%' ";
-    if (kept_scenes.empty()) {
-        db.run("DELETE FROM gate_entries WHERE link = $1", {link});
-    }
-    db.run(
-        for_rides_of_link(
-            "DELETE FROM rides",
-            uncovered + "AND counted IS NULL AND sent IS NULL AND state <> 'conflict'"
-        ),
-        {link, std::string(kept_scenes)}
-    );
-    // The ledger keeps what it has, unless the company lowered it or gave it to another person.
-    db.run(
-        for_rides_of_link(
-            "UPDATE rides SET wanted = CASE WHEN substr(wanted, 1, 32) ="
-            " substr(COALESCE(sent, counted), 1, 32) AND micrograms >= micrograms_before"
-            " THEN COALESCE(sent, counted) END,"
-            " state = CASE WHEN state IN ('sent', 'revoking') THEN state ELSE 'new' END",
-            uncovered + "AND wanted <> COALESCE(sent, counted)"
-        ),
-        {link, std::string(kept_scenes)}
-    );
-}
-
-void forget_rides(Database& db, const std::string& link, TimeS until) {
-    db.run("DELETE FROM gate_entries WHERE link = $1 AND entered <= $2", {link, until});
-    db.run(for_rides_of_link(erase_ride_sql, "AND ended + 0 <= $3"), {link, now(), until});
-}
-
-void move_rides(Database& db, const std::string& link, const std::string& successor) {
-    db.run("UPDATE gate_entries SET link = $2 WHERE link = $1", {link, successor});
-    db.run(for_rides_of_link("UPDATE rides SET link = $2"), {link, successor});
-    db.run(
-        "INSERT INTO cap_checks SELECT account FROM links WHERE id = $1 ON CONFLICT DO NOTHING",
-        {successor}
-    );
-}
-
-std::string recheck_caps_sql(std::string_view column, std::string_view source) {
-    return fmt::format(
-        "INSERT INTO cap_checks SELECT substr({0}, 1, 32) FROM {1} AND {0} IS NOT NULL"
-        " ON CONFLICT DO NOTHING RETURNING account",
-        column,
-        source
-    );
-}
-
-LinkRides rides_of_link(Database& db, const std::string& link) {
-    LinkRides found;
-    for (const Row& row : db.all(
-             for_rides_of_link(
-                 "SELECT state, COUNT(*) AS rides, SUM(micrograms) AS micrograms FROM rides",
-                 "AND state IN ('new', 'sent') AND wanted IS NOT NULL AND counted IS NULL GROUP BY "
-                 "state"
-             ),
-             {link}
-         )) {
-        const auto rides = static_cast<std::uint64_t>(row.integer("rides"));
-        if (row.text("state") == "sent") {
-            found.waiting = rides;
-        } else {
-            found.unsent = rides;
-            found.unsent_grams = ledger::sum_up(row.integer("micrograms")).grams;
-        }
-    }
-    if (const auto mark = db.one("SELECT value FROM marks WHERE name = $1", {delivery_mark})) {
-        found.last_delivery = parse_amount(mark->text("value")).value_or(0);
-    }
-    return found;
-}
-
-std::vector<Row> rides_of_account(Database& db, const std::string& account) {
-    const std::string sql = for_rides_of_link(
-        "SELECT tag, scene, ended, state, sent, counted, batch, charged, capped,"
-        " (SELECT correctable_until FROM ride_batches WHERE id = batch) AS correctable_until,"
-        " (SELECT id FROM links WHERE id = link AND (links.ended IS NULL"
-        " OR rides.ended <= covers_until)) AS live FROM rides"
-    );
-    std::vector<Row> rides;
-    for (const Row& link : db.all("SELECT id FROM links WHERE account = $1", {account})) {
-        std::ranges::move(db.all(sql, {link.text("id")}), std::back_inserter(rides));
-    }
-    return rides;
-}
-
-std::vector<Row> due_rides(Database& db, const std::string& scene, const std::string& after) {
-    static const std::string sql = fmt::format(
-        "SELECT {0} AS person, tag, rides.ended, link, wanted, counted, batch, n, account, erased,"
-        " CASE WHEN links.ended IS NULL OR rides.ended <= covers_until THEN links.id END AS live"
-        " FROM rides LEFT JOIN links ON links.id = link WHERE {1} AND {0} > $2 AND {0} <="
-        " (SELECT MAX(person) FROM (SELECT {0} AS person FROM rides WHERE {1} AND {0} > $2"
-        " ORDER BY 1 LIMIT 5000) AS page) ORDER BY 1, rides.ended",
-        "substr(COALESCE(wanted, counted, tag), 1, 32)",
-        "state = 'new' AND COALESCE(scene, '') = $1"
-    );
-    return db.all(sql, {scene, after});
-}
-
-DayTotals heavy_days(Database& db, const std::vector<Row>& due, Amount micrograms_max) {
-    constexpr std::string_view to_come =
-        "CASE WHEN wanted IS NULL OR micrograms < 0 OR state IN ('wrong', 'too_late') THEN 0"
-        " ELSE micrograms END";
-    using PersonDay = DayTotals::key_type;
-    DayTotals totals;
-    std::vector<SqlValues> days;
-    for (const Row& ride : due) {
-        const PersonDay day{ride.text("person"), tools::day_of_total(ride.integer("ended"))};
-        if (totals.try_emplace(day).second) {
-            const TimeS first = start_of_day(day.second, tools::ledger_zone()) + 1;
-            days.push_back({day.first, std::to_string(first)});
-        }
-    }
-    const std::string sums = fmt::format(
-        "SELECT account, {0} AS first_end, (SELECT CAST(SUM({1}) AS BIGINT) FROM rides WHERE"
-        " link = links.id AND ended / 21600 IN ({0} / 21600, {0} / 21600 + 1, {0} / 21600 + 2,"
-        " {0} / 21600 + 3, {0} / 21600 + 4) AND ended - {0} BETWEEN 0 AND 86399) AS ug"
-        " FROM (VALUES {{}}) AS v CROSS JOIN links WHERE account = v.column1",
-        "CAST(v.column2 AS BIGINT)",
-        to_come
-    );
-    for (const Row& sum : run_in_bulk(db, sums, {}, days)) {
-        totals[{sum.text("account"), tools::day_of_total(sum.integer("first_end"))}] +=
-            sum.integer("ug");
-    }
-    const auto day_in = [](const std::string& values) {
-        return PersonDay(values.substr(0, 32), tools::day_of_total(ride_record("", values).end));
-    };
-    for (const Row& ride : db.all(
-             fmt::format(
-                 "SELECT COALESCE(counted, sent) AS old, wanted, micrograms_before, {} AS ug FROM "
-                 "rides"
-                 " WHERE (counted <> COALESCE(wanted, '') OR sent <> COALESCE(wanted, ''))"
-                 " AND substr(COALESCE(counted, sent), 1, 32) BETWEEN $1 AND $2",
-                 to_come
-             ),
-             {due.front().text("person"), due.back().text("person")}
-         )) {
-        const PersonDay day = day_in(ride.text("old"));
-        const Amount added = day == day_in(ride.text("wanted")) ? ride.integer("ug") : 0;
-        totals[day] += std::max<Amount>(ride.integer("micrograms_before") - added, 0);
-    }
-    std::erase_if(totals, [&](const auto& total) { return total.second <= micrograms_max; });
-    return totals;
-}
-
-std::map<std::string, std::string> verdicts_of_rides(
-    Database& db, std::span<const SqlValues> tags
-) {
-    std::map<std::string, std::string> verdicts;
-    for (const Row& row : run_in_bulk(
-             db,
-             "SELECT tag, CASE WHEN state = 'issued' AND capped IS NOT NULL THEN 'capped'"
-             " WHEN state = 'new' THEN 'unsent' WHEN state = 'sent' THEN 'unverified'"
-             " WHEN state = 'wrong' THEN 'refused' WHEN state = 'revoking' THEN 'cancelled'"
-             " ELSE state END AS verdict FROM rides WHERE state <> 'erased' AND tag IN ({})",
-             {},
-             tags
-         )) {
-        verdicts[row.text("tag")] = row.text("verdict");
-    }
-    return verdicts;
-}
-
 std::string ride_key(const Tag& tag, bool is_interval, TimeS start) {
     return is_interval ? fmt::format("{}{:010x}", tag.hex(), start) : tag.hex();
 }
@@ -310,6 +297,469 @@ ledger::Record ride_record(const std::string& tag, const std::string& values) {
         record.keys.push_back(static_cast<std::uint16_t>(number(key)));
     }
     return record;
+}
+
+// --- Intake states what is wanted ---
+
+void store_wanted_rides(Database& db, std::span<const DerivedRide> rides) {
+    const auto or_sql_null = [](std::string_view text) {
+        return text.empty() ? SqlValue() : SqlValue(text);
+    };
+    std::vector<SqlValues> rows;
+    rows.reserve(rides.size());
+    for (const DerivedRide& ride : rides) {
+        rows.push_back({
+            ride.tag,
+            ride.link,
+            or_sql_null(ride.scene),
+            ride.ended,
+            or_sql_null(ride.number),
+            ride.micrograms,
+            or_sql_null(ride.wanted),
+            ride.is_cancelled,
+            ride.basis,
+            ride.checksum,
+            "new",
+        });
+    }
+    run_in_bulk(
+        db,
+        "INSERT INTO rides (tag, link, scene, ended, number, micrograms, wanted, cancelled, basis,"
+        " derived, state) VALUES {} ON CONFLICT (tag) DO UPDATE SET link = excluded.link,"
+        " scene = excluded.scene, ended = excluded.ended, number = excluded.number,"
+        " micrograms = excluded.micrograms, wanted = excluded.wanted, basis = excluded.basis,"
+        " derived = excluded.derived, cancelled = excluded.cancelled, rejections = 0,"
+        " micrograms_before = CASE WHEN rides.wanted = COALESCE(rides.sent, rides.counted)"
+        " THEN rides.micrograms ELSE rides.micrograms_before END,"
+        " state = CASE WHEN rides.state IN ('sent', 'revoking') THEN rides.state ELSE 'new' END"
+        " WHERE rides.state NOT IN ('erased', 'conflict')",
+        {},
+        rows
+    );
+}
+
+void rebase_rides(Database& db, std::span<const DerivedRide> rides) {
+    std::vector<SqlValues> rows;
+    for (const DerivedRide& ride : rides) {
+        rows.push_back({ride.tag, std::to_string(ride.basis), std::to_string(ride.checksum)});
+    }
+    run_in_bulk(
+        db,
+        "UPDATE rides SET basis = CAST(v.column2 AS BIGINT), derived = CAST(v.column3 AS BIGINT)"
+        " FROM (VALUES {}) AS v WHERE tag = v.column1 AND link IS NOT NULL RETURNING tag",
+        {},
+        rows
+    );
+}
+
+std::vector<Row> take_gate_entries(Database& db) {
+    return db.all(
+        "DELETE FROM gate_entries WHERE (link, entered) IN (SELECT link, entered FROM gate_entries"
+        " LIMIT 1000) RETURNING link, entered, station,"
+        " (SELECT account FROM links WHERE id = link) AS account"
+    );
+}
+
+// --- The daily run sends what is due ---
+
+std::vector<Row> due_rides(Database& db, const std::string& scene, const std::string& after) {
+    static const std::string sql = fmt::format(
+        "SELECT {0} AS person, tag, rides.ended, link, wanted, counted, batch, n, account, erased,"
+        " CASE WHEN links.ended IS NULL OR rides.ended <= covers_until THEN links.id END AS live"
+        " FROM rides LEFT JOIN links ON links.id = link WHERE {1} AND {0} > $2 AND {0} <="
+        " (SELECT MAX(person) FROM (SELECT {0} AS person FROM rides WHERE {1} AND {0} > $2"
+        " ORDER BY 1 LIMIT 5000) AS page) ORDER BY 1, rides.ended",
+        "substr(COALESCE(wanted, counted, tag), 1, 32)",
+        "state = 'new' AND COALESCE(scene, '') = $1"
+    );
+    return db.all(sql, {scene, after});
+}
+
+DayTotals heavy_days(Database& db, const std::vector<Row>& due, Amount micrograms_max) {
+    constexpr std::string_view to_come =
+        "CASE WHEN wanted IS NULL OR micrograms < 0 OR state IN ('wrong', 'too_late') THEN 0"
+        " ELSE micrograms END";
+    using PersonDay = DayTotals::key_type;
+    DayTotals totals;
+    std::vector<SqlValues> days;
+    for (const Row& ride : due) {
+        const PersonDay day{ride.text("person"), tools::day_of_total(ride.integer("ended"))};
+        if (totals.try_emplace(day).second) {
+            const TimeS first = start_of_day(day.second, tools::ledger_zone()) + 1;
+            days.push_back({day.first, std::to_string(first)});
+        }
+    }
+    const std::string sums = fmt::format(
+        "SELECT account, {0} AS first_end, (SELECT CAST(SUM({1}) AS BIGINT) FROM rides WHERE"
+        " link = links.id AND ended / 21600 IN ({0} / 21600, {0} / 21600 + 1, {0} / 21600 + 2,"
+        " {0} / 21600 + 3, {0} / 21600 + 4) AND ended - {0} BETWEEN 0 AND 86399) AS ug"
+        " FROM (VALUES {{}}) AS v CROSS JOIN links WHERE account = v.column1",
+        "CAST(v.column2 AS BIGINT)",
+        to_come
+    );
+    for (const Row& sum : run_in_bulk(db, sums, {}, days)) {
+        totals[{sum.text("account"), tools::day_of_total(sum.integer("first_end"))}] +=
+            sum.integer("ug");
+    }
+    const auto day_in = [](const std::string& values) {
+        return PersonDay(values.substr(0, 32), tools::day_of_total(ride_record("", values).end));
+    };
+    for (const Row& ride : db.all(
+             fmt::format(
+                 "SELECT COALESCE(counted, sent) AS old, wanted, micrograms_before, {} AS ug"
+                 " FROM rides WHERE (counted <> COALESCE(wanted, '')"
+                 " OR sent <> COALESCE(wanted, ''))"
+                 " AND substr(COALESCE(counted, sent), 1, 32) BETWEEN $1 AND $2",
+                 to_come
+             ),
+             {due.front().text("person"), due.back().text("person")}
+         )) {
+        const PersonDay day = day_in(ride.text("old"));
+        const Amount added = day == day_in(ride.text("wanted")) ? ride.integer("ug") : 0;
+        totals[day] += std::max<Amount>(ride.integer("micrograms_before") - added, 0);
+    }
+    std::erase_if(totals, [&](const auto& total) { return total.second <= micrograms_max; });
+    return totals;
+}
+
+bool claim_rides_for_batch(Database& db, const std::string& batch, std::span<const DueRide> rides) {
+    std::vector<SqlValues> rows;
+    for (const DueRide& ride : rides) {
+        rows.push_back({ride.tag, std::to_string(rows.size()), ride.wanted});
+    }
+    insert_sending_command(db, batch);
+    return put_rides_into_batch(db, batch, rows, "wanted = v.column3") == rides.size();
+}
+
+bool claim_rides_for_revocation(
+    Database& db, const std::string& command, std::span<const DueRide> rides
+) {
+    insert_sending_command(db, command);
+    return update_due_rides(db, rides, "state = 'revoking'") == std::ssize(rides);
+}
+
+std::int64_t settle_due_rides(Database& db, std::span<const DueRide> rides, RideState state) {
+    ride_states().check(RideState::due, state);
+    return update_due_rides(db, rides, "state = $1", {ride_states().name(state)});
+}
+
+void clear_counted_values(Database& db, std::span<const DueRide> rides) {
+    update_due_rides(db, rides, "counted = NULL");
+}
+
+// --- The ledger answers ---
+
+void confirm_ride_batch(Database& db, const std::string& batch) {
+    db.run(
+        "UPDATE ride_batches SET state = 'submitted' WHERE id = $1 AND state = 'sending'", {batch}
+    );
+}
+
+// If this database is a restored backup, the ledger may have the batch despite its refusal. Without
+// a row here, the next daily run adopts it.
+void discard_ride_batch(Database& db, const std::string& batch) {
+    db.run("DELETE FROM ride_batches WHERE id = $1", {batch});
+    release_rides(db, batch, /*rejections=*/0);
+}
+
+std::int64_t finish_ride_revocation(
+    Database& db, const std::string& command, const std::string& batch, bool is_executed
+) {
+    db.run("DELETE FROM ride_batches WHERE id = $1", {command});
+    return db.run(
+        "UPDATE rides SET counted = CASE WHEN $2 = 0 THEN counted END,"
+        " state = CASE WHEN $2 = 1 AND wanted IS NULL THEN 'cancelled' ELSE 'new' END"
+        " WHERE batch = $1 AND state = 'revoking'",
+        {batch, is_executed}
+    );
+}
+
+bool decide_ride_batch(
+    Database& db, const std::string& batch, BatchState verdict, TimeS correctable_until
+) {
+    ride_batch_states().check(BatchState::submitted, verdict);
+    const std::int64_t decided = db.run(
+        "UPDATE ride_batches SET state = $2, correctable_until = $3"
+        " WHERE id = $1 AND state = 'submitted'",
+        {batch, ride_batch_states().name(verdict), correctable_until}
+    );
+    return decided > 0;
+}
+
+// A ride can be due here if its batch was discarded and then adopted, which skips conflicts.
+std::int64_t mark_conflicting_rides(
+    Database& db, const std::string& batch, const RecordIndexes& records
+) {
+    const std::vector<SqlValues> rows = as_rows(records);
+    run_in_bulk(
+        db, recheck_caps_sql("sent", "rides WHERE batch = $1 AND n IN ({})"), {batch}, rows
+    );
+    return std::ssize(run_in_bulk(
+        db,
+        "UPDATE rides SET state = 'conflict', wanted = NULL, sent = NULL, micrograms = 0"
+        " WHERE batch = $1 AND n IN ({}) AND state IN ('sent', 'new') RETURNING n",
+        {batch},
+        rows
+    ));
+}
+
+std::int64_t refuse_sent_rides(
+    Database& db, const std::string& batch, const RecordIndexes& records
+) {
+    std::int64_t wrong = 0;
+    for (const std::int64_t index : records) {
+        wrong += release_rides(db, batch, ride_rejections_max, index, index);
+    }
+    return wrong;
+}
+
+std::int64_t issue_sent_rides(Database& db, const std::string& batch) {
+    return db.run(
+        "UPDATE rides SET state = CASE WHEN wanted = sent THEN 'issued' ELSE 'new' END,"
+        " counted = sent, sent = NULL, old_batch = NULL, old_n = NULL, rejections = 0"
+        " WHERE batch = $1 AND state = 'sent'",
+        {batch}
+    );
+}
+
+std::int64_t retry_sent_rides(Database& db, const std::string& batch) {
+    return release_rides(db, batch, /*rejections=*/1);
+}
+
+bool has_counted_rides(Database& db, const std::string& batch, const RecordIndexes& records) {
+    const std::string sql = fmt::format("SELECT n FROM rides WHERE {}", counted_records_sql);
+    return !run_in_bulk(db, sql, {batch}, as_rows(records)).empty();
+}
+
+std::int64_t refuse_counted_rides(
+    Database& db, const std::string& batch, const RecordIndexes& records, std::size_t leaves
+) {
+    const std::vector<SqlValues> rows = as_rows(records);
+    const std::string rides = fmt::format("rides WHERE {}", counted_records_sql);
+    run_in_bulk(db, recheck_caps_sql("counted", rides), {batch}, rows);
+    const std::string sql = fmt::format(
+        "UPDATE rides SET state = CASE WHEN wanted = counted THEN 'wrong' ELSE state END,"
+        " refused = counted, counted = NULL WHERE {} RETURNING state",
+        counted_records_sql
+    );
+    const std::int64_t wrong = count_wrong(run_in_bulk(db, sql, {batch}, rows));
+    db.run("UPDATE ride_batches SET followed = $2 WHERE id = $1", {batch, leaves});
+    return wrong;
+}
+
+void adopt_ride_batch(
+    Database& db, const std::string& batch, TimeS sent_at, std::span<const BatchRecord> records
+) {
+    std::vector<SqlValues> rows;
+    for (const auto& [index, record, outcome, micrograms, later] : records) {
+        if (record && later.empty() && outcome != "conflict") {
+            rows.push_back({ride_key(*record), std::to_string(index), ride_values(*record)});
+        }
+    }
+    constexpr std::string_view may_adopt =
+        "CASE WHEN counted IS NOT NULL THEN batch <> $1"
+        " ELSE wanted IS NULL OR substr(wanted, 1, 32) = substr(v.column3, 1, 32) END";
+    if (put_rides_into_batch(db, batch, rows, may_adopt) > 0) {
+        db.run(
+            "INSERT INTO ride_batches (id, state, is_own, sent_at) VALUES ($1, 'submitted', 0, $2)"
+            " ON CONFLICT (id) DO UPDATE SET state = 'submitted', leaves = 0",
+            {batch, sent_at}
+        );
+    }
+}
+
+void erase_ride(Database& db, const std::string& batch, std::int64_t index) {
+    db.run(fmt::format("{} WHERE batch = $1 AND n = $3", erase_ride_sql), {batch, now(), index});
+}
+
+// --- Caps ---
+
+void store_cap_charges(
+    Database& db, const std::string& batch, std::span<const BatchRecord> records, std::size_t leaves
+) {
+    std::vector<SqlValues> rows;  // of tag, micrograms, and 1 if a cap withheld some
+    for (const auto& [index, record, outcome, micrograms, later] : records) {
+        // The ledger frees capped records with the last record of their batch that counts.
+        const bool is_capped = (outcome == "cut" && later.empty()) ||
+                               (outcome == "capped" && (later.empty() || later == "freed"));
+        const Amount charged = later.empty() || later == "revoked" ? micrograms : 0;
+        if (record) {
+            rows.push_back({ride_key(*record), std::to_string(charged), is_capped ? "1" : "0"});
+        }
+    }
+    // An account needs a check if a ride now uses less, or is newly capped.
+    const std::string recheck = recheck_caps_sql(
+        "counted",
+        "(VALUES {}) AS v CROSS JOIN rides WHERE tag = v.column1 AND batch || '' = $1"
+        " AND (charged > CAST(v.column2 AS BIGINT) OR (v.column3 = '1' AND (capped IS NULL"
+        " OR (SELECT leaves FROM ride_batches WHERE id = $1) = 0)))"
+    );
+    run_in_bulk(db, recheck, {batch}, rows);
+    run_in_bulk(
+        db,
+        "UPDATE rides SET charged = CAST(v.column2 AS BIGINT), capped = CASE"
+        " WHEN v.column3 = '0' THEN NULL WHEN capped > CAST(v.column2 AS BIGINT) THEN capped"
+        " ELSE 0 END FROM (VALUES {}) AS v WHERE tag = v.column1 AND batch || '' = $1"
+        " AND (charged <> CAST(v.column2 AS BIGINT) OR capped IS NOT NULL"
+        " OR v.column3 = '1') RETURNING tag",
+        {batch},
+        rows
+    );
+    db.run("UPDATE ride_batches SET leaves = $2 WHERE id = $1", {batch, leaves});
+}
+
+void request_cap_checks(Database& db, std::span<const DueRide> rides) {
+    const std::vector<SqlValues> tags = as_rows(std::views::transform(rides, &DueRide::tag));
+    run_in_bulk(db, recheck_caps_sql("counted", "rides WHERE tag IN ({})"), {}, tags);
+}
+
+void request_cap_checks(Database& db, const std::string& batch) {
+    db.all(recheck_caps_sql("counted", "rides WHERE batch = $1"), {batch});
+}
+
+void finish_cap_checks(Database& db, const std::vector<std::string>& accounts) {
+    run_in_bulk(
+        db, "DELETE FROM cap_checks WHERE account IN ({}) RETURNING account", {}, as_rows(accounts)
+    );
+}
+
+void reopen_capped_ride(Database& db, const std::string& tag) {
+    db.run("UPDATE rides SET state = 'new' WHERE tag = $1 AND state = 'issued'", {tag});
+}
+
+void expect_cap_charge(Database& db, const std::string& tag, Amount micrograms) {
+    db.run("UPDATE rides SET capped = $2 WHERE tag = $1 AND state = 'sent'", {tag, micrograms});
+}
+
+std::vector<Row> rides_of_account(Database& db, const std::string& account) {
+    const std::string sql = for_rides_of_link(
+        "SELECT tag, scene, ended, state, sent, counted, batch, charged, capped,"
+        " (SELECT correctable_until FROM ride_batches WHERE id = batch) AS correctable_until,"
+        " (SELECT id FROM links WHERE id = link AND (links.ended IS NULL"
+        " OR rides.ended <= covers_until)) AS live FROM rides"
+    );
+    std::vector<Row> rides;
+    for (const Row& link : db.all("SELECT id FROM links WHERE account = $1", {account})) {
+        std::ranges::move(db.all(sql, {link.text("id")}), std::back_inserter(rides));
+    }
+    return rides;
+}
+
+// --- A link ends or is renewed ---
+
+void delete_unsent_rides(Database& db, const std::string& link, std::string_view kept_scenes) {
+    const std::string uncovered =
+        "AND ended + 0 > COALESCE((SELECT covers_until FROM links WHERE id = $1), 0)"
+        " AND $2 NOT LIKE '%,' || COALESCE(scene, '') || ',%' ";
+    if (kept_scenes.empty()) {
+        db.run("DELETE FROM gate_entries WHERE link = $1", {link});
+    }
+    db.run(
+        for_rides_of_link(
+            "DELETE FROM rides",
+            uncovered + "AND counted IS NULL AND sent IS NULL AND state <> 'conflict'"
+        ),
+        {link, std::string(kept_scenes)}
+    );
+    // The ledger keeps what it has, unless the provider lowered it or gave it to another person.
+    db.run(
+        for_rides_of_link(
+            "UPDATE rides SET wanted = CASE WHEN substr(wanted, 1, 32) ="
+            " substr(COALESCE(sent, counted), 1, 32) AND micrograms >= micrograms_before"
+            " THEN COALESCE(sent, counted) END,"
+            " state = CASE WHEN state IN ('sent', 'revoking') THEN state ELSE 'new' END",
+            uncovered + "AND wanted <> COALESCE(sent, counted)"
+        ),
+        {link, std::string(kept_scenes)}
+    );
+}
+
+void forget_rides(Database& db, const std::string& link, TimeS until) {
+    db.run("DELETE FROM gate_entries WHERE link = $1 AND entered <= $2", {link, until});
+    db.run(for_rides_of_link(erase_ride_sql, "AND ended + 0 <= $3"), {link, now(), until});
+}
+
+void move_rides(Database& db, const std::string& link, const std::string& successor) {
+    db.run("UPDATE gate_entries SET link = $2 WHERE link = $1", {link, successor});
+    db.run(for_rides_of_link("UPDATE rides SET link = $2"), {link, successor});
+    db.run(
+        "INSERT INTO cap_checks (account) SELECT account FROM links WHERE id = $1"
+        " ON CONFLICT DO NOTHING",
+        {successor}
+    );
+}
+
+LinkRides rides_of_link(Database& db, const std::string& link) {
+    LinkRides found;
+    for (const Row& row : db.all(
+             for_rides_of_link(
+                 "SELECT state, COUNT(*) AS rides, SUM(micrograms) AS micrograms FROM rides",
+                 "AND state IN ('new', 'sent') AND wanted IS NOT NULL AND counted IS NULL"
+                 " GROUP BY state"
+             ),
+             {link}
+         )) {
+        const auto rides = static_cast<std::uint64_t>(row.integer("rides"));
+        if (ride_state_of(row) == RideState::sent) {
+            found.waiting = rides;
+        } else {
+            found.unsent = rides;
+            found.unsent_grams = ledger::sum_up(row.integer("micrograms")).grams;
+        }
+    }
+    if (const auto mark = db.one("SELECT value FROM marks WHERE name = $1", {delivery_mark})) {
+        found.last_delivery = parse_amount(mark->text("value")).value_or(0);
+    }
+    return found;
+}
+
+std::map<std::string, std::string> verdicts_of_rides(
+    Database& db, std::span<const SqlValues> tags
+) {
+    std::map<std::string, std::string> verdicts;
+    for (const Row& row : run_in_bulk(
+             db,
+             "SELECT tag, CASE WHEN state = 'issued' AND capped IS NOT NULL THEN 'capped'"
+             " WHEN state = 'new' THEN 'unsent' WHEN state = 'sent' THEN 'unverified'"
+             " WHEN state = 'wrong' THEN 'refused' WHEN state = 'revoking' THEN 'cancelled'"
+             " ELSE state END AS verdict FROM rides WHERE state <> 'erased' AND tag IN ({})",
+             {},
+             tags
+         )) {
+        verdicts[row.text("tag")] = row.text("verdict");
+    }
+    return verdicts;
+}
+
+// --- Retention ---
+
+std::optional<TimeS> delete_page_of_rides(
+    Database& db, TimeS from, TimeS before, const std::optional<std::string>& scene
+) {
+    const std::vector<Row> deleted = db.all(
+        "DELETE FROM rides WHERE tag IN (SELECT tag FROM rides WHERE ended >= $3 AND ended < $1"
+        " AND COALESCE(scene, '') = COALESCE($4, scene, '') AND state NOT IN ('sent', 'revoking')"
+        " AND NOT EXISTS (SELECT id FROM ride_batches WHERE id = batch"
+        " AND correctable_until > $2) ORDER BY ended LIMIT 5000) RETURNING ended",
+        {before, now(), from, scene}
+    );
+    std::optional<TimeS> last;
+    for (const Row& ride : deleted) {
+        last = std::max(last.value_or(0), ride.integer("ended"));
+    }
+    return last;
+}
+
+void delete_ride_batches_before(Database& db, TimeS sent_before) {
+    db.run(
+        "DELETE FROM ride_batches WHERE state IN ('issued', 'revoked', 'rejected', 'lapsed')"
+        " AND sent_at < $1 AND correctable_until < $2",
+        {sent_before, now()}
+    );
+}
+
+void delete_file_digests_before(Database& db, TimeS read_before) {
+    db.run("DELETE FROM ride_files WHERE read_at < $1", {read_before});
 }
 
 }  // namespace tanji::gateway

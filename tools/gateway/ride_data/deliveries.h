@@ -1,4 +1,5 @@
-// The table `deliveries`. A delivery is one file as one scene reads it, or one day's requests.
+// The owner of `deliveries` and the tables `delivery_…`. A delivery is one file as one scene reads
+// it, or one day's requests.
 //
 //     reading    its facts are being stored, and do not count
 //     held       they wait for a person
@@ -17,6 +18,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -68,6 +70,21 @@ void insert_delivery(Gateway& gateway, DeliveryRow& delivery);
 void update_delivery(Database& db, const DeliveryRow& delivery, bool marks_due);
 // Deletes a delivery. Its statements go when their days are next derived.
 void discard_delivery(Database& db, facts::DeliveryId id);
+// Staff have accepted the delivery as the newest, so its rides are valued again with today's tables
+// of distances. The flag lasts until no day is due, when finish_restatements() clears it.
+void begin_restatement(Database& db, facts::DeliveryId id);
+void finish_restatements(Database& db);
+
+// `delivery_days` lists the account days in which a delivery states facts, so that a decision on it
+// derives only those. Adding also extends its first and last day. REQUIRES: `days` is not empty.
+void add_delivery_days(Database& db, facts::DeliveryId id, std::span<const facts::AccountDay> days);
+void remove_delivery_day(Database& db, facts::DeliveryId id, const facts::AccountDay& day);
+// Returns how many it removed.
+std::int64_t remove_page_of_delivery_days(Database& db, facts::DeliveryId id, Day before);
+// `rows` is negative when facts have left this outcome.
+void add_to_balance(
+    Database& db, facts::DeliveryId id, bool is_fact, std::string_view outcome, std::int64_t rows
+);
 
 // --- Balances ---
 
@@ -101,8 +118,5 @@ Balance balance_of(Database& db, const DeliveryRow& delivery);
 std::int64_t count_refused(Database& db, facts::DeliveryId id, std::string_view outcome);
 // How many of its rows became facts.
 std::int64_t count_facts(Database& db, facts::DeliveryId id);
-
-// Deletes the facts that ended before `day`, and the deliveries that have no later ones.
-void delete_old_facts(Gateway& gateway, Day day);
 
 }  // namespace tanji::gateway

@@ -1,8 +1,7 @@
-#include "tools/gateway/intake/deliveries.h"
+#include "tools/gateway/ride_data/deliveries.h"
 
-#include "tools/gateway/ride_data/fact_page.h"
-#include "tools/gateway/ride_data/ride_table.h"
-#include "tools/lib/base/format.h"
+#include "ledger/base/text.h"
+#include "tools/gateway/ride_data/due_days.h"
 
 #include <algorithm>
 
@@ -17,14 +16,6 @@ std::int64_t advance_mark(
         std::max(min, parse_int<std::int64_t>(gateway.marked(name).value_or("")).value_or(0));
     gateway.mark(name, std::to_string(next + step));
     return next;
-}
-
-void mark_due(Database& db, facts::DeliveryId id) {
-    db.run(
-        "INSERT INTO fact_days_due SELECT day, account FROM delivery_days WHERE delivery = $1"
-        " ON CONFLICT DO NOTHING",
-        {id}
-    );
 }
 
 }  // namespace
@@ -110,16 +101,71 @@ void update_delivery(Database& db, const DeliveryRow& delivery, bool marks_due) 
          delivery.decided}
     );
     if (marks_due) {
-        mark_due(db, delivery.id);
+        mark_days_of_delivery_due(db, delivery.id);
     }
 }
 
 void discard_delivery(Database& db, facts::DeliveryId id) {
-    mark_due(db, id);
-    for (const char* const table : {"delivery_days", "delivery_counts", "delivery_lines"}) {
-        db.run(fmt::format("DELETE FROM {} WHERE delivery = $1", table), {id});
-    }
+    mark_days_of_delivery_due(db, id);
+    db.run("DELETE FROM delivery_days WHERE delivery = $1", {id});
+    db.run("DELETE FROM delivery_counts WHERE delivery = $1", {id});
+    db.run("DELETE FROM delivery_lines WHERE delivery = $1", {id});
     db.run("DELETE FROM deliveries WHERE id = $1", {id});
+}
+
+void begin_restatement(Database& db, facts::DeliveryId id) {
+    db.run("UPDATE deliveries SET is_restated = 1 WHERE id = $1", {id});
+}
+
+void finish_restatements(Database& db) {
+    db.run("UPDATE deliveries SET is_restated = 0 WHERE is_restated = 1");
+}
+
+void add_delivery_days(
+    Database& db, facts::DeliveryId id, std::span<const facts::AccountDay> days
+) {
+    std::vector<SqlValues> rows;
+    for (const facts::AccountDay& day : days) {
+        rows.push_back({id, day.day, blob_of(day.account)});
+    }
+    run_in_bulk(
+        db,
+        "INSERT INTO delivery_days (delivery, day, account) VALUES {} ON CONFLICT DO NOTHING",
+        {},
+        rows
+    );
+    const auto [first, last] = std::ranges::minmax(days, {}, &facts::AccountDay::day);
+    db.run(
+        "UPDATE deliveries SET first_day = CASE WHEN first_day < $2 THEN first_day ELSE $2 END,"
+        " last_day = CASE WHEN last_day > $3 THEN last_day ELSE $3 END WHERE id = $1",
+        {id, first.day, last.day}
+    );
+}
+
+void remove_delivery_day(Database& db, facts::DeliveryId id, const facts::AccountDay& day) {
+    db.run(
+        "DELETE FROM delivery_days WHERE day = $1 AND account = $2 AND delivery = $3",
+        {day.day, blob_of(day.account), id}
+    );
+}
+
+std::int64_t remove_page_of_delivery_days(Database& db, facts::DeliveryId id, Day before) {
+    return db.run(
+        "DELETE FROM delivery_days WHERE delivery = $1 AND (day, account) IN (SELECT day, account"
+        " FROM delivery_days WHERE delivery = $1 AND day < $2 ORDER BY day, account LIMIT 10000)",
+        {id, before}
+    );
+}
+
+void add_to_balance(
+    Database& db, facts::DeliveryId id, bool is_fact, std::string_view outcome, std::int64_t rows
+) {
+    db.run(
+        "INSERT INTO delivery_counts (delivery, is_fact, outcome, n) VALUES ($1, $2, $3, $4)"
+        " ON CONFLICT (delivery, is_fact, outcome)"
+        " DO UPDATE SET n = delivery_counts.n + excluded.n",
+        {id, is_fact, outcome, rows}
+    );
 }
 
 void RefusedRows::add(std::uint32_t line, std::string_view outcome, const std::string& reason) {
@@ -143,11 +189,7 @@ std::int64_t RefusedRows::count(std::string_view outcome) const {
 
 void RefusedRows::save_counts(Database& db, facts::DeliveryId id) const {
     for (const auto& [outcome, rows] : counts_) {
-        db.run(
-            "INSERT INTO delivery_counts VALUES ($1, 0, $2, $3) ON CONFLICT (delivery, is_fact,"
-            " outcome) DO UPDATE SET n = delivery_counts.n + excluded.n",
-            {id, outcome, rows}
-        );
+        add_to_balance(db, id, /*is_fact=*/false, outcome, rows);
     }
 }
 
@@ -168,7 +210,9 @@ void RefusedRows::save_lines(Database& db, facts::DeliveryId id) const {
     for (const auto& [line, refusal] : lines_) {
         rows.push_back({id, line, refusal.first, refusal.second});
     }
-    run_in_bulk(db, "INSERT INTO delivery_lines VALUES {}", {}, rows);
+    run_in_bulk(
+        db, "INSERT INTO delivery_lines (delivery, line, outcome, reason) VALUES {}", {}, rows
+    );
 }
 
 std::string_view shown_outcome(const DeliveryRow& delivery, std::string_view of_fact) {
@@ -214,56 +258,6 @@ std::int64_t count_facts(Database& db, facts::DeliveryId id) {
         .one("SELECT SUM(n) AS n FROM delivery_counts WHERE delivery = $1 AND is_fact = 1", {id})
         .value()
         .integer("n");
-}
-
-void delete_old_facts(Gateway& gateway, Day day) {
-    Database& db = gateway.db();
-    const auto in_pages = [&](std::string_view sql, const SqlValues& values) {
-        for (std::int64_t deleted = 1; deleted > 0 && !gateway.is_stopping();) {
-            db.transaction([&] {
-                lock_facts(db);
-                advance_mark(gateway, facts_floor_mark, day, 0);  // a longer period restores none
-                deleted = db.run(sql, values);
-            });
-        }
-    };
-    // The daily retry has deleted the rejected facts, unless it failed.
-    db.transaction([&] {
-        lock_facts(db);
-        RejectCounts rejects;
-        for (const Row& row : db.all(
-                 "DELETE FROM fact_days WHERE attention > 0 AND attention = $1 AND day < $2"
-                 " RETURNING day, account, facts",
-                 {std::to_underlying(Attention::rejected), day}
-             )) {
-            for (const facts::Fact& fact : facts_in(row)) {
-                rejects.add(fact, -1);
-            }
-        }
-        rejects.save(db);
-    });
-    in_pages(
-        "DELETE FROM fact_days WHERE (day, account) IN (SELECT day, account FROM fact_days"
-        " WHERE day < $1 ORDER BY day, account LIMIT 10000)",
-        {day}
-    );
-    const TimeS before = start_of_day(day, tools::ledger_zone());
-    for (const DeliveryRow& old :
-         find_deliveries(db, "WHERE first_day < $1 OR arrived < $2", {day, before})) {
-        in_pages(
-            "DELETE FROM delivery_days WHERE delivery = $1 AND (day, account) IN (SELECT day, "
-            "account"
-            " FROM delivery_days WHERE delivery = $1 AND day < $2 ORDER BY day, account LIMIT "
-            "10000)",
-            {old.id, day}
-        );
-        if (old.arrived < before && old.last_day.value_or(0) < day && !gateway.is_stopping()) {
-            db.transaction([&] {
-                lock_facts(db);
-                discard_delivery(db, old.id);
-            });
-        }
-    }
 }
 
 }  // namespace tanji::gateway
