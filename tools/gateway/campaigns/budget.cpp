@@ -50,8 +50,8 @@ JsonValue read_money_view(Gateway& gateway, const std::filesystem::path& token_f
 
 // --- Nightly totals ---
 
-// Those of the running month until the moment of the money view, so that both cover the same
-// batches.
+// The rides that a sponsor has paid for in the running month. They are counted up to `until`, the
+// time of the money view, so that the count and the cost cover the same batches.
 Amount count_sponsored_rides(
     NodeClient& node, const JsonValue& programme, const std::string& sponsor, TimeMs until
 ) {
@@ -100,7 +100,7 @@ Json costs_of_rides(NodeClient& node, const JsonValue& books, TimeMs until) {
     return costs;
 }
 
-// Until a token is handed over, only the screen says that it is missing.
+// A missing token file is no failure of this job: the budget screen explains how to get a token.
 void store_nightly_totals(Gateway& gateway, const std::filesystem::path& token_file) {
     if (!exists(token_file) ||
         gateway.db().one("SELECT day FROM budget_nights WHERE day = $1", {today()})) {
@@ -125,7 +125,8 @@ void store_nightly_totals(Gateway& gateway, const std::filesystem::path& token_f
         }
         const Json rides = costs_of_rides(gateway.node(), books, counted);
         gateway.db().run(
-            "INSERT INTO budget_nights VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING",
+            "INSERT INTO budget_nights (programme, day, in_month, in_all, rides)"
+            " VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING",
             {text_of(books, "programme"), day_of(counted / ms_per_s), in_month, in_all, rides.text()
             }
         );

@@ -17,22 +17,8 @@ namespace {
 
 constexpr std::size_t list_entries_max = 10'000;
 constexpr std::size_t campaign_name_bytes_max = 128;
-// Even counts tell whether a number has an account.
+// The counts in a list's preview reveal whether a phone number has an account, so staff get few.
 constexpr std::int64_t lists_a_day = 40;
-
-struct CampaignPlan {
-    std::string name;
-    std::string trigger;
-    Amount points = 0;
-    Amount budget = 0;
-    Day first_day = today();
-    Day last_day = today();
-    // Of a list: its name in `campaign_accounts`, whom it pays, and how many rows have each
-    // outcome.
-    std::string list;
-    std::set<std::string> accounts;
-    Json outcomes = nullptr;
-};
 
 Json campaign_day_json(Day day) {
     return to_text(civil_from_day(day));
@@ -146,17 +132,8 @@ void read_campaign_list(Gateway& gateway, const Call& call, FieldReader& in, Cam
     resolve_campaign_list(gateway, entries, member_of(call.body, "outcomes"), plan);
 }
 
-// Returns what waits for approval in place of the request.
-Json store_campaign_list(Database& db, const CampaignPlan& plan) {
-    db.transaction([&] {
-        db.lock("campaign lists");
-        db.run("DELETE FROM campaign_accounts WHERE list = $1", {plan.list});
-        for (const std::string& account : plan.accounts) {
-            db.run(
-                "INSERT INTO campaign_accounts VALUES ($1, $2, $3)", {plan.list, account, now()}
-            );
-        }
-    });
+// What waits for approval in place of the request, which has phone numbers.
+Json request_with_stored_list(const CampaignPlan& plan) {
     return json_object({
         {"name", plan.name},
         {"trigger", plan.trigger},
@@ -166,7 +143,8 @@ Json store_campaign_list(Database& db, const CampaignPlan& plan) {
     });
 }
 
-// A restored backup can reopen the approval, so `id` names it. REQUIRES: inside a transaction.
+// A restored backup can reopen the approval. `id` is derived from that approval, so a second run
+// gives the same tags, and pays nobody twice. REQUIRES: inside a transaction.
 void pay_campaign_list(
     Gateway& gateway, const GrantTerms& terms, const CampaignPlan& plan, const std::string& id
 ) {
@@ -181,7 +159,7 @@ void pay_campaign_list(
             tr("an account of the list cannot be paid: upload the list again")
         );
     }
-    gateway.db().run("DELETE FROM campaign_accounts WHERE list = $1", {plan.list});
+    delete_campaign_list(gateway.db(), plan.list);
 }
 
 // --- Requests ---
@@ -229,25 +207,6 @@ Json campaign_preview(const CampaignPlan& plan, const GrantTerms& terms) {
     });
 }
 
-// REQUIRES: inside a transaction.
-std::int64_t store_campaign(Gateway& gateway, const CampaignPlan& plan) {
-    const std::int64_t id = next_number(gateway, "campaigns");
-    gateway.db().run(
-        "INSERT INTO campaigns VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)",
-        {id,
-         plan.name,
-         plan.trigger,
-         plan.points,
-         plan.budget,
-         plan.accounts.size(),
-         plan.first_day,
-         plan.last_day,
-         plan.list.empty() ? SqlValue() : "used_up",
-         plan.outcomes.text()}
-    );
-    return id;
-}
-
 Json request_campaign(Gateway& gateway, Call& call) {
     Database& db = gateway.db();
     const GrantTermsPtr terms = need_campaign_terms(gateway);
@@ -265,7 +224,8 @@ Json request_campaign(Gateway& gateway, Call& call) {
         tr("nobody on this list can be paid, or it has waited over 30 days: upload it again")
     );
     if (!plan.list.empty() && !call.approval) {
-        request.body = store_campaign_list(db, plan);
+        store_campaign_list(db, plan);
+        request.body = request_with_stored_list(plan);
     }
     std::int64_t id = 0;
     db.transaction([&] {
@@ -302,14 +262,11 @@ Json list_campaigns(Gateway& gateway, const Call& call) {
     }
 }
 
-Json stop_campaign(Gateway& gateway, const Call& call) {
+Json answer_campaign_stop(Gateway& gateway, const Call& call) {
     Database& db = gateway.db();
     const std::int64_t id = number_parameter(call, "campaign");
     call.fields().finish();
-    db.transaction([&] {
-        db.lock("grants");
-        db.run("UPDATE campaigns SET ended = 'stopped' WHERE id = $1 AND ended IS NULL", {id});
-    });
+    stop_campaign(db, id);
     return show_campaign(db, id);
 }
 
@@ -320,7 +277,7 @@ void add_campaign_routes(Gateway& gateway) {
     gateway.office_route("GET /v1/campaigns?after", budget_roles, bound(list_campaigns));
     gateway.office_route("POST /v1/campaigns", budget_roles, bound(request_campaign));
     gateway.office_route(
-        "POST /v1/campaigns/{campaign}/stop", staff_role::manager, bound(stop_campaign)
+        "POST /v1/campaigns/{campaign}/stop", staff_role::manager, bound(answer_campaign_stop)
     );
 }
 

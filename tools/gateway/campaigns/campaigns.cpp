@@ -1,5 +1,7 @@
 #include "tools/gateway/campaigns/campaigns.h"
 
+#include "tools/gateway/office/office.h"
+
 namespace tanji::gateway {
 namespace {
 
@@ -137,6 +139,11 @@ void add_campaigns(Gateway& gateway, FieldReader& /*section*/) {
         gateway.route("POST /v1/me/check-in", anyone, std::bind_front(check_in, true));
     }
     if (gateway.has("grants")) {
+        gateway.state<GrantSetup>().stop_campaigns = [&gateway](Day since) {
+            constexpr std::string_view sql =
+                "UPDATE campaigns SET ended = 'stopped' WHERE ended IS NULL AND last_day >= $1";
+            return gateway.db().run(sql, {since}) > 0;
+        };
         gateway.every_round("sign_up_bonuses", [&gateway] { pay_sign_up_bonuses(gateway); });
         gateway.daily("campaign_retention", [&gateway] {
             gateway.db().run(
@@ -153,6 +160,49 @@ Part campaigns_part() {
     return {.name = "campaigns", .schema = {campaign_tables}, .add = add_campaigns};
 }
 
+std::int64_t store_campaign(Gateway& gateway, const CampaignPlan& plan) {
+    const std::int64_t id = next_number(gateway, "campaigns");
+    gateway.db().run(
+        "INSERT INTO campaigns (id, name, kind, points, budget, given, first_day, last_day, ended,"
+        " outcomes) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)",
+        {id,
+         plan.name,
+         plan.trigger,
+         plan.points,
+         plan.budget,
+         plan.accounts.size(),
+         plan.first_day,
+         plan.last_day,
+         plan.list.empty() ? SqlValue() : "used_up",
+         plan.outcomes.text()}
+    );
+    return id;
+}
+
+void stop_campaign(Database& db, std::int64_t id) {
+    db.transaction([&] {
+        db.lock("grants");
+        db.run("UPDATE campaigns SET ended = 'stopped' WHERE id = $1 AND ended IS NULL", {id});
+    });
+}
+
+void store_campaign_list(Database& db, const CampaignPlan& plan) {
+    db.transaction([&] {
+        db.lock("campaign lists");
+        delete_campaign_list(db, plan.list);
+        for (const std::string& account : plan.accounts) {
+            db.run(
+                "INSERT INTO campaign_accounts (list, account, added) VALUES ($1, $2, $3)",
+                {plan.list, account, now()}
+            );
+        }
+    });
+}
+
+void delete_campaign_list(Database& db, const std::string& list) {
+    db.run("DELETE FROM campaign_accounts WHERE list = $1", {list});
+}
+
 std::optional<Row> campaign_between(Database& db, std::string_view trigger, Day first, Day last) {
     return db.one(
         "SELECT * FROM campaigns WHERE ended IS NULL AND kind = $1 AND last_day >= $2 AND "
@@ -165,8 +215,8 @@ void note_issued_ride(Gateway& gateway, const std::string& account, TimeS time, 
     if (gateway.has("grants") &&
         campaign_between(gateway.db(), "sign-up", day_of(time), day_of(time))) {
         gateway.db().run(
-            "INSERT INTO campaign_accounts SELECT 'sign-up', account, $2 FROM users"
-            " WHERE account = $1 AND kept_grams = 0"
+            "INSERT INTO campaign_accounts (list, account, added) SELECT 'sign-up', account, $2"
+            " FROM users WHERE account = $1 AND kept_grams = 0"
             " AND (SELECT CAST(COALESCE(SUM(grams), 0) AS BIGINT) FROM earned WHERE account = $1)"
             " <= $3 ON CONFLICT DO NOTHING",
             {account, time, counted}

@@ -7,6 +7,7 @@
 #include "tools/gateway/grants/grants.h"
 
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -23,6 +24,28 @@ void forget_in_campaigns(Gateway& gateway, const std::string& account);
 // --- For this part ---
 
 inline constexpr StaffRoles budget_roles = staff_role::finance | staff_role::manager;
+
+struct CampaignPlan {
+    std::string name;
+    std::string trigger;
+    Amount points = 0;
+    Amount budget = 0;
+    Day first_day = today();
+    Day last_day = today();
+    // Of a list: its name in `campaign_accounts`, whom it pays, and how many rows have each
+    // outcome.
+    std::string list;
+    std::set<std::string> accounts;
+    Json outcomes = nullptr;
+};
+
+// Starts an approved campaign, and returns its number. REQUIRES: inside a transaction.
+std::int64_t store_campaign(Gateway& gateway, const CampaignPlan& plan);
+// A stopped campaign queues no more grants. Those that it has queued are still paid.
+void stop_campaign(Database& db, std::int64_t id);
+// Keeps the plan's accounts while its request waits for approval.
+void store_campaign_list(Database& db, const CampaignPlan& plan);
+void delete_campaign_list(Database& db, const std::string& list);
 
 // The sign-up or check-in campaign that can pay on one of these days.
 std::optional<Row> campaign_between(Database& db, std::string_view trigger, Day first, Day last);

@@ -2,6 +2,7 @@
 
 #include "ledger/carbon/activities/batch_records.h"
 #include "ledger/log/merkle.h"
+#include "tools/gateway/grants/grant_table.h"
 #include "tools/gateway/grants/grant_terms.h"
 #include "tools/lib/rides/record_maker.h"
 #include "tools/lib/verify/sampling.h"
@@ -27,29 +28,14 @@ constexpr std::string_view grant_statement =
     "赠送方的网关按其业务系统的请求发放这些积分，未经人工检查。\n"
     "The grantor's gateway gives these points as its systems requested. No person checked them.";
 
-// 0 if there is no such mark, or if a wrong clock wrote it.
+// The time in a mark. 0 if there is no such mark, or if a clock that was ahead wrote it.
 TimeS grant_time_marked(Gateway& gateway, std::string_view mark) {
     const TimeS time = parse_amount(gateway.marked(mark).value_or("")).value_or(0);
     return time > now() + clock_tolerance_ms / ms_per_s ? 0 : time;
 }
 
-bool has_paused(Gateway& gateway, std::string_view mark, TimeS seconds) {
+bool has_elapsed(Gateway& gateway, std::string_view mark, TimeS seconds) {
     return std::abs(now() - grant_time_marked(gateway, mark)) >= seconds;
-}
-
-// The grants of a batch that was not issued wait again, unless they were revoked meanwhile.
-void release_grants(Database& db, const std::string& batch) {
-    db.lock("grants");
-    db.run(
-        "UPDATE grants SET state = 'revoked', account = NULL, reason = NULL, revokes = 0"
-        " WHERE batch = $1 AND revokes = 1",
-        {batch}
-    );
-    db.run(
-        "UPDATE grants SET state = 'waiting', batch = NULL, n = NULL"
-        " WHERE batch = $1 AND state = 'sent'",
-        {batch}
-    );
 }
 
 class GrantRun {
@@ -66,10 +52,11 @@ public:
     void run();
 
 private:
-    struct Upload {
+    struct SignedBatch {
         std::string id;
         std::string body;
     };
+    // Thrown when a grant was revoked while its batch was being prepared.
     struct Revoked {};
 
     std::string batch_id(std::string_view time, std::string_view records_root) const;
@@ -81,12 +68,11 @@ private:
     void revoke(const std::string& id);
     void ask_staff_to_revoke(const std::string& id, const tools::IndexRanges& records);
 
-    void hold_orphans();
+    void hold_grants_of_removed_keys();
     Amount budget_left();
     bool send(bool with_lists);
-    Upload upload(std::span<const Row> grants) const;
+    SignedBatch signed_batch(std::span<const Row> grants) const;
     void drop_invalid(std::vector<Row>& grants);
-    void give_up(const Row& grant, std::string_view state);
 
     Answer execute(const tools::Draft& draft) { return node_.execute(draft, "?until=certified"); }
     void alarm_refusal(const Answer& answer);
@@ -113,52 +99,34 @@ void GrantRun::adopt(const client::Batch& batch) {
     const bool has_tags = is_own && (batch.state == "submitted" || batch.issued_at);
     const std::vector<BatchRecord> records =
         has_tags ? node_.read_records(id) : std::vector<BatchRecord>();
-    const TimeS sent = batch.submitted_at.value() / ms_per_s;
-    db_.transaction([&] {
-        db_.lock("grants");
-        const std::int64_t added = db_.run(
-            "INSERT INTO grant_batches (id, state, is_own, sent_at, points)"
-            " VALUES ($1, 'submitted', $2, $3, 0) ON CONFLICT DO NOTHING",
-            {id, is_own, sent}
-        );
-        if (added == 0) {
-            return;
-        }
-        Amount points = 0;
-        for (const BatchRecord& each : records) {
-            const auto& record = each.record;
-            if (!record || each.outcome == "conflict") {
-                continue;
-            }
+    std::vector<AdoptedGrant> grants;
+    for (const auto& [index, record, outcome, micrograms, later] : records) {
+        if (record && outcome != "conflict") {
             const auto& keys = terms_->pack.keys;
             const std::size_t key = record->keys.at(0);
             const bool has_reason = !keys.empty() && key < keys[0].values.size();
-            points += record->inputs.at(0);
-            db_.run(
-                "INSERT INTO grants (tag, account, points, reason, received, is_listed, state,"
-                " batch, n) VALUES ($1, $2, $3, $4, $5, 1, 'sent', $6, $7) ON CONFLICT (tag)"
-                " DO UPDATE SET state = 'sent', account = $2, points = $3, reason = $4,"
-                " batch = $6, n = $7",
-                {record->tag.hex(),
-                 record->account.hex(),
-                 record->inputs.at(0),
-                 has_reason ? keys[0].values[key] : "",
-                 sent,
-                 id,
-                 each.index}
-            );
+            const Grant grant{
+                .id = {},
+                .account = record->account.hex(),
+                .points = record->inputs.at(0),
+                .reason = has_reason ? keys[0].values[key] : "",
+            };
+            grants.push_back({record->tag.hex(), index, grant});
         }
-        db_.run("UPDATE grant_batches SET points = $2 WHERE id = $1", {id, points});
+    }
+    db_.transaction([&] {
+        db_.lock("grants");
+        if (!adopt_grant_batch(db_, id, is_own, batch.submitted_at.value() / ms_per_s, grants)) {
+            return;
+        }
         Message text =
             is_own ? tr("the database lacked grants that the ledger has. Unless it was lost or "
                         "restored, somebody else has the gateway's key and grants.secret")
                    : tr("this gateway did not send the batch of grants {}. Unless your staff did, "
                         "revoke the key that signed it, and then the batch",
                         id);
-        constexpr std::string_view stop =
-            "UPDATE campaigns SET ended = 'stopped' WHERE ended IS NULL AND last_day >= $1";
         const Day backup_day = day_of(grant_time_marked(gateway_, grant_comparison_mark));
-        if (is_own && db_.run(stop, {backup_day}) > 0) {
+        if (is_own && setup_.stop_campaigns(backup_day)) {
             text =
                 tr("{}. Campaigns were stopped, because their spending is unknown: request new "
                    "ones under Budget and campaigns",
@@ -192,6 +160,7 @@ void GrantRun::compare() {
 
 // --- Attestation and revocation ---
 
+// Applies the verdicts of submitted batches. The gateway attests its own batches, and no others.
 void GrantRun::follow() {
     for (const Row& batch :
          db_.all("SELECT id, is_own FROM grant_batches WHERE state = 'submitted' ORDER BY id")) {
@@ -224,8 +193,7 @@ void GrantRun::attest(const std::string& id) {
             "grants_need_person",
             id,
             tr("grants wait until staff of {0} attest them, with {1} personal keys: tanji attest "
-               "{2} "
-               "--accept --method all --key FILE",
+               "{2} --accept --method all --key FILE",
                node_.member(),
                terms_->reviewers,
                id)
@@ -239,55 +207,46 @@ void GrantRun::attest(const std::string& id) {
 bool GrantRun::settle(const std::string& id) {
     const JsonValue reply = node_.read("/v1/activities/" + id);
     const client::Batch batch = client::read_batch(reply, node_.rules());
-    if (batch.state == "submitted") {
+    const BatchState state = grant_batch_states().parse(batch.state);
+    if (state == BatchState::submitted) {
         return false;
     }
+    const bool uses_budget =
+        batch.programme == setup_.programme && !required_field(reply, "points").is_null();
+    const GrantVerdict verdict{
+        .state = state,
+        .points = uses_budget ? required_amount(reply, "points") : 0,
+        .issued_at = batch.issued_at.value_or(0) / ms_per_s,
+        .revocable_until = batch.correctable_until.value_or(0) / ms_per_s,
+    };
     const bool has_uncounted = number_of(member_of(reply, "counts"), "counted") < batch.count;
     const std::vector<BatchRecord> records =
         batch.issued_at && has_uncounted ? node_.read_records(id) : std::vector<BatchRecord>();
     db_.transaction([&] {
         db_.lock("grants");
-        db_.run(
-            "UPDATE grant_batches SET state = $2, points = $3, issued_at = $4, revocable_until = $5"
-            " WHERE id = $1",
-            {id,
-             batch.state,
-             batch.programme == setup_.programme && !required_field(reply, "points").is_null()
-                 ? required_amount(reply, "points")
-                 : 0,
-             batch.issued_at.value_or(0) / ms_per_s,
-             batch.correctable_until.value_or(0) / ms_per_s}
-        );
+        decide_grant_batch(db_, id, verdict);
         if (!batch.issued_at && batch.method.value_or("program") == "program") {
             release_grants(db_, id);  // it has lapsed, or the gateway rejected it
             return;
         }
-        const auto restate = [&](std::int64_t n, std::string_view state) {
-            return db_.run(
-                "UPDATE grants SET state = $3, account = NULL, reason = NULL, revokes = 0"
-                " WHERE batch = $1 AND n = $2 AND state IN ('sent', 'issued')",
-                {id, n, state}
-            );
-        };
+        using enum GrantState;
         for (const BatchRecord& each : records) {
-            const std::string& outcome = each.outcome;
-            const std::int64_t n = each.index;
-            if (outcome == "conflict") {
-                restate(n, "duplicate");
-            } else if (outcome != "counted" && outcome != "cut" &&
-                       restate(n, outcome == "ineligible" ? "account_closed" : "invalid") > 0) {
-                alarm_unpaid();
+            if (each.outcome == "conflict") {
+                settle_unpaid_grant(db_, id, each.index, duplicate);
+            } else if (each.outcome != "counted" && each.outcome != "cut") {
+                const GrantState unpaid = each.outcome == "ineligible" ? account_closed : invalid;
+                if (settle_unpaid_grant(db_, id, each.index, unpaid) > 0) {
+                    alarm_unpaid();
+                }
             }
         }
-        for (const std::int64_t n : batch.released.value_or(std::vector<std::int64_t>())) {
-            gateway_.count("grants_revoked", restate(n, "revoked"));
+        for (const std::int64_t index : batch.released.value_or(std::vector<std::int64_t>())) {
+            gateway_.count("grants_revoked", settle_unpaid_grant(db_, id, index, revoked));
         }
-        const std::int64_t settled = db_.run(
-            "UPDATE grants SET state = $2, account = NULL, reason = NULL"
-            " WHERE batch = $1 AND state = 'sent'",
-            {id, batch.state == "issued" ? "issued" : "revoked"}
-        );
-        gateway_.count(batch.state == "issued" ? "grants_issued" : "grants_revoked", settled);
+        // If staff have rejected the batch, its grants count as revoked, and are not sent again.
+        const bool is_issued = state == BatchState::issued;
+        const std::int64_t settled = settle_sent_grants(db_, id, is_issued ? issued : revoked);
+        gateway_.count(is_issued ? "grants_issued" : "grants_revoked", settled);
     });
     return true;
 }
@@ -314,7 +273,7 @@ void GrantRun::revoke(const std::string& id) {
         } else if (const Answer answer = execute(revocation.draft()); !answer.ok()) {
             alarm_refusal(answer);
             if (answer.code() == "revocation_too_late") {
-                db_.run("UPDATE grants SET revokes = 0 WHERE batch = $1", {id});
+                abandon_grant_revocations(db_, id);
             }
             break;
         }
@@ -336,7 +295,7 @@ void GrantRun::ask_staff_to_revoke(const std::string& id, const tools::IndexRang
     if (db_.one(
             "SELECT id FROM grant_batches WHERE id = $1 AND revocable_until <= $2", {id, now()}
         )) {
-        db_.run("UPDATE grants SET revokes = 0 WHERE batch = $1", {id});
+        abandon_grant_revocations(db_, id);
         text = tr("grants of batch {} stay paid, because nobody revoked them in time", id);
     }
     gateway_.alarm("grants_need_person", text.english, text);
@@ -345,15 +304,10 @@ void GrantRun::ask_staff_to_revoke(const std::string& id, const tools::IndexRang
 // --- Sending ---
 
 // Holds the waiting grants of API keys that have lost the scope, and releases them if it returns.
-// A new `received` starts the retention period.
-void GrantRun::hold_orphans() {
+void GrantRun::hold_grants_of_removed_keys() {
     for (const Row& key : db_.all("SELECT DISTINCT api_key FROM grants WHERE state = 'waiting'")) {
         if (!key.is_null("api_key") && !gateway_.has_api_key(key.text("api_key"), "grants")) {
-            db_.run(
-                "UPDATE grants SET state = 'held', received = $2 WHERE state = 'waiting' AND "
-                "api_key = $1",
-                {key.text("api_key"), now()}
-            );
+            hold_grants(db_, key.text("api_key"));
         }
     }
     for (const Row& held :
@@ -361,9 +315,7 @@ void GrantRun::hold_orphans() {
                  " WHERE state = 'held' GROUP BY api_key")) {
         const std::string& name = held.text("api_key");
         if (gateway_.has_api_key(name, "grants")) {
-            db_.run(
-                "UPDATE grants SET state = 'waiting' WHERE state = 'held' AND api_key = $1", {name}
-            );
+            resume_grants(db_, name);
         } else {
             gateway_.alarm(
                 "grants_held",
@@ -378,7 +330,8 @@ void GrantRun::hold_orphans() {
     }
 }
 
-// Batches that wait for their attestation have their part reserved.
+// The points that today's and this month's budgets still allow. Batches without a verdict count as
+// spent, because the ledger charges a budget only when it issues a batch.
 Amount GrantRun::budget_left() {
     const int offset = terms_->utc_offset_minutes;
     const auto used_since = [&](Day day) {
@@ -398,7 +351,7 @@ Amount GrantRun::budget_left() {
     );
 }
 
-GrantRun::Upload GrantRun::upload(std::span<const Row> grants) const {
+GrantRun::SignedBatch GrantRun::signed_batch(std::span<const Row> grants) const {
     const TimeS time = now();
     const ledger::WholeDays day = ledger::whole_days(time, time, terms_->pack.utc_offset_minutes);
     const std::vector<std::string>& reasons = terms_->pack.keys.at(0).values;
@@ -430,32 +383,26 @@ GrantRun::Upload GrantRun::upload(std::span<const Row> grants) const {
     return {id, std::move(body)};
 }
 
-void GrantRun::give_up(const Row& grant, std::string_view state) {
-    db_.run(
-        "UPDATE grants SET state = $2, account = NULL, reason = NULL"
-        " WHERE tag = $1 AND state = 'waiting'",
-        {grant.text("tag"), state}
-    );
-}
-
 // A dry run names only the first invalid record. Short runs keep the search linear.
 void GrantRun::drop_invalid(std::vector<Row>& grants) {
     std::vector<Row> kept;
     for (std::span<const Row> rest = grants; !rest.empty() && !gateway_.is_stopping();) {
         const auto part = rest.first(std::min(rest.size(), probed_grants_max));
-        const Answer tried = node_.dry_run("/v1/activities", upload(part).body);
-        const bool has_invalid = tried.code() == "record_invalid";
+        const Answer dry_run = node_.dry_run("/v1/activities", signed_batch(part).body);
+        const bool has_invalid = dry_run.code() == "record_invalid";
         const std::size_t valid =
-            has_invalid ? static_cast<std::size_t>(required_number(tried.json, "index"))
+            has_invalid ? static_cast<std::size_t>(required_number(dry_run.json, "index"))
                         : part.size();
         std::ranges::copy(part.first(valid), std::back_inserter(kept));
         rest = rest.subspan(valid);
         if (has_invalid) {
-            const std::string reason = required_text(tried.json, "reason");
+            const std::string reason = required_text(dry_run.json, "reason");
             if (reason == "in_future") {  // a fault of the clock, not of the grant
-                throw tried.problem();
+                throw dry_run.problem();
             }
-            give_up(rest.front(), reason == "account_unknown" ? reason : "invalid");
+            const GrantState state =
+                reason == "account_unknown" ? GrantState::account_unknown : GrantState::invalid;
+            refuse_waiting_grant(db_, rest.front().text("tag"), state);
             alarm_unpaid();
             rest = rest.subspan(1);
         }
@@ -473,50 +420,41 @@ bool GrantRun::send(bool with_lists) try {
         {with_lists, left, ledger::batch_records_max}
     );
     std::vector<Row> grants;
+    std::vector<std::string> tags;
     Amount points = 0;
     for (const Row& grant : page) {
         if (points + grant.integer("points") <= left) {
             points += grant.integer("points");
             grants.push_back(grant);
+            tags.push_back(grant.text("tag"));
         }
     }
     if (grants.empty()) {
         return false;
     }
-    Upload batch = upload(grants);
-    const Answer tried = node_.dry_run("/v1/activities", batch.body);
-    if (tried.code() == "record_invalid") {
+    SignedBatch batch = signed_batch(grants);
+    const Answer dry_run = node_.dry_run("/v1/activities", batch.body);
+    if (dry_run.code() == "record_invalid") {
         const std::size_t before = grants.size();
         drop_invalid(grants);
         return grants.size() < before;
     }
-    if (tried.code() == "activity_conflict") {
+    if (dry_run.code() == "activity_conflict") {
         db_.transaction([&] {
-            std::ranges::for_each(grants, [&](const Row& grant) { give_up(grant, "duplicate"); });
+            for (const std::string& tag : tags) {
+                refuse_waiting_grant(db_, tag, GrantState::duplicate);
+            }
         });
         return true;
     }
-    if (!tried.ok()) {
-        alarm_refusal(tried);
+    if (!dry_run.ok()) {
+        alarm_refusal(dry_run);
         return false;
     }
     const auto claim = [&] {
-        db_.lock("grants");
-        for (std::size_t n = 0; n < grants.size(); ++n) {
-            const std::int64_t claimed = db_.run(
-                "UPDATE grants SET state = 'sent', batch = $2, n = $3"
-                " WHERE tag = $1 AND state || '' = 'waiting'",  // not by the index of all that wait
-                {grants[n].text("tag"), batch.id, n}
-            );
-            if (claimed == 0) {
-                throw Revoked{};
-            }
+        if (!claim_grants_for_batch(db_, batch.id, tags, points)) {
+            throw Revoked{};
         }
-        db_.run(
-            "INSERT INTO grant_batches (id, state, is_own, sent_at, points)"
-            " VALUES ($1, 'sending', 1, $2, $3)",
-            {batch.id, now(), points}
-        );
         if (grants.back().integer("is_listed") == 1) {
             gateway_.mark(grant_list_mark, std::to_string(now()));
         }
@@ -556,7 +494,8 @@ void GrantRun::run() {
     }
     if (!terms_->schemes.empty() &&
         (!setup_.has_compared ||
-         has_paused(gateway_, grant_comparison_mark, runs_between_comparisons * setup_.single_s))) {
+         has_elapsed(gateway_, grant_comparison_mark, runs_between_comparisons * setup_.single_s)
+        )) {
         const std::scoped_lock lock(setup_.comparing);
         compare();
     }
@@ -565,7 +504,7 @@ void GrantRun::run() {
          db_.all("SELECT DISTINCT batch FROM grants WHERE revokes = 1 AND state = 'issued'")) {
         revoke(batch.text("batch"));
     }
-    hold_orphans();
+    hold_grants_of_removed_keys();
     const auto waits_above = [&](Amount points) {
         return db_.one(
             "SELECT tag FROM grants WHERE state = 'waiting' AND points > $1 LIMIT 1", {points}
@@ -578,7 +517,7 @@ void GrantRun::run() {
         gateway_.alarm("grants_refused", "", tr("grants wait: {}", terms_->all_flaws()));
         return;
     }
-    const bool with_lists = has_paused(gateway_, grant_list_mark, setup_.list_s);
+    const bool with_lists = has_elapsed(gateway_, grant_list_mark, setup_.list_s);
     while (!gateway_.is_stopping() && send(with_lists)) {
     }
     follow();
@@ -603,21 +542,12 @@ void GrantRun::run() {
 void delete_old_grants(Gateway& gateway) {
     constexpr Day welcome_days = 366;
     Database& db = gateway.db();
-    db.run("DELETE FROM grant_welcomes WHERE closed < $1", {now() - welcome_days * grant_day_s});
-    // compare() must not find a batch whose row is gone.
+    delete_welcomes_closed_before(db, now() - welcome_days * grant_day_s);
+    // Rows stay a day longer than compare() looks back, or it would adopt deleted batches again.
     const Day days = gateway.state<GrantSetup>().terms(gateway)->kept_days + 1;
     const TimeS before = now() - days * grant_day_s;
-    db.run(
-        "DELETE FROM grant_batches WHERE sent_at < $1 AND issued_at < $1 AND revocable_until < $2",
-        {before, now()}
-    );
-    while (!gateway.is_stopping() &&
-           db.run(
-               "DELETE FROM grants WHERE tag IN (SELECT tag FROM grants WHERE received < $1"
-               " AND state <> 'waiting' AND NOT EXISTS (SELECT id FROM grant_batches"
-               " WHERE id = batch) LIMIT 5000)",
-               {before}
-           ) > 0) {
+    delete_grant_batches_before(db, before);
+    while (!gateway.is_stopping() && delete_page_of_grants(db, before)) {
     }
 }
 
@@ -641,18 +571,15 @@ void add_grant_jobs(Gateway& gateway) {
         [&gateway](const Answer& answer, const JsonValue& note) {
             const std::string id = text_of(note, "id");
             if (answer.ok()) {
-                gateway.db().run(
-                    "UPDATE grant_batches SET state = 'submitted' WHERE id = $1", {id}
-                );
+                confirm_grant_batch(gateway.db(), id);
             } else {
-                release_grants(gateway.db(), id);
-                gateway.db().run("DELETE FROM grant_batches WHERE id = $1", {id});
+                discard_grant_batch(gateway.db(), id);
             }
         }
     );
     gateway.every_round("grants", [&gateway] {
         GrantSetup& setup = gateway.state<GrantSetup>();
-        if (has_paused(gateway, grant_run_mark, setup.single_s)) {
+        if (has_elapsed(gateway, grant_run_mark, setup.single_s)) {
             GrantRun(gateway, setup.terms(gateway, 0)).run();
             gateway.mark(grant_run_mark, std::to_string(now()));
         }

@@ -8,6 +8,7 @@
 #include "tools/gateway/core/gateway.h"
 
 #include <atomic>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <set>
@@ -48,8 +49,11 @@ class GrantSetup {
 public:
     std::string programme;
     Bytes secret;
-    TimeS single_s = 0;
-    TimeS list_s = 0;
+    TimeS single_s = 0;  // the interval between batches of single grants
+    TimeS list_s = 0;    // and of listed ones
+    // Stops the campaigns that may have paid since this day, and returns whether there were any. A
+    // restored database no longer knows what they have spent. The part `campaigns` sets it.
+    std::function<bool(Day)> stop_campaigns;
 
     std::mutex comparing;  // one thread of the process compares the tables with the ledger
     std::atomic<bool> has_compared = false;

@@ -1,4 +1,4 @@
-// The part [grants]: its settings and tables, and the routes that store, revoke and show grants.
+// The part [grants]: its settings, and the routes that store, revoke and show grants.
 // Whatever the ledger lacks for grants is only a warning, because the other parts work without it.
 
 #include "tools/gateway/grants/grants.h"
@@ -19,29 +19,6 @@ namespace {
 constexpr std::size_t request_grants_max = 1'000;
 constexpr std::size_t grant_id_bytes_max = 128;
 
-// A grant is `waiting`, then `sent` as record `n` of `batch`, and then settled in one of the other
-// states of GET /v1/grants. A batch is `sending` while it is in the outbox, and then has the
-// ledger's state; `issued_at` is NULL until its verdict. A welcome has `account` until that is
-// `closed`. A waiting grant is `held` while the settings lack its `api_key`. A row with 0 points is
-// a revocation that came before its grant.
-constexpr std::string_view grant_tables = R"(
-CREATE TABLE grants (tag TEXT PRIMARY KEY, account TEXT, points BIGINT NOT NULL, reason TEXT,
-    received BIGINT NOT NULL, is_listed BIGINT NOT NULL, state TEXT NOT NULL, batch TEXT, n BIGINT,
-    revokes BIGINT NOT NULL DEFAULT 0, api_key TEXT);
-CREATE INDEX grants_held ON grants (api_key) WHERE state = 'held';
-CREATE INDEX grants_waiting ON grants (is_listed, received) WHERE state = 'waiting';
-CREATE INDEX grants_to_revoke ON grants (batch) WHERE revokes = 1;
-CREATE INDEX grants_by_batch ON grants (batch, n);
-CREATE INDEX grants_by_age ON grants (received);
-CREATE TABLE grant_batches (id TEXT PRIMARY KEY, state TEXT NOT NULL, is_own BIGINT NOT NULL,
-    sent_at BIGINT NOT NULL, points BIGINT NOT NULL, issued_at BIGINT, revocable_until BIGINT);
-CREATE INDEX grant_batches_by_state ON grant_batches (state);
-CREATE INDEX grant_batches_by_issue ON grant_batches (issued_at);
-CREATE TABLE grant_welcomes (login TEXT PRIMARY KEY, tag TEXT NOT NULL, account TEXT, closed BIGINT);
-CREATE INDEX grant_welcomes_by_tag ON grant_welcomes (tag);
-CREATE INDEX grant_welcomes_by_account ON grant_welcomes (account)
-)";
-
 constexpr std::string_view grants_example = R"([grants]
 programme = "green-points"
 secret = "grant.secret"     # back it up, and never change it
@@ -51,7 +28,8 @@ std::string tag_of_grant(Gateway& gateway, const Grant& grant) {
     return gateway.state<GrantSetup>().tag("points.grant", grant.account + "/" + grant.id);
 }
 
-// The keyed hashes of all by which the user could return, and of the account itself.
+// The keyed hashes of the account, and of everything with which its user could sign up again:
+// logins, the name at a counter, and the phone number.
 std::vector<std::string> welcome_names(Gateway& gateway, const User& user) {
     std::vector<std::string> names = logins_of(gateway, user);
     names.push_back("account " + user.account);
@@ -67,59 +45,12 @@ std::vector<std::string> welcome_names(Gateway& gateway, const User& user) {
     return names;
 }
 
-void store_welcome(Gateway& gateway, const User& user, const std::string& tag) {
-    for (const std::string& name : welcome_names(gateway, user)) {
-        gateway.db().run(
-            "INSERT INTO grant_welcomes (login, tag, account) VALUES ($1, $2, $3)"
-            " ON CONFLICT DO NOTHING",
-            {name, tag, user.account}
-        );
-    }
-}
-
 bool was_welcomed(Gateway& gateway, const User& user) {
     return std::ranges::any_of(welcome_names(gateway, user), [&](const std::string& name) {
         return gateway.db()
             .one("SELECT tag FROM grant_welcomes WHERE login = $1", {name})
             .has_value();
     });
-}
-
-std::optional<Row> find_grant(Gateway& gateway, const std::string& tag) {
-    return gateway.db().one(
-        "SELECT g.state, g.points, batch, revokes, revocable_until FROM grants g"
-        " LEFT JOIN grant_batches ON id = batch WHERE tag = $1",
-        {tag}
-    );
-}
-
-// REQUIRES: inside a transaction.
-std::string_view revoke_grant(Gateway& gateway, const Grant& grant) {
-    Database& db = gateway.db();
-    db.lock("grants");
-    const std::string tag = tag_of_grant(gateway, grant);
-    const auto row = find_grant(gateway, tag);
-    if (!row) {
-        db.run(
-            "INSERT INTO grants (tag, points, received, is_listed, state) VALUES ($1, 0, $2, 0, "
-            "'revoked')",
-            {tag, now()}
-        );
-        return "not_found";
-    }
-    const std::string& state = row->text("state");
-    if (state == "duplicate" || (state == "issued" && row->integer("revocable_until") <= now())) {
-        return "too_late";
-    }
-    db.run("DELETE FROM grant_welcomes WHERE tag = $1", {tag});
-    if (state == "sent" || state == "issued") {
-        db.run("UPDATE grants SET revokes = 1 WHERE tag = $1", {tag});
-        return "revoking";
-    }
-    db.run(
-        "UPDATE grants SET state = 'revoked', account = NULL, reason = NULL WHERE tag = $1", {tag}
-    );
-    return "revoked";
 }
 
 // The grant that a request names, and its user if the account is still to be looked up.
@@ -200,8 +131,9 @@ Json take_grants(Gateway& gateway, const Call& call) {
         for (NamedGrant& named : grants) {
             results.push_back(
                 !named.find_account(gateway) ? "account_unknown"
-                : named.is_revoked           ? revoke_grant(gateway, named.grant)
-                                             : give_grant(gateway, *terms, named.grant, room)
+                : named.is_revoked
+                    ? request_grant_revocation(gateway.db(), tag_of_grant(gateway, named.grant))
+                    : give_grant(gateway, *terms, named.grant, room)
             );
         }
     });
@@ -284,7 +216,8 @@ GrantTermsPtr need_grant_terms(Gateway& gateway) {
     return terms;
 }
 
-// Lists and single grants each have a month's budget of room, so that a list blocks no apology.
+// Lists and single grants may each queue a month's budget. So a long list never blocks a single
+// grant, such as the compensation for a complaint.
 Amount room_for_grants(Database& db, const GrantTerms& terms, bool is_listed) {
     db.lock("grants");
     const auto waiting = db.one(
@@ -295,16 +228,17 @@ Amount room_for_grants(Database& db, const GrantTerms& terms, bool is_listed) {
     return terms.month_budget - waiting.value().integer("n");
 }
 
-std::optional<GrantState> state_of_grant(
+std::optional<GrantStatus> state_of_grant(
     Gateway& gateway, const std::string& account, const std::string& id
 ) {
-    const auto row = find_grant(gateway, tag_of_grant(gateway, {.id = id, .account = account}));
+    const std::string tag = tag_of_grant(gateway, {.id = id, .account = account});
+    const auto row = gateway.db().one("SELECT * FROM grants WHERE tag = $1", {tag});
     if (!row) {
         return {};
     }
-    const std::string& state = row->text("state");
-    return GrantState{
-        .state = row->integer("revokes") == 1 && state != "revoked" ? "revoking" : state,
+    const bool is_revoked = grant_states().parse(row->text("state")) == GrantState::revoked;
+    return GrantStatus{
+        .state = row->integer("revokes") == 1 && !is_revoked ? "revoking" : row->text("state"),
         .points = row->integer("points"),
         .batch = row->text("batch"),
     };
@@ -320,10 +254,7 @@ std::string_view give_grant(
         if (known->integer("points") != grant.points) {
             return known->integer("points") == 0 ? "revoked" : "conflict";
         }
-        db.run(
-            "UPDATE grants SET api_key = NULLIF($2, '') WHERE tag = $1 AND api_key <> $2",
-            {tag, grant.api_key}
-        );
+        reassign_grant(db, tag, grant.api_key);
         return "known";
     }
     const int offset = terms.pack.utc_offset_minutes;
@@ -351,13 +282,9 @@ std::string_view give_grant(
         if (was_welcomed(gateway, *user)) {
             return "already_welcomed";
         }
-        store_welcome(gateway, *user, tag);
+        store_welcome(db, welcome_names(gateway, *user), tag, user->account);
     }
-    db.run(
-        "INSERT INTO grants (tag, account, points, reason, received, is_listed, state, api_key)"
-        " VALUES ($1, $2, $3, $4, $5, $6, 'waiting', NULLIF($7, ''))",
-        {tag, grant.account, grant.points, grant.reason, now(), grant.is_listed, grant.api_key}
-    );
+    queue_grant(db, tag, grant);
     room -= grant.points;
     return "accepted";
 }
@@ -366,11 +293,9 @@ void remember_welcome(Gateway& gateway, const User& user) {
     Database& db = gateway.db();
     if (const auto row =
             db.one("SELECT tag FROM grant_welcomes WHERE account = $1", {user.account})) {
-        store_welcome(gateway, user, row->text("tag"));  // also the logins that were added since
-        db.run(
-            "UPDATE grant_welcomes SET account = NULL, closed = $2 WHERE account = $1",
-            {user.account, now()}
-        );
+        // The user may have added logins since the welcome.
+        store_welcome(db, welcome_names(gateway, user), row->text("tag"), user.account);
+        close_welcome(db, user.account);
     }
 }
 
@@ -379,7 +304,7 @@ Part grants_part() {
         .name = "grants",
         .role = "provider",
         .command_types = grant_command_types(),
-        .schema = {grant_tables},
+        .schema = grant_schema(),
         .example = grants_example,
         // Beside an existing section, a new secret would hide the loss of the old one.
         .files =

@@ -1,10 +1,10 @@
 // Grants: points without grams, at this member's cost (docs/gateway/grants.md). A grant is stored
 // in the caller's transaction, and a job pays it later, within the member's budgets. Its ID and
-// account make its tag, so the ledger pays it once, whatever happens to this database. The table
-// has a grant's account and reason only until it is settled, so an erasure finds nothing to delete.
+// account make its tag, so the ledger pays it once, whatever happens to this database.
 
 #pragma once
 
+#include "tools/gateway/grants/grant_table.h"
 #include "tools/gateway/grants/grant_terms.h"
 #include "tools/gateway/users/users.h"
 
@@ -14,16 +14,6 @@
 #include <string_view>
 
 namespace tanji::gateway {
-
-struct Grant {
-    std::string id;  // unique for the account
-    std::string account;
-    Amount points = 0;
-    std::string reason = {};
-    TimeS time = 0;            // of the deed
-    bool is_listed = false;    // it waits for the hourly batch, and behind single grants
-    std::string api_key = {};  // the name of the key that requested it, if one did
-};
 
 // Throws 409 `grants_unavailable` unless the ledger lets this member grant. REQUIRES: the settings
 // have [grants]; outside a transaction.
@@ -39,14 +29,14 @@ std::string_view give_grant(
 // The `room` of single grants, or of listed ones. REQUIRES: inside a transaction.
 Amount room_for_grants(Database& db, const GrantTerms& terms, bool is_listed);
 
-struct GrantState {
+struct GrantStatus {
     std::string state;  // as in GET /v1/grants
     Amount points = 0;
     std::string batch;
 };
 // Nothing if the grant was never stored, or is past its retention. REQUIRES: the settings have
 // [grants].
-std::optional<GrantState> state_of_grant(
+std::optional<GrantStatus> state_of_grant(
     Gateway& gateway, const std::string& account, const std::string& id
 );
 
