@@ -1,0 +1,275 @@
+#include "tools/gateway/ride_data/ride_table.h"
+
+#include "tests/gateway_tables/table_test.h"
+
+#include <array>
+
+namespace tanji::gateway {
+namespace {
+
+ledger::Record ride_of_km(Amount km, char account = 'a') {
+    ledger::Record record;
+    record.account = UserId::from_hex(std::string(32, account)).value();
+    record.source = ledger::Source::event;
+    record.end = 100;
+    record.quality = 'A';
+    record.inputs = {km};
+    return record;
+}
+
+// One ride, whose values differ in their distance. 0 km stands for no values.
+class RideTable : public TableTest {
+public:
+    RideTable() {
+        db.upgrade("links", links_part().schema);
+        db.upgrade("rides", ride_schema());
+    }
+
+    static std::string values(Amount km) { return km > 0 ? ride_values(ride_of_km(km)) : ""; }
+    std::vector<DueRide> due(Amount km) const { return {{.tag = tag, .wanted = values(km)}}; }
+    Row stored() { return db.one("SELECT * FROM rides").value(); }
+
+    void want(Amount km) {
+        const std::string wanted = values(km);
+        const DerivedRide ride{
+            .tag = tag, .link = "link", .wanted = wanted, .ended = 100, .micrograms = km
+        };
+        store_wanted_rides(db, {&ride, 1});
+    }
+    void send(const std::string& batch, Amount km) {
+        ASSERT_TRUE(claim_rides_for_batch(db, batch, due(km)));
+        confirm_ride_batch(db, batch);
+    }
+    void issue(const std::string& batch, Amount km) {
+        want(km);
+        send(batch, km);
+        ASSERT_TRUE(decide_ride_batch(db, batch, BatchState::issued, now() + 1'000));
+        ASSERT_EQ(issue_sent_rides(db, batch), 1);
+    }
+    void adopt(const std::string& batch, const ledger::Record& record, const char* later = "") {
+        adopt_ride_batch(db, batch, 0, std::array{BatchRecord{4, record, "counted", 1, later}});
+    }
+
+    // Record 0 of the batch `b`, with 10 km in the columns that such a state has.
+    void insert(const std::string& state) {
+        db.run(
+            "INSERT INTO rides (tag, link, ended, micrograms, cancelled, batch, n, state, wanted,"
+            " sent, counted) VALUES ($1, 'link', 100, 10, 0, 'b', 0, $2,"
+            " IIF($2 IN ('revoking', 'cancelled', 'conflict', 'erased'), NULL, $3),"
+            " IIF($2 = 'sent', $3, NULL),"
+            " IIF($2 IN ('new', 'revoking', 'issued', 'too_late'), $3, NULL))",
+            {tag, state, values(10)}
+        );
+    }
+
+    std::string tag = ride_key(ride_of_km(1));
+};
+
+TEST_F(RideTable, RidesMakeExactlyTheDeclaredTransitions) {
+    std::map<std::string, std::string> erasure;
+    for (const auto& entry : ride_states().entries) {
+        erasure.emplace(entry.name, "erased");
+    }
+    std::vector<Transition> transitions{
+        {"want",
+         [&] { want(12); },
+         {{"issued", "new"}, {"cancelled", "new"}, {"wrong", "new"}, {"too_late", "new"}}},
+        {"claim", [&] { return claim_rides_for_batch(db, random_id(), due(10)); }, {{"new", "sent"}}
+        },
+        {"claim to revoke",
+         [&] { return claim_rides_for_revocation(db, random_id(), due(10)); },
+         {{"new", "revoking"}}},
+        {"discard", [&] { discard_ride_batch(db, "b"); }, {{"sent", "new"}}},
+        {"revoked", [&] { finish_ride_revocation(db, "r", "b", true); }, {{"revoking", "cancelled"}}
+        },
+        {"not revoked", [&] { finish_ride_revocation(db, "r", "b", false); }, {{"revoking", "new"}}
+        },
+        {"conflict",
+         [&] { mark_conflicting_rides(db, "b", {0}); },
+         {{"sent", "conflict"}, {"new", "conflict"}}},
+        {"refuse", [&] { refuse_sent_rides(db, "b", {0}); }, {{"sent", "wrong"}}},
+        {"refuse another", [&] { refuse_sent_rides(db, "b", {1}); }, {}},
+        {"issue", [&] { issue_sent_rides(db, "b"); }, {{"sent", "issued"}}},
+        {"issue another", [&] { issue_sent_rides(db, "c"); }, {}},
+        {"retry", [&] { retry_sent_rides(db, "b"); }, {{"sent", "new"}}},
+        {"revoked by the verifier",
+         [&] { refuse_counted_rides(db, "b", {0}, 3); },
+         {{"new", "wrong"}, {"issued", "wrong"}, {"too_late", "wrong"}}},
+        {"adopt", [&] { adopt("c", ride_of_km(12)); }, {{"new", "sent"}}},
+        {"adopt its own batch", [&] { adopt("b", ride_of_km(10)); }, {}},
+        {"reopen", [&] { reopen_capped_ride(db, tag); }, {{"issued", "new"}}},
+        {"erase", [&] { erase_ride(db, "b", 0); }, erasure},
+        {"forget", [&] { forget_rides(db, "link", 100); }, erasure},
+        {"forget earlier rides", [&] { forget_rides(db, "link", 99); }, {}},
+    };
+    for (const char* name : {"issued", "cancelled", "wrong", "too_late", "conflict"}) {
+        const auto settle = [=, this] { settle_due_rides(db, due(10), ride_states().parse(name)); };
+        transitions.push_back({"settle", settle, {{"new", name}}});
+    }
+    expect_transitions(
+        ride_states(), "rides", std::bind_front(&RideTable::insert, this), transitions
+    );
+}
+
+TEST_F(RideTable, BatchesMakeExactlyTheDeclaredTransitions) {
+    const auto insert_batch = [&](const std::string& state) {
+        db.run(
+            "INSERT INTO ride_batches (id, state, is_own, sent_at) VALUES ('b', $1, 0, 0)", {state}
+        );
+        db.run("DELETE FROM rides");
+        want(10);
+    };
+    Transition adoption{"adopt", [&] { adopt("b", ride_of_km(10)); }, {{"sending", "submitted"}}};
+    Transition retention{"delete", [&] { delete_ride_batches_before(db, 1); }, {}};
+    std::vector<Transition> transitions{
+        {"confirm", [&] { confirm_ride_batch(db, "b"); }, {{"sending", "submitted"}}},
+    };
+    for (const char* name : {"issued", "revoked", "rejected", "lapsed"}) {
+        const BatchState verdict = ride_batch_states().parse(name);
+        const auto decide = [=, this] { return decide_ride_batch(db, "b", verdict, 0); };
+        transitions.push_back({"decide", decide, {{"submitted", name}}});
+        adoption.changes[name] = "submitted";
+        retention.changes[name] = "deleted";
+    }
+    transitions.insert(transitions.end(), {adoption, retention});
+    expect_transitions(ride_batch_states(), "ride_batches", insert_batch, transitions);
+}
+
+TEST_F(RideTable, AVerdictAppliesOnce) {
+    issue("first", 10);
+    EXPECT_FALSE(decide_ride_batch(db, "first", BatchState::issued, 0));
+    EXPECT_THROW(
+        std::ignore = decide_ride_batch(db, "first", BatchState::submitted, 0), std::logic_error
+    );
+}
+
+TEST_F(RideTable, ARideThatChangedAfterPlanningIsSkipped) {
+    want(3);
+    EXPECT_FALSE(claim_rides_for_batch(db, "batch", due(10)));
+    EXPECT_FALSE(claim_rides_for_revocation(db, "revocation", due(0)));
+    EXPECT_EQ(settle_due_rides(db, due(10), RideState::too_late), 0);
+    EXPECT_EQ(state_in("rides"), "new");
+}
+
+TEST_F(RideTable, ARideThatChangedWhileItWasSentIsCorrectedAfterTheVerdict) {
+    want(10);
+    send("first", 10);
+    want(12);
+    issue_sent_rides(db, "first");
+    EXPECT_EQ(state_in("rides"), "new");
+    EXPECT_EQ(stored().text("counted"), values(10));
+    EXPECT_TRUE(stored().is_null("sent"));
+}
+
+TEST_F(RideTable, ARejectedCorrectionPointsBackToTheRecordThatCounts) {
+    want(12);
+    adopt("first", ride_of_km(10));
+    issue_sent_rides(db, "first");
+    send("second", 12);
+    EXPECT_EQ(stored().integer("n"), 0);
+    retry_sent_rides(db, "second");
+    EXPECT_EQ(stored().text("batch"), "first");
+    EXPECT_EQ(stored().integer("n"), 4);
+    EXPECT_EQ(stored().text("counted"), values(10));
+    EXPECT_TRUE(db.one("SELECT * FROM cap_checks"));
+}
+
+TEST_F(RideTable, TheSameValuesGetTwoVerdicts) {
+    for (const Amount km : {10, 12}) {
+        want(km);
+        send("refused", km);
+        discard_ride_batch(db, "refused");
+        for (const int wrong : {0, 1}) {
+            const std::string batch = random_id();
+            send(batch, km);
+            EXPECT_EQ(retry_sent_rides(db, batch), wrong);
+        }
+    }
+}
+
+TEST_F(RideTable, ARefusalOfOldValuesDoesNotHitNewOnes) {
+    want(10);
+    send("first", 10);
+    want(12);
+    EXPECT_EQ(refuse_sent_rides(db, "first", {0}), 0);
+    send("second", 12);
+    EXPECT_EQ(retry_sent_rides(db, "second"), 0);
+}
+
+TEST_F(RideTable, ARideThatReturnsDuringItsRevocationIsSubmittedAnew) {
+    issue("first", 10);
+    want(0);
+    ASSERT_TRUE(claim_rides_for_revocation(db, "revocation", due(0)));
+    finish_ride_revocation(db, "revocation", "first", false);
+    EXPECT_EQ(stored().text("counted"), values(10));
+    ASSERT_TRUE(claim_rides_for_revocation(db, "revocation", due(0)));
+    want(10);
+    EXPECT_FALSE(has_counted_rides(db, "first", {0}));
+    finish_ride_revocation(db, "revocation", "first", true);
+    EXPECT_EQ(state_in("rides"), "new");
+    EXPECT_TRUE(stored().is_null("counted"));
+}
+
+TEST_F(RideTable, ValuesThatTheVerifierRevokedAreRemembered) {
+    issue("first", 10);
+    want(12);
+    EXPECT_TRUE(has_counted_rides(db, "first", {0}));
+    EXPECT_EQ(refuse_counted_rides(db, "first", {0}, 3), 0);
+    EXPECT_EQ(stored().text("refused"), values(10));
+    EXPECT_TRUE(stored().is_null("counted"));
+}
+
+TEST_F(RideTable, OnlyALiveRecordOfTheSameAccountAdoptsARide) {
+    want(10);
+    adopt("imported", ride_of_km(10, 'b'));
+    adopt("corrected", ride_of_km(10), "replaced");
+    EXPECT_EQ(state_in("rides"), "new");
+    EXPECT_FALSE(db.one("SELECT * FROM ride_batches"));
+}
+
+TEST_F(RideTable, AnEndedLinkSendsNoNewValues) {
+    want(10);
+    delete_unsent_rides(db, "link");
+    EXPECT_EQ(state_in("rides"), "deleted");
+    issue("first", 10);
+    want(12);
+    delete_unsent_rides(db, "link");
+    EXPECT_EQ(stored().text("wanted"), values(10));
+    want(3);
+    delete_unsent_rides(db, "link");
+    EXPECT_TRUE(stored().is_null("wanted"));
+}
+
+TEST_F(RideTable, AnErasedRideKeepsNoValuesAndTakesNone) {
+    issue("first", 10);
+    want(12);
+    send("second", 12);
+    erase_ride(db, "second", 0);
+    want(10);
+    for (const char* column : {"link", "wanted", "sent", "counted", "batch", "old_batch"}) {
+        EXPECT_TRUE(stored().is_null(column)) << column;
+    }
+    EXPECT_NE(stored().integer("ended"), 100);
+}
+
+TEST_F(RideTable, ACappedRideGetsItsAccountChecked) {
+    issue("first", 10);
+    store_cap_charges(db, "first", std::array{BatchRecord{0, ride_of_km(10), "cut", 6, ""}}, 2);
+    EXPECT_EQ(stored().integer("charged"), 6);
+    EXPECT_FALSE(stored().is_null("capped"));
+    EXPECT_EQ(db.one("SELECT * FROM cap_checks").value().text("account"), std::string(32, 'a'));
+}
+
+TEST_F(RideTable, RetentionKeepsWhatIsSentOrCanBeCorrected) {
+    const auto delete_old = [&] { return delete_page_of_rides(db, 0, 101, std::nullopt); };
+    issue("first", 10);
+    EXPECT_FALSE(delete_old());
+    want(12);
+    send("second", 12);
+    EXPECT_FALSE(delete_old());
+    issue_sent_rides(db, "second");
+    EXPECT_EQ(delete_old(), 100);
+}
+
+}  // namespace
+}  // namespace tanji::gateway
