@@ -13,7 +13,7 @@ namespace tanji::gateway {
 namespace {
 
 constexpr Day spending_days = 7;
-constexpr Day shown_nights = 93;
+constexpr Day nights_listed_max = 93;
 // A month, and the time that a batch can wait for its verdict.
 constexpr TimeS counted_batches_s = TimeS{70} * 86'400;
 constexpr TimeS money_wait_s = 300;
@@ -168,7 +168,7 @@ Json costs_of_programme(Gateway& gateway, const JsonValue& books) {
     const Amount grams = std::max<Amount>(amount_of(rate, "grams"), 1);
     const std::vector<Row> nights = gateway.db().all(
         "SELECT * FROM budget_nights WHERE programme = $1 AND day > $2 ORDER BY day",
-        {slug, today() - shown_nights}
+        {slug, today() - nights_listed_max}
     );
     return json_object({
         {"programme", slug},

@@ -250,7 +250,7 @@ void run_in_transaction(SqlConnection& connection, const std::function<void()>& 
     work();
 }
 
-// Positive, so that it is also an offset in the lock file.
+// A lock's number is positive, so that it is also an offset in the lock file.
 std::int64_t lock_number(std::string_view name) {
     return static_cast<std::int64_t>(read_u64(sha256("tanji-gateway ", name).view()) >> 2U);
 }
@@ -574,7 +574,7 @@ std::vector<Row> run_in_bulk(
     Database& db, std::string_view sql, const SqlValues& common, std::span<const SqlValues> rows
 ) {
     std::vector<Row> selected;
-    // Three sizes, because each statement stays prepared.
+    // Only three sizes of statement are used, because each stays prepared on each connection.
     for (const std::size_t count : {128UZ, 16UZ, 1UZ}) {
         if (rows.size() < count) {
             continue;

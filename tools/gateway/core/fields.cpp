@@ -76,7 +76,7 @@ const JsonValue& member_of(const JsonValue& object, std::string_view name) {
 struct FieldReader::Shared {
     struct Opened {
         const JsonValue* object = nullptr;
-        std::set<std::string, std::less<>> asked;
+        std::set<std::string, std::less<>> known_names;
     };
 
     void add(std::string pointer, Message detail) {
@@ -109,7 +109,7 @@ FieldReader::FieldReader(
 }
 
 const JsonValue* FieldReader::find(std::string_view name, bool is_required) {
-    shared_->opened[pointer_].asked.emplace(name);
+    shared_->opened[pointer_].known_names.emplace(name);
     if (has(name)) {
         return object_->find(name);
     }
@@ -122,7 +122,7 @@ const JsonValue* FieldReader::find(std::string_view name, bool is_required) {
 bool FieldReader::has(std::string_view name) const {
     const bool is_given = !member_of(*object_, name).is_null();
     if (!is_given) {  // so null is accepted, and a misspelling gets a suggestion
-        shared_->opened[pointer_].asked.emplace(name);
+        shared_->opened[pointer_].known_names.emplace(name);
     }
     return is_given;
 }
@@ -271,12 +271,13 @@ void FieldReader::finish() {
     constexpr std::size_t suggested_bytes_max = 64;
     for (const auto& [pointer, opened] : shared_->opened) {
         for (const JsonMember& member : *opened.object->object()) {
-            if (opened.asked.contains(member.name) || shared_->errors.size() == field_errors_max) {
+            if (opened.known_names.contains(member.name) ||
+                shared_->errors.size() == field_errors_max) {
                 continue;
             }
             const auto like = tools::closest_match(
                 member.name.substr(0, suggested_bytes_max),
-                {opened.asked.begin(), opened.asked.end()}
+                {opened.known_names.begin(), opened.known_names.end()}
             );
             shared_->add(
                 pointer_below(pointer, member.name),

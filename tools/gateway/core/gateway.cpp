@@ -103,7 +103,8 @@ std::vector<Message> Gateway::start() {
             check_part(part, *node_, own);
         }
     }
-    // Rides cannot do without the type.
+    // A registrar's key with `activity.revoke` can revoke any member's batches. Grants work without
+    // that type. Rides need it, so with [rides] a warning would have no remedy.
     if (has_role(own, "registrar") && has("grants") && !has("rides") &&
         node_->may_sign("activity.revoke")) {
         warn(

@@ -270,7 +270,7 @@ public:
     // A command that is charged to the API key's `points` unless the ledger refuses it. REQUIRES:
     // `call` outlives the result.
     Submission charging_points(const Call& call, Amount points, std::string command);
-    // Tells chat, log and /metrics, once a day for each kind and subject.
+    // Raises an alarm in the chat, the log and /metrics, once a day for each kind and subject.
     void alarm(std::string_view kind, std::string_view subject, const Message& text);
 
     // One request to a server of the settings. It follows no redirect. The URL replaces the target.

@@ -8,7 +8,7 @@
 namespace tanji::gateway {
 namespace {
 
-constexpr std::chrono::seconds probe_patience{30};
+constexpr std::chrono::seconds probe_timeout{30};
 constexpr std::size_t large_probe_bytes = 128UZ * 1024;
 constexpr unsigned checks_before_alarm = 4;  // so that a restart of the node raises none
 
@@ -49,7 +49,7 @@ void Health::note(const Problem& problem) {
 
 std::optional<Message> Health::database_fault() {
     const std::scoped_lock guard(mutex_);
-    if (writing_since_ && std::chrono::steady_clock::now() - *writing_since_ > probe_patience) {
+    if (writing_since_ && std::chrono::steady_clock::now() - *writing_since_ > probe_timeout) {
         return tr("the database does not answer");
     }
     return database_fault_;

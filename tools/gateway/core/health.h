@@ -26,7 +26,7 @@ public:
     void check_database(Gateway& gateway);
     // Checks node and clock, and raises all alarms. REQUIRES: one thread calls it.
     void watch(Gateway& gateway);
-    // Takes the failure of a request or job.
+    // Notes the failure of a request or job. After one of the database, the next check writes more.
     void note(const Problem& problem);
 
     bool can_store() { return !database_fault(); }

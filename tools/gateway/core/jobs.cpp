@@ -20,7 +20,7 @@ namespace {
 constexpr std::array outbox_kinds{"ledger", "peer", "webhook", "chat"};
 constexpr std::chrono::milliseconds check_interval_min{1'000};
 constexpr std::chrono::milliseconds check_interval_max{5'000};
-constexpr std::chrono::minutes job_patience{5};
+constexpr std::chrono::minutes job_failure_grace{5};
 constexpr Day answers_kept_days = 30;
 constexpr TimeS seconds_in_day = 86'400;
 constexpr TimeS key_warning_s = 14 * seconds_in_day;
@@ -29,7 +29,8 @@ struct JobIntervals {
     std::map<std::string, TimeS> by_name;
 };
 
-// A reader, such as a backup, postpones it to a later round.
+// Empties SQLite's write-ahead log after retention has deleted rows. While a reader, such as a
+// backup, uses the log, the mark stays `due`, and a later round tries again.
 void checkpoint_if_due(Gateway& gateway) try {
     if (gateway.marked("checkpoint") == "due") {
         gateway.db().truncate_log();
@@ -73,7 +74,7 @@ Day Gateway::job_day() const {
     return day_of(now() - core_->daily_at.value_or(0));
 }
 
-// The counters since the last line, and the gauges.
+// Queues the daily chat line, with the gauges and the growth of the counters since the last one.
 void Gateway::queue_daily_line() {
     const std::string day = to_text(civil_from_day(job_day()));
     if (marked("daily line") == day) {
@@ -137,7 +138,7 @@ bool Gateway::is_due(const Job& job) {
     if (!job.is_daily || core_->is_always_daily) {
         return true;
     }
-    // A later day was marked with a wrong clock.
+    // A job that is marked as done for a later day than this ran with a wrong clock, and is due.
     const Day latest = day_of(now() + clock_tolerance_ms / ms_per_s);
     const auto is_done = [&](const Job& each) {
         const auto text = marked(fmt::format("daily {} {}", each.part, each.name));
@@ -175,14 +176,14 @@ bool Gateway::run_job(Job& job, bool is_forced) {
             log(why.english);
         }
         job.failing_since = job.failing_since.value_or(time);
-        // Soon after a short outage, and less often while the failure lasts.
-        job.paused_until =
-            time +
-            std::min<std::chrono::steady_clock::duration>(time - *job.failing_since, job_patience);
+        // The pause equals the age of the failure, up to a limit: exponential backoff.
+        job.paused_until = time + std::min<std::chrono::steady_clock::duration>(
+                                      time - *job.failing_since, job_failure_grace
+                                  );
         if (job.is_daily) {
             mark("failed " + name, day);
         }
-        if (job.is_daily || time - *job.failing_since > job_patience) {
+        if (job.is_daily || time - *job.failing_since > job_failure_grace) {
             alarm("job_failed", name, why);
         }
         return false;

@@ -23,7 +23,9 @@ constexpr TimeS grant_life_s = 600;
 constexpr TimeS grant_renewal_s = 240;
 constexpr int rate_limited_attempts_max = 50;
 
-// Offsets are times of day minus the steady clock, which never jumps. These are 0 until known.
+// Each clock is kept as its offset from the steady clock, which never jumps. So the node's time can
+// be continued between replies, and a jump of this machine's clock shows as a change of
+// own_offset(). These two are 0 until a node has replied.
 std::atomic<TimeMs> node_offset = 0;
 std::atomic<TimeMs> agreed_offset = 0;  // of the later clock, when the two last agreed
 
@@ -264,9 +266,11 @@ Answer NodeClient::ask(const std::function<tools::Reply(tools::Remote&)>& reques
 }
 
 Answer NodeClient::probe() {
-    tools::ClientOptions hasty = options_;
-    hasty.timeout_s = 0;  // the client adds five seconds
-    const auto send = [&] { return tools::Remote(hasty).get("/v1/commands/" + random_id()); };
+    tools::ClientOptions short_timeout = options_;
+    short_timeout.timeout_s = 0;  // the client adds five seconds
+    const auto send = [&] {
+        return tools::Remote(short_timeout).get("/v1/commands/" + random_id());
+    };
     return answer_of_node(tools::try_call([&] { return learning_time(send); }));
 }
 

@@ -34,7 +34,7 @@ bool chat_has_room(Gateway& gateway) {
 }
 
 // WeCom and DingTalk answer 200 also when they refuse, and so do the notice pages of proxies.
-bool robot_took(const Answer& answer) {
+bool robot_accepted(const Answer& answer) {
     const std::string errcode = to_canonical_text(member_of(answer.json, "errcode"));
     return answer.ok() && (errcode == "0" || errcode == "\"0\"");
 }
@@ -78,7 +78,7 @@ Problem unknown_outcome() {
 
 }  // namespace
 
-// It quotes no other part of the body, which could repeat a secret.
+// Quotes only status and error code, because the rest of the body could repeat a secret.
 std::string delivery_failure(const Answer& answer) {
     if (answer.status == 0) {
         return fmt::format("no response ({})", answer.text);
@@ -230,12 +230,12 @@ JsonValue Outbox::execute(
     const auto store = [&] {
         const Submission submission = prepare();
         if (submission.needs_dry_run) {
-            const Answer tried = gateway_.node().dry_run(submission.target, submission.body);
-            if (tried.code() == "id_reused") {
+            const Answer dry_run = gateway_.node().dry_run(submission.target, submission.body);
+            if (dry_run.code() == "id_reused") {
                 throw already_executed();
             }
-            if (!tried.ok()) {
-                throw tried.problem();
+            if (!dry_run.ok()) {
+                throw dry_run.problem();
             }
         }
         return queue(id, submission, request);
@@ -356,7 +356,7 @@ bool Outbox::queue_chat(const std::string& id, const Message& line) {
 }
 
 bool Outbox::send_chat_now(const Message& line) {
-    return chat_url_.empty() || robot_took(post_json(gateway_, chat_url_, chat_body(line)));
+    return chat_url_.empty() || robot_accepted(post_json(gateway_, chat_url_, chat_body(line)));
 }
 
 void Outbox::reset_future_times() {
@@ -373,7 +373,8 @@ void Outbox::reset_future_times() {
         "AND due > $2",
         {time, future + pause_max}
     );
-    // These lines would use up the limit of each minute, and hide the lines of their future day.
+    // Chat lines that were sent in the future would count against each minute's limit, and their
+    // ids would suppress the real lines of that day.
     db.run("DELETE FROM outbox WHERE status IS NOT NULL AND due > $1 AND kind = 'chat'", {future});
     db.run(
         "UPDATE outbox SET due = $1 WHERE status IS NOT NULL AND due > $2 AND due < $3",
@@ -453,7 +454,7 @@ std::optional<Answer> Outbox::send_message(const Row& row) {
         return Answer{.status = 204};
     } else if (kind == "chat") {
         answer = post_json(gateway_, chat_url_, body);
-        if (robot_took(answer)) {
+        if (robot_accepted(answer)) {
             return Answer{.status = answer.status};
         }
     } else {

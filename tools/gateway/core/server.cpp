@@ -28,9 +28,10 @@ extern const std::string_view gateway_openapi_json;
 namespace tanji::gateway {
 namespace {
 
-// Requests that still find room while every partner hangs.
+// The number of requests that still get a thread while every partner hangs.
 constexpr std::size_t spare_requests = 256;
-// The largest valid ones, with 16 assignments or an offer's details, have less than 48 KiB.
+// The largest valid bodies without an API key, with 16 assignments or an offer's details, have less
+// than 48 KiB.
 constexpr std::size_t keyless_body_bytes_max = 64UZ * 1024;
 constexpr TimeMs peer_message_life_max_ms = 600'000;
 constexpr std::uint32_t drain_ms = 15'000;

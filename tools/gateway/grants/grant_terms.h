@@ -36,9 +36,9 @@ struct GrantTerms {
     Day kept_days = deed_days_max + 2;  // until a grant can neither be repeated nor revoked
     TimeS loaded_at = 0;
 
-    // Of one grant.
+    // The most points that one grant may have.
     Amount points_max() const;
-    // In millionths of the currency.
+    // What the points cost, in millionths of the currency.
     Int128 value_of(Amount points) const { return Int128{points} * micro_per_point; }
     Message all_flaws() const;
 };

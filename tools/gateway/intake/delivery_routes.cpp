@@ -17,7 +17,7 @@ constexpr std::size_t listed_for_staff_max = 20;
 constexpr std::size_t scanned_page = 1'000;
 // A request for rows ends after so many account days, even if it has found few.
 constexpr std::size_t scanned_pages_max = 20;
-// A decision that needs more is finished by a job.
+// A request that accepts or withdraws a delivery derives so many pages. A job derives the rest.
 constexpr std::size_t derived_pages_max = 3;
 
 void need_parameter(bool is_valid, std::string_view name) {
@@ -96,7 +96,7 @@ private:
         ));
     }
 
-    // False if there are more.
+    // Adds a page of the rows that became no fact. False if more of them follow.
     bool add_refused(std::int64_t after) {
         const std::vector<Row> lines = db_.all(
             "SELECT line, outcome, reason FROM delivery_lines WHERE delivery = $1 AND line > $2"
@@ -146,7 +146,7 @@ private:
              row.is_null("facts") ? std::vector<facts::Fact>() : facts_in(row)) {
             for (const facts::Statement& statement : fact.statements) {
                 const std::string_view outcome =
-                    shown_outcome(delivery_, fact.outcome_of(statement));
+                    outcome_in_balance(delivery_, fact.outcome_of(statement));
                 if (statement.delivery == delivery_.id &&
                     fact.kind != facts::Fact::Kind::reinstatement &&
                     (outcome_.empty() || outcome == outcome_)) {

@@ -13,7 +13,7 @@ inline constexpr StaffRoles delivery_staff = staff_role::data | staff_role::mana
 void add_delivery_routes(Gateway& gateway);
 void add_reject_routes(Gateway& gateway);
 
-// With its balance.
+// A delivery with its balance, as GET /v1/deliveries/{delivery} has it.
 Json delivery_json(Gateway& gateway, const DeliveryRow& delivery);
 
 }  // namespace tanji::gateway

@@ -19,14 +19,15 @@ using facts::AccountDay;
 // request can bear.
 constexpr std::size_t derive_page = 4'000;
 
-// Those of requests are counted by their results.
+// Adds a page's rides to the day's counters. POST /v1/rides does not come here: it counts the
+// results that it returns.
 void count_rides(Gateway& gateway, const PageResult& result) {
     std::map<std::string_view, std::int64_t> rides;
     for (const RideChange& change : result.changes) {
         ++rides[result_of(change)];
     }
     std::int64_t stated = 0;
-    for (const auto& [key, rows] : result.news) {
+    for (const auto& [key, rows] : result.new_rows) {
         const std::string& outcome = key.second;
         const Attention attention = attention_of(outcome);
         if (attention == Attention::lone_tap || outcome == "same_station" ||
@@ -131,7 +132,7 @@ public:
     }
 
     Preview finish() {
-        constexpr std::size_t losses_shown = 5;
+        constexpr std::size_t losses_listed_max = 5;
         std::map<UserId, Int128> points;
         for (const auto& [key, sums] : micrograms_) {
             const auto& [account, scene, terms] = key;
@@ -154,7 +155,7 @@ public:
         preview_.people_losing = std::ssize(losses);
         preview_.people_taken_from = std::ssize(taken_from_);
         std::ranges::sort(losses, std::greater());
-        losses.resize(std::min(losses.size(), losses_shown));
+        losses.resize(std::min(losses.size(), losses_listed_max));
         preview_.digest = fmt::format("{:016x}", digest_);
         return std::move(preview_);
     }
@@ -182,13 +183,13 @@ private:
            : after.is_wanted() ? preview_.changed
                                : preview_.revoked);
         if (before.is_wanted()) {
-            sums_of(before).first += before.micrograms_to_come;
+            sums_of(before).first += before.expected_micrograms;
         }
         if (after.is_wanted()) {
-            sums_of(after).second += after.micrograms_to_come;
+            sums_of(after).second += after.expected_micrograms;
         }
         const bool is_lower = !after.is_wanted() || after.account != before.account ||
-                              after.micrograms_to_come < before.micrograms_to_come;
+                              after.expected_micrograms < before.expected_micrograms;
         if (is_stated && before.is_wanted() && is_lower) {
             ++preview_.taken_back;
             taken_from_.insert(before.account);
@@ -241,7 +242,7 @@ void raise_ride_alarms(Gateway& gateway, const PageResult& result, const std::st
             change.before && change.before->is_wanted() ? change.outcome : std::string_view()
         );
     }
-    for (const auto& [key, rows] : result.news) {
+    for (const auto& [key, rows] : result.new_rows) {
         found.insert(key.second == "same_times" ? key.second : std::string_view());
     }
     const auto alarm_if = [&](bool is_raised, std::string_view kind, const Message& text) {
@@ -284,9 +285,9 @@ void raise_ride_alarms(Gateway& gateway, const PageResult& result, const std::st
 
 NewRows derive_due(Gateway& gateway, std::size_t pages_max) {
     Database& db = gateway.db();
-    NewRows news;
+    NewRows new_rows;
     if (!has_due_days(db)) {
-        return news;
+        return new_rows;
     }
     RideValuer valuer(gateway);
     const std::string subject = random_id();
@@ -311,12 +312,12 @@ NewRows derive_due(Gateway& gateway, std::size_t pages_max) {
             count_rides(gateway, result);
             raise_ride_alarms(gateway, result, subject);
         });
-        for (const auto& [key, rows] : result.news) {
-            PageResult::Rows& sum = news[key];
+        for (const auto& [key, rows] : result.new_rows) {
+            PageResult::Rows& sum = new_rows[key];
             sum = {sum.count + rows.count, std::min(sum.first_line, rows.first_line)};
         }
     }
-    return news;
+    return new_rows;
 }
 
 void retry_rejects(Gateway& gateway) {
@@ -332,7 +333,7 @@ void retry_rejects(Gateway& gateway) {
     });
 }
 
-void tidy_facts(Gateway& gateway) {
+void repair_facts(Gateway& gateway) {
     Database& db = gateway.db();
     const auto discard_unread = [&] {
         for (const DeliveryRow& unread : find_deliveries(db, "WHERE state = 'reading'", {})) {

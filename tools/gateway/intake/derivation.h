@@ -14,7 +14,7 @@
 namespace tanji::gateway {
 
 // By delivery and outcome.
-using NewRows = decltype(PageResult::news);
+using NewRows = decltype(PageResult::new_rows);
 
 // Returns the statements that were derived for the first time. Afterwards nothing is due, unless
 // that needs more than `pages_max`, the gateway is stopping or its clock is ahead. REQUIRES:
@@ -34,7 +34,7 @@ void retry_rejects(Gateway& gateway);
 
 // Repairs what a crash or release 0.3.0 has left: deliveries without a reader, open entries, and
 // the facts of links that an instance of that release has ended or erased.
-void tidy_facts(Gateway& gateway);
+void repair_facts(Gateway& gateway);
 
 struct Preview {
     std::int64_t added = 0;  // rides

@@ -60,7 +60,7 @@ bool is_shifted(Database& db, const DeliveryRow& older, const DeliveryRow& newer
     return 2 * shifted > std::ssize(before);
 }
 
-std::optional<Suspicion> find_takings(
+std::optional<Suspicion> find_mass_reduction(
     Gateway& gateway, const FileIntake::Totals& totals, const DeliveryRow& delivery
 ) {
     FactPage::Deliveries assumed{{delivery.id, {true, delivery.is_dated, delivery.as_of}}};
@@ -125,7 +125,7 @@ std::optional<Suspicion> find_reason_to_hold(
                lacking)
         };
     }
-    return find_takings(gateway, intake.totals(), delivery);
+    return find_mass_reduction(gateway, intake.totals(), delivery);
 }
 
 Message find_shortage(Gateway& gateway, const DeliveryRow& delivery) {

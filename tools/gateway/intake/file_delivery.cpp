@@ -77,7 +77,7 @@ public:
             return {};
         }
         derive_due(gateway_);  // so that the checks compare with what is wanted now
-        switch_on();
+        activate_or_hold();
         return report(derive_due(gateway_));
     }
 
@@ -90,10 +90,10 @@ private:
         // Empty files are all alike, but each day's should be listed.
         const std::string when =
             fmt::format("{} {}", exported.value_or(0), summary.rows == 0 ? today() : 0);
-        const std::string shown = shown_file_name(file_.name);
+        const std::string quoted_name = redacted_file_name(file_.name);
         const DeliveryRow fresh{
             .scene = scene.key,
-            .name = shown.substr(1, shown.size() - 2),
+            .name = quoted_name.substr(1, quoted_name.size() - 2),
             .name_key = gateway_.mac({"file name", scene.key, file_.name}),
             .fingerprint = gateway_.mac({"file rows", scene.key, summary.fingerprint.view(), when}),
             .map = gateway_.mac(
@@ -121,9 +121,9 @@ private:
             if (earlier && earlier->state != "withdrawn") {
                 delivery_.replaces = earlier->id;
                 delivery_.as_of = delivery_.is_dated ? delivery_.as_of : earlier->as_of;
-                was_held_ = earlier->state == "held" ? earlier->reason : "";
+                earlier_hold_reason_ = earlier->state == "held" ? earlier->reason : "";
             } else if (earlier && file_.kept_at) {
-                was_held_ = "asked";  // a new map alone revives no withdrawn file
+                earlier_hold_reason_ = "asked";  // a new map alone revives no withdrawn file
             } else if (!is_inherited_) {
                 namesake_ = find_delivery(
                     db_, "WHERE name_key = $1 AND state = 'live' ORDER BY id DESC", {fresh.name_key}
@@ -134,7 +134,7 @@ private:
         });
     }
 
-    void switch_on() {
+    void activate_or_hold() {
         std::optional<Suspicion> suspicion;
         if (!is_repeated_) {
             const DeliveryRow stored = find_delivery(db_, "WHERE id = $1", {delivery_.id}).value();
@@ -142,9 +142,12 @@ private:
             delivery_.last_day = stored.last_day;
             suspicion = find_reason_to_hold(gateway_, file_, intake_, delivery_, namesake_);
             const bool is_strict = gateway_.state<RideSetup>().settings.is_strict;
-            const bool is_held = file_.is_held || !was_held_.empty() || (suspicion && is_strict);
+            const bool is_held =
+                file_.is_held || !earlier_hold_reason_.empty() || (suspicion && is_strict);
             delivery_.state = is_held ? "held" : "live";
-            delivery_.reason = suspicion ? suspicion->reason : file_.is_held ? "asked" : was_held_;
+            delivery_.reason = suspicion       ? suspicion->reason
+                               : file_.is_held ? "asked"
+                                               : earlier_hold_reason_;
         }
         const bool is_live = delivery_.state == "live";
         db_.transaction([&] {
@@ -177,7 +180,7 @@ private:
         });
     }
 
-    FileResult report(const NewRows& news) {
+    FileResult report(const NewRows& new_rows) {
         FileIntake::Totals& totals = intake_.totals();
         const auto sum_of_faults = [&] {
             std::int64_t sum = 0;
@@ -187,7 +190,7 @@ private:
             return sum;
         };
         const std::int64_t unread = sum_of_faults();
-        for (const auto& [key, rows] : news) {
+        for (const auto& [key, rows] : new_rows) {
             const auto& [id, outcome] = key;
             if (id == delivery_.id && attention_of(outcome) == Attention::rejected &&
                 outcome != "same_station" && outcome != "too_late" && outcome != "not_linked") {
@@ -208,7 +211,7 @@ private:
                                          (is_left_out && file_.is_shared)
                                      ? Message()
                                      : find_shortage(gateway_, delivery_);
-        const auto stale = news.find({delivery_.id, "stale"});
+        const auto stale = new_rows.find({delivery_.id, "stale"});
         db_.transaction([&] {
             count_result(gateway_, "invalid", unread);
             count_result(gateway_, "not_linked", totals.unlinked);
@@ -228,7 +231,7 @@ private:
                     shortage + tr(". Check its cards, and the balance of delivery {}", delivery_.id)
                 );
             }
-            if (stale != news.end() && !is_repeated_) {
+            if (stale != new_rows.end() && !is_repeated_) {
                 alarm(
                     "rows_stale",
                     tr("{} rows repeat values that were corrected, and do not count. If they are "
@@ -257,12 +260,12 @@ private:
                 );
             }
         });
-        using Fate = FileResult::Fate;
+        using Outcome = FileResult::Outcome;
         return {
-            .fate = gateway_.is_stopping() ? Fate::unfinished
-                    : is_unreadable        ? Fate::unreadable
-                    : shortage.empty()     ? Fate::taken
-                                           : Fate::doubtful,
+            .outcome = gateway_.is_stopping() ? Outcome::unfinished
+                       : is_unreadable        ? Outcome::unreadable
+                       : shortage.empty()     ? Outcome::taken
+                                              : Outcome::doubtful,
             .delivery = delivery_.id,
             .is_repeated = is_repeated_,
             .cause = is_unreadable ? faults : Message(),
@@ -271,7 +274,7 @@ private:
     }
 
     void alarm(std::string_view kind, const Message& text) {
-        gateway_.alarm(kind, subject_, with_subject(shown_file_name(file_.name), text));
+        gateway_.alarm(kind, subject_, with_subject(redacted_file_name(file_.name), text));
     }
 
     Gateway& gateway_;
@@ -282,14 +285,14 @@ private:
     std::string subject_ = random_id();
     DeliveryRow delivery_;
     std::optional<DeliveryRow> namesake_;
-    std::string was_held_;  // the reason for which its earlier reading was
+    std::string earlier_hold_reason_;  // why an earlier reading of the same rows was held
     bool is_repeated_ = false;
     bool is_inherited_ = false;  // release 0.3.0 has read these bytes
 };
 
 }  // namespace
 
-std::string shown_file_name(std::string name) {
+std::string redacted_file_name(std::string name) {
     constexpr std::size_t bytes_max = 300;
     each_number(name, [&](std::size_t at, std::size_t size) {
         if (size > 4 && !is_date_stamp(name.substr(at, size))) {
@@ -316,7 +319,7 @@ FileResult deliver_file(Gateway& gateway, const RideRulesPtr& rules, const Incom
         } catch (const table::ReadError& error) {
             // The reader's message is redacted.
             result = {
-                .fate = FileResult::Fate::unreadable,
+                .outcome = FileResult::Outcome::unreadable,
                 .cause = rules->table_fault().value_or(error.message)
             };
         } catch (const Problem& problem) {

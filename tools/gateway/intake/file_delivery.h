@@ -29,14 +29,14 @@ struct IncomingFile {
 };
 
 struct FileResult {
-    enum class Fate : std::uint8_t {
+    enum class Outcome : std::uint8_t {
         unfinished,  // it has changed, or the gateway is stopping
         taken,
         doubtful,    // it gave unusually little, and an alarm says so
         unreadable,  // no alarm says so yet. Its readable rows may have been taken
     };
 
-    Fate fate = Fate::unfinished;
+    Outcome outcome = Outcome::unfinished;
     facts::DeliveryId delivery = 0;  // 0: there is none
     bool is_repeated = false;        // that delivery had the same rows
     Message cause = {};              // why it is unreadable
@@ -46,9 +46,10 @@ struct FileResult {
 // Throws 503 `event_key_missing` if a linked ride has no key. REQUIRES: outside a transaction.
 FileResult deliver_file(Gateway& gateway, const RideRulesPtr& rules, const IncomingFile& file);
 
-// Escaped, in quotes. More than four digits in a row could be a card, and are masked.
-std::string shown_file_name(std::string name);
-// Such as 20270601 or 2027-06-01.
+// A file's name for alarms, escaped and in quotes. More than four digits in a row could be a card,
+// and are masked unless they are a date.
+std::string redacted_file_name(std::string name);
+// Whether the name has a date such as 20270601 or 2027-06-01.
 bool has_date_in_name(const std::string& name);
 
 // Raises the alarm of each held file again.

@@ -213,14 +213,14 @@ void RideInbox::report_if_late(const InboxEntry& entry) {
             entry.name,
             tr("{} arrived after its file was read, and was not compared. Set `marker`, so that "
                "files wait for their checksums",
-               shown_file_name(entry.name))
+               redacted_file_name(entry.name))
         );
     }
 }
 
 void RideInbox::report_waiting(const std::string& name, const Message& cause) {
     failed_at_ = now();
-    const Message text = tr("{} and all later files wait: {}", shown_file_name(name), cause);
+    const Message text = tr("{} and all later files wait: {}", redacted_file_name(name), cause);
     gateway_.alarm("inbox_unread", cause.english, text);
 }
 
@@ -340,14 +340,14 @@ void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
                  .is_shared = is_wanted || rules != takers.back()}
             );
             is_wanted = is_wanted || !result.is_left_out;
-            reading.is_unfinished = result.fate == FileResult::Fate::unfinished;
+            reading.is_unfinished = result.outcome == FileResult::Outcome::unfinished;
             if (reading.is_unfinished) {
                 return;
             }
-            reading.is_kept = reading.is_kept || result.fate != FileResult::Fate::taken;
-            if (reading.cause.empty() && result.fate == FileResult::Fate::unreadable) {
+            reading.is_kept = reading.is_kept || result.outcome != FileResult::Outcome::taken;
+            if (reading.cause.empty() && result.outcome == FileResult::Outcome::unreadable) {
                 reading.cause =
-                    with_subject(member.empty() ? "" : shown_file_name(member), result.cause);
+                    with_subject(member.empty() ? "" : redacted_file_name(member), result.cause);
             }
         }
     }
@@ -356,7 +356,7 @@ void RideInbox::deliver(const InboxEntry& entry, Reading& reading) {
 
 void RideInbox::finish(const InboxEntry& entry, const Reading& reading) {
     Watched& watched = watched_[entry.path];
-    const std::string name = shown_file_name(entry.name);
+    const std::string name = redacted_file_name(entry.name);
     const std::string subject = fmt::format("{} {}", entry.path.string(), watched.since);
     const bool is_unreadable = !reading.cause.empty();
     gateway_.db().transaction([&] {
@@ -409,7 +409,7 @@ void RideInbox::finish(const InboxEntry& entry, const Reading& reading) {
 
 void RideInbox::report_staying(const InboxEntry& entry, const std::error_code& error) {
     if (error) {
-        const std::string name = shown_file_name(entry.name);
+        const std::string name = redacted_file_name(entry.name);
         gateway_.alarm(
             "file_stays", name, tr("cannot remove {} from the inbox: {}", name, error.message())
         );
@@ -460,7 +460,7 @@ void RideInbox::sweep() {
         const TimeS age = entry.kept_at ? now() - *entry.kept_at
                           : expires     ? age_of(entry, version)
                                         : 0;
-        const std::string name = shown_file_name(entry.name);
+        const std::string name = redacted_file_name(entry.name);
         if (age >= aside_s && is_unchanged(entry) && std::filesystem::remove(entry.path, error)) {
             if (is_upload && !entry.kept_at) {
                 gateway_.alarm(

@@ -16,10 +16,11 @@ using facts::Fact;
 
 constexpr TimeS ride_clock_tolerance_s = 60;
 
-// Gate records have no number but card and time.
+// Masks the card in a ride's number, except for its last characters. Gate records have no number of
+// their own, so theirs consists of card and time, and no card may be stored.
 std::string without_card(std::string number, const std::string& card) {
-    constexpr std::size_t shown = 4;
-    std::size_t cut = card.size() > shown ? card.size() - shown : 0;
+    constexpr std::size_t kept_characters = 4;
+    std::size_t cut = card.size() > kept_characters ? card.size() - kept_characters : 0;
     while (cut > 0 && (static_cast<unsigned char>(card[cut]) & 0xC0U) == 0x80U) {
         ++cut;  // UTF-8
     }
@@ -49,7 +50,9 @@ bool is_respelled_card(
     return false;
 }
 
-// Such a day must not raise the baselines of the next ones. Its own use stands in for its baseline.
+// Whether a meter's day exceeds the methodology's limits. It is refused at once, because as a fact
+// it would raise the baselines of the next days. Its own baseline is not known yet, so its own use
+// stands in for it.
 bool is_out_of_range(const Fact& day, RideValuer& valuer) {
     facts::Trip trip{&day, nullptr, day.inputs};
     for (std::size_t i = 0; i < day.mean_days.size(); ++i) {
@@ -159,7 +162,7 @@ const CardLink* RideIntake::link_of(const OfferedRow& row) const {
     return best;
 }
 
-void RideIntake::state(OfferedRow& row, Fact& fact) const {
+void RideIntake::add_statement(OfferedRow& row, Fact& fact) const {
     const auto own =
         std::ranges::find(fact.statements, row.statement.delivery, &facts::Statement::delivery);
     row.stored = &fact;
@@ -211,11 +214,12 @@ void RideIntake::store_covered(OfferedRow& row) {
     } else if (const auto why = check_ ? check_(fact) : std::nullopt) {
         refuse_row(row, why->reason, why->detail);
     } else {
-        state(row, page_.find_or_add(fact));
+        add_statement(row, page_.find_or_add(fact));
     }
 }
 
-// The fact has only the tag, and stands where the known ride is.
+// Stores a fact that revokes a known ride. No consent covers the row, so the fact gets none of its
+// values: only the tag, with the account, link and end of the known ride.
 void RideIntake::take_back(OfferedRow& row, Fact::Kind kind, const std::string& tag) {
     const StoredRide& known = *page_.ride(tag);
     const CardLink* const link = page_.link(known.link);
@@ -234,14 +238,14 @@ void RideIntake::take_back(OfferedRow& row, Fact::Kind kind, const std::string& 
         .link = known.link,
     };
     row.outcome = {};
-    state(row, page_.find_or_add(std::move(fact)));
+    add_statement(row, page_.find_or_add(std::move(fact)));
 }
 
 bool RideIntake::store_uncovered(OfferedRow& row, const CardLink* link) {
     Fact& fact = row.fact;
     for (Fact* const version : link != nullptr ? page_.versions_of(fact) : std::vector<Fact*>()) {
         if (version->link == fact.link && version->value() == fact.value()) {
-            state(row, *version);
+            add_statement(row, *version);
             return true;
         }
     }
@@ -271,7 +275,7 @@ bool RideIntake::store_uncovered(OfferedRow& row, const CardLink* link) {
 }
 
 void RideIntake::store(std::span<OfferedRow> rows) {
-    std::vector<OfferedRow*> tried;
+    std::vector<OfferedRow*> candidates;
     std::vector<Fact> facts;
     for (OfferedRow& row : rows) {
         if (!row.outcome.empty()) {
@@ -282,14 +286,14 @@ void RideIntake::store(std::span<OfferedRow> rows) {
         if (link != nullptr && link->has_consent(row.fact.end)) {
             store_covered(row);
         } else if (!store_uncovered(row, link)) {
-            tried.push_back(&row);
+            candidates.push_back(&row);
             facts.push_back(row.fact);
         }
     }
     // Without consent no new values are stored, so a lowering correction takes the ride back.
-    if (!tried.empty()) {
+    if (!candidates.empty()) {
         for (const auto& [index, tag] : page_.find_lowering(valuer_, std::move(facts))) {
-            take_back(*tried[index], Fact::Kind::lowered, tag);
+            take_back(*candidates[index], Fact::Kind::lowered, tag);
         }
     }
 }

@@ -64,10 +64,11 @@ public:
 private:
     const CardLink* link_of(const OfferedRow& row) const;
     void store_covered(OfferedRow& row);
-    // False if the row has to be tried out, because it may lower a known ride.
+    // For a row that no consent covers. False if only a trial derivation can tell whether it lowers
+    // a known ride.
     bool store_uncovered(OfferedRow& row, const CardLink* link);
     void take_back(OfferedRow& row, facts::Fact::Kind kind, const std::string& tag);
-    void state(OfferedRow& row, facts::Fact& fact) const;
+    void add_statement(OfferedRow& row, facts::Fact& fact) const;
 
     Gateway& gateway_;
     FactPage& page_;

@@ -29,8 +29,9 @@ std::optional<std::string> suggest_station(
     return table::is_ascii(name) ? tools::closest_match(name, known) : std::nullopt;
 }
 
-// A wrong map could have put cards into the column of stations.
-std::string shown_station(const std::string& name) {
+// Hides a station's name that has many digits, because a wrong map could have put cards into the
+// column of stations.
+std::string redacted_station(const std::string& name) {
     constexpr std::ptrdiff_t digits_max = 6;
     const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };
     const bool is_text = name.size() <= station_bytes_max && !json_of(Json(name).text()).is_null();
@@ -65,7 +66,7 @@ Json list_rejects(Gateway& gateway) {
             reasons[{scene, row.text("reason")}] = row.integer("n");
         } else if (const tools::DistanceTable* const table = valuer.stations_of(scene);
                    table != nullptr && !table->has(valuer.resolve(*table, name))) {
-            stations[{scene, shown_station(table::ordinary(name))}] += row.integer("n");
+            stations[{scene, redacted_station(table::ordinary(name))}] += row.integer("n");
         }
     }
     std::vector<std::pair<Key, std::int64_t>> frequent(stations.begin(), stations.end());
@@ -96,7 +97,7 @@ Json list_rejects(Gateway& gateway) {
     );
 }
 
-// Without a station, it removes the alias. Rides that it has given stay.
+// Sets an alias, or removes it if the request has no station. Rides that were derived with it stay.
 Json set_alias(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
     const std::string name = table::ordinary(table::trimmed(in.text("name", station_bytes_max)));

@@ -66,7 +66,7 @@ tools::SourceRow read_ride(FieldReader& in, const RideRules& rules) {
     return row;
 }
 
-// A withdrawn delivery takes no more requests.
+// The live delivery that collects today's requests. If staff have withdrawn it, a new one begins.
 DeliveryRow delivery_of_today(Gateway& gateway, const std::string& scene) {
     DeliveryRow delivery{
         .scene = scene,
@@ -148,7 +148,8 @@ public:
     }
 
 private:
-    // In a file, a place that is no region, such as a station, counts for the default region.
+    // Refuses a ride that cannot be valued, or has an unknown region. Files are more lenient: there
+    // a place that is no region, such as a station, counts for the default region.
     std::optional<tools::RejectedRow> check(const facts::Fact& fact) {
         const std::string& around = valuer_.rules(fact.scene)->import.region;
         if (fact.kind != facts::Fact::Kind::ride) {
@@ -195,7 +196,7 @@ private:
             all_.changes.push_back(std::move(change));
         }
         all_.doubts.merge(result.doubts);
-        all_.news.merge(result.news);
+        all_.new_rows.merge(result.new_rows);
         return changed;
     }
 
@@ -281,7 +282,8 @@ Json take_rides(Gateway& gateway, Call& call) try {
         while (results.size() < rows.size()) {
             const auto rest = std::span(rows).subspan(results.size());
             const auto together = rest.first(independent_rows(rest));
-            // Of twins the newest wins, and that must be the first one.
+            // Of two rides with the same card and times, the one with the later stamp counts. That
+            // must be the first in the request, so the stamps are given in reverse order.
             for (OfferedRow& row : std::views::reverse(together)) {
                 row.statement.time = std::exchange(time, time + 2);
             }

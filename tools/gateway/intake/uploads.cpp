@@ -68,7 +68,7 @@ Json deliver_upload(Gateway& gateway, const IncomingFile& file, const std::strin
     Message cause;
     const auto deliver = [&](const RideRulesPtr& rules, const IncomingFile& member) {
         const FileResult result = deliver_file(gateway, rules, member);
-        const bool is_read = result.fate != FileResult::Fate::unfinished;
+        const bool is_read = result.outcome != FileResult::Outcome::unfinished;
         need(is_read, 503, "upload_failed", tr("the gateway is stopping: send the request again"));
         if (const auto row = find_delivery(gateway.db(), "WHERE id = $1", {result.delivery})) {
             data.push_back(delivery_json(gateway, *row).add("repeated", result.is_repeated));

@@ -231,7 +231,8 @@ Json rides_in_status(const JsonValue& status) {
     return member_of(status, "days").array() != nullptr ? rides.add("days", days) : rides;
 }
 
-// Also ends a link that the provider has ended, or has lost with a restored backup.
+// A link with its rides, for which this asks the provider. If the provider has ended the link, or
+// has lost it with a restored backup, it ends here too.
 Json user_link_status(Gateway& gateway, const User& user, const Call& call, bool wants_days) {
     Row link = link_in_path(gateway, user, call);
     const std::string id = link.text("id");

@@ -58,7 +58,8 @@ TimeS start_of_link(Database& db, const std::string& card, const std::string& fi
     return start;
 }
 
-// Staff could use a ticket themselves, so theirs replaces no link.
+// Staff get no ticket for a linked card, because they could use it themselves, and take the card
+// from its holder.
 Json issue_ticket(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
     const std::string card = read_card(in);
@@ -98,8 +99,9 @@ Json issue_ticket(Gateway& gateway, Call& call) {
     return json_object({{"ticket", ticket}, {"link", link}, {"expires_at", expires}});
 }
 
-// Also voids the open tickets, which could link a lost card again. If no link is live, a request
-// without `until` is the holder's withdrawal of the remaining cover.
+// Ends a card's live link. It also voids the open tickets, which could link a lost card again. With
+// `until`, the consent still covers rides up to then. If no link is live, a request without `until`
+// is the holder's withdrawal of that remaining consent.
 Json end_links_of_card(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
     const bool is_by_id = in.has("link");

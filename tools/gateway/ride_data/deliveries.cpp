@@ -215,7 +215,7 @@ void RefusedRows::save_lines(Database& db, facts::DeliveryId id) const {
     );
 }
 
-std::string_view shown_outcome(const DeliveryRow& delivery, std::string_view of_fact) {
+std::string_view outcome_in_balance(const DeliveryRow& delivery, std::string_view of_fact) {
     const bool is_deleted =
         of_fact == "erased" || of_fact == "link_ended" || of_fact == "not_linked";
     if (delivery.state != "live" && !is_deleted) {
@@ -235,7 +235,7 @@ Balance balance_of(Database& db, const DeliveryRow& delivery) {
          )) {
         const std::string& outcome = row.text("outcome");
         const bool is_fact = row.integer("is_fact") != 0;
-        balance[std::string(is_fact ? shown_outcome(delivery, outcome) : outcome)] +=
+        balance[std::string(is_fact ? outcome_in_balance(delivery, outcome) : outcome)] +=
             row.integer("n");
         rest -= row.integer("n");
     }

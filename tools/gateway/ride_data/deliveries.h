@@ -61,12 +61,14 @@ void with_deliveries_locked(Database& db, const std::function<void()>& work);
 
 // --- These REQUIRE a transaction, after lock_facts() ---
 
-// Reserves `count` stamps that are later than all before, and returns the first. They are two
+// Stamps order deliveries and requests, so that the newest statement about a ride decides. This
+// reserves `count` stamps that are later than all before, and returns the first. They are two
 // apart, because an inherited fact may have to lie between them.
 facts::Stamp take_stamps(Gateway& gateway, std::int64_t count = 1);
 // Sets `id` and `arrived`. No id is used twice.
 void insert_delivery(Gateway& gateway, DeliveryRow& delivery);
-// Stores all but its days. With `marks_due`, its account days are derived again.
+// Stores its state, time, row count and decision. With `marks_due`, its account days are derived
+// again.
 void update_delivery(Database& db, const DeliveryRow& delivery, bool marks_due);
 // Deletes a delivery. Its statements go when their days are next derived.
 void discard_delivery(Database& db, facts::DeliveryId id);
@@ -112,7 +114,7 @@ private:
 
 // The facts of a delivery that is not live count under its state, and those of a live one as
 // `pending` until they are derived.
-std::string_view shown_outcome(const DeliveryRow& delivery, std::string_view of_fact);
+std::string_view outcome_in_balance(const DeliveryRow& delivery, std::string_view of_fact);
 Balance balance_of(Database& db, const DeliveryRow& delivery);
 // How many of its rows became no fact, for this reason.
 std::int64_t count_refused(Database& db, facts::DeliveryId id, std::string_view outcome);

@@ -39,7 +39,7 @@ StoredRide stored_ride(const Row& row) {
              .start = ride_record("", row.text("wanted")).start,
              .end = row.integer("ended")},
         .is_cancelled = row.integer("cancelled") != 0,
-        .micrograms_to_come = row.integer("micrograms"),
+        .expected_micrograms = row.integer("micrograms"),
         .correctable_until = row.integer("correctable_until"),
         .derived = row.is_null("derived") ? std::nullopt : std::optional(row.integer("derived")),
     };
@@ -48,12 +48,13 @@ StoredRide stored_ride(const Row& row) {
     ride.is_dropped = ride.state == RideState::revoking ||
                       (!is_on_ledger && (!ride.is_wanted() || ride.state != RideState::due));
     if (ride.state == RideState::wrong || ride.state == RideState::too_late) {
-        ride.micrograms_to_come = is_on_ledger ? row.integer("micrograms_before") : 0;
+        ride.expected_micrograms = is_on_ledger ? row.integer("micrograms_before") : 0;
     }
     return ride;
 }
 
-// Gives each fact the other places of its tag.
+// A correction can move a ride to another day or account. This stores in each fact the other
+// account days that have a version of its tag, so that loading one version loads all.
 void connect_versions(std::span<Fact* const> facts) {
     std::unordered_map<std::string_view, std::vector<AccountDay>> places;
     for (const Fact* const fact : facts) {
@@ -205,7 +206,8 @@ void FactPage::read_inheritable(const std::vector<AccountDay>& days) {
     }
 }
 
-// A ride names the place of the fact that decides it, and that fact names all others of its tag.
+// Reads the rides with these tags, and adds their account days to `days`. Such a day has the fact
+// that decides the ride, and that fact names the days of all other versions.
 void FactPage::read_rides(const std::vector<std::string>& tags, std::vector<AccountDay>& days) {
     std::vector<SqlValues> unknown;
     for (const std::string& tag : tags) {
@@ -411,7 +413,8 @@ Fact& FactPage::find_or_add(Fact fact) {
 
 // --- Writing ---
 
-// A reinstatement is no row of its own.
+// Adds the fact to the balances of its deliveries, or subtracts it. A reinstatement is left out,
+// because it comes from the same row as its ride.
 void FactPage::count(const Fact& fact, std::int64_t sign, std::string_view outcome) {
     for (const facts::Statement& statement : fact.statements) {
         if (statement.delivery != facts::inherited && fact.kind != Fact::Kind::reinstatement) {

@@ -53,9 +53,9 @@ struct StoredRide {
     std::string refused;     // values that are not sent again
     facts::KnownRide known;  // without values unless it is wanted; `end` is always set
     bool is_cancelled = false;
-    bool is_dropped = false;        // neither on the ledger nor due, so it can only be sent anew
-    Amount micrograms_to_come = 0;  // what the ledger has, or will have
-    TimeS correctable_until = 0;    // 0 unless it is counted
+    bool is_dropped = false;         // neither on the ledger nor due, so it can only be sent anew
+    Amount expected_micrograms = 0;  // what the ledger has, or will have
+    TimeS correctable_until = 0;     // 0 unless it is counted
     std::optional<std::int64_t> derived;  // the checksum() of what a page last wrote
 
     bool is_wanted() const { return !known.valuation.values.empty(); }
@@ -81,7 +81,7 @@ struct PageResult {
     std::set<std::string_view> doubts;
     // The statements that were derived for the first time, by delivery and outcome. An entry
     // counts only if it has no exit.
-    std::map<std::pair<facts::DeliveryId, std::string>, Rows> news;
+    std::map<std::pair<facts::DeliveryId, std::string>, Rows> new_rows;
 };
 
 // REQUIRES: a page that is saved lives inside one transaction, after lock_facts().
@@ -160,7 +160,7 @@ private:
     void prepare(RideValuer& valuer);
     std::vector<facts::Fact*> earlier_meter_days(std::span<facts::Fact* const> facts);
     void apply(const std::string& tag, const facts::Ride& ride, PageResult& result);
-    void take_news(facts::Fact& fact, PageResult& result);
+    void count_new_rows(facts::Fact& fact, PageResult& result);
     void remove(facts::Fact& fact, std::string_view outcome);
 
     Gateway& gateway_;

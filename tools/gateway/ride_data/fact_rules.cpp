@@ -51,7 +51,8 @@ bool FactPage::has_consent(const Fact& fact) const {
            of_fact->scene_since(fact.scene) <= fact.end + fact.longest_s;
 }
 
-// Without an outcome, the balances keep the present ones.
+// Deletes a fact. Its rows stay in their deliveries' balances, under `outcome`, or under their
+// present outcomes if that is empty.
 void FactPage::remove(Fact& fact, std::string_view outcome) {
     count(fact, 1, outcome);
     fact.statements.clear();
@@ -102,8 +103,10 @@ void FactPage::purge(const std::vector<Fact*>& facts) {
     }
 }
 
-// A ride that no page wrote becomes a fact, which is newer than all that were derived before. So
-// does a ride whose own facts are deleted, as a version that is newer only than inherited ones.
+// Turns a stored ride into a fact if its facts do not explain it, because the next derivation would
+// otherwise change or revoke it. If something else than a page wrote the ride, the fact is newer
+// than all that were derived before. If only its facts are deleted, the fact is newer only than
+// other inherited ones.
 void FactPage::inherit(const std::string& tag, StoredRide& stored) {
     Fact fact{
         .kind = stored.is_wanted()    ? Fact::Kind::ride
@@ -192,7 +195,8 @@ facts::Valuation FactPage::value(const facts::Trip& trip) {
     const bool needs_sending =
         stored == nullptr ||
         (stored->is_dropped && stored->known.valuation.values != valuation.values);
-    // One day is left for the daily run.
+    // A ride is too late on the last day of its deadline, because the daily run may already be
+    // over.
     if (valuation.reason.empty() && needs_sending &&
         valuer_->rules(trip.fact->scene)->days_left(trip.start(), trip.fact->end) < 1) {
         return {.reason = "too_late"};
@@ -221,7 +225,8 @@ std::vector<Fact*> FactPage::earlier_meter_days(std::span<Fact* const> facts) {
     return earlier;
 }
 
-// `ride` has no fact if no live delivery states the tag.
+// Compares a derived ride with the stored one, and notes a change of `wanted` for save(). `ride`
+// has no fact if no live delivery states the tag.
 void FactPage::apply(const std::string& tag, const facts::Ride& ride, PageResult& result) {
     std::optional<StoredRide>& stored = rides_.at(tag);
     const Fact* const fact = ride.fact;
@@ -261,7 +266,7 @@ void FactPage::apply(const std::string& tag, const facts::Ride& ride, PageResult
         after.known.end = fact->end;
     }
     after.number = fact != nullptr && !valuation.values.empty() ? fact->number : "";
-    after.micrograms_to_come = valuation.micrograms;
+    after.expected_micrograms = valuation.micrograms;
     after.known.valuation = std::move(valuation);
     after.known.basis = ride.basis;
     after.is_cancelled = ride.is_cancelled;
@@ -272,8 +277,9 @@ void FactPage::apply(const std::string& tag, const facts::Ride& ride, PageResult
     changed_.insert(tag);
 }
 
-// Also deletes the fact if it can no longer give a ride.
-void FactPage::take_news(Fact& fact, PageResult& result) {
+// Adds the fact's statements that were derived for the first time to the result. Also deletes the
+// fact if it can no longer give a ride.
+void FactPage::count_new_rows(Fact& fact, PageResult& result) {
     const RideRules* const rules = valuer_->rules(fact.scene);
     const Attention attention = attention_of(fact.outcome);
     const bool is_expired = attention != Attention::none && fact.kind != Fact::Kind::meter_day &&
@@ -292,7 +298,7 @@ void FactPage::take_news(Fact& fact, PageResult& result) {
         const std::string outcome(instead.empty() ? fact.outcome_of(statement) : instead);
         if (fact.kind != Fact::Kind::reinstatement &&
             (fact.kind != Fact::Kind::entry || outcome == "exit_missing" || outcome == "stale")) {
-            PageResult::Rows& rows = result.news[{statement.delivery, outcome}];
+            PageResult::Rows& rows = result.new_rows[{statement.delivery, outcome}];
             rows = {rows.count + 1, std::min(rows.first_line, statement.line)};
         }
     }
@@ -317,7 +323,7 @@ PageResult FactPage::derive(RideValuer& valuer, const std::set<UserId>* accounts
             apply(tag, ride, result);
         }
         for (Fact* const fact : facts) {
-            take_news(*fact, result);
+            count_new_rows(*fact, result);
         }
     }
     return result;
@@ -327,7 +333,7 @@ std::map<std::size_t, std::string> FactPage::find_lowering(
     RideValuer& valuer, std::vector<Fact> facts
 ) {
     prepare(valuer);
-    const std::size_t tried = facts.size();
+    const std::size_t candidates = facts.size();
     std::set<UserId> accounts;
     for (Fact& fact : facts) {
         fact.statements = {{.time = INT64_MAX}};
@@ -347,7 +353,7 @@ std::map<std::size_t, std::string> FactPage::find_lowering(
             continue;
         }
         for (const Fact* const part : {each.fact, each.entry}) {
-            if (part != nullptr && part < facts.data() + tried) {
+            if (part != nullptr && part < facts.data() + candidates) {
                 lowering[static_cast<std::size_t>(part - facts.data())] = tag;
                 break;
             }

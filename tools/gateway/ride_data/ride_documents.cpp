@@ -26,7 +26,7 @@ bool take_same_records(const ledger::Methodology& a, const ledger::Methodology& 
 
 }  // namespace
 
-std::vector<ledger::Methodology> alike_versions(
+std::vector<ledger::Methodology> compatible_versions(
     tools::Remote& remote, const ledger::Methodology& named
 ) {
     std::map<std::string, std::string> schemes;
@@ -135,19 +135,19 @@ std::variant<tools::ImportedRecord, tools::RejectedRow> RideEvaluator::make(
     const tools::SourceRow& row
 ) {
     const bool has_times = 0 <= row.start && row.start < row.end && row.end <= time_s_max;
-    auto made =
+    auto evaluated =
         choices_[has_times ? first_choice(row.start, row.end).value_or(0) : 0].maker.make(row);
-    if (auto* const record = std::get_if<tools::ImportedRecord>(&made);
+    if (auto* const record = std::get_if<tools::ImportedRecord>(&evaluated);
         record != nullptr && record->micrograms == 0) {
         evaluate(*record);  // an older set may cover it
     }
-    return made;
+    return evaluated;
 }
 
-std::optional<std::size_t> RideEvaluator::evaluate(tools::ImportedRecord& made) {
-    const auto first = first_choice(made.record.start, made.record.end);
+std::optional<std::size_t> RideEvaluator::evaluate(tools::ImportedRecord& evaluated) {
+    const auto first = first_choice(evaluated.record.start, evaluated.record.end);
     for (std::size_t set = 0; first && set < sets_; ++set) {
-        const auto refused = choices_[*first + set].maker.evaluate(made);
+        const auto refused = choices_[*first + set].maker.evaluate(evaluated);
         if (!refused || refused->reason != "factor_missing") {
             return *first + set;
         }

@@ -17,7 +17,7 @@ namespace tanji::gateway {
 
 // The versions of a methodology that are in the same scheme and take the same records. So a
 // stored ride means the same in each, and has the same tag.
-std::vector<ledger::Methodology> alike_versions(
+std::vector<ledger::Methodology> compatible_versions(
     tools::Remote& remote, const ledger::Methodology& named
 );
 
@@ -69,7 +69,7 @@ public:
     // A ride that no factor set covers becomes a record of 0 micrograms.
     std::variant<tools::ImportedRecord, tools::RejectedRow> make(const tools::SourceRow& row);
     // Sets `micrograms` and `required`. Returns the choice, or nothing if no documents cover it.
-    std::optional<std::size_t> evaluate(tools::ImportedRecord& made);
+    std::optional<std::size_t> evaluate(tools::ImportedRecord& evaluated);
     const tools::ImportRules& documents(std::size_t choice) const { return choices_[choice].rules; }
 
 private:

@@ -38,12 +38,12 @@ void load_ride_map(
         tools::fail("rides.methodology or the map must name a methodology of the ledger");
     }
     const ledger::Methodology& methodology = rules.methodology = load_methodology(&remote, ref);
-    std::vector<Message> slips;
+    std::vector<Message> warnings;
     const std::string folder = settings.map.parent_path().string();
     const tools::MapAnswers answers{.operator_name = settings.operator_name};
     rules.map = tools::unwrap(
         name,
-        read_map(rules.map_text, methodology, tools::MapRules::current, folder, slips, answers)
+        read_map(rules.map_text, methodology, tools::MapRules::current, folder, warnings, answers)
     );
     if (methodology.by_interval != rules.is_of_meters() || !rules.map->evidence.empty()) {
         tools::fail(
@@ -65,7 +65,7 @@ void load_ride_map(
         tools::fail("rides.quality must be a quality that {} has", ref);
     }
     rules.versions = is_ref(settings.methodology) ? std::vector{methodology}
-                                                  : alike_versions(remote, methodology);
+                                                  : compatible_versions(remote, methodology);
     std::erase_if(rules.versions, [&](const ledger::Methodology& each) {
         return !each.covers(region) || !each.discounts_ppm.contains(rules.import.quality);
     });

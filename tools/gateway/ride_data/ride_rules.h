@@ -57,7 +57,7 @@ struct RideSettings {
     }
 };
 
-// Of one scene.
+// A snapshot of what one scene needs to turn rides into records.
 struct RideRules {
     SceneSettings scene;
     ledger::Methodology methodology;  // the version for which the map was read
@@ -112,7 +112,8 @@ std::string withdrawal_mark(const std::string& methodology);
 // The provider's batches that were submitted since then, also by other programs.
 std::vector<client::Batch> batches_since(Gateway& gateway, TimeS since);
 
-// Of the provider's methodology. REQUIRES: outside a transaction, because it may ask a node.
+// The reporting deadline of the first scene's methodology. REQUIRES: outside a transaction, because
+// it may ask a node.
 std::int64_t report_within_days(Gateway& gateway);
 
 }  // namespace tanji::gateway

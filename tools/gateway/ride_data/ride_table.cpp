@@ -376,7 +376,7 @@ std::vector<Row> due_rides(Database& db, const std::string& scene, const std::st
 }
 
 DayTotals heavy_days(Database& db, const std::vector<Row>& due, Amount micrograms_max) {
-    constexpr std::string_view to_come =
+    constexpr std::string_view expected =
         "CASE WHEN wanted IS NULL OR micrograms < 0 OR state IN ('wrong', 'too_late') THEN 0"
         " ELSE micrograms END";
     using PersonDay = DayTotals::key_type;
@@ -395,7 +395,7 @@ DayTotals heavy_days(Database& db, const std::vector<Row>& due, Amount microgram
         " {0} / 21600 + 3, {0} / 21600 + 4) AND ended - {0} BETWEEN 0 AND 86399) AS ug"
         " FROM (VALUES {{}}) AS v CROSS JOIN links WHERE account = v.column1",
         "CAST(v.column2 AS BIGINT)",
-        to_come
+        expected
     );
     for (const Row& sum : run_in_bulk(db, sums, {}, days)) {
         totals[{sum.text("account"), tools::day_of_total(sum.integer("first_end"))}] +=
@@ -410,7 +410,7 @@ DayTotals heavy_days(Database& db, const std::vector<Row>& due, Amount microgram
                  " FROM rides WHERE (counted <> COALESCE(wanted, '')"
                  " OR sent <> COALESCE(wanted, ''))"
                  " AND substr(COALESCE(counted, sent), 1, 32) BETWEEN $1 AND $2",
-                 to_come
+                 expected
              ),
              {due.front().text("person"), due.back().text("person")}
          )) {

@@ -104,14 +104,14 @@ facts::Valuation RideValuer::value(const facts::Trip& trip, Message* why) {
     if (const std::string_view reason = add_distances(trip, map, row.inputs); !reason.empty()) {
         return {.reason = std::string(reason)};
     }
-    auto made = found->second.evaluator.make(row);
-    if (auto* const rejected = std::get_if<tools::RejectedRow>(&made)) {
+    auto evaluated = found->second.evaluator.make(row);
+    if (auto* const rejected = std::get_if<tools::RejectedRow>(&evaluated)) {
         if (why != nullptr) {
             *why = std::move(rejected->detail);
         }
         return {.reason = std::move(rejected->reason)};
     }
-    auto& imported = std::get<tools::ImportedRecord>(made);
+    auto& imported = std::get<tools::ImportedRecord>(evaluated);
     imported.record.account = fact.account;
     return {
         .values = ride_values(imported.record),

@@ -1,6 +1,7 @@
-// The provider's part: its settings, routes and jobs. Requests and files become facts (intake.h),
-// derivation.h computes rides from them, and daily_run.h takes those to the ledger. The deadline of
-// an event key and a day without rides are alarms, because nothing else would fail in time.
+// The provider's part: its settings, routes and jobs. Requests and files become facts
+// (intake/intake.h), intake/derivation.h computes rides from them, and ride_batches/daily_run.h
+// takes those to the ledger. A missing event key for next year and a day without rides raise
+// alarms, because no request would fail before rides are lost.
 
 #include "ledger/base/rules.h"
 #include "tools/gateway/intake/delivery_routes.h"
@@ -116,7 +117,7 @@ Json show_ride_rows(Gateway& gateway, Call& call) {
     return json_object({{"batch", batch}, {"data", rows}});
 }
 
-Message event_key_lack(int year) {
+Message missing_key_message(int year) {
     return tr(
         "the event key for {} is not both on the ledger and in the folder rides.event_keys, "
         "readable only by its owner",
@@ -136,9 +137,10 @@ void check_ride_supply(Gateway& gateway) {
             gateway.db(), "WHERE scene = $1 AND first_day IS NOT NULL ORDER BY id DESC", {scene.key}
         );
         // A day's requests count from the first one.
-        const TimeS patience_s = newest && newest->name.empty() ? 2 * tools::day_s : tools::day_s;
+        const TimeS silence_max_s =
+            newest && newest->name.empty() ? 2 * tools::day_s : tools::day_s;
         if (scenes.size() > 1 &&
-            now() - (newest ? newest->arrived : gateway.since()) > patience_s) {
+            now() - (newest ? newest->arrived : gateway.since()) > silence_max_s) {
             gateway.alarm(
                 "no_rides",
                 scene.name,
@@ -152,7 +154,7 @@ void check_ride_supply(Gateway& gateway) {
     constexpr int october = 10;
     for (int year = date.year; year <= date.year + (date.month >= october ? 1 : 0); ++year) {
         if (rules->import.event_key(year, time_s_max) == nullptr) {
-            gateway.alarm("event_key_missing", std::to_string(year), event_key_lack(year));
+            gateway.alarm("event_key_missing", std::to_string(year), missing_key_message(year));
         }
     }
 }
@@ -260,7 +262,7 @@ void add_rides(Gateway& gateway, FieldReader& in) {
         const RideRulesPtr rules = setup.rules(gateway);
         // Only a warning, because links and the other parts work without the key.
         if (rules->event_key(now(), now()) == nullptr) {
-            log(tr("warning: {}", event_key_lack(civil_from_day(today()).year))
+            log(tr("warning: {}", missing_key_message(civil_from_day(today()).year))
                     .in(gateway.language()));
         }
         if (const std::uint64_t version = gateway.node().rules(); !settle_shortfalls(version)) {
@@ -288,7 +290,7 @@ void add_rides(Gateway& gateway, FieldReader& in) {
     add_ride_handlers(gateway);
     gateway.describe("strict", [&setup] { return Json(setup.settings.is_strict); });
 
-    gateway.every_round("rides_tidy", [&gateway] { tidy_facts(gateway); });
+    gateway.every_round("rides_tidy", [&gateway] { repair_facts(gateway); });
     if (!setup.settings.inbox.empty()) {
         const auto inbox = std::make_shared<RideInbox>(gateway);
         gateway.every_round("rides_inbox", [inbox] { inbox->read_files(); });

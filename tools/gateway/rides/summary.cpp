@@ -58,7 +58,7 @@ Json count_outcomes_of_day(Database& db, Day day) {
     return outcomes;
 }
 
-// Only the rejects that a person can repair are an item.
+// Stores yesterday's outcomes in a mark. Today lists only the rejected rows that staff can repair.
 void count_for_summary(Gateway& gateway) {
     TodayItem rejects{"rides_rejected", gateway.member()};
     for (const Row& row : gateway.db().all(
