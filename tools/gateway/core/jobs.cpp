@@ -6,6 +6,7 @@
 
 #include "tools/gateway/core/jobs.h"
 
+#include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "tools/gateway/core/registry.h"
 #include "tools/lib/base/format.h"
@@ -244,7 +245,11 @@ std::vector<std::jthread> Gateway::start_jobs() {
     };
     repeat(interval, [this] { core_->health.check_database(*this); });
     repeat(interval, [this] { core_->health.watch(*this); });
-    repeat(interval, [this] { node_->refresh_rules(); });
+    repeat(interval, [this] {
+        if (node_->rules() < newest_rules) {
+            node_->refresh_rules();
+        }
+    });
     std::map<std::string, std::vector<Job*>> by_part;
     for (Job& job : core_->jobs) {
         if (!job.is_daily || core_->daily_at || core_->is_always_daily) {

@@ -208,9 +208,7 @@ void NodeClient::connect() {
 }
 
 std::uint64_t NodeClient::refresh_rules() {
-    if (rules_ < newest_rules) {
-        rules_ = static_cast<std::uint64_t>(required_number(read("/v1/ledger"), "rules"));
-    }
+    rules_ = static_cast<std::uint64_t>(required_number(read("/v1/ledger"), "rules"));
     return rules_;
 }
 

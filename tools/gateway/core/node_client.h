@@ -105,10 +105,10 @@ public:
     bool may_sign(std::string_view type) const;
 
     // The ledger's rules version, as of the last refresh_rules(). Governors can activate a new
-    // version at any time, so each instance refreshes it every few seconds.
+    // version at any time, so each instance refreshes it every few seconds until it is the newest
+    // that this release knows.
     std::uint64_t rules() const { return rules_; }
-    // Asks a node, unless the ledger already has the newest version that this release knows.
-    // Returns rules(). Throws like read().
+    // Asks a node, and returns rules(). Throws like read().
     std::uint64_t refresh_rules();
 
     const SigningKey& key() const { return key_; }

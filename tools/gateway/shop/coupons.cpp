@@ -1,192 +1,256 @@
-// The routes that import coupon codes and count them.
+// Each round confirms the reservations of coupon offers with one code each, raises the ledger's
+// stock to the codes that are left, and sends codes again to new phones. A code's commitment
+// depends only on the code, so the ledger refuses to sell it twice even after a restored backup.
 
-#include "tools/gateway/shop/coupons.h"
-
-#include "ledger/carbon/points/offer.h"
+#include "ledger/base/crypto.h"
 #include "tools/gateway/office/office.h"
+#include "tools/gateway/shop/coupons.h"
 #include "tools/gateway/shop/shop.h"
-#include "tools/lib/text/edited_text.h"
 
 #include <algorithm>
-#include <set>
+#include <map>
 
 namespace tanji::gateway {
 namespace {
 
-// With its salt and sealed box, a longer one exceeds the ledger's 300 characters.
-constexpr std::size_t coupon_bytes_max = 161;
-constexpr std::size_t coupons_a_request_max = 1'000;
-// The ending of a shorter code would help to guess it.
-constexpr std::size_t coupon_ending_from_bytes = 8;
-
-// `seen` and `surplus` belong to coupon_job.cpp. `id` numbers the assignments.
-constexpr std::string_view coupon_schema = R"(
-CREATE TABLE coupon_offers (offer TEXT PRIMARY KEY, imported BIGINT NOT NULL DEFAULT 0,
-    taken BIGINT NOT NULL DEFAULT 0, burned BIGINT NOT NULL DEFAULT 0,
-    low_at BIGINT NOT NULL DEFAULT 0, seen BIGINT NOT NULL DEFAULT 0, surplus BIGINT);
-CREATE TABLE coupons (digest TEXT PRIMARY KEY, offer TEXT NOT NULL, n BIGINT NOT NULL,
-    code BLOB NOT NULL, ending TEXT NOT NULL, id BIGINT, redemption TEXT, points BIGINT,
-    assigned BIGINT, state TEXT);
-CREATE UNIQUE INDEX coupons_by_offer ON coupons (offer, n);
-CREATE UNIQUE INDEX coupons_by_id ON coupons (id) WHERE id IS NOT NULL;
-CREATE UNIQUE INDEX coupons_by_redemption ON coupons (redemption) WHERE redemption IS NOT NULL)";
-
-struct NewCoupon {
-    std::string digest;
-    Blob code;
-    std::string ending;
+struct CouponOffer {
+    JsonValue published;  // as the node showed it before its reservations were listed
+    // Grows with each reservation and burned code. While it equals the column `seen`, no
+    // reservation waits, and the round lists none.
+    std::int64_t activity = 0;
+    bool has_news = false;
+    bool has_served = false;
+    std::int64_t unserved = 0;  // units that reservations hold without a code
 };
 
-std::vector<std::string> read_coupon_codes(const Call& call) {
-    FieldReader in = call.fields();
-    std::vector<std::string> codes = in.texts("codes");
-    const auto is_faulty = [](const std::string& code) {
-        return code.size() > coupon_bytes_max || code.starts_with(' ') || code.ends_with(' ') ||
-               !identifier_fault(code).english.empty();
-    };
-    if (codes.empty() || codes.size() > coupons_a_request_max ||
-        std::ranges::any_of(codes, is_faulty)) {
-        in.error(
-            "codes",
-            tr("must list 1 to {} codes of at most {} bytes, without invisible characters or "
-               "spaces around them",
-               coupons_a_request_max,
-               coupon_bytes_max)
+struct SealedCoupon {
+    Hash commitment;
+    std::string sealed;  // empty if the box is no key
+};
+
+SealedCoupon seal_coupon(const Gateway& gateway, const Row& coupon, const std::string& box) {
+    const std::string code = gateway.decrypt(coupon_purpose, coupon.text("code"));
+    const Salt salt = Salt::from_hex(gateway.mac({"coupon salt", code}).substr(0, 32)).value();
+    const auto key = PublicKey::from_base64(box);
+    const auto sealed = key ? seal_for(*key, Bytes(salt.view()) + code) : std::nullopt;
+    return {commit("voucher", salt, code), sealed ? to_base64(*sealed) : ""};
+}
+
+constexpr std::string_view next_coupon_query =
+    "SELECT digest, code, n FROM coupons WHERE offer = $1"
+    " AND n = (SELECT taken FROM coupon_offers WHERE offer = $1)";
+
+// Skips codes that a restored backup shows as unsold, by dry runs that reveal none. Returns whether
+// the ledger would sell the next one to this order.
+bool skip_sold_coupons(Gateway& gateway, const JsonValue& order) {
+    const std::string offer = order.text_in("offer");
+    NodeClient& node = gateway.node();
+    client::RedemptionConfirm confirm{order.text_in("id"), amount_of(order, "points")};
+    while (const auto next = gateway.db().one(next_coupon_query, {offer})) {
+        confirm.voucher = seal_coupon(gateway, *next, "").commitment;
+        const std::string command = node.command(random_id(), confirm.draft(node.rules()));
+        const Answer tried = node.dry_run("/v1/commands", command);
+        if (tried.code() != "voucher_reused") {
+            return tried.ok();
+        }
+        gateway.db().run(
+            "UPDATE coupon_offers SET taken = taken + 1 WHERE offer = $1 AND taken = $2",
+            {offer, next->integer("n")}
+        );
+        gateway.alarm(
+            "coupons_restored",
+            offer,
+            tr("codes of {} were sold that the database lacked, as after a restore. They now count "
+               "as sent: do not void them",
+               offer)
         );
     }
-    in.finish();
-    return codes;
+    return false;
 }
 
-std::string ending_of_coupon(const std::string& code) {
-    const auto is_ascii = [](char c) { return static_cast<unsigned char>(c) < 0x80; };
-    const bool is_shown =
-        code.size() >= coupon_ending_from_bytes && std::ranges::all_of(code, is_ascii);
-    return is_shown ? code.substr(code.size() - 2) : "";
+// Returns whether the order has a code that is not burned. REQUIRES: inside a transaction.
+bool assign_coupon(Gateway& gateway, const JsonValue& order, bool may_sell) {
+    Database& db = gateway.db();
+    const std::string id = order.text_in("id");
+    const std::string offer = order.text_in("offer");
+    db.lock(coupon_purpose);
+    if (const auto own = db.one("SELECT state FROM coupons WHERE redemption = $1", {id})) {
+        return own->text("state") != "burned";
+    }
+    const auto next = db.one(next_coupon_query, {offer});
+    if (!may_sell || !next || number_of(order, "quantity") != 1) {
+        return false;
+    }
+    const auto [commitment, sealed] = seal_coupon(gateway, *next, order.text_in("box"));
+    if (sealed.empty()) {
+        return false;
+    }
+    const Amount points = amount_of(order, "points");
+    db.run(
+        "UPDATE coupons SET id = $2, redemption = $3, points = $4, assigned = $5,"
+        " state = 'sending' WHERE digest = $1",
+        {next->text("digest"), next_number(gateway, "coupon"), id, points, now()}
+    );
+    db.run("UPDATE coupon_offers SET taken = taken + 1 WHERE offer = $1", {offer});
+    const client::RedemptionConfirm confirm{
+        .redemption = id, .points = points, .voucher = commitment, .sealed = sealed
+    };
+    gateway.outbox().queue(
+        "coupon confirm " + id,
+        {.body = gateway.node().command(random_id(), confirm.draft(gateway.node().rules())),
+         .completion = {"coupon_confirmed", json_object({{"redemption", id}, {"offer", offer}})}}
+    );
+    return true;
 }
 
-// Returns how many were still new.
-std::int64_t store_coupons(
-    Database& db, const std::string& offer, const std::vector<NewCoupon>& coupons
-) {
-    std::int64_t added = 0;
-    db.transaction([&] {
-        db.lock(coupon_purpose);
-        db.run("INSERT INTO coupon_offers (offer) VALUES ($1) ON CONFLICT DO NOTHING", {offer});
-        const Row before = db.one("SELECT * FROM coupon_offers WHERE offer = $1", {offer}).value();
-        added = 0;
-        for (const auto& [digest, code, ending] : coupons) {
-            added += db.run(
-                "INSERT INTO coupons (digest, offer, n, code, ending) VALUES ($1, $2, $3, $4, $5)"
-                " ON CONFLICT (digest) DO NOTHING",
-                {digest, offer, before.integer("imported") + added, code, ending}
+// The customer may have read the code in a refused confirmation, so nobody else gets it.
+void finish_coupon(Database& db, const Answer& answer, const JsonValue& note) {
+    db.lock(coupon_purpose);
+    db.run(
+        "UPDATE coupons SET state = $2 WHERE redemption = $1",
+        {note.text_in("redemption"), answer.ok() ? "sent" : "burned"}
+    );
+    if (!answer.ok()) {
+        db.run(
+            "UPDATE coupon_offers SET burned = burned + 1 WHERE offer = $1", {note.text_in("offer")}
+        );
+    }
+}
+
+void serve_coupon_order(Gateway& gateway, CouponOffer& offer, const JsonValue& order) {
+    bool is_served = false;
+    // An order with a pickup code belongs to the till.
+    if (!flag_of(member_of(order, "pickup"), "demanded")) {
+        const bool may_sell = skip_sold_coupons(gateway, order);
+        gateway.db().transaction([&] { is_served = assign_coupon(gateway, order, may_sell); });
+        offer.has_served = offer.has_served || is_served;
+        if (!is_served) {
+            const client::RedemptionRelease release{order.text_in("id"), "no coupon code"};
+            gateway.outbox().queue(
+                "coupon release " + release.redemption,
+                {.body = gateway.node().command(random_id(), release.draft())}
             );
         }
-        db.run(
-            "UPDATE coupon_offers SET imported = imported + $2, low_at = $3 WHERE offer = $1",
-            {offer, added, (coupons_left(before) + added) / 10}
-        );
-    });
-    return added;
-}
-
-Json import_coupons(Gateway& gateway, Call& call) {
-    const bool is_dry_run = word_parameter(call, "dry_run", {"false", "true"}) == "true";
-    const std::vector<std::string> codes = read_coupon_codes(call);
-    need_command_type(gateway, "offer.restock");
-    const std::string offer = offer_in_path(gateway, call);
-    need(
-        suits_coupons(read_offer(gateway, offer)),
-        409,
-        "offer_unsuitable",
-        tr("coupons need an offer with a stock, one unit per order, and no pickup code")
-    );
-    std::set<std::string_view> distinct;
-    std::vector<NewCoupon> fresh;
-    for (const std::string& code : codes) {
-        const std::string digest = gateway.mac({coupon_purpose, code});
-        if (distinct.insert(code).second &&
-            !gateway.db().one("SELECT n FROM coupons WHERE digest = $1", {digest})) {
-            const Blob encrypted = is_dry_run ? Blob() : gateway.encrypt(coupon_purpose, code);
-            fresh.push_back({digest, encrypted, ending_of_coupon(code)});
-        }
     }
-    const std::int64_t added =
-        is_dry_run || fresh.empty() ? std::ssize(fresh) : store_coupons(gateway.db(), offer, fresh);
-    return json_object(
-        {{"added", added},
-         {"repeated", codes.size() - distinct.size()},
-         {"known", std::ssize(distinct) - added}}
-    );
+    offer.unserved += is_served ? 0 : static_cast<std::int64_t>(number_of(order, "quantity"));
 }
 
-Json list_coupon_stock(Gateway& gateway, const Call& call) {
-    const std::string after = call.parameter("after");
-    need(
-        after.empty() || ledger::is_offer_id(after),
-        400,
-        "query_invalid",
-        tr("the parameter {} is not valid", "after")
-    );
-    const std::vector<Row> offers = gateway.db().all(
-        "SELECT * FROM coupon_offers WHERE offer > $1 ORDER BY offer LIMIT $2",
-        {after, office_page_rows}
-    );
-    const auto offer_json = [](const Row& offer) {
-        return json_object({
-            {"offer", offer.text("offer")},
-            {"imported", offer.integer("imported")},
-            {"sent", offer.integer("taken") - offer.integer("burned")},
-            {"burned", offer.integer("burned")},
-            {"left", coupons_left(offer)},
-            {"low", are_coupons_low(offer)},
-        });
-    };
-    std::vector<std::string> lacking{"offer.publish", "offer.restock", "voucher.send"};
-    std::erase_if(lacking, [&](const std::string& type) { return gateway.node().may_sign(type); });
-    const bool has_more = std::ssize(offers) == office_page_rows;
-    return json_object(
-        {{"data", json_array(offers, offer_json)},
-         {"next", has_more ? Json(offers.back().text("offer")) : nullptr},
-         {"key_lacks", lacking}}
-    );
-}
-
-Json list_sent_coupons(Gateway& gateway, const Call& call) {
-    std::vector<Row> rows = gateway.db().all(
-        "SELECT id, assigned, offer, redemption, points, ending, state FROM coupons"
-        " WHERE id < $1 ORDER BY id DESC LIMIT $2",
-        {number_parameter(call, "after", INT64_MAX), office_page_rows + 1}
-    );
-    return page_of(std::move(rows), [](const Row& coupon) {
-        return json_object({
-            {"time", coupon.integer("assigned")},
-            {"offer", coupon.text("offer")},
-            {"redemption", coupon.text("redemption")},
-            {"points", coupon.integer("points")},
-            {"ending", coupon.text("ending")},
-            {"state", coupon.text("state")},
-        });
+// Executes a command once per `id`. A refusal is an alarm, and the next round tries again.
+bool try_coupon_command(Gateway& gateway, const std::string& id, const tools::Draft& draft) try {
+    if (!gateway.node().may_sign(draft.type)) {
+        const Message remedy =
+            tr("coupons need a key that may sign {}: tanji-gateway init --key FILE makes one",
+               draft.type);
+        throw Problem(403, "key_insufficient", remedy);
+    }
+    gateway.outbox().execute(id, "", [&] {
+        return Submission{
+            .body = gateway.node().command(random_id(), draft), .keeps_refusal = false
+        };
     });
+    return true;
+} catch (const Problem& problem) {
+    if (problem.is_retryable()) {
+        throw;
+    }
+    gateway.alarm("coupons_failed", problem.code, with_subject(draft.type, problem.detail));
+    return false;
 }
 
-void add_coupons(Gateway& gateway, FieldReader&) {
-    if (!gateway.has("shop")) {
+// Refunds and burned codes return units without codes to the ledger's stock. So it is raised only
+// by what it lacks, once for each total that was supplied before. After a restore, `left` has
+// sold codes until an order is served, so only that updates `surplus`: the supply beyond the codes.
+void update_coupon_stock(Gateway& gateway, const std::string& id, const CouponOffer& offer) {
+    Database& db = gateway.db();
+    if (offer.has_news && offer.unserved == 0) {
+        db.run("UPDATE coupon_offers SET seen = $2 WHERE offer = $1", {id, offer.activity});
+    }
+    if (offer.published.text_in("state") != "open") {
         return;
     }
-    const auto handler = [&](auto* handle) { return std::bind_front(handle, std::ref(gateway)); };
-    gateway.route(
-        "POST /v1/offers/{offer}/codes?dry_run", "offers", handler(import_coupons), offer_staff
-    );
-    gateway.office_route("GET /v1/coupons?after", offer_staff, handler(list_coupon_stock));
-    gateway.office_route("GET /v1/coupons/sent?after", offer_staff, handler(list_sent_coupons));
-    add_coupon_job(gateway);
+    const Row counts = db.one("SELECT * FROM coupon_offers WHERE offer = $1", {id}).value();
+    const std::int64_t left = coupons_left(counts);
+    if (offer.has_news && are_coupons_low(counts)) {
+        const JsonValue& title = member_of(offer.published, "title");
+        gateway.alarm(
+            "coupons_low",
+            fmt::format("{} {} {}", id, counts.integer("imported"), left == 0),
+            tr("{} has {} coupon codes left: import more, or close the offer",
+               Message(title.text_in("en"), title.text_in("zh")),
+               left)
+        );
+    }
+    const JsonValue& stock = member_of(offer.published, "stock");
+    const Amount surplus = amount_of(stock, "supplied") - counts.integer("imported");
+    Amount lacking = left - offer.unserved - amount_of(stock, "remaining");
+    if (offer.has_served || counts.is_null("surplus")) {
+        db.run("UPDATE coupon_offers SET surplus = $2 WHERE offer = $1", {id, surplus + lacking});
+    } else {
+        lacking = std::min(lacking, counts.integer("surplus") - surplus);
+    }
+    if (lacking > 0) {
+        const std::string name = fmt::format("coupon stock {} {}", id, stock.text_in("supplied"));
+        try_coupon_command(gateway, name, client::restock_offer(id, lacking));
+    }
+}
+
+// Vouchers that a till gave are left to the till.
+void resend_coupon(Gateway& gateway, const JsonValue& asked) {
+    const std::string id = asked.text_in("redemption");
+    const auto coupon =
+        gateway.db().one("SELECT code FROM coupons WHERE redemption = $1 AND state = 'sent'", {id});
+    const std::string sealed =
+        coupon ? seal_coupon(gateway, *coupon, asked.text_in("box")).sealed : "";
+    if (sealed.empty()) {
+        return;
+    }
+    const Json body = json_object({{"redemption", id}, {"sealed", sealed}});
+    const std::string name = "coupon resend " + id;
+    if (try_coupon_command(gateway, name, {.type = "voucher.send", .body = body.text()})) {
+        gateway.outbox().forget(name);  // the holder may ask again
+    }
+}
+
+void serve_coupons(Gateway& gateway) {
+    Database& db = gateway.db();
+    if (!db.one("SELECT offer FROM coupon_offers LIMIT 1")) {
+        return;
+    }
+    NodeClient& node = gateway.node();
+    const std::string own = "?merchant=" + gateway.member();
+    std::map<std::string, CouponOffer> offers;
+    node.each("/v1/offers" + own, [&](const JsonValue& published) {
+        const std::string id = published.text_in("offer");
+        if (const auto counts = db.one("SELECT * FROM coupon_offers WHERE offer = $1", {id})) {
+            const std::int64_t activity =
+                amount_of(member_of(published, "stock"), "reserved") + counts->integer("burned");
+            offers[id] = {published, activity, activity != counts->integer("seen")};
+        }
+    });
+    if (std::ranges::any_of(offers, [](const auto& each) { return each.second.has_news; })) {
+        node.each("/v1/redemptions" + own + "&state=reserved", [&](const JsonValue& order) {
+            if (const auto found = offers.find(order.text_in("offer")); found != offers.end()) {
+                serve_coupon_order(gateway, found->second, order);
+            }
+        });
+        gateway.outbox().send_due("ledger", true);
+    }
+    for (const auto& [id, offer] : offers) {
+        update_coupon_stock(gateway, id, offer);
+    }
+    node.each("/v1/vouchers" + own, std::bind_front(resend_coupon, std::ref(gateway)));
 }
 
 }  // namespace
 
-Part coupons_part() {
-    return {.name = "coupons", .schema = {coupon_schema}, .add = add_coupons};
+void add_coupon_job(Gateway& gateway) {
+    gateway.outbox().on(
+        "coupon_confirmed",
+        [&gateway](const Answer& answer, const JsonValue& note) {
+            finish_coupon(gateway.db(), answer, note);
+        }
+    );
+    gateway.every_round("coupons", [&gateway] { serve_coupons(gateway); });
 }
 
 }  // namespace tanji::gateway

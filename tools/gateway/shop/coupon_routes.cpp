@@ -1,0 +1,192 @@
+// The routes that import coupon codes and count them.
+
+#include "tools/gateway/shop/coupons.h"
+
+#include "ledger/carbon/points/offer.h"
+#include "tools/gateway/office/office.h"
+#include "tools/gateway/shop/shop.h"
+#include "tools/lib/text/edited_text.h"
+
+#include <algorithm>
+#include <set>
+
+namespace tanji::gateway {
+namespace {
+
+// With its salt and sealed box, a longer one exceeds the ledger's 300 characters.
+constexpr std::size_t coupon_bytes_max = 161;
+constexpr std::size_t coupons_a_request_max = 1'000;
+// The ending of a shorter code would help to guess it.
+constexpr std::size_t coupon_ending_from_bytes = 8;
+
+// `seen` and `surplus` belong to coupon_job.cpp. `id` numbers the assignments.
+constexpr std::string_view coupon_schema = R"(
+CREATE TABLE coupon_offers (offer TEXT PRIMARY KEY, imported BIGINT NOT NULL DEFAULT 0,
+    taken BIGINT NOT NULL DEFAULT 0, burned BIGINT NOT NULL DEFAULT 0,
+    low_at BIGINT NOT NULL DEFAULT 0, seen BIGINT NOT NULL DEFAULT 0, surplus BIGINT);
+CREATE TABLE coupons (digest TEXT PRIMARY KEY, offer TEXT NOT NULL, n BIGINT NOT NULL,
+    code BLOB NOT NULL, ending TEXT NOT NULL, id BIGINT, redemption TEXT, points BIGINT,
+    assigned BIGINT, state TEXT);
+CREATE UNIQUE INDEX coupons_by_offer ON coupons (offer, n);
+CREATE UNIQUE INDEX coupons_by_id ON coupons (id) WHERE id IS NOT NULL;
+CREATE UNIQUE INDEX coupons_by_redemption ON coupons (redemption) WHERE redemption IS NOT NULL)";
+
+struct NewCoupon {
+    std::string digest;
+    Blob code;
+    std::string ending;
+};
+
+std::vector<std::string> read_coupon_codes(const Call& call) {
+    FieldReader in = call.fields();
+    std::vector<std::string> codes = in.texts("codes");
+    const auto is_faulty = [](const std::string& code) {
+        return code.size() > coupon_bytes_max || code.starts_with(' ') || code.ends_with(' ') ||
+               !identifier_fault(code).english.empty();
+    };
+    if (codes.empty() || codes.size() > coupons_a_request_max ||
+        std::ranges::any_of(codes, is_faulty)) {
+        in.error(
+            "codes",
+            tr("must list 1 to {} codes of at most {} bytes, without invisible characters or "
+               "spaces around them",
+               coupons_a_request_max,
+               coupon_bytes_max)
+        );
+    }
+    in.finish();
+    return codes;
+}
+
+std::string ending_of_coupon(const std::string& code) {
+    const auto is_ascii = [](char c) { return static_cast<unsigned char>(c) < 0x80; };
+    const bool is_shown =
+        code.size() >= coupon_ending_from_bytes && std::ranges::all_of(code, is_ascii);
+    return is_shown ? code.substr(code.size() - 2) : "";
+}
+
+// Returns how many were still new.
+std::int64_t store_coupons(
+    Database& db, const std::string& offer, const std::vector<NewCoupon>& coupons
+) {
+    std::int64_t added = 0;
+    db.transaction([&] {
+        db.lock(coupon_purpose);
+        db.run("INSERT INTO coupon_offers (offer) VALUES ($1) ON CONFLICT DO NOTHING", {offer});
+        const Row before = db.one("SELECT * FROM coupon_offers WHERE offer = $1", {offer}).value();
+        added = 0;
+        for (const auto& [digest, code, ending] : coupons) {
+            added += db.run(
+                "INSERT INTO coupons (digest, offer, n, code, ending) VALUES ($1, $2, $3, $4, $5)"
+                " ON CONFLICT (digest) DO NOTHING",
+                {digest, offer, before.integer("imported") + added, code, ending}
+            );
+        }
+        db.run(
+            "UPDATE coupon_offers SET imported = imported + $2, low_at = $3 WHERE offer = $1",
+            {offer, added, (coupons_left(before) + added) / 10}
+        );
+    });
+    return added;
+}
+
+Json import_coupons(Gateway& gateway, Call& call) {
+    const bool is_dry_run = word_parameter(call, "dry_run", {"false", "true"}) == "true";
+    const std::vector<std::string> codes = read_coupon_codes(call);
+    need_command_type(gateway, "offer.restock");
+    const std::string offer = offer_in_path(gateway, call);
+    need(
+        suits_coupons(read_offer(gateway, offer)),
+        409,
+        "offer_unsuitable",
+        tr("coupons need an offer with a stock, one unit per order, and no pickup code")
+    );
+    std::set<std::string_view> distinct;
+    std::vector<NewCoupon> fresh;
+    for (const std::string& code : codes) {
+        const std::string digest = gateway.mac({coupon_purpose, code});
+        if (distinct.insert(code).second &&
+            !gateway.db().one("SELECT n FROM coupons WHERE digest = $1", {digest})) {
+            const Blob encrypted = is_dry_run ? Blob() : gateway.encrypt(coupon_purpose, code);
+            fresh.push_back({digest, encrypted, ending_of_coupon(code)});
+        }
+    }
+    const std::int64_t added =
+        is_dry_run || fresh.empty() ? std::ssize(fresh) : store_coupons(gateway.db(), offer, fresh);
+    return json_object(
+        {{"added", added},
+         {"repeated", codes.size() - distinct.size()},
+         {"known", std::ssize(distinct) - added}}
+    );
+}
+
+Json list_coupon_stock(Gateway& gateway, const Call& call) {
+    const std::string after = call.parameter("after");
+    need(
+        after.empty() || ledger::is_offer_id(after),
+        400,
+        "query_invalid",
+        tr("the parameter {} is not valid", "after")
+    );
+    const std::vector<Row> offers = gateway.db().all(
+        "SELECT * FROM coupon_offers WHERE offer > $1 ORDER BY offer LIMIT $2",
+        {after, office_page_rows}
+    );
+    const auto offer_json = [](const Row& offer) {
+        return json_object({
+            {"offer", offer.text("offer")},
+            {"imported", offer.integer("imported")},
+            {"sent", offer.integer("taken") - offer.integer("burned")},
+            {"burned", offer.integer("burned")},
+            {"left", coupons_left(offer)},
+            {"low", are_coupons_low(offer)},
+        });
+    };
+    std::vector<std::string> lacking{"offer.publish", "offer.restock", "voucher.send"};
+    std::erase_if(lacking, [&](const std::string& type) { return gateway.node().may_sign(type); });
+    const bool has_more = std::ssize(offers) == office_page_rows;
+    return json_object(
+        {{"data", json_array(offers, offer_json)},
+         {"next", has_more ? Json(offers.back().text("offer")) : nullptr},
+         {"key_lacks", lacking}}
+    );
+}
+
+Json list_sent_coupons(Gateway& gateway, const Call& call) {
+    std::vector<Row> rows = gateway.db().all(
+        "SELECT id, assigned, offer, redemption, points, ending, state FROM coupons"
+        " WHERE id < $1 ORDER BY id DESC LIMIT $2",
+        {number_parameter(call, "after", INT64_MAX), office_page_rows + 1}
+    );
+    return page_of(std::move(rows), [](const Row& coupon) {
+        return json_object({
+            {"time", coupon.integer("assigned")},
+            {"offer", coupon.text("offer")},
+            {"redemption", coupon.text("redemption")},
+            {"points", coupon.integer("points")},
+            {"ending", coupon.text("ending")},
+            {"state", coupon.text("state")},
+        });
+    });
+}
+
+void add_coupons(Gateway& gateway, FieldReader&) {
+    if (!gateway.has("shop")) {
+        return;
+    }
+    const auto handler = [&](auto* handle) { return std::bind_front(handle, std::ref(gateway)); };
+    gateway.route(
+        "POST /v1/offers/{offer}/codes?dry_run", "offers", handler(import_coupons), offer_staff
+    );
+    gateway.office_route("GET /v1/coupons?after", offer_staff, handler(list_coupon_stock));
+    gateway.office_route("GET /v1/coupons/sent?after", offer_staff, handler(list_sent_coupons));
+    add_coupon_job(gateway);
+}
+
+}  // namespace
+
+Part coupons_part() {
+    return {.name = "coupons", .schema = {coupon_schema}, .add = add_coupons};
+}
+
+}  // namespace tanji::gateway
