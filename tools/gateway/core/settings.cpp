@@ -100,7 +100,7 @@ std::map<std::string, ApiKey> read_api_keys(FieldReader& settings) {
     return keys;
 }
 
-// `04:00`, in seconds.
+// Reads a time such as `04:00` as seconds after midnight.
 std::optional<TimeS> parse_clock_time(std::string_view text) {
     if (text.size() != 5 || text[2] != ':') {
         return std::nullopt;
@@ -230,7 +230,8 @@ Gateway::Gateway(const std::filesystem::path& settings_file, std::vector<Part> p
     }
 }
 
-// A mark in the database tells which reading of each file is in use.
+// An editor may have saved a secret's file again, so its bytes have several possible readings. This
+// chooses the reading that matches the mark in the database.
 void Gateway::choose_secrets() {
     const auto choose =
         [&](const tools::SecretFile& file, Bytes& key, const Bytes& usual, const auto& is_marked) {

@@ -45,7 +45,8 @@ bool ends_with_line(const std::filesystem::path& file) {
     return last == '\n' || last == '\r' || last == '\0';  // UTF-16
 }
 
-// Many programs write no final newline, so only a change of habit suggests a cut.
+// Whether a text file may be truncated. Many programs write no final newline, so a missing one is
+// suspicious only if the previous file had one.
 bool seems_cut_off(Gateway& gateway, const std::filesystem::path& file, bool ends_line) {
     constexpr std::string_view mark = "rides.ends_line";
     const std::string ending = lowercase(file.extension().string());
@@ -91,7 +92,8 @@ std::optional<TimeS> export_time(const RideRules& rules, const std::string& name
     return stamp ? zone->to_utc(*stamp) : std::nullopt;
 }
 
-// A new folder lacks the inbox's setgid bit, which the systemd unit forbids setting.
+// Moves a file to the same relative path in the aside folder. New folders get the inbox's
+// permissions without its setgid bit, which the systemd unit forbids setting.
 void move_aside(
     const std::filesystem::path& inbox,
     const std::filesystem::path& file,
@@ -115,7 +117,8 @@ void move_aside(
     std::filesystem::rename(file, to / (prefix + name), error);
 }
 
-// An uploader may rely on any other folder, even if it is empty.
+// Whether the folder is named after a day long past, and has not been written since. Only such
+// folders are deleted, because an uploader may rely on any other, even an empty one.
 bool is_folder_of_past_day(const InboxEntry& entry) {
     std::string day = entry.path.filename().string();
     std::erase(day, '-');
@@ -126,7 +129,8 @@ bool is_folder_of_past_day(const InboxEntry& entry) {
            written < std::chrono::sys_seconds(std::chrono::seconds(now() - aside_s));
 }
 
-// Of a finished Spark job that has rows in another part.
+// Whether this is an empty part of a finished Spark job whose other parts have rows. Spark writes
+// such files routinely, so they are no fault.
 bool is_empty_part(const InboxEntry& entry, const std::vector<InboxEntry>& ready) {
     const auto is_part = [&](const InboxEntry& each) {
         return contains(each.evidence, entry.path.parent_path() / "_SUCCESS") &&

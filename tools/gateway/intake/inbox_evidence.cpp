@@ -11,7 +11,7 @@
 namespace tanji::gateway {
 namespace {
 
-// Unlike the time of writing, the uploader cannot choose it.
+// The file's ctime. Unlike the modification time, an uploader cannot set it.
 std::pair<std::int64_t, std::int64_t> changed_at(const std::filesystem::path& file) {
     struct stat status{};
     ::lstat(file.c_str(), &status);

@@ -30,7 +30,8 @@ std::optional<table::Moment> read_stamp(std::string_view form, std::string_view 
     return table::Moment{*date, two(8), two(10), two(12), std::nullopt};
 }
 
-// As uploads, downloads and office programs name their unfinished files and folders.
+// Whether the file or one of its folders has a temporary name of an upload, a download or an office
+// program.
 bool is_unfinished_name(const std::filesystem::path& name) {
     static const std::vector<std::string> patterns{
         "*.part", "*.partial", "*.filepart", "*.crdownload", "*.tmp", "*~", "~$*", "_temporary"

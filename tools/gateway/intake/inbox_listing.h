@@ -35,7 +35,7 @@ struct InboxEntry {
     bool is_link = false;
     std::optional<TimeS> kept_at = {};  // it is in the aside folder
     Message obstacle = {};              // why it cannot be read now
-    // Its own and those of its folders.
+    // The marker and checksum files of this entry and of its folders.
     std::vector<std::filesystem::path> evidence = {};
 
     bool is_own(const std::filesystem::path& file) const {
@@ -57,7 +57,8 @@ bool is_file_pattern(const std::string& pattern);
 struct NameMatch {
     std::optional<table::Moment> stamp;  // a date alone is the start of its day
 };
-// By the first of the scene's patterns that matches. Without patterns, outside sub-folders.
+// Matches a name against the scene's patterns, in their order. A scene without patterns takes every
+// file outside sub-folders.
 std::optional<NameMatch> match_name(const SceneSettings& scene, const std::string& name);
 
 }  // namespace tanji::gateway

@@ -137,7 +137,8 @@ Json finish_upload(Gateway& gateway, Call& call, const fs::path& file) {
     return receipt;
 }
 
-// A withdrawal would also keep the rows out when they come again.
+// Deletes an upload and its held deliveries. It does not withdraw them, because a withdrawal would
+// also keep their rows out when they come again.
 Json discard_upload(Gateway& gateway, Call& call, const fs::path& file) {
     call.fields().finish();
     Database& db = gateway.db();
@@ -146,7 +147,8 @@ Json discard_upload(Gateway& gateway, Call& call, const fs::path& file) {
     for (const JsonValue& entry : list_of(receipt, "data")) {
         with_deliveries_locked(db, [&] {
             const auto held = find_delivery(db, "WHERE id = $1", {number_of(entry, "delivery")});
-            // The inbox had brought it, or an earlier reading whose place it has taken.
+            // A held delivery stays if the inbox had brought the same file, or if it has taken the
+            // place of a withdrawn one.
             if (!held || held->state != "held" ||
                 (flag_of(entry, "repeated") && held->reason != "asked") ||
                 find_delivery(db, "WHERE id = $1 AND state = 'withdrawn'", {held->replaces})) {

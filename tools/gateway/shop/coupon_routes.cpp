@@ -1,9 +1,8 @@
 // The routes that import coupon codes and count them.
 
-#include "tools/gateway/shop/coupons.h"
-
 #include "ledger/carbon/points/offer.h"
 #include "tools/gateway/office/office.h"
+#include "tools/gateway/shop/coupons.h"
 #include "tools/gateway/shop/shop.h"
 #include "tools/lib/text/edited_text.h"
 
@@ -13,29 +12,11 @@
 namespace tanji::gateway {
 namespace {
 
-// With its salt and sealed box, a longer one exceeds the ledger's 300 characters.
+// A longer code, once salted and sealed, would exceed the ledger's limit of 300 characters.
 constexpr std::size_t coupon_bytes_max = 161;
 constexpr std::size_t coupons_a_request_max = 1'000;
 // The ending of a shorter code would help to guess it.
 constexpr std::size_t coupon_ending_from_bytes = 8;
-
-// `seen` and `surplus` belong to coupon_job.cpp. `id` numbers the assignments.
-constexpr std::string_view coupon_schema = R"(
-CREATE TABLE coupon_offers (offer TEXT PRIMARY KEY, imported BIGINT NOT NULL DEFAULT 0,
-    taken BIGINT NOT NULL DEFAULT 0, burned BIGINT NOT NULL DEFAULT 0,
-    low_at BIGINT NOT NULL DEFAULT 0, seen BIGINT NOT NULL DEFAULT 0, surplus BIGINT);
-CREATE TABLE coupons (digest TEXT PRIMARY KEY, offer TEXT NOT NULL, n BIGINT NOT NULL,
-    code BLOB NOT NULL, ending TEXT NOT NULL, id BIGINT, redemption TEXT, points BIGINT,
-    assigned BIGINT, state TEXT);
-CREATE UNIQUE INDEX coupons_by_offer ON coupons (offer, n);
-CREATE UNIQUE INDEX coupons_by_id ON coupons (id) WHERE id IS NOT NULL;
-CREATE UNIQUE INDEX coupons_by_redemption ON coupons (redemption) WHERE redemption IS NOT NULL)";
-
-struct NewCoupon {
-    std::string digest;
-    Blob code;
-    std::string ending;
-};
 
 std::vector<std::string> read_coupon_codes(const Call& call) {
     FieldReader in = call.fields();
@@ -60,34 +41,9 @@ std::vector<std::string> read_coupon_codes(const Call& call) {
 
 std::string ending_of_coupon(const std::string& code) {
     const auto is_ascii = [](char c) { return static_cast<unsigned char>(c) < 0x80; };
-    const bool is_shown =
+    const bool is_safe =
         code.size() >= coupon_ending_from_bytes && std::ranges::all_of(code, is_ascii);
-    return is_shown ? code.substr(code.size() - 2) : "";
-}
-
-// Returns how many were still new.
-std::int64_t store_coupons(
-    Database& db, const std::string& offer, const std::vector<NewCoupon>& coupons
-) {
-    std::int64_t added = 0;
-    db.transaction([&] {
-        db.lock(coupon_purpose);
-        db.run("INSERT INTO coupon_offers (offer) VALUES ($1) ON CONFLICT DO NOTHING", {offer});
-        const Row before = db.one("SELECT * FROM coupon_offers WHERE offer = $1", {offer}).value();
-        added = 0;
-        for (const auto& [digest, code, ending] : coupons) {
-            added += db.run(
-                "INSERT INTO coupons (digest, offer, n, code, ending) VALUES ($1, $2, $3, $4, $5)"
-                " ON CONFLICT (digest) DO NOTHING",
-                {digest, offer, before.integer("imported") + added, code, ending}
-            );
-        }
-        db.run(
-            "UPDATE coupon_offers SET imported = imported + $2, low_at = $3 WHERE offer = $1",
-            {offer, added, (coupons_left(before) + added) / 10}
-        );
-    });
-    return added;
+    return is_safe ? code.substr(code.size() - 2) : "";
 }
 
 Json import_coupons(Gateway& gateway, Call& call) {
@@ -142,13 +98,13 @@ Json list_coupon_stock(Gateway& gateway, const Call& call) {
             {"low", are_coupons_low(offer)},
         });
     };
-    std::vector<std::string> lacking{"offer.publish", "offer.restock", "voucher.send"};
-    std::erase_if(lacking, [&](const std::string& type) { return gateway.node().may_sign(type); });
+    std::vector<std::string> missing{"offer.publish", "offer.restock", "voucher.send"};
+    std::erase_if(missing, [&](const std::string& type) { return gateway.node().may_sign(type); });
     const bool has_more = std::ssize(offers) == office_page_rows;
     return json_object(
         {{"data", json_array(offers, offer_json)},
          {"next", has_more ? Json(offers.back().text("offer")) : nullptr},
-         {"key_lacks", lacking}}
+         {"key_lacks", missing}}
     );
 }
 
@@ -186,7 +142,7 @@ void add_coupons(Gateway& gateway, FieldReader&) {
 }  // namespace
 
 Part coupons_part() {
-    return {.name = "coupons", .schema = {coupon_schema}, .add = add_coupons};
+    return {.name = "coupons", .schema = coupon_schema(), .add = add_coupons};
 }
 
 }  // namespace tanji::gateway

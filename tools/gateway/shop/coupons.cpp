@@ -2,9 +2,10 @@
 // stock to the codes that are left, and sends codes again to new phones. A code's commitment
 // depends only on the code, so the ledger refuses to sell it twice even after a restored backup.
 
+#include "tools/gateway/shop/coupons.h"
+
 #include "ledger/base/crypto.h"
 #include "tools/gateway/office/office.h"
-#include "tools/gateway/shop/coupons.h"
 #include "tools/gateway/shop/shop.h"
 
 #include <algorithm>
@@ -18,14 +19,14 @@ struct CouponOffer {
     // Grows with each reservation and burned code. While it equals the column `seen`, no
     // reservation waits, and the round lists none.
     std::int64_t activity = 0;
-    bool has_news = false;
+    bool has_changed = false;
     bool has_served = false;
     std::int64_t unserved = 0;  // units that reservations hold without a code
 };
 
 struct SealedCoupon {
     Hash commitment;
-    std::string sealed;  // empty if the box is no key
+    std::string sealed;  // empty if the order's `box` is no valid public key
 };
 
 SealedCoupon seal_coupon(const Gateway& gateway, const Row& coupon, const std::string& box) {
@@ -45,13 +46,13 @@ constexpr std::string_view next_coupon_query =
 bool skip_sold_coupons(Gateway& gateway, const JsonValue& order) {
     const std::string offer = order.text_in("offer");
     NodeClient& node = gateway.node();
-    client::RedemptionConfirm confirm{order.text_in("id"), amount_of(order, "points")};
+    client::RedemptionConfirm confirm{order.text_in("id"), required_amount(order, "points")};
     while (const auto next = gateway.db().one(next_coupon_query, {offer})) {
         confirm.voucher = seal_coupon(gateway, *next, "").commitment;
         const std::string command = node.command(random_id(), confirm.draft(node.rules()));
-        const Answer tried = node.dry_run("/v1/commands", command);
-        if (tried.code() != "voucher_reused") {
-            return tried.ok();
+        const Answer trial = node.dry_run("/v1/commands", command);
+        if (trial.code() != "voucher_reused") {
+            return trial.ok();
         }
         gateway.db().run(
             "UPDATE coupon_offers SET taken = taken + 1 WHERE offer = $1 AND taken = $2",
@@ -78,14 +79,14 @@ bool assign_coupon(Gateway& gateway, const JsonValue& order, bool may_sell) {
         return own->text("state") != "burned";
     }
     const auto next = db.one(next_coupon_query, {offer});
-    if (!may_sell || !next || number_of(order, "quantity") != 1) {
+    if (!may_sell || !next || required_number(order, "quantity") != 1) {
         return false;
     }
     const auto [commitment, sealed] = seal_coupon(gateway, *next, order.text_in("box"));
     if (sealed.empty()) {
         return false;
     }
-    const Amount points = amount_of(order, "points");
+    const Amount points = required_amount(order, "points");
     db.run(
         "UPDATE coupons SET id = $2, redemption = $3, points = $4, assigned = $5,"
         " state = 'sending' WHERE digest = $1",
@@ -132,7 +133,7 @@ void serve_coupon_order(Gateway& gateway, CouponOffer& offer, const JsonValue& o
             );
         }
     }
-    offer.unserved += is_served ? 0 : static_cast<std::int64_t>(number_of(order, "quantity"));
+    offer.unserved += is_served ? 0 : required_number(order, "quantity");
 }
 
 // Executes a command once per `id`. A refusal is an alarm, and the next round tries again.
@@ -162,7 +163,7 @@ bool try_coupon_command(Gateway& gateway, const std::string& id, const tools::Dr
 // sold codes until an order is served, so only that updates `surplus`: the supply beyond the codes.
 void update_coupon_stock(Gateway& gateway, const std::string& id, const CouponOffer& offer) {
     Database& db = gateway.db();
-    if (offer.has_news && offer.unserved == 0) {
+    if (offer.has_changed && offer.unserved == 0) {
         db.run("UPDATE coupon_offers SET seen = $2 WHERE offer = $1", {id, offer.activity});
     }
     if (offer.published.text_in("state") != "open") {
@@ -170,7 +171,7 @@ void update_coupon_stock(Gateway& gateway, const std::string& id, const CouponOf
     }
     const Row counts = db.one("SELECT * FROM coupon_offers WHERE offer = $1", {id}).value();
     const std::int64_t left = coupons_left(counts);
-    if (offer.has_news && are_coupons_low(counts)) {
+    if (offer.has_changed && are_coupons_low(counts)) {
         const JsonValue& title = member_of(offer.published, "title");
         gateway.alarm(
             "coupons_low",
@@ -181,26 +182,27 @@ void update_coupon_stock(Gateway& gateway, const std::string& id, const CouponOf
         );
     }
     const JsonValue& stock = member_of(offer.published, "stock");
-    const Amount surplus = amount_of(stock, "supplied") - counts.integer("imported");
-    Amount lacking = left - offer.unserved - amount_of(stock, "remaining");
+    const Amount surplus = required_amount(stock, "supplied") - counts.integer("imported");
+    Amount deficit = left - offer.unserved - required_amount(stock, "remaining");
     if (offer.has_served || counts.is_null("surplus")) {
-        db.run("UPDATE coupon_offers SET surplus = $2 WHERE offer = $1", {id, surplus + lacking});
+        db.run("UPDATE coupon_offers SET surplus = $2 WHERE offer = $1", {id, surplus + deficit});
     } else {
-        lacking = std::min(lacking, counts.integer("surplus") - surplus);
+        deficit = std::min(deficit, counts.integer("surplus") - surplus);
     }
-    if (lacking > 0) {
+    if (deficit > 0) {
         const std::string name = fmt::format("coupon stock {} {}", id, stock.text_in("supplied"));
-        try_coupon_command(gateway, name, client::restock_offer(id, lacking));
+        try_coupon_command(gateway, name, client::restock_offer(id, deficit));
     }
 }
 
-// Vouchers that a till gave are left to the till.
-void resend_coupon(Gateway& gateway, const JsonValue& asked) {
-    const std::string id = asked.text_in("redemption");
+// Seals a sent code again, for the holder's new phone. A voucher that a till has issued has no row
+// here, and that till resends it.
+void resend_coupon(Gateway& gateway, const JsonValue& request) {
+    const std::string id = request.text_in("redemption");
     const auto coupon =
         gateway.db().one("SELECT code FROM coupons WHERE redemption = $1 AND state = 'sent'", {id});
     const std::string sealed =
-        coupon ? seal_coupon(gateway, *coupon, asked.text_in("box")).sealed : "";
+        coupon ? seal_coupon(gateway, *coupon, request.text_in("box")).sealed : "";
     if (sealed.empty()) {
         return;
     }
@@ -223,11 +225,12 @@ void serve_coupons(Gateway& gateway) {
         const std::string id = published.text_in("offer");
         if (const auto counts = db.one("SELECT * FROM coupon_offers WHERE offer = $1", {id})) {
             const std::int64_t activity =
-                amount_of(member_of(published, "stock"), "reserved") + counts->integer("burned");
+                required_amount(member_of(published, "stock"), "reserved") +
+                counts->integer("burned");
             offers[id] = {published, activity, activity != counts->integer("seen")};
         }
     });
-    if (std::ranges::any_of(offers, [](const auto& each) { return each.second.has_news; })) {
+    if (std::ranges::any_of(offers, [](const auto& each) { return each.second.has_changed; })) {
         node.each("/v1/redemptions" + own + "&state=reserved", [&](const JsonValue& order) {
             if (const auto found = offers.find(order.text_in("offer")); found != offers.end()) {
                 serve_coupon_order(gateway, found->second, order);
@@ -242,6 +245,44 @@ void serve_coupons(Gateway& gateway) {
 }
 
 }  // namespace
+
+// CouponOffer explains `seen`, and update_coupon_stock() `surplus`. `id` numbers the assignments.
+std::vector<std::string_view> coupon_schema() {
+    return {R"(
+CREATE TABLE coupon_offers (offer TEXT PRIMARY KEY, imported BIGINT NOT NULL DEFAULT 0,
+    taken BIGINT NOT NULL DEFAULT 0, burned BIGINT NOT NULL DEFAULT 0,
+    low_at BIGINT NOT NULL DEFAULT 0, seen BIGINT NOT NULL DEFAULT 0, surplus BIGINT);
+CREATE TABLE coupons (digest TEXT PRIMARY KEY, offer TEXT NOT NULL, n BIGINT NOT NULL,
+    code BLOB NOT NULL, ending TEXT NOT NULL, id BIGINT, redemption TEXT, points BIGINT,
+    assigned BIGINT, state TEXT);
+CREATE UNIQUE INDEX coupons_by_offer ON coupons (offer, n);
+CREATE UNIQUE INDEX coupons_by_id ON coupons (id) WHERE id IS NOT NULL;
+CREATE UNIQUE INDEX coupons_by_redemption ON coupons (redemption) WHERE redemption IS NOT NULL)"};
+}
+
+std::int64_t store_coupons(
+    Database& db, const std::string& offer, const std::vector<NewCoupon>& coupons
+) {
+    std::int64_t added = 0;
+    db.transaction([&] {
+        db.lock(coupon_purpose);
+        db.run("INSERT INTO coupon_offers (offer) VALUES ($1) ON CONFLICT DO NOTHING", {offer});
+        const Row before = db.one("SELECT * FROM coupon_offers WHERE offer = $1", {offer}).value();
+        added = 0;
+        for (const auto& [digest, code, ending] : coupons) {
+            added += db.run(
+                "INSERT INTO coupons (digest, offer, n, code, ending) VALUES ($1, $2, $3, $4, $5)"
+                " ON CONFLICT (digest) DO NOTHING",
+                {digest, offer, before.integer("imported") + added, code, ending}
+            );
+        }
+        db.run(
+            "UPDATE coupon_offers SET imported = imported + $2, low_at = $3 WHERE offer = $1",
+            {offer, added, (coupons_left(before) + added) / 10}
+        );
+    });
+    return added;
+}
 
 void add_coupon_job(Gateway& gateway) {
     gateway.outbox().on(

@@ -17,13 +17,25 @@ namespace tanji::gateway {
 // The purpose of the codes' encryption and keyed hash, and the lock of both tables.
 inline constexpr std::string_view coupon_purpose = "coupon";
 
-// Of a row of `coupon_offers`.
+// `offer` is a row of `coupon_offers`.
 inline std::int64_t coupons_left(const Row& offer) {
     return offer.integer("imported") - offer.integer("taken");
 }
 inline bool are_coupons_low(const Row& offer) {
     return coupons_left(offer) <= offer.integer("low_at");
 }
+
+std::vector<std::string_view> coupon_schema();
+
+struct NewCoupon {
+    std::string digest;
+    Blob code;
+    std::string ending;
+};
+// Appends codes to an offer, and skips those that any offer has. Returns how many it added.
+std::int64_t store_coupons(
+    Database& db, const std::string& offer, const std::vector<NewCoupon>& coupons
+);
 
 void add_coupon_job(Gateway& gateway);
 

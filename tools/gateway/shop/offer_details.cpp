@@ -63,9 +63,10 @@ Json store_details(Gateway& gateway, FieldReader& in, const std::string& offer, 
     }
     in.finish();
     read_offer(gateway, offer);
-    // Details from the future were stored with a wrong clock.
+    // Stored details with a time in the future come from a wrong clock, so any others replace them.
     const std::int64_t stored = gateway.db().run(
-        "INSERT INTO offer_details VALUES ($1, $2, $3) ON CONFLICT (offer) DO UPDATE "
+        "INSERT INTO offer_details (offer, signed_ms, details) VALUES ($1, $2, $3) "
+        "ON CONFLICT (offer) DO UPDATE "
         "SET signed_ms = excluded.signed_ms, details = excluded.details "
         "WHERE offer_details.signed_ms <= excluded.signed_ms OR offer_details.signed_ms > $4",
         {offer, time, details.text(), clock_ms() + 2 * details_clock_skew_ms}

@@ -93,8 +93,8 @@ Json confirm_by_code(Gateway& gateway, Call& call) {
     const std::int64_t points = in.integer("points", 1, FieldReader::integer_max, 0);
     const std::string invoice = in.text_or("invoice", "", sale_invoice_bytes);
     in.finish();
-    const ledger::PickupCode shown = code.value_or(ledger::PickupCode{});
-    const std::string redemption = shown.redemption.hex();
+    const ledger::PickupCode pickup = code.value_or(ledger::PickupCode{});
+    const std::string redemption = pickup.redemption.hex();
     std::optional<client::Redemption> held;
     const JsonValue outcome = execute_once(gateway, call, [&](const std::string& id) {
         held = read_own_redemption(gateway, redemption);
@@ -108,7 +108,7 @@ Json confirm_by_code(Gateway& gateway, Call& call) {
         const client::RedemptionConfirm confirm{
             .redemption = redemption,
             .points = points > 0 ? points : held->points,
-            .pickup = shown.secret.hex(),
+            .pickup = pickup.secret.hex(),
             .invoice = invoice,
         };
         return Submission{
@@ -226,7 +226,7 @@ void announce_sale(Gateway& gateway, const JsonValue& sale) {
         return;
     }
     gateway.count(kind == "sale" ? "sales" : "refunds");
-    Json data = logged_as(sale).add("points", amount_of(sale, "points"));
+    Json data = logged_as(sale).add("points", required_amount(sale, "points"));
     for (const std::string_view name : {"redemption", "offer", "quantity", "invoice"}) {
         data.add(name, member_of(sale, name));
     }

@@ -8,9 +8,10 @@
 namespace tanji::gateway {
 namespace {
 
-// A verifier's program runs daily.
+// A verifier's program runs daily, so a batch is late only after a day.
 constexpr TimeS verdict_patience_s = 86'400;
-// The outbox remembers a line for 30 days.
+// Older proposals are not announced, because the outbox deduplicates chat messages only for 30
+// days.
 constexpr TimeS announced_s = TimeS{28} * 86'400;
 constexpr std::size_t months_listed_max = 50;
 
@@ -20,7 +21,7 @@ TimeS ledger_seconds(const JsonValue& object, std::string_view name) {
     return static_cast<TimeS>(number_of(object, name)) / ms_per_s;
 }
 
-// A provider of `grant` alone only gives points.
+// A member that is a provider only for the methodology `grant` reports no rides.
 bool provides_rides(const JsonValue& member) {
     return std::ranges::any_of(list_of(member, "roles"), [&](const JsonValue& role) {
         return std::ranges::any_of(words_of(role, "scope"), [&](const std::string& slug) {
@@ -68,7 +69,7 @@ void add_anchor_gaps(Gateway& gateway, std::vector<Json>& items) {
     }
 }
 
-// It waits for the verifier that has stopped it, or else for all that may verify it.
+// A batch waits for the verifier that has stopped it, or else for all that may verify it.
 TodayItem waiting_batch(
     const JsonValue& batch, const LedgerMembers& members, const StopsByMember& stops
 ) {

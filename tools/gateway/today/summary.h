@@ -26,7 +26,7 @@ struct TodayItem {
     std::int64_t count = 0;
     std::set<std::string> causes = {};
 
-    // Counts more of what has waited since then.
+    // Adds to the count, and keeps the earliest time since which something has waited.
     TodayItem& add(TimeS time, const std::string& cause = {}, std::int64_t amount = 1);
     Json json() const;
 };

@@ -1,5 +1,5 @@
-// Today (docs/office/today.md). Jobs store what node and peers last said, so a request reads only
-// the database. A source that is silent keeps its last figures, and is an item itself.
+// Today (docs/office/today.md). Jobs store the last replies of node and peers, so a request reads
+// only the database. A source that is silent keeps its last figures, and is an item itself.
 
 #include "ledger/base/text.h"
 #include "tools/gateway/core/jobs.h"
@@ -58,7 +58,7 @@ void ask_for_summary(Gateway& gateway, const std::string& peer) {
     }
 }
 
-// All at once, so that a slow peer delays no other.
+// Asks all peers in parallel, so that a slow one delays no other.
 void ask_for_summaries(Gateway& gateway) {
     std::vector<std::future<void>> calls;
     for (const std::string& peer : gateway.outbox().peers()) {
@@ -79,7 +79,7 @@ void store_month_items(Gateway& gateway) {
     store_from_node(gateway, "/months", [&] { return read_month_items(gateway); });
 }
 
-// One that has an outcome is answered, and waits only for its goodwill.
+// A case that has an outcome is answered, and waits only for the payment of its goodwill.
 std::vector<Row> oldest_open_cases(Database& db, std::string_view source) {
     return db.all(
         "SELECT kind, opened, due, holder, author FROM cases WHERE source = $1 AND closed IS NULL "

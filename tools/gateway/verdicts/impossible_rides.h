@@ -7,7 +7,8 @@
 
 namespace tanji::gateway {
 
-// Their indexes, ascending. Of two that overlap, the earlier start stays.
+// The indexes of the impossible rides, ascending. Of two that overlap, the one that starts later is
+// impossible.
 std::vector<std::uint32_t> find_impossible_rides(
     const ledger::Methodology& methodology, const std::vector<tools::ServedRecord>& records
 );

@@ -23,7 +23,7 @@ struct MonthlyDrawKey {
     std::optional<VrfKey> key;
 };
 
-// Whether the node has answered, and would answer the same again. Throws otherwise.
+// Returns false for a refusal that is final, and throws for any other failure.
 bool is_readable(const Answer& answer) {
     if (!answer.ok() && answer.status != 403 && answer.status != 404 && answer.status != 410) {
         throw answer.problem();
@@ -208,7 +208,7 @@ void store_result(Gateway& gateway, const std::string& month, const Row& sample,
         need(stored > 0, 409, "sample_reported", tr("this sample already has another result"));
         for (const std::string& name : wrong) {
             gateway.db().run(
-                "INSERT INTO verdict_wrong VALUES ($1) ON CONFLICT DO NOTHING", {tags[name]}
+                "INSERT INTO verdict_wrong (tag) VALUES ($1) ON CONFLICT DO NOTHING", {tags[name]}
             );
         }
     });
@@ -255,6 +255,10 @@ void add_due_sample(Gateway& gateway, std::vector<Json>& items) {
 std::string sample_month_of(Day day) {
     const Date date = civil_from_day(day);
     return fmt::format("{}-{:02}", date.year, date.month);
+}
+
+void require_sample(Database& db, const std::string& month) {
+    db.run("INSERT INTO samples (month) VALUES ($1) ON CONFLICT DO NOTHING", {month});
 }
 
 std::optional<VerdictStop> stop_by_samples(Database& db) {

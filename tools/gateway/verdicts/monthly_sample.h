@@ -23,6 +23,8 @@ struct VerdictStop {
 // 2027-06
 std::string sample_month_of(Day day);
 
+// The program has signed a batch in this month, so people must check a sample of the month.
+void require_sample(Database& db, const std::string& month);
 // The stop that the samples demand now.
 std::optional<VerdictStop> stop_by_samples(Database& db);
 // The newest result, for the public statement.

@@ -1,6 +1,7 @@
 #include "tools/gateway/verdicts/shares.h"
 
 #include "tools/gateway/verdicts/monthly_sample.h"
+#include "tools/gateway/verdicts/verdict_batches.h"
 #include "tools/lib/rides/plausibility.h"
 
 #include <algorithm>
@@ -8,9 +9,10 @@
 namespace tanji::gateway {
 namespace {
 
-// Longer than the shipped methodologies accept late reports.
+// Shares are kept for longer than the shipped methodologies accept late reports.
 constexpr Day shares_kept_days = 92;
-// While the node does not tell of erasures. Nodes complete one within seven days.
+// If the node does not list a batch's erased records, all its shares are deleted this early,
+// because an erasure must be complete within seven days.
 constexpr Day unconfirmed_shares_kept_days = 6;
 constexpr std::size_t share_bytes = 20;  // person, micrograms, record + 1
 
@@ -28,14 +30,7 @@ void read_shares_again(Gateway& gateway, const client::Batch& batch, const std::
     const auto take = [&](const JsonValue& line) { shares.add_line(gateway, line, 1); };
     const bool is_known = batch.state == "revoked" || each_record_line(gateway, batch.id, take);
     gateway.db().transaction([&] {
-        gateway.db().run(
-            "UPDATE verdict_batches SET leaves = $2, scene = COALESCE(scene, $3), "
-            "correctable_until = $4 WHERE id = $1",
-            {batch.id,
-             batch.leaves.size(),
-             slug_of(batch.methodology),
-             batch.correctable_until.value_or(0) / ms_per_s}
-        );
+        store_followed_leaves(gateway.db(), batch);
         if (is_known) {
             shares.save(gateway.db(), batch.id);
         }
@@ -55,7 +50,7 @@ void delete_erased(
         });
     }
     kept.save(db, batch);
-    db.run("UPDATE verdict_batches SET erased = $2 WHERE id = $1", {batch, erased.size()});
+    store_erased_count(db, batch, erased.size());
 }
 
 }  // namespace
@@ -68,11 +63,15 @@ void Shares::add(const Gateway& gateway, const std::string& account, TimeS end, 
 
 void Shares::add_line(const Gateway& gateway, const JsonValue& line, int sign) {
     const JsonValue& record = member_of(line, "record");
-    const Int128 ug = parse_signed(text_of(member_of(line, "result"), "ug")).value_or(0);
-    if (ug != 0 && text_of(line, "later").empty() && record.find("end") != nullptr) {
-        const auto end = static_cast<TimeS>(number_of(record, "end"));
-        const auto index = sign > 0 ? static_cast<std::int64_t>(number_of(line, "index")) : -1;
-        add(gateway, text_of(record, "account"), end, {sign * ug, index});
+    if (record.find("erased") != nullptr || !required_field(line, "later").is_null()) {
+        return;
+    }
+    if (const Int128 ug = required_amount(member_of(line, "result"), "ug"); ug != 0) {
+        const std::int64_t index = sign > 0 ? required_number(line, "index") : -1;
+        add(gateway,
+            required_text(record, "account"),
+            required_number(record, "end"),
+            {sign * ug, index});
     }
 }
 
@@ -94,7 +93,10 @@ void Shares::save(Database& db, const std::string& batch) const {
             append_u64(bytes, static_cast<std::uint64_t>(share.ug));
             append_u32(bytes, static_cast<std::uint32_t>(share.record + 1));
         }
-        db.run("INSERT INTO verdict_parts VALUES ($1, $2, $3)", {batch, day, Blob{bytes}});
+        db.run(
+            "INSERT INTO verdict_parts (batch, day, shares) VALUES ($1, $2, $3)",
+            {batch, day, Blob{bytes}}
+        );
     }
     forget_figures(db, batch);
 }
@@ -134,7 +136,8 @@ DayFigures issued_figures(Database& db, const SceneDay& of) {
     const DayFigures sums = figures_of(shares_on(db, of, false));
     if (sums.people >= deviation_people_min) {
         db.run(
-            "INSERT INTO verdict_figures VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING",
+            "INSERT INTO verdict_figures (day, provider, scene, people, ug)"
+            " VALUES ($1, $2, $3, $4, $5) ON CONFLICT DO NOTHING",
             {of.day, of.provider, of.scene, sums.people, static_cast<std::int64_t>(sums.ug)}
         );
     }
@@ -161,7 +164,7 @@ void follow_issued(Gateway& gateway, bool is_needed) {
     const auto follow = [&](const JsonValue& each) {
         const auto known = open.find(text_of(each, "id"));
         if (known != open.end() && !gateway.is_stopping() &&
-            known->second.integer("leaves") != std::ssize(list_of(each, "leaves"))) {
+            known->second.integer("leaves") != std::ssize(required_list(each, "leaves"))) {
             read_shares_again(
                 gateway,
                 client::read_batch(each, gateway.node().rules()),

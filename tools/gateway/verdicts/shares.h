@@ -34,7 +34,7 @@ struct SceneDay {
 
 // Pairs of person and micrograms, sorted. A person can have several.
 using DayShares = std::vector<std::pair<std::int64_t, std::int64_t>>;
-// Of the issued batches, and perhaps the checked ones.
+// The shares of the issued batches, and optionally of the checked ones.
 DayShares shares_on(Database& db, const SceneDay& of, bool with_checked);
 
 struct DayFigures {
@@ -44,7 +44,8 @@ struct DayFigures {
 // Smaller days are neither compared nor stored.
 inline constexpr std::int64_t deviation_people_min = 100;
 DayFigures figures_of(const DayShares& shares);
-// Stores its result. REQUIRES: forget_figures() is called when a batch becomes issued.
+// The figures of the issued batches, from a cache. REQUIRES: forget_figures() is called when a
+// batch becomes issued.
 DayFigures issued_figures(Database& db, const SceneDay& of);
 void forget_figures(Database& db, const std::string& batch);
 

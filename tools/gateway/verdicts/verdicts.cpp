@@ -1,13 +1,9 @@
 // Daily attestation by a program. It recomputes every waiting batch, and signs with the method
 // `program` unless a stop condition holds. It never rejects: a stopped batch waits for a person,
-// who is told daily. All waiting batches of a provider are examined before any is signed, so that
-// splitting a day into batches hides neither a person's total nor a deviation. A verdict needs no
-// outbox row, because a batch takes only one. It ignores grants, which their grantor attests.
-//
-//     checked    recomputed; signed as soon as nothing holds it
-//     stopped    only people decide it
-//     left       not for this program: see why_left()
-//     issued     accepted by either; `month` is set if the program signed
+// who gets an alarm daily. All waiting batches of a provider are examined before any is signed, so
+// that splitting a day into batches hides neither a person's total nor a deviation. A verdict needs
+// no outbox row, because a batch takes only one. The program ignores grants, which their grantor
+// attests. verdict_batches.h has the states of a batch.
 
 #include "ledger/carbon/methodology/factor_set.h"
 #include "ledger/carbon/methodology/methodology.h"
@@ -16,6 +12,7 @@
 #include "tools/gateway/verdicts/impossible_rides.h"
 #include "tools/gateway/verdicts/monthly_sample.h"
 #include "tools/gateway/verdicts/shares.h"
+#include "tools/gateway/verdicts/verdict_batches.h"
 #include "tools/lib/verify/objections.h"
 #include "tools/lib/verify/recheck.h"
 #include "tools/lib/verify/sampling.h"
@@ -28,38 +25,6 @@
 
 namespace tanji::gateway {
 namespace {
-
-// `verdict_shares`, `verdict_people` and `verdict_days` are used only by release 0.3.0.
-constexpr std::string_view verdicts_schema_1 = R"(
-CREATE TABLE verdict_batches (id TEXT PRIMARY KEY, provider TEXT NOT NULL, state TEXT NOT NULL,
-    reason TEXT, submitted BIGINT NOT NULL, ug BIGINT NOT NULL, month TEXT, report TEXT NOT NULL);
-CREATE INDEX verdict_batches_by_state ON verdict_batches (state, provider);
-CREATE INDEX verdict_batches_by_month ON verdict_batches (month);
-CREATE TABLE verdict_shares (batch TEXT, day BIGINT, person BIGINT, ug BIGINT NOT NULL,
-    PRIMARY KEY (batch, day, person)) WITHOUT ROWID;
-CREATE INDEX verdict_shares_by_person ON verdict_shares (day, person);
-CREATE TABLE verdict_people (day BIGINT, person BIGINT, ug BIGINT NOT NULL,
-    PRIMARY KEY (day, person)) WITHOUT ROWID;
-CREATE TABLE verdict_days (provider TEXT, day BIGINT, people BIGINT NOT NULL, ug BIGINT NOT NULL,
-    PRIMARY KEY (provider, day));
-CREATE TABLE verdict_wrong (tag TEXT PRIMARY KEY);
-CREATE TABLE samples (month TEXT PRIMARY KEY, records TEXT, proof TEXT, result TEXT, stops BIGINT)
-)";
-
-// `scene` is the methodology's slug, and empty for meters. `leaves` and `erased` count what the
-// shares in `verdict_parts` reflect; `leaves` is NULL in rows of 0.3.0. `told` is the day of the
-// last alarm. `verdict_figures` caches sums of issued shares.
-constexpr std::string_view verdicts_schema_2 = R"(
-ALTER TABLE verdict_batches ADD COLUMN scene TEXT;
-ALTER TABLE verdict_batches ADD COLUMN leaves BIGINT;
-ALTER TABLE verdict_batches ADD COLUMN erased BIGINT;
-ALTER TABLE verdict_batches ADD COLUMN correctable_until BIGINT;
-ALTER TABLE verdict_batches ADD COLUMN told BIGINT NOT NULL DEFAULT 0;
-CREATE TABLE verdict_parts (batch TEXT, day BIGINT, shares BLOB NOT NULL, PRIMARY KEY (batch, day));
-CREATE INDEX verdict_parts_by_day ON verdict_parts (day);
-CREATE TABLE verdict_figures (day BIGINT, provider TEXT, scene TEXT, people BIGINT NOT NULL,
-    ug BIGINT NOT NULL, PRIMARY KEY (day, provider, scene))
-)";
 
 constexpr std::string_view verdicts_example = R"([verdicts]
 strict = true                    # excludes impossible rides; false: only an alarm
@@ -106,9 +71,11 @@ public:
           settings_(settings),
           provider_(std::move(provider)) {}
 
-    // Sorts out what is decided or not for the program. Returns whether a batch needs examining.
+    // Settles the batches that have got a verdict, and sets aside those that this program may not
+    // attest. Returns whether a batch needs examining.
     bool prepare(const std::vector<client::Batch>& waiting) {
-        for (const char* const state : {"checked", "stopped", "left"}) {
+        for (const auto state :
+             {VerdictState::checked, VerdictState::stopped, VerdictState::left}) {
             for (const std::string& id : batches_in(state)) {
                 if (std::ranges::count(waiting, id, &client::Batch::id) == 0) {
                     settle(id);
@@ -119,25 +86,22 @@ public:
         const JsonValue provider = gateway_.node().read("/v1/members/" + provider_);
         std::map<std::string, std::pair<Message, std::vector<std::string>>> left;  // by reason
         for (const client::Batch& batch : waiting) {
-            db_.run(
-                "INSERT INTO verdict_batches (id, provider, state, submitted, ug, report) "
-                "VALUES ($1, $2, 'left', $3, 0, '') ON CONFLICT DO NOTHING",
-                {batch.id, provider_, batch.submitted_at.value() / ms_per_s}
-            );
+            add_waiting_batch(db_, batch.id, provider_, batch.submitted_at.value() / ms_per_s);
             const Row row =
                 *db_.one("SELECT state, leaves FROM verdict_batches WHERE id = $1", {batch.id});
-            if (row.text("state") != "left" && row.text("state") != "checked") {
+            const VerdictState state = verdict_states().parse(row.text("state"));
+            if (state != VerdictState::left && state != VerdictState::checked) {
                 continue;
             }
             if (const auto why = why_left(batch, own, provider)) {
                 left[why->reason].first = why->text;
                 left[why->reason].second.push_back(batch.id);
-            } else if (row.text("state") == "left" || row.is_null("leaves")) {
+            } else if (state == VerdictState::left || row.is_null("leaves")) {
                 unexamined_.emplace(batch.block, batch);
             }
         }
         for (const auto& [reason, each] : left) {
-            stop(each.second, "left", {reason, each.first});
+            stop(each.second, VerdictState::left, {reason, each.first});
         }
         return !unexamined_.empty();
     }
@@ -165,7 +129,8 @@ private:
         std::vector<std::uint32_t> impossible = {};
     };
 
-    // The ledger's dry run decides the other rules of independence.
+    // Why this program may not attest the batch, if so. The dry run of the verdict checks the
+    // ledger's other rules on a verifier's independence.
     std::optional<VerdictStop> why_left(
         const client::Batch& batch, const JsonValue& own, const JsonValue& provider
     ) const {
@@ -183,36 +148,29 @@ private:
         return std::nullopt;
     }
 
-    std::vector<std::string> batches_in(std::string_view state) {
+    std::vector<std::string> batches_in(VerdictState state) {
         std::vector<std::string> ids;
         for (const Row& row : db_.all(
                  "SELECT id FROM verdict_batches WHERE state = $1 AND provider = $2 "
                  "ORDER BY submitted, id",
-                 {state, provider_}
+                 {verdict_states().name(state), provider_}
              )) {
             ids.push_back(row.text("id"));
         }
         return ids;
     }
 
-    // Tells people about the batches of which they have not heard this reason today.
-    void stop(const std::vector<std::string>& ids, std::string_view state, const VerdictStop& why) {
+    // Holds the batches for this reason, and raises one alarm for those that have had none for it
+    // today.
+    void stop(const std::vector<std::string>& ids, VerdictState state, const VerdictStop& why) {
         constexpr std::size_t named_max = 5;
         db_.transaction([&] {
             std::int64_t stopped = 0;
             std::size_t added = 0;
             std::string names;
             for (const std::string& id : ids) {
-                stopped += db_.run(
-                    "UPDATE verdict_batches SET state = $2, reason = $3, told = 0 "
-                    "WHERE id = $1 AND COALESCE(reason, '') <> $3",
-                    {id, state, why.reason}
-                );
-                const std::int64_t untold = db_.run(
-                    "UPDATE verdict_batches SET told = $2 WHERE id = $1 AND told <> $2",
-                    {id, today()}
-                );
-                if (untold > 0 && ++added <= named_max + 1) {
+                stopped += hold_verdict(db_, id, state, why.reason) ? 1 : 0;
+                if (claim_verdict_alarm(db_, id, today()) && ++added <= named_max + 1) {
                     names += (added > 1 ? ", " : "") + (added > named_max ? "…" : id);
                 }
             }
@@ -231,7 +189,8 @@ private:
         });
     }
 
-    // The batches in other states meet their reason again in each run.
+    // Repeats the alarms for stopped batches, which no run examines again. Batches in the other
+    // states get theirs when a run finds their reason again.
     void remind() {
         std::map<std::string, std::vector<std::string>> by_reason;
         for (const Row& row : db_.all(
@@ -242,7 +201,9 @@ private:
             by_reason[row.text("reason")].push_back(row.text("id"));
         }
         for (const auto& [reason, ids] : by_reason) {
-            stop(ids, "stopped", {reason, tr("the program stopped earlier ({})", reason)});
+            stop(
+                ids, VerdictState::stopped, {reason, tr("the program stopped earlier ({})", reason)}
+            );
         }
     }
 
@@ -251,14 +212,14 @@ private:
         if (!db_.one("SELECT day FROM verdict_parts WHERE batch = $1 LIMIT 1", {batch.corrects})) {
             return;
         }
-        std::set<std::uint64_t> replaced;
+        std::set<std::int64_t> replaced;
         each_record_line(gateway_, batch.id, [&](const JsonValue& line) {
             if (const JsonValue& old = member_of(line, "replaces"); !old.is_null()) {
-                replaced.insert(number_of(old, "index"));
+                replaced.insert(required_number(old, "index"));
             }
         });
         each_record_line(gateway_, *batch.corrects, [&](const JsonValue& line) {
-            if (replaced.contains(number_of(line, "index"))) {
+            if (replaced.contains(required_number(line, "index"))) {
                 shares.add_line(gateway_, line, -1);
             }
         });
@@ -276,7 +237,8 @@ private:
         return documents_[target];
     }
 
-    // What the batch alone shows.
+    // Recomputes the records into `examined`. Returns a reason to stop that needs no comparison
+    // with other batches.
     std::optional<VerdictStop> recompute(const client::Batch& batch, Examined& examined) {
         const std::string& id = batch.id;
         const Answer lines = gateway_.node().get("/v1/activities/" + id + "/records");
@@ -302,7 +264,7 @@ private:
             const ledger::Methodology rules = tools::unwrap(tools::Cause::unproven, methodology);
             auto records = tools::parse_records(lines.text, id);
             examined.scene = rules.by_interval ? "" : slug_of(batch.methodology);
-            if (!batch.corrects) {  // it may keep a ride that is older than these checks
+            if (!batch.corrects) {  // a correction may keep a ride from before these checks
                 examined.impossible = find_impossible_rides(rules, records);
             }
             for (std::size_t n = 0; n < records.size(); ++n) {
@@ -344,7 +306,7 @@ private:
                    percent)
             };
         }
-        // A verdict cannot exclude so many.
+        // A verdict can exclude neither all records nor more than `ranges_max` ranges.
         const std::size_t count = examined.impossible.size();
         if (settings_.is_strict && count > 0 && (count == counting || count > ranges_max)) {
             return VerdictStop{"impossible", tr("{} records are too fast or overlap", count)};
@@ -352,7 +314,8 @@ private:
         return found;
     }
 
-    // Counts what is issued, and what the program is about to sign.
+    // Checks the limit for a person and day. The total includes issued batches, and those that the
+    // program is about to sign.
     std::optional<VerdictStop> exceeded_grams(const Shares& shares) {
         for (const auto& [day, people] : shares.days) {
             if (!totals_.contains(day)) {
@@ -399,7 +362,8 @@ private:
         const auto found = recompute(batch, examined);
         subtract_replaced(examined.shares, batch);
         const auto why = found ? found : exceeded_grams(examined.shares);
-        // The verdict has its digest, and the salt hides its sum.
+        // The public verdict has this report's digest. Without the salt, anybody could find the
+        // batch's sum by trying values.
         Json report = json_object(
             {{"tanji", "recheck/1"},
              {"batch", id},
@@ -413,15 +377,10 @@ private:
             report.add("impossible", examined.impossible);
         }
         db_.transaction([&] {
-            db_.run(
-                "UPDATE verdict_batches SET state = 'checked', reason = NULL, ug = $2, report = "
-                "$3, "
-                "scene = $4, leaves = 1 WHERE id = $1",
-                {id, examined.drawable_ug, report.text(), examined.scene}
-            );
+            store_recomputation(db_, id, examined.drawable_ug, report.text(), examined.scene);
             examined.shares.save(db_, id);
             if (why) {
-                stop({id}, "stopped", *why);
+                stop({id}, VerdictState::stopped, *why);
             } else if (!examined.impossible.empty()) {
                 gateway_.alarm(
                     "impossible_rides",
@@ -471,7 +430,7 @@ private:
                 std::max(after.ug - before.ug, before.ug - after.ug) <= before.ug / 50) {
                 continue;
             }
-            std::vector<std::string> ids = batches_in("checked");
+            std::vector<std::string> ids = batches_in(VerdictState::checked);
             std::erase_if(ids, [&](const std::string& id) {
                 return !db_.one(
                     "SELECT day FROM verdict_parts JOIN verdict_batches ON id = batch WHERE batch "
@@ -484,7 +443,7 @@ private:
                    to_text(civil_from_day(day)),
                    grams_a_person(after),
                    grams_a_person(usual));
-            stop(ids, "stopped", {"deviation", text});
+            stop(ids, VerdictState::stopped, {"deviation", text});
         }
     }
 
@@ -526,13 +485,14 @@ private:
         return is_found;
     }
 
-    // These stops end with their cause, so their batches stay `checked`.
+    // Signs the checked batches. Most obstacles here, such as an objection, can end, so their
+    // batches stay `checked` for the next run.
     void sign_checked() {
         std::map<std::string, std::vector<std::string>> refused;
-        for (const std::string& id : batches_in("checked")) {
+        for (const std::string& id : batches_in(VerdictState::checked)) {
             pacer_.wait();
             if (const auto why = stop_by_samples(db_)) {
-                stop(batches_in("checked"), "checked", *why);
+                stop(batches_in(VerdictState::checked), VerdictState::checked, *why);
                 return;
             }
             const std::string code = gateway_.is_stopping()   ? "attestation_too_early"
@@ -542,69 +502,63 @@ private:
                 settle(id);
             } else if (code != "attestation_too_early") {
                 refused[code].push_back(id);
-            } else if (!gateway_.is_stopping()) {  // so that a later objection is told again
-                db_.run(
-                    "UPDATE verdict_batches SET reason = NULL WHERE id = $1 AND reason = "
-                    "'objection'",
-                    {id}
-                );
+            } else if (!gateway_.is_stopping()) {
+                clear_objection_hold(db_, id);
             }
         }
         for (const auto& [code, ids] : refused) {
             if (code == "review_required") {
-                stop(ids, "checked", {code, tr("the scheme requires signatures of people")});
+                stop(
+                    ids,
+                    VerdictState::checked,
+                    {code, tr("the scheme requires signatures of people")}
+                );
             } else if (code == "objection") {
-                stop(ids, "checked", {code, tr("a member has objected")});
+                stop(ids, VerdictState::checked, {code, tr("a member has objected")});
             } else if (code == "sample_incomplete") {
                 const Message text = tr("records of a rejected or wrong sample came again");
-                stop(ids, "stopped", {"record_resent", text});
+                stop(ids, VerdictState::stopped, {"record_resent", text});
             } else {
-                stop(ids, "checked", {"refused", tr("the ledger refuses the verdict ({})", code)});
+                stop(
+                    ids,
+                    VerdictState::checked,
+                    {"refused", tr("the ledger refuses the verdict ({})", code)}
+                );
             }
         }
     }
 
     // Follows the ledger's verdict, whether this program or people signed it.
     void settle(const std::string& id) {
-        const JsonValue facts = gateway_.node().read("/v1/activities/" + id);
-        const client::Batch batch = client::read_batch(facts, gateway_.node().rules());
+        const JsonValue reply = gateway_.node().read("/v1/activities/" + id);
+        const client::Batch batch = client::read_batch(reply, gateway_.node().rules());
         if (batch.state == "submitted") {
             return;
         }
         const bool is_own = batch.method == "program" && batch.verifier == gateway_.member();
-        const bool counts = batch.issued_at && !is_grant(facts);  // 0.3.0 also stored grants
+        const bool counts = batch.issued_at && !is_grant(reply);  // 0.3.0 also stored grants
         db_.transaction([&] {
             // After a lost database session, another instance may be settling it too.
             db_.lock("verdict " + id);
             const auto row = db_.one("SELECT state FROM verdict_batches WHERE id = $1", {id});
-            if (!row || row->text("state") == "issued") {
+            const auto state =
+                row ? std::optional(verdict_states().parse(row->text("state"))) : std::nullopt;
+            if (!state || state == VerdictState::issued) {
                 return;
             }
-            if (counts && row->text("state") != "left") {
-                add_issued(batch, is_own ? std::optional(sample_month_of(today())) : std::nullopt);
-            } else {
+            if (!counts || state == VerdictState::left) {
                 Shares().save(db_, id);
-                db_.run("DELETE FROM verdict_batches WHERE id = $1", {id});
+                delete_verdict_batch(db_, id);
+                return;
+            }
+            const auto month = is_own ? std::optional(sample_month_of(today())) : std::nullopt;
+            issue_verdict_batch(db_, batch, month);
+            forget_figures(db_, id);
+            if (month) {
+                require_sample(db_, *month);
+                gateway_.count("batches_signed");
             }
         });
-    }
-
-    // Shares already reflect the verdict's leaf only if the program signed, and the batch corrects
-    // nothing. follow_issued() reads the others again.
-    void add_issued(const client::Batch& batch, const std::optional<std::string>& month) {
-        db_.run(
-            "UPDATE verdict_batches SET state = 'issued', reason = NULL, month = $2, "
-            "leaves = leaves + $3, correctable_until = $4 WHERE id = $1",
-            {batch.id,
-             month,
-             month && !batch.corrects ? 1 : 0,
-             batch.correctable_until.value_or(0) / ms_per_s}
-        );
-        forget_figures(db_, batch.id);
-        if (month) {
-            db_.run("INSERT INTO samples (month) VALUES ($1) ON CONFLICT DO NOTHING", {month});
-            gateway_.count("batches_signed");
-        }
     }
 
     Gateway& gateway_;
@@ -626,7 +580,7 @@ void attest_waiting(Gateway& gateway, const VerdictSettings& settings) {
     }
     gateway.node().each("/v1/activities?state=submitted", [&](const JsonValue& each) {
         if (!is_grant(each)) {
-            waiting[text_of(each, "provider")].push_back(
+            waiting[required_text(each, "provider")].push_back(
                 client::read_batch(each, gateway.node().rules())
             );
         }
@@ -696,7 +650,7 @@ Part verdicts_part() {
         .name = "verdicts",
         .role = "verifier",
         .command_types = {"activity.attest"},
-        .schema = {verdicts_schema_1, verdicts_schema_2},
+        .schema = verdict_schema(),
         .example = verdicts_example,
         .add = add_verdicts,
     };
