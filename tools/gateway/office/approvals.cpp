@@ -51,7 +51,7 @@ Json approve_request(Gateway& gateway, Call& call) {
     Json result = nullptr;
     gateway.db().exclusively(fmt::format("approval {}", number_parameter(call, "case")), true, [&] {
         const Row row = case_in_path(gateway, call);
-        need_open_case(row.is_null("closed"));
+        need_open_case(state_of_case(row) != CaseState::closed);
         need(
             row.integer("author") != manager,
             403,
@@ -63,9 +63,8 @@ Json approve_request(Gateway& gateway, Call& call) {
         }
         Call approved = call_of_request(gateway, row, call);
         result = gateway.run_for_staff(approved);
-        close_case(
-            gateway, row.integer("id"), "approved", manager
-        );  // if it no longer needed approval
+        // need_approval() has closed the case, unless the request no longer needed approval.
+        close_case(gateway.db(), row.integer("id"), "approved", manager);
     });
     return json_object({{"result", result}});
 }
@@ -90,7 +89,7 @@ void need_approval(Gateway& gateway, const Call& call, const RiskyRequest& reque
     const std::string stored = json_object({{"call", asked}, {"preview", request.preview}}).text();
     if (call.approval && call.approval->digest == sha256(stored).hex()) {
         need_open_case(
-            close_case(gateway, call.approval->case_id, "approved", call.approval->manager)
+            close_case(gateway.db(), call.approval->case_id, "approved", call.approval->manager)
         );
         return;
     }
@@ -108,15 +107,12 @@ Json run_or_defer(Gateway& gateway, Call& call, const Gateway::Handler& handler)
     return handler(call);
 } catch (const ApprovalNeeded& needed) {
     if (call.approval) {
-        gateway.db().run(
-            "UPDATE cases SET request = $2 WHERE id = $1 AND closed IS NULL",
-            {call.approval->case_id, needed.fields.request}
-        );
+        replace_case_request(gateway.db(), call.approval->case_id, needed.fields.request);
         throw preview_changed();
     }
     OpenedCase opened;
     gateway.db().transaction([&] {
-        opened = open_case(gateway, needed.fields);
+        opened = open_case(gateway.db(), needed.fields);
         gateway.outbox().queue_chat(
             fmt::format("approval {}", opened.id),
             tr("case {} waits for a manager's approval", opened.id)

@@ -85,7 +85,7 @@ Json audit_row_json(Gateway& gateway, const Row& row) {
 std::int64_t audit_event(Gateway& gateway, const AuditEvent& event) {
     std::int64_t id = 0;
     gateway.db().transaction([&] {
-        id = next_number(gateway, "audit");
+        id = next_number(gateway.db(), "audit");
         gateway.db().run(
             "INSERT INTO audit (id, at, staff, address, action, object, status) VALUES ($1, $2, "
             "$3, $4, $5, NULLIF($6, ''), NULLIF(CAST($7 AS BIGINT), 0))",

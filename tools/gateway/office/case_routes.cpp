@@ -75,7 +75,7 @@ Json show_case(Gateway& gateway, Call& call) {
 
 // An erasure may have deleted the case since it was read. REQUIRES: inside a transaction.
 void add_note(Gateway& gateway, const Call& call, std::int64_t id, const std::string& text) {
-    need_open_case(gateway.db().run("UPDATE cases SET times = times WHERE id = $1", {id}) == 1);
+    need_open_case(lock_case(gateway.db(), id));
     add_message(
         gateway,
         {.kind = "note", .case_id = id, .author = call.staff.value().number, .text = Message(text)}
@@ -109,7 +109,7 @@ Json dismiss_case(Gateway& gateway, Call& call) {
                                 : closer == row.integer("author") ? "withdrawn"
                                                                   : "rejected";
     gateway.db().transaction([&] {
-        need_open_case(close_case(gateway, row.integer("id"), outcome, closer));
+        need_open_case(close_case(gateway.db(), row.integer("id"), outcome, closer));
         if (!text.empty()) {
             add_note(gateway, call, row.integer("id"), text);
         }
@@ -144,7 +144,7 @@ Json case_json(Gateway& gateway, const Row& row) {
         {"case", row.integer("id")},
         {"source", row.text("source")},
         {"kind", row.text("kind")},
-        {"state", state_of_case(row)},
+        {"state", public_state_of_case(row)},
         {"times", row.integer("times")},
         {"peer", or_null(row.text("peer"))},
         {"holder", or_null(row.text("holder"))},

@@ -24,8 +24,31 @@ std::int64_t delete_cases_where(Database& db, std::string_view condition, const 
 
 }  // namespace
 
-OpenedCase open_case(Gateway& gateway, const NewCase& fields) {
-    Database& db = gateway.db();
+const StateMachine<CaseState>& case_states() {
+    using enum CaseState;
+    static const StateMachine<CaseState> machine{{
+        {open, "open", {forwarded, paying, closed}},
+        {forwarded, "forwarded", {open, paying, closed}},
+        {paying, "paying", {open, closed}},
+        {closed, "closed", {}},
+    }};
+    return machine;
+}
+
+CaseState state_of_case(const Row& row) {
+    return !row.is_null("closed")    ? CaseState::closed
+           : !row.is_null("outcome") ? CaseState::paying
+           : !row.is_null("holder")  ? CaseState::forwarded
+                                     : CaseState::open;
+}
+
+std::string_view public_state_of_case(const Row& row) {
+    const CaseState state = state_of_case(row);
+    const bool is_waiting = state == CaseState::forwarded || state == CaseState::paying;
+    return is_waiting ? "waiting" : case_states().name(state);
+}
+
+OpenedCase open_case(Database& db, const NewCase& fields) {
     OpenedCase opened;
     db.transaction([&] {
         db.lock("cases");
@@ -34,9 +57,7 @@ OpenedCase open_case(Gateway& gateway, const NewCase& fields) {
             "closed IS NULL RETURNING id",
             {fields.topic, fields.request}
         );
-        opened = {
-            .id = known ? known->integer("id") : next_number(gateway, "cases"), .is_new = !known
-        };
+        opened = {.id = known ? known->integer("id") : next_number(db, "cases"), .is_new = !known};
         if (known) {
             return;
         }
@@ -69,7 +90,7 @@ OpenedCase open_citizen_case(
     fields.source = "citizen";
     fields.topic = "citizen " + reference;
     fields.due = now() + case_due_s;
-    const OpenedCase opened = open_case(gateway, fields);
+    const OpenedCase opened = open_case(gateway.db(), fields);
     if (opened.is_new) {
         add_message(gateway, {.kind = "complaint", .case_id = opened.id, .text = Message(text)});
     }
@@ -86,15 +107,15 @@ bool take_peer_case(
     fields.topic = topic_of_peer(peer, reference);
     fields.peer = peer;
     fields.due = now() + case_due_s;
-    open_case(gateway, fields);
+    open_case(gateway.db(), fields);
     return true;
 }
 
 std::vector<std::int64_t> open_requests_about(
-    Gateway& gateway, const std::string& account, std::int64_t id
+    Database& db, const std::string& account, std::int64_t id
 ) {
     std::vector<std::int64_t> ids;
-    for (const Row& row : gateway.db().all(
+    for (const Row& row : db.all(
              "SELECT id, request FROM cases WHERE account = $1 AND id > $2 AND closed IS NULL AND "
              "request IS NOT NULL ORDER BY id",
              {account, id}
@@ -107,18 +128,60 @@ std::vector<std::int64_t> open_requests_about(
     return ids;
 }
 
-bool close_case(Gateway& gateway, std::int64_t id, std::string_view outcome, std::int64_t closer) {
+bool close_case(Database& db, std::int64_t id, std::string_view outcome, std::int64_t closer) {
     const char* const sql =
         "UPDATE cases SET closed = $2, outcome = $3, closer = $4, holder = NULL "
         "WHERE id = $1 AND closed IS NULL RETURNING account";
-    const auto closed = gateway.db().one(sql, {id, now(), outcome, closer});
+    const auto closed = db.one(sql, {id, now(), outcome, closer});
     if (closed && !closed->is_null("account")) {
-        for (const std::int64_t request :
-             open_requests_about(gateway, closed->text("account"), id)) {
-            gateway.db().one(sql, {request, now(), "obsolete", closer});
+        for (const std::int64_t request : open_requests_about(db, closed->text("account"), id)) {
+            db.one(sql, {request, now(), "obsolete", closer});
         }
     }
     return closed.has_value();
+}
+
+void replace_case_request(Database& db, std::int64_t id, const std::string& request) {
+    db.run("UPDATE cases SET request = $2 WHERE id = $1 AND closed IS NULL", {id, request});
+}
+
+bool set_case_holder(Database& db, std::int64_t id, const std::string& holder) {
+    return db.run("UPDATE cases SET holder = NULLIF($2, '') WHERE id = $1", {id, holder}) == 1;
+}
+
+std::int64_t release_forwarded_case(Database& db, const std::string& topic) {
+    const auto row = db.one(
+        "UPDATE cases SET holder = NULL WHERE topic = $1 AND closed IS NULL RETURNING id", {topic}
+    );
+    return row ? row->integer("id") : 0;
+}
+
+bool claim_case_for_answer(Database& db, std::int64_t id) {
+    const char* const sql = "UPDATE cases SET outcome = 'paying' WHERE id = $1 AND outcome IS NULL";
+    return db.run(sql, {id}) == 1;
+}
+
+void settle_case_goodwill(Database& db, std::int64_t id, const std::string& account, bool is_paid) {
+    set_case_holder(db, id, "");  // also locks the case before its messages
+    // A new number and time make the answer the citizen's newest message.
+    const auto answer = db.one(
+        "UPDATE messages SET id = $2, at = $3, kind = $4, account = NULLIF($5, '') "
+        "WHERE case_id = $1 AND kind = 'pending' RETURNING author",
+        {id,
+         next_number(db, "messages"),
+         now(),
+         is_paid ? "answer" : "unpaid",
+         is_paid ? account : ""}
+    );
+    if (answer && is_paid) {
+        close_case(db, id, "compensated", answer->integer("author"));
+    } else if (answer) {
+        db.run("UPDATE cases SET outcome = NULL WHERE id = $1", {id});
+    }
+}
+
+bool lock_case(Database& db, std::int64_t id) {
+    return db.run("UPDATE cases SET times = times WHERE id = $1", {id}) == 1;
 }
 
 void add_message(Gateway& gateway, const NewMessage& message) {
@@ -127,7 +190,7 @@ void add_message(Gateway& gateway, const NewMessage& message) {
         "points) "
         "VALUES ($1, $2, $3, NULLIF($4, ''), $5, $6, NULLIF($7, ''), NULLIF($8, ''), NULLIF($9, "
         "''), $10)",
-        {next_number(gateway, "messages"),
+        {next_number(gateway.db(), "messages"),
          now(),
          message.kind,
          message.account,
@@ -142,7 +205,7 @@ void add_message(Gateway& gateway, const NewMessage& message) {
 
 void keep_alarm(Gateway& gateway, std::string_view kind, const Message& text) {
     const OpenedCase opened = open_case(
-        gateway,
+        gateway.db(),
         {.source = "alarm", .kind = std::string(kind), .topic = fmt::format("alarm {}", kind)}
     );
     add_message(gateway, {.kind = "alarm", .case_id = opened.id, .text = text});
@@ -151,12 +214,6 @@ void keep_alarm(Gateway& gateway, std::string_view kind, const Message& text) {
         "(SELECT id FROM messages WHERE case_id = $1 AND kind = 'alarm' ORDER BY id DESC LIMIT $2)",
         {opened.id, alarm_texts_max}
     );
-}
-
-std::string_view state_of_case(const Row& row) {
-    return !row.is_null("closed")                            ? "closed"
-           : row.is_null("holder") && row.is_null("outcome") ? "open"
-                                                             : "waiting";
 }
 
 std::string reference_of_case(const Row& row) {
@@ -190,10 +247,8 @@ void delete_cases_of_account(Gateway& gateway, std::string_view account, TimeS b
     db.run("DELETE FROM messages WHERE account = $1 AND at < $2", {account, before});
 }
 
-void delete_peer_case(Gateway& gateway, const std::string& peer, const std::string& reference) {
-    delete_cases_where(
-        gateway.db(), "topic = $1 AND peer IS NOT NULL", {topic_of_peer(peer, reference)}
-    );
+void delete_peer_case(Database& db, const std::string& peer, const std::string& reference) {
+    delete_cases_where(db, "topic = $1 AND peer IS NOT NULL", {topic_of_peer(peer, reference)});
 }
 
 void delete_cases_of_link(Gateway& gateway, std::string_view link, TimeS before) {

@@ -1,11 +1,15 @@
-// Cases and messages. A case is something that needs a person. It is open, waiting for its holder
-// (another member) or for a grant, or closed. A message belongs to a case, to a citizen, or to
-// both: without an account, only staff see it. Erasure deletes a person's cases with all their
-// messages.
+// The owner of `cases` and `messages`. A case is a task for staff: a citizen's complaint, one that
+// a peer has forwarded, an alarm, or a request for approval. A message belongs to a case, to a
+// citizen, or to both: without an account, only staff see it. Erasure deletes a person's cases with
+// all their messages.
+//
+// Writers lock a case's row before they touch its messages. Otherwise a message could outlive a
+// concurrent erasure, or deadlock with it.
 
 #pragma once
 
 #include "tools/gateway/core/gateway.h"
+#include "tools/gateway/core/state_machine.h"
 
 #include <cstdint>
 #include <optional>
@@ -14,6 +18,20 @@
 #include <vector>
 
 namespace tanji::gateway {
+
+// No column has the state: it follows from `closed`, `outcome` and `holder`.
+enum class CaseState : std::uint8_t {
+    open,
+    forwarded,  // it waits for the reply of its `holder`, another member
+    paying,     // a clerk has answered it, and the answer waits for its goodwill grant
+    closed,
+};
+const StateMachine<CaseState>& case_states();
+CaseState state_of_case(const Row& row);
+// The state as the API names it, which is `waiting` for both `forwarded` and `paying`.
+std::string_view public_state_of_case(const Row& row);
+
+// --- Opening and closing ---
 
 struct NewCase {
     std::string source;  // citizen, peer, alarm or request
@@ -33,7 +51,7 @@ struct OpenedCase {
     bool is_new = false;
 };
 // If an open case has the topic, this counts another time there, and replaces its `request`.
-OpenedCase open_case(Gateway& gateway, const NewCase& fields);
+OpenedCase open_case(Database& db, const NewCase& fields);
 // Stores a citizen's case, and their text if it is new. REQUIRES: inside a transaction.
 OpenedCase open_citizen_case(
     Gateway& gateway, const std::string& reference, NewCase fields, const std::string& text
@@ -46,10 +64,35 @@ bool take_peer_case(
 );
 // The requests for approval whose preview names this case of the account, oldest first.
 std::vector<std::int64_t> open_requests_about(
-    Gateway& gateway, const std::string& account, std::int64_t id
+    Database& db, const std::string& account, std::int64_t id
 );
-// Closes those too. Returns false if it was closed before. `closer` is a staff number, or 0.
-bool close_case(Gateway& gateway, std::int64_t id, std::string_view outcome, std::int64_t closer);
+// Closes the case, and its open_requests_about() as `obsolete`. Returns false if it is already
+// closed, or erased. `closer` is a staff number, or 0 for the gateway.
+bool close_case(Database& db, std::int64_t id, std::string_view outcome, std::int64_t closer);
+
+// Stores a request for approval with its new preview. A closed case keeps the one that was decided.
+void replace_case_request(Database& db, std::int64_t id, const std::string& request);
+
+// --- Forwarding and answering. REQUIRES: inside a transaction ---
+
+// Stores which peer has accepted the forwarded case. `holder` is empty if the delivery failed.
+// Returns false if the case was erased.
+bool set_case_holder(Database& db, std::int64_t id, const std::string& holder);
+// A peer has replied, so the case with this topic no longer waits for it. Returns the case's
+// number, or 0 if it is closed or unknown.
+std::int64_t release_forwarded_case(Database& db, const std::string& topic);
+// Makes the case `paying`. Returns false if it already is, or is closed or erased, so only one of
+// two concurrent answers counts. For an answer without goodwill, the caller then closes the case.
+[[nodiscard]] bool claim_case_for_answer(Database& db, std::int64_t id);
+// The goodwill grant is settled. If it was paid, the account gets the `pending` answer, and the
+// case closes. Otherwise that answer becomes `unpaid`, and the case is open for another. Without a
+// pending answer, as in a repeated call, this only clears the holder.
+void settle_case_goodwill(Database& db, std::int64_t id, const std::string& account, bool is_paid);
+
+// --- Messages ---
+
+// Keeps an erasure from deleting the case until the transaction ends. Returns false if one has.
+[[nodiscard]] bool lock_case(Database& db, std::int64_t id);
 
 struct NewMessage {
     std::string kind;
@@ -65,17 +108,18 @@ void add_message(Gateway& gateway, const NewMessage& message);
 // Keeps one open case for each kind of alarm, with the latest texts.
 void keep_alarm(Gateway& gateway, std::string_view kind, const Message& text);
 
-// `open`, `waiting` or `closed`.
-std::string_view state_of_case(const Row& row);
-// The last word of the topic, by which a peer knows a forwarded case.
+// The last word of the case's topic, by which a peer knows a forwarded case.
 std::string reference_of_case(const Row& row);
 // Has the peer delete its copy of a citizen's case.
 void forget_case_at(Gateway& gateway, const std::string& peer, const Row& row);
 
-// These also delete the messages, and the first reaches the peers. REQUIRES: inside a transaction.
+// --- Erasure and retention ---
+
+// These also delete the cases' messages. For an account, the peers are asked to delete their
+// copies. REQUIRES: inside a transaction, except for delete_old_cases().
 void delete_cases_of_account(Gateway& gateway, std::string_view account, TimeS before = time_s_max);
 void delete_cases_of_link(Gateway& gateway, std::string_view link, TimeS before = time_s_max);
-void delete_peer_case(Gateway& gateway, const std::string& peer, const std::string& reference);
+void delete_peer_case(Database& db, const std::string& peer, const std::string& reference);
 void delete_old_cases(Gateway& gateway);
 
 // --- For routes of staff ---

@@ -165,10 +165,10 @@ Part office_part() {
     };
 }
 
-std::int64_t next_number(Gateway& gateway, std::string_view sequence) {
-    const auto row = gateway.db().one(
-        "INSERT INTO sequences VALUES ($1, 1) ON CONFLICT (name) DO UPDATE SET n = sequences.n + 1 "
-        "RETURNING n",
+std::int64_t next_number(Database& db, std::string_view sequence) {
+    const auto row = db.one(
+        "INSERT INTO sequences (name, n) VALUES ($1, 1) "
+        "ON CONFLICT (name) DO UPDATE SET n = sequences.n + 1 RETURNING n",
         {sequence}
     );
     return row.value().integer("n");

@@ -25,8 +25,8 @@ void charge_login_attempt(Gateway& gateway, const std::string& counter, std::int
     const TimeS time = credential_time();
     gateway.db().run("DELETE FROM login_failures WHERE id = $1 AND until <= $2", {counter, time});
     const auto failures = gateway.db().one(
-        "INSERT INTO login_failures VALUES ($1, 1, $2) ON CONFLICT (id) DO UPDATE SET n = "
-        "login_failures.n + 1 RETURNING n",
+        "INSERT INTO login_failures (id, n, until) VALUES ($1, 1, $2) "
+        "ON CONFLICT (id) DO UPDATE SET n = login_failures.n + 1 RETURNING n",
         {counter, time + login_pause_s}
     );
     const std::int64_t count = failures.value().integer("n");
@@ -43,40 +43,12 @@ Json begin_session(Gateway& gateway, const Call& call, std::int64_t number) {
     const std::string token = "ts1." + to_base64url(random_bytes(32));
     const TimeS time = credential_time();
     gateway.db().run(
-        "INSERT INTO sessions VALUES ($1, $2, $3, $3)",
+        "INSERT INTO sessions (token, staff, began, used) VALUES ($1, $2, $3, $3)",
         {gateway.token_mac({"session", token}), number, time}
     );
-    gateway.db().run("UPDATE staff SET last_login = $2 WHERE id = $1", {number, time});
+    record_staff_login(gateway.db(), number, time);
     audit_event(gateway, {.staff = number, .address = call.address, .action = call.route});
     return staff_json(gateway, number).add("token", token);
-}
-
-// REQUIRES: inside a transaction; the password was right.
-bool accept_code(Gateway& gateway, const Row& person, const std::string& code) {
-    Database& db = gateway.db();
-    const std::int64_t number = person.integer("id");
-    const auto step = step_of_code(gateway.decrypt("totp", person.text("totp")), code, now());
-    if (step) {
-        return db.run(
-                   "UPDATE staff SET totp_step = $2, wrong_codes = 0 WHERE id = $1 AND totp_step < "
-                   "$2 AND wrong_codes < $3 AND password = $4",
-                   {number, *step, wrong_codes_max, person.text("password")}
-               ) == 1;
-    }
-    const auto counted = db.one(
-        "UPDATE staff SET wrong_codes = wrong_codes + 1 WHERE id = $1 RETURNING wrong_codes",
-        {number}
-    );
-    if (counted.value().integer("wrong_codes") == wrong_codes_max) {
-        gateway.alarm(
-            "staff_locked",
-            std::to_string(number),
-            tr("staff number {} is locked after five wrong codes with the right password: reset "
-               "the login",
-               number)
-        );
-    }
-    return false;
 }
 
 Json log_in_staff(Gateway& gateway, const Call& call) {
@@ -97,7 +69,7 @@ Json log_in_staff(Gateway& gateway, const Call& call) {
     std::optional<Json> session;
     db.transaction([&] {
         session.reset();
-        if (knows_password && accept_code(gateway, person.value(), code)) {
+        if (knows_password && accept_totp_code(gateway, person.value(), code)) {
             db.run("UPDATE login_failures SET n = n - 1 WHERE id = $1", {of_address});
             db.run("DELETE FROM login_failures WHERE id = $1", {of_login});
             session = begin_session(gateway, call, person->integer("id"));
@@ -156,34 +128,26 @@ Json enrol_staff(Gateway& gateway, const Call& call) {
         if (is_first) {
             need_free_login(gateway, login);
         }
-        const std::int64_t changed = gateway.db().run(
-            "UPDATE staff SET invitation = NULL, login = $2, name = $3, password = $4, totp = $5, "
-            "totp_step = $6 WHERE invitation = $1",
-            {digest, login, name, hash, gateway.encrypt("totp", secret), step}
-        );
-        need_invitation(changed == 1);
+        const Enrolment enrolment{
+            .login = login,
+            .name = name,
+            .password_hash = hash,
+            .totp_secret = gateway.encrypt("totp", secret),
+            .totp_step = step.value(),
+        };
+        need_invitation(accept_staff_invitation(gateway.db(), digest, enrolment));
         session = begin_session(gateway, call, person->integer("id"));
     });
     return session;
 }
 
-// The demo's staff have no factors, and their logins are not valid ones.
 Json enter_demo(Gateway& gateway, const Call& call) {
     FieldReader in = call.fields();
     const std::string role = in.word("role", staff_role_names());
     in.finish();
     Json session = nullptr;
     gateway.db().transaction([&] {
-        gateway.db().lock("staff");
-        const auto known =
-            gateway.db().one("SELECT id FROM staff WHERE login = $1", {"demo " + role});
-        const std::int64_t number = known ? known->integer("id") : next_number(gateway, "staff");
-        gateway.db().run(
-            "INSERT INTO staff (id, login, name, roles, is_demo) VALUES ($1, $2, '', $3, 1) ON "
-            "CONFLICT (id) DO UPDATE SET roles = excluded.roles, is_demo = 1",
-            {number, "demo " + role, roles_named({role})}
-        );
-        session = begin_session(gateway, call, number);
+        session = begin_session(gateway, call, store_demo_staff(gateway.db(), role));
     });
     return session;
 }
@@ -204,6 +168,10 @@ Staff staff_of_session(Gateway& gateway, const Call& call) {
         gateway.db().run("UPDATE sessions SET used = $2 WHERE token = $1", {token, time});
     }
     return *std::move(staff);
+}
+
+void end_sessions_of(Database& db, std::int64_t staff) {
+    db.run("DELETE FROM sessions WHERE staff = $1", {staff});
 }
 
 void add_sessions(Gateway& gateway) {

@@ -11,11 +11,9 @@
 
 namespace tanji::gateway {
 
-// So many wrong codes in a row, each with the right password, lock a login until it is reset.
-inline constexpr std::int64_t wrong_codes_max = 5;
-
 // Throws 401 `session_invalid`.
 Staff staff_of_session(Gateway& gateway, const Call& call);
+void end_sessions_of(Database& db, std::int64_t staff);
 
 void add_sessions(Gateway& gateway);
 

@@ -3,6 +3,7 @@
 #include "ledger/base/text.h"
 #include "tools/gateway/office/approvals.h"
 #include "tools/gateway/office/audit.h"
+#include "tools/gateway/office/login_factors.h"
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/office/sessions.h"
 
@@ -10,6 +11,8 @@ namespace tanji::gateway {
 namespace {
 
 constexpr TimeS invitation_life_s = 86'400;
+// So many wrong codes in a row, each with the right password, lock a login until it is reset.
+constexpr std::int64_t wrong_codes_max = 5;
 
 std::vector<std::string> names_of_roles(StaffRoles roles) {
     std::vector<std::string> names = staff_role_names();
@@ -74,7 +77,7 @@ Row staff_in_path(Gateway& gateway, const Call& call) {
 std::int64_t insert_staff(
     Gateway& gateway, const std::string& login, const std::string& name, StaffRoles roles
 ) {
-    const std::int64_t number = next_number(gateway, "staff");
+    const std::int64_t number = next_number(gateway.db(), "staff");
     gateway.db().run(
         "INSERT INTO staff (id, login, name, roles) VALUES ($1, NULLIF($2, ''), $3, $4)",
         {number, login, name, roles}
@@ -89,7 +92,7 @@ void disable_staff(Gateway& gateway, std::int64_t number) {
         "wrong_codes = 0, is_demo = 0 WHERE id = $1",
         {number}
     );
-    gateway.db().run("DELETE FROM sessions WHERE staff = $1", {number});
+    end_sessions_of(gateway.db(), number);
 }
 
 // Returns when it expires.
@@ -331,6 +334,63 @@ Invitation invite_from_terminal(
         audit_event(gateway, {.action = "staff invite", .object = std::to_string(number)});
     });
     return made;
+}
+
+bool accept_staff_invitation(Database& db, const std::string& digest, const Enrolment& person) {
+    const std::int64_t changed = db.run(
+        "UPDATE staff SET invitation = NULL, login = $2, name = $3, password = $4, totp = $5, "
+        "totp_step = $6 WHERE invitation = $1",
+        {digest,
+         person.login,
+         person.name,
+         person.password_hash,
+         person.totp_secret,
+         person.totp_step}
+    );
+    return changed == 1;
+}
+
+bool accept_totp_code(Gateway& gateway, const Row& person, const std::string& code) {
+    Database& db = gateway.db();
+    const std::int64_t number = person.integer("id");
+    const auto step = step_of_code(gateway.decrypt("totp", person.text("totp")), code, now());
+    if (step) {
+        return db.run(
+                   "UPDATE staff SET totp_step = $2, wrong_codes = 0 WHERE id = $1 AND totp_step < "
+                   "$2 AND wrong_codes < $3 AND password = $4",
+                   {number, *step, wrong_codes_max, person.text("password")}
+               ) == 1;
+    }
+    const auto counted = db.one(
+        "UPDATE staff SET wrong_codes = wrong_codes + 1 WHERE id = $1 RETURNING wrong_codes",
+        {number}
+    );
+    if (counted.value().integer("wrong_codes") == wrong_codes_max) {
+        gateway.alarm(
+            "staff_locked",
+            std::to_string(number),
+            tr("staff number {} is locked after five wrong codes with the right password: reset "
+               "the login",
+               number)
+        );
+    }
+    return false;
+}
+
+void record_staff_login(Database& db, std::int64_t number, TimeS time) {
+    db.run("UPDATE staff SET last_login = $2 WHERE id = $1", {number, time});
+}
+
+std::int64_t store_demo_staff(Database& db, const std::string& role) {
+    db.lock("staff");
+    const auto known = db.one("SELECT id FROM staff WHERE login = $1", {"demo " + role});
+    const std::int64_t number = known ? known->integer("id") : next_number(db, "staff");
+    db.run(
+        "INSERT INTO staff (id, login, name, roles, is_demo) VALUES ($1, $2, '', $3, 1) "
+        "ON CONFLICT (id) DO UPDATE SET roles = excluded.roles, is_demo = 1",
+        {number, "demo " + role, roles_named({role})}
+    );
+    return number;
 }
 
 void add_staff(Gateway& gateway, FieldReader& in) {

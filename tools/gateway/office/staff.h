@@ -45,6 +45,26 @@ Invitation invite_from_terminal(
     const std::vector<std::string>& roles
 );
 
+// --- For logins. REQUIRES: inside a transaction ---
+
+struct Enrolment {
+    std::string login;
+    std::string name;
+    std::string password_hash;
+    Blob totp_secret;            // encrypted
+    std::int64_t totp_step = 0;  // of the code that proved the secret, which is now used up
+};
+// Replaces the invitation with the person's factors. Returns false if nobody has its digest any
+// more, as after a concurrent enrolment.
+bool accept_staff_invitation(Database& db, const std::string& digest, const Enrolment& person);
+// Uses up a one-time code, or counts a wrong one. Also returns false if the login is locked, or was
+// reset since `person` was read. REQUIRES: the password was right.
+bool accept_totp_code(Gateway& gateway, const Row& person, const std::string& code);
+void record_staff_login(Database& db, std::int64_t number, TimeS time);
+// Adds or enables the demo's person with this role, and returns their number. They have no factors.
+// Their login has a blank, so no real person can have it.
+std::int64_t store_demo_staff(Database& db, const std::string& role);
+
 // Reads `first_invitations`.
 void add_staff(Gateway& gateway, FieldReader& in);
 

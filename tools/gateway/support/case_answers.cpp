@@ -114,51 +114,32 @@ Json answer_case(Gateway& gateway, Call& call) {
     Database& db = gateway.db();
     db.transaction([&] {
         db.lock("goodwill " + row.text("account"));
-        const char* const claim =
-            "UPDATE cases SET outcome = 'paying' WHERE id = $1 AND outcome IS NULL";
-        need_open_case(db.run(claim, {id}) == 1);
+        need_open_case(claim_case_for_answer(db, id));
         if (terms) {
             give_goodwill(gateway, call, *terms, row, answer);
         } else {
-            close_case(gateway, id, "answered", clerk);
+            close_case(db, id, "answered", clerk);
         }
         add_message(gateway, answer);
     });
     return json_object({{"state", terms ? "waiting" : "closed"}});
 }
 
-// REQUIRES: inside a transaction.
-void settle_goodwill(Gateway& gateway, const Row& row, bool is_paid) {
-    Database& db = gateway.db();
-    const std::int64_t id = row.integer("id");
-    db.run("UPDATE cases SET holder = NULL WHERE id = $1", {id});  // first, as an erasure locks
-    // A new number and time make it the citizen's newest message.
-    const auto answer = db.one(
-        "UPDATE messages SET id = $2, at = $3, kind = $4, account = NULLIF($5, '') WHERE case_id = "
-        "$1 AND kind = 'pending' RETURNING author",
-        {id,
-         next_number(gateway, "messages"),
-         now(),
-         is_paid ? "answer" : "unpaid",
-         is_paid ? row.text("account") : ""}
-    );
-    if (answer && is_paid) {
-        close_case(gateway, id, "compensated", answer->integer("author"));
-    } else if (answer) {
-        db.run("UPDATE cases SET outcome = NULL WHERE id = $1", {id});
-    }
-}
-
-// Single grants are paid oldest first, and only a used-up budget lets many wait.
+// The oldest 1,000 cases are enough: single grants are paid oldest first, and more wait only while
+// the budget is used up.
 void follow_goodwill(Gateway& gateway) {
     for (const Row& row :
          gateway.db().all("SELECT * FROM cases WHERE outcome = 'paying' ORDER BY id LIMIT 1000")) {
         const auto grant =
             state_of_grant(gateway, row.text("account"), grant_id_of_case(gateway, row));
-        const std::string state = grant ? grant->state : "";
-        if (state != "waiting" && state != "sent" && state != "held") {
+        // The status cannot be parsed, because `revoking` is no GrantState. It counts as unpaid.
+        const auto is = [&](GrantState state) {
+            return grant && grant->state == grant_states().name(state);
+        };
+        if (!is(GrantState::waiting) && !is(GrantState::sent) && !is(GrantState::held)) {
+            const bool is_paid = is(GrantState::issued) || is(GrantState::duplicate);
             gateway.db().transaction([&] {
-                settle_goodwill(gateway, row, state == "issued" || state == "duplicate");
+                settle_case_goodwill(gateway.db(), row.integer("id"), row.text("account"), is_paid);
             });
         }
     }
@@ -167,7 +148,7 @@ void follow_goodwill(Gateway& gateway) {
 }  // namespace
 
 Json goodwill_json(Gateway& gateway, const Row& row) {
-    if (row.text("source") != "citizen" || !row.is_null("closed")) {
+    if (row.text("source") != "citizen" || state_of_case(row) == CaseState::closed) {
         return nullptr;
     }
     GrantTermsPtr terms;
@@ -177,7 +158,7 @@ Json goodwill_json(Gateway& gateway, const Row& row) {
     } catch (const Problem& problem) {
         flaw = problem.detail;
     }
-    const auto requests = open_requests_about(gateway, row.text("account"), row.integer("id"));
+    const auto requests = open_requests_about(gateway.db(), row.text("account"), row.integer("id"));
     return json_object({
         {"flaw", or_null(flaw.english)},
         {"flaw_zh", or_null(flaw.chinese)},

@@ -25,7 +25,7 @@ Json own_case_json(Gateway& gateway, const Row& row) {
     return json_object({
         {"case", row.integer("id")},
         {"kind", row.text("kind")},
-        {"state", state_of_case(row)},
+        {"state", public_state_of_case(row)},
         {"link", or_null(row.text("link"))},
         {"day", or_null(row.text("day"))},
         {"order", or_null(row.text("redemption"))},
@@ -127,7 +127,7 @@ Json list_own_messages(Gateway& gateway, const Call& call) {
 
 // Days instead of times, and no code. The case stays readable without a node.
 Json purchase_json(Gateway& gateway, const Row& row) {
-    if (row.is_null("redemption") || !row.is_null("closed")) {
+    if (row.is_null("redemption") || state_of_case(row) == CaseState::closed) {
         return nullptr;
     }
     const Answer order = gateway.node().get("/v1/redemptions/" + row.text("redemption"));

@@ -60,9 +60,8 @@ Json forward_case(Gateway& gateway, Call& call) {
                               : "no_gateway";
     const std::int64_t id = row.integer("id");
     const std::int64_t clerk = call.staff.value().number;
-    const SqlValue holder = result == "forwarded" ? SqlValue(peer) : SqlValue();
     gateway.db().transaction([&] {
-        if (gateway.db().run("UPDATE cases SET holder = $2 WHERE id = $1", {id, holder}) == 1) {
+        if (set_case_holder(gateway.db(), id, result == "forwarded" ? peer : "")) {
             add_message(gateway, {.kind = result, .case_id = id, .author = clerk, .peer = peer});
         } else {  // it was erased meanwhile
             forget_case_at(gateway, peer, row);
@@ -79,11 +78,7 @@ Json take_case_reply(Gateway& gateway, const PeerCall& call) {
     in.finish();
     Database& db = gateway.db();
     db.transaction([&] {
-        const auto row = db.one(
-            "UPDATE cases SET holder = NULL WHERE topic = $1 AND closed IS NULL RETURNING id",
-            {topic}
-        );
-        const std::int64_t id = row ? row->integer("id") : 0;
+        const std::int64_t id = release_forwarded_case(db, topic);
         const auto last = db.one(
             "SELECT * FROM messages WHERE case_id = $1 AND peer = $2 ORDER BY id DESC LIMIT 1",
             {id, call.from}
@@ -137,7 +132,7 @@ Json reply_to_case(Gateway& gateway, Call& call) {
     const std::int64_t id = row.integer("id");
     const std::int64_t clerk = call.staff.value().number;
     gateway.db().transaction([&] {
-        need_open_case(close_case(gateway, id, outcome, clerk));
+        need_open_case(close_case(gateway.db(), id, outcome, clerk));
         add_message(gateway, {.kind = outcome, .case_id = id, .author = clerk, .text = text});
     });
     return json_object({{"outcome", outcome}});
@@ -147,7 +142,7 @@ Json forget_peer_case(Gateway& gateway, const PeerCall& call) {
     FieldReader in(call.message);
     const std::string reference = in.hex("case", link_id_digits);
     in.finish();
-    gateway.db().transaction([&] { delete_peer_case(gateway, call.from, reference); });
+    gateway.db().transaction([&] { delete_peer_case(gateway.db(), call.from, reference); });
     return json_object({});
 }
 

@@ -5,6 +5,7 @@
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/users/phones.h"
+#include "tools/gateway/users/support_codes.h"
 #include "tools/lib/client/commands.h"
 #include "tools/lib/table/encoding.h"
 
@@ -15,8 +16,6 @@
 namespace tanji::gateway {
 namespace {
 
-constexpr std::size_t support_code_digits = 8;
-constexpr TimeS support_code_life_s = 1'800;  // and how long it then shows the details
 constexpr std::int64_t search_misses_max = 10;
 constexpr TimeS search_miss_life_s = 3'600;
 
@@ -31,40 +30,6 @@ CREATE TABLE search_misses (staff BIGINT, id TEXT, at BIGINT NOT NULL, PRIMARY K
 struct PeopleSettings {
     std::int64_t freezes_a_day = 0;  // of one person
 };
-
-Json make_support_code(Gateway& gateway, const Call& call) {
-    const User user = user_of_token(gateway, call);
-    call.fields().finish();
-    Database& db = gateway.db();
-    const TimeS expires = credential_time() + support_code_life_s;
-    std::string code;
-    db.transaction([&] {
-        db.lock("support codes");
-        std::string digest;
-        do {
-            const std::uint64_t random = std::stoull(random_id().substr(0, 16), nullptr, 16);
-            code = fmt::format("{:08}", random % 100'000'000);
-            digest = gateway.mac({"support code", code});
-        } while (db.one("SELECT account FROM support_codes WHERE code = $1", {digest}));
-        db.run(
-            "INSERT INTO support_codes (account, code, expires) VALUES ($1, $2, $3) ON CONFLICT "
-            "(account) DO UPDATE SET code = excluded.code, expires = excluded.expires",
-            {user.account, digest, expires}
-        );
-    });
-    return json_object({{"code", code}, {"expires_at", expires}});
-}
-
-// Empty unless the code is valid and unused.
-std::string use_support_code(Gateway& gateway, const std::string& code, std::int64_t staff) {
-    const TimeS time = credential_time();
-    const auto used = gateway.db().one(
-        "UPDATE support_codes SET code = NULL, staff = $2, until = $3 WHERE code = $1 AND expires "
-        "> $4 RETURNING account",
-        {gateway.mac({"support code", code}), staff, time + support_code_life_s, time}
-    );
-    return used ? used->text("account") : "";
-}
 
 // By phone number, account or order. Empty if there is none.
 std::string search_account(Gateway& gateway, const std::string& query) {
@@ -112,7 +77,7 @@ Json find_person(Gateway& gateway, Call& call) {
         }
         if (account.empty()) {
             db.run(
-                "INSERT INTO search_misses VALUES ($1, $2, $3)",
+                "INSERT INTO search_misses (staff, id, at) VALUES ($1, $2, $3)",
                 {staff, random_id(), credential_time()}
             );
         }
@@ -304,11 +269,7 @@ void add_people(Gateway& gateway, FieldReader&) {
     gateway.office_route("GET /v1/people/{account}?orders_after", roles, bound(show_person));
     gateway.office_route("GET /v1/people/{account}/links/{id}", roles, bound(show_person_link));
     gateway.office_route("POST /v1/people/{account}/freeze", roles, bound(freeze_person));
-    gateway.daily("support_codes", [&gateway] {
-        gateway.db().run(
-            "DELETE FROM support_codes WHERE expires < $1", {now() - support_code_life_s}
-        );
-    });
+    gateway.daily("support_codes", [&gateway] { delete_old_support_codes(gateway.db()); });
 }
 
 }  // namespace

@@ -42,7 +42,7 @@ Rebinding rebinding_in_path(Gateway& gateway, Call& call) {
 Json show_rebinding(Gateway& gateway, Call& call) {
     const Rebinding rebinding = rebinding_in_path(gateway, call);
     const bool is_asked = rebinding.state == "asked";
-    const auto requests = open_requests_about(gateway, rebinding.account, rebinding.case_id);
+    const auto requests = open_requests_about(gateway.db(), rebinding.account, rebinding.case_id);
     return rebinding.json().add({
         {"phone", or_null(phone_hint(gateway, rebinding.account))},
         {"links", is_asked ? person_links(gateway, rebinding.account) : Json::raw("[]")},
@@ -80,7 +80,7 @@ Json approve_rebinding(Gateway& gateway, Call& call) {
         need_approval(
             gateway, call, {.kind = "rebind_login", .preview = preview, .account = account}
         );
-        need_open_case(close_case(gateway, case_id, "rebinding", call.staff.value().number));
+        need_open_case(close_case(gateway.db(), case_id, "rebinding", call.staff.value().number));
         begin_rebinding_wait(gateway, *rebinding);
         gateway.outbox().queue(freeze, rebinding_freeze(gateway, *rebinding, freeze));
     });

@@ -6,6 +6,7 @@
 // It is the same under all AppIDs of one Open Platform account. It belongs to the first login if
 // that is WeChat's, and otherwise to the added one.
 
+#include "tools/gateway/users/user_table.h"
 #include "tools/gateway/users/users.h"
 
 #include <algorithm>
@@ -47,6 +48,17 @@ void drop_added_login(Gateway& gateway, const User& user, const std::string& way
         "DELETE FROM other_logins WHERE account=$1 AND way IN ($2, $3)",
         {user.account, way, way == "wechat" && !began_with_wechat(user) ? "union" : ""}
     );
+}
+
+void replace_wechat_login(Database& db, const User& user, const std::string& login) {
+    if (began_with_wechat(user)) {
+        replace_first_login(db, user.account, login);
+    } else {
+        db.run(
+            "UPDATE other_logins SET login=$1 WHERE account=$2 AND way='wechat'",
+            {login, user.account}
+        );
+    }
 }
 
 std::vector<Row> added_logins_of(Gateway& gateway, const User& user) {
@@ -117,12 +129,7 @@ std::optional<User> recognise_login(Gateway& gateway, const Session& session) {
         if (user = user_of_login(gateway, session.login); user) {
             store_union_login(gateway, session, *user);
         } else if (user = user_of_login(gateway, session.union_login); user) {
-            gateway.db().run(
-                began_with_wechat(*user)
-                    ? "UPDATE users SET login=$1 WHERE account=$2"
-                    : "UPDATE other_logins SET login=$1 WHERE account=$2 AND way='wechat'",
-                {session.login, user->account}
-            );
+            replace_wechat_login(gateway.db(), *user, session.login);
         }
     });
     return user_of_login(gateway, session.login);
@@ -136,14 +143,12 @@ bool bind_login(
     if (const auto known = user_of_login(gateway, login)) {
         return known->account == account;
     }
-    const auto first = gateway.db().run(
-        "UPDATE users SET login=$1 WHERE account=$2 AND login IS NULL", {login, account}
-    );
-    if (first == 0 && (adder.empty() || count_lost_phones(gateway, account, 0) > 0)) {
+    const bool is_first = set_first_login(gateway.db(), account, login);
+    if (!is_first && (adder.empty() || count_lost_phones(gateway, account, 0) > 0)) {
         return false;
     }
     const User user = need_user(user_of_account(gateway, account));
-    if (first == 0) {
+    if (!is_first) {
         const std::string issuer = issuer_of_login(login);
         const auto has_issuer = [&](const Row& row) {
             return issuer_of_login(row.text("login")) == issuer;
@@ -179,6 +184,14 @@ void drop_added_logins(Gateway& gateway, const User& user) {
             {user.account, began_with_wechat(user) ? "union" : ""}
         );
     });
+}
+
+void drop_union_login(Database& db, const std::string& account) {
+    db.run("DELETE FROM other_logins WHERE account=$1 AND way='union'", {account});
+}
+
+void drop_other_logins(Database& db, const std::string& account) {
+    db.run("DELETE FROM other_logins WHERE account=$1", {account});
 }
 
 }  // namespace tanji::gateway

@@ -2,6 +2,7 @@
 
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/users/phones.h"
+#include "tools/gateway/users/user_table.h"
 
 namespace tanji::gateway {
 namespace {
@@ -43,7 +44,7 @@ std::int64_t open_rebinding_case(Gateway& gateway, const std::string& account) {
         .account = account,
         .due = now() + rebinding_wait_seconds,
     };
-    return open_case(gateway, fields).id;
+    return open_case(gateway.db(), fields).id;
 }
 
 // The gateway's key cannot end the freeze, so staff get a case.
@@ -63,8 +64,8 @@ bool change_login(Gateway& gateway, const std::string& login, const std::string&
     if (user_of_login(gateway, login).value_or(before).account != account) {
         return false;
     }
-    gateway.db().run("DELETE FROM other_logins WHERE account=$1", {account});
-    gateway.db().run("UPDATE users SET login=$1 WHERE account=$2", {login, account});
+    drop_other_logins(gateway.db(), account);
+    replace_first_login(gateway.db(), account, login);
     const Message text = tr("Your account has a new login. Its earlier logins no longer work");
     tell_of_rebinding(gateway, before, "done", now(), text);
     return true;
@@ -99,7 +100,8 @@ Json ask_for_rebinding(Gateway& gateway, const Call& call) {
         gateway.limit("rebindings:" + phone_digest(gateway, account), 1, rebindings_asked_a_day);
         db.run("DELETE FROM rebindings WHERE account=$1 OR login=$2", {account, session.login});
         db.run(
-            "INSERT INTO rebindings VALUES ($1, $2, 'asked', $3, $4)",
+            "INSERT INTO rebindings (account, login, state, case_id, at) "
+            "VALUES ($1, $2, 'asked', $3, $4)",
             {account, session.login, open_rebinding_case(gateway, account), now()}
         );
     });
@@ -194,7 +196,7 @@ bool cancel_rebinding(Gateway& gateway, const std::string& account) {
         return false;
     }
     if (rebinding->state == "asked") {
-        close_case(gateway, rebinding->case_id, "cancelled", 0);
+        close_case(gateway.db(), rebinding->case_id, "cancelled", 0);
         set_rebinding_state(gateway, *rebinding, "cancelled");
     } else {
         const Message text =

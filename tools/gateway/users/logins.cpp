@@ -7,6 +7,7 @@
 #include "tools/gateway/users/credentials.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/phones.h"
+#include "tools/gateway/users/user_table.h"
 #include "tools/gateway/users/users.h"
 
 #include <array>
@@ -478,7 +479,7 @@ Session key_login(Gateway& gateway, FieldReader& in) {
     );
     gateway.db().transaction([&] {
         use_attempt(gateway, attempt);
-        add_older_user(gateway, view);
+        add_older_user(gateway.db(), view);
         drop_logins_of_ended_keys(gateway, need_user(user_of_account(gateway, account)), view);
         if (replaces) {
             replace_login_by_key(gateway, other.login, account, key);

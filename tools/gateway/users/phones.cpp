@@ -2,6 +2,7 @@
 
 #include "ledger/base/text.h"
 #include "tools/gateway/users/login_changes.h"
+#include "tools/gateway/users/user_table.h"
 #include "tools/lib/table/encoding.h"
 
 namespace tanji::gateway {
@@ -170,15 +171,14 @@ void need_no_hold(Gateway& gateway, std::string_view number, std::string_view na
 void reserve_phone(Gateway& gateway, const std::string& number, std::string_view account) {
     need_free_phone(gateway, number, account);
     need_no_hold(gateway, number);
-    gateway.db().run(
-        "INSERT INTO openings (login) VALUES ($1)", {phone_reservation(gateway, number)}
-    );
+    // This succeeds, because need_free_phone() has found no reservation, and keeps its lock.
+    reserve_opening(gateway.db(), phone_reservation(gateway, number));
 }
 
 void end_phone_reservation(
     Gateway& gateway, const std::string& number, const std::string& account
 ) {
-    gateway.db().run("DELETE FROM openings WHERE login=$1", {phone_reservation(gateway, number)});
+    release_opening(gateway.db(), phone_reservation(gateway, number));
     if (!account.empty()) {
         store_phone(gateway, account, number, true);
     }

@@ -70,19 +70,4 @@ std::optional<client::AccountView> read_account(Gateway& gateway, const std::str
     return view.kind == "user" ? std::optional(std::move(view)) : std::nullopt;
 }
 
-void add_new_user(Gateway& gateway, const std::string& account) {
-    gateway.db().run(
-        "INSERT INTO users (account, joined, counted_to) VALUES ($1, $2, 0) ON CONFLICT DO NOTHING",
-        {account, now()}
-    );
-}
-
-void add_older_user(Gateway& gateway, const client::AccountView& account) {
-    gateway.db().run(
-        "INSERT INTO users (account, joined, erased, review_at) VALUES ($1, $2, $3, 0) "
-        "ON CONFLICT DO NOTHING",
-        {account.account, now(), account.erasure_asked_at.value_or(0)}
-    );
-}
-
 }  // namespace tanji::gateway

@@ -46,11 +46,6 @@ User user_of_row(const Row& row);
 // Throws 404 `account_unknown` if there is none.
 User need_user(std::optional<User> user);
 
-// Adds a user whose account the gateway has just opened. Does nothing if it knows the account.
-void add_new_user(Gateway& gateway, const std::string& account);
-// The same for an account with a past, as read_account() shows it. A job then counts its grams.
-void add_older_user(Gateway& gateway, const client::AccountView& account);
-
 // What a token proves.
 struct Session {
     std::string login;    // empty after a login with the phone's key
@@ -88,6 +83,9 @@ void drop_logins_of_ended_keys(
 );
 // For the report of a lost phone, whose finder could have added a login.
 void drop_added_logins(Gateway& gateway, const User& user);
+void drop_union_login(Database& db, const std::string& account);
+// Removes the added logins and the union login, so only the first login remains.
+void drop_other_logins(Database& db, const std::string& account);
 
 // Text that only this gateway can make, valid until `expires`. Its content is readable.
 std::string make_credential(

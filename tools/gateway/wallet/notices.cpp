@@ -10,6 +10,8 @@
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/phones.h"
+#include "tools/gateway/users/support_codes.h"
+#include "tools/gateway/users/user_table.h"
 #include "tools/gateway/wallet/wallet.h"
 
 #include <algorithm>
@@ -46,11 +48,7 @@ void add_grams(Gateway& gateway, const std::string& account, const JsonValue& pa
     );
     if (const std::int64_t grams = sum->integer("grams"); grams <= 0) {
         db.run("DELETE FROM earned WHERE account=$1 AND month=$2", {account, month});
-        db.run(
-            "UPDATE users SET kept_grams=CASE WHEN kept_grams>$2 THEN kept_grams-$2 ELSE 0 END "
-            "WHERE account=$1",
-            {account, -grams}
-        );
+        lower_kept_grams(db, account, -grams);
     }
 }
 
@@ -85,25 +83,19 @@ void replace_months(Gateway& gateway, const std::string& account, const JsonValu
 }
 
 // Keeps only the total. Does nothing for an erasure that was carried out.
-void erase_user(Gateway& gateway, const User& user, std::uint64_t asked_ms) {
-    const auto changed = gateway.db().run(
-        "UPDATE users SET erased=$2, "
-        "kept_grams=kept_grams+(SELECT COALESCE(SUM(grams), 0) FROM earned WHERE account=$1) "
-        "WHERE account=$1 AND erased<$2",
-        {user.account, asked_ms}
-    );
-    if (changed == 0) {
+void erase_user(Gateway& gateway, const User& user, TimeMs requested_at) {
+    if (!record_user_erasure(gateway.db(), user.account, requested_at)) {
         return;
     }
     gateway.db().run("DELETE FROM earned WHERE account=$1", {user.account});
     leave_all_groups(gateway, user.account);
     delete_cases_of_account(gateway, user.account);
-    gateway.db().run("DELETE FROM support_codes WHERE account=$1", {user.account});
+    delete_support_code(gateway.db(), user.account);
     forget_in_campaigns(gateway, user.account);
-    gateway.db().run("DELETE FROM other_logins WHERE account=$1 AND way='union'", {user.account});
-    forget_rides_of(gateway, user.account, static_cast<TimeMs>(asked_ms) / ms_per_s);
+    drop_union_login(gateway.db(), user.account);
+    forget_rides_of(gateway, user.account, requested_at / ms_per_s);
     gateway.outbox().webhook(
-        "account.erased", fmt::format("{} {}", user.account, asked_ms), user_json(user)
+        "account.erased", fmt::format("{} {}", user.account, requested_at), user_json(user)
     );
 }
 
@@ -111,7 +103,7 @@ void delete_office_data(Gateway& gateway, const User& user) {
     release_phone(gateway, user);
     forget_login_changes(gateway, user.account);
     delete_cases_of_account(gateway, user.account);
-    gateway.db().run("DELETE FROM support_codes WHERE account=$1", {user.account});
+    delete_support_code(gateway.db(), user.account);
     forget_in_campaigns(gateway, user.account);
 }
 
@@ -140,11 +132,10 @@ void delete_user(Gateway& gateway, const User& user) {
     delete_office_data(gateway, user);
     leave_all_groups(gateway, user.account);
     gateway.db().run("DELETE FROM earned WHERE account=$1", {user.account});
-    gateway.db().run("DELETE FROM claims WHERE account=$1", {user.account});
-    gateway.db().run("DELETE FROM pool_consents WHERE account=$1", {user.account});
-    gateway.db().run("DELETE FROM pool_commands WHERE account=$1", {user.account});
-    gateway.db().run("DELETE FROM other_logins WHERE account=$1", {user.account});
-    gateway.db().run("DELETE FROM users WHERE account=$1", {user.account});
+    delete_claim_code(gateway.db(), user.account);
+    delete_pooling_data(gateway.db(), user.account);
+    drop_other_logins(gateway.db(), user.account);
+    delete_user_row(gateway.db(), user.account);
     gateway.outbox().webhook("account.closed", user.account, user_json(user));
 }
 
@@ -173,16 +164,16 @@ void take_notice(Gateway& gateway, const JsonValue& notice, const std::string& r
             text_of(notice, "cause") != "issue" &&
             db.one("SELECT grams FROM earned WHERE account=$1 AND month=''", {account});
         if (flag_of(notice, "recount") || may_change_undated) {
-            db.run("UPDATE users SET counted_to=NULL, review_at=0 WHERE account=$1", {account});
+            request_user_recount(db, account);
         } else {
             for (const JsonValue& day : list_of(notice, "days")) {
                 add_grams(gateway, user.account, day);
             }
         }
     } else if (kind == "erased") {
-        erase_user(gateway, user, number_of(notice, "time"));
+        erase_user(gateway, user, static_cast<TimeMs>(number_of(notice, "time")));
     } else if (kind == "closing" || kind == "recovery" || kind == "objected" || kind == "settled") {
-        db.run("UPDATE users SET review_at=0 WHERE account=$1", {user.account});
+        request_user_review(db, account);
     }
     if (kind == "closing") {
         end_links_of(gateway, user.account);
@@ -254,12 +245,11 @@ void keep_dispute_case(Gateway& gateway, const std::string& account, bool is_dis
     }
     if (is_disputed) {
         open_case(
-            gateway,
-            {.source = "alarm", .kind = "recovery_disputed", .topic = topic, .account = account}
+            db, {.source = "alarm", .kind = "recovery_disputed", .topic = topic, .account = account}
         );
     } else if (const auto row =
                    db.one("SELECT id FROM cases WHERE topic=$1 AND closed IS NULL", {topic})) {
-        close_case(gateway, row->integer("id"), "done", 0);
+        close_case(db, row->integer("id"), "done", 0);
     }
 }
 
@@ -278,28 +268,23 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
     const TimeS closes = view ? view->closed_at.value_or(0) / ms_per_s : 0;
     const TimeS due = std::max(closes, recovers);
     const TimeS again = due == 0 ? 0 : std::max(due + 1, now() + review_pause_seconds);
-    const auto unless_zero = [](TimeS time) { return time != 0 ? time : SqlValue(); };
     db.transaction([&] {
         hold_notice_cursor(gateway, cursor);
         if (!earned.is_null()) {
-            erase_user(
-                gateway, user, static_cast<std::uint64_t>(view->erasure_asked_at.value_or(0))
-            );
+            erase_user(gateway, user, view->erasure_asked_at.value_or(0));
             replace_months(gateway, user.account, earned);
-            db.run(
-                "UPDATE users SET counted_to=$2 WHERE account=$1",
-                {user.account, number_of(member_of(earned, "as_of"), "size")}
+            finish_user_recount(
+                db, user.account, required_number(member_of(earned, "as_of"), "size")
             );
         }
         keep_dispute_case(gateway, user.account, is_disputed);
-        db.run(
-            "UPDATE users SET closes_at=$2, recovers_at=$3, is_disputed=$4, review_at=$5 "
-            "WHERE account=$1",
-            {user.account,
-             unless_zero(closes),
-             unless_zero(recovers),
-             is_disputed,
-             unless_zero(again)}
+        finish_user_review(
+            db,
+            user.account,
+            {.closes_at = closes,
+             .recovers_at = recovers,
+             .is_disputed = is_disputed,
+             .next_review_at = again}
         );
         drop_logins_of_ended_keys(gateway, user, view);
         if (recovers != 0) {

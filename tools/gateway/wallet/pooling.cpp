@@ -156,7 +156,8 @@ Json store_assignments(Gateway& gateway, const Call& call) {
         }
         for (const SqlValues& row : rows) {
             db.run(
-                "INSERT INTO pool_commands VALUES ($1, $2, $3, $4, $5, 0) ON CONFLICT DO NOTHING",
+                "INSERT INTO pool_commands (id, account, grams, expires, envelope, is_answered) "
+                "VALUES ($1, $2, $3, $4, $5, 0) ON CONFLICT DO NOTHING",
                 row
             );
         }
@@ -213,6 +214,11 @@ Json record_assignments(Gateway& gateway, const Call& call) {
 }
 
 }  // namespace
+
+void delete_pooling_data(Database& db, const std::string& account) {
+    db.run("DELETE FROM pool_consents WHERE account=$1", {account});
+    db.run("DELETE FROM pool_commands WHERE account=$1", {account});
+}
 
 void add_pooling(Gateway& gateway, FieldReader& in) {
     PoolingOffer& offer = gateway.state<PoolingOffer>();

@@ -6,6 +6,7 @@
 #include "tools/gateway/users/credentials.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/phones.h"
+#include "tools/gateway/users/user_table.h"
 #include "tools/gateway/wallet/wallet.h"
 
 #include <algorithm>
@@ -226,13 +227,10 @@ Json change_profile(Gateway& gateway, const Call& call, const User& user) {
         need_user(user_of_account(gateway, user.account));
         if (!policy.empty()) {
             need_policy(gateway, policy);
-            db.run(
-                "UPDATE users SET policy=$2, accepted=$3 WHERE account=$1",
-                {user.account, policy, now()}
-            );
+            record_user_consent(db, user.account, {.policy = policy});
         }
         if (is_over_14) {
-            db.run("UPDATE users SET guardian=NULL WHERE account=$1", {user.account});
+            clear_guardian(db, user.account);
         }
         leave_group(gateway, user.account, left);
         if (founds) {

@@ -8,6 +8,7 @@
 #include "tools/gateway/users/credentials.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/phones.h"
+#include "tools/gateway/users/user_table.h"
 #include "tools/gateway/wallet/wallet.h"
 
 #include <vector>
@@ -95,10 +96,8 @@ bool count_attempt(Gateway& gateway, std::string_view what, std::string_view own
 
 // The insert waits for a concurrent end of the login's opening, so the check sees its user.
 void begin_opening(Gateway& gateway, const std::string& login) {
-    const auto added = gateway.db().run(
-        "INSERT INTO openings (login) VALUES ($1) ON CONFLICT DO NOTHING", {login}
-    );
-    need(added == 1, 409, "opening_pending", tr("Your account is being opened. Try again soon"));
+    const bool is_reserved = reserve_opening(gateway.db(), login);
+    need(is_reserved, 409, "opening_pending", tr("Your account is being opened. Try again soon"));
     need_no_account(gateway, login);
 }
 
@@ -106,10 +105,12 @@ void begin_opening(Gateway& gateway, const std::string& login) {
 // `login` and `union`, or `name` and `guardian`.
 void record_user(Gateway& gateway, const JsonValue& note) {
     const std::string account = text_of(note, "account");
-    gateway.db().run(
-        "UPDATE users SET policy=$2, accepted=$3, name=COALESCE(name, NULLIF($4, '')), "
-        "guardian=COALESCE(guardian, NULLIF($5, '')) WHERE account=$1",
-        {account, text_of(note, "policy"), now(), text_of(note, "name"), text_of(note, "guardian")}
+    record_user_consent(
+        gateway.db(),
+        account,
+        {.policy = text_of(note, "policy"),
+         .name = text_of(note, "name"),
+         .guardian = text_of(note, "guardian")}
     );
     if (const std::string login = text_of(note, "login"); !login.empty()) {
         const Session session{.login = login, .account = {}, .union_login = text_of(note, "union")};
@@ -119,15 +120,15 @@ void record_user(Gateway& gateway, const JsonValue& note) {
 
 void end_opening(Gateway& gateway, const Answer& answer, const JsonValue& note) {
     const std::string account = text_of(note, "account");
-    gateway.db().run("DELETE FROM openings WHERE login=$1", {text_of(note, "login")});
+    release_opening(gateway.db(), text_of(note, "login"));
     gateway.refund_if_refused(answer, member_of(note, "charges"));
     if (const std::string number = unseal_phone(gateway, text_of(note, "phone")); !number.empty()) {
         end_phone_reservation(gateway, number, answer.ok() ? account : "");
     }
     if (answer.ok()) {
-        add_new_user(gateway, account);
+        add_new_user(gateway.db(), account);
         record_user(gateway, note);
-        gateway.db().run("DELETE FROM claims WHERE account=$1", {account});
+        delete_claim_code(gateway.db(), account);
     } else {
         gateway.db().run(
             "UPDATE claims SET login=NULL WHERE account=$1 AND login=$2",
@@ -335,7 +336,7 @@ void open_keyless(Gateway& gateway, const Call& call, const std::string& name, J
     note.add("account", account);
     if (view) {
         gateway.db().transaction([&] {
-            add_older_user(gateway, *view);
+            add_older_user(gateway.db(), *view);
             record_user(gateway, json_of(note));
         });
         return;
@@ -421,13 +422,17 @@ Json issue_claim_code(Gateway& gateway, const Call& call) {
             "account_has_keys",
             tr("This account already has a phone. Its holder recovers it by logging in")
         );
-        add_older_user(gateway, *view);
+        add_older_user(gateway.db(), *view);
         gateway.charge(call, "codes");
     });
     return json_object({{"code", code}, {"account", account}, {"expires_at", expires}});
 }
 
 }  // namespace
+
+void delete_claim_code(Database& db, const std::string& account) {
+    db.run("DELETE FROM claims WHERE account=$1", {account});
+}
 
 void add_signup(Gateway& gateway, FieldReader& in) {
     constexpr std::int64_t most = 1'000'000'000;

@@ -1,0 +1,72 @@
+// The owner of `users`, which has a row for each account that the wallet knows, and of `openings`,
+// which has the sign-ups that the ledger has yet to answer. Their schema is in wallet/wallet.cpp.
+//
+// Each function is one statement, which joins the caller's transaction.
+
+#pragma once
+
+#include "ledger/base/time.h"
+#include "tools/gateway/core/database.h"
+#include "tools/lib/client/replies.h"
+
+#include <cstdint>
+#include <string>
+
+namespace tanji::gateway {
+
+// --- Signing up ---
+
+// Reserves a login, or a phone number's digest, for one opening or claim. Returns false if another
+// has reserved it.
+bool reserve_opening(Database& db, const std::string& login);
+void release_opening(Database& db, const std::string& login);
+
+// Adds a user whose account the gateway has just opened. Does nothing if it knows the account.
+void add_new_user(Database& db, const std::string& account);
+// The same for an account that the ledger already had. A review then counts its grams.
+void add_older_user(Database& db, const client::AccountView& account);
+
+struct UserConsent {
+    std::string policy;         // the digest of the accepted terms
+    std::string name = {};      // that a counter gave the user
+    std::string guardian = {};  // the digest of the form that a child's guardian signed
+};
+// A stored name or guardian stays, so a child who claims the account with a phone remains a child.
+void record_user_consent(Database& db, const std::string& account, const UserConsent& consent);
+// A counter has checked that the user is now over 14.
+void clear_guardian(Database& db, const std::string& account);
+
+// --- The first login, which can recover the account ---
+
+// Returns false if the user already has one, or is unknown.
+bool set_first_login(Database& db, const std::string& account, const std::string& login);
+void replace_first_login(Database& db, const std::string& account, const std::string& login);
+
+// --- Reviews, in which a job reads the account from the node (wallet/notices.cpp) ---
+
+void request_user_review(Database& db, const std::string& account);
+// Requests a review that also counts the grams anew. Until then, notices add none.
+void request_user_recount(Database& db, const std::string& account);
+// The recount has covered the leaves before `tree_size`, so notices add grams from that leaf on.
+void finish_user_recount(Database& db, const std::string& account, std::int64_t tree_size);
+
+// A time of 0 means that there is no such event.
+struct UserReview {
+    TimeS closes_at = 0;
+    TimeS recovers_at = 0;
+    bool is_disputed = false;  // the recovery
+    TimeS next_review_at = 0;
+};
+void finish_user_review(Database& db, const std::string& account, const UserReview& review);
+
+// --- Erasure and closure ---
+
+// Adds the user's rows of `earned` to the total that outlasts an erasure. The caller must then
+// delete them. Returns false, and changes nothing, if this erasure or a later one is recorded: both
+// a notice and a review can report it.
+bool record_user_erasure(Database& db, const std::string& account, TimeMs requested_at);
+// Lowers that total, at most to 0, after the correction of an erased month.
+void lower_kept_grams(Database& db, const std::string& account, std::int64_t grams);
+void delete_user_row(Database& db, const std::string& account);
+
+}  // namespace tanji::gateway
