@@ -31,11 +31,6 @@ std::string recounted_up_to(Gateway& gateway) {
     return gateway.marked(recount_mark).value_or(std::string(recount_done));
 }
 
-// The node gives milliseconds. 0 for null.
-TimeS seconds_in(const JsonValue& object, std::string_view name) {
-    return static_cast<TimeMs>(number_of(object, name)) / ms_per_s;
-}
-
 // A correction of a month that was erased lowers the total that was kept.
 void add_grams(Gateway& gateway, const std::string& account, const JsonValue& part) {
     Database& db = gateway.db();
@@ -44,7 +39,7 @@ void add_grams(Gateway& gateway, const std::string& account, const JsonValue& pa
         "INSERT INTO earned (account, month, grams) VALUES ($1, $2, $3) "
         "ON CONFLICT (account, month) DO UPDATE SET grams=earned.grams+excluded.grams "
         "RETURNING grams",
-        {account, month, parse_int<std::int64_t>(text_of(part, "grams")).value_or(0)}
+        {account, month, required_amount(part, "grams")}
     );
     if (const std::int64_t grams = sum->integer("grams"); grams <= 0) {
         db.run("DELETE FROM earned WHERE account=$1 AND month=$2", {account, month});
@@ -63,7 +58,7 @@ void replace_months(Gateway& gateway, const std::string& account, const JsonValu
         {account, text_of(pruned, "through")}
     );
     db.run("DELETE FROM earned WHERE account=$1", {account});
-    std::int64_t left = parse_int<std::int64_t>(text_of(pruned, "grams")).value_or(0);
+    std::int64_t left = pruned.is_null() ? 0 : required_amount(pruned, "grams");
     const auto keep = [&](const std::string& month, std::int64_t grams) {
         if (grams > 0) {
             db.run(
@@ -77,7 +72,7 @@ void replace_months(Gateway& gateway, const std::string& account, const JsonValu
         keep(row.text("month"), std::min(left, row.integer("grams")));
     }
     keep("", left);
-    for (const JsonValue& month : list_of(earned, "months")) {
+    for (const JsonValue& month : required_list(earned, "months")) {
         add_grams(gateway, account, month);
     }
 }
@@ -141,37 +136,37 @@ void delete_user(Gateway& gateway, const User& user) {
 
 void take_notice(Gateway& gateway, const JsonValue& notice, const std::string& recounted) {
     Database& db = gateway.db();
-    const std::string account = text_of(notice, "account");
-    const std::string kind = text_of(notice, "kind");
+    const std::string account = required_text(notice, "account");
+    const std::string kind = required_text(notice, "kind");
     const auto row = db.one("SELECT * FROM users WHERE account=$1", {account});
     if (!row) {
         if (kind == "erased") {  // of a closed account, whose ended links are still known
-            forget_rides_of(gateway, account, seconds_in(notice, "time"));
+            forget_rides_of(gateway, account, required_number(notice, "time") / ms_per_s);
         }
         return;
     }
     const User user = user_of_row(*row);
-    const std::string id = text_of(notice, "id");
+    const std::string id = required_text(notice, "id");
     const std::int64_t leaf = parse_int<std::int64_t>(id.substr(0, id.find('.'))).value_or(0);
     const bool awaits_recount = row->is_null("counted_to") || user.account > recounted;
     const bool is_counted = !row->is_null("counted_to") && leaf < row->integer("counted_to");
-    if (kind == "earned" && text_of(notice, "cause") == "issue") {
-        const Amount counted = is_counted ? amount_of(notice, "grams") : 0;
-        note_issued_ride(gateway, account, seconds_in(notice, "time"), counted);
+    if (kind == "earned" && required_text(notice, "cause") == "issue") {
+        const Amount counted = is_counted ? required_amount(notice, "grams") : 0;
+        note_issued_ride(gateway, account, required_number(notice, "time") / ms_per_s, counted);
     }
     if (kind == "earned" && !awaits_recount && !is_counted) {
         const bool may_change_undated =
-            text_of(notice, "cause") != "issue" &&
+            required_text(notice, "cause") != "issue" &&
             db.one("SELECT grams FROM earned WHERE account=$1 AND month=''", {account});
         if (flag_of(notice, "recount") || may_change_undated) {
             request_user_recount(db, account);
         } else {
-            for (const JsonValue& day : list_of(notice, "days")) {
+            for (const JsonValue& day : required_list(notice, "days")) {
                 add_grams(gateway, user.account, day);
             }
         }
     } else if (kind == "erased") {
-        erase_user(gateway, user, static_cast<TimeMs>(number_of(notice, "time")));
+        erase_user(gateway, user, required_number(notice, "time"));
     } else if (kind == "closing" || kind == "recovery" || kind == "objected" || kind == "settled") {
         request_user_review(db, account);
     }
@@ -184,7 +179,7 @@ void take_notice(Gateway& gateway, const JsonValue& notice, const std::string& r
 }
 
 std::string notices_from_now(Gateway& gateway) {
-    return text_of(gateway.node().read("/v1/notices?after=now"), "next");
+    return required_text(gateway.node().read("/v1/notices?after=now"), "next");
 }
 
 // The job's lock ends with its database session, so another instance may have taken over.
@@ -220,11 +215,11 @@ void follow_notices(Gateway& gateway) {
             throw page.problem();
         }
         is_caught_up = flag_of(page.json, "caught_up");
-        if (const std::string next = text_of(page.json, "next"); next != after) {
+        if (const std::string next = required_text(page.json, "next"); next != after) {
             gateway.db().transaction([&] {
                 hold_notice_cursor(gateway, after);
                 const std::string recounted = recounted_up_to(gateway);
-                for (const JsonValue& notice : list_of(page.json, "notices")) {
+                for (const JsonValue& notice : required_list(page.json, "notices")) {
                     take_notice(gateway, notice, recounted);
                 }
                 gateway.mark("notices", next);
