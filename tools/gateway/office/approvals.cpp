@@ -14,14 +14,14 @@ struct ApprovalNeeded {
 // The stored request as a call of its author. A retry after a crash has the same idempotency key.
 Call call_of_request(Gateway& gateway, const Row& row, const Call& approval) {
     const JsonValue request = json_of(row.text("request"));
-    const JsonValue& asked = member_of(request, "call");
+    const JsonValue& stored_call = member_of(request, "call");
     Call call;
-    call.route = text_of(asked, "route");
-    call.line = text_of(asked, "line");
-    for (const JsonMember& parameter : *member_of(asked, "parameters").object()) {
+    call.route = text_of(stored_call, "route");
+    call.line = text_of(stored_call, "line");
+    for (const JsonMember& parameter : *member_of(stored_call, "parameters").object()) {
         call.parameters[parameter.name] = *parameter.value.string();
     }
-    call.body = member_of(asked, "body");
+    call.body = member_of(stored_call, "body");
     call.address = approval.address;
     call.idempotency_key = fmt::format("approval {} {}", row.integer("id"), row.integer("opened"));
     call.approval = Approval{
@@ -79,14 +79,15 @@ void need_approval(Gateway& gateway, const Call& call, const RiskyRequest& reque
     for (const auto& [name, value] : call.parameters) {
         parameters.add(name, value);
     }
-    const Json asked = json_object({
+    const Json stored_call = json_object({
         {"author", call.staff->number},
         {"route", call.route},
         {"line", call.line},
         {"parameters", parameters},
         {"body", json_of(request.body.value_or(call.body))},
     });
-    const std::string stored = json_object({{"call", asked}, {"preview", request.preview}}).text();
+    const std::string stored =
+        json_object({{"call", stored_call}, {"preview", request.preview}}).text();
     if (call.approval && call.approval->digest == sha256(stored).hex()) {
         need_open_case(
             close_case(gateway.db(), call.approval->case_id, "approved", call.approval->manager)
@@ -96,7 +97,7 @@ void need_approval(Gateway& gateway, const Call& call, const RiskyRequest& reque
     throw ApprovalNeeded{{
         .source = "request",
         .kind = request.kind,
-        .topic = "request " + sha256(asked.text()).hex(),
+        .topic = "request " + sha256(stored_call.text()).hex(),
         .account = request.account,
         .author = call.staff->number,
         .request = stored,

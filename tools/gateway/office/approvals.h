@@ -14,14 +14,14 @@ namespace tanji::gateway {
 
 struct RiskyRequest {
     std::string kind;
-    Json preview;              // all that the manager needs to decide, and no time of the call
-    std::string account = {};  // whom it concerns; their erasure deletes it
+    Json preview;              // what the manager decides on. It must not vary with the time
+    std::string account = {};  // whose erasure deletes the request
     // Stored and run in place of the call's body, if that has something that must not be stored.
     std::optional<Json> body = {};
 };
 // Returns if a manager has approved exactly this, or the caller has an API key. Otherwise it throws
-// something that only run_or_defer() catches. REQUIRES: inside the transaction of the effect; the
-// request is valid.
+// an exception that only run_or_defer() catches. REQUIRES: inside the transaction of the effect;
+// the request is valid.
 void need_approval(Gateway& gateway, const Call& call, const RiskyRequest& request);
 
 // The handler's answer, or 202 with {approval: CASE}.

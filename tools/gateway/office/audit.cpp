@@ -22,7 +22,8 @@ void begin_audit_row(Gateway& gateway, Call& call) {
     }
 }
 
-// The path's parameter, unless it is an account. Only a success shows that it is no free text.
+// The path's parameter, unless it is an account. It is logged only after a success, because a
+// refused call may have any text there, including personal data.
 std::string object_of_call(const Call& call) {
     const std::size_t begin = call.route.find('{') + 1;
     const std::string name = call.route.substr(begin, call.route.find('}') - begin);

@@ -18,14 +18,14 @@ namespace tanji::gateway {
 // refusal keeps the row; before any of the data is returned or changed.
 void audit_person(Gateway& gateway, Call& call, std::string_view account, std::string_view ground);
 
-// Logs this call, if it is of staff, and adds an ID to the row's object. An empty one leaves that
-// to the path. REQUIRES: the ID is no free text.
+// Logs this call, if it is of staff, and adds an ID to the row's object. With an empty ID, the
+// object is the path's parameter. REQUIRES: the ID is no free text.
 void audit_object(Gateway& gateway, Call& call, std::string_view id = {});
 
 // Logs each POST of staff, and the status of each call that has a row.
 Json run_audited(Gateway& gateway, Call& call, const std::function<Json()>& handle);
 
-// What has no session.
+// An action outside a session, such as a login attempt or a command at the terminal.
 struct AuditEvent {
     std::int64_t staff = 0;
     std::string address = {};

@@ -12,7 +12,8 @@ namespace {
 
 constexpr std::size_t note_bytes_max = 3'000;
 
-// Other staff see only the requests that they made.
+// Whether the person sees all cases of this source. Otherwise they see only the requests that they
+// made.
 bool sees_all_of(const Staff& staff, std::string_view source) {
     return staff.has(
         source == "request" ? staff_role::manager

@@ -12,7 +12,8 @@ std::string topic_of_peer(const std::string& peer, const std::string& reference)
     return fmt::format("peer {} {}", peer, reference);
 }
 
-// `condition` is SQL. The case goes first, which waits for whoever is adding a message to it.
+// `condition` is SQL. Deleting the case first waits for any transaction that is adding a message to
+// it, so that message is deleted too.
 std::int64_t delete_cases_where(Database& db, std::string_view condition, const SqlValues& values) {
     const auto deleted =
         db.all(fmt::format("DELETE FROM cases WHERE {} RETURNING id", condition), values);
@@ -241,7 +242,7 @@ void delete_cases_of_account(Gateway& gateway, std::string_view account, TimeS b
                 forget_case_at(gateway, message.text("peer"), row);
             }
         }
-        // It has the citizen's note, and would arrive after the erasure.
+        // A queued dispute has the citizen's note, and would reach the peer after the erasure.
         gateway.outbox().cancel("dispute " + reference_of_case(row));
     }
     db.run("DELETE FROM messages WHERE account = $1 AND at < $2", {account, before});

@@ -50,7 +50,7 @@ struct OpenedCase {
     std::int64_t id = 0;
     bool is_new = false;
 };
-// If an open case has the topic, this counts another time there, and replaces its `request`.
+// If an open case has the topic, this increments its `times`, and replaces its `request`.
 OpenedCase open_case(Database& db, const NewCase& fields);
 // Stores a citizen's case, and their text if it is new. REQUIRES: inside a transaction.
 OpenedCase open_citizen_case(
@@ -129,10 +129,11 @@ void delete_old_cases(Gateway& gateway);
 Row case_in_path(Gateway& gateway, Call& call);
 // Throws 409 `case_closed` unless the condition holds.
 void need_open_case(bool is_open);
-// Without account and texts, so a list reads no person.
+// A case's summary. It has no account or text, so listing cases needs no audit row for each person.
 Json case_json(Gateway& gateway, const Row& row);
 
-// The state by which the part `citizen_cases` adds the card, order and goodwill to case_json().
+// The hook through which the part `citizen_cases`, which this folder may not include, adds the
+// card, order and goodwill to case_json().
 struct CaseContext {
     std::function<Json(const Row& row)> json;
 };

@@ -15,7 +15,7 @@ namespace tanji::gateway {
 
 // Each of these takes 64 MiB. Two run at once; they throw 503 `busy` if too many wait.
 std::string hash_password(std::string_view password);
-// Without a hash it takes as long, and returns false.
+// With an empty hash this returns false, but takes as long, so that timing reveals no login.
 bool is_password_of(const std::string& hash, std::string_view password);
 
 // The time step that has this code, if it is the current one or a neighbour.

@@ -71,21 +71,21 @@ void need_valid_parameter(bool is_valid, std::string_view name) {
     need(is_valid, 400, "query_invalid", tr("the parameter {} is not valid", name));
 }
 
-// Scheme, host and port, in lower case, so that it can stand in a header.
+// An origin is only scheme, host and port, in lower case, so it is safe to put into a header.
 bool is_web_origin(const std::string& text) {
     return api::split_url(text).server == text && api::Client::open({.url = text, .ca_file = {}}) &&
            text.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789.-_:/[]") ==
                std::string::npos;
 }
 
-// Browsers trust these like https.
+// Browsers treat a loopback origin as a secure context, even without https.
 bool is_loopback_origin(const std::string& origin) {
     const std::string host = origin.substr(0, origin.rfind(':'));
     return host == "http://127.0.0.1" || host == "http://localhost" || host == "http://[::1]";
 }
 
-std::string read_origin(FieldReader& in, std::string_view name, const std::string& usual) {
-    std::string origin = lowercase(in.text_or(name, usual, 2'048));
+std::string read_origin(FieldReader& in, std::string_view name, const std::string& fallback) {
+    std::string origin = lowercase(in.text_or(name, fallback, 2'048));
     origin.erase(origin.find_last_not_of('/') + 1);
     if (origin.starts_with("https://") && origin.ends_with(":443")) {  // browsers omit it
         origin.erase(origin.rfind(':'));
@@ -174,9 +174,10 @@ std::int64_t next_number(Database& db, std::string_view sequence) {
     return row.value().integer("n");
 }
 
-std::int64_t number_parameter(const Call& call, std::string_view name, std::int64_t usual) {
+std::int64_t number_parameter(const Call& call, std::string_view name, std::int64_t fallback) {
     const std::string text = call.parameter(name);
-    const std::int64_t number = text.empty() ? usual : parse_int<std::int64_t>(text).value_or(-1);
+    const std::int64_t number =
+        text.empty() ? fallback : parse_int<std::int64_t>(text).value_or(-1);
     need_valid_parameter(number >= 0, name);
     return number;
 }

@@ -30,9 +30,9 @@ inline std::int64_t next_number(Gateway& gateway, std::string_view sequence) {
     return next_number(gateway.db(), sequence);
 }
 
-// A path or query parameter that is a number, or `usual` if it is absent. Throws 400
+// A path or query parameter that is a number, or `fallback` if it is absent. Throws 400
 // `query_invalid`.
-std::int64_t number_parameter(const Call& call, std::string_view name, std::int64_t usual = 0);
+std::int64_t number_parameter(const Call& call, std::string_view name, std::int64_t fallback = 0);
 // One of the words, or the first if it is absent. Throws 400 `query_invalid`.
 std::string word_parameter(
     const Call& call, std::string_view name, const std::vector<std::string>& words

@@ -58,11 +58,11 @@ Json log_in_staff(Gateway& gateway, const Call& call) {
     const std::string password = in.text("password");
     const std::string code = in.text("code", 16);
     in.finish();
-    const std::string of_address = gateway.mac({"login failures", call.address});
-    const std::string of_login = gateway.mac({"login failures", call.address, login});
+    const std::string address_counter = gateway.mac({"login failures", call.address});
+    const std::string login_counter = gateway.mac({"login failures", call.address, login});
     db.transaction([&] {
-        charge_login_attempt(gateway, of_address, failures_of_address_max);
-        charge_login_attempt(gateway, of_login, failures_of_login_max);
+        charge_login_attempt(gateway, address_counter, failures_of_address_max);
+        charge_login_attempt(gateway, login_counter, failures_of_login_max);
     });
     const auto person = db.one("SELECT id, password, totp FROM staff WHERE login = $1", {login});
     const bool knows_password = is_password_of(person ? person->text("password") : "", password);
@@ -70,8 +70,8 @@ Json log_in_staff(Gateway& gateway, const Call& call) {
     db.transaction([&] {
         session.reset();
         if (knows_password && accept_totp_code(gateway, person.value(), code)) {
-            db.run("UPDATE login_failures SET n = n - 1 WHERE id = $1", {of_address});
-            db.run("DELETE FROM login_failures WHERE id = $1", {of_login});
+            db.run("UPDATE login_failures SET n = n - 1 WHERE id = $1", {address_counter});
+            db.run("DELETE FROM login_failures WHERE id = $1", {login_counter});
             session = begin_session(gateway, call, person->integer("id"));
         } else {
             const std::int64_t number = person ? person->integer("id") : 0;

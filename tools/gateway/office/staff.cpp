@@ -95,7 +95,7 @@ void disable_staff(Gateway& gateway, std::int64_t number) {
     end_sessions_of(gateway.db(), number);
 }
 
-// Returns when it expires.
+// Disables the person's login until they enrol again. Returns when the invitation expires.
 TimeS store_invitation(Gateway& gateway, std::int64_t number, const std::string& digest) {
     disable_staff(gateway, number);
     const TimeS expires = credential_time() + invitation_life_s;
@@ -116,20 +116,20 @@ Invitation invite(
     Gateway& gateway, std::int64_t number, const std::string& login, const std::string& code
 ) {
     const std::string token = random_id();
-    Invitation made{
+    Invitation invitation{
         .staff = number,
         .link = fmt::format("{}/#/enrol?token={}", gateway.state<OfficeSettings>().origin, token),
         .expires = store_invitation(gateway, number, sha256(token + code).hex()),
     };
-    made.link += login.empty() ? "" : "&login=" + login;
+    invitation.link += login.empty() ? "" : "&login=" + login;
     if (!code.empty()) {
-        made.link += "&needs=code";
+        invitation.link += "&needs=code";
         gateway.db().run(
             "UPDATE staff SET invitation_code = $2 WHERE id = $1",
             {number, gateway.encrypt("invitation", code)}
         );
     }
-    return made;
+    return invitation;
 }
 
 std::string new_invitation_code() {
@@ -152,29 +152,30 @@ Json invite_new_staff(Gateway& gateway, const Call& call) {
     const std::string name = in.text("name", 64);
     const StaffRoles roles = read_roles(in);
     in.finish();
-    Invitation made;
+    Invitation invitation;
     gateway.db().transaction([&] {
         need_free_login(gateway, login);
         const Json preview =
             json_object({{"login", login}, {"name", name}, {"roles", names_of_roles(roles)}});
         need_approval(gateway, call, {.kind = "staff_invitation", .preview = preview});
-        made = invite(
+        invitation = invite(
             gateway, insert_staff(gateway, login, name, roles), login, new_invitation_code()
         );
     });
-    return made.json();
+    return invitation.json();
 }
 
 Json reset_staff(Gateway& gateway, const Call& call) {
     call.fields().finish();
-    Invitation made;
+    Invitation invitation;
     gateway.db().transaction([&] {
         const Row person = staff_in_path(gateway, call);
         const Json preview = staff_row_json(person).add("state", state_of_staff(gateway, person));
         need_approval(gateway, call, {.kind = "staff_reset", .preview = preview});
-        made = invite(gateway, person.integer("id"), person.text("login"), new_invitation_code());
+        invitation =
+            invite(gateway, person.integer("id"), person.text("login"), new_invitation_code());
     });
-    return made.json();
+    return invitation.json();
 }
 
 Json change_roles(Gateway& gateway, const Call& call) {
@@ -198,7 +199,7 @@ Json change_roles(Gateway& gateway, const Call& call) {
     return listed_staff_json(gateway, call, staff_in_path(gateway, call));
 }
 
-// It needs no approval, so that a stolen login ends at once.
+// Disabling needs no approval, so that a stolen login ends at once.
 Json disable_at_once(Gateway& gateway, const Call& call) {
     call.fields().finish();
     const std::int64_t number = staff_in_path(gateway, call).integer("id");
@@ -309,17 +310,17 @@ Invitation invite_from_terminal(
     const std::vector<std::string>& roles
 ) {
     need(gateway.has("office"), 400, "office_missing", tr("the settings have no section [office]"));
-    Invitation made;
+    Invitation invitation;
     gateway.db().transaction([&] {
         gateway.db().lock("staff");
         const auto old =
             gateway.db().one("SELECT * FROM staff WHERE login = $1", {lowercase(login)});
-        const JsonValue given = json_of(json_object(
+        const JsonValue fields = json_of(json_object(
             {{"login", login},
              {"name", name.empty() && old ? old->text("name") : name},
              {"roles", roles.empty() && old ? names_of_roles(roles_of_row(*old)) : roles}}
         ));
-        FieldReader in(given);
+        FieldReader in(fields);
         const std::string valid_login = read_login(in);
         const std::string valid_name = in.text("name", 64);
         const StaffRoles valid_roles = read_roles(in);
@@ -330,10 +331,10 @@ Invitation invite_from_terminal(
             "UPDATE staff SET name = $2, roles = $3 WHERE id = $1",
             {number, valid_name, valid_roles}
         );
-        made = invite(gateway, number, valid_login, "");
+        invitation = invite(gateway, number, valid_login, "");
         audit_event(gateway, {.action = "staff invite", .object = std::to_string(number)});
     });
-    return made;
+    return invitation;
 }
 
 bool accept_staff_invitation(Database& db, const std::string& digest, const Enrolment& person) {

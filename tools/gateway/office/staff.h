@@ -36,8 +36,8 @@ struct Invitation {
 
     Json json() const;
 };
-// For whoever can read the gateway's settings, and so needs no approval. It resets an existing
-// login, whose name and roles stay unless new ones are given.
+// Invites without approval, because whoever can read the gateway's settings already controls it.
+// Resets an existing login, whose name and roles stay unless new ones are given.
 Invitation invite_from_terminal(
     Gateway& gateway,
     const std::string& login,

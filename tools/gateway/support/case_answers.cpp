@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::size_t case_answer_bytes_max = 3'000;
 
-// What needs no approval, in the programme's currency.
+// How much goodwill needs no approval, in the programme's currency.
 struct GoodwillLimits {
     std::int64_t account_month = 0;
     std::int64_t clerk_day = 0;
@@ -31,7 +31,7 @@ GrantTermsPtr need_goodwill_terms(Gateway& gateway) {
     return need_grant_terms(gateway);
 }
 
-// In this calendar month, with what is not paid yet.
+// The account's goodwill points of this calendar month, including those not yet paid.
 Amount goodwill_of_month(Gateway& gateway, const std::string& account) {
     const Day first = today() - civil_from_day(today()).day + 1;
     const auto given = gateway.db().one(
@@ -43,7 +43,8 @@ Amount goodwill_of_month(Gateway& gateway, const std::string& account) {
     return given.value().integer("n");
 }
 
-// It changes only after a grant has failed, so the ledger pays a case once.
+// The ID of a case's goodwill grant changes only after a grant has failed, so the ledger pays a
+// case once.
 std::string grant_id_of_case(Gateway& gateway, const Row& row) {
     const auto failed = gateway.db().one(
         "SELECT COUNT(*) AS n FROM messages WHERE case_id = $1 AND kind = 'unpaid'",
@@ -88,7 +89,7 @@ void give_goodwill(
     grant.points = points;
     grant.reason = "goodwill";
     grant.time = now();
-    Amount room = terms.month_budget;  // the limits above bound what waits
+    Amount room = terms.month_budget;  // the goodwill limits already bound the waiting points
     const std::string_view result = give_grant(gateway, terms, grant, room);
     if (result != "accepted" && result != "known") {
         throw Problem(409, "grant_refused", tr("no goodwill is possible: {}", result));

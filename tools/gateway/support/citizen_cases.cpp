@@ -125,7 +125,8 @@ Json list_own_messages(Gateway& gateway, const Call& call) {
     });
 }
 
-// Days instead of times, and no code. The case stays readable without a node.
+// The order of an open case, as a clerk may see it: with days instead of times, and without its
+// pickup code. Null if the node does not answer, so that the case stays readable.
 Json purchase_json(Gateway& gateway, const Row& row) {
     if (row.is_null("redemption") || state_of_case(row) == CaseState::closed) {
         return nullptr;
@@ -134,21 +135,21 @@ Json purchase_json(Gateway& gateway, const Row& row) {
     if (!order.ok()) {
         return nullptr;
     }
-    const auto held = client::read_redemption(order.json, gateway.node().rules());
+    const auto redemption = client::read_redemption(order.json, gateway.node().rules());
     const auto day = [](std::optional<TimeMs> time) {
         return time ? Json(text_of_day(day_of((*time - 1) / ms_per_s))) : Json(nullptr);
     };
-    const bool is_in_time = clock_ms() < held.refund_until.value_or(0);
+    const bool is_in_time = clock_ms() < redemption.refund_until.value_or(0);
     return json_object({
-        {"merchant", held.merchant},
+        {"merchant", redemption.merchant},
         {"title", member_of(order.json, "title")},
-        {"state", held.state},
-        {"points", held.points},
-        {"confirmed", held.confirmed},
-        {"refunded", held.refunded},
-        {"confirmed_on", day(held.confirmed_at)},
-        {"last_refund_day", day(held.refund_until)},
-        {"refundable", held.refunded < held.confirmed && is_in_time},
+        {"state", redemption.state},
+        {"points", redemption.points},
+        {"confirmed", redemption.confirmed},
+        {"refunded", redemption.refunded},
+        {"confirmed_on", day(redemption.confirmed_at)},
+        {"last_refund_day", day(redemption.refund_until)},
+        {"refundable", redemption.refunded < redemption.confirmed && is_in_time},
     });
 }
 

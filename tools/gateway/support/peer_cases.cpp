@@ -63,14 +63,15 @@ Json forward_case(Gateway& gateway, Call& call) {
     gateway.db().transaction([&] {
         if (set_case_holder(gateway.db(), id, result == "forwarded" ? peer : "")) {
             add_message(gateway, {.kind = result, .case_id = id, .author = clerk, .peer = peer});
-        } else {  // it was erased meanwhile
+        } else {  // the case was erased meanwhile
             forget_case_at(gateway, peer, row);
         }
     });
     return json_object({{"delivery", result}});
 }
 
-// One reply for each forward. A repeated one succeeds, and changes nothing.
+// A peer may reply once each time that the case is forwarded to it. A repeated reply succeeds, and
+// changes nothing.
 Json take_case_reply(Gateway& gateway, const PeerCall& call) {
     FieldReader in(call.message);
     const std::string topic = "citizen " + in.hex("case", link_id_digits);

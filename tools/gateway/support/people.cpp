@@ -31,7 +31,7 @@ struct PeopleSettings {
     std::int64_t freezes_a_day = 0;  // of one person
 };
 
-// By phone number, account or order. Empty if there is none.
+// Finds an account by its phone number, its ID or one of its orders. Empty if there is none.
 std::string search_account(Gateway& gateway, const std::string& query) {
     if (!UserId::from_hex(query)) {
         return account_of_phone(gateway, query).value_or("");
@@ -47,7 +47,8 @@ std::string search_account(Gateway& gateway, const std::string& query) {
     return user ? user->account : "";
 }
 
-// Beyond the limit, a match is refused like a miss.
+// After too many misses, even a search that matches is refused. Otherwise staff could go on
+// guessing phone numbers or codes.
 Json find_person(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
     const std::string query = table::name_key(table::ordinary(in.text("query", 128)));
@@ -103,7 +104,7 @@ struct PersonAccess {
     bool has_details() const { return ground != "search"; }
 };
 
-// Logs the access.
+// Finds the person of the path and the caller's ground for access, and logs both.
 PersonAccess open_person(Gateway& gateway, Call& call) {
     const std::string account = call.parameter("account");
     PersonAccess access{
@@ -205,7 +206,7 @@ void end_staff_freeze(Gateway& gateway, const Answer& answer, const JsonValue& n
     }
 }
 
-// By the route of an audit row.
+// What the citizen sees in place of an audit row's route.
 std::string_view kind_of_staff_read(std::string_view action) {
     return action == "POST /v1/people/find"                  ? "search"
            : action == "GET /v1/people/{account}"            ? "account"

@@ -12,7 +12,7 @@ namespace tanji::gateway {
 
 // --- What a clerk may see. These copy named fields, and give days instead of times ---
 
-// Enough to freeze.
+// The account's state, which a clerk sees without a support code, in order to freeze it.
 Json person_state(Gateway& gateway, const std::string& account);
 Json person_links(Gateway& gateway, const std::string& account);
 // Points, their recent changes, links, and the page of orders that follows `after`.

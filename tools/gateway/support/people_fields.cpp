@@ -18,7 +18,7 @@ namespace {
 
 constexpr TimeS person_history_s = TimeS{31} * 86'400;
 
-// Those of api/js/src/app/outcomes.ts.
+// The outcomes of rides that api/js/src/app/outcomes.ts explains.
 constexpr std::string_view explained_outcomes =
     " cancelled capped conflict crosses_year distance_unknown entry_missing event_key_missing"
     " exit_missing factor_missing in_future input_malformed input_out_of_range issued"
@@ -32,7 +32,7 @@ std::string known_or_other(const std::string& word, std::string_view known) {
     return !word.contains(' ') && known.contains(' ' + word + ' ') ? word : "other";
 }
 
-// The day of a member in the node's milliseconds, or null.
+// The day of a field that has a node's time in milliseconds, or null.
 Json ledger_day_in(const JsonValue& object, std::string_view name) {
     const auto time = static_cast<TimeMs>(number_of(object, name));
     return time == 0 ? nullptr : Json(text_of_day(day_of(time / ms_per_s)));
@@ -82,7 +82,7 @@ Json points_for_clerk(const JsonValue& points) {
     });
 }
 
-// Without grams, which would give a ride's distance exactly.
+// A clerk sees no grams, because they would give a ride's distance exactly.
 Json history_line_for_clerk(const JsonValue& line) {
     const JsonValue& source = member_of(line, "source");
     const std::string provider = text_of(source, "provider");
@@ -163,12 +163,12 @@ Json person_link_days(Gateway& gateway, const User& user, const Call& call) {
     const JsonValue link = json_of(link_with_days(gateway, user, call));
     const JsonValue& rides = member_of(link, "rides");
     const bool has_days = member_of(rides, "days").array() != nullptr;
-    const Json shown = json_object({
+    const Json summary = json_object({
         {"delivered", peer_day_in(rides, "last_delivery")},
         {"days", has_days ? json_array(list_of(rides, "days"), day_for_clerk) : nullptr},
     });
     return link_for_clerk(link).add(
-        {{"today", text_of_day(today())}, {"rides", rides.is_null() ? nullptr : shown}}
+        {{"today", text_of_day(today())}, {"rides", rides.is_null() ? nullptr : summary}}
     );
 }
 

@@ -30,7 +30,7 @@ void need_proven_number(bool holds) {
     );
 }
 
-// Logs the read.
+// The rebinding of the path's account. The read is logged.
 Rebinding rebinding_in_path(Gateway& gateway, Call& call) {
     const std::string account = call.parameter("account");
     auto rebinding = UserId::from_hex(account) ? find_rebinding(gateway, account) : std::nullopt;

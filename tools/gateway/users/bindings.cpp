@@ -27,7 +27,8 @@ bool began_with_wechat(const User& user) {
     return way_of_login(user.login) == "wechat";
 }
 
-// Counting locks the row, so no login is added while a report drops the added ones.
+// Adds to today's reports of a lost phone, and returns their number. Even adding 0 locks the
+// counter's row, so no login is added while a report drops the added ones.
 std::int64_t count_lost_phones(Gateway& gateway, const std::string& account, std::int64_t more) {
     return gateway.count("lost:" + gateway.mac({"lost", account}).substr(0, 16), more);
 }

@@ -9,8 +9,9 @@ namespace {
 
 constexpr TimeS rebinding_wait_seconds = 3 * 86'400;
 constexpr TimeS ended_rebinding_seconds = 30 * 86'400;
-constexpr std::int64_t rebindings_asked_a_day = 3;
-// After the recovery. Later, a thief of the key could be the one who asks.
+constexpr std::int64_t rebinding_requests_a_day = 3;
+// How long after its recovery a key may replace the login. Without a limit, whoever later steals
+// the key could take the account.
 constexpr TimeS recovered_key_seconds = 30 * 86'400;
 
 bool is_pending_rebinding(const std::optional<Rebinding>& rebinding) {
@@ -26,8 +27,9 @@ void set_rebinding_state(Gateway& gateway, Rebinding& rebinding, std::string sta
     );
 }
 
-// The webhook names the login that `user` had.
-void tell_of_rebinding(
+// Sends the holder a message, and the operator a webhook. The webhook names the login that `user`
+// had.
+void notify_of_rebinding(
     Gateway& gateway, const User& user, const std::string& state, TimeS at, const Message& text
 ) {
     add_message(gateway, {.kind = "rebind_" + state, .account = user.account, .text = text});
@@ -54,7 +56,7 @@ void stop_waiting_rebinding(
     rebinding.case_id = open_rebinding_case(gateway, rebinding.account);
     set_rebinding_state(gateway, rebinding, state);
     const User user = need_user(user_of_account(gateway, rebinding.account));
-    tell_of_rebinding(gateway, user, state, now(), text);
+    notify_of_rebinding(gateway, user, state, now(), text);
 }
 
 // Returns false if the login has another account.
@@ -67,11 +69,11 @@ bool change_login(Gateway& gateway, const std::string& login, const std::string&
     drop_other_logins(gateway.db(), account);
     replace_first_login(gateway.db(), account, login);
     const Message text = tr("Your account has a new login. Its earlier logins no longer work");
-    tell_of_rebinding(gateway, before, "done", now(), text);
+    notify_of_rebinding(gateway, before, "done", now(), text);
     return true;
 }
 
-Json ask_for_rebinding(Gateway& gateway, const Call& call) {
+Json request_rebinding(Gateway& gateway, const Call& call) {
     const Session session = session_of(gateway, call.bearer);
     call.fields().finish();
     need_phone(session);
@@ -97,7 +99,7 @@ Json ask_for_rebinding(Gateway& gateway, const Call& call) {
             "rebinding_pending",
             tr("Another login has already asked for this account. Contact the operator")
         );
-        gateway.limit("rebindings:" + phone_digest(gateway, account), 1, rebindings_asked_a_day);
+        gateway.limit("rebindings:" + phone_digest(gateway, account), 1, rebinding_requests_a_day);
         db.run("DELETE FROM rebindings WHERE account=$1 OR login=$2", {account, session.login});
         db.run(
             "INSERT INTO rebindings (account, login, state, case_id, at) "
@@ -130,7 +132,8 @@ void finish_rebindings(Gateway& gateway) {
     }
 }
 
-// A restored backup may lack a cancellation, so each holder is told again.
+// A restored backup may lack a cancellation, so each wait begins anew, and its holder is notified
+// again.
 void restart_rebinding_waits(Gateway& gateway) {
     Database& db = gateway.db();
     // A wait that ends this late has just been restarted by another instance.
@@ -180,7 +183,7 @@ std::optional<Rebinding> lock_rebinding(Gateway& gateway, const std::string& acc
 
 void begin_rebinding_wait(Gateway& gateway, Rebinding& rebinding) {
     set_rebinding_state(gateway, rebinding, "waiting");
-    tell_of_rebinding(
+    notify_of_rebinding(
         gateway,
         need_user(user_of_account(gateway, rebinding.account)),
         "waiting",
@@ -260,7 +263,7 @@ void replace_login_by_key(
 
 void add_login_changes(Gateway& gateway) {
     gateway.route(
-        "POST /v1/me/rebinding", anyone, std::bind_front(ask_for_rebinding, std::ref(gateway))
+        "POST /v1/me/rebinding", anyone, std::bind_front(request_rebinding, std::ref(gateway))
     );
     gateway.route("POST /v1/me/rebinding/cancel", anyone, [&gateway](Call& call) {
         const User user = user_of_token(gateway, call);

@@ -24,12 +24,12 @@ struct Rebinding {
 
     Json json() const;
 };
-// The last one of an account, or the one that a login has asked for.
+// The last rebinding of an account, or the one that a login has asked for.
 std::optional<Rebinding> find_rebinding(Gateway& gateway, std::string_view account_or_login);
-// Reads it after other changes of this account's login have ended. REQUIRES: inside a transaction,
-// like the next three functions.
+// Reads the rebinding after concurrent changes of this account's login have ended. REQUIRES: inside
+// a transaction, like the next three functions.
 std::optional<Rebinding> lock_rebinding(Gateway& gateway, const std::string& account);
-// Tells the holder, and starts the three days.
+// Notifies the holder, and starts the three days.
 void begin_rebinding_wait(Gateway& gateway, Rebinding& rebinding);
 // Returns false if none was pending.
 bool cancel_rebinding(Gateway& gateway, const std::string& account);

@@ -83,8 +83,8 @@ Problem login_unavailable(
     return {503, "login_unavailable", tr("This login is not available now. Try again later")};
 }
 
-// Anyone can cause such a refusal, but so can wrong settings. Only a series without a success
-// raises an alarm. REQUIRES: `cause` is one of a few fixed texts.
+// Anyone can make the provider refuse a login, but so can wrong settings. Only a series without a
+// success raises an alarm. REQUIRES: `cause` is one of a few fixed texts.
 Problem provider_refused(Gateway& gateway, std::string_view way, const std::string& cause) {
     LoginWays& ways = gateway.state<LoginWays>();
     if (++(way == "oidc" ? ways.oidc.refusals : ways.wechat.refusals) % refusals_for_alarm == 0) {
@@ -336,7 +336,8 @@ void need_valid_claims(Gateway& gateway, const IdToken& token) {
     }
 }
 
-// From UserInfo if the ID token lacks it. A failure there stops only a login without an account.
+// The verified phone number, from UserInfo if the ID token lacks it. A failure there stops only a
+// login without an account.
 std::string openid_phone(
     Gateway& gateway,
     const IdToken& token,
@@ -518,7 +519,7 @@ Json log_in(Gateway& gateway, const Call& call) {
                                         : Session{.login = "demo - " + random_id(), .account = {}};
     session.began = credential_time();
     auto user = way == "key" ? std::nullopt : recognise_login(gateway, session);
-    if (user && user->login != session.login) {  // no notice tells of every end of a key
+    if (user && user->login != session.login) {  // its key may have ended without a notice
         const auto view = read_account(gateway, user->account);
         gateway.db().transaction([&] { drop_logins_of_ended_keys(gateway, *user, view); });
         user = user_of_login(gateway, session.login);
@@ -537,17 +538,17 @@ Json log_in(Gateway& gateway, const Call& call) {
     });
 }
 
-// Only TLS authenticates a login provider's answers.
+// A login provider's URL must be https or local, because only TLS authenticates its answers.
 std::string provider_url(
-    Gateway& gateway, FieldReader& in, std::string_view name, std::string_view usual = {}
+    Gateway& gateway, FieldReader& in, std::string_view name, std::string_view fallback = {}
 ) {
-    const std::string server = api::split_url(gateway.url(in, name, usual)).server;
+    const std::string server = api::split_url(gateway.url(in, name, fallback)).server;
     const std::string host = server.substr(0, server.find_last_not_of("0123456789") + 1);
     const bool is_local = host == "http://127.0.0.1:" || host == "http://localhost:";
     if (!server.starts_with("https://") && !is_local) {
         in.error(name, tr("must begin with https://"));
     }
-    return in.text_or(name, usual, 2'048);
+    return in.text_or(name, fallback, 2'048);
 }
 
 }  // namespace
@@ -664,7 +665,7 @@ void add_logins(Gateway& gateway, FieldReader& in) {
     gateway.route("POST /v1/logins", anyone, [&gateway](Call& call) {
         return log_in(gateway, call);
     });
-    // They are kept somewhat longer, because the clocks of instances differ.
+    // Used attempts are kept beyond their expiry, because the clocks of instances differ.
     gateway.every_round("logins", [&gateway] {
         gateway.db().run("DELETE FROM used_attempts WHERE expires<$1", {now() - attempt_seconds});
     });

@@ -8,8 +8,9 @@
 namespace tanji::gateway {
 namespace {
 
-// A month of caps, and a month in which the first account's rides could still be reported.
-constexpr std::int64_t usual_phone_wait_days = 62;
+// How long a released number opens no new account: one month of the ledger's caps, and a month in
+// which the first account's rides could still be reported.
+constexpr std::int64_t default_phone_wait_days = 62;
 
 // A row without `digest` records only when the counter saw an ID.
 constexpr std::string_view phone_tables = R"(
@@ -23,7 +24,7 @@ std::string digest_of_phone(Gateway& gateway, std::string_view number) {
     return gateway.mac({"phone", number});
 }
 
-// Its row of `openings`, and its lock.
+// The key of a number's row in `openings`, which is also the name of its lock.
 std::string phone_reservation(Gateway& gateway, std::string_view number) {
     return "phone " + digest_of_phone(gateway, number);
 }
@@ -54,7 +55,8 @@ void store_phone(
     );
 }
 
-// The number can take the account's login, so a key, which may be stolen, must not change it.
+// Whoever proves the account's number can request a rebinding to their own login. So only the first
+// login may change the number, and not a key, which may be stolen.
 Json set_own_phone(Gateway& gateway, const Call& call) {
     const Session session = session_of(gateway, call.bearer);
     call.fields().finish();
@@ -220,7 +222,7 @@ void release_phone(Gateway& gateway, const User& user) {
 void add_phone_check(Gateway& gateway, FieldReader& in) {
     PhoneCheck& check = gateway.state<PhoneCheck>();
     check.is_required = in.boolean("phone", false);
-    check.wait_seconds = in.integer("phone_wait_days", 0, 1'000, usual_phone_wait_days) * 86'400;
+    check.wait_seconds = in.integer("phone_wait_days", 0, 1'000, default_phone_wait_days) * 86'400;
     gateway.describe("phone", [&check] { return Json(check.is_required); });
     gateway.route("POST /v1/me/phone", anyone, std::bind_front(set_own_phone, std::ref(gateway)));
     gateway.daily("held_phones", [&gateway, &check] {

@@ -81,7 +81,7 @@ bool bind_login(
 void drop_logins_of_ended_keys(
     Gateway& gateway, const User& user, const std::optional<client::AccountView>& view
 );
-// For the report of a lost phone, whose finder could have added a login.
+// Removes all added logins when a phone is reported lost, because its finder could have added one.
 void drop_added_logins(Gateway& gateway, const User& user);
 void drop_union_login(Database& db, const std::string& account);
 // Removes the added logins and the union login, so only the first login remains.

@@ -1,6 +1,6 @@
 // Follows the node's notices: adds up grams by month, passes notices on as webhooks, and carries
 // out erasures and closures. A page's effects and its cursor are one transaction, so each notice
-// counts once, also after a crash or a restored backup. Where notices do not tell enough (an older
+// counts once, also after a crash or a restored backup. Where notices are not enough (an older
 // account, a deficit, a recovery, a closure, pruned notices), a review reads the account itself.
 
 #include "ledger/base/text.h"
@@ -47,8 +47,9 @@ void add_grams(Gateway& gateway, const std::string& account, const JsonValue& pa
     }
 }
 
-// Replaces the months with the node's. Of those behind the history horizon it knows only the sum.
-// They stay as far as they fit into it, and the rest gets the month ''.
+// Replaces the months with the node's. Of the months behind its history horizon, the node knows
+// only the sum. Our rows for them stay as far as they fit into that sum, and the rest gets the
+// month ''.
 void replace_months(Gateway& gateway, const std::string& account, const JsonValue& earned) {
     Database& db = gateway.db();
     const JsonValue& pruned = member_of(earned, "pruned");
@@ -77,7 +78,8 @@ void replace_months(Gateway& gateway, const std::string& account, const JsonValu
     }
 }
 
-// Keeps only the total. Does nothing for an erasure that was carried out.
+// Deletes the user's history, and keeps only the total of grams. Does nothing if this erasure was
+// already carried out.
 void erase_user(Gateway& gateway, const User& user, TimeMs requested_at) {
     if (!record_user_erasure(gateway.db(), user.account, requested_at)) {
         return;
@@ -134,7 +136,7 @@ void delete_user(Gateway& gateway, const User& user) {
     gateway.outbox().webhook("account.closed", user.account, user_json(user));
 }
 
-void take_notice(Gateway& gateway, const JsonValue& notice, const std::string& recounted) {
+void apply_notice(Gateway& gateway, const JsonValue& notice, const std::string& recounted) {
     Database& db = gateway.db();
     const std::string account = required_text(notice, "account");
     const std::string kind = required_text(notice, "kind");
@@ -182,8 +184,8 @@ std::string notices_from_now(Gateway& gateway) {
     return required_text(gateway.node().read("/v1/notices?after=now"), "next");
 }
 
-// The job's lock ends with its database session, so another instance may have taken over.
-// REQUIRES: inside a transaction.
+// Locks the cursor, and throws if it has moved. The job's own lock ends with its database session,
+// so another instance may have taken over. REQUIRES: inside a transaction.
 void hold_notice_cursor(Gateway& gateway, const std::string& after) {
     gateway.db().lock("notices");
     const bool is_unmoved = gateway.marked("notices").value_or("now") == after;
@@ -220,7 +222,7 @@ void follow_notices(Gateway& gateway) {
                 hold_notice_cursor(gateway, after);
                 const std::string recounted = recounted_up_to(gateway);
                 for (const JsonValue& notice : required_list(page.json, "notices")) {
-                    take_notice(gateway, notice, recounted);
+                    apply_notice(gateway, notice, recounted);
                 }
                 gateway.mark("notices", next);
             });
@@ -248,7 +250,8 @@ void keep_dispute_case(Gateway& gateway, const std::string& account, bool is_dis
     }
 }
 
-// With `recounts`, it also replaces the months, after an erasure that no notice told of.
+// Updates a user from the account on the ledger. With `recounts`, it first carries out any erasure
+// whose notice was missed, and replaces the grams by month.
 void review_user(Gateway& gateway, const User& user, bool recounts) {
     Database& db = gateway.db();
     const std::string cursor = gateway.marked("notices").value_or("now");
@@ -262,7 +265,7 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
         is_disputed || (change && change->kind == "recovery") ? change->at / ms_per_s : 0;
     const TimeS closes = view ? view->closed_at.value_or(0) / ms_per_s : 0;
     const TimeS due = std::max(closes, recovers);
-    const TimeS again = due == 0 ? 0 : std::max(due + 1, now() + review_pause_seconds);
+    const TimeS next_review = due == 0 ? 0 : std::max(due + 1, now() + review_pause_seconds);
     db.transaction([&] {
         hold_notice_cursor(gateway, cursor);
         if (!earned.is_null()) {
@@ -279,7 +282,7 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
             {.closes_at = closes,
              .recovers_at = recovers,
              .is_disputed = is_disputed,
-             .next_review_at = again}
+             .next_review_at = next_review}
         );
         drop_logins_of_ended_keys(gateway, user, view);
         if (recovers != 0) {
@@ -294,7 +297,7 @@ void review_user(Gateway& gateway, const User& user, bool recounts) {
     });
 }
 
-// It does a limited amount of work, so that notices need not wait.
+// A round reviews a limited number of users, so that notices need not wait.
 void review_users(Gateway& gateway) {
     Database& db = gateway.db();
     const std::vector<Row> due = db.all(
@@ -324,7 +327,7 @@ void review_users(Gateway& gateway) {
 }  // namespace
 
 void add_notice_jobs(Gateway& gateway) {
-    // The cursor has to be older than the first user.
+    // The cursor is set before the first user can sign up, so that none of their notices is missed.
     gateway.on_start([&gateway] {
         gateway.db().exclusively("first notice", true, [&] {
             if (!gateway.marked("notices")) {

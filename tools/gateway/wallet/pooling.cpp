@@ -45,13 +45,13 @@ Json pooling_of(Gateway& gateway, const User& user) {
         {user.account, now()}
     );
     const bool is_on = row && !row->is_null("terms") && row->text("terms") == offer.digest;
-    const Json shown = json_object({
+    const Json offer_json = json_object({
         {"to", gateway.member()},
         {"reward", json_object({{"zh", offer.reward_zh}, {"en", offer.reward_en}})},
         {"text", offer.text},
     });
     return json_object({
-        {"offer", offer.digest.empty() || user.is_child ? Json(nullptr) : shown},
+        {"offer", offer.digest.empty() || user.is_child ? Json(nullptr) : offer_json},
         {"since", is_on ? Json(row->integer("since")) : Json(nullptr)},
         {"due", is_on && waiting->is_null("grams") && row->text("month") != pooling_month()},
         {"waiting_grams", waiting->integer("grams")},

@@ -20,14 +20,14 @@ constexpr std::int64_t groups_of_user_max = 5;
 constexpr std::size_t group_name_bytes_max = 120;
 constexpr TimeS invitation_seconds = 7 * 86'400;
 
-std::string running_month() {
+std::string current_wallet_month() {
     return to_text(civil_from_day(today())).substr(0, 7);
 }
 
 // Decile k is the greatest amount among the lowest k tenths of those who earned this month.
 void compute_deciles(Gateway& gateway) {
     Database& db = gateway.db();
-    const std::string month = running_month();
+    const std::string month = current_wallet_month();
     const std::int64_t people =
         db.one("SELECT COUNT(*) AS n FROM earned WHERE month=$1", {month})->integer("n");
     std::vector<std::int64_t> deciles;
@@ -51,7 +51,7 @@ Json rank_of(Gateway& gateway, const std::string& month, std::int64_t grams) {
 }
 
 void compute_group_sums(Gateway& gateway) {
-    const std::string month = running_month();
+    const std::string month = current_wallet_month();
     for (std::string after; !gateway.is_stopping();) {
         const std::vector<Row> page = gateway.db().all(
             "SELECT id, (SELECT COALESCE(SUM(e.grams), 0) FROM group_members m CROSS JOIN earned e "
@@ -120,7 +120,7 @@ void join_group(Gateway& gateway, const std::string& account, const std::string&
 }
 
 // A repeated request finds the group among the user's own, and makes no second one.
-void found_group(
+void create_group(
     Gateway& gateway, const std::string& account, const std::string& name, const std::string& kind
 ) {
     const auto is_same = [&](const Row& group) {
@@ -136,7 +136,7 @@ void found_group(
     }
 }
 
-// The last member takes the group along.
+// A group is deleted when its last member leaves.
 void leave_group(Gateway& gateway, const std::string& account, const std::string& group) {
     Database& db = gateway.db();
     if (db.run("DELETE FROM group_members WHERE account=$1 AND group_id=$2", {account, group}) >
@@ -155,7 +155,7 @@ Json profile_of(Gateway& gateway, const User& user) {
     );
     need_user(rows.empty() ? std::nullopt : std::optional(user));
     const Row& own = rows.front();
-    const std::string month = running_month();
+    const std::string month = current_wallet_month();
     std::int64_t total = own.integer("kept_grams");
     std::int64_t this_month = 0;
     std::int64_t undated = 0;
@@ -212,10 +212,11 @@ Json change_profile(Gateway& gateway, const Call& call, const User& user) {
     const std::string left = in.has("leave_group") ? in.hex("leave_group", 32) : "";
     const std::string invitation = in.text_or("join_group", "");
     FieldReader group = in.object("new_group");
-    const bool founds = in.has("new_group");
-    const std::string name = founds ? group.text("name", group_name_bytes_max) : "";
-    const std::string kind = founds ? group.word("kind", {"class", "family", "company"}) : "";
-    if (!in.boolean("share_grams", false) && (founds || !invitation.empty())) {
+    const bool creates_group = in.has("new_group");
+    const std::string name = creates_group ? group.text("name", group_name_bytes_max) : "";
+    const std::string kind =
+        creates_group ? group.word("kind", {"class", "family", "company"}) : "";
+    if (!in.boolean("share_grams", false) && (creates_group || !invitation.empty())) {
         in.error("share_grams", tr("must be true, because a group's sum reveals members' grams"));
     }
     // Only the counter can check a person's age.
@@ -233,8 +234,8 @@ Json change_profile(Gateway& gateway, const Call& call, const User& user) {
             clear_guardian(db, user.account);
         }
         leave_group(gateway, user.account, left);
-        if (founds) {
-            found_group(gateway, user.account, name, kind);
+        if (creates_group) {
+            create_group(gateway, user.account, name, kind);
         }
         if (!invitation.empty()) {
             join_group(gateway, user.account, invited_group(gateway, invitation).text("id"));

@@ -21,7 +21,8 @@ constexpr TimeS cosigned_seconds_max = 900;
 constexpr TimeS claim_seconds = 7 * 86'400;
 constexpr std::size_t claim_characters = 16;
 constexpr std::int64_t users_for_a_recovery = 500;
-// Of one login or account. Refused commands use up no shared limit, but each leaves a leaf.
+// The limit of one login or account. Refused commands use up no shared limit, but each adds a leaf
+// to the log, so they need a limit of their own.
 constexpr std::int64_t own_attempts_a_day = 100;
 
 struct SignupLimits {
@@ -94,7 +95,8 @@ bool count_attempt(Gateway& gateway, std::string_view what, std::string_view own
     return gateway.count(counter, 0) == 1;
 }
 
-// The insert waits for a concurrent end of the login's opening, so the check sees its user.
+// The reservation comes first: it waits for a concurrent end_opening() of this login, so
+// need_no_account() sees the user that it has added.
 void begin_opening(Gateway& gateway, const std::string& login) {
     const bool is_reserved = reserve_opening(gateway.db(), login);
     need(is_reserved, 409, "opening_pending", tr("Your account is being opened. Try again soon"));
@@ -137,7 +139,7 @@ void end_opening(Gateway& gateway, const Answer& answer, const JsonValue& note) 
     }
 }
 
-Submission joining(Gateway& gateway, const CosignRequest& request) {
+Submission signup_submission(Gateway& gateway, const CosignRequest& request) {
     need_policy(gateway, request.policy);
     if (gateway.state<PhoneCheck>().is_required && !request.session.login.starts_with("demo ")) {
         need_phone(request.session);
@@ -152,12 +154,14 @@ Submission joining(Gateway& gateway, const CosignRequest& request) {
     return {.body = {}, .completion = {.handler = "opened", .note = note}};
 }
 
-Submission opening(Gateway& gateway, const CosignRequest& request, const std::string& address) {
+Submission opening_submission(
+    Gateway& gateway, const CosignRequest& request, const std::string& address
+) {
     const JsonValue& body = request.command.body;
     need_signable(text_of(body, "kind") == "user" && member_of(body, "owner").is_null());
     need_no_account(gateway, request.session.login);
     need_age(request.is_over_14);
-    Submission submission = joining(gateway, request);
+    Submission submission = signup_submission(gateway, request);
     const std::string from =
         "signups_of_address:" + gateway.mac({"address", address}).substr(0, 16);
     submission.completion.note.add("charges", charges_note({from, "signups"}));
@@ -174,7 +178,7 @@ Submission opening(Gateway& gateway, const CosignRequest& request, const std::st
     return submission;
 }
 
-Submission claiming(Gateway& gateway, const CosignRequest& request) {
+Submission claim_submission(Gateway& gateway, const CosignRequest& request) {
     const std::string& account = request.account;
     need_signable(claimed_account(gateway, request.session, request.claim) == account);
     const auto user = user_of_account(gateway, account);
@@ -182,7 +186,7 @@ Submission claiming(Gateway& gateway, const CosignRequest& request) {
         throw claim_unknown();
     }
     need_age(request.is_over_14 || user->is_child);
-    Submission submission = joining(gateway, request);
+    Submission submission = signup_submission(gateway, request);
     submission.alongside = [&gateway, &request] {
         begin_opening(gateway, request.session.login);
         if (!request.session.phone.empty()) {
@@ -200,7 +204,8 @@ Submission claiming(Gateway& gateway, const CosignRequest& request) {
     return submission;
 }
 
-// The shared limit counts accounts, because all concurrent requests of one pass the dry run.
+// The shared limit counts each account once a day. Concurrent requests of one account all pass the
+// dry run, and could otherwise use it up.
 void limit_recoveries(Gateway& gateway, std::string_view counter, const std::string& account) {
     if (!count_attempt(gateway, counter, account)) {
         return;
@@ -211,7 +216,7 @@ void limit_recoveries(Gateway& gateway, std::string_view counter, const std::str
     );
 }
 
-// It comes before the recovery, so a lost phone is stopped even if the recovery is refused.
+// The freeze comes before the recovery, so a lost phone is stopped even if the recovery is refused.
 void freeze_lost(Gateway& gateway, const CosignRequest& request) {
     const std::string evidence = evidence_of(gateway, request.session);
     const std::string id = gateway.mac({"freeze", request.command.id.hex()}).substr(0, 32);
@@ -230,7 +235,7 @@ void freeze_lost(Gateway& gateway, const CosignRequest& request) {
     }
 }
 
-Submission recovering(Gateway& gateway, const CosignRequest& request) {
+Submission recovery_submission(Gateway& gateway, const CosignRequest& request) {
     const auto user = user_of_login(gateway, request.session.login);
     need_signable(user && user->account == request.account);
     need(
@@ -280,7 +285,8 @@ CosignRequest read_cosign_request(Gateway& gateway, const Call& call) {
     const bool is_recovery =
         command->type == "account.recover" &&
         text_of(command->body, "evidence") == evidence_of(gateway, request.session);
-    // A dry run would pass without the new key's signature, and the command then leave a leaf.
+    // The new key's signature is checked here, because a dry run passes without it. The ledger
+    // would then refuse the command, and keep it in the log.
     need_signable(
         !request.session.login.empty() && (command->type == "account.open" || is_recovery) &&
         command->version == 1 && command->not_after <= (now() + cosigned_seconds_max) * ms_per_s &&
@@ -293,12 +299,12 @@ Json cosign_for_phone(Gateway& gateway, const Call& call) {
     const CosignRequest request = read_cosign_request(gateway, call);
     const std::string envelope = gateway.node().sign(request.envelope);
     // Another login that presents the same envelope gets 422, and so cannot take the account.
-    const std::string asked = request.session.login + '\n' + request.envelope.payload;
-    gateway.outbox().execute("cosign " + request.command.id.hex(), asked, [&] {
+    const std::string fingerprint = request.session.login + '\n' + request.envelope.payload;
+    gateway.outbox().execute("cosign " + request.command.id.hex(), fingerprint, [&] {
         Submission submission = request.command.type == "account.open"
-                                    ? opening(gateway, request, call.address)
-                                : request.claim.empty() ? recovering(gateway, request)
-                                                        : claiming(gateway, request);
+                                    ? opening_submission(gateway, request, call.address)
+                                : request.claim.empty() ? recovery_submission(gateway, request)
+                                                        : claim_submission(gateway, request);
         submission.body = envelope;
         return submission;
     });
