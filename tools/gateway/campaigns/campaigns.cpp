@@ -161,7 +161,7 @@ Part campaigns_part() {
 }
 
 std::int64_t store_campaign(Gateway& gateway, const CampaignPlan& plan) {
-    const std::int64_t id = next_number(gateway, "campaigns");
+    const std::int64_t id = next_number(gateway.db(), "campaigns");
     gateway.db().run(
         "INSERT INTO campaigns (id, name, kind, points, budget, given, first_day, last_day, ended,"
         " outcomes) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10)",

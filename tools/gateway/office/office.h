@@ -26,9 +26,6 @@ struct OfficeSettings {
 
 // The next number of a sequence, from 1 on. Concurrent transactions wait for this one.
 std::int64_t next_number(Database& db, std::string_view sequence);
-inline std::int64_t next_number(Gateway& gateway, std::string_view sequence) {
-    return next_number(gateway.db(), sequence);
-}
 
 // A path or query parameter that is a number, or `fallback` if it is absent. Throws 400
 // `query_invalid`.

@@ -90,7 +90,7 @@ bool assign_coupon(Gateway& gateway, const JsonValue& order, bool may_sell) {
     db.run(
         "UPDATE coupons SET id = $2, redemption = $3, points = $4, assigned = $5,"
         " state = 'sending' WHERE digest = $1",
-        {next->text("digest"), next_number(gateway, "coupon"), id, points, now()}
+        {next->text("digest"), next_number(db, "coupon"), id, points, now()}
     );
     db.run("UPDATE coupon_offers SET taken = taken + 1 WHERE offer = $1", {offer});
     const client::RedemptionConfirm confirm{
