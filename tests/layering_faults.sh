@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# tests/layering.cmake names each kind of planted fault, and accepts the same file without it.
+# tests/layering.cmake and tests/table_owners.py name each kind of planted fault, and accept the same file without it.
 set -euo pipefail
 checker=$(dirname "${BASH_SOURCE[0]}")/layering.cmake
 house=$(mktemp -d)
@@ -42,3 +42,19 @@ refuses_rule() {
 
 refuses_rule 's/^part(gateway links /&wallet /' 'names tools/gateway/wallet'
 refuses_rule 's/^part(gateway verdicts .*/part(gateway links wallet)/' 'has two rules'
+
+# From here on: check FILE LINE checks a gateway with the table `rides`, and with this line in that file.
+check() {
+    rm -rf "${house:?}"/*
+    mkdir -p "$house/docs" "$house/tools/gateway/part"
+    printf '| owner | tables |\n| `part/owner` | `rides` |\n' >"$house/docs/architecture.md"
+    printf 'R"(CREATE TABLE rides (tag TEXT))";\n%s\n' "$2" >"$house/tools/gateway/part/$1"
+    "$(dirname "$checker")/table_owners.py" "$house" 2>&1
+}
+
+check owner.cpp 'run("INSERT INTO rides (tag) VALUES (1) ON CONFLICT DO UPDATE SET tag = 2");'
+refuses other.cpp $'run("DELETE "\n    "FROM rides");' 'only part/owner may write'
+refuses other.cpp 'run("UPDATE " + table);' 'names no listed table'
+refuses owner.cpp 'run("INSERT INTO rides VALUES (1)");' 'names no columns'
+refuses owner.h 'auto live = "ended IS NULL AND ";' 'a header has SQL'
+refuses owner.cpp 'run("CREATE TABLE cards (id TEXT)");' 'has no owner'
