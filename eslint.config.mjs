@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 const fromSdk = createRequire(new URL('api/js/', import.meta.url));
 const js = fromSdk('@eslint/js');
 const { defineConfig } = fromSdk('eslint/config');
+const { createNodeResolver, importX } = fromSdk('eslint-plugin-import-x');
 const typescript = fromSdk('typescript-eslint');
 
 const globalsOf = (names) => Object.fromEntries(names.split(/\s+/).map((name) => [name, 'readonly']));
@@ -35,5 +36,31 @@ export default defineConfig([
         location performance setInterval structuredClone window`),
     },
     rules: { 'no-unused-vars': ['error', { ignoreRestSiblings: true }] },
+  },
+  {
+    files: ['api/pages/src/**/*.ts'],
+    plugins: { 'import-x': importX },
+    settings: {
+      'import-x/extensions': ['.ts'],
+      'import-x/resolver-next': [createNodeResolver({ extensionAlias: { '.js': ['.ts', '.js'] } })],
+    },
+    rules: {
+      // Types and `import()` do not decide the order in which modules start, so they may close a cycle.
+      'import-x/no-cycle': ['error', { ignoreExternal: true, allowUnsafeDynamicCyclicDependency: true }],
+      // `import { type A }` still loads its module, but the rule above would skip it.
+      '@typescript-eslint/no-import-type-side-effects': 'error',
+    },
+  },
+  {
+    files: ['api/pages/src/parts/*.ts'],
+    rules: {
+      'no-restricted-imports': ['error', {
+        patterns: [{
+          // Every neighbouring folder but these two is a screen, and app, main and pages* load screens.
+          regex: String.raw`^\.\./((?!proof/|polyfills/)\w+/|(app|main|pages\w*)\.js$)`,
+          message: 'parts/ must not import a screen. Move the shared code into parts/.',
+        }],
+      }],
+    },
   },
 ]);

@@ -20,6 +20,7 @@ node test/inventories.mjs
 node test/bills.mjs "$folder"
 node test/declared_files.mjs "$folder"
 node test/key_text.mjs "$folder"
+node test/lists.mjs "$folder"
 node build.mjs "$folder/dist"
 node test/compatibility.mjs "$folder/dist"
 if [ -n "${TANJI_COMPARE_DIST:-}" ] && ! diff -rq dist "$folder/dist"; then

@@ -2,8 +2,8 @@
 import { fromBase64, toBase64, toHex, utf8 } from '../../js/src/bytes.js';
 import type { BodyOf, CommandType } from '../../js/src/contract.js';
 import { commandType } from '../../js/src/hash.js';
-import { client } from './shop/client.js';
-import type { Key } from './shop/key.js';
+import { client } from './parts/client.js';
+import type { Key } from './parts/key.js';
 
 export interface Command {
   id: string;

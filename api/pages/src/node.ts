@@ -135,12 +135,65 @@ export interface Page<T> {
   next: string | null;
 }
 
-/** The path of a list with its filters. Filters without a value are left out. */
-export function listPath(
-  path: string,
-  filters: { [name: string]: string | number | null },
-): string {
+type Filters = { [name: string]: string | number | null };
+
+/** Adds filters to the path of a list. Filters without a value are left out. */
+export function listPath(path: string, filters: Filters): string {
   const given = Object.entries(filters).filter(([, value]) => value !== null && value !== '');
   const query = new URLSearchParams(given.map(([name, value]) => [name, `${value}`]));
-  return given.length ? `${path}?${query}` : path;
+  return given.length ? `${path}${path.includes('?') ? '&' : '?'}${query}` : path;
 }
+
+/** The most rows that a node returns for one request. */
+export const pageRowsMax = 500;
+
+/**
+ * The pages of a list of a node, a gateway or the SDK. `read` gets an empty cursor for the first page, and is not
+ * called again once the caller leaves its loop. Only `next` ends a list: a filter can leave a page empty.
+ */
+export async function* followCursor<P extends Page<unknown>>(
+  read: (cursor: string) => Promise<P>,
+): AsyncGenerator<P> {
+  let cursor: string | null = '';
+  do {
+    const page: P = await read(cursor);
+    yield page;
+    cursor = page.next;
+  } while (cursor);
+}
+
+/** Requests one page. Lists that need a credential pass their own function. */
+type GetPage<T> = (path: string) => Promise<Page<T>>;
+
+/** The pages of a node's list, until they contain `most` rows. `path` may have filters, but no limit. */
+export async function* readPages<T>(
+  path: string,
+  most = Infinity,
+  get: GetPage<T> = askJson,
+): AsyncGenerator<Page<T>> {
+  let left = most;
+  const read = (cursor: string): Promise<Page<T>> =>
+    get(listPath(path, { limit: Math.min(left, pageRowsMax), cursor }));
+  for await (const page of followCursor(read)) {
+    yield page;
+    left -= page.data.length;
+    if (left <= 0) return;
+  }
+}
+
+/** The first `most` rows of a node's list. If `next` is set, the view must offer the rest, or say that it is missing. */
+export async function readUpTo<T>(path: string, most: number, get?: GetPage<T>): Promise<Page<T>> {
+  const all: Page<T> = { data: [], next: null };
+  for await (const { data, next } of readPages(path, most, get)) {
+    all.data.push(...data);
+    all.next = next;
+  }
+  return all;
+}
+
+/** Every row of a node's list. For a list that grows without bound, use `readUpTo` or `useList`. */
+export const readAll = async <T>(
+  path: string,
+  filters: Filters = {},
+  get?: GetPage<T>,
+): Promise<T[]> => (await readUpTo(listPath(path, filters), Infinity, get)).data;

@@ -13,9 +13,9 @@ import type {
   ProgrammeView,
   Voucher,
 } from '../../js/src/contract.js';
-import { type Declaration, pathOf, readDeclarations, stateNames } from './declaration/records.js';
 import { entryTitle, titleOfEntry } from './entries.js';
-import { type Page, Refused, askJson } from './node.js';
+import { type Page, Refused, askJson, readAll } from './node.js';
+import { type Declaration, pathOf, readDeclarations, stateNames } from './parts/declarations.js';
 import { codeOfRegion, regionName } from './regions.js';
 import { to } from './route.js';
 import { type Bilingual, say, titleOf } from './text.js';
@@ -102,7 +102,7 @@ async function byDigest(digest: string): Promise<Found[]> {
   if (digest === ledger)
     found.push({ title: say('本账本的编号', 'The id of this ledger'), link: to('leaf', '0') });
   for (const kind of ['methodologies', 'factors']) {
-    const { data } = await askJson<Page<Document>>(`v1/${kind}?limit=500`);
+    const data = await readAll<Document>(`v1/${kind}`);
     const documents = data.filter((each) => each.digest === digest);
     found.push(...documents.map(({ ref }) => ({ title: ref, link: to(kind, ref) })));
   }
@@ -140,15 +140,34 @@ async function byNumber(text: string): Promise<Found[]> {
   return mayBeBarcode ? [...found, ...(await inDeclarations({ q: text }))] : found;
 }
 
+type LongList = 'offers' | 'inventories' | 'batches';
+
+/** A result that says that a list was searched only in part, and leads to the whole list. */
+function partialHint(list: LongList): Found {
+  const zh = { offers: '项权益', inventories: '份排放清单', batches: '个批次' }[list];
+  const title = say(
+    `仅搜索了 ${searchedBack} ${zh}，查看全部`,
+    `Only ${searchedBack} ${list} were searched. See all`,
+  );
+  return { title, link: to(list) };
+}
+
 interface Named {
   page: string;
   name: string;
   title: Bilingual | null;
 }
 
-async function names(): Promise<Named[]> {
+/** Offers and inventories grow without bound, and a node cannot search them, so only their first page is searched. */
+async function names(): Promise<{ all: Named[]; hints: Found[] }> {
   const read = async <T>(path: string, named: (row: T) => Named): Promise<Named[]> =>
-    (await maybe<Page<T>>(`v1/${path}?limit=500`))?.data.map(named) ?? [];
+    (await readAll<T>(`v1/${path}`)).map(named);
+  const hints: Found[] = [];
+  const readFirst = async <T>(list: LongList, named: (row: T) => Named): Promise<Named[]> => {
+    const page = await maybe<Page<T>>(`v1/${list}?limit=${searchedBack}`);
+    if (page?.next) hints.push(partialHint(list));
+    return page?.data.map(named) ?? [];
+  };
   const document = (page: string) => (row: Document) => ({
     page,
     name: row.ref,
@@ -158,8 +177,8 @@ async function names(): Promise<Named[]> {
     read<Member>('members', ({ member, name }) => ({ page: 'members', name: member, title: name })),
     read<Document>('methodologies', document('methodologies')),
     read<Document>('factors', document('factors')),
-    read<Offer>('offers', ({ offer, title }) => ({ page: 'offers', name: offer, title })),
-    read<Inventory>('inventories', ({ id, title }) => ({
+    readFirst<Offer>('offers', ({ offer, title }) => ({ page: 'offers', name: offer, title })),
+    readFirst<Inventory>('inventories', ({ id, title }) => ({
       page: 'inventory',
       name: id,
       title: { zh: title, en: title },
@@ -167,7 +186,7 @@ async function names(): Promise<Named[]> {
     read<ProgrammeView>('programmes', ({ slug, title }) => ({ page: 'supply', name: slug, title })),
     read<{ class: string }>('classes', (row) => ({ page: 'supply', name: row.class, title: null })),
   ]);
-  return lists.flat();
+  return { all: lists.flat(), hints };
 }
 
 function byRegion(words: string): Found[] {
@@ -185,13 +204,14 @@ function byRegion(words: string): Found[] {
 
 async function byName(words: string): Promise<Found[]> {
   const wanted = words.toLowerCase();
-  const named = (await names())
+  const { all, hints } = await names();
+  const named = all
     .filter(({ name, title }) => `${name} ${title?.zh} ${title?.en}`.toLowerCase().includes(wanted))
     .map(({ page, name, title }) => ({
       ...(title ? { title: titleOf(title), name } : { title: name }),
       link: page === 'supply' && title ? to('supply') : to(page, name),
     }));
-  return [...byRegion(words), ...named, ...(await inDeclarations({ q: words }))];
+  return [...byRegion(words), ...named, ...(await inDeclarations({ q: words })), ...hints];
 }
 
 /** Pages print the first 8 digits of an id. */
@@ -209,7 +229,7 @@ async function byBeginning(digits: string): Promise<Found[]> {
   const wanted = [...new Set(ids)].filter((id) => id.startsWith(digits)).slice(0, 8);
   const found = (await Promise.all(wanted.map(byId))).flat();
   if (ledger.startsWith(digits)) found.push(...(await byDigest(ledger)));
-  return found;
+  return !found.length && batches.next ? [partialHint('batches')] : found;
 }
 
 export function search(words: string): Promise<Found[]> {

@@ -166,3 +166,10 @@ export function monthName(month: string): string {
 }
 
 export const short = (id: string): string => (id.length > 20 ? `${id.slice(0, 8)}…` : id);
+
+/** `10:42`, and the day if it is not today. */
+export function clock(ms: number): string {
+  const text = localTime(ms);
+  const isToday = text.slice(0, 10) === localTime(Date.now()).slice(0, 10);
+  return isToday ? text.slice(11, 16) : time(ms);
+}

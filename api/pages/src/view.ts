@@ -3,7 +3,7 @@ import { html } from 'htm/preact';
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Check } from '../../js/src/proof/verify.js';
-import { type Problem, type Refused, askJson } from './node.js';
+import { type Problem, type Refused, askJson, readAll } from './node.js';
 import { checkOf } from './proof/trust.js';
 
 export { html, useEffect, useRef, useState };
@@ -46,6 +46,10 @@ export function useAnswer<T>(key: string, get: () => Promise<T>, version = 0): A
 /** The JSON that the node answers at this path. */
 export const useJson = <T>(path: string, version = 0): Answer<T> =>
   useAnswer(path, () => askJson<T>(path), version);
+
+/** Every row of the node's list at this path. */
+export const useAll = <T>(path: string, version = 0): Answer<T[]> =>
+  useAnswer(path, () => readAll<T>(path), version);
 
 /** The newest answer to this question. It stays while there is no new one, such as without a network. */
 export function useLast<T>(key: string, value: T | null): T | null {

@@ -2,6 +2,7 @@
 // name the same day, wherever they are.
 import { recall, remember } from './memory.js';
 
+export const dayMs = 86_400_000;
 const minuteMs = 60_000;
 const ofChina = 480;
 const easternmost = 840;

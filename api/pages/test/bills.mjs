@@ -18,7 +18,7 @@ const { propose, readBills, rowsOf, readSource, sheetsOf, tableIn } = await load
   export * from './src/inventory/bills.ts';
   export * from './src/inventory/table.ts';
   export * from './src/verifier/source.ts';
-  export * from './src/verifier/table_file.ts';`,
+  export * from './src/parts/table_file.ts';`,
   join(folder, 'bills.mjs'),
 );
 const days = (...dates) => dates.map((date) => Date.parse(date) / 86_400_000);

@@ -20,7 +20,7 @@ const dayMs = 86_400_000;
 const daysToNextMonth = 33 - new Date(Date.now() + 8 * 3_600_000).getUTCDate();
 
 globalThis.navigator ??= { language: 'en' }; // Node.js 20 has none
-const { workbookSheets } = await loadParts(`export * from './src/verifier/workbook.ts';`, `${folder}/reader.mjs`);
+const { workbookSheets } = await loadParts(`export * from './src/parts/workbook.ts';`, `${folder}/reader.mjs`);
 
 const alliance = await Alliance.start(programs, folder, '--nodes', '1');
 const shop = new Shop(programs, folder, alliance);

@@ -27,7 +27,7 @@ async function download(page, button, path) {
 }
 
 async function workbookOf(page, path) {
-  const { workbookSheets } = await loadParts(`export * from './src/verifier/workbook.ts';`, `${path}.mjs`);
+  const { workbookSheets } = await loadParts(`export * from './src/parts/workbook.ts';`, `${path}.mjs`);
   const sheets = {};
   for (const sheet of await workbookSheets(new Blob([await download(page, '[data-xlsx]', path)]), 1e8)) {
     sheets[sheet.name] = [];

@@ -1,14 +1,14 @@
 // Every figure of a batch, for those who want to know exactly. The entries of the log prove most of them.
 import type { Activity } from '../../../js/src/contract.js';
+import { methodText } from '../parts/batch_looked.js';
+import { type Signed, issuedGrams } from '../parts/batch_steps.js';
+import { daysOf } from '../parts/batch_words.js';
 import { type Fact, fromEntry } from '../parts/facts.js';
 import { outcomes } from '../parts/outcomes.js';
 import { regionName } from '../regions.js';
 import { to } from '../route.js';
 import { count, say } from '../text.js';
 import { html } from '../view.js';
-import { methodText } from './looked.js';
-import { type Signed, issuedGrams } from './steps.js';
-import { daysOf } from './words.js';
 
 function reported(batch: Activity, { header }: Signed): Fact[] {
   const told = batch.header;

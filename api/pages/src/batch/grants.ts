@@ -1,11 +1,11 @@
 // The public page of a batch of grants. It has no grams and no verifier, and its amounts are private.
 import type { Activity } from '../../../js/src/contract.js';
+import { aboutGrants, bonusesText, daysOf, grantState } from '../parts/batch_words.js';
 import { Sources, type Proof } from '../parts/facts.js';
 import { FailedCheck } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
 import { say, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
-import { aboutGrants, bonusesText, daysOf, grantState } from './words.js';
 
 export function Grants({
   batch,

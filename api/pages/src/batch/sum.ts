@@ -3,13 +3,7 @@
 import type { Activity, Member } from '../../../js/src/contract.js';
 import { countOf } from '../activities.js';
 import type { Methodology } from '../formula.js';
-import type { Page } from '../node.js';
-import { type Proof, standingOf } from '../parts/facts.js';
-import { Mark, type Standing } from '../parts/marks.js';
-import { to } from '../route.js';
-import { type Amount, count, dayName, massText, say } from '../text.js';
-import { type View, html, useJson } from '../view.js';
-import { type Signed, gramsLeft, issuedGrams } from './steps.js';
+import { type Signed, gramsLeft, issuedGrams } from '../parts/batch_steps.js';
 import {
   bufferText,
   checkedText,
@@ -18,9 +12,13 @@ import {
   issuedText,
   publicMass,
   unpublishedText,
-} from './words.js';
-
-const dayMs = 86_400_000;
+} from '../parts/batch_words.js';
+import { type Proof, standingOf } from '../parts/facts.js';
+import { Mark, type Standing } from '../parts/marks.js';
+import { to } from '../route.js';
+import { type Amount, count, dayName, massText, say } from '../text.js';
+import { type View, html, useAll } from '../view.js';
+import { dayMs } from '../zone.js';
 
 const gramsText = (grams: Amount): string => `${count(grams)} ${say('克', 'g')}`;
 
@@ -63,10 +61,8 @@ function Reported({ batch, nameOf }: Shown): View {
 
 /** Who has which key. */
 function useOwners(): Map<string, string> {
-  const { value } = useJson<Page<Member>>('v1/members?limit=500');
-  return new Map(
-    value?.data.flatMap(({ member, keys }) => keys.map(({ keyid }) => [keyid, member])),
-  );
+  const { value } = useAll<Member>('v1/members');
+  return new Map(value?.flatMap(({ member, keys }) => keys.map(({ keyid }) => [keyid, member])));
 }
 
 function Corrections({ batch, signed, nameOf, whole }: Shown & { whole: Standing }): View {

@@ -3,16 +3,24 @@
 import type { Activity, Member, OwnedKey } from '../../../js/src/contract.js';
 import { utf8 } from '../../../js/src/bytes.js';
 import { compose, envelopeOf } from '../command.js';
-import { keyIn } from '../inventory/signer.js';
-import { type Page, type Refused, askJson } from '../node.js';
+import { type Refused, askJson } from '../node.js';
+import { read } from '../parts/client.js';
+import {
+  type Body,
+  type Declaration,
+  type Figure,
+  pathOf,
+  today,
+  validity,
+} from '../parts/declarations.js';
+import { digestOf } from '../parts/files.js';
+import { keyIn } from '../parts/key.js';
 import { Instead } from '../parts/marks.js';
+import { Signing, sendSigned } from '../parts/signing.js';
+import { useWork } from '../parts/work.js';
 import { to } from '../route.js';
-import { Signing, sendSigned } from '../shop/act.js';
-import { read } from '../shop/client.js';
 import { say, short, titleOf } from '../text.js';
-import { digestOf } from '../verifier/files.js';
-import { type View, html, useAnswer, useJson, useState } from '../view.js';
-import { useWork } from '../wallet/work.js';
+import { type View, html, useAll, useAnswer, useJson, useState } from '../view.js';
 import {
   type Kind,
   canonicalDecimal,
@@ -22,7 +30,6 @@ import {
   findings,
   useKinds,
 } from './kinds.js';
-import { type Body, type Declaration, type Figure, pathOf, today, validity } from './records.js';
 
 const hourMs = 3_600_000;
 const subjectBytesMax = 128;
@@ -167,7 +174,7 @@ async function prepare(form: FormData, preset: Preset, kind: Kind | undefined): 
 
 /** Suggests the ledger's credit classes, and their schemes and methodologies. */
 function Classes(): View {
-  const classes = useJson<Page<{ class: string }>>('v1/classes?limit=500').value?.data ?? [];
+  const classes = useAll<{ class: string }>('v1/classes').value ?? [];
   const choices = new Set(
     [1, 2, 4].flatMap((parts) => classes.map((row) => row.class.split(':', parts).join(':'))),
   );

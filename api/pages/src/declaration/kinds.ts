@@ -14,11 +14,12 @@ import target from '../../../../packs/declarations/target.json';
 import wanted from '../../../../packs/declarations/wanted.json';
 import type { DeclarationKind as Kind } from '../../../js/src/contract.js';
 import { recallJson, remember } from '../memory.js';
-import { type Page, askJson, listPath, nodeAddress } from '../node.js';
+import { nodeAddress, readAll } from '../node.js';
+import type { Body, Declaration, Figure } from '../parts/declarations.js';
+import { digestOf } from '../parts/files.js';
 import { say, titleOf } from '../text.js';
-import { digestOf } from '../verifier/files.js';
 import { useAnswer } from '../view.js';
-import type { Body, Declaration, Figure } from './records.js';
+import { dayMs } from '../zone.js';
 
 export type { Kind };
 
@@ -37,19 +38,12 @@ const shipped: Kind[] = [
 ];
 const jsonBytesMax = 4 << 20;
 const decimalLengthMax = 40;
-const dayMs = 86_400_000;
 
 const cacheName = (): string => `declaration kinds ${nodeAddress()}`;
 
 async function readKinds(): Promise<Kind[] | null> {
   if (!nodeAddress()) return null;
-  const kinds: Kind[] = [];
-  let cursor: string | null = null;
-  do {
-    const page: Page<Kind> = await askJson(listPath('v1/declaration-kinds', { cursor }));
-    kinds.push(...page.data);
-    cursor = page.next;
-  } while (cursor);
+  const kinds = await readAll<Kind>('v1/declaration-kinds');
   remember(cacheName(), JSON.stringify(kinds));
   return kinds;
 }

@@ -3,9 +3,20 @@
 import { verifyCompact } from '../../../js/src/compact.js';
 import type { Leaf } from '../../../js/src/proof/verify.js';
 import { publicPages, textForCode } from '../code_address.js';
-import { chosen } from '../inventory/fields.js';
 import { ask, askJson, nodeAddress } from '../node.js';
 import { Code } from '../parts/code.js';
+import {
+  type Body,
+  type Declaration,
+  grouped,
+  isCurrent,
+  pathOf,
+  stateNames,
+  stateOf,
+  today,
+  validity,
+} from '../parts/declarations.js';
+import { chosen } from '../parts/files.js';
 import { Instead, Mark, Waiting, troubleOf } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
 import { SyntheticLabel, useSynthetic } from '../parts/synthetic.js';
@@ -24,17 +35,6 @@ import {
   roleName,
   useKinds,
 } from './kinds.js';
-import {
-  type Body,
-  type Declaration,
-  grouped,
-  isCurrent,
-  pathOf,
-  stateNames,
-  stateOf,
-  today,
-  validity,
-} from './records.js';
 
 interface Shown {
   /** Of an applied `declaration.file`. */

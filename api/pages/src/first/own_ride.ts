@@ -2,7 +2,7 @@
 import { byWay, wayOf } from '../activities.js';
 import type { Methodology } from '../formula.js';
 import type { Document } from '../../../js/src/contract.js';
-import { type Page, askJson } from '../node.js';
+import { readAll } from '../node.js';
 import { readDocument } from '../parts/documents.js';
 import {
   type DigestOf,
@@ -53,7 +53,7 @@ async function read(document: Document, digestOf: DigestOf): Promise<Ride | null
 /** The methodology with which the most was saved of those that count kilometres. */
 async function find(ways: string[], documents: Documents): Promise<{ ride: Ride | null }> {
   const digestOf: DigestOf = documents ? async ({ ref }) => documents[ref] ?? '' : provenDigest;
-  const { data } = await askJson<Page<Document>>('v1/methodologies?limit=500');
+  const data = await readAll<Document>('v1/methodologies');
   const placeOf = ({ ref }: Document): number =>
     ways.includes(ref) ? ways.indexOf(ref) : ways.length;
   const current = data

@@ -8,7 +8,7 @@ import { to } from '../route.js';
 import { type Bilingual, count, dayName, massText, say, sum } from '../text.js';
 import type { Activity } from '../../../js/src/contract.js';
 import { type View, html, useEffect, useState } from '../view.js';
-import { localTime, startOfDay } from '../zone.js';
+import { dayMs, localTime, startOfDay } from '../zone.js';
 
 interface Visit {
   at: number;
@@ -33,7 +33,6 @@ interface Visits {
 
 // Who comes back sooner is still on the same visit.
 const visitMs = 30 * 60_000;
-const dayMs = 86_400_000;
 
 export function savedBy({ ledger, size, months, days, titles }: Books): Saved {
   const ways: Visit['ways'] = {};

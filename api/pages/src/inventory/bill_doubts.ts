@@ -1,5 +1,6 @@
 // What may be wrong in the ticked part of a table of bills: columns to ask about, and warnings.
 import { say, sum } from '../text.js';
+import { dayMs } from '../zone.js';
 import { byWords, totalWords } from './bill_ticks.js';
 import type { Span } from './quantities.js';
 import {
@@ -25,7 +26,7 @@ export interface Selection {
 /** The months of the period in which none of these parts is dated. None if no part has a date. */
 function monthsWithout(parts: Part[], [from, to]: Span): string[] {
   const spans = parts.map(({ span }) => span).filter((span) => span !== null);
-  const monthOf = (day: number): string => new Date(day * 86_400_000).toISOString().slice(0, 7);
+  const monthOf = (day: number): string => new Date(day * dayMs).toISOString().slice(0, 7);
   const months = groupsOf(
     Array.from({ length: spans.length && Math.min(to - from + 1, 366) }, (_, n) => from + n),
     monthOf,

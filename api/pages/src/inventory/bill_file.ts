@@ -1,7 +1,7 @@
 // Reads the sheets of a file of bills, within limits on its size.
+import { sheetsOf } from '../parts/table_file.js';
+import type { TableRow } from '../parts/workbook.js';
 import { count, say } from '../text.js';
-import { sheetsOf } from '../verifier/table_file.js';
-import type { TableRow } from '../verifier/workbook.js';
 import { type Bill, filled } from './table.js';
 
 const most = {

@@ -1,14 +1,15 @@
 // Shows a table of bills as it was read. The form gets its amounts only after the person has confirmed them.
 import { useMemo } from 'preact/hooks';
+import { chosen } from '../parts/files.js';
+import { useWork } from '../parts/work.js';
 import { say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { useWork } from '../wallet/work.js';
+import { dayMs } from '../zone.js';
 import { readBills } from './bill_file.js';
 import { ItemQuestions, TableQuestions } from './bill_questions.js';
 import { BillRows, type Review, pageRows } from './bill_rows.js';
 import { type Used, propose } from './bills.js';
 import type { Draft } from './draft.js';
-import { chosen } from './fields.js';
 import type { Span } from './quantities.js';
 import { type Bill, type Choices, tableIn } from './table.js';
 import { unitOf } from './units.js';
@@ -27,7 +28,7 @@ const usedText = (used: Used[]): string =>
 
 function useReview(bill: Bill, draft: Draft): Review {
   const [choices, setChoices] = useState<Choices>({});
-  const period = [draft.from, draft.to].map((day) => Date.parse(day) / 86_400_000) as Span;
+  const period = [draft.from, draft.to].map((day) => Date.parse(day) / dayMs) as Span;
   const layout = Object.entries(choices)
     .filter(([key]) => /^(mark|role)/.test(key))
     .join();

@@ -1,17 +1,16 @@
 // How much of an inventory is covered, by what, and how to cover the rest.
 import type { CreditClass, InventoryView, Ledger, Retirement } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
-import type { Page } from '../node.js';
-import { Command } from '../operator/command.js';
+import { isMember } from '../parts/names.js';
+import { Command } from '../parts/shell_command.js';
 import { List, useList } from '../parts/tables.js';
 import { regionName } from '../regions.js';
 import { to } from '../route.js';
 import { type Bilingual, count, dayName, say, sum, titleOf } from '../text.js';
-import { type View, html, useJson, useState } from '../view.js';
+import { type View, html, useAll, useJson, useState } from '../view.js';
 import { Bar } from './bars.js';
 import { AverageBesideCertificates } from './residual.js';
 import { partTexts, tonnesText } from './sums.js';
-import { isMember } from './words.js';
 import { whPerCertificate } from './year.js';
 
 type Names = Map<string, Bilingual>;
@@ -49,9 +48,9 @@ function HowToCover({
 }: {
   inventory: InventoryView;
 }): View {
-  const { value } = useJson<Page<CreditClass>>('v1/classes?limit=500');
+  const { value } = useAll<CreditClass>('v1/classes');
   const [chosen, setChosen] = useState('');
-  const classes = value?.data ?? [];
+  const classes = value ?? [];
   const unit = chosen || (classes[0]?.class ?? 'CLASS');
   const choose = (event: Event): void =>
     setChosen((event.currentTarget as HTMLSelectElement).value);

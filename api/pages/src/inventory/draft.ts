@@ -2,7 +2,7 @@
 import type { InventoryFile } from '../../../js/src/contract.js';
 import { codeOfRegion } from '../regions.js';
 import { say, sum } from '../text.js';
-import { localTime } from '../zone.js';
+import { dayMs, localTime } from '../zone.js';
 import { type Line, type Source, gramsOf } from './sums.js';
 import { amountTyped, factorTyped, scaled, unitOf } from './units.js';
 
@@ -62,7 +62,6 @@ export type Faults = Map<string, string>;
 const linesMost = 60;
 const cutsMost = 8;
 const daysMost = 366;
-const dayMs = 86_400_000;
 export const gramsPerKilo = 3; // digits
 
 const bytesIn = (text: string): number => new TextEncoder().encode(text).length;

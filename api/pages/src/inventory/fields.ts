@@ -70,13 +70,3 @@ export function Field({
     <${Fault} name=${name} value=${value} faults=${faults} isTried=${isTried} />
   </label>`;
 }
-
-/** Handles the choice of a file. The same file can be chosen again. */
-export const chosen =
-  (take: (file: File) => void) =>
-  (event: Event): void => {
-    const input = event.currentTarget as HTMLInputElement;
-    const [file] = input.files ?? [];
-    if (file) take(file);
-    input.value = '';
-  };

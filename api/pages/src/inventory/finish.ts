@@ -2,14 +2,14 @@
 import type { InventoryFile } from '../../../js/src/contract.js';
 import { type Command, compose, envelopeOf } from '../command.js';
 import { nodeAddress } from '../node.js';
+import { chosen } from '../parts/files.js';
+import type { Key } from '../parts/key.js';
 import { save } from '../parts/save.js';
+import { Signing, sendSigned } from '../parts/signing.js';
+import { useWork } from '../parts/work.js';
 import { to } from '../route.js';
-import { Signing, sendSigned } from '../shop/act.js';
-import type { Key } from '../shop/key.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { useWork } from '../wallet/work.js';
-import { chosen } from './fields.js';
 import { signerIn } from './signer.js';
 import { saysOf } from './words.js';
 

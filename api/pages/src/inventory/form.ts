@@ -1,10 +1,9 @@
 // A new inventory, for people of a library or an events office. What they type stays in this browser.
 import type { InventoryView, Ledger, Member } from '../../../js/src/contract.js';
 import { recallJson, remember } from '../memory.js';
-import type { Page } from '../node.js';
 import { Instead } from '../parts/marks.js';
 import { say, titleOf } from '../text.js';
-import { type View, html, useAnswer, useEffect, useJson, useState } from '../view.js';
+import { type View, html, useAll, useAnswer, useEffect, useJson, useState } from '../view.js';
 import { accountNamed, verifierOptions } from './account.js';
 import { CorrectedBy } from './corrected.js';
 import { correctionOf } from './correction.js';
@@ -187,9 +186,9 @@ function Making({ first, kept }: Beginning): View {
   /** How often it was cleared: what the form said about the old draft goes, too. */
   const [cleared, setCleared] = useState(0);
   const { value: grids } = useAnswer('grids', readGrids);
-  const { value } = useJson<Page<Member>>('v1/members?limit=500');
+  const { value } = useAll<Member>('v1/members');
   const rules = useJson<Ledger>('v1/ledger').value?.rules ?? knownSinceRules;
-  const members = value?.data ?? [];
+  const members = value ?? [];
   const change = (more: Partial<Draft>): void =>
     setDraft((now) => {
       const next = { ...now, ...more };

@@ -2,7 +2,7 @@
 import type { InventoryView } from '../../../js/src/contract.js';
 import { Contradiction, Sources as Entries, standingOf, useProof } from '../parts/facts.js';
 import { Instead, Mark } from '../parts/marks.js';
-import { linkTo, useMembers } from '../parts/names.js';
+import { isMember, linkTo, useMembers } from '../parts/names.js';
 import { regionName } from '../regions.js';
 import { to } from '../route.js';
 import { type Bilingual, count, massText, say } from '../text.js';
@@ -12,7 +12,7 @@ import { CorrectedBy } from './corrected.js';
 import { Cover } from './cover.js';
 import { entriesOf, factsOf } from './proven.js';
 import { bySource, massParts, tonnesText } from './sums.js';
-import { dateName, isLate, isMember, kindName, periodName, standing, verifiedBy } from './words.js';
+import { dateName, isLate, kindName, periodName, standing, verifiedBy } from './words.js';
 
 type Names = Map<string, Bilingual>;
 

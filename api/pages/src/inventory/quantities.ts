@@ -1,5 +1,6 @@
 // Numbers, units and dates as people write them in tables. Units of different kinds are never turned into each other.
 import { say } from '../text.js';
+import { dayMs } from '../zone.js';
 import { type Start, matchesIn, notAfter, replaceIn } from './matching.js';
 
 export type Kind =
@@ -126,7 +127,7 @@ export function quantityIn(
 /** The first and the last day, as days since 1970. */
 export type Span = [from: number, to: number];
 export const dayOf = (year: number, month: number, day: number): number =>
-  Date.UTC(year, month - 1, day) / 86_400_000;
+  Date.UTC(year, month - 1, day) / dayMs;
 export const hull = (spans: Span[]): Span | null =>
   spans.length ? [Math.min(...spans.flat()), Math.max(...spans.flat())] : null;
 const months =

@@ -1,13 +1,13 @@
 // A verifier signs an inventory that its holder has signed, and sends it.
 import type { InventoryFile } from '../../../js/src/contract.js';
 import { textIn, withSignature } from '../command.js';
+import { chosen } from '../parts/files.js';
+import { Signing, sendSigned } from '../parts/signing.js';
+import { useWork } from '../parts/work.js';
 import { to } from '../route.js';
-import { Signing, sendSigned } from '../shop/act.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { useWork } from '../wallet/work.js';
 import { SourceBars } from './bars.js';
-import { chosen } from './fields.js';
 import { type Signer, signerIn } from './signer.js';
 import { bySource } from './sums.js';
 import { saysOf } from './words.js';

@@ -1,23 +1,15 @@
 // Whose key is in a file that somebody has chosen.
 import type { Ledger, OwnedKey } from '../../../js/src/contract.js';
 import type { Refused } from '../node.js';
-import { read } from '../shop/client.js';
-import { type Key, keyOf, readKeyFile } from '../shop/key.js';
+import { read } from '../parts/client.js';
+import { type Key, keyIn } from '../parts/key.js';
+import { isMember } from '../parts/names.js';
 import { say } from '../text.js';
-import { isMember } from './words.js';
 
 export interface Signer {
   key: Key;
   /** The id of the ledger. */
   ledger: string;
-}
-
-const keyFileMax = 10_000;
-
-export async function keyIn(file: File): Promise<Key> {
-  const secret = file.size < keyFileMax ? readKeyFile(await file.text()) : null;
-  if (!secret) throw new Error(say('这不是密钥文件。', 'This is not a key file.'));
-  return keyOf(secret);
 }
 
 /** The key in this file. A member's key is checked here. A venue's keys are private: the trial run of the command checks them. */

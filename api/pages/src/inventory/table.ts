@@ -1,6 +1,7 @@
 // A table of bills as it was read: its title, columns and rows, with what their words and dates suggest.
+import { type TableRow, dateText } from '../parts/workbook.js';
 import { say } from '../text.js';
-import { type TableRow, dateText } from '../verifier/workbook.js';
+import { dayMs } from '../zone.js';
 import { sourcesIn } from './named.js';
 import {
   type DecimalMark,
@@ -106,7 +107,7 @@ function headingIn(rows: string[][]): [from: number, to: number] {
   return [from, to];
 }
 
-const yearAt = (day: number): number => new Date(day * 86_400_000).getUTCFullYear();
+const yearAt = (day: number): number => new Date(day * dayMs).getUTCFullYear();
 
 /** What a month without a year means. */
 interface Calendar {
@@ -118,8 +119,7 @@ interface Calendar {
 const spanOf = (text: string, { period, year }: Calendar): Span | null =>
   spanIn(
     text,
-    (month) =>
-      year || yearAt(period[month > new Date(period[0] * 86_400_000).getUTCMonth() ? 0 : 1]),
+    (month) => year || yearAt(period[month > new Date(period[0] * dayMs).getUTCMonth() ? 0 : 1]),
   );
 
 const partOf = (name: string, calendar: Calendar): Part => ({

@@ -3,7 +3,7 @@
 import type { Document } from '../../../js/src/contract.js';
 import usual from '../../../../packs/inventories/usual-sources.json';
 import type { FactorRow, FactorSet } from '../formula.js';
-import { type Page, askJson } from '../node.js';
+import { askJson, readAll } from '../node.js';
 import { type Bilingual, titleOf } from '../text.js';
 import type { DraftLine } from './draft.js';
 import type { Source } from './sums.js';
@@ -50,7 +50,7 @@ const gridsIn = (ref: string, rows: FactorRow[]): GridFactor[] =>
 
 /** Factors for power in the newest version of each published set. */
 export async function readGrids(): Promise<GridFactor[]> {
-  const { data } = await askJson<Page<Document>>('v1/factors?limit=500');
+  const data = await readAll<Document>('v1/factors');
   const newest = new Map<string, [version: number, ref: string]>();
   for (const { ref } of data) {
     const [slug = '', version = ''] = ref.split('@');

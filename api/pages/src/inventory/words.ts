@@ -15,8 +15,6 @@ export const sourceName = (source: Source): string =>
     waste: say('废弃物', 'Waste'),
   })[source];
 
-export const isMember = (account: string): boolean => !/^[0-9a-f]{32}$/.test(account);
-
 export const kindName = (kind: Inventory['kind']): string =>
   ({ place: say('场所', 'Venue'), event: say('活动', 'Event'), company: say('企业', 'Company') })[
     kind

@@ -1,6 +1,6 @@
 // A company's year, made from its inventories and what covers them.
 import type { Inventory, InventoryView, Retirement } from '../../../js/src/contract.js';
-import { type Page, askJson, listPath } from '../node.js';
+import { askJson, readAll } from '../node.js';
 import { sum } from '../text.js';
 import { type Line, type SourceSum, bySource } from './sums.js';
 
@@ -87,16 +87,6 @@ export const perPerson = ({ emitted, people }: Pick<Year, 'emitted' | 'people'>)
 /** How much more it was than before, in percent with one decimal. Null if nothing was emitted before. */
 export const change = (now: bigint, before: bigint): number | null =>
   before > 0n ? Number(((now - before) * 1000n) / before) / 10 : null;
-
-async function readAll<T>(path: string, filters = {}): Promise<T[]> {
-  const all: T[] = [];
-  for (let cursor: string | null = ''; cursor !== null;) {
-    const page: Page<T> = await askJson(listPath(path, { ...filters, limit: 500, cursor }));
-    all.push(...page.data);
-    cursor = page.next;
-  }
-  return all;
-}
 
 const togetherMost = 8;
 

@@ -1,5 +1,5 @@
 // Requests to the gateway that serves the office, and the session's token, which stays in this tab.
-import { type Problem, Refused } from '../node.js';
+import { type Page, type Problem, Refused, followCursor } from '../node.js';
 import { say } from '../text.js';
 import { useEffect, useState } from '../view.js';
 import { setZone } from '../zone.js';
@@ -112,11 +112,6 @@ export function useLoaded<T>(key: string, load: () => Promise<T>): Loaded<T> {
 
 export const useGet = <T>(path: string): Loaded<T> => useLoaded(path, () => get<T>(path));
 
-export interface Page<T> {
-  data: T[];
-  next: string | null;
-}
-
 export interface Paged<T> extends Loaded<Page<T>> {
   back: (() => void) | null;
   forward: (() => void) | null;
@@ -125,15 +120,24 @@ export interface Paged<T> extends Loaded<Page<T>> {
 export const pathAfter = (path: string, after: string | null | undefined): string =>
   after ? `${path}${path.includes('?') ? '&' : '?'}after=${encodeURIComponent(after)}` : path;
 
-/** One page of a list at a time. Another path starts at its first page. */
+/** All pages of a gateway's list. */
+export const getPages = <P extends Page<unknown>>(path: string): AsyncGenerator<P> =>
+  followCursor((after) => get<P>(pathAfter(path, after)));
+
+/** The cursor of the visible page, and the handlers of a `Pager`. Another `key` starts at the first page. */
+export function useCursor(key: string) {
+  const [visited, setVisited] = useState({ key, cursors: [] as string[] });
+  const cursors = visited.key === key ? visited.cursors : [];
+  const paging = (next: string | null | undefined) => ({
+    back: cursors.length ? () => setVisited({ key, cursors: cursors.slice(0, -1) }) : null,
+    forward: next ? () => setVisited({ key, cursors: [...cursors, next] }) : null,
+  });
+  return { cursor: cursors.at(-1) ?? null, paging };
+}
+
+/** One page of a gateway's list at a time. */
 export function usePages<T>(path: string): Paged<T> {
-  const [place, setPlace] = useState({ path, cursors: [] as string[] });
-  const cursors = place.path === path ? place.cursors : [];
-  const loaded = useGet<Page<T>>(pathAfter(path, cursors.at(-1)));
-  const next = loaded.value?.next;
-  return {
-    ...loaded,
-    back: cursors.length ? () => setPlace({ path, cursors: cursors.slice(0, -1) }) : null,
-    forward: next ? () => setPlace({ path, cursors: [...cursors, next] }) : null,
-  };
+  const { cursor, paging } = useCursor(path);
+  const loaded = useGet<Page<T>>(pathAfter(path, cursor));
+  return { ...loaded, ...paging(loaded.value?.next) };
 }

@@ -1,9 +1,9 @@
 // What points cost: a month's total, its course, and who pays. The campaigns follow.
 import type { Money, MoneyMonth, MoneyProgramme, MoneySponsor } from '../../../js/src/contract.js';
 import type { Refused } from '../node.js';
+import { cent, centsNote, centsText, money, moneyText } from '../parts/money.js';
 import { saveXlsx } from '../parts/save.js';
 import { moneySheets, notForPublication } from '../report/money.js';
-import { cent, centsNote, centsText, money, moneyText } from '../shop/words.js';
 import { monthName, roundTo, say, sum, time, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { localTime } from '../zone.js';

@@ -1,5 +1,5 @@
 // Requesting a campaign: its form, and the preview that author and approving manager both read.
-import { centsText } from '../shop/words.js';
+import { centsText } from '../parts/money.js';
 import { count, dayNames, say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { localTime, startOfDay } from '../zone.js';

@@ -1,7 +1,7 @@
 // A list of phone numbers or accounts, from a spreadsheet or a text file. Only the chosen column leaves the browser.
+import { sheetsOf } from '../parts/table_file.js';
+import type { TableRow } from '../parts/workbook.js';
 import { count, say } from '../text.js';
-import { sheetsOf } from '../verifier/table_file.js';
-import type { TableRow } from '../verifier/workbook.js';
 import { type View, html, useState } from '../view.js';
 import { Failure, field } from './parts.js';
 

@@ -1,10 +1,10 @@
 // The list of campaigns, with what each has spent of its budget.
-import type { Problem } from '../node.js';
-import { centsText } from '../shop/words.js';
+import type { Page, Problem } from '../node.js';
+import { centsText } from '../parts/money.js';
 import { count, dayNames, say } from '../text.js';
 import { type View, html } from '../view.js';
 import { startOfDay } from '../zone.js';
-import { type Page, post, usePages } from './api.js';
+import { post, usePages } from './api.js';
 import {
   NewCampaign,
   type Outcomes,

@@ -1,7 +1,8 @@
 // Cases: the list, and beside it one case with its history.
+import type { Page } from '../node.js';
 import { say, time } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { type Page, get, pathAfter, useGet, useLoaded } from './api.js';
+import { get, pathAfter, useGet, useLoaded } from './api.js';
 import { Request, alarmSteps, caseButtons, nextStep, subjectOf } from './cases_actions.js';
 import {
   type Case,

@@ -8,7 +8,6 @@ import { Answer } from './goodwill.js';
 import { Action, Form, facts, field, textOf } from './parts.js';
 import { Rebinding } from './rebinding.js';
 import { requestKinds } from './requests.js';
-import { sections } from './sections.js';
 
 const textField = (label: string, maxlength: number, required = true): View => html`<label
   class="field"
@@ -142,7 +141,7 @@ export function Request(props: CaseProps): View {
 export function alarmSteps(props: CaseProps): View {
   const { one, desk } = props;
   const [, next, name] = alarmAdvice(one.kind);
-  const section = sections().find((each) => each.name === name && desk.may(...each.roles));
+  const section = desk.sections.find((each) => each.name === name && desk.may(...each.roles));
   const done = say('办结', 'Close the case');
   return html`<div class="panel">
     <h2>${say('怎么处理', 'What to do')}</h2>

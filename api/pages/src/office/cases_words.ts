@@ -1,8 +1,9 @@
 // A case as the gateway has it, and its title, state and history in words.
+import type { Page } from '../node.js';
 import { count, dayName, say, time } from '../text.js';
 import { type View, html } from '../view.js';
 import { startOfDay } from '../zone.js';
-import type { Page, Staff } from './api.js';
+import type { Staff } from './api.js';
 import { alarmAdvice } from './cases_alarms.js';
 import { type Desk, staffName, tag } from './parts.js';
 import { requestKinds } from './requests.js';

@@ -1,9 +1,9 @@
 // Coupons: the offers with their stock of codes, the import, and the codes that were sent.
 import type { Offer } from '../../../js/src/contract.js';
-import { askJson } from '../node.js';
+import { type Page, readAll } from '../node.js';
 import { count, day, say, time, titleOf } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
-import { type Page, get, pathAfter, useLoaded, usePages } from './api.js';
+import { getPages, useLoaded, usePages } from './api.js';
 import { CouponImport } from './coupons_import.js';
 import { NewOffer, offerActions } from './coupons_offer.js';
 import { type Column, type Desk, Pager, pagedTable, shown, table, tag } from './parts.js';
@@ -38,23 +38,15 @@ const noCodes: Counts = { imported: 0, sent: 0, burned: 0, left: 0, low: false }
 async function loadShelf(member: string): Promise<Shelf> {
   const counts = new Map<string, Counts>();
   const shelf: Shelf = { offers: [], keyLacks: [] };
-  for (let after: string | null = ''; after !== null;) {
-    const page: Page<Counts & { offer: string }> & { key_lacks: string[] } = await get(
-      pathAfter('v1/coupons', after),
-    );
+  type CountsPage = Page<Counts & { offer: string }> & { key_lacks: string[] };
+  for await (const page of getPages<CountsPage>('v1/coupons')) {
     for (const each of page.data) counts.set(each.offer, each);
-    [after, shelf.keyLacks] = [page.next, page.key_lacks];
+    shelf.keyLacks = page.key_lacks;
   }
-  for (let cursor: string | null = ''; cursor !== null;) {
-    const page: Page<Offer> = await askJson(
-      `v1/offers?merchant=${member}&limit=500${cursor && `&cursor=${cursor}`}`,
-    );
-    for (const offer of page.data) {
-      const fits = offer.state === 'open' && !offer.pickup && offer.quantity_max === 1;
-      if (counts.has(offer.offer) || (fits && offer.stock))
-        shelf.offers.push({ ...offer, ...(counts.get(offer.offer) ?? noCodes) });
-    }
-    cursor = page.next;
+  for (const offer of await readAll<Offer>('v1/offers', { merchant: member })) {
+    const fits = offer.state === 'open' && !offer.pickup && offer.quantity_max === 1;
+    if (counts.has(offer.offer) || (fits && offer.stock))
+      shelf.offers.push({ ...offer, ...(counts.get(offer.offer) ?? noCodes) });
   }
   shelf.offers.sort((a, b) => Number(b.open) - Number(a.open) || b.time - a.time);
   return shelf;

@@ -1,8 +1,8 @@
 // Finds the coupon codes in a text, CSV or Excel file. Whatever it leaves out is shown.
 import { utf8 } from '../../../js/src/bytes.js';
+import { sheetsOf } from '../parts/table_file.js';
+import type { TableRow } from '../parts/workbook.js';
 import { say } from '../text.js';
-import { sheetsOf } from '../verifier/table_file.js';
-import type { TableRow } from '../verifier/workbook.js';
 
 export interface Cell {
   line: number;

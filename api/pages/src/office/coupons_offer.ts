@@ -2,11 +2,9 @@
 import type { Offer } from '../../../js/src/contract.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { localTime, startOfDay } from '../zone.js';
+import { dayMs, localTime, startOfDay } from '../zone.js';
 import { post, randomHex, send } from './api.js';
 import { Action, field, textOf } from './parts.js';
-
-const dayMs = 86_400_000;
 
 const command = <T>(path: string, body: object, key = randomHex(16)): Promise<T> =>
   send('POST', path, body, { 'Idempotency-Key': key });

@@ -12,7 +12,7 @@ import {
   versionOf,
   voteWarning,
   wordFor,
-} from '../proposals/words.js';
+} from '../parts/proposal_words.js';
 import { regionName } from '../regions.js';
 import { type Bilingual, say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';

@@ -1,10 +1,9 @@
 // The form for next year's factors. A yearly factor gets one more row, so late files keep the old value.
 import type { Action, Document } from '../../../js/src/contract.js';
 import type { FactorRow, FactorSet, Methodology } from '../formula.js';
-import { askJson } from '../node.js';
-import { graceDays, rowOn, rowsUsed, seriesOf } from '../proposals/factor_rows.js';
-import { readAll } from '../proposals/lists.js';
-import { dateText, daysAfter, factorName, slugOf, versionOf } from '../proposals/words.js';
+import { askJson, readAll } from '../node.js';
+import { graceDays, rowOn, rowsUsed, seriesOf } from '../parts/factor_rows.js';
+import { dateText, daysAfter, factorName, slugOf, versionOf } from '../parts/proposal_words.js';
 import { say, titleOf } from '../text.js';
 import { rateText, unitOf } from '../units.js';
 import { type View, html, useEffect, useState } from '../view.js';

@@ -12,10 +12,9 @@ import type {
   Scheme,
   Thresholds,
 } from '../../../js/src/contract.js';
-import { askJson } from '../node.js';
-import { without } from '../proposals/description.js';
-import { draftHash } from '../proposals/link.js';
-import { readAll } from '../proposals/lists.js';
+import { askJson, readAll } from '../node.js';
+import { without } from '../parts/changes.js';
+import { draftHash } from '../parts/proposal_link.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { localTime } from '../zone.js';

@@ -1,5 +1,6 @@
 // The forms that change a programme: its rate from a day, a double day, and the budgets for bonus points.
 import type { Action, Programme } from '../../../js/src/contract.js';
+import { centsText } from '../parts/money.js';
 import {
   colon,
   dateText,
@@ -8,8 +9,7 @@ import {
   fromDay,
   pointsText,
   slugOf,
-} from '../proposals/words.js';
-import { centsText } from '../shop/words.js';
+} from '../parts/proposal_words.js';
 import { count, say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import {

@@ -1,10 +1,10 @@
 // The members' proposals, and forms that draft one. Nothing is signed here: a gateway must never see a governor key.
 import type { Proposal } from '../../../js/src/contract.js';
 import { type Page, askJson, listPath } from '../node.js';
-import { agreed, colon, listText, proposalTitle, stateText } from '../proposals/words.js';
+import { agreed, colon, listText, proposalTitle, stateText } from '../parts/proposal_words.js';
 import { dayName, say } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
-import { useLoaded } from './api.js';
+import { useCursor, useLoaded } from './api.js';
 import { AdmissionForm } from './decision_admission.js';
 import { FactorsForm } from './decision_factors.js';
 import {
@@ -93,18 +93,11 @@ function openProposals({ desk, current }: Drafting): View {
 
 /** The node's list starts with the open ones. */
 function ClosedProposals({ desk, current }: Drafting): View {
-  const [cursors, setCursors] = useState<string[]>([]);
-  const cursor = cursors.at(-1) ?? null;
+  const { cursor, paging } = useCursor('proposals');
   const limit = pageRows + (cursor ? 0 : Math.min(current.open.length, 400));
   const path = listPath('v1/proposals', { limit, cursor });
   const loaded = useLoaded(`${cursor}`, () => askJson<Page<Proposal>>(path));
   useEffect(loaded.reload, [current]);
-  const next = loaded.value?.next;
-  const list = {
-    ...loaded,
-    back: cursor ? () => setCursors(cursors.slice(0, -1)) : null,
-    forward: next ? () => setCursors([...cursors, next]) : null,
-  };
   const rows = ({ data }: Page<Proposal>): View => {
     const closed = data.filter(({ state }) => state !== 'open');
     return closed.length
@@ -116,7 +109,7 @@ function ClosedProposals({ desk, current }: Drafting): View {
   return html`<section class="beside">
     <h2>${say('已结束的提案', 'Closed proposals')}</h2>
     ${shown(loaded, rows)}
-    <${Pager} list=${list} />
+    <${Pager} list=${paging(loaded.value?.next)} />
   </section>`;
 }
 

@@ -1,8 +1,9 @@
 // One delivery: its balance, and the decisions on it, each after a preview.
+import type { Page } from '../node.js';
 import { saveCsv } from '../parts/tables.js';
 import { count, say, time } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { type Page, get, isDeferred, pathAfter, post, useGet, useLoaded } from './api.js';
+import { get, getPages, isDeferred, post, useGet, useLoaded } from './api.js';
 import { type Preview, previewView } from './delivery_preview.js';
 import { type Receipt, Upload } from './delivery_upload.js';
 import {
@@ -36,12 +37,8 @@ interface Line {
 
 async function saveLines({ delivery }: Delivery, outcome: string): Promise<void> {
   const lines: Line[] = [];
-  for (let after: string | null = ''; after !== null;) {
-    const path = pathAfter(`v1/deliveries/${delivery}/rows?outcome=${outcome}`, after);
-    const page: Page<Line> = await get(path);
-    page.data.forEach((line) => lines.push(line));
-    after = page.next;
-  }
+  const path = `v1/deliveries/${delivery}/rows?outcome=${outcome}`;
+  for await (const { data } of getPages<Page<Line>>(path)) data.forEach((line) => lines.push(line));
   const columns = [
     { name: say('行号', 'line'), plain: ({ line }: Line) => line },
     { name: say('结果', 'outcome'), plain: () => outcomeText(outcome) },
@@ -124,13 +121,13 @@ function Acceptance(deciding: Deciding): View {
   const { file, replaced } = deciding;
   const [chosen, choose] = useState<number | null>(null);
   const loaded = useLoaded(`replaceable ${file.delivery}`, async () => {
-    const recent = (await get<Page<Delivery>>('v1/deliveries?state=live')).data;
+    const { data: recent, next } = await get<Page<Delivery>>('v1/deliveries?state=live');
     const named = replaced?.delivery ?? file.replaces;
     if (named && !recent.some(({ delivery }) => delivery === named))
       recent.push(await get<Delivery>(`v1/deliveries/${named}`));
-    return recent.filter(({ scene }) => scene === file.scene);
+    return { others: recent.filter(({ scene }) => scene === file.scene), hasOlder: next !== null };
   });
-  return shown(loaded, (others) => {
+  return shown(loaded, ({ others, hasOlder }) => {
     const replaces = chosen ?? usualReplaced(deciding, others);
     return html`
       <label class="field">
@@ -145,6 +142,12 @@ function Acceptance(deciding: Deciding): View {
           ${others.map((each) => html`<option value=${each.delivery}>${fileText(each)}</option>`)}
         </select>
       </label>
+      ${hasOlder && html`<p class="soft">
+        ${say(
+          '这里只列出最近的文件。如需替换更早的文件，请在文件列表中打开它，再上传新文件。',
+          'Only recent files are listed. For an older one, open it in the list of files and upload its replacement there.',
+        )}
+      </p>`}
       <${Decision}
         ...${deciding}
         verb="accept"

@@ -2,8 +2,8 @@
 import { strToU8, zipSync } from 'fflate';
 import type { Refused } from '../node.js';
 import { save } from '../parts/save.js';
+import { sheetsOf } from '../parts/table_file.js';
 import { say } from '../text.js';
-import { sheetsOf } from '../verifier/table_file.js';
 import { type View, html, useState } from '../view.js';
 import { localTime } from '../zone.js';
 import { get } from './api.js';

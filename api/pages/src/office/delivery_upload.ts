@@ -1,7 +1,7 @@
 // Uploads a file in parts. The gateway reads it and holds it, so nothing counts before a preview.
 import type { Refused } from '../node.js';
+import { digestOf } from '../parts/files.js';
 import { say } from '../text.js';
-import { digestOf } from '../verifier/files.js';
 import { type View, html, useState } from '../view.js';
 import { post, randomHex, send } from './api.js';
 import type { Delivery } from './delivery_words.js';

@@ -1,6 +1,7 @@
 // The frame of the office: the session, the menu, and the section that the address names.
-import type { Member, Root } from '../../../js/src/contract.js';
-import { type Page, askJson, askRoot, chooseNode } from '../node.js';
+import type { Root } from '../../../js/src/contract.js';
+import { askRoot, chooseNode } from '../node.js';
+import { useMembers } from '../parts/names.js';
 import { siteLinks } from '../parts/site_links.js';
 import { routeOf } from '../route.js';
 import { languageNow, say, setLanguage, titleOf } from '../text.js';
@@ -125,7 +126,7 @@ function Menu({
 }
 
 function Workplace({ desk, name, foot }: { desk: Desk; name: string; foot: View }): View {
-  const offered = sections().filter(
+  const offered = desk.sections.filter(
     ({ roles, parts }) =>
       desk.may(...roles) && (parts?.some((part) => desk.about.parts.includes(part)) ?? true),
   );
@@ -145,22 +146,15 @@ function Entrance({ about }: { about: About }): View {
     `session ${sessions}`,
     async () => hasToken() && get<Staff>('v1/session'),
   );
-  const members = useLoaded('members', () => {
-    chooseNode(about.office.node);
-    return askJson<Page<Member>>('v1/members?limit=500');
-  });
-  const root = useLoaded('root', () => {
-    chooseNode(about.office.node);
-    return askRoot<Root>();
-  });
+  const members = useMembers();
+  const root = useLoaded('root', askRoot<Root>);
   const foot = siteLinks(root.value?.footer);
-  const memberName = (slug: string): string =>
-    titleOf(members.value?.data.find(({ member }) => member === slug)?.name, slug);
+  const memberName = (slug: string): string => titleOf(members.get(slug), slug);
   const { name, ...place } = routeOf(location.hash);
   const me = session.value;
   if (me && name !== 'enrol') {
     const may = (...roles: Role[]): boolean => roles.some((role) => me.roles.includes(role));
-    const desk = { ...place, about, me, may, memberName };
+    const desk = { ...place, about, me, may, memberName, sections: sections() };
     return html`<${Workplace} desk=${desk} name=${name} foot=${foot} />`;
   }
   return html`<main class="entrance">
@@ -177,6 +171,10 @@ export function Office(): View {
   useEvents('languagechange');
   document.documentElement.lang = languageNow();
   document.title = officeName();
-  const about = useLoaded('about', () => get<About>('v1/gateway'));
+  const about = useLoaded('about', async () => {
+    const gateway = await get<About>('v1/gateway');
+    chooseNode(gateway.office.node);
+    return gateway;
+  });
   return shown(about, (value) => html`<${Entrance} about=${value} />`);
 }

@@ -1,5 +1,5 @@
 // The answer to a citizen, with or without goodwill, and the request that large goodwill needs.
-import { centsText } from '../shop/words.js';
+import { centsText } from '../parts/money.js';
 import { count, say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { isDeferred, post } from './api.js';

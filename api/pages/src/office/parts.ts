@@ -6,6 +6,7 @@ import type { Place } from '../route.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { type About, type Loaded, type Paged, type Role, type Staff, isDeferred } from './api.js';
+import type { Section } from './sections.js';
 
 /** What every screen gets. */
 export interface Desk extends Place {
@@ -15,6 +16,8 @@ export interface Desk extends Place {
   may: (...roles: Role[]) => boolean;
   /** A member's name, or its slug while the node has not answered. */
   memberName: (member: string) => string;
+  /** All sections, for links between them. A screen cannot import `sections.ts`, which imports the screens. */
+  sections: Section[];
 }
 
 export const roleNames = (): Record<Role, string> => ({
@@ -68,7 +71,7 @@ export function shown<T>({ value, error, reload }: Loaded<T>, view: (value: T) =
   `;
 }
 
-export function Pager({ list }: { list: Paged<unknown> }): View {
+export function Pager({ list }: { list: Pick<Paged<unknown>, 'back' | 'forward'> }): View {
   if (!list.back && !list.forward) return null;
   return html`<div class="row pager">
     <button class="small" disabled=${!list.back} onClick=${list.back}>

@@ -1,10 +1,11 @@
 // Staff and their roles, and the audit trail.
+import type { Page } from '../node.js';
 import { count, moment, say, time } from '../text.js';
 import { saveCsv } from '../parts/tables.js';
 import { type View, html, useState } from '../view.js';
 import { isoTime } from '../zone.js';
 import { actionNames, groundText } from './audit_words.js';
-import { type Page, type Role, type Staff, get, pathAfter, post, usePages } from './api.js';
+import { type Role, type Staff, getPages, post, usePages } from './api.js';
 import {
   Action,
   type Column,
@@ -199,8 +200,7 @@ const actionText = ({ action, object }: AuditRow): string =>
 
 async function exportAudit(path: string): Promise<void> {
   const rows: AuditRow[] = [];
-  for (let after: string | null = ''; after !== null;) {
-    const page: Page<AuditRow> = await get(pathAfter(path, after));
+  for await (const page of getPages<Page<AuditRow>>(path)) {
     if (rows.push(...page.data) > exportRowsMax)
       throw new Error(
         say(
@@ -208,7 +208,6 @@ async function exportAudit(path: string): Promise<void> {
           `Nothing was exported, because there are over ${count(exportRowsMax)} rows. Choose a filter.`,
         ),
       );
-    after = page.next;
   }
   const plain = ['address', 'action', 'object', 'account', 'ground', 'status'] as const;
   saveCsv<AuditRow>(

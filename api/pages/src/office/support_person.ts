@@ -1,8 +1,9 @@
 // One person, as a clerk sees them: the account's state, and with a support code or an open case also its details.
+import { listPath } from '../node.js';
 import { type Bilingual, count, say, titleOf } from '../text.js';
-import { type View, html, useState } from '../view.js';
+import { type View, html } from '../view.js';
 import { localTime } from '../zone.js';
-import { post, useGet } from './api.js';
+import { post, useCursor, useGet } from './api.js';
 import { inOwnLanguage } from './node_link.js';
 import { Action, type Column, type Desk, Pager, facts, shown, table, tag } from './parts.js';
 import {
@@ -327,17 +328,9 @@ function detailsView(person: Person, details: Details, desk: Desk, pager: View):
 
 export function OnePerson({ account, desk }: { account: string; desk: Desk }): View {
   const path = `v1/people/${encodeURIComponent(account)}`;
-  const [place, setPlace] = useState({ path, cursors: [] as string[] });
-  const cursors = place.path === path ? place.cursors : [];
-  const after = cursors.at(-1);
-  const loaded = useGet<Person>(after ? `${path}?orders_after=${encodeURIComponent(after)}` : path);
-  const next = loaded.value?.details?.orders_next;
-  const pager = html`<${Pager}
-    list=${{
-      back: after && (() => setPlace({ path, cursors: cursors.slice(0, -1) })),
-      forward: next && (() => setPlace({ path, cursors: [...cursors, next] })),
-    }}
-  />`;
+  const { cursor, paging } = useCursor(path);
+  const loaded = useGet<Person>(listPath(path, { orders_after: cursor }));
+  const pager = html`<${Pager} list=${paging(loaded.value?.details?.orders_next)} />`;
   const name = `${say('账户', 'Account')} ${account.slice(0, 4)}…${account.slice(-4)}`;
   const freezing = (person: Person): View => html`<${Action}
     label=${say('冻结账户', 'Freeze the account')}

@@ -1,9 +1,8 @@
 // Today: one sentence, what needs a person here and at the members that share, and yesterday's rides.
 import type { Proposal } from '../../../js/src/contract.js';
-import { type Page, askJson } from '../node.js';
-import { proposalTitle } from '../proposals/words.js';
-import { clock } from '../shop/words.js';
-import { count, dayName, say } from '../text.js';
+import { readAll } from '../node.js';
+import { proposalTitle } from '../parts/proposal_words.js';
+import { clock, count, dayName, say } from '../text.js';
 import { type View, html } from '../view.js';
 import { onlyVerifies, useGet, useLoaded } from './api.js';
 import { inOwnLanguage } from './node_link.js';
@@ -93,7 +92,7 @@ function Tasks({ day, desk }: { day: Day; desk: Desk }): View {
   const ids = day.items.filter(({ kind }) => kind === 'proposal').map(({ id }) => id);
   // Until the node answers, a proposal has the title of its type.
   const proposals = useLoaded(ids.join(), async () =>
-    ids.length ? (await askJson<Page<Proposal>>('v1/proposals?state=open')).data : [],
+    ids.length ? readAll<Proposal>('v1/proposals', { state: 'open' }) : [],
   );
   const described = day.items.map((item) => {
     const task = taskOf(item, desk, day.time);

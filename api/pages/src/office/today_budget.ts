@@ -1,6 +1,6 @@
 // This month's cost of points, for those who may open the budget.
 import type { Money, MoneyProgramme } from '../../../js/src/contract.js';
-import { centsText } from '../shop/words.js';
+import { centsText } from '../parts/money.js';
 import { monthName, say, sum, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
 import { useGet } from './api.js';

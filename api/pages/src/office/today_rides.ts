@@ -1,6 +1,5 @@
 // Yesterday's rides by provider: as a skyline whose windows light up with the points, and as a table.
-import { clock } from '../shop/words.js';
-import { count, say } from '../text.js';
+import { clock, count, say } from '../text.js';
 import { type View, html } from '../view.js';
 import { type Column, type Desk, table } from './parts.js';
 import { type Day, type Reporter, causeText, counted, stateText } from './today_words.js';

@@ -1,7 +1,7 @@
 // The answer of GET /v1/today, and each of its items in the words of staff.
 import type { Action } from '../../../js/src/contract.js';
 import { actionTitle } from '../action_titles.js';
-import { payableText } from '../shop/words.js';
+import { payableText } from '../parts/money.js';
 import { count, dayName, monthName, say, time } from '../text.js';
 import { alarmAdvice } from './cases_alarms.js';
 import { outcomeText } from './delivery_words.js';

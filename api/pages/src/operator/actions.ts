@@ -1,8 +1,8 @@
 // What an operator can do with this node. Each asks first, and says what will happen.
+import { Command } from '../parts/shell_command.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { nameOf } from './alarms.js';
-import { Command } from './command.js';
 import type { Status } from './node_state.js';
 import { type Question, Asked } from '../parts/question.js';
 

@@ -1,5 +1,6 @@
 // What is wrong with the node, the most urgent first. docs/operating/alarms.md explains the same.
 import advice from './advice.json';
+import { dayMs } from '../zone.js';
 import { valueOf } from './metrics.js';
 import type { NodeRow, Seen, Status, Watch } from './node_state.js';
 import { daysLeft } from './trend.js';
@@ -126,6 +127,6 @@ export function alarmsOf({ seen, isAnswering }: Watch): Alarm[] {
 /** Days until the API's certificate ends. Null without one. */
 export function certificateDaysLeft({ metrics }: Seen): number | null {
   const end = valueOf(metrics, 'tanji_tls_expiry_timestamp_seconds');
-  return end ? Math.floor((end * 1000 - Date.now()) / 86_400_000) : null;
+  return end ? Math.floor((end * 1000 - Date.now()) / dayMs) : null;
 }
 export const isEnding = (days: number): boolean => days < certificateDays;

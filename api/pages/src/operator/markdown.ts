@@ -1,7 +1,7 @@
 // Shows the text of the manual. Nothing in it becomes HTML by itself.
 import { Lexer, type MarkedToken, type Token, type Tokens } from 'marked';
+import { Command } from '../parts/shell_command.js';
 import { type View, html } from '../view.js';
-import { Command } from './command.js';
 
 /** The name of a heading in a link, as in docs/. */
 export const anchorOf = (title: string): string =>

@@ -1,7 +1,7 @@
 // What the history of a node says about tomorrow.
+import { dayMs } from '../zone.js';
 import type { Moment } from './node_state.js';
 
-const dayMs = 86_400_000;
 /** A shorter history says nothing about days. */
 const leastMs = 3_600_000;
 

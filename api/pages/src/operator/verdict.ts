@@ -1,9 +1,9 @@
 // The first line: is the node well, and if not, what next.
+import { Command } from '../parts/shell_command.js';
 import { count, say, time } from '../text.js';
 import { type View, html } from '../view.js';
 import advice from './advice.json';
 import { type Alarm, nameOf } from './alarms.js';
-import { Command } from './command.js';
 import { Sentence } from './markdown.js';
 import type { NodeRow, Seen, Watch } from './node_state.js';
 import { ago } from './words.js';

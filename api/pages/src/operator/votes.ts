@@ -1,9 +1,9 @@
 // Proposals that wait for the vote of this member. Keys of governors never come to this page.
 import type { Proposal } from '../../../js/src/contract.js';
+import { Command } from '../parts/shell_command.js';
 import { say, time } from '../text.js';
 import { type View, html } from '../view.js';
 import { actionTitle } from '../action_titles.js';
-import { Command } from './command.js';
 import type { Status } from './node_state.js';
 
 const usualNode = 'http://127.0.0.1:8460/';

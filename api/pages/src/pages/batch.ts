@@ -3,11 +3,10 @@ import type { Activity } from '../../../js/src/contract.js';
 import { countOf, wayOf } from '../activities.js';
 import { factsOf } from '../batch/facts.js';
 import { Grants } from '../batch/grants.js';
-import { type Signed, gramsLeft, issuedGrams, signedOf } from '../batch/steps.js';
 import { type Shown, Sum } from '../batch/sum.js';
-import { daysOf, peopleText } from '../batch/words.js';
-import { Objections } from '../declaration/related.js';
 import type { FactorSet, Methodology } from '../formula.js';
+import { type Signed, gramsLeft, issuedGrams, signedOf } from '../parts/batch_steps.js';
+import { daysOf, peopleText } from '../parts/batch_words.js';
 import { Formula, useDocument } from '../parts/documents.js';
 import {
   Contradiction,
@@ -21,6 +20,7 @@ import {
 import { Lamps } from '../parts/lamps.js';
 import { FailedCheck, Instead, type Standing } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
+import { Objections } from '../parts/related_declarations.js';
 import { type Sums, useSums } from '../parts/sums.js';
 import { regionName } from '../regions.js';
 import { to } from '../route.js';

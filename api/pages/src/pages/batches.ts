@@ -4,13 +4,13 @@ import { wayOf } from '../activities.js';
 import { BatchList, activityDays, batchStates } from '../parts/batch_list.js';
 import { type Filter, Filters } from '../parts/filters.js';
 import { options, useMembers, useMethodologies } from '../parts/names.js';
+import { addMonths, thisMonth } from '../parts/period.js';
 import { isWithin, regionName } from '../regions.js';
-import { addMonths, thisMonth } from '../report/period.js';
 import { readSums } from '../report/sources.js';
 import { type Place, to } from '../route.js';
 import { monthName, say } from '../text.js';
 import { type View, html, useAnswer } from '../view.js';
-import { startOfDay } from '../zone.js';
+import { dayMs, startOfDay } from '../zone.js';
 import { Batch } from './batch.js';
 
 /** The page with all batches from which grams of a class were issued. */
@@ -25,8 +25,6 @@ function OfClass({ unit }: { unit: string }): View {
     <${BatchList} filters=${{ methodology }} keep=${(row: Activity) => row.class === unit} />
   </article>`;
 }
-
-const dayMs = 86_400_000;
 
 /** Offers the months and districts that have published reductions, and those in the address. */
 function usePlaceFilters(month: string, region: string): Filter[] {

@@ -1,6 +1,12 @@
 // The notice board: valid `offered` and `wanted` declarations, and the pairs whose credit classes fit. It has no
 // prices and executes nothing. Members agree outside the ledger, and then transfer.
-import { type Declaration, figureOf, grouped, readAll, validity } from '../declaration/records.js';
+import {
+  type Declaration,
+  figureOf,
+  grouped,
+  readAllDeclarations,
+  validity,
+} from '../parts/declarations.js';
 import { Instead } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
 import { Entry, Nothing } from '../parts/tables.js';
@@ -52,7 +58,9 @@ function pairsOf(offered: Declaration[], wanted: Declaration[], most: number): P
 }
 
 const readNotices = async (kind: string): Promise<Declaration[]> =>
-  (await readAll({ kind, state: 'valid' })).filter((notice) => Number(tonnesOf(notice)) > 0);
+  (await readAllDeclarations({ kind, state: 'valid' })).filter(
+    (notice) => Number(tonnesOf(notice)) > 0,
+  );
 
 export default function Board(): View {
   const members = useMembers();

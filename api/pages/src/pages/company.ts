@@ -1,7 +1,6 @@
 // What an organisation emitted in a year, and what covers it.
 import type { Member } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
-import { Targets } from '../declaration/related.js';
 import { SourceBars } from '../inventory/bars.js';
 import { entriesOf, factsOf } from '../inventory/proven.js';
 import { massParts, tonnesText } from '../inventory/sums.js';
@@ -18,6 +17,7 @@ import {
 import { yearSheets } from '../inventory/year_book.js';
 import { Contradiction, standingOf, useProof } from '../parts/facts.js';
 import { Instead, Mark } from '../parts/marks.js';
+import { Targets } from '../parts/related_declarations.js';
 import { saveXlsx } from '../parts/save.js';
 import { Entry, Nothing } from '../parts/tables.js';
 import { type Place, to } from '../route.js';

@@ -1,16 +1,21 @@
 // The list of declarations with its search, and the addresses of one declaration and of the forms.
 import { DeclarationForm } from '../declaration/form.js';
 import { findings, useKinds } from '../declaration/kinds.js';
-import { type Declaration, readAll, readDeclarations, stateNames } from '../declaration/records.js';
 import { OneDeclaration } from '../declaration/sheet.js';
+import {
+  type Declaration,
+  readAllDeclarations,
+  readDeclarations,
+  stateNames,
+} from '../parts/declarations.js';
 import { Filters } from '../parts/filters.js';
 import { troubleOf } from '../parts/marks.js';
 import { options, useMembers } from '../parts/names.js';
 import { type Field, List, type Row, type Rows } from '../parts/tables.js';
+import { fieldsOf } from '../parts/work.js';
 import { type Place, to, withFilter } from '../route.js';
 import { day, say, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
-import { fieldsOf } from '../wallet/work.js';
 
 const pageRows = 30;
 
@@ -32,7 +37,7 @@ function useRows(query: URLSearchParams): Rows<Declaration> {
     rows: value?.data ?? [],
     isDone: value !== null,
     more: value?.next ? () => setMost(most * 2) : null,
-    all: () => readAll(filters),
+    all: () => readAllDeclarations(filters),
     problem: troubleOf({ check, problem }),
   };
 }

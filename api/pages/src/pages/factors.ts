@@ -1,13 +1,12 @@
 // A factor set: published emission factors with their sources.
 import type { FactorSet } from '../formula.js';
-import { Text, useDocument, usePublication } from '../parts/documents.js';
+import { Text, statusName, useDocument, usePublication } from '../parts/documents.js';
 import { Sources } from '../parts/facts.js';
 import { Instead, Mark } from '../parts/marks.js';
 import type { Place } from '../route.js';
 import { say, titleOf } from '../text.js';
 import { rateText } from '../units.js';
 import { type View, html } from '../view.js';
-import { statusName } from './methodologies.js';
 
 export default function Factors({ rest: [ref = ''] }: Place): View {
   const { row, proof, digest } = usePublication('factors', ref);

@@ -1,12 +1,12 @@
 // What places, events and companies emitted, and whether it is covered.
 import type { Inventory } from '../../../js/src/contract.js';
-import { Targets } from '../declaration/related.js';
 import { InventoryForm } from '../inventory/form.js';
 import { ownSavingText, periodName, standing, verifiedBy } from '../inventory/words.js';
 import { SignSecond } from '../inventory/second.js';
 import { tonnesText } from '../inventory/sums.js';
 import { listPath } from '../node.js';
 import { useMembers } from '../parts/names.js';
+import { Targets } from '../parts/related_declarations.js';
 import { type Field, List, useList } from '../parts/tables.js';
 import { type Place, to } from '../route.js';
 import { decimal, say, titleOf } from '../text.js';

@@ -1,12 +1,12 @@
 // Who keeps the ledger, and what each organisation does.
 import type { Activity, Member } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
-import { type Page as ListPage, listPath } from '../node.js';
+import { listPath, pageRowsMax } from '../node.js';
 import { BatchList } from '../parts/batch_list.js';
 import { CustodyLimits } from '../parts/custody_limits.js';
 import { type Fact, Contradiction, FactList, type Proof } from '../parts/facts.js';
 import { Instead, Waiting } from '../parts/marks.js';
-import { Entry, ExportCsv, type Field, Nothing, useList } from '../parts/tables.js';
+import { type Field, type Row, Entry, ExportCsv, List, Nothing, useList } from '../parts/tables.js';
 import { useTrust } from '../parts/trust_bar.js';
 import { regionName } from '../regions.js';
 import { type Place, to } from '../route.js';
@@ -92,13 +92,12 @@ const Some = ({
     : null;
 
 function Members(): View {
-  const list = useList<Member>(listPath('v1/members', { limit: 500 }));
+  const list = useList<Member>('v1/members', pageRowsMax);
   if (list.problem) return list.problem;
   if (!list.isDone) return Waiting();
   if (!list.rows.length) return html`<${Nothing} />`;
   const isActive = ({ status }: Member): boolean => status === 'active';
-  const isShop = ({ acquirer }: Member): boolean => acquirer !== null;
-  const all = list.rows.filter((row) => isActive(row) && !isShop(row));
+  const all = list.rows.filter(isActive);
   const keepers = all.filter(keepsBooks);
   return html`<article>
     <h1>
@@ -124,10 +123,6 @@ function Members(): View {
     <${Some}
       title=${say('其他单位', 'Other members')}
       rows=${all.filter((row) => !keepsBooks(row))}
-    />
-    <${Some}
-      title=${say('商户', 'Shops')}
-      rows=${list.rows.filter((row) => isActive(row) && isShop(row))}
     />
     <${Some}
       title=${say('已暂停或退出', 'Suspended and former members')}
@@ -184,24 +179,21 @@ function factsOf(member: Member, founder: { name: unknown; region: string } | un
   ];
 }
 
-const Shops = ({ shops }: { shops: Member[] }): View =>
-  shops.length
-    ? html`<section>
-        <h2>${say('所辖商户', 'Its shops')}</h2>
-        <ol class="entries">
-          ${shops.map(
-            (shop) => html`<${Entry}
-              link=${to('members', shop.member)}
-              title=${titleOf(shop.name, shop.member)}
-            />`,
-          )}
-        </ol>
-      </section>`
-    : null;
+function Shops({ acquirer }: { acquirer: string }): View {
+  const list = useList<Member>(listPath('v1/members', { acquirer }));
+  if (!list.rows.length && !list.more) return list.problem;
+  const row = ({ member, name }: Member): Row => ({
+    link: to('members', member),
+    title: titleOf(name, member),
+  });
+  return html`<section data-shops>
+    <h2>${say('所辖商户', 'Its shops')}</h2>
+    <${List} name="" fields=${[]} list=${list} row=${row} />
+  </section>`;
+}
 
 function OneMember({ id }: { id: string }): View {
   const { value: member, check, problem } = useJson<Member>(`v1/members/${encodeURIComponent(id)}`);
-  const { value: shops } = useJson<ListPage<Member>>(listPath('v1/members', { acquirer: id }));
   const trusted = useTrust();
   if (!member) return Instead({ check, problem });
   const { members = [] } = trusted.value?.genesis ?? {};
@@ -227,7 +219,7 @@ function OneMember({ id }: { id: string }): View {
         <a href="${to('offers')}?merchant=${id}">${say('可兑换权益', 'Available rewards')}</a>
       </p>`}
     </section>
-    <${Shops} shops=${shops?.data ?? []} />
+    <${Shops} acquirer=${id} />
     ${has(member, 'provider') && html`<section>
       <h2>${say('报送的批次', 'Submitted batches')}</h2>
       <${BatchList} filters=${{ provider: id }} least=${10} />

@@ -1,12 +1,12 @@
 // How an activity becomes grams, and everything that was calculated in this way.
 import type { Document, Scheme } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
-import { aboutGrants } from '../batch/words.js';
 import type { FactorSet, Methodology, VectorRecord } from '../formula.js';
-import { type Page, askJson } from '../node.js';
+import { readAll } from '../node.js';
 import { BatchList } from '../parts/batch_list.js';
+import { aboutGrants } from '../parts/batch_words.js';
 import { Calculator, rateOf } from '../parts/calculator.js';
-import { Text, readDocument, useDocument, usePublication } from '../parts/documents.js';
+import { Text, readDocument, statusName, useDocument, usePublication } from '../parts/documents.js';
 import { type Fact, FactList, Sources, fromEntry } from '../parts/facts.js';
 import { Instead, Mark } from '../parts/marks.js';
 import { Entry, Nothing } from '../parts/tables.js';
@@ -15,20 +15,13 @@ import { type Place, to } from '../route.js';
 import { type Bilingual, count, decimal, say, time, titleOf } from '../text.js';
 import { namedInWords, translated } from '../translations.js';
 import { amountText } from '../units.js';
-import { type View, html, useAnswer, useJson } from '../view.js';
-
-export const statusName = (status: string | null): string =>
-  ({
-    verified: say('来源已查证', 'source verified'),
-    secondary: say('来自二手资料', 'from secondary sources'),
-    'platform-rule': say('平台自定规则', 'platform rule'),
-  })[status ?? ''] ?? '–';
+import { type View, html, useAll, useAnswer } from '../view.js';
 
 type Rates = Map<string, string>;
 
 /** What a kilometre or a kWh saves, where it can be said so simply. */
 async function readRates(documents: Document[]): Promise<Rates> {
-  const { data } = await askJson<Page<Document>>('v1/factors?limit=500');
+  const data = await readAll<Document>('v1/factors');
   const current = data.filter(({ superseded }) => !superseded);
   const sets = await Promise.all(current.map(({ ref }) => readDocument<FactorSet>('factors', ref)));
   const rates: Rates = new Map();
@@ -78,16 +71,16 @@ function Listed({ documents }: { documents: Document[] }): View {
 
 /** Tells whether a methodology belongs to a scheme of grants, and so calculates no saving. */
 function useIsForGrants(): (document: Document | null) => boolean {
-  const { value } = useJson<Page<Scheme>>('v1/schemes?limit=500');
+  const { value } = useAll<Scheme>('v1/schemes');
   return (document) =>
-    Boolean(value?.data.some(({ scheme, grants }) => grants && scheme === document?.scheme));
+    Boolean(value?.some(({ scheme, grants }) => grants && scheme === document?.scheme));
 }
 
 function Methodologies(): View {
-  const { value, check, problem } = useJson<Page<Document>>('v1/methodologies?limit=500');
+  const { value, check, problem } = useAll<Document>('v1/methodologies');
   const isForGrants = useIsForGrants();
   if (!value) return Instead({ check, problem });
-  const documents = value.data.filter((each) => !isForGrants(each));
+  const documents = value.filter((each) => !isForGrants(each));
   return html`<article>
     <h1>${say('减排量核算方法', 'How savings are calculated')}</h1>
     <p class="soft">

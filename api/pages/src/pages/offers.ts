@@ -1,20 +1,20 @@
 // What points buy, and where.
 import type { Offer, ProgrammeView } from '../../../js/src/contract.js';
-import { LowCarbonLabel, useLowCarbonLabels } from '../declaration/related.js';
-import { type Page as ListPage, listPath } from '../node.js';
+import { listPath } from '../node.js';
 import { type Fact, Facts, Sources, useProof } from '../parts/facts.js';
 import { Filters } from '../parts/filters.js';
+import { picture, pictureFor } from '../parts/icons.js';
 import { Instead, Waiting } from '../parts/marks.js';
 import { linkTo, options, useMembers } from '../parts/names.js';
+import { LowCarbonLabel, useLowCarbonLabels } from '../parts/related_declarations.js';
 import { Nothing, useList } from '../parts/tables.js';
 import { type Place, to } from '../route.js';
 import { type Bilingual, count, dayName, massText, say, time, titleOf } from '../text.js';
-import { type View, html, useJson } from '../view.js';
-import { picture, pictureFor } from '../wallet/icons.js';
+import { type View, html, useAll, useJson } from '../view.js';
 
 function useProgrammes(): Map<string, ProgrammeView> {
-  const { value } = useJson<ListPage<ProgrammeView>>('v1/programmes?limit=500');
-  return new Map(value?.data.map((programme) => [programme.slug, programme]));
+  const { value } = useAll<ProgrammeView>('v1/programmes');
+  return new Map(value?.map((programme) => [programme.slug, programme]));
 }
 
 const stockOf = ({ stock }: Offer): string =>

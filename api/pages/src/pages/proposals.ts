@@ -3,15 +3,15 @@ import type { Proposal } from '../../../js/src/contract.js';
 import { listPath } from '../node.js';
 import { Filters } from '../parts/filters.js';
 import { useMembers } from '../parts/names.js';
+import { agreed, proposalTitle, stateText, states } from '../parts/proposal_words.js';
 import { type Field, List, useList } from '../parts/tables.js';
+import { fieldsOf } from '../parts/work.js';
 import { Draft } from '../proposals/draft.js';
 import { Thaw } from '../proposals/thaw.js';
 import { OneProposal } from '../proposals/vote.js';
-import { agreed, proposalTitle, stateText, states } from '../proposals/words.js';
 import { type Place, to } from '../route.js';
 import { dayName, say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { fieldsOf } from '../wallet/work.js';
 import { isoTime } from '../zone.js';
 
 /** Takes only what follows `#`, so a link to a look-alike opens on this node. */

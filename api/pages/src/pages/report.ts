@@ -3,18 +3,9 @@
 // enters the address or the browser's storage.
 import { utf8 } from '../../../js/src/bytes.js';
 import type { Scheme } from '../../../js/src/contract.js';
-import type { Page, Refused } from '../node.js';
+import type { Refused } from '../node.js';
 import { Instead, Waiting, troubleOf } from '../parts/marks.js';
 import { useFounders } from '../parts/names.js';
-import { saveXlsx } from '../parts/save.js';
-import { isSyntheticName } from '../parts/synthetic.js';
-import { useTrust } from '../parts/trust_bar.js';
-import type { SignedCells } from '../proof/savings.js';
-import { regionName } from '../regions.js';
-import { Filed, Revocations } from '../report/filed.js';
-import { type Model, modelOf } from '../report/model.js';
-import { MoneyPage, moneySheets, notForPublication } from '../report/money.js';
-import { Legend, Operations } from '../report/operations.js';
 import {
   addMonths,
   isPeriod,
@@ -24,7 +15,17 @@ import {
   periodWith,
   previousPeriod,
   thisMonth,
-} from '../report/period.js';
+} from '../parts/period.js';
+import { saveXlsx } from '../parts/save.js';
+import { isSyntheticName } from '../parts/synthetic.js';
+import { useTrust } from '../parts/trust_bar.js';
+import { useWork } from '../parts/work.js';
+import type { SignedCells } from '../proof/savings.js';
+import { regionName } from '../regions.js';
+import { Filed, Revocations } from '../report/filed.js';
+import { type Model, modelOf } from '../report/model.js';
+import { MoneyPage, moneySheets, notForPublication } from '../report/money.js';
+import { Legend, Operations } from '../report/operations.js';
 import { Reductions } from '../report/reductions.js';
 import {
   type Credential,
@@ -37,8 +38,7 @@ import {
 import { sheetsOf } from '../report/workbook.js';
 import { type Place, to, withFilter } from '../route.js';
 import { count, day, say, time, titleOf } from '../text.js';
-import { type View, html, useAnswer, useEffect, useJson, useLast, useState } from '../view.js';
-import { useWork } from '../wallet/work.js';
+import { type View, html, useAll, useAnswer, useEffect, useLast, useState } from '../view.js';
 import { startOfDay, zoneName } from '../zone.js';
 
 const pollMs = 2000;
@@ -311,7 +311,7 @@ function Report({ sums, areSumsNew, query }: Shown): View {
   const previous = useAnswer(`${period} ${scheme}`, () =>
     readReport(previousPeriod(period), scheme),
   ).value;
-  const schemes = (useJson<Page<Scheme>>('v1/schemes?limit=500').value?.data ?? [])
+  const schemes = (useAll<Scheme>('v1/schemes').value ?? [])
     .filter(({ grants }) => !grants)
     .map((each) => [each.scheme, titleOf(each.title, each.scheme)]);
   const [known, founders, exporting] = [useTrust().value, useFounders(), useWork()];

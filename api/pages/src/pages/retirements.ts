@@ -2,7 +2,7 @@
 import type { Retirement, RetirementCertificate } from '../../../js/src/contract.js';
 import type { Check, Verdict } from '../../../js/src/proof/verify.js';
 import { wayOf } from '../activities.js';
-import { type Page as ListPage, askJson, askText, listPath } from '../node.js';
+import { askJson, askText, readPages } from '../node.js';
 import { CheckList, FailedCheck, Instead, type Standing } from '../parts/marks.js';
 import { useFounders } from '../parts/names.js';
 import { hiddenName, nameOn } from '../parts/retired.js';
@@ -35,12 +35,10 @@ async function openBeneficiaries(events: Retired[]): Promise<Map<string, string 
   const names = new Map<string, string | null>();
   const isMissing = (): boolean =>
     events.some(({ command, public: stated }) => !stated && !names.has(command));
-  for (let cursor: string | null = ''; cursor !== null && isMissing();) {
-    const page: ListPage<Retirement> = await askJson(
-      listPath('v1/retirements', { cursor, limit: 500 }),
-    );
+  if (!isMissing()) return names;
+  for await (const page of readPages<Retirement>('v1/retirements')) {
     for (const { id, beneficiary } of page.data) names.set(id, beneficiary);
-    cursor = page.next;
+    if (!isMissing()) break;
   }
   return names;
 }

@@ -2,7 +2,6 @@
 // figures, retirements and purchases are public.
 import type { CreditClass, Ledger, ProgrammeView } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
-import type { Page as ListPage } from '../node.js';
 import { Instead, Mark, type Standing } from '../parts/marks.js';
 import { type Sums, useSums } from '../parts/sums.js';
 import { Nothing } from '../parts/tables.js';
@@ -11,7 +10,7 @@ import type { Places } from '../proof/books.js';
 import { regionName } from '../regions.js';
 import { type Place, to } from '../route.js';
 import { count, say, sum, titleOf } from '../text.js';
-import { type View, html, useJson } from '../view.js';
+import { type View, html, useAll, useJson } from '../view.js';
 import { batchesOf } from './batches.js';
 
 interface Shown {
@@ -194,15 +193,15 @@ const publishedWords = () => ({
 });
 
 export default function Supply({ rest: [wanted] }: Place): View {
-  const classes = useJson<ListPage<CreditClass>>('v1/classes?limit=500');
-  const programmes = useJson<ListPage<ProgrammeView>>('v1/programmes?limit=500');
+  const classes = useAll<CreditClass>('v1/classes');
+  const programmes = useAll<ProgrammeView>('v1/programmes');
   const ledger = useJson<Ledger>('v1/ledger');
   const { books, hint } = useSums();
   if (!classes.value) return Instead(classes);
   if (!programmes.value) return Instead(programmes);
   if (!ledger.value) return Instead(ledger);
   const words = ledger.value.rules < 4 ? exactWords() : publishedWords();
-  const rows = classes.value.data.filter((row) => !wanted || row.class === wanted);
+  const rows = classes.value.filter((row) => !wanted || row.class === wanted);
   return html`<article>
     <h1>${words.grams}</h1>
     <p class="soft">${words.note}</p>
@@ -214,7 +213,7 @@ export default function Supply({ rest: [wanted] }: Place): View {
     ${!wanted && html`
       <h1>${words.points}</h1>
       <div class="columns">
-        ${programmes.value.data.map((row) => html`<${Programme} row=${row} books=${books} />`)}
+        ${programmes.value.map((row) => html`<${Programme} row=${row} books=${books} />`)}
       </div>
     `}
   </article>`;

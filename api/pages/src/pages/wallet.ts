@@ -7,6 +7,7 @@ import { remember } from '../memory.js';
 import { demoKey } from '../parts/demo_key.js';
 import { Guarded } from '../parts/guarded.js';
 import { Offline, Waiting, troubleOf } from '../parts/marks.js';
+import { told } from '../parts/work.js';
 import type { Place } from '../route.js';
 import { say } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
@@ -23,7 +24,6 @@ import {
 } from '../wallet/session.js';
 import { Warnings } from '../wallet/warnings.js';
 import { Welcome } from '../wallet/welcome.js';
-import { told } from '../wallet/work.js';
 
 type Screens = typeof import('../wallet/screens.js');
 type Routed = Visit & { screen: string };

@@ -1,20 +1,17 @@
 // Batches as sentences that a person understands, the newest first.
 import type { Activity } from '../../../js/src/contract.js';
 import { countOf } from '../activities.js';
-import { gramsLeft } from '../batch/steps.js';
-import { bonusesText, daysOf, grantState, publicMass } from '../batch/words.js';
-import { type Page, askJson, listPath } from '../node.js';
+import { type Page, askJson, listPath, pageRowsMax, readAll } from '../node.js';
 import { regionName } from '../regions.js';
 import { to } from '../route.js';
 import { say, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
-import { isoTime, localTime } from '../zone.js';
+import { dayMs, isoTime, localTime } from '../zone.js';
+import { gramsLeft } from './batch_steps.js';
+import { bonusesText, daysOf, grantState, publicMass } from './batch_words.js';
 import { troubleOf } from './marks.js';
 import { useMembers } from './names.js';
 import { type Field, List, type Row, readForExport } from './tables.js';
-
-const dayMs = 86_400_000;
-const requestRows = 500;
 
 export const batchStates = (): [string, string][] => [
   ['submitted', say('待核查', 'awaiting verification')],
@@ -37,24 +34,6 @@ interface Newest {
 const newestFirst = (a: Activity, b: Activity): number =>
   (b.submitted_at ?? 0) - (a.submitted_at ?? 0);
 
-/** All batches that were submitted in a time, in the order of the node. */
-async function readAll(filters: Filters, from: number, until: number): Promise<Activity[]> {
-  const rows: Activity[] = [];
-  for (let cursor: string | null = ''; cursor !== null;) {
-    const path = listPath('v1/activities', {
-      ...filters,
-      from,
-      to: until,
-      cursor,
-      limit: requestRows,
-    });
-    const page: Page<Activity> = await askJson(path);
-    rows.push(...page.data);
-    cursor = page.next;
-  }
-  return rows;
-}
-
 /** The node lists batches by their ids, so longer and longer times are read until there are enough. */
 async function readNewest(
   filters: Filters,
@@ -64,14 +43,14 @@ async function readNewest(
 ): Promise<Newest> {
   const byTime = (rows: Activity[]): Activity[] => rows.filter(keep).sort(newestFirst);
   const first = await askJson<Page<Activity>>(
-    listPath('v1/activities', { ...filters, from: begin || null, limit: requestRows }),
+    listPath('v1/activities', { ...filters, from: begin || null, limit: pageRowsMax }),
   );
   if (first.next === null) return { rows: byTime(first.data), isAll: true };
   const rows: Activity[] = [];
   let until = Date.now() + dayMs;
   for (let span = 2 * dayMs; until > begin && rows.length < wanted; span *= 4) {
     const from = Math.max(begin, until - span);
-    rows.push(...byTime(await readAll(filters, from, until)));
+    rows.push(...byTime(await readAll<Activity>('v1/activities', { ...filters, from, to: until })));
     until = from;
   }
   return { rows, isAll: until === begin };

@@ -4,10 +4,10 @@ import { to } from '../route.js';
 import { decimal, say } from '../text.js';
 import { translated } from '../translations.js';
 import { amountFrom, amountText, gramsPer, unitOf } from '../units.js';
-import type { Given } from '../verifier/evaluate.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import { Formula, Text } from './documents.js';
 import { type Factors, micrograms, microgramsPerUnit, newestFactors, today } from './estimate.js';
+import type { Given } from './evaluate.js';
 import { FailedCheck, Mark } from './marks.js';
 
 /** Grams per kilometre or kWh. Null if the result does not simply grow with one input. */

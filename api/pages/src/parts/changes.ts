@@ -73,3 +73,6 @@ export function changesOf(path: string, before: unknown, after: unknown): string
     ? [...changes, ...wholeChange(`${path} (order)`, order(old), order(next))]
     : changes;
 }
+
+export const without = (fields: object, ...names: string[]): Fields =>
+  Object.fromEntries(Object.entries(fields).filter(([name]) => !names.includes(name)));

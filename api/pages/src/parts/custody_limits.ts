@@ -1,6 +1,6 @@
 // How much custodians may do alone in a day for accounts without keys (docs/rules.md, role.limit).
 import type { Decision, Proposal, RoleLimit } from '../../../js/src/contract.js';
-import { type Page, askJson, listPath } from '../node.js';
+import { readAll } from '../node.js';
 import { proveLeaf } from '../proof/leaf.js';
 import { to } from '../route.js';
 import { count, dayName, massText, say } from '../text.js';
@@ -14,23 +14,13 @@ interface Limit extends RoleLimit {
   time: number;
 }
 
-async function readAll<T>(path: string, filters: { [name: string]: string }): Promise<T[]> {
-  const all: T[] = [];
-  for (let cursor: string | null = ''; cursor !== null;) {
-    const page: Page<T> = await askJson(listPath(path, { ...filters, limit: 500, cursor }));
-    all.push(...page.data);
-    cursor = page.next;
-  }
-  return all;
-}
-
 const isLimit = ({ per_account: one, in_all: all }: RoleLimit): boolean =>
   [one.points, one.grams, all.points, all.grams].some((most) => most !== null);
 
 /** The newest decision about each custodian, if it sets a limit. Governors sign one together, or vote on it. */
 async function readLimits(): Promise<Limit[]> {
   const [decisions, proposals] = await Promise.all([
-    readAll<Decision>('v1/decisions', {}),
+    readAll<Decision>('v1/decisions'),
     readAll<Proposal>('v1/proposals', { state: 'executed' }),
   ]);
   const times = new Map(decisions.map(({ leaf_index: leaf, time }) => [leaf, time]));

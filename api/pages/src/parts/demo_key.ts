@@ -3,7 +3,7 @@
 import type { Ledger } from '../../../js/src/contract.js';
 import { askJson } from '../node.js';
 import { type Place, withFilter } from '../route.js';
-import { readKeyFile } from '../shop/key.js';
+import { readKeyFile } from './key.js';
 
 let last = '';
 

@@ -8,7 +8,7 @@ import { fail } from '../proof/trust.js';
 import { say } from '../text.js';
 import { languageOf, namedInWords, translated } from '../translations.js';
 import { rateText } from '../units.js';
-import { type Answer, type View, html, useAnswer, useJson } from '../view.js';
+import { type Answer, type View, html, useAll, useAnswer } from '../view.js';
 import { type Proof, useProof } from './facts.js';
 
 export type Kind = 'methodologies' | 'factors';
@@ -46,8 +46,8 @@ export function usePublication(
   kind: Kind,
   ref: string,
 ): { row: Document | null; proof: Proof; digest: string } {
-  const { value } = useJson<{ data: Document[] }>(`v1/${kind}?limit=500`);
-  const row = value?.data.find((each) => each.ref === ref) ?? null;
+  const { value } = useAll<Document>(`v1/${kind}`);
+  const row = value?.find((each) => each.ref === ref) ?? null;
   const proof = useProof(row ? [row.leaf_index] : []);
   const [entry] = proof.leaves;
   return { row, proof, digest: entry ? digestIn(entry, ref) : '' };
@@ -106,3 +106,10 @@ export function Formula({
     </dl>
   </div>`;
 }
+
+export const statusName = (status: string | null): string =>
+  ({
+    verified: say('来源已查证', 'source verified'),
+    secondary: say('来自二手资料', 'from secondary sources'),
+    'platform-rule': say('平台自定规则', 'platform rule'),
+  })[status ?? ''] ?? '–';

@@ -1,11 +1,11 @@
 // What an activity of today saves by a methodology, with the newest factors that the ledger has for it.
 import type { Document } from '../../../js/src/contract.js';
 import type { FactorSet, Methodology } from '../formula.js';
-import { type Page, askJson } from '../node.js';
+import { readAll } from '../node.js';
 import { proveLeaf } from '../proof/leaf.js';
 import { unitOf } from '../units.js';
-import { type Given, compute, factorsFor, localText } from '../verifier/evaluate.js';
 import { digestIn, readDocument } from './documents.js';
+import { type Given, compute, factorsFor, localText } from './evaluate.js';
 
 export interface Factors {
   ref: string;
@@ -57,7 +57,7 @@ export async function newestFactors(
   method: Methodology,
   digestOf = provenDigest,
 ): Promise<Factors | null> {
-  const { data } = await askJson<Page<Document>>('v1/factors?limit=500');
+  const data = await readAll<Document>('v1/factors');
   for (const document of data.sort((a, b) => b.leaf_index - a.leaf_index)) {
     const { ref } = document;
     const digest = await digestOf(document);

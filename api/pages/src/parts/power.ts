@@ -1,7 +1,7 @@
 // How much CO₂ a kilowatt-hour causes, from the factor sets that the ledger has published.
 import type { Document } from '../../../js/src/contract.js';
 import type { FactorRow, FactorSet } from '../formula.js';
-import { type Page, askJson } from '../node.js';
+import { readAll } from '../node.js';
 import type { Books } from '../proof/books.js';
 import { proveLeaf } from '../proof/leaf.js';
 import { fail } from '../proof/trust.js';
@@ -40,7 +40,7 @@ function newestRow({ rows }: FactorSet, country: string): FactorRow | undefined 
 
 /** In an object, because nothing found is another thing than no answer yet. */
 async function find(country: string): Promise<{ found: Found | null }> {
-  const { data } = await askJson<Page<Document>>('v1/factors?limit=500');
+  const data = await readAll<Document>('v1/factors');
   const current = data
     .filter(({ superseded }) => !superseded)
     .sort((a, b) => b.leaf_index - a.leaf_index);

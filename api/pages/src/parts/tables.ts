@@ -1,5 +1,5 @@
 // Lists of the ledger: page by page, as short rows that fit a phone, and as a CSV file.
-import { type Page, askJson, listPath } from '../node.js';
+import { type Page, askJson, followCursor, listPath, readPages } from '../node.js';
 import { count, say } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import { Waiting, troubleOf } from './marks.js';
@@ -25,11 +25,15 @@ export interface Rows<T> {
   problem: View;
 }
 
-/** The elements of a list. `more` reads the next page. */
-export function useList<T>(path: string): Rows<T> {
+/** The elements of a list. `more` reads the next page, of `limit` rows or the node's default. */
+export function useList<T>(path: string, limit: number | null = null): Rows<T> {
   const [shown, setShown] = useState({ path, pages: 1 });
   const pages = shown.path === path ? shown.pages : 1;
-  const { value, check, problem } = useAnswer(path, () => readPages<T>(path, pages), pages);
+  const { value, check, problem } = useAnswer(
+    path,
+    () => readFirstPages<T>(path, pages, limit),
+    pages,
+  );
   return {
     rows: value?.data ?? [],
     isDone: value !== null,
@@ -39,26 +43,17 @@ export function useList<T>(path: string): Rows<T> {
   };
 }
 
-function readPage<T>(
-  path: string,
-  paging: { cursor: string | null; limit?: number },
-): Promise<Page<T>> {
-  const [plain = '', query = ''] = path.split('?', 2);
-  return askJson(listPath(plain, { ...Object.fromEntries(new URLSearchParams(query)), ...paging }));
-}
-
 /** All rows of a list that `keep` accepts. Past the limit it throws, so that no export is ever partial. */
 export async function readForExport<T>(
   path: string,
   keep: (row: T) => boolean = () => true,
 ): Promise<T[]> {
   const rows: T[] = [];
-  let cursor: string | null = null;
-  for (let n = 0; n < exportRequestsMax; n += 1) {
-    const page: Page<T> = await readPage(path, { cursor, limit: 500 });
+  let requests = 0;
+  for await (const page of readPages<T>(path)) {
     if (rows.push(...page.data.filter(keep)) > exportRowsMax) break;
     if (page.next === null) return rows;
-    cursor = page.next;
+    if (++requests === exportRequestsMax) break;
   }
   const most = count(exportRowsMax);
   throw new Error(
@@ -69,12 +64,18 @@ export async function readForExport<T>(
   );
 }
 
-async function readPages<T>(path: string, pages: number): Promise<Page<T>> {
+async function readFirstPages<T>(
+  path: string,
+  pages: number,
+  limit: number | null,
+): Promise<Page<T>> {
   const all: Page<T> = { data: [], next: null };
-  for (let n = 0; n < pages && (n === 0 || all.next); n += 1) {
-    const page = await readPage<T>(path, { cursor: all.next });
+  let left = pages;
+  const read = (cursor: string): Promise<Page<T>> => askJson(listPath(path, { limit, cursor }));
+  for await (const page of followCursor(read)) {
     all.data.push(...page.data);
     all.next = page.next;
+    if (--left === 0) break;
   }
   return all;
 }

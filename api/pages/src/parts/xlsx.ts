@@ -3,6 +3,7 @@
 // `saveXlsx` in save.ts, which loads this module on demand.
 import { Zip, ZipDeflate } from 'fflate';
 import { say } from '../text.js';
+import { dayMs } from '../zone.js';
 
 /**
  * A bigint is a whole number, and a number shows two decimals. `micro` is millionths, such as money or tonnes, and
@@ -63,7 +64,7 @@ function contentOf(cell: NonNullable<Cell>): [format: number, value: string] {
   if (typeof cell === 'bigint')
     return [`${cell}`.length <= digitsMost ? formats.whole : formats.text, `${cell}`];
   if ('time' in cell)
-    return [formats.time, `${(Date.parse(`${cell.time}Z`) - Date.UTC(1899, 11, 30)) / 86_400_000}`];
+    return [formats.time, `${(Date.parse(`${cell.time}Z`) - Date.UTC(1899, 11, 30)) / dayMs}`];
   const digits = `${cell.micro}`.replace('-', '').padStart(7, '0');
   const isExact = digits.replace(/0+$/, '').length <= digitsMost;
   return [

@@ -3,25 +3,9 @@ import { fromBase64 } from '../../../js/src/bytes.js';
 import type { Action, MemberAdmit, NewKey, RoleGrant, Scheme } from '../../../js/src/contract.js';
 import { keyId } from '../../../js/src/hash.js';
 import type { FactorSet } from '../formula.js';
-import { Refused } from '../node.js';
-import { statusName } from '../pages/methodologies.js';
-import { type Fields, changesOf } from '../parts/changes.js';
-import { Distrust } from '../proof/trust.js';
-import { regionName } from '../regions.js';
-import { day, say } from '../text.js';
-import {
-  type Describe,
-  type Description,
-  type Labels,
-  fieldsOf,
-  titleLabels,
-  versioned,
-  without,
-} from './description.js';
-import { describeFactors } from './factors.js';
-import { describeProgramme } from './programme.js';
-import { type Setting, documentBefore, programmeIn, proveDocument } from './proven.js';
-import { readAll } from './lists.js';
+import { Refused, readAll } from '../node.js';
+import { type Fields, changesOf, without } from '../parts/changes.js';
+import { statusName } from '../parts/documents.js';
 import {
   type MemberName,
   type Words,
@@ -33,7 +17,21 @@ import {
   roleText,
   voteWarning,
   wordFor,
-} from './words.js';
+} from '../parts/proposal_words.js';
+import { Distrust } from '../proof/trust.js';
+import { regionName } from '../regions.js';
+import { day, say } from '../text.js';
+import {
+  type Describe,
+  type Description,
+  type Labels,
+  fieldsOf,
+  titleLabels,
+  versioned,
+} from './description.js';
+import { describeFactors } from './factors.js';
+import { describeProgramme } from './programme.js';
+import { type Setting, documentBefore, programmeIn, proveDocument } from './proven.js';
 
 const purposeWords: Words = {
   governor: ['表决', 'votes'],

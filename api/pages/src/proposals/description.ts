@@ -1,8 +1,8 @@
 // What an action changes. Each changed value is either a row in words or a raw change: none is left out.
 import { type Fields, canonical, changesOf } from '../parts/changes.js';
 import type { Standing } from '../parts/marks.js';
+import { bothNames, versionOf } from '../parts/proposal_words.js';
 import { say } from '../text.js';
-import { bothNames, versionOf } from './words.js';
 
 export interface Row {
   name: string;
@@ -68,6 +68,3 @@ export function fieldsOf(labels: Labels, before: Fields, after: Fields, path = '
   }
   return found;
 }
-
-export const without = (fields: object, ...names: string[]): Fields =>
-  Object.fromEntries(Object.entries(fields).filter(([name]) => !names.includes(name)));

@@ -1,19 +1,19 @@
 // Actions from a link, before they are proposed. Anybody can make such a link, so only the actions are taken from it.
 import type { Action, OwnedKey } from '../../../js/src/contract.js';
 import { canonical } from '../parts/changes.js';
+import { client } from '../parts/client.js';
 import { Instead } from '../parts/marks.js';
+import { actionsIn } from '../parts/proposal_link.js';
+import { proposalTitle } from '../parts/proposal_words.js';
 import { save } from '../parts/save.js';
 import { to } from '../route.js';
-import { client } from '../shop/client.js';
 import { say, time } from '../text.js';
 import { type View, html, useAnswer } from '../view.js';
-import { startOfDay } from '../zone.js';
+import { dayMs, startOfDay } from '../zone.js';
 import { describe } from './describe.js';
-import { actionsIn } from './link.js';
 import { type Setting, programmeIn, readSetting } from './proven.js';
 import { Changes, alarm, inFull, spaced, told } from './review.js';
 import { type Offer, Signer, dryRun, elsewhere, needsGovernor } from './signing.js';
-import { dayMs, proposalTitle } from './words.js';
 
 const openDays = 7;
 

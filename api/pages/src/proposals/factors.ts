@@ -1,25 +1,24 @@
 // What a version of a factor set changes, and the days that it leaves without a factor.
 import type { Document } from '../../../js/src/contract.js';
 import type { FactorRow, FactorSet, Methodology, Source } from '../formula.js';
-import { statusName } from '../pages/methodologies.js';
-import { changesOf } from '../parts/changes.js';
+import { readAll } from '../node.js';
+import { changesOf, without } from '../parts/changes.js';
+import { statusName } from '../parts/documents.js';
+import { type Gap, gapsOf, graceDays, rowOn, seriesOf } from '../parts/factor_rows.js';
+import { colon, dateText, daysAfter, factorName, fromDay } from '../parts/proposal_words.js';
 import { say, titleOf } from '../text.js';
 import { translated } from '../translations.js';
 import { rateText } from '../units.js';
 import { localTime } from '../zone.js';
 import {
   type Describe,
-  type Row,
   type Description,
+  type Row,
   fieldsOf,
   titleLabels,
   versioned,
-  without,
 } from './description.js';
-import { type Gap, gapsOf, graceDays, rowOn, seriesOf } from './factor_rows.js';
 import { type Setting, documentBefore, proveDocument } from './proven.js';
-import { readAll } from './lists.js';
-import { colon, dateText, daysAfter, factorName, fromDay } from './words.js';
 
 const daysAhead = 366;
 

@@ -1,20 +1,8 @@
 // What a version of a programme changes. A proposed version might not pass, so it can add to the comparison with the
 // published ones, but never removes from it.
 import type { Action, ProgrammePublish2 as Terms } from '../../../js/src/contract.js';
-import { moneyText } from '../shop/words.js';
-import { say } from '../text.js';
-import {
-  type Describe,
-  type Description,
-  type Labels,
-  type Row,
-  fieldsOf,
-  titleLabels,
-  versioned,
-  without,
-} from './description.js';
-import { earningTerms, startOf, warningsOf } from './programme_warnings.js';
-import { type Setting, newestVersion, programmeIn, proveProgramme } from './proven.js';
+import { without } from '../parts/changes.js';
+import { moneyText } from '../parts/money.js';
 import {
   type MemberName,
   colon,
@@ -24,7 +12,19 @@ import {
   listText,
   pointsText,
   wordFor,
-} from './words.js';
+} from '../parts/proposal_words.js';
+import { say } from '../text.js';
+import {
+  type Describe,
+  type Description,
+  type Labels,
+  type Row,
+  fieldsOf,
+  titleLabels,
+  versioned,
+} from './description.js';
+import { earningTerms, startOf, warningsOf } from './programme_warnings.js';
+import { type Setting, newestVersion, programmeIn, proveProgramme } from './proven.js';
 
 /** The versions whose earning terms apply one after another, once `next` is published. */
 function announce(schedule: Terms[], next: Terms): Terms[] {

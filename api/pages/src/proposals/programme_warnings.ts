@@ -1,6 +1,6 @@
 // What a proposed version of a programme does to saved points and announced rates.
 import type { ProgrammePublish2 as Terms } from '../../../js/src/contract.js';
-import { money } from '../shop/words.js';
+import { money } from '../parts/money.js';
 import { say } from '../text.js';
 
 export const earningTerms = ({ rate, sponsor, on_revoke: onRevoke }: Terms): string =>

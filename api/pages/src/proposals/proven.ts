@@ -9,16 +9,15 @@ import type {
   Proposal,
   ProposalOpen,
 } from '../../../js/src/contract.js';
-import { type Refused, askJson } from '../node.js';
+import { type Refused, askJson, readAll } from '../node.js';
 import { changesOf } from '../parts/changes.js';
+import { read } from '../parts/client.js';
 import { type Kind, digestIn, readDocument } from '../parts/documents.js';
+import { type MemberName, slugOf, versionOf } from '../parts/proposal_words.js';
 import { type ProvenLeaf, proveLeaf } from '../proof/leaf.js';
 import { fail, trust } from '../proof/trust.js';
-import { read } from '../shop/client.js';
 import { titleOf } from '../text.js';
 import { localTime } from '../zone.js';
-import { readAll } from './lists.js';
-import { type MemberName, slugOf, versionOf } from './words.js';
 
 export interface Setting {
   /** Its proven ID. */

@@ -2,10 +2,10 @@
 import type { Action } from '../../../js/src/contract.js';
 import { visible } from '../parts/changes.js';
 import { Mark } from '../parts/marks.js';
+import { colon, versionOf } from '../parts/proposal_words.js';
 import { say } from '../text.js';
 import { type View, html } from '../view.js';
 import type { Description, Row } from './description.js';
-import { colon, versionOf } from './words.js';
 
 /** Texts of a proposal are its author's. */
 const safe = (text: unknown): View => html`<bdi>${visible(String(text))}</bdi>`;

@@ -3,12 +3,12 @@ import type { Refusal } from '../../../js/src/client.js';
 import type { Action, OwnedKey } from '../../../js/src/contract.js';
 import { type Command, compose, envelopeOf, fresh } from '../command.js';
 import { Refused, askJson, nodeAddress } from '../node.js';
-import { sendSigned } from '../shop/act.js';
-import { client, detailOf } from '../shop/client.js';
-import { type Key, keyOf, readKeyFile } from '../shop/key.js';
+import { client, detailOf } from '../parts/client.js';
+import { type Key, keyOf, readKeyFile } from '../parts/key.js';
+import { sendSigned } from '../parts/signing.js';
+import { useWork } from '../parts/work.js';
 import { say } from '../text.js';
 import { type View, html, useRef, useState } from '../view.js';
-import { useWork } from '../wallet/work.js';
 import type { Setting } from './proven.js';
 import { spaced } from './review.js';
 

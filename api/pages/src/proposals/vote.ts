@@ -3,6 +3,7 @@ import type { OwnedKey, ProblemEntry, Proposal } from '../../../js/src/contract.
 import { askJson } from '../node.js';
 import { Sources, useProof } from '../parts/facts.js';
 import { Instead, Mark } from '../parts/marks.js';
+import { agreed, dateText, listText, proposalTitle, stateText } from '../parts/proposal_words.js';
 import { to } from '../route.js';
 import { say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
@@ -10,7 +11,6 @@ import { describe } from './describe.js';
 import { programmeIn, proveOpening, proveProposal, readSetting } from './proven.js';
 import { Changes, alarm, inFull, told } from './review.js';
 import { type Offer, Signer, dryRun, elsewhere, needsGovernor } from './signing.js';
-import { agreed, dateText, listText, proposalTitle, stateText } from './words.js';
 
 async function readVote(id: string) {
   const [[proposal, opening], setting] = await Promise.all([proveProposal(id), readSetting()]);

@@ -2,8 +2,9 @@
 // Every period lists its revocations, which explain why the first page can differ from an earlier print.
 import type { Report } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
+import { monthsOf } from '../parts/period.js';
+import { type Reason, reasonText } from '../parts/taken_back.js';
 import { count, massText, monthName, say, sum, titleOf } from '../text.js';
-import { type Reason, reasonText } from '../verifier/taken_back.js';
 import { type View, html } from '../view.js';
 import { type Row, heading, sentences, table } from './layout.js';
 import { groupBy } from './model.js';
@@ -17,7 +18,6 @@ import {
   pointsSource,
   providerName,
 } from './operations.js';
-import { monthsOf } from './period.js';
 
 export type Revocation = NonNullable<Report['revocations']>[number];
 

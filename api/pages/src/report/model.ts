@@ -2,10 +2,10 @@
 // period's end counts, and each amount is rounded by itself, so that neither the day nor the view changes a figure.
 import type { Report } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
+import { addMonths, daysIn, monthsBetween, monthsOf } from '../parts/period.js';
 import type { Cell, SignedCells } from '../proof/savings.js';
 import { regionName, regionOver } from '../regions.js';
 import { decimal, roundTo, say, sum } from '../text.js';
-import { addMonths, daysIn, monthsBetween, monthsOf } from './period.js';
 
 /** Activities beyond this many share the last column. */
 const columnsMax = 5;

@@ -8,14 +8,14 @@ import type {
   MoneySponsor,
   MoneyTotal,
 } from '../../../js/src/contract.js';
+import { centsNote, centsText, moneyText, payable } from '../parts/money.js';
+import { monthsOf, periodName } from '../parts/period.js';
 import type { Cell, Sheet } from '../parts/xlsx.js';
-import { centsNote, centsText, moneyText, payable } from '../shop/words.js';
 import { count, monthName, say, sum, time, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
 import { localTime, zoneName } from '../zone.js';
 import { type Row, heading, sentences, table } from './layout.js';
 import { debtState } from './operations.js';
-import { monthsOf, periodName } from './period.js';
 
 type Kind = keyof MoneyTotal;
 type Book = Pick<MoneySponsor, 'total' | 'months'>;

@@ -2,7 +2,7 @@
 // figures are the node's own counts, so none is marked as signed. Also the legend of the marks.
 import type { Report } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
-import { centsText, moneyText } from '../shop/words.js';
+import { centsText, moneyText } from '../parts/money.js';
 import { count, dayName, dayNames, say, sum, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
 import { startOfDay } from '../zone.js';

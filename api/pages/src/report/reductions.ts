@@ -2,6 +2,7 @@
 // the districts as a heat map and a table.
 import type { Report } from '../../../js/src/contract.js';
 import { windowFor, windowNote } from '../../../js/src/windows.js';
+import { monthsOf, periodName, shortMonth, spanName } from '../parts/period.js';
 import { mapOf } from '../regions.js';
 import { withFilter } from '../route.js';
 import { count, dayName, mass, massText, monthName, say, sum, titleOf } from '../text.js';
@@ -19,7 +20,6 @@ import {
   gramsOf,
 } from './model.js';
 import { deliveryWarnings } from './operations.js';
-import { monthsOf, periodName, shortMonth, spanName } from './period.js';
 
 /** An activity that falls by this many percent needs attention. */
 const notableFall = 20;

@@ -1,6 +1,6 @@
 // How the report shows money that the node has rounded down for privacy: without digits that look exact, and with
 // its step.
-import { moneyText, payableText } from '../shop/words.js';
+import { moneyText, payableText } from '../parts/money.js';
 import { type Amount, count, say } from '../text.js';
 
 const unit = 1_000_000n;

@@ -2,6 +2,7 @@
 // or rounded. A column of numbers has no text; a figure that is withheld has an empty cell and a note.
 import type { Report } from '../../../js/src/contract.js';
 import { wayOf } from '../activities.js';
+import { periodName } from '../parts/period.js';
 import type { Cell, Sheet } from '../parts/xlsx.js';
 import { type Amount, say, sum, titleOf } from '../text.js';
 import { localTime, zoneName } from '../zone.js';
@@ -21,7 +22,6 @@ import {
   roundedWorth,
   whyWithheld,
 } from './operations.js';
-import { periodName } from './period.js';
 import { finality } from './reductions.js';
 import { debtRounding, hidesCents, pointsRounding, withoutCents } from './rounding.js';
 

@@ -2,16 +2,18 @@
 import type { ClearingClose, ClearingMonth } from '../../../js/src/contract.js';
 import { compose, envelopeOf, textIn, withSignature } from '../command.js';
 import { recallJson, remember } from '../memory.js';
+import { client } from '../parts/client.js';
+import { money, moneyText, payable, payableText } from '../parts/money.js';
+import { Signing, sendSigned } from '../parts/signing.js';
 import { save } from '../parts/tables.js';
+import { fieldsOf, useWork } from '../parts/work.js';
 import { say, time } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { fieldsOf, useWork } from '../wallet/work.js';
-import { type Act, Sign, Signing, sendSigned } from './act.js';
-import { client } from './client.js';
+import { dayMs } from '../zone.js';
+import { type Act, Sign } from './act.js';
 import { readRows } from './month_rows.js';
 import { type Names, bodyOf, closingText, companyName } from './month_words.js';
 import { type Till, readList } from './till.js';
-import { money, moneyText, payable, payableText } from './words.js';
 
 export interface Closing {
   till: Till;
@@ -20,7 +22,7 @@ export interface Closing {
   done: () => void;
 }
 
-const weekMs = 7 * 86_400_000 - 60_000; // the longest time that the ledger accepts
+const weekMs = 7 * dayMs - 60_000; // the longest time that the ledger accepts
 
 interface Signed {
   envelope: string;

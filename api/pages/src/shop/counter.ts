@@ -1,7 +1,7 @@
 // The counter: a code comes, and one result fills the screen. A new code removes it at once.
+import { client } from '../parts/client.js';
 import { routeOf, withFilter } from '../route.js';
 import { type View, html, useEffect, useState } from '../view.js';
-import { client } from './client.js';
 import { Earlier } from './earlier.js';
 import { type Sent, forget, onItsWay } from './outbox.js';
 import { type Shown, readShown } from './pickup.js';

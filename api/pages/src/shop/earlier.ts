@@ -1,10 +1,9 @@
 // Customers whose answer had not come when the next one was served. Their goods still wait for it.
-import { say } from '../text.js';
+import { clock, say } from '../text.js';
 import { type View, html } from '../view.js';
 import { type Sent, forget } from './outbox.js';
 import { describe, wordOf } from './result.js';
 import type { Look } from './screen.js';
-import { clock } from './words.js';
 
 const lookOf = ({ answer }: Sent): Look => (!answer ? 'wait' : answer.problem ? 'bad' : 'good');
 

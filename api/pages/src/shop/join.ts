@@ -3,13 +3,14 @@
 import { toBase64 } from '../../../js/src/bytes.js';
 import type { KeyAdd, Ledger, NewKey, OwnedKey } from '../../../js/src/contract.js';
 import { type Refused, nodeAddress } from '../node.js';
+import { read } from '../parts/client.js';
 import { Code } from '../parts/code.js';
+import { keyOf } from '../parts/key.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { to } from '../route.js';
 import { say } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
-import { read } from './client.js';
-import { forgetSecret, keepSecret, keptSecret, keyOf } from './key.js';
+import { forgetSecret, keepSecret, keptSecret } from './key.js';
 import { openWith } from './till.js';
 
 const proofType = 'application/vnd.tanji.key-proof+json';

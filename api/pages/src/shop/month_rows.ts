@@ -3,8 +3,8 @@ import { fromHex } from '../../../js/src/bytes.js';
 import type { ClearingMonth, ClearingRow, Member } from '../../../js/src/contract.js';
 import { sha256Hex } from '../../../js/src/hash.js';
 import { Refused } from '../node.js';
+import { read } from '../parts/client.js';
 import { type Bilingual, say } from '../text.js';
-import { read } from './client.js';
 import { type Till, numberOf, readList } from './till.js';
 
 export interface MonthRow {

@@ -1,7 +1,7 @@
 // What two companies owe each other in a month, in words.
 import type { ClearingClose, ClearingMonth } from '../../../js/src/contract.js';
+import { moneyText, payable, payableText } from '../parts/money.js';
 import { type Bilingual, count, monthName, say, titleOf } from '../text.js';
-import { moneyText, payable, payableText } from './words.js';
 
 export type Names = Map<string, Bilingual>;
 export const companyName = (names: Names, member: string): string =>

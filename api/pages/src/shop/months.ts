@@ -1,18 +1,17 @@
 // What other companies owe for points, month by month: the balance, statements, closing and payment.
 import type { ClearingMonth, Member, ProgrammeView } from '../../../js/src/contract.js';
-import type { Page } from '../node.js';
+import { read } from '../parts/client.js';
 import { Problems, Waiting } from '../parts/marks.js';
+import { moneyText, payable, payableText } from '../parts/money.js';
 import { useMembers } from '../parts/names.js';
+import { useWork } from '../parts/work.js';
 import { monthName, say, sum, titleOf } from '../text.js';
-import { type View, html, useAnswer, useJson, useLast, useState } from '../view.js';
-import { useWork } from '../wallet/work.js';
-import { read } from './client.js';
+import { type View, html, useAll, useAnswer, useLast, useState } from '../view.js';
 import { Close, type Closing, Cosign, HandOver, Pay, signedHere } from './closing.js';
 import { readMonth } from './month_rows.js';
 import { type Names, companyName, stateText } from './month_words.js';
 import { Statement } from './statement.js';
 import { type Till, readList } from './till.js';
-import { moneyText, payable, payableText } from './words.js';
 import { saveStatement } from './workbooks.js';
 
 function Opened({ programme, ...closing }: Closing & { programme: string }): View {
@@ -105,8 +104,8 @@ export function Months({
   done: () => void;
 }): View {
   const names = useMembers();
-  const { value: listed } = useJson<Page<ProgrammeView>>('v1/programmes?limit=500');
-  const programmes = new Map(listed?.data.map(({ slug, title }) => [slug, title]));
+  const { value: listed } = useAll<ProgrammeView>('v1/programmes');
+  const programmes = new Map(listed?.map(({ slug, title }) => [slug, title]));
   const [open, setOpen] = useState('');
   const { value: newest, problem } = useAnswer(
     'months',

@@ -5,12 +5,12 @@ import type { Ledger, Offer } from '../../../js/src/contract.js';
 import { sha256Hex } from '../../../js/src/hash.js';
 import { compose, envelopeOf } from '../command.js';
 import { nodeAddress } from '../node.js';
+import { client, clientOf, read } from '../parts/client.js';
 import { Problems, Waiting } from '../parts/marks.js';
+import { sendSigned } from '../parts/signing.js';
+import { fieldsOf, told, useWork } from '../parts/work.js';
 import { type Bilingual, say } from '../text.js';
 import { type View, html, useAnswer, useJson, useState } from '../view.js';
-import { fieldsOf, told, useWork } from '../wallet/work.js';
-import { sendSigned } from './act.js';
-import { client, clientOf, read } from './client.js';
 import { checkLength, termsOf } from './offer_form.js';
 import type { Till } from './till.js';
 

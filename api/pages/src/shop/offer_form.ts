@@ -1,14 +1,14 @@
 // The fields of an offer. What nobody fills in has the default of `tanji offer publish`.
 import type { Offer, ProgrammeView } from '../../../js/src/contract.js';
 import { sha256Hex } from '../../../js/src/hash.js';
+import { client } from '../parts/client.js';
+import { moneyText } from '../parts/money.js';
 import { say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { localTime, startOfDay } from '../zone.js';
-import { client } from './client.js';
+import { dayMs, localTime, startOfDay } from '../zone.js';
 import type { Terms } from './offer_words.js';
-import { moneyText, pointsText } from './words.js';
+import { pointsText } from './words.js';
 
-const dayMs = 86_400_000;
 const titleBytesMax = 128;
 /** It is open at once, also if the clock of the ledger is a little behind. */
 const sinceMs = 60_000;

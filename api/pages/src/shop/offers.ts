@@ -1,12 +1,11 @@
 // What the shop offers: how much is left, and for its owner new offers, changes and ends.
 import type { Offer, ProgrammeView } from '../../../js/src/contract.js';
-import type { Page } from '../node.js';
+import { client } from '../parts/client.js';
 import { Problems } from '../parts/marks.js';
+import { fieldsOf, useWork } from '../parts/work.js';
 import { count, say, titleOf } from '../text.js';
-import { type View, html, useJson, useLast, useState } from '../view.js';
-import { fieldsOf, useWork } from '../wallet/work.js';
+import { type View, html, useAll, useJson, useLast, useState } from '../view.js';
 import { type Act, Sign } from './act.js';
-import { client } from './client.js';
 import { OfferDetails } from './offer_details.js';
 import { OfferFields, newTerms, offerId, termsIn, termsOf } from './offer_form.js';
 import { type Terms, bothTitles, changesText, nameOf, termsText } from './offer_words.js';
@@ -145,13 +144,12 @@ interface Making {
 }
 
 function New({ till, offers, done }: Making): View {
-  const { value } = useJson<Page<ProgrammeView>>('v1/programmes?limit=500');
+  const { value } = useAll<ProgrammeView>('v1/programmes');
   const [act, setAct] = useState<Act | null>(null);
   const [{ terms }] = useState(() => ({ terms: newTerms() }));
   const { run, fault } = useWork();
   const programmes =
-    value?.data.filter(({ merchants }) => merchants === 'any' || merchants.includes(till.shop)) ??
-    [];
+    value?.filter(({ merchants }) => merchants === 'any' || merchants.includes(till.shop)) ?? [];
   const look = (event: SubmitEvent): void => {
     const field = fieldsOf(event);
     run(async () => {
@@ -200,12 +198,13 @@ interface Stocked {
 }
 
 export function Offers({ till, version, done }: Stocked): View {
-  const path = `v1/offers?merchant=${till.shop}&limit=500`;
-  const { value: newest, problem } = useJson<Page<Offer>>(path, version);
+  // Closed offers are read too, because a new offer needs an ID that none of them has.
+  const path = `v1/offers?merchant=${till.shop}`;
+  const { value: newest, problem } = useAll<Offer>(path, version);
   const value = useLast(path, newest); // or what is about to be signed would be gone
   const [isNew, setNew] = useState(false);
   const [open, setOpen] = useState('');
-  const all = value?.data ?? [];
+  const all = value ?? [];
   const offers = all.filter(({ state }) => state === 'open');
   const made = (): void => {
     setNew(false);

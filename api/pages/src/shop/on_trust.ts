@@ -1,11 +1,11 @@
 // Selling without a line: the shop decides how much, the cashier takes a code on trust, and the list says what became
 // of it.
-import { say } from '../text.js';
+import { clock, say } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
 import { Screen, stopWord } from './screen.js';
 import type { Till } from './till.js';
 import { type Fate, forget, limitOf, setLimit, settleAll, trusted } from './trusted.js';
-import { clock, pointsText } from './words.js';
+import { pointsText } from './words.js';
 
 /** Below the words that there is no line. `take` gets the points. */
 export function AskForTrust({ take }: { take: (points: string) => void }): View {

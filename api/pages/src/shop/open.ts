@@ -1,9 +1,9 @@
 // Asks for the key with which this browser is a till.
 import type { Ledger } from '../../../js/src/contract.js';
 import { type Refused, askJson } from '../node.js';
+import { readKeyFile } from '../parts/key.js';
 import { say } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
-import { readKeyFile } from './key.js';
 import { openWith } from './till.js';
 
 const keyFileMax = 10_000;

@@ -5,9 +5,9 @@ import type { Refusal } from '../../../js/src/client.js';
 import type { CommandStatus, Outcome, Problem } from '../../../js/src/contract.js';
 import { recallJson, remember } from '../memory.js';
 import { nodeAddress } from '../node.js';
+import { client } from '../parts/client.js';
 import { type Bilingual, say } from '../text.js';
 import { useEffect, useState } from '../view.js';
-import { client } from './client.js';
 
 /** What a command does, for people. */
 export interface About {

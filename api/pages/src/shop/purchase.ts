@@ -1,8 +1,8 @@
 // What the customer has reserved, and whether it can be handed over.
 import type { Redemption } from '../../../js/src/contract.js';
+import { client } from '../parts/client.js';
 import { say } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
-import { client } from './client.js';
 import { useLate } from './late.js';
 import { AskForTrust, TakenOnTrust } from './on_trust.js';
 import { type Proof, type Shown, proofIn } from './pickup.js';

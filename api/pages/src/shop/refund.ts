@@ -1,12 +1,12 @@
 // Gives points back to a customer, all or some of them.
 import type { Offer, Redemption } from '../../../js/src/contract.js';
+import { read } from '../parts/client.js';
 import { Problems, Waiting } from '../parts/marks.js';
-import { count, say, time } from '../text.js';
+import { clock, count, say, time } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
-import { read } from './client.js';
 import { onItsWay, unseenRefund } from './outbox.js';
 import type { Till } from './till.js';
-import { clock, goods, pointsText } from './words.js';
+import { goods, pointsText } from './words.js';
 
 interface Refunding {
   till: Till;

@@ -1,17 +1,17 @@
 // What became of a sale or refund. It fills the screen until the next customer comes, also after a reload.
 import type { Redemption } from '../../../js/src/contract.js';
+import { detailOf } from '../parts/client.js';
 import { checkName } from '../proof/checks.js';
 import { expiredIn } from '../proof/leaf.js';
 import { useProof } from '../parts/facts.js';
 import { Mark } from '../parts/marks.js';
-import { count, say, time as dateTime, titleOf } from '../text.js';
+import { clock, count, say, time as dateTime, titleOf } from '../text.js';
 import { type View, html, useAnswer } from '../view.js';
-import { detailOf } from './client.js';
 import { useLate } from './late.js';
 import type { Answer, Sent } from './outbox.js';
 import { type Look, Screen, stopWord } from './screen.js';
 import type { Till } from './till.js';
-import { clock, goods, pointsText, soldText } from './words.js';
+import { goods, pointsText, soldText } from './words.js';
 
 interface Ticket {
   sent: Sent;

@@ -1,14 +1,15 @@
 // Today's sales with their sums, and the file of a month.
 import type { Sale, SalesDay } from '../../../js/src/contract.js';
+import { client } from '../parts/client.js';
 import { Problems, Waiting } from '../parts/marks.js';
+import { centsText, money } from '../parts/money.js';
 import { saveCsv } from '../parts/tables.js';
-import { type Amount, count, monthName, say, sum, titleOf } from '../text.js';
+import { type Amount, clock, count, monthName, say, sum, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import { localTime } from '../zone.js';
-import { client } from './client.js';
 import { Refund, mayRefund } from './refund.js';
 import { type Till, readList } from './till.js';
-import { centsText, clock, goods, money, pointsText } from './words.js';
+import { goods, pointsText } from './words.js';
 import { saveSales } from './workbooks.js';
 
 const shownFirst = 10;

@@ -1,11 +1,12 @@
 // The sales and refunds of a month on paper: one page wide, with company, month and page numbers.
 import type { ClearingMonth } from '../../../js/src/contract.js';
+import { money, moneyText } from '../parts/money.js';
 import { count, monthName, say, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
 import { localTime } from '../zone.js';
 import type { MonthRow, MonthRows } from './month_rows.js';
 import { type Names, companyName, netText } from './month_words.js';
-import { money, moneyText, tillText } from './words.js';
+import { tillText } from './words.js';
 
 interface Printed extends MonthRows {
   member: string;

@@ -2,12 +2,12 @@
 import { toBase64Url, utf8 } from '../../../js/src/bytes.js';
 import type { BodyOf, CommandType, Ledger, Member, OwnedKey } from '../../../js/src/contract.js';
 import { compose, envelopeOf } from '../command.js';
-import { type Page, Refused } from '../node.js';
-import { type Bilingual, say } from '../text.js';
-import { client, read } from './client.js';
-import { type Key, forgetSecret, keepSecret, keptSecret, keyOf } from './key.js';
+import { Refused, readUpTo } from '../node.js';
+import { client, read } from '../parts/client.js';
+import { type Key, keyOf } from '../parts/key.js';
+import { type Bilingual, clock, say } from '../text.js';
+import { forgetSecret, keepSecret, keptSecret } from './key.js';
 import { type About, deliver } from './outbox.js';
-import { clock } from './words.js';
 
 export interface Till {
   key: string;
@@ -161,25 +161,6 @@ export function closeTill(): void {
   forgetSecret();
 }
 
-/** The pages of a list, up to `most` elements. */
-export async function* readPages<T>(
-  till: Till,
-  path: string,
-  most = Infinity,
-): AsyncGenerator<T[]> {
-  for (let cursor: string | null = '', left = most; cursor !== null && left > 0;) {
-    const page: Page<T> = await till.read(
-      `${path}&limit=${Math.min(left, 500)}${cursor && `&cursor=${cursor}`}`,
-    );
-    yield page.data;
-    left -= page.data.length;
-    cursor = page.next;
-  }
-}
-
 /** All elements of a list, or the first `most`. */
-export async function readList<T>(till: Till, path: string, most = Infinity): Promise<T[]> {
-  const rows: T[] = [];
-  for await (const page of readPages<T>(till, path, most)) rows.push(...page);
-  return rows;
-}
+export const readList = async <T>(till: Till, path: string, most = Infinity): Promise<T[]> =>
+  (await readUpTo<T>(path, most, till.read)).data;

@@ -1,18 +1,18 @@
 // The keys with which a shop sells. Its owner adds tills and ends them, also one that was stolen.
 import type { KeyAdd, Member, MemberKey, Sale } from '../../../js/src/contract.js';
 import { Camera } from '../parts/camera.js';
+import { client, read } from '../parts/client.js';
 import { Code, readPhoto } from '../parts/code.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { save } from '../parts/tables.js';
-import { count, day, say, short, time } from '../text.js';
+import { fieldsOf, useWork } from '../parts/work.js';
+import { clock, count, day, say, short, time } from '../text.js';
 import { type View, html, useAnswer, useLast, useState } from '../view.js';
-import { fieldsOf, useWork } from '../wallet/work.js';
-import { localTime } from '../zone.js';
+import { dayMs, localTime } from '../zone.js';
 import { type Act, Sign } from './act.js';
-import { client, read } from './client.js';
 import { joinAddress, readRequest } from './join.js';
 import { type Till, numberOf, readList } from './till.js';
-import { clock, goods, pointsText, tillText } from './words.js';
+import { goods, pointsText, tillText } from './words.js';
 
 interface Managing {
   till: Till;
@@ -33,7 +33,8 @@ function nameOfKey(row: MemberKey, member: Member): string {
   return say('只读密钥', 'read-only key');
 }
 
-const monthMs = 30 * 86_400_000;
+const salesMax = 100;
+const monthMs = 30 * dayMs;
 
 /** What it has sold lately: for a till that was stolen. */
 function Sold({ till, row }: { till: Till; row: MemberKey }): View {
@@ -42,7 +43,7 @@ function Sold({ till, row }: { till: Till; row: MemberKey }): View {
     readList<Sale>(
       till,
       `/v1/sales?merchant=${till.shop}&from=${from}&to=${to}&key=${row.keyid}`,
-      100,
+      salesMax + 1,
     ),
   );
   if (problem) return html`<${Problems} problem=${problem} />`;
@@ -50,12 +51,18 @@ function Sold({ till, row }: { till: Till; row: MemberKey }): View {
   if (!value.length)
     return html`<p class="soft">${say('近 30 天无流水。', 'No sales in the last 30 days.')}</p>`;
   return html`<ul class="rows">
-    ${value.map(
+    ${value.slice(0, salesMax).map(
       (sale) => html`<li>
         <time>${clock(sale.time)}</time> <span>${goods(sale.title, sale.quantity)}</span>
         <span class="amount">${sale.kind === 'refund' ? '−' : ''}${pointsText(sale.points)}</span>
       </li>`,
     )}
+    ${value.length > salesMax && html`<li class="soft">
+      ${say(
+        `仅显示 ${salesMax} 笔，其余请导出流水查看。`,
+        `Only ${salesMax} sales are shown. Export the sales to see all.`,
+      )}
+    </li>`}
   </ul>`;
 }
 

@@ -1,15 +1,16 @@
 // Sales by week and offer. A week runs from Monday to Sunday in the ledger's time zone. A refund counts in the week
 // in which it happens, as it does in settlement, and unpaid offline sales do not count.
 import type { Sale } from '../../../js/src/contract.js';
+import { readPages } from '../node.js';
+import { client } from '../parts/client.js';
 import { Problems, Waiting } from '../parts/marks.js';
+import { centsNote, centsText } from '../parts/money.js';
 import { type Bilingual, count, dayNames, say, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
-import { localTime, startOfDay } from '../zone.js';
-import { client } from './client.js';
-import { type Till, readPages } from './till.js';
-import { centsNote, centsText, pointsText } from './words.js';
+import { dayMs, localTime, startOfDay } from '../zone.js';
+import type { Till } from './till.js';
+import { pointsText } from './words.js';
 
-const dayMs = 86_400_000;
 const weekMs = 7 * dayMs;
 const weeksAtOnce = 4;
 
@@ -61,7 +62,7 @@ export async function readWeek(
   const end = start + weekMs;
   // The node filters by the days of each programme, whose time zone can differ from the ledger's.
   const path = `/v1/sales?merchant=${till.shop}&from=${dateOf(start - dayMs)}&to=${dateOf(end)}`;
-  for await (const page of readPages<Sale>(till, path)) {
+  for await (const { data: page } of readPages<Sale>(path, Infinity, till.read)) {
     for (const sale of page.filter(
       ({ kind, time }) => kind !== 'unpaid' && time >= start && time < end,
     )) {

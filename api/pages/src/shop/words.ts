@@ -1,56 +1,7 @@
-// How the counter speaks about times, money and purchases.
+// How the counter speaks about tills and purchases.
 import type { Redemption } from '../../../js/src/contract.js';
-import {
-  type Amount,
-  type Bilingual,
-  count,
-  decimal,
-  roundTo,
-  say,
-  time,
-  titleOf,
-} from '../text.js';
-import { localTime } from '../zone.js';
+import { type Amount, type Bilingual, clock, count, say, titleOf } from '../text.js';
 import type { Till } from './till.js';
-
-/** `10:42`, and the day if it is not today. */
-export function clock(ms: number): string {
-  const text = localTime(ms);
-  const isToday = text.slice(0, 10) === localTime(Date.now()).slice(0, 10);
-  return isToday ? text.slice(11, 16) : time(ms);
-}
-
-/** `76.00` or `0.0001`, from millionths. */
-export function money(value: Amount): string {
-  const [whole, rest = ''] = decimal(value, 6, 6).split('.');
-  return `${whole}.${rest.padEnd(2, '0')}`;
-}
-
-/** `¥26.40`, `−¥0.1525` or `26.40 HKD`, from millionths. Exact, for prices and for what members sign. */
-export const moneyText = (value: Amount, currency: string): string =>
-  currency === 'CNY' ? money(value).replace(/^−?/, '$&¥') : `${money(value)} ${currency}`;
-
-export const cent = 10_000n;
-
-/** For reading: to the nearest cent, but `< ¥0.01` rather than a false zero. */
-export function centsText(value: Amount, currency: string): string {
-  const rounded = roundTo(value, cent);
-  return !rounded && BigInt(value) > 0n
-    ? `<\u00a0${moneyText(cent, currency)}`
-    : moneyText(rounded, currency);
-}
-
-/** The whole cents of a debt. The ledger refuses more than the debt, and a rest below a cent counts as paid. */
-export const payable = (debt: Amount): bigint => BigInt(debt) - (BigInt(debt) % cent);
-
-export const payableText = (debt: Amount, currency: string): string =>
-  moneyText(payable(debt), currency);
-
-export const centsNote = (): string =>
-  say(
-    '金额四舍五入到分，合计可能有尾差。',
-    'Amounts are rounded to the cent, so a total can differ slightly from its parts.',
-  );
 
 export const goods = (title: Bilingual, quantity: number): string =>
   titleOf(title) + (quantity > 1 ? ` × ${quantity}` : '');

@@ -1,11 +1,11 @@
 // The shop's two Excel files. The statement has the sheets and cells of `tanji statement`, and is saved only if its
 // rows match their clearing months. The list of sales has headers that `tanji clearing check` recognises.
 import type { ClearingMonth, ProgrammeView, Sale } from '../../../js/src/contract.js';
+import { read } from '../parts/client.js';
 import { saveXlsx } from '../parts/save.js';
 import type { Cell, Sheet } from '../parts/xlsx.js';
 import { count, say, sum, titleOf } from '../text.js';
 import { localTime } from '../zone.js';
-import { read } from './client.js';
 import { type MonthRow, readMonth } from './month_rows.js';
 import { type Names, companyName } from './month_words.js';
 import { type Till, readList } from './till.js';

@@ -1,11 +1,11 @@
 // A batch on the verifier's desk: what was checked, the sample, the provider's files, and the verdict.
 import { useMemo } from 'preact/hooks';
 import type { ActivitySubmit } from '../../../js/src/contract.js';
-import { daysOf } from '../batch/words.js';
-import { Objections } from '../declaration/related.js';
 import type { Problem } from '../node.js';
+import { daysOf } from '../parts/batch_words.js';
 import { linkTo, useMembers } from '../parts/names.js';
 import { FailedCheck, Mark, Problems, Waiting } from '../parts/marks.js';
+import { Objections } from '../parts/related_declarations.js';
 import { to } from '../route.js';
 import { count, decimal, say, sum, titleOf } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';

@@ -1,10 +1,10 @@
 // Which records of an issued batch still count, and which of them somebody chooses.
 import type { ActivityAttest } from '../../../js/src/contract.js';
+import { takenBackIn } from '../parts/taken_back.js';
 import type { ProvenLeaf } from '../proof/leaf.js';
 import { say } from '../text.js';
 import { rangesOf } from './notes.js';
 import type { Review } from './review.js';
-import { takenBackIn } from './taken_back.js';
 import { rangeText } from './verdict.js';
 
 /** The ledger takes so many ranges of records at once. */

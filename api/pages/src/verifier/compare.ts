@@ -1,7 +1,7 @@
 // A record beside the row of the provider's list.
+import { localText } from '../parts/evaluate.js';
 import { count, say } from '../text.js';
 import { namedInWords } from '../translations.js';
-import { localText } from './evaluate.js';
 import type { ListedRow } from './files.js';
 import { type Documents, type Review, type Reviewed, givenBy } from './review.js';
 import { columnsOfAmount, columnsOfTime } from './trace.js';

@@ -1,12 +1,12 @@
 // How a record is computed, step by step, by this browser.
 import type { Counts } from '../../../js/src/contract.js';
 import { type FactorRow, formula } from '../formula.js';
+import { type Step, isPossible } from '../parts/evaluate.js';
 import { Mark } from '../parts/marks.js';
 import { outcomes } from '../parts/outcomes.js';
 import { count, decimal, say } from '../text.js';
 import { namedInWords } from '../translations.js';
 import { type View, html } from '../view.js';
-import { type Step, isPossible } from './evaluate.js';
 import { type Documents, type Review, type Reviewed, explain } from './review.js';
 
 export const outcomeName = (outcome: string): string =>

@@ -1,9 +1,7 @@
 // What the provider has handed over: the list that `tanji import` wrote, the table that was imported, and
 // evidence. The files stay in this browser. They are recognised by their content.
-import { sha256 } from '@noble/hashes/sha2.js';
-import { toHex } from '../../../js/src/bytes.js';
 import type { Record } from '../../../js/src/contract.js';
-import { rowsOf } from './table_file.js';
+import { rowsOf } from '../parts/table_file.js';
 
 /** A row of `rows.csv`: which line of the table gave this record. */
 export interface ListedRow {
@@ -65,15 +63,6 @@ export async function readRowList(
       found[Number(record)] = { line: Number(line), tag, account, start, end, inputs, file: name };
   }
   return found;
-}
-
-/** SHA-256 of a file of any size. */
-export async function digestOf(file: Blob): Promise<string> {
-  const hash = sha256.create();
-  const reader = file.stream().getReader();
-  for (let piece = await reader.read(); !piece.done; piece = await reader.read())
-    hash.update(piece.value);
-  return toHex(hash.digest());
 }
 
 /** The name of a file without its folder. */

@@ -1,19 +1,16 @@
 // Finds a batch that this member verified, to look at it again or to take records back.
 import type { Activity } from '../../../js/src/contract.js';
 import { countOf } from '../activities.js';
-import { daysOf, publicMass } from '../batch/words.js';
-import { type Page, askJson, listPath } from '../node.js';
+import { readAll } from '../node.js';
 import { stateName } from '../parts/batch_list.js';
+import { daysOf, publicMass } from '../parts/batch_words.js';
 import { useMembers } from '../parts/names.js';
+import { fieldsOf, useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { fieldsOf, useWork } from '../wallet/work.js';
-import { startOfDay } from '../zone.js';
+import { dayMs, startOfDay } from '../zone.js';
 import type { Verifier } from './session.js';
-
-const dayMs = 86_400_000;
-const pageRows = 500;
 
 /** Most rides are reported within a few days, but a batch can have a whole month or more. */
 const firstDays = 7;
@@ -22,14 +19,7 @@ const allDays = 400;
 /** The batches that this member verified, with rides of this day, reported in so many days from then on. */
 async function findOn(date: string, days: number, verifier: Verifier): Promise<Activity[]> {
   const from = startOfDay(date);
-  const found: Activity[] = [];
-  for (let cursor: string | null = ''; cursor !== null;) {
-    const page: Page<Activity> = await askJson(
-      listPath('v1/activities', { from, to: from + days * dayMs, cursor, limit: pageRows }),
-    );
-    found.push(...page.data);
-    cursor = page.next;
-  }
+  const found = await readAll<Activity>('v1/activities', { from, to: from + days * dayMs });
   return found.filter(({ verifier: by, header, grants }) => {
     const [first, last] = [header?.period_start ?? 0, header?.period_end ?? 0];
     return !grants && by === verifier.member && first * 1000 < from + dayMs && last * 1000 >= from;

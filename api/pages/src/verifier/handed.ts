@@ -3,16 +3,17 @@
 import { fromBase64 } from '../../../js/src/bytes.js';
 import type { Scheme } from '../../../js/src/contract.js';
 import { commandType, signedBytes } from '../../../js/src/hash.js';
-import type { AnyVerdict } from '../batch/looked.js';
 import { type Command, textIn } from '../command.js';
-import { type Page, askJson } from '../node.js';
+import { readAll } from '../node.js';
+import type { AnyVerdict } from '../parts/batch_looked.js';
+import { client } from '../parts/client.js';
 import { verifySignature } from '../proof/ed25519.js';
-import { client } from '../shop/client.js';
 import { say } from '../text.js';
+import { dayMs } from '../zone.js';
 import type { Finding } from './notes.js';
 import type { Verifier } from './session.js';
 
-export const weekMs = 7 * 86_400_000 - 60_000; // the longest time that the ledger accepts
+export const weekMs = 7 * dayMs - 60_000; // the longest time that the ledger accepts
 
 export interface Handed {
   envelope: string;
@@ -32,7 +33,7 @@ interface Text {
 
 /** How many people of the verifier have to sign a verdict in this scheme. */
 export async function peopleFor(scheme: string): Promise<number> {
-  const { data } = await askJson<Page<Scheme>>('v1/schemes?limit=500');
+  const data = await readAll<Scheme>('v1/schemes');
   return data.find((each) => each.scheme === scheme)?.reviewers || 1; // 0 is for programs
 }
 

@@ -4,14 +4,14 @@ import type { Ledger, Problem } from '../../../js/src/contract.js';
 import { sha256Hex } from '../../../js/src/hash.js';
 import { recallJson, remember } from '../memory.js';
 import { Refused, nodeAddress } from '../node.js';
+import { client, detailOf } from '../parts/client.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
 import { csvText, save } from '../parts/tables.js';
+import { fieldsOf, useWork } from '../parts/work.js';
 import { to } from '../route.js';
-import { client, detailOf } from '../shop/client.js';
 import { count, massText, monthName, say } from '../text.js';
 import { type View, html, useAnswer, useJson, useState } from '../view.js';
-import { fieldsOf, useWork } from '../wallet/work.js';
 import { localTime } from '../zone.js';
 import { providerLists } from './month_lists.js';
 import {

@@ -3,17 +3,17 @@ import type { Activity, Record, RecordView } from '../../../js/src/contract.js';
 import type { FactorSet, Methodology } from '../formula.js';
 import { Refused } from '../node.js';
 import { readDocument } from '../parts/documents.js';
+import { localText } from '../parts/evaluate.js';
 import type { Field } from '../parts/tables.js';
+import { openArchive } from '../parts/zip.js';
 import { to } from '../route.js';
 import { type Bilingual, say, short, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { linesOf } from './compare.js';
 import { Computation, gramsText } from './computation.js';
-import { localText } from './evaluate.js';
 import { type ListedRow, readRowList } from './files.js';
 import { type Documents, givenBy } from './review.js';
 import type { Verifier } from './session.js';
-import { openArchive } from './zip.js';
 
 export interface Drawn {
   batch: string;

@@ -1,8 +1,8 @@
 // Asks for the key and the token of a verifier.
 import type { Ledger } from '../../../js/src/contract.js';
+import { useWork } from '../parts/work.js';
 import { say } from '../text.js';
 import { type View, html, useJson } from '../view.js';
-import { useWork } from '../wallet/work.js';
 import { credentialsIn, openWith } from './session.js';
 
 const fileMax = 10_000;

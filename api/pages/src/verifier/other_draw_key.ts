@@ -1,9 +1,9 @@
 // For a verifier whose key draws the wrong records from a batch.
 import type { Problem } from '../node.js';
+import { useWork } from '../parts/work.js';
 import { say } from '../text.js';
 import { to } from '../route.js';
 import { type View, html, useEffect, useState } from '../view.js';
-import { useWork } from '../wallet/work.js';
 import type { Verifier } from './session.js';
 
 /** On the page of a batch that this verifier cannot accept, because it has no draw key from before. */

@@ -1,10 +1,10 @@
 // Working papers: what was looked at and found, so that somebody else can check it again.
+import { localText } from '../parts/evaluate.js';
 import { type Field, csvText, save } from '../parts/tables.js';
 import { count, say, time, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
 import { isoTime } from '../zone.js';
 import { gramsText } from './computation.js';
-import { localText } from './evaluate.js';
 import { findingOf } from './notes.js';
 import { type Reviewed, givenBy } from './review.js';
 import { type Work, evidenceOf, evidenceText, findingText, rowIs, rowOf, rowText } from './work.js';

@@ -1,8 +1,9 @@
 // The place for the provider's files, and what each of them is.
+import { digestOf } from '../parts/files.js';
 import { Mark } from '../parts/marks.js';
 import { count, say } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { type Digested, digestOf, readRowList } from './files.js';
+import { type Digested, readRowList } from './files.js';
 import type { Change, Notes } from './notes.js';
 import type { Review } from './review.js';
 import { isTableOf } from './source.js';

@@ -1,11 +1,12 @@
 // One record of a batch. It opens to all that is known about it, and takes the verifier's finding.
+import { localText } from '../parts/evaluate.js';
+import { digestOf } from '../parts/files.js';
 import { Mark, type Standing } from '../parts/marks.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { Beside, SourceRow } from './beside.js';
 import { Computation, gramsText, outcomeName } from './computation.js';
-import { localText } from './evaluate.js';
-import { type Digested, digestOf } from './files.js';
+import type { Digested } from './files.js';
 import { type Finding, findingOf } from './notes.js';
 import type { Reviewed } from './review.js';
 import {

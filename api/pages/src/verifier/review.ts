@@ -9,14 +9,11 @@ import type {
   RecordEntry,
   Sample,
 } from '../../../js/src/contract.js';
-import type { AnyVerdict } from '../batch/looked.js';
 import { leafHash } from '../../../js/src/proof/tree.js';
 import type { FactorRow, FactorSet, Methodology } from '../formula.js';
 import { Refused } from '../node.js';
+import type { AnyVerdict } from '../parts/batch_looked.js';
 import { readDocument } from '../parts/documents.js';
-import { type ProvenLeaf, proveLeaf } from '../proof/leaf.js';
-import { rootOver } from '../proof/root.js';
-import { fail } from '../proof/trust.js';
 import {
   type Computed,
   type Given,
@@ -26,7 +23,10 @@ import {
   factorsFor,
   failedExamples,
   isPossible,
-} from './evaluate.js';
+} from '../parts/evaluate.js';
+import { type ProvenLeaf, proveLeaf } from '../proof/leaf.js';
+import { rootOver } from '../proof/root.js';
+import { fail } from '../proof/trust.js';
 import { say } from '../text.js';
 import { type Draw, type Seed, drawGrams, drawIn } from './draw.js';
 import { handedFor, peopleFor } from './handed.js';

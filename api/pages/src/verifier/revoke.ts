@@ -1,17 +1,17 @@
 // Takes back what was issued for a batch, or for some of its records. It shows in words what will happen, and signs
 // only after somebody has typed how many records that is.
 import { countOf } from '../activities.js';
-import { daysOf } from '../batch/words.js';
+import { daysOf } from '../parts/batch_words.js';
 import { type Proof, useProof } from '../parts/facts.js';
 import { useMembers } from '../parts/names.js';
+import { reasonText } from '../parts/taken_back.js';
+import { useWork } from '../parts/work.js';
 import { count, massText, say, titleOf } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
-import { useWork } from '../wallet/work.js';
 import { countingIn } from './chosen.js';
 import type { Review } from './review.js';
 import { RevokeForm, Rides, type Tried, gramsOf } from './revoke_form.js';
 import type { Verifier } from './session.js';
-import { reasonText } from './taken_back.js';
 
 interface Revoking {
   verifier: Verifier;

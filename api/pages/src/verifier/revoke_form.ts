@@ -1,18 +1,18 @@
 // Which records are taken back, and why. Nothing is chosen in advance.
 import type { RevocationResult } from '../../../js/src/contract.js';
 import type { Command } from '../command.js';
+import { localText } from '../parts/evaluate.js';
+import { digestOf } from '../parts/files.js';
+import { type Reason, reasonNames, reasonText } from '../parts/taken_back.js';
+import { useWork } from '../parts/work.js';
 import { count, say, sum } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { useWork } from '../wallet/work.js';
 import { faultIn, recordsIn, textOfRecords } from './chosen.js';
 import { gramsText } from './computation.js';
-import { localText } from './evaluate.js';
-import { digestOf } from './files.js';
 import { rangesOf } from './notes.js';
 import type { Review, Reviewed } from './review.js';
 import { type FoundRides, findRides } from './rides_in_file.js';
 import type { Verifier } from './session.js';
-import { type Reason, reasonNames, reasonText } from './taken_back.js';
 
 const shownMost = 10;
 

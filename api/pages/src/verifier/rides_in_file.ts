@@ -1,10 +1,10 @@
 // Finds the records whose rides stand in a file that somebody has sent: a list with the numbers of records, or
 // rows of the provider's own table.
-import { localText } from './evaluate.js';
+import { localText } from '../parts/evaluate.js';
+import { sheetsOf } from '../parts/table_file.js';
+import type { TableRow } from '../parts/workbook.js';
 import { type Review, type Reviewed, givenBy } from './review.js';
-import { sheetsOf } from './table_file.js';
 import { columnsOfAmount, columnsOfTime } from './trace.js';
-import type { TableRow } from './workbook.js';
 
 export interface FoundRides {
   records: number[];

@@ -1,14 +1,12 @@
 // A second person signs a verdict: the first one gets a file, and a colleague opens it at the desk.
 import type { Scheme } from '../../../js/src/contract.js';
-import { methodText } from '../batch/looked.js';
-import { chosen } from '../inventory/fields.js';
-import type { Page } from '../node.js';
+import { methodText } from '../parts/batch_looked.js';
+import { chosen, digestOf } from '../parts/files.js';
 import { save } from '../parts/save.js';
+import { useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { say, time } from '../text.js';
-import { type View, html, useAnswer, useJson, useState } from '../view.js';
-import { useWork } from '../wallet/work.js';
-import { digestOf } from './files.js';
+import { type View, html, useAll, useAnswer, useState } from '../view.js';
 import { type Handed, dropHanded, keepHanded, readHanded } from './handed.js';
 import type { Review } from './review.js';
 import type { Verifier } from './session.js';
@@ -54,7 +52,7 @@ export function HandOver({ batch, envelope, until, missing, change }: HandOver):
 /** On the first page of the desk, if the alliance has a scheme that wants it. */
 export function OpenHanded({ verifier }: { verifier: Verifier }): View {
   const { isBusy, run, fault } = useWork();
-  const { value } = useJson<Page<Scheme>>('v1/schemes?limit=500');
+  const { value } = useAll<Scheme>('v1/schemes');
   const choose = chosen((file) =>
     run(async () => {
       const handed = readHanded(await file.text(), verifier);
@@ -62,7 +60,7 @@ export function OpenHanded({ verifier }: { verifier: Verifier }): View {
       location.hash = to('verifier', handed.body.batch);
     }),
   );
-  if (!value?.data.some(({ reviewers = 1 }) => reviewers > 1)) return null;
+  if (!value?.some(({ reviewers = 1 }) => reviewers > 1)) return null;
   return html`<section>
     <h2>${say('签署同事的结论', "Sign a colleague's verdict")}</h2>
     <p>

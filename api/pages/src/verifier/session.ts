@@ -12,8 +12,8 @@ import type {
 import { type Command, compose, envelopeOf, textIn, withSignature } from '../command.js';
 import { recallJson, remember } from '../memory.js';
 import { Refused, ask } from '../node.js';
-import { client, read } from '../shop/client.js';
-import { type Key, keyOf, readKeyFile } from '../shop/key.js';
+import { client, read } from '../parts/client.js';
+import { type Key, keyOf, readKeyFile } from '../parts/key.js';
 import { type Bilingual, say } from '../text.js';
 import { type Seed, drawFrom } from './draw.js';
 

@@ -2,13 +2,13 @@
 // then asks for the signature.
 import type { Refusal } from '../../../js/src/client.js';
 import type { ActivityAttest, AttestationOutcome } from '../../../js/src/contract.js';
-import { type AnyVerdict, methodText } from '../batch/looked.js';
 import type { Command } from '../command.js';
-import { client } from '../shop/client.js';
+import { type AnyVerdict, methodText } from '../parts/batch_looked.js';
+import { client } from '../parts/client.js';
+import { digestOf } from '../parts/files.js';
+import { useWork } from '../parts/work.js';
 import { count, day, say } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
-import { useWork } from '../wallet/work.js';
-import { digestOf } from './files.js';
 import { weekMs } from './handed.js';
 import { judged } from './judged.js';
 import { findingOf, rangesOf, recordsWith } from './notes.js';

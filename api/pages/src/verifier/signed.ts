@@ -1,7 +1,7 @@
 // The latest verdicts of this key. Who misses one here, or does not know one, learns that the key was misused.
 import type { Activity, ActivityAttest, SignedLeaf } from '../../../js/src/contract.js';
-import { daysOf } from '../batch/words.js';
 import { type Page, askJson } from '../node.js';
+import { daysOf } from '../parts/batch_words.js';
 import { FailedCheck, Mark } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
 import { type ProvenLeaf, proveLeaf } from '../proof/leaf.js';

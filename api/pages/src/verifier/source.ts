@@ -1,7 +1,7 @@
 // The rows of the table that the provider imported, for the records that are looked at.
+import { sheetsOf } from '../parts/table_file.js';
+import type { TableRow } from '../parts/workbook.js';
 import { type ListedRow, baseName } from './files.js';
-import { sheetsOf } from './table_file.js';
-import type { TableRow } from './workbook.js';
 
 const headingMax = 20; // titles may stand above it
 

@@ -1,16 +1,16 @@
 // The verdict of the ledger on record: who signed what about a batch, and what it issued.
 import type { ActivityAttest } from '../../../js/src/contract.js';
-import { type SignedVerdict, methodText } from '../batch/looked.js';
 import { askText } from '../node.js';
+import { type SignedVerdict, methodText } from '../parts/batch_looked.js';
 import { type Fact, Facts, fromEntry, useProof } from '../parts/facts.js';
 import { FailedCheck, Mark } from '../parts/marks.js';
 import { save } from '../parts/tables.js';
+import { type TakenBack, TakenBackLine, reasonText, takenBackIn } from '../parts/taken_back.js';
 import type { ProvenLeaf } from '../proof/leaf.js';
 import { count, massText, say, time } from '../text.js';
 import { type View, html } from '../view.js';
 import { to } from '../route.js';
 import type { Review } from './review.js';
-import { type TakenBack, TakenBackLine, reasonText, takenBackIn } from './taken_back.js';
 
 export const levelName = (level: ActivityAttest['level']): string =>
   level === 'limited'

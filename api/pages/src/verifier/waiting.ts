@@ -1,21 +1,20 @@
 // The batches that wait for this verifier, with the day on which they lapse. The most urgent is first.
 import type { Activity, Programme } from '../../../js/src/contract.js';
-import { useDeclarations } from '../declaration/records.js';
 import type { Methodology } from '../formula.js';
-import { type Page, askJson } from '../node.js';
+import { readAll } from '../node.js';
+import { client } from '../parts/client.js';
+import { useDeclarations } from '../parts/declarations.js';
 import { readDocument } from '../parts/documents.js';
+import { localText } from '../parts/evaluate.js';
 import { Problems, Waiting as Loading } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
 import { type Field, saveCsv } from '../parts/tables.js';
 import { to } from '../route.js';
-import { client } from '../shop/client.js';
 import { count, day, decimal, say, titleOf } from '../text.js';
 import { type View, html, useAnswer } from '../view.js';
-import { isoTime } from '../zone.js';
-import { localText } from './evaluate.js';
+import { dayMs, isoTime } from '../zone.js';
 import type { Verifier } from './session.js';
 
-const dayMs = 86_400_000;
 const urgentDays = 7;
 
 export interface Waiting {
@@ -50,8 +49,7 @@ function methodOf(ref: string): Promise<Methodology> {
   return known;
 }
 
-const readProgrammes = async (): Promise<Programme[]> =>
-  (await askJson<Page<Programme>>('v1/programmes?limit=500')).data;
+const readProgrammes = (): Promise<Programme[]> => readAll('v1/programmes');
 
 async function withDays(
   batch: Activity,
@@ -78,13 +76,13 @@ interface Found {
 }
 
 async function findWaiting(verifier: Verifier): Promise<Found> {
-  const all: Activity[] = [];
-  for (let cursor: string | null = ''; cursor !== null;) {
-    const path: string = `/v1/activities?state=submitted&limit=500${cursor && `&cursor=${cursor}`}`;
-    const page = await verifier.read<Page<Activity>>(path); // not everybody sees how much it is
-    all.push(...page.data.filter(({ grants }) => !grants)); // their grantor attests them
-    cursor = page.next;
-  }
+  // Read with the verifier's credential, because the amounts are not public.
+  const submitted = await readAll<Activity>(
+    '/v1/activities',
+    { state: 'submitted' },
+    verifier.read,
+  );
+  const all = submitted.filter(({ grants }) => !grants); // their grantor attests them
   const isIts = ({ methodology }: Activity): boolean =>
     verifier.methodologies.includes(methodology.replace(/@.*/, ''));
   const programmes = await readProgrammes();

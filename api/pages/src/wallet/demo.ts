@@ -2,12 +2,12 @@
 import { connect } from '../../../js/src/client.js';
 import { sha256Hex } from '../../../js/src/hash.js';
 import { nodeAddress } from '../node.js';
+import { useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { say } from '../text.js';
 import { type View, html, useJson, useState } from '../view.js';
 import { aside } from './layout.js';
 import { type Shown, type Site, lastSite, ownSeed, request } from './session.js';
-import { useWork } from './work.js';
 
 export const demoProvider = 'metro';
 

@@ -1,13 +1,13 @@
 // The sheet on which a holder saves a copy of their data. Browsers allow one file for each tap.
 import { Waiting, troubleOf } from '../parts/marks.js';
 import { save } from '../parts/save.js';
+import { told } from '../parts/work.js';
 import { count, languageNow, say, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import { Sheet } from './layout.js';
 import { serviceOf } from './service.js';
 import type { Shown } from './session.js';
 import { gramsText } from './words.js';
-import { told } from './work.js';
 
 export function Download(shown: Shown & { close: () => void }): View {
   const [attempt, setAttempt] = useState(0);

@@ -1,17 +1,18 @@
 // The sheet on which a holder deletes their activity data (docs/rules.md, account.erase).
 import type { AccountView, Ledger } from '../../../js/src/contract.js';
 import { Problems, Waiting } from '../parts/marks.js';
+import { fieldsOf, told, useWork } from '../parts/work.js';
 import { day, say, time } from '../text.js';
 import { type View, html, useAnswer, useEffect, useJson, useState } from '../view.js';
+import { dayMs } from '../zone.js';
 import { Sheet, point } from './layout.js';
 import type { Shown } from './session.js';
-import { fieldsOf, told, useWork } from './work.js';
 
 type Erasing = Shown & { close: () => void };
 
 const knownSinceRules = 3;
 /** For so long, nodes can have old blocks with what was erased. */
-const blocksStayMs = 7 * 86_400_000;
+const blocksStayMs = 7 * dayMs;
 const lookAgainMs = 1000;
 
 /** What an erasure does, for somebody who has not decided yet. */

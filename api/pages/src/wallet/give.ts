@@ -4,6 +4,7 @@ import type { Cause, Gift } from '../../../js/src/app.js';
 import { windowNote } from '../../../js/src/windows.js';
 import { nodeAddress } from '../node.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
+import { fieldsOf, told, useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { massText, say, titleOf } from '../text.js';
 import { type View, html, useAnswer, useLast, useRef, useState } from '../view.js';
@@ -14,7 +15,6 @@ import { Drawing, buildingOf } from './scenes.js';
 import type { Shown } from './session.js';
 import { ShareCard } from './share.js';
 import { gramsText } from './words.js';
-import { fieldsOf, told, useWork } from './work.js';
 
 type Giving = Shown & { cause: Cause; thank: (gift: Gift) => void };
 

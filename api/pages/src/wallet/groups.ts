@@ -2,12 +2,12 @@
 import type { Me } from '../../../js/src/gateway.js';
 import { nodeAddress } from '../node.js';
 import { Code } from '../parts/code.js';
+import { fieldsOf, useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { count, massText, say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { Row, Screen, Sheet, disc, go, head } from './layout.js';
 import type { Shown } from './session.js';
-import { fieldsOf, useWork } from './work.js';
 
 type Group = Me['groups'][0];
 

@@ -8,6 +8,7 @@ import {
   textLengthMax,
 } from '../../../js/src/service.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
+import { fieldsOf, told, useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { day as dateOf, languageNow, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
@@ -16,7 +17,6 @@ import { Lines } from './lists.js';
 import { serviceOf, useOffice } from './service.js';
 import type { Shown, Visit } from './session.js';
 import { dayName, parts, pointsText } from './words.js';
-import { fieldsOf, told, useWork } from './work.js';
 
 type Kind = Complaint['kind'];
 interface Asking {

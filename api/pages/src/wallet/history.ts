@@ -2,6 +2,7 @@
 import { type App, balanceNote } from '../../../js/src/app.js';
 import type { HistoryLine, Order } from '../../../js/src/contract.js';
 import type { Wallet } from '../../../js/src/wallet.js';
+import { useWork } from '../parts/work.js';
 import { expiredIn, proveLeaf } from '../proof/leaf.js';
 import { to } from '../route.js';
 import { count, say, sum, time, titleOf } from '../text.js';
@@ -12,7 +13,6 @@ import { Lines, type Read } from './lists.js';
 import { Rides } from './rides.js';
 import type { Shown } from './session.js';
 import { changeOf, originOf, programmeName, stateName } from './words.js';
-import { useWork } from './work.js';
 
 /** What the shop has committed to. A code that is another one is not shown. */
 function codeOf(wallet: Wallet, order: Order): string | null {

@@ -1,6 +1,6 @@
 // Key files as `tanji key new` writes them, and the seed in hexadecimal that the kit wants.
 import { fromHex, join, toBase64, toHex } from '../../../js/src/bytes.js';
-import { fileHead, readKeyFile } from '../shop/key.js';
+import { fileHead, readKeyFile } from '../parts/key.js';
 
 /** Null if the text contains no key file. */
 export function seedIn(text: string): string | null {

@@ -1,11 +1,11 @@
 // The parts that the wallet's screens are made of: frame, tabs, bottom sheet, rows and figures.
+import { type IconName, icon } from '../parts/icons.js';
 import { SiteLinks } from '../parts/site_links.js';
 import { isSyntheticName } from '../parts/synthetic.js';
 import { showModal } from '../polyfills/elements.js';
 import { to } from '../route.js';
 import { languageNow, say, setLanguage, titleOf } from '../text.js';
 import { type View, html, useEffect, useRef } from '../view.js';
-import { type IconName, icon } from './icons.js';
 import { lastSite } from './session.js';
 
 /** Shows another screen in place of this one, so that Back does not return to a finished step. */

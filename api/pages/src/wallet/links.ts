@@ -3,18 +3,18 @@
 import { linkStatus } from '../../../js/src/app/help.js';
 import type { Link as Linked, LinkStatus, LinkTerms } from '../../../js/src/gateway.js';
 import { Camera } from '../parts/camera.js';
+import { type IconName, icon, iconFor, picture, pictureFor } from '../parts/icons.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
+import { fieldsOf, told, useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { type Bilingual, day, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { askMetroApp, demoProvider, isDemoCity, termsText } from './demo.js';
-import { type IconName, icon, iconFor, picture, pictureFor } from './icons.js';
 import { Row, Screen, Sheet, aside, disc, fact, go, head, more, point, ticked } from './layout.js';
 import type { Shown } from './session.js';
 import { useAbout } from './sign_in.js';
 import { dayName, parts } from './words.js';
-import { fieldsOf, told, useWork } from './work.js';
 
 type Asking = Shown & { name: Bilingual | undefined; close: () => void };
 

@@ -1,22 +1,26 @@
 // Lists of the kit, which come page by page.
 import { useMemo } from 'preact/hooks';
 import type { Page } from '../../../js/src/types.js';
+import { followCursor } from '../node.js';
 import { Problems, Waiting } from '../parts/marks.js';
+import { told } from '../parts/work.js';
 import { say, time } from '../text.js';
 import { type View, html, useAnswer, useLast, useState } from '../view.js';
-import { told } from './work.js';
 
 export type Read<T> = (where: { before: string; limit: number }) => Promise<Page<T>>;
 
 const limit = 20;
 
 /** Reads only the pages that `known` lacks, and adds them to it. */
-async function readPages<T>(read: Read<T>, pages: number, known: Page<T>[]): Promise<Page<T>> {
+async function readFirstPages<T>(read: Read<T>, pages: number, known: Page<T>[]): Promise<Page<T>> {
   const all: Page<T> = { data: [], next: '' };
-  for (let n = 0; n < pages && all.next !== null; n += 1) {
-    const { data, ...rest } = (known[n] ??= await read({ before: all.next, limit }));
+  let n = 0;
+  const readOnce = async (before: string): Promise<Page<T>> =>
+    (known[n] ??= await read({ before, limit }));
+  for await (const { data, ...rest } of followCursor(readOnce)) {
     all.data.push(...data);
     Object.assign(all, rest);
+    if (++n === pages) break;
   }
   return all;
 }
@@ -43,7 +47,7 @@ export function Lines<T>({ name, read, version, rows, empty }: Listed<T>): View 
   const known = useMemo((): Page<T>[] => [], [name, version]);
   const { value: answered, problem } = useAnswer(
     name,
-    () => told(readPages(read, pages, known)),
+    () => told(readFirstPages(read, pages, known)),
     version + pages,
   );
   const value = useLast(name, answered);

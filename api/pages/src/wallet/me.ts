@@ -1,11 +1,11 @@
 // The Me tab: the holder's lists, linked cards, groups, devices, privacy and display settings.
+import { icon } from '../parts/icons.js';
 import { to } from '../route.js';
 import { say } from '../text.js';
 import { nextTheme, themeName } from '../theme.js';
 import { type View, html, useState } from '../view.js';
 import { Download } from './download.js';
 import { Erase } from './erase.js';
-import { icon } from './icons.js';
 import { LanguageButton, Row, Screen, head } from './layout.js';
 import { LinkedCards } from './links.js';
 import { PoolingRow } from './pooling.js';

@@ -1,15 +1,15 @@
 // Messages by day, below the check-in while a campaign runs.
 import type { CheckIn, Message, MessageDay } from '../../../js/src/service.js';
+import type { IconName } from '../parts/icons.js';
+import { useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { count, say, titleOf } from '../text.js';
 import { type View, html, useAnswer, useRef, useState } from '../view.js';
-import type { IconName } from './icons.js';
 import { Row, Screen, disc, head } from './layout.js';
 import { Lines } from './lists.js';
 import { serviceOf, useOffice } from './service.js';
 import type { Shown } from './session.js';
 import { dayName } from './words.js';
-import { useWork } from './work.js';
 
 const icons: { [kind in Message['kind']]: IconName } = {
   ...{ trips: 'metro', bike: 'bike', records: 'meter', bonus: 'gift', goodwill: 'gift' },

@@ -1,11 +1,11 @@
 // The total by month. Home verifies only the newest; this screen verifies each older one that is opened.
 import type { MonthCheck } from '../../../js/src/app.js';
+import { useWork } from '../parts/work.js';
 import { massText, monthName, say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { failedProof } from './home.js';
 import { Row, Screen, ticked } from './layout.js';
 import type { Shown } from './session.js';
-import { useWork } from './work.js';
 
 function stateText({ state, provenGrams }: MonthCheck): View {
   if (state === 'verified') return ticked(say('已在本机验真', 'Checked on this phone'));

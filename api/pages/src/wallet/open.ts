@@ -1,13 +1,13 @@
 // Opens an account: with its key, or as its second phone.
 import { toHex } from '../../../js/src/bytes.js';
 import type { Refusal } from '../../../js/src/client.js';
+import { useWork } from '../parts/work.js';
 import { say } from '../text.js';
 import { type View, html } from '../view.js';
 import { accountIn, seedIn } from './key_file.js';
 import { Screen } from './layout.js';
 import { type Site, type Visit, begin, close, keep, sessionAt } from './session.js';
 import { enter } from './welcome.js';
-import { useWork } from './work.js';
 
 const keyFileMax = 10_000;
 const accountForm = '[0-9a-f]{32}';

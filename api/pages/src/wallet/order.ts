@@ -4,8 +4,10 @@ import type { OrderState, Pickup } from '../../../js/src/app.js';
 import type { Wallet } from '../../../js/src/wallet.js';
 import { AnchorNote } from '../parts/anchor.js';
 import { Code } from '../parts/code.js';
+import { icon, picture, pictureFor } from '../parts/icons.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
 import { save } from '../parts/save.js';
+import { told, useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { count, massText, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useEffect, useLast, useState } from '../view.js';
@@ -13,12 +15,10 @@ import { DemoTill, isDemoCity } from './demo.js';
 import { AskAboutOrder } from './help.js';
 import { Refunded, Settled, Voucher } from './history.js';
 import { failedProof } from './home.js';
-import { icon, picture, pictureFor } from './icons.js';
 import { Row, Screen, fact, meter, stacked, ticked, useInterval } from './layout.js';
 import { Shortfalls } from './points.js';
 import type { Shown } from './session.js';
 import { parts, pointsText } from './words.js';
-import { told, useWork } from './work.js';
 
 /** In groups, to read out: customer service finds the account by it. */
 const orderNumber = (id: string): View => html`<${Row}

@@ -6,6 +6,7 @@ import { Code } from '../parts/code.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { useQuestion } from '../parts/question.js';
 import { save } from '../parts/save.js';
+import { told, useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { say, time } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
@@ -15,7 +16,6 @@ import { ScanJoin } from './scan.js';
 import { type Shown, close, isKept, keep, ownSeed } from './session.js';
 import { leaveForLogin, useAbout } from './sign_in.js';
 import { parts } from './words.js';
-import { told, useWork } from './work.js';
 
 function Device({ wallet, phone, done }: { wallet: Wallet; phone: Phone; done: () => void }): View {
   const { ask, asked } = useQuestion();

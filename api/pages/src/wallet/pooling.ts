@@ -1,14 +1,14 @@
 // The standing consent to pooling: its row on the Me tab, and the screen that says what the user gives up and gets.
 import type { Pooling } from '../../../js/src/app.js';
+import { icon } from '../parts/icons.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
+import { told, useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { massText, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer } from '../view.js';
 import { termsText } from './demo.js';
-import { icon } from './icons.js';
 import { Row, Screen, fact, point } from './layout.js';
 import type { Shown } from './session.js';
-import { told, useWork } from './work.js';
 
 const heading = (): string => say('减排量归集', 'Pooling');
 const usePooling = ({ app, version }: Shown) =>

@@ -1,11 +1,11 @@
 // For a new login whose phone number has an account: the offer to ask for it, and the request's state.
 import type { Rebinding } from '../../../js/src/gateway.js';
 import { remember } from '../memory.js';
+import { useWork } from '../parts/work.js';
 import { say, time } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
 import { Screen, point } from './layout.js';
 import type { Visit } from './session.js';
-import { useWork } from './work.js';
 
 const offer = (): View => html`
   <h1>${say('该手机号已有碳账户', 'This number already has an account')}</h1>

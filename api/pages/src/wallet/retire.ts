@@ -5,6 +5,7 @@ import { nodeAddress } from '../node.js';
 import { Mark } from '../parts/marks.js';
 import { useQuestion } from '../parts/question.js';
 import { save } from '../parts/save.js';
+import { fieldsOf, told } from '../parts/work.js';
 import { to } from '../route.js';
 import { count, massText, say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
@@ -13,7 +14,6 @@ import { skyline } from './scenes.js';
 import type { Shown } from './session.js';
 import { ShareButton } from './share.js';
 import { certificatePage } from './words.js';
-import { fieldsOf, told } from './work.js';
 
 interface Made extends Certificate {
   grams: string;

@@ -1,17 +1,17 @@
 // The rewards that points buy. `#/wallet/rewards/OFFER` opens an offer's terms, which come before any reservation.
 import type { Points, Reward } from '../../../js/src/app.js';
 import { sha256Hex } from '../../../js/src/hash.js';
+import { type PictureName, icon, picture, pictureFor } from '../parts/icons.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
+import { told, useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { count, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useLast, useState } from '../view.js';
 import { Pickups } from './home.js';
-import { type PictureName, icon, picture, pictureFor } from './icons.js';
 import { Screen, Sheet, fact, figure, go, more, stacked } from './layout.js';
 import { ComingRate, Shortfalls } from './points.js';
 import type { Shown } from './session.js';
 import { dayName, parts, pointsText } from './words.js';
-import { told, useWork } from './work.js';
 
 const pictureOf = ({ title, details }: Reward): PictureName => pictureFor(title, details?.icon);
 

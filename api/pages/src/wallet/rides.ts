@@ -9,9 +9,11 @@ import {
   settledText,
 } from '../../../js/src/app.js';
 import { AnchorNote } from '../parts/anchor.js';
+import { iconFor, picture, pictureFor } from '../parts/icons.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
 import { useQuestion } from '../parts/question.js';
 import { save } from '../parts/save.js';
+import { told } from '../parts/work.js';
 import { membersOf } from '../proof/trust.js';
 import { regionName } from '../regions.js';
 import { to } from '../route.js';
@@ -19,7 +21,6 @@ import { count, decimal, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
 import { localTime } from '../zone.js';
 import { WaitingRides, failedProof } from './home.js';
-import { iconFor, picture, pictureFor } from './icons.js';
 import {
   Row,
   Screen,
@@ -37,7 +38,6 @@ import {
 import { Lines } from './lists.js';
 import type { Shown } from './session.js';
 import { dayName, gramsText, kwhText, modeName, parts, signedGrams } from './words.js';
-import { told } from './work.js';
 
 const clock = (ms: number): string => localTime(ms).slice(11, 16);
 

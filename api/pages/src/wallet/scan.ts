@@ -1,9 +1,9 @@
 // Takes the code that a new phone shows: with the camera, from a photo, or as text.
 import { Camera } from '../parts/camera.js';
 import { readPhoto } from '../parts/code.js';
+import { fieldsOf } from '../parts/work.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { fieldsOf } from './work.js';
 
 const isJoin = (text: string): boolean =>
   /^([0-9a-f]{32}\.){2}\d+\.[\w+/=]+\.[\w+/=]+(\..{0,60})?$/.test(text);

@@ -6,6 +6,7 @@ import { recall, recallJson, remember } from '../memory.js';
 import { Code } from '../parts/code.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
 import { useQuestion } from '../parts/question.js';
+import { fieldsOf, told, useWork } from '../parts/work.js';
 import { to } from '../route.js';
 import { say, time } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
@@ -16,7 +17,6 @@ import { Rebind } from './rebinding.js';
 import { type Shown, type Visit, close, keepNewKey } from './session.js';
 import { RebindingWarning } from './warnings.js';
 import { Welcome, enter, swapInTab } from './welcome.js';
-import { fieldsOf, told, useWork } from './work.js';
 
 /** What the sign-up form asked. `claim` is the code for an account that a service desk opened. */
 interface Answers {

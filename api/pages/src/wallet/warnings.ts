@@ -2,10 +2,10 @@
 import type { Home } from '../../../js/src/contract.js';
 import type { Gateway, Me } from '../../../js/src/gateway.js';
 import { useQuestion } from '../parts/question.js';
+import { told } from '../parts/work.js';
 import { day, say, time, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import type { Shown } from './session.js';
-import { told } from './work.js';
 
 type Warning = Home['warnings'][0];
 

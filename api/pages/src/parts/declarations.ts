@@ -1,7 +1,7 @@
 // Declarations as the node lists them, and their states. The signed body decides between pending, valid and expired.
 // Only a node knows whether a later command replaced or withdrew it.
 import type { BodyOf, Declaration } from '../../../js/src/contract.js';
-import { type Page, Refused, askJson, listPath } from '../node.js';
+import { type Page, Refused, listPath, readUpTo } from '../node.js';
 import { count, day, say } from '../text.js';
 import { type Answer, useAnswer } from '../view.js';
 import { localTime, startOfDay } from '../zone.js';
@@ -12,32 +12,23 @@ export type Figure = Body['figures'][number];
 export type State = Declaration['state'];
 type Query = Parameters<typeof listPath>[1];
 
-const pageRowsMax = 500;
 const rowsMax = 10_000;
 
 export const pathOf = (id: string): string => `v1/declarations/${encodeURIComponent(id)}`;
 
-/** The newest `most` matches. The node examines a limited number of rows per request, so a page can be empty. */
+/** The newest `most` matches. */
 export async function readDeclarations(query: Query, most: number): Promise<Page<Declaration>> {
-  const found: Page<Declaration> = { data: [], next: null };
   try {
-    do {
-      const limit = Math.min(most - found.data.length, pageRowsMax);
-      const page = await askJson<Page<Declaration>>(
-        listPath('v1/declarations', { ...query, limit, cursor: found.next }),
-      );
-      found.data.push(...page.data);
-      found.next = page.next;
-    } while (found.next && found.data.length < most);
+    return await readUpTo(listPath('v1/declarations', query), most);
   } catch (fault) {
     const isOlderNode = fault instanceof Refused && fault.problem.status === 404;
     if (!isOlderNode) throw fault;
+    return { data: [], next: null };
   }
-  return found;
 }
 
 /** Every match, or an error: a partial list could hide an objection. */
-export async function readAll(query: Query): Promise<Declaration[]> {
+export async function readAllDeclarations(query: Query): Promise<Declaration[]> {
   const { data, next } = await readDeclarations(query, rowsMax);
   if (!next) return data;
   const most = count(rowsMax);
@@ -50,7 +41,7 @@ export async function readAll(query: Query): Promise<Declaration[]> {
 }
 
 export const useDeclarations = (query: Query, version = 0): Answer<Declaration[]> =>
-  useAnswer(JSON.stringify(query), () => readAll(query), version);
+  useAnswer(JSON.stringify(query), () => readAllDeclarations(query), version);
 
 export const today = (): string => localTime(Date.now()).slice(0, 10);
 export const isCurrent = (state: State): boolean => state !== 'replaced' && state !== 'withdrawn';

@@ -1,8 +1,6 @@
 // Declarations on the pages of what they concern: objections to a batch, a shop's low-carbon label, and an
 // organisation's targets. These repeat the node's answer, and link to the page that proves it.
 import type { Activity } from '../../../js/src/contract.js';
-import { useMembers } from '../parts/names.js';
-import { Entry } from '../parts/tables.js';
 import { to } from '../route.js';
 import { day, say, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
@@ -14,7 +12,9 @@ import {
   stateNames,
   useDeclarations,
   validity,
-} from './records.js';
+} from './declarations.js';
+import { useMembers } from './names.js';
+import { Entry } from './tables.js';
 
 const isOpenObjection = ({ kind, state }: Declaration): boolean =>
   kind === 'objection' && isCurrent(state);

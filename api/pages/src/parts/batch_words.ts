@@ -1,9 +1,9 @@
 // What happened to a batch, in sentences.
 import type { Activity, Counts } from '../../../js/src/contract.js';
 import { countOf } from '../activities.js';
-import { methodText } from './looked.js';
-import { type Revocation, type Signed, lessCounted } from './steps.js';
 import { count, dayNames, massText, say } from '../text.js';
+import { methodText } from './batch_looked.js';
+import { type Revocation, type Signed, lessCounted } from './batch_steps.js';
 
 const joined = (parts: string[]): string => parts.join(say('', ' '));
 

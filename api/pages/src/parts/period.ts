@@ -1,6 +1,6 @@
 // Reporting periods, written as the API writes them: `2026-11`, `2026-Q4` or `2026`.
 import { monthName, say } from '../text.js';
-import { formatted, localTime, startOfDay } from '../zone.js';
+import { dayMs, formatted, localTime, startOfDay } from '../zone.js';
 
 export const isPeriod = (text: string): boolean => /^20\d\d(-(0[1-9]|1[0-2]|Q[1-4]))?$/.test(text);
 
@@ -13,7 +13,7 @@ export const addMonths = (month: string, n: number): string =>
 
 export const daysIn = (months: string[]): number =>
   months.reduce(
-    (days, month) => days + (Date.parse(addMonths(month, 1)) - Date.parse(month)) / 86_400_000,
+    (days, month) => days + (Date.parse(addMonths(month, 1)) - Date.parse(month)) / dayMs,
     0,
   );
 

@@ -1,4 +1,4 @@
-// The wallet's line icons, and the two-colour pictures of rewards and ways to travel. All are decorative.
+// Line icons, and the two-colour pictures of rewards and ways to travel. All are decorative.
 import { type View, html } from '../view.js';
 
 const icons = {

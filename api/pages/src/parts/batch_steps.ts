@@ -7,7 +7,7 @@ import type {
   Figure,
 } from '../../../js/src/contract.js';
 import type { ProvenLeaf } from '../proof/leaf.js';
-import type { SignedVerdict } from './looked.js';
+import type { SignedVerdict } from './batch_looked.js';
 
 /** What the signed entries of a batch say. Empty until they are proven. */
 export interface Signed {

@@ -3,10 +3,10 @@ import type { Action, MemberAdmit, NewRole, Proposal } from '../../../js/src/con
 import { actionTitle } from '../action_titles.js';
 import { wayOf } from '../activities.js';
 import type { FactorRow } from '../formula.js';
-import { visible } from '../parts/changes.js';
 import { regionName } from '../regions.js';
 import { type Bilingual, count, day, say, titleOf } from '../text.js';
-import { startOfDay } from '../zone.js';
+import { dayMs, startOfDay } from '../zone.js';
+import { visible } from './changes.js';
 
 export type MemberName = (member: string) => string;
 export type Words = Record<string, [zh: string, en: string]>;
@@ -24,7 +24,6 @@ export const slugOf = (ref: string): string => ref.replace(/@.*/, '');
 export const versionOf = (ref: string): number => Number(ref.split('@')[1]);
 
 export const daysText = (days: number): string => say(`${days} 天`, `${days} days`);
-export const dayMs = 86_400_000;
 export const dateText = (date: string): string => day(startOfDay(date));
 export const daysAfter = (date: string, days: number): string =>
   new Date(Date.parse(date) + days * dayMs).toISOString().slice(0, 10);

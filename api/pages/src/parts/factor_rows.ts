@@ -1,7 +1,7 @@
 // Which row of a factor set applies on a day, and on which days none does (docs/rules.md, "What a record gives").
 import { type FactorRow, type FactorSet, type Methodology, rowsFor } from '../formula.js';
-import { canonical } from '../parts/changes.js';
-import { daysAfter } from './words.js';
+import { canonical } from './changes.js';
+import { daysAfter } from './proposal_words.js';
 
 /** How long the ledger accepts a replaced set. */
 export const graceDays = 30;
