@@ -1,6 +1,6 @@
 // The office's side of a demo role: `#/?demo=clerk` logs in and opens the section with the task. Only the gateways of
 // `tanjid demo` accept that login; any other office shows its login form.
-import { type About, get, post, setToken } from '../office/api.js';
+import { type GatewayInfo, get, post, setToken } from '../office/api.js';
 import { routeOf, to } from '../route.js';
 import { setLanguage } from '../text.js';
 import { type View, html } from '../view.js';
@@ -13,7 +13,7 @@ export async function enterDemoOffice(): Promise<View> {
   const { query } = routeOf(location.hash);
   const role = query.get('demo') ?? sessionStorage.getItem(remembered);
   if (role !== 'clerk' && role !== 'provider') return null;
-  const { office } = await get<About>('v1/gateway');
+  const { office } = await get<GatewayInfo>('v1/gateway');
   if (!office.demo) return null;
   if (query.has('demo')) {
     const [staff, section] = role === 'clerk' ? ['clerk', 'cases'] : ['data', 'deliveries'];

@@ -14,7 +14,7 @@ export interface Staff {
 }
 
 /** GET /v1/gateway */
-export interface About {
+export interface GatewayInfo {
   member: string;
   parts: string[];
   /** Sign-up needs a verified phone number. */
@@ -22,16 +22,16 @@ export interface About {
   office: { node: string; demo: boolean };
 }
 
-/** Such a member sponsors no points, so it needs no token for costs. */
-export const onlyVerifies = ({ parts }: About): boolean =>
+/** Whether the gateway only signs verdicts. Its member sponsors no points, so it needs no token to read costs. */
+export const onlyVerifies = ({ parts }: GatewayInfo): boolean =>
   parts.includes('verdicts') && !parts.some((part) => /^(wallet|rides|grants|shop)$/.test(part));
 
 /** The answer to a request that waits for a manager. */
-export interface Deferred {
+export interface PendingApproval {
   approval: number;
 }
-export const isDeferred = (answer: unknown): answer is Deferred =>
-  typeof (answer as Deferred | null)?.approval === 'number';
+export const isPendingApproval = (answer: unknown): answer is PendingApproval =>
+  typeof (answer as PendingApproval | null)?.approval === 'number';
 
 const tokenName = 'tanji.office';
 export const sessionChanged = 'tanji-session';
@@ -106,8 +106,8 @@ export function useLoaded<T>(key: string, load: () => Promise<T>): Loaded<T> {
       isWanted = false;
     };
   }, [key, version]);
-  const shown = state.key === key ? state : { value: null, error: null };
-  return { ...shown, reload: () => setVersion((last) => last + 1) };
+  const current = state.key === key ? state : { value: null, error: null };
+  return { ...current, reload: () => setVersion((last) => last + 1) };
 }
 
 export const useGet = <T>(path: string): Loaded<T> => useLoaded(path, () => get<T>(path));

@@ -1,4 +1,4 @@
-// What points cost: a month's total, its course, and who pays. The campaigns follow.
+// The cost of points: a month's total, its chart by day, and who pays. The list of campaigns is below them.
 import type { Money, MoneyMonth, MoneyProgramme, MoneySponsor } from '../../../js/src/contract.js';
 import type { Refused } from '../node.js';
 import { cent, centsNote, centsText, money, moneyText } from '../parts/money.js';
@@ -9,7 +9,7 @@ import { type View, html, useState } from '../view.js';
 import { localTime } from '../zone.js';
 import { onlyVerifies, useGet } from './api.js';
 import { Campaigns, unavailableNote } from './campaigns.js';
-import { type Column, type Desk, shown, table, tag } from './parts.js';
+import { type Column, type OfficeContext, table, tag, whenLoaded } from './parts.js';
 
 export { campaignRequests } from './campaign_form.js';
 
@@ -26,15 +26,15 @@ interface Rides {
   value: string;
 }
 
-interface Answer {
+interface BudgetResponse {
   money: Money;
   costs: Costs[];
 }
 
 /** One month of one programme. */
-interface Shown {
+interface BudgetMonth {
   programme: MoneyProgramme;
-  /** With the nights of this month, and the rides until the last one. */
+  /** The nightly totals of this month, and the ride counts of the latest of those nights. */
   costs: Costs & { rides: Rides[] };
   month: string;
   countedAt: number;
@@ -46,7 +46,10 @@ type Kind = Exclude<keyof MoneyMonth, 'month'>;
 const widestBook = ({ all, sponsors }: MoneyProgramme): Book =>
   all ?? sponsors[0] ?? { months: [] };
 
-/** Null if the ledger does not tell. Before a book's first month, everything is zero. */
+/**
+ * The money value of these kinds of points in a month, or null if the node withholds one of them. A month without
+ * figures precedes the sponsor's first one, so it counts as zero.
+ */
 function worth(book: Book, month: string, ...kinds: Kind[]): bigint | null {
   const figures = book.months.find((each) => each.month === month);
   const values = kinds.map((kind) => (figures ? figures[kind]?.value : '0'));
@@ -58,14 +61,14 @@ function openingOf(book: Book, month: string): bigint | null {
   return before ? worth(book, before.month, 'outstanding') : 0n;
 }
 
-/** To three decimals, because a ride costs only a few cents. */
+/** The average cost of a ride. It has three decimals, because a ride costs only a few cents. */
 function perRide(rides: Rides[]): bigint | null {
   if (!rides.length) return null;
   const total = sum(rides.map((each) => each.value));
   return roundTo(total / sum(rides.map((each) => each.rides)), 1_000n);
 }
 
-function Headline({ programme, costs, month }: Shown): View {
+function Headline({ programme, costs, month }: BudgetMonth): View {
   const { currency, all, micro_per_point: price } = programme;
   const book = widestBook(programme);
   const text = (value: bigint | string | null): string =>
@@ -108,7 +111,7 @@ function Headline({ programme, costs, month }: Shown): View {
 }
 
 /** A bar for each night, and for the days to come at the pace of the last week. */
-function Course({ programme, costs, month, countedAt }: Shown): View {
+function MonthChart({ programme, costs, month, countedAt }: BudgetMonth): View {
   const price = BigInt(programme.micro_per_point);
   const days = new Date(
     Date.UTC(Number(month.slice(0, 4)), Number(month.slice(5)), 0),
@@ -153,7 +156,7 @@ function Course({ programme, costs, month, countedAt }: Shown): View {
   </figure>`;
 }
 
-function Sponsors({ programme, costs, month }: Shown): View {
+function Sponsors({ programme, costs, month }: BudgetMonth): View {
   interface Line {
     name: string;
     book: Book;
@@ -215,7 +218,7 @@ function Sponsors({ programme, costs, month }: Shown): View {
   </section>`;
 }
 
-function Footnote({ programme, countedAt }: Shown): View {
+function Footnote({ programme, countedAt }: BudgetMonth): View {
   return html`<p>
     <small>
       ${centsNote()}
@@ -251,7 +254,11 @@ function choice(
   </select>`;
 }
 
-function shownOf(answer: Answer | null, slug: string, chosen: string): Shown | null {
+function budgetMonthOf(
+  answer: BudgetResponse | null,
+  slug: string,
+  chosen: string,
+): BudgetMonth | null {
   const programmes = answer?.money.programmes ?? [];
   const programme = programmes.find((each) => each.programme === slug) ?? programmes[0];
   const costs = answer?.costs.find((each) => each.programme === programme?.programme);
@@ -267,12 +274,12 @@ function shownOf(answer: Answer | null, slug: string, chosen: string): Shown | n
   };
 }
 
-export function Budget(desk: Desk): View {
+export function Budget(context: OfficeContext): View {
   const [{ slug, month }, choose] = useState({ slug: '', month: '' });
-  const loaded = useGet<Answer>('v1/budget');
+  const loaded = useGet<BudgetResponse>('v1/budget');
   const problem = (loaded.error as Refused | null)?.problem;
-  const one = shownOf(loaded.value, slug, month);
-  const controls = (all: Money, { programme, month: chosen }: Shown): View => {
+  const selected = budgetMonthOf(loaded.value, slug, month);
+  const controls = (all: Money, { programme, month: chosen }: BudgetMonth): View => {
     const programmes = all.programmes.map((each): [string, string] => [
       each.programme,
       titleOf(each.title, each.programme),
@@ -283,7 +290,7 @@ export function Budget(desk: Desk): View {
     const save = (): Promise<void> =>
       saveXlsx(
         say('积分成本（不得公开发布）', 'Cost of points (not for publication)'),
-        moneySheets(all, desk.memberName(desk.about.member)),
+        moneySheets(all, context.memberName(context.about.member)),
       );
     return html`<div class="row">
       ${programmes.length > 1 &&
@@ -295,7 +302,7 @@ export function Budget(desk: Desk): View {
     </div>`;
   };
   const figures = (): View => {
-    if (!one)
+    if (!selected)
       return html`<p class="soft">
         ${say(
           '截至上次统计，本单位还没有出资发放过积分。每小时至多统计一次。',
@@ -303,21 +310,21 @@ export function Budget(desk: Desk): View {
         )}
       </p>`;
     return html`
-      <div class="columns budget-top">${Headline(one)}${Course(one)}</div>
-      ${Sponsors(one)}
-      ${Footnote(one)}
+      <div class="columns budget-top">${Headline(selected)}${MonthChart(selected)}</div>
+      ${Sponsors(selected)}
+      ${Footnote(selected)}
     `;
   };
   return html`<div class="budget">
     <div class="row apart">
       <h1>${say('预算与活动', 'Budget and campaigns')} ${tag(notForPublication())}</h1>
-      ${loaded.value && one && controls(loaded.value.money, one)}
+      ${loaded.value && selected && controls(loaded.value.money, selected)}
     </div>
-    ${problem?.code === 'token_missing' && onlyVerifies(desk.about)
+    ${problem?.code === 'token_missing' && onlyVerifies(context.about)
       ? figures()
       : problem?.status === 409
         ? unavailableNote(say('暂时无法显示金额。', 'The amounts are unavailable. '), problem)
-        : shown(loaded, figures)}
-    <${Campaigns} ...${desk} />
+        : whenLoaded(loaded, figures)}
+    <${Campaigns} ...${context} />
   </div>`;
 }

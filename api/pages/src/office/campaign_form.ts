@@ -134,18 +134,18 @@ interface Props {
 function Steps({ terms, hasUsers, close }: Props & { close: () => void }): View {
   const [trigger, setTrigger] = useState<Trigger>(hasUsers ? 'sign-up' : 'list');
   const [column, setColumn] = useState<ListColumn | null>(null);
-  const [asked, setAsked] = useState<{ body: object; preview: Preview } | null>(null);
-  const look = async (data: FormData): Promise<void> => {
+  const [draft, setDraft] = useState<{ body: object; preview: Preview } | null>(null);
+  const loadPreview = async (data: FormData): Promise<void> => {
     const points = Number(textOf(data, 'points'));
     const budget = budgetPoints(textOf(data, 'budget'), terms);
     if (trigger !== 'list' && budget < points)
       throw new Error(say('总预算不够发放一次。', 'The budget does not cover one grant.'));
-    const own =
+    const triggerFields =
       trigger === 'list'
         ? { entries: column?.entries ?? [] }
         : { budget, first_day: textOf(data, 'first_day'), last_day: textOf(data, 'last_day') };
-    const body = { name: textOf(data, 'name'), trigger, points, ...own };
-    setAsked({ body, preview: await post('v1/campaigns', { ...body, dry_run: true }) });
+    const body = { name: textOf(data, 'name'), trigger, points, ...triggerFields };
+    setDraft({ body, preview: await post('v1/campaigns', { ...body, dry_run: true }) });
   };
   const triggers: [Trigger, string][] = [
     ['sign-up', say('新人礼', 'Sign-up bonus')],
@@ -153,14 +153,14 @@ function Steps({ terms, hasUsers, close }: Props & { close: () => void }): View 
     ['list', say('名单发放', 'List')],
   ];
   const closeButton = html`<button type="button" onClick=${close}>${say('关闭', 'Close')}</button>`;
-  const backButton = html`<button type="button" onClick=${() => setAsked(null)}>
+  const backButton = html`<button type="button" onClick=${() => setDraft(null)}>
     ${say('返回修改', 'Back')}
   </button>`;
   return html`
-    <div hidden=${asked !== null}>
+    <div hidden=${draft !== null}>
       ${hasUsers && chips(triggers, trigger, setTrigger)}
       <p class="soft">${triggerRules()[trigger]}</p>
-      <${Form} button=${say('预览', 'Preview')} act=${look} beside=${closeButton}>
+      <${Form} button=${say('预览', 'Preview')} act=${loadPreview} beside=${closeButton}>
         ${field(say('活动名称', 'Name'), 'name', { maxLength: 40 })}
         ${field(say('每次积分', 'Points each'), 'points', {
           type: 'number',
@@ -172,12 +172,12 @@ function Steps({ terms, hasUsers, close }: Props & { close: () => void }): View 
           : periodFields(terms)}
       <//>
     </div>
-    ${asked && html`<${Form}
+    ${draft && html`<${Form}
       button=${say('提交复核', 'Request approval')}
-      act=${() => post('v1/campaigns', asked.body)}
+      act=${() => post('v1/campaigns', draft.body)}
       beside=${html`${backButton}${closeButton}`}
     >
-      ${previewView(asked.preview)}
+      ${previewView(draft.preview)}
     <//>`}
   `;
 }

@@ -10,9 +10,12 @@ const columnsMax = 50;
 
 export interface ListColumn {
   title: string;
-  /** One for each row below the heading. What is no number or account is `?`. */
+  /**
+   * One entry for each row below the heading. A cell that is no phone number or account becomes `?`, so that its
+   * text never leaves the browser.
+   */
   entries: string[];
-  /** The lines of those. */
+  /** The line numbers of the `?` entries. */
   unreadable: number[];
 }
 
@@ -35,7 +38,7 @@ function columnOf(sheet: string, rows: TableRow[], index: number): ListColumn {
   };
 }
 
-/** Those with any number or account. */
+/** The file's columns that contain at least one phone number or account. */
 async function columnsOf(file: Blob): Promise<ListColumn[]> {
   const columns: ListColumn[] = [];
   for (const sheet of await sheetsOf(file)) {
@@ -75,7 +78,7 @@ function summary({ entries, unreadable }: ListColumn): string {
   );
 }
 
-/** If several columns could be meant, the person has to choose. */
+/** The file input for a list. If several columns have phone numbers or accounts, staff must choose one. */
 export function ListField({
   chosen,
   choose,

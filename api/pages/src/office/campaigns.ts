@@ -14,7 +14,7 @@ import {
   triggerRules,
   worthOf,
 } from './campaign_form.js';
-import { Action, type Column, type Desk, pagedTable, tag } from './parts.js';
+import { type Column, type OfficeContext, Action, pagedTable, tag } from './parts.js';
 
 interface Campaign {
   campaign: number;
@@ -29,12 +29,12 @@ interface Campaign {
   rows: Outcomes | null;
 }
 
-interface Answer extends Page<Campaign> {
+interface CampaignPage extends Page<Campaign> {
   terms?: Terms;
   unavailable?: Problem;
 }
 
-/** The gateway puts commands between backticks. */
+/** Explains why a feature is unavailable. The gateway puts commands between backticks, which become `<code>`. */
 export function unavailableNote(lead: string, { detail, detail_zh }: Problem): View {
   const parts = say(detail_zh ?? detail, detail).split('`');
   return html`<p class="note">
@@ -72,29 +72,34 @@ function stopButton({ campaign, name, state }: Campaign, stopped: () => void): V
   <//>`;
 }
 
-export function Campaigns({ may, about }: Desk): View {
+export function Campaigns({ may, about }: OfficeContext): View {
   const list = usePages<Campaign>('v1/campaigns');
-  const { terms, unavailable } = (list.value as Answer | null) ?? {};
+  const { terms, unavailable } = (list.value as CampaignPage | null) ?? {};
   const amount = (points: number): string =>
     terms
       ? centsText(worthOf(points, terms), terms.currency)
       : count(points) + say(' 积分', ' points');
-  const days = (one: Campaign): string =>
-    dayNames(startOfDay(one.first_day), startOfDay(one.last_day));
+  const days = (campaign: Campaign): string =>
+    dayNames(startOfDay(campaign.first_day), startOfDay(campaign.last_day));
   const columns: Column<Campaign>[] = [
     {
       title: say('活动', 'Campaign'),
-      cell: (one) => html`
-        <b>${one.name}</b>
-        <small>${say('编号', 'No.')} ${one.campaign} · ${days(one)}</small>
+      cell: (campaign) => html`
+        <b>${campaign.name}</b>
+        <small>${say('编号', 'No.')} ${campaign.campaign} · ${days(campaign)}</small>
       `,
     },
     {
       title: say('规则', 'Rule'),
-      cell: (one) => (one.rows ? outcomesText(one.rows) : triggerRules()[one.trigger]),
+      cell: (campaign) =>
+        campaign.rows ? outcomesText(campaign.rows) : triggerRules()[campaign.trigger],
     },
-    { title: say('每次积分', 'Points each'), isNumber: true, cell: (one) => count(one.points) },
-    { title: say('人次', 'Grants'), isNumber: true, cell: (one) => count(one.grants) },
+    {
+      title: say('每次积分', 'Points each'),
+      isNumber: true,
+      cell: (campaign) => count(campaign.points),
+    },
+    { title: say('人次', 'Grants'), isNumber: true, cell: (campaign) => count(campaign.grants) },
     {
       title: say('已用 / 预算', 'Used / budget'),
       isNumber: true,
@@ -106,7 +111,9 @@ export function Campaigns({ may, about }: Desk): View {
     {
       title: say('状态', 'State'),
       isNumber: true,
-      cell: (one) => html`${stateTag(one)} ${may('manager') && stopButton(one, list.reload)}`,
+      cell: (campaign) => html`
+        ${stateTag(campaign)} ${may('manager') && stopButton(campaign, list.reload)}
+      `,
     },
   ];
   return html`<section data-campaigns>

@@ -15,46 +15,64 @@ import {
   stateTag,
   titleOfCase,
 } from './cases_words.js';
-import { type Desk, Pager, chips, shown, staffName } from './parts.js';
+import { type OfficeContext, Pager, chips, staffName, whenLoaded } from './parts.js';
 
-function sourcesOf({ may, about }: Desk): Source[] {
+function sourcesOf({ may, about }: OfficeContext): Source[] {
   const has = (part: string): boolean => about.parts.includes(part);
-  const isShown: Record<Source, boolean> = {
+  const isVisible: Record<Source, boolean> = {
     citizen: may('clerk', 'manager') && has('wallet'),
     peer: may('clerk', 'manager') && (has('rides') || has('shop')),
     alarm: may('data', 'manager'),
     request: true,
   };
-  return (Object.keys(isShown) as Source[]).filter((source) => isShown[source]);
+  return (Object.keys(isVisible) as Source[]).filter((source) => isVisible[source]);
 }
 
-function originOf(one: Case, { memberName }: Desk): string {
-  if (one.peer) return say(`${memberName(one.peer)}转来`, `From ${memberName(one.peer)}`);
-  if (one.author) return say(`${staffName(one.author)}提交`, `By ${staffName(one.author)}`);
-  if (one.source === 'citizen') return say('用户反馈', 'From a user');
-  return one.times > 1
-    ? say(`异常 · ${one.times} 次`, `Alarm · ${one.times} times`)
+function originOf(theCase: Case, { memberName }: OfficeContext): string {
+  if (theCase.peer)
+    return say(`${memberName(theCase.peer)}转来`, `From ${memberName(theCase.peer)}`);
+  if (theCase.author)
+    return say(`${staffName(theCase.author)}提交`, `By ${staffName(theCase.author)}`);
+  if (theCase.source === 'citizen') return say('用户反馈', 'From a user');
+  return theCase.times > 1
+    ? say(`异常 · ${theCase.times} 次`, `Alarm · ${theCase.times} times`)
     : say('异常', 'Alarm');
 }
 
-/** The messages from a page on. Each click adds one more page. */
-function History({ page, id, desk }: { page: Page<CaseMessage>; id: number; desk: Desk }): View {
+/** A case's messages, starting with `page`. Each click loads one more page. */
+function History({
+  page,
+  id,
+  context,
+}: {
+  page: Page<CaseMessage>;
+  id: number;
+  context: OfficeContext;
+}): View {
   const [isLonger, setLonger] = useState(false);
   const more = isLonger
-    ? html`<${LaterHistory} after=${page.next} id=${id} desk=${desk} />`
+    ? html`<${LaterHistory} after=${page.next} id=${id} context=${context} />`
     : html`<li>
         <button class="small" onClick=${() => setLonger(true)}>
           ${say('显示后续记录', 'Show later entries')}
         </button>
       </li>`;
-  return html`${page.data.map((message) => historyEntry(message, desk))}${page.next && more}`;
+  return html`${page.data.map((message) => historyEntry(message, context))}${page.next && more}`;
 }
 
-function LaterHistory({ after, id, desk }: { after: string; id: number; desk: Desk }): View {
+function LaterHistory({
+  after,
+  id,
+  context,
+}: {
+  after: string;
+  id: number;
+  context: OfficeContext;
+}): View {
   const loaded = useGet<WholeCase>(pathAfter(`v1/cases/${id}`, after));
-  return shown(
+  return whenLoaded(
     loaded,
-    ({ messages }) => html`<${History} page=${messages} id=${id} desk=${desk} />`,
+    ({ messages }) => html`<${History} page=${messages} id=${id} context=${context} />`,
   );
 }
 
@@ -69,13 +87,13 @@ function datesOf({ opened, due, closed, closer }: Case): string {
     : time(opened * 1000);
 }
 
-function OneCase({
+function CaseDetail({
   id,
-  desk,
+  context,
   reloadList,
 }: {
   id: string;
-  desk: Desk;
+  context: OfficeContext;
   reloadList: () => void;
 }): View {
   const loaded = useGet<WholeCase>(`v1/cases/${encodeURIComponent(id)}`);
@@ -83,23 +101,27 @@ function OneCase({
     loaded.reload();
     reloadList();
   };
-  return shown(loaded, (one) => {
-    const props = { one, desk, changed };
+  return whenLoaded(loaded, (theCase) => {
+    const props = { theCase, context, changed };
     return html`
       <div class="row apart">
         <div>
-          <h2 class="title">${titleOfCase(one)} ${stateTag(one, desk)}</h2>
+          <h2 class="title">${titleOfCase(theCase)} ${stateTag(theCase, context)}</h2>
           <small>
-            ${say('工单', 'Case')} ${one.case} · ${originOf(one, desk)} · ${datesOf(one)}
+            ${say('工单', 'Case')} ${theCase.case} · ${originOf(theCase, context)} · ${datesOf(
+              theCase,
+            )}
           </small>
         </div>
         ${caseButtons(props)}
       </div>
       ${subjectOf(props)}
-      ${one.source === 'alarm' && alarmSteps(props)}
-      ${one.source === 'request' && html`<${Request} ...${props} />`}
-      <ol class="history"><${History} page=${one.messages} id=${one.case} desk=${desk} /></ol>
-      ${one.state === 'waiting' && html`<button class="small" onClick=${changed}>
+      ${theCase.source === 'alarm' && alarmSteps(props)}
+      ${theCase.source === 'request' && html`<${Request} ...${props} />`}
+      <ol class="history">
+        <${History} page=${theCase.messages} id=${theCase.case} context=${context} />
+      </ol>
+      ${theCase.state === 'waiting' && html`<button class="small" onClick=${changed}>
         ${say('刷新', 'Refresh')}
       </button>`}
       ${nextStep(props)}
@@ -107,7 +129,10 @@ function OneCase({
   });
 }
 
-/** One page of several sources: those of each up to the case at which the first of their pages ends. */
+/**
+ * Merges one page of each source, in the order of case numbers. The result ends where the earliest of these pages
+ * ends: beyond that case, its source may have cases that were not loaded, which the next page would skip.
+ */
 async function loadCases(sources: Source[], state: string, after?: string): Promise<Page<Case>> {
   const pages = await Promise.all(
     sources.map((source) =>
@@ -116,16 +141,16 @@ async function loadCases(sources: Source[], state: string, after?: string): Prom
   );
   const sign = state === 'open' ? 1 : -1;
   const end = Math.min(...pages.map(({ next }) => (next ? sign * Number(next) : Infinity)));
-  const data = pages.flatMap((page) => page.data).filter((one) => sign * one.case <= end);
+  const data = pages.flatMap((page) => page.data).filter((theCase) => sign * theCase.case <= end);
   data.sort((a, b) => sign * (a.case - b.case));
   return { data, next: end === Infinity ? null : `${sign * end}` };
 }
 
-export function Cases(desk: Desk): View {
-  const sources = sourcesOf(desk);
-  const [named, id] = desk.rest as [Source?, string?];
+export function Cases(context: OfficeContext): View {
+  const sources = sourcesOf(context);
+  const [named, id] = context.rest as [Source?, string?];
   const [view, setView] = useState({ source: 'all', state: 'open', cursors: [] as string[] });
-  // An address without a case chooses the source. Opening a case keeps the list.
+  // The URL selects the source only while it names no case, so that opening a case does not change the list.
   const source = id ? view.source : (sources.find((each) => each === named) ?? 'all');
   const cursors = source === view.source ? view.cursors : [];
   const { state } = view;
@@ -139,16 +164,16 @@ export function Cases(desk: Desk): View {
     back: cursors.length ? () => turnTo(cursors.slice(0, -1)) : null,
     forward: next ? () => turnTo([...cursors, next]) : null,
   };
-  const item = (one: Case): View => html`<a
+  const item = (theCase: Case): View => html`<a
     class="item"
-    href="#/cases/${one.source}/${one.case}"
-    aria-current=${`${one.case}` === id ? 'true' : undefined}
+    href="#/cases/${theCase.source}/${theCase.case}"
+    aria-current=${`${theCase.case}` === id ? 'true' : undefined}
     onClick=${() => turnTo(cursors)}
   >
-    <b>${titleOfCase(one)}</b>
-    ${stateTag(one, desk)}
-    <small>${one.case} · ${originOf(one, desk)}</small>
-    <small>${deadlineOf(one)}</small>
+    <b>${titleOfCase(theCase)}</b>
+    ${stateTag(theCase, context)}
+    <small>${theCase.case} · ${originOf(theCase, context)}</small>
+    <small>${deadlineOf(theCase)}</small>
   </a>`;
   const empty =
     state === 'open'
@@ -172,7 +197,7 @@ export function Cases(desk: Desk): View {
         chips([['all', say('全部', 'All')], ...options], source, (chosen) =>
           location.assign(`#/cases/${chosen}`),
         )}
-      ${shown(
+      ${whenLoaded(
         list,
         ({ data }) => (data.length ? data.map(item) : html`<p class="soft">${empty}</p>`) as View,
       )}
@@ -180,7 +205,7 @@ export function Cases(desk: Desk): View {
     </div>
     <div class="case ${id ? '' : 'idle'}">
       ${id
-        ? html`<${OneCase} key=${id} id=${id} desk=${desk} reloadList=${list.reload} />`
+        ? html`<${CaseDetail} key=${id} id=${id} context=${context} reloadList=${list.reload} />`
         : html`<p class="soft">
             ${say('选择左侧的工单，查看详情并处理。', 'Choose a case on the left to work on it.')}
           </p>`}

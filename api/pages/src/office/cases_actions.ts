@@ -4,7 +4,7 @@ import { type View, html, useState } from '../view.js';
 import { post, send } from './api.js';
 import { alarmAdvice } from './cases_alarms.js';
 import { type CaseProps, type Purchase, nameOfDay } from './cases_words.js';
-import { Answer } from './goodwill.js';
+import { AnswerForm } from './goodwill.js';
 import { Action, Form, facts, field, textOf } from './parts.js';
 import { Rebinding } from './rebinding.js';
 import { requestKinds } from './requests.js';
@@ -17,11 +17,13 @@ const textField = (label: string, maxlength: number, required = true): View => h
 </label>`;
 
 const sendText =
-  ({ one, changed }: CaseProps, action: string) =>
+  ({ theCase, changed }: CaseProps, action: string) =>
   (data: FormData): Promise<void> =>
-    post(`v1/cases/${one.case}/${action}`, { text: textOf(data, 'text') || null }).then(changed);
+    post(`v1/cases/${theCase.case}/${action}`, { text: textOf(data, 'text') || null }).then(
+      changed,
+    );
 
-function purchaseFacts(order: Purchase, { desk }: CaseProps): [string, View][] {
+function purchaseFacts(order: Purchase, { context }: CaseProps): [string, View][] {
   const states: Record<string, string | undefined> = {
     reserved: say('已下单，未核销', 'Reserved, not collected'),
     released: say('已取消，积分已退回', 'Cancelled; the points are back'),
@@ -33,7 +35,7 @@ function purchaseFacts(order: Purchase, { desk }: CaseProps): [string, View][] {
       say('订单', 'Order'),
       `${titleOf(order.title)} · ${count(order.confirmed || order.points)} ${say('积分', 'points')}`,
     ],
-    [say('商户', 'Shop'), desk.memberName(order.merchant)],
+    [say('商户', 'Shop'), context.memberName(order.merchant)],
     [
       say('账本记录', 'On the ledger'),
       states[order.state] ?? say(`${sold}已核销`, `Sold on ${sold}`),
@@ -50,25 +52,27 @@ function purchaseFacts(order: Purchase, { desk }: CaseProps): [string, View][] {
 }
 
 export function subjectOf(props: CaseProps): View {
-  const { one, desk } = props;
-  const pairs = one.purchase ? purchaseFacts(one.purchase, props) : [];
-  if (one.order) pairs.push([say('订单号', 'Order number'), html`<code>${one.order}</code>`]);
-  if (one.card) {
-    if (!one.peer) pairs.push([say('报送方', 'Provider'), desk.memberName(one.card.peer)]);
-    pairs.push([say('卡号尾号', 'Card ends in'), one.card.hint]);
+  const { theCase, context } = props;
+  const pairs = theCase.purchase ? purchaseFacts(theCase.purchase, props) : [];
+  if (theCase.order)
+    pairs.push([say('订单号', 'Order number'), html`<code>${theCase.order}</code>`]);
+  if (theCase.card) {
+    if (!theCase.peer)
+      pairs.push([say('报送方', 'Provider'), context.memberName(theCase.card.peer)]);
+    pairs.push([say('卡号尾号', 'Card ends in'), theCase.card.hint]);
   }
-  if (one.day) pairs.push([say('日期', 'Day'), nameOfDay(one.day)]);
+  if (theCase.day) pairs.push([say('日期', 'Day'), nameOfDay(theCase.day)]);
   return pairs.length ? html`<div class="panel subject">${facts(pairs)}</div>` : null;
 }
 
-function forwardButton({ one, desk, changed }: CaseProps): View {
-  const member = one.card?.peer ?? one.purchase?.merchant;
-  if (one.source !== 'citizen' || one.outcome || one.closed || !member) return null;
-  const name = desk.memberName(member);
+function forwardButton({ theCase, context, changed }: CaseProps): View {
+  const member = theCase.card?.peer ?? theCase.purchase?.merchant;
+  if (theCase.source !== 'citizen' || theCase.outcome || theCase.closed || !member) return null;
+  const name = context.memberName(member);
   return html`<${Action}
     label=${say(`转给${name}`, `Forward to ${name}`)}
     button=${say('转出', 'Forward')}
-    act=${() => post(`v1/cases/${one.case}/forward`).then(changed)}
+    act=${() => post(`v1/cases/${theCase.case}/forward`).then(changed)}
   >
     <p>
       ${say(
@@ -81,9 +85,9 @@ function forwardButton({ one, desk, changed }: CaseProps): View {
 
 export const caseButtons = (props: CaseProps): View => html`<div class="row">
   ${forwardButton(props)}
-  ${props.one.account && props.desk.may('clerk', 'manager') && html`<a
+  ${props.theCase.account && props.context.may('clerk', 'manager') && html`<a
     class="button small"
-    href="#/support/${props.one.account}"
+    href="#/support/${props.theCase.account}"
   >
     ${say('查看用户', 'View the user')}
   </a>`}
@@ -97,17 +101,18 @@ export const caseButtons = (props: CaseProps): View => html`<div class="row">
 </div>`;
 
 export function Request(props: CaseProps): View {
-  const { one, desk, changed } = props;
+  const { theCase, context, changed } = props;
   const [result, setResult] = useState<unknown>(null);
-  const kind = requestKinds()[one.kind];
+  const kind = requestKinds()[theCase.kind];
   const approve = async (): Promise<void> => {
-    const body = { digest: one.request?.digest };
-    const answer = await post<{ result: unknown }>(`v1/cases/${one.case}/approve`, body).finally(
-      changed,
-    );
+    const body = { digest: theCase.request?.digest };
+    const answer = await post<{ result: unknown }>(
+      `v1/cases/${theCase.case}/approve`,
+      body,
+    ).finally(changed);
     setResult(answer.result);
   };
-  const isOwn = one.author?.staff === desk.me.staff;
+  const isOwn = theCase.author?.staff === context.me.staff;
   const label = isOwn ? say('撤回申请', 'Withdraw the request') : say('驳回', 'Reject');
   const dismiss = html`<${Action}
     label=${label}
@@ -132,16 +137,16 @@ export function Request(props: CaseProps): View {
         ${dismiss}
       </div>`;
   return html`
-    <div class="panel">${one.request && kind?.preview(one.request.preview, desk)}</div>
-    ${!one.closed && choices}
+    <div class="panel">${theCase.request && kind?.preview(theCase.request.preview, context)}</div>
+    ${!theCase.closed && choices}
     ${result && kind?.result?.(result as never)}
   `;
 }
 
 export function alarmSteps(props: CaseProps): View {
-  const { one, desk } = props;
-  const [, next, name] = alarmAdvice(one.kind);
-  const section = desk.sections.find((each) => each.name === name && desk.may(...each.roles));
+  const { theCase, context } = props;
+  const [, next, name] = alarmAdvice(theCase.kind);
+  const section = context.sections.find((each) => each.name === name && context.may(...each.roles));
   const done = say('办结', 'Close the case');
   return html`<div class="panel">
     <h2>${say('怎么处理', 'What to do')}</h2>
@@ -150,7 +155,11 @@ export function alarmSteps(props: CaseProps): View {
       ${section && html`<a class="button small" href="#/${section.name}">
         ${say(`前往${section.title}`, `Go to ${section.title}`)}
       </a>`}
-      ${!one.closed && html`<${Action} label=${done} button=${done} act=${sendText(props, 'close')}>
+      ${!theCase.closed && html`<${Action}
+        label=${done}
+        button=${done}
+        act=${sendText(props, 'close')}
+      >
         <p>${say('如果再次发生，会生成新的工单。', 'If it happens again, a new case opens.')}</p>
         ${textField(say('处理情况（选填）', 'What was done (optional)'), 1000, false)}
       <//>`}
@@ -158,7 +167,7 @@ export function alarmSteps(props: CaseProps): View {
   </div>`;
 }
 
-function refundButton({ one, changed }: CaseProps, order: Purchase): View {
+function refundButton({ theCase, changed }: CaseProps, order: Purchase): View {
   const rest = order.confirmed - order.refunded;
   if (!rest) return null;
   if (!order.refundable) {
@@ -171,8 +180,10 @@ function refundButton({ one, changed }: CaseProps, order: Purchase): View {
   }
   const refund = (data: FormData): Promise<void> => {
     const points = Number(textOf(data, 'points'));
-    const once = { 'Idempotency-Key': `${one.order}-${order.refunded}-${points}` };
-    return send('POST', `v1/redemptions/${one.order}/refund`, { points }, once).then(changed);
+    const headers = { 'Idempotency-Key': `${theCase.order}-${order.refunded}-${points}` };
+    return send('POST', `v1/redemptions/${theCase.order}/refund`, { points }, headers).then(
+      changed,
+    );
   };
   return html`<${Action}
     label=${say('退回积分', 'Refund the points')}
@@ -194,24 +205,24 @@ function refundButton({ one, changed }: CaseProps, order: Purchase): View {
   <//>`;
 }
 
-/** What closes a citizen's or a peer's open case. */
+/** The form that answers and closes an open case of a citizen or another member. */
 export function nextStep(props: CaseProps): View {
-  const { one, desk, changed } = props;
-  if (one.closed || one.outcome) return null;
-  if (one.source === 'citizen') {
+  const { theCase, context, changed } = props;
+  if (theCase.closed || theCase.outcome) return null;
+  if (theCase.source === 'citizen') {
     return html`
-      ${one.kind === 'rebind' && html`<${Rebinding}
-        id=${one.case}
-        account=${one.account}
+      ${theCase.kind === 'rebind' && html`<${Rebinding}
+        id=${theCase.case}
+        account=${theCase.account}
         changed=${changed}
       />`}
-      <${Answer} ...${props} />
+      <${AnswerForm} ...${props} />
     `;
   }
-  if (one.source !== 'peer') return null;
-  const wallet = desk.memberName(one.peer ?? '');
+  if (theCase.source !== 'peer') return null;
+  const wallet = context.memberName(theCase.peer ?? '');
   return html`<section>
-    ${one.purchase && refundButton(props, one.purchase)}
+    ${theCase.purchase && refundButton(props, theCase.purchase)}
     <${Form} button=${say('回复并办结', 'Reply and close')} act=${sendText(props, 'reply')}>
       ${textField(
         say(`回复${wallet}（200 字以内）`, `Reply to ${wallet} (up to 200 characters)`),

@@ -5,7 +5,7 @@ import { type View, html } from '../view.js';
 import { startOfDay } from '../zone.js';
 import type { Staff } from './api.js';
 import { alarmAdvice } from './cases_alarms.js';
-import { type Desk, staffName, tag } from './parts.js';
+import { type OfficeContext, staffName, tag } from './parts.js';
 import { requestKinds } from './requests.js';
 
 export type Source = 'citizen' | 'peer' | 'alarm' | 'request';
@@ -67,8 +67,8 @@ export interface WholeCase extends Case {
 }
 
 export interface CaseProps {
-  one: WholeCase;
-  desk: Desk;
+  theCase: WholeCase;
+  context: OfficeContext;
   changed: () => void;
 }
 
@@ -105,24 +105,28 @@ const outcomeNames = (): Record<string, string | undefined> => ({
   obsolete: say('无需处理', 'No longer needed'),
 });
 
-export function stateTag(one: Case, { memberName }: Desk): View {
-  if (one.state === 'closed') {
+export function stateTag(theCase: Case, { memberName }: OfficeContext): View {
+  if (theCase.state === 'closed') {
     const isRefused = ['rejected', 'withdrawn', 'cancelled', 'obsolete'].includes(
-      one.outcome ?? '',
+      theCase.outcome ?? '',
     );
     return tag(
-      outcomeNames()[one.outcome ?? ''] ?? say('已办结', 'Closed'),
+      outcomeNames()[theCase.outcome ?? ''] ?? say('已办结', 'Closed'),
       isRefused ? '' : 'good',
     );
   }
-  if (one.outcome === 'paying') return tag(say('等补偿到账', 'Paying'));
-  if (one.holder) return tag(say(`等${memberName(one.holder)}`, `With ${memberName(one.holder)}`));
-  return tag(one.source === 'request' ? say('待复核', 'To review') : say('待处理', 'Open'), 'lit');
+  if (theCase.outcome === 'paying') return tag(say('等补偿到账', 'Paying'));
+  if (theCase.holder)
+    return tag(say(`等${memberName(theCase.holder)}`, `With ${memberName(theCase.holder)}`));
+  return tag(
+    theCase.source === 'request' ? say('待复核', 'To review') : say('待处理', 'Open'),
+    'lit',
+  );
 }
 
 export const nameOfDay = (date: string): string => dayName(startOfDay(date));
 
-/** When it is due, or else when it was closed or opened. */
+/** The day on which an open case is due. Other cases show the day on which they were closed or opened. */
 export function deadlineOf({ due, closed, opened }: Case): View {
   if (closed || !due) return dayName((closed ?? opened) * 1000);
   const day = dayName(due * 1000);
@@ -133,7 +137,10 @@ export function deadlineOf({ due, closed, opened }: Case): View {
 }
 
 /** Who did what, and the gateway's remark. */
-function eventOf(message: CaseMessage, { memberName }: Desk): [title: string, remark?: string] {
+function eventOf(
+  message: CaseMessage,
+  { memberName }: OfficeContext,
+): [title: string, remark?: string] {
   const [who, peer] = [staffName(message.author), memberName(message.peer ?? '')];
   const points = count(message.points ?? 0);
   const failed = say(`未能转给${peer}`, `Not forwarded to ${peer}`);
@@ -215,8 +222,8 @@ function eventOf(message: CaseMessage, { memberName }: Desk): [title: string, re
   return events[message.kind] ?? [who];
 }
 
-export function historyEntry(message: CaseMessage, desk: Desk): View {
-  const [title, remark] = eventOf(message, desk);
+export function historyEntry(message: CaseMessage, context: OfficeContext): View {
+  const [title, remark] = eventOf(message, context);
   const { text, text_zh } = message;
   return html`<li>
     <b>${title}</b> <small>${time(message.time * 1000)}</small>

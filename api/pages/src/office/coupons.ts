@@ -6,7 +6,15 @@ import { type View, html, useEffect, useState } from '../view.js';
 import { getPages, useLoaded, usePages } from './api.js';
 import { CouponImport } from './coupons_import.js';
 import { NewOffer, offerActions } from './coupons_offer.js';
-import { type Column, type Desk, Pager, pagedTable, shown, table, tag } from './parts.js';
+import {
+  type Column,
+  type OfficeContext,
+  Pager,
+  pagedTable,
+  table,
+  tag,
+  whenLoaded,
+} from './parts.js';
 
 interface Counts {
   imported: number;
@@ -15,14 +23,14 @@ interface Counts {
   left: number;
   low: boolean;
 }
-type Stocked = Offer & Counts;
+type CouponOffer = Offer & Counts;
 
-interface Shelf {
-  offers: Stocked[];
+interface CouponStock {
+  offers: CouponOffer[];
   keyLacks: string[];
 }
 
-interface Sent {
+interface SentCode {
   time: number;
   offer: string;
   redemption: string;
@@ -31,32 +39,32 @@ interface Sent {
   state: 'sending' | 'sent' | 'burned';
 }
 
-const offersAPage = 20;
+const offersPerPage = 20;
 const noCodes: Counts = { imported: 0, sent: 0, burned: 0, left: 0, low: false };
 
 /** The offers that have codes or can take some, the open ones first. */
-async function loadShelf(member: string): Promise<Shelf> {
+async function loadCouponStock(member: string): Promise<CouponStock> {
   const counts = new Map<string, Counts>();
-  const shelf: Shelf = { offers: [], keyLacks: [] };
+  const coupons: CouponStock = { offers: [], keyLacks: [] };
   type CountsPage = Page<Counts & { offer: string }> & { key_lacks: string[] };
   for await (const page of getPages<CountsPage>('v1/coupons')) {
     for (const each of page.data) counts.set(each.offer, each);
-    shelf.keyLacks = page.key_lacks;
+    coupons.keyLacks = page.key_lacks;
   }
   for (const offer of await readAll<Offer>('v1/offers', { merchant: member })) {
     const fits = offer.state === 'open' && !offer.pickup && offer.quantity_max === 1;
     if (counts.has(offer.offer) || (fits && offer.stock))
-      shelf.offers.push({ ...offer, ...(counts.get(offer.offer) ?? noCodes) });
+      coupons.offers.push({ ...offer, ...(counts.get(offer.offer) ?? noCodes) });
   }
-  shelf.offers.sort((a, b) => Number(b.open) - Number(a.open) || b.time - a.time);
-  return shelf;
+  coupons.offers.sort((a, b) => Number(b.open) - Number(a.open) || b.time - a.time);
+  return coupons;
 }
 
-/** The gateway raises the ledger's stock within a round. */
-const awaitsStock = ({ open, left, stock }: Stocked): boolean =>
+/** Whether imported codes are still missing from the ledger's stock. The gateway adds them in its next round. */
+const awaitsStock = ({ open, left, stock }: CouponOffer): boolean =>
   open && left > 0 && stock?.remaining === '0';
 
-function stockTag(offer: Stocked): View {
+function stockTag(offer: CouponOffer): View {
   if (offer.state === 'closed') return tag(say('已下架', 'Closed'));
   if (!offer.open) return tag(say('不在兑换期', 'Not on sale'));
   if (!offer.imported) return tag(say('待导入', 'Needs codes'), 'lit');
@@ -67,16 +75,16 @@ function stockTag(offer: Stocked): View {
     : tag(say('发放中', 'On sale'), 'good');
 }
 
-function offerColumns(choose: (offer: string) => void): Column<Stocked>[] {
+function offerColumns(choose: (offer: string) => void): Column<CouponOffer>[] {
   const figure = (
     title: string,
     name: 'price' | 'imported' | 'sent' | 'burned',
-  ): Column<Stocked> => ({
+  ): Column<CouponOffer> => ({
     title,
     cell: (offer) => count(offer[name]),
     isNumber: true,
   });
-  const nameCell = ({ offer, title }: Stocked): View => html`<button
+  const nameCell = ({ offer, title }: CouponOffer): View => html`<button
     class="plain"
     onClick=${() => choose(offer)}
   >
@@ -98,8 +106,8 @@ function offerColumns(choose: (offer: string) => void): Column<Stocked>[] {
   ];
 }
 
-function sentColumns(offers: Stocked[]): Column<Sent>[] {
-  const codeCell = ({ ending, state }: Sent): View => html`
+function sentColumns(offers: CouponOffer[]): Column<SentCode>[] {
+  const codeCell = ({ ending, state }: SentCode): View => html`
     <code>••••${ending}</code> ${state === 'sending' && tag(say('发送中', 'Sending'))}
     ${state === 'burned' && tag(say('订单未成，已作废', 'Order failed: burned'), 'bad')}
   `;
@@ -134,10 +142,10 @@ function keyNote(lacks: string[], member: string): View {
   </p>`;
 }
 
-export function Coupons({ about }: Desk): View {
-  const loaded = useLoaded('shelf', () => loadShelf(about.member));
-  const sent = usePages<Sent>('v1/coupons/sent');
-  const [{ chosen, news }, setState] = useState({ chosen: '', news: '' });
+export function Coupons({ about }: OfficeContext): View {
+  const loaded = useLoaded('shelf', () => loadCouponStock(about.member));
+  const sent = usePages<SentCode>('v1/coupons/sent');
+  const [{ chosen, notice }, setState] = useState({ chosen: '', notice: '' });
   const [first, setFirst] = useState(0);
   const { offers, keyLacks } = loaded.value ?? { offers: [], keyLacks: [] };
   useEffect(() => {
@@ -145,7 +153,7 @@ export function Coupons({ about }: Desk): View {
     return () => clearTimeout(timer);
   }, [loaded.value]);
   const choose = (offer: string, text = ''): void => {
-    setState({ chosen: offer, news: text });
+    setState({ chosen: offer, notice: text });
     loaded.reload();
     sent.reload();
   };
@@ -160,8 +168,8 @@ export function Coupons({ about }: Desk): View {
   const mayManage = loaded.value !== null && !keyLacks.some((type) => type.startsWith('offer.'));
   const current = offers.find(({ offer, state }) => offer === chosen && state === 'open');
   const pages = {
-    back: first > 0 ? () => setFirst(first - offersAPage) : null,
-    forward: first + offersAPage < offers.length ? () => setFirst(first + offersAPage) : null,
+    back: first > 0 ? () => setFirst(first - offersPerPage) : null,
+    forward: first + offersPerPage < offers.length ? () => setFirst(first + offersPerPage) : null,
   };
   return html`
     <header class="row apart">
@@ -175,11 +183,11 @@ export function Coupons({ about }: Desk): View {
       )}
     </p>
     ${keyNote(keyLacks, about.member)}
-    <p class="news" role="status" data-news>${news}</p>
-    ${shown(loaded, () =>
+    <p class="news" role="status" data-news>${notice}</p>
+    ${whenLoaded(loaded, () =>
       table(
         offerColumns(choose),
-        offers.slice(first, first + offersAPage),
+        offers.slice(first, first + offersPerPage),
         say('还没有券码权益。请先新建一个。', 'There is no coupon offer yet. Create one first.'),
       ),
     )}

@@ -10,7 +10,7 @@ export interface Cell {
 }
 
 export interface CodeColumn {
-  /** Its letter, after the sheet's name if the workbook has several. */
+  /** The column's letter, after the sheet's name if the workbook has several. */
   place: string;
   heading: string | null;
   codes: Cell[];
@@ -22,7 +22,7 @@ const codeHeading =
   /^(.{0,4}(券码|兑换码|优惠码|激活码|卡密)|((coupon|voucher|promo|redeem)[ _-]?)?codes?|coupons?|vouchers?)$/i;
 const mayBeCode = ({ text }: Cell): boolean => /^[ -~]{4,}$/.test(text);
 
-/** Nearly all codes of a file have one length, if the issuer has fixed one. */
+/** The length that most cells share, or null. Issuers often fix the length, so other cells are probably no codes. */
 function usualLength(cells: Cell[]): number | null {
   const lengths = cells.map(({ text }) => text.length).sort((a, b) => a - b);
   const median = lengths[lengths.length >> 1] ?? 0;
@@ -38,7 +38,7 @@ function columnOf(place: string, all: Cell[]): CodeColumn {
   const isUsual = (cell: Cell, n: number): boolean =>
     mayBeCode(cell) &&
     (length === null || cell.text.length === length) &&
-    (n > 0 || at >= 0 || !haveDigits || hasDigit(cell)); // a heading of another name
+    (n > 0 || at >= 0 || !haveDigits || hasDigit(cell)); // a first cell without digits is probably a heading
   return {
     place,
     heading: all[at]?.text ?? null,
@@ -47,7 +47,7 @@ function columnOf(place: string, all: Cell[]): CodeColumn {
   };
 }
 
-/** The likeliest column comes first. */
+/** The file's columns, starting with the one that most likely contains the codes. */
 export async function columnsIn(file: Blob): Promise<CodeColumn[]> {
   const columns: CodeColumn[] = [];
   const sheets = await sheetsOf(file);
@@ -68,7 +68,10 @@ export async function columnsIn(file: Blob): Promise<CodeColumn[]> {
   return columns.sort((a, b) => weight(b) - weight(a));
 }
 
-/** Why these cells cannot be imported, if so. Excel keeps 15 digits of a number. */
+/**
+ * Why the chosen cells cannot be imported, or null. Excel keeps only 15 digits of a number, so longer numeric codes
+ * that all end in zeros have probably been rounded.
+ */
 export function faultOf(chosen: Cell[], all: Cell[]): string | null {
   const long = all.filter(({ text }) => /^\d{16,}$/.test(text));
   const areRounded = long.length > 2 && long.every(({ text }) => /^\d{15}0+$/.test(text));

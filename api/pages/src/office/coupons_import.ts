@@ -4,24 +4,24 @@ import { type View, html, useState } from '../view.js';
 import { post, useLoaded } from './api.js';
 import { type Cell, type CodeColumn, columnsIn, faultOf } from './coupons_file.js';
 import { FileDrop } from './delivery_upload.js';
-import { Form, shown, textOf } from './parts.js';
+import { Form, textOf, whenLoaded } from './parts.js';
 
-interface Importing {
+interface ImportProps {
   offer: string;
-  /** The codes that it has now. */
+  /** How many unsold codes the offer has before the import. */
   left: number;
   done: (added: number) => void;
 }
 
-const codesARequest = 1000;
-const unusualShown = 5;
+const codesPerRequest = 1000;
+const examplesMax = 5;
 
-/** Returns how many codes are new. The gateway drops the others, so this may be repeated. */
+/** Uploads codes, and returns how many are new. The gateway ignores known codes, so a retry is safe. */
 async function sendCodes(offer: string, codes: string[], isDryRun: boolean): Promise<number> {
   let added = 0;
-  for (let at = 0; at < codes.length; at += codesARequest) {
+  for (let at = 0; at < codes.length; at += codesPerRequest) {
     const path = `v1/offers/${offer}/codes?dry_run=${isDryRun}`;
-    const body = { codes: codes.slice(at, at + codesARequest) };
+    const body = { codes: codes.slice(at, at + codesPerRequest) };
     added += (await post<{ added: number }>(path, body)).added;
   }
   return added;
@@ -30,14 +30,14 @@ async function sendCodes(offer: string, codes: string[], isDryRun: boolean): Pro
 const cellText = ({ line, text }: Cell): string =>
   say(`第 ${line} 行「${text.slice(0, 40)}」`, `line ${line}: ${text.slice(0, 40)}`);
 
-function Counts({ offer, left, done, cells }: Importing & { cells: Cell[] }): View {
+function Counts({ offer, left, done, cells }: ImportProps & { cells: Cell[] }): View {
   const codes = [...new Set(cells.map(({ text }) => text))];
   const loaded = useLoaded(`${cells.length}`, () => sendCodes(offer, codes, true));
   const figure = (name: string, value: number): View => html`<div>
     <dt>${name}</dt>
     <dd>${count(value)}</dd>
   </div>`;
-  return shown(
+  return whenLoaded(
     loaded,
     (added) => html`
       <dl class="counts">
@@ -60,13 +60,13 @@ function Counts({ offer, left, done, cells }: Importing & { cells: Cell[] }): Vi
   );
 }
 
-function Column({ column, ...importing }: Importing & { column: CodeColumn }): View {
+function Column({ column, ...props }: ImportProps & { column: CodeColumn }): View {
   const { codes, unusual } = column;
   const [takesAll, setTakesAll] = useState(false);
   const all = [...codes, ...unusual];
   const cells = takesAll ? all : codes;
   const fault = faultOf(cells, all);
-  const examples = unusual.slice(0, unusualShown).map(cellText).join(say('；', '; '));
+  const examples = unusual.slice(0, examplesMax).map(cellText).join(say('；', '; '));
   return html`
     ${unusual.length > 0 && html`<div class="note">
       ${say(
@@ -74,7 +74,7 @@ function Column({ column, ...importing }: Importing & { column: CodeColumn }): V
         `Lines that look unlike the other codes, such as titles or codes without their leading zeros (${count(unusual.length)}): `,
       )}
       ${examples}
-      ${unusual.length > unusualShown && ' …'}
+      ${unusual.length > examplesMax && ' …'}
       <br />
       <label class="choice">
         <input type="checkbox" checked=${takesAll} onChange=${() => setTakesAll(!takesAll)} />
@@ -83,11 +83,11 @@ function Column({ column, ...importing }: Importing & { column: CodeColumn }): V
     </div>`}
     ${fault
       ? html`<p class="failure" role="alert">${fault}</p>`
-      : html`<${Counts} ...${importing} cells=${cells} />`}
+      : html`<${Counts} ...${props} cells=${cells} />`}
   `;
 }
 
-function Source({ file, ...importing }: Importing & { file: Blob }): View {
+function Source({ file, ...props }: ImportProps & { file: Blob }): View {
   const loaded = useLoaded('columns', () => columnsIn(file));
   const [chosen, choose] = useState(0);
   const option = ({ place, heading, codes, unusual }: CodeColumn, n: number): View => {
@@ -95,7 +95,7 @@ function Source({ file, ...importing }: Importing & { file: Blob }): View {
     const words = [say(`${place} 列`, `Column ${place}`), heading, first && cellText(first)];
     return html`<option value=${n}>${words.filter(Boolean).join(' · ')}</option>`;
   };
-  return shown(loaded, (columns) =>
+  return whenLoaded(loaded, (columns) =>
     columns[chosen]
       ? html`
           <label class="field">
@@ -110,13 +110,13 @@ function Source({ file, ...importing }: Importing & { file: Blob }): View {
               ${columns.map(option)}
             </select>
           </label>
-          <${Column} key=${chosen} ...${importing} column=${columns[chosen]} />
+          <${Column} key=${chosen} ...${props} column=${columns[chosen]} />
         `
       : html`<p class="failure" role="alert">${say('其中没有券码。', 'This has no codes.')}</p>`,
   );
 }
 
-export function CouponImport(importing: Importing): View {
+export function CouponImport(props: ImportProps): View {
   const [file, setFile] = useState<File | null>(null);
   if (file)
     return html`
@@ -126,7 +126,7 @@ export function CouponImport(importing: Importing): View {
           ${say('重新选择', 'Start again')}
         </button>
       </p>
-      <${Source} ...${importing} file=${file} />
+      <${Source} ...${props} file=${file} />
     `;
   const paste = async (data: FormData): Promise<void> =>
     setFile(new File([textOf(data, 'codes')], say('粘贴的券码', 'Pasted codes')));

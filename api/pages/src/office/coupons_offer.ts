@@ -35,7 +35,7 @@ const termsIn = (data: FormData): object => ({
 });
 
 export function NewOffer({ created }: { created: (offer: string) => void }): View {
-  // A repeated click, also after a lost answer, names the same offer.
+  // The ID changes only after a success, so that a retry after a lost response creates no second offer.
   const [id, setId] = useState(randomHex(6));
   const create = async (data: FormData): Promise<void> => {
     const title = { zh: textOf(data, 'title'), en: textOf(data, 'english') || undefined };

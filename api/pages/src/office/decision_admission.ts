@@ -17,8 +17,8 @@ import { regionName } from '../regions.js';
 import { type Bilingual, say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import {
-  type Current,
-  type Drafting,
+  type DraftContext,
+  type LedgerState,
   DraftForm,
   hasRole,
   nextVersion,
@@ -37,8 +37,8 @@ interface Upload {
   isFactors: boolean;
 }
 
-/** What a provider can report. */
-interface Way {
+/** A methodology under which a provider can report. */
+interface Methodology {
   slug: string;
   title: Bilingual | null;
   scheme: string | null;
@@ -56,7 +56,7 @@ async function readJson<T>(file: File): Promise<[Partial<T>, string]> {
   }
 }
 
-async function readRequest(file: File, { members }: Current): Promise<Request> {
+async function readRequest(file: File, { members }: LedgerState): Promise<Request> {
   const [{ member, name, region, keys }] = await readJson<Request>(file);
   const hasTexts = [member, name?.zh, name?.en, region].every((each) => typeof each === 'string');
   if (!hasTexts || !Array.isArray(keys) || !keys.every((key) => Array.isArray(key?.purposes)))
@@ -84,24 +84,24 @@ async function readUpload(file: File): Promise<Upload> {
   );
 }
 
-const rideSchemes = ({ schemes }: Current) => schemes.filter(({ grants }) => !grants);
+const rideSchemes = ({ schemes }: LedgerState) => schemes.filter(({ grants }) => !grants);
 
-function waysOf(current: Current, uploads: Upload[], scheme: string): Way[] {
+function methodologiesOf(current: LedgerState, uploads: Upload[], scheme: string): Methodology[] {
   const published = current.methodologies.filter(
     (each) =>
       !each.withdrawn_from && rideSchemes(current).some((one) => one.scheme === each.scheme),
   );
   const added = uploads.filter(({ isFactors }) => !isFactors).map((each) => ({ ...each, scheme }));
-  const ways = [...published, ...added].map((each) => ({ ...each, slug: slugOf(each.ref) }));
-  return [...new Map(ways.map((way) => [way.slug, way])).values()];
+  const activities = [...published, ...added].map((each) => ({ ...each, slug: slugOf(each.ref) }));
+  return [...new Map(activities.map((activity) => [activity.slug, activity])).values()];
 }
 
 /** Lets the member earn or accept points in the programmes that list who may. */
 function programmeChanges(
-  current: Current,
+  current: LedgerState,
   member: string,
   sells: boolean,
-  reported: Way[],
+  reported: Methodology[],
 ): Action[] {
   return current.programmes.flatMap((points) => {
     const { merchants, earners, schemes } = points.newest;
@@ -114,33 +114,33 @@ function programmeChanges(
   });
 }
 
-const unverified = ({ members }: Current, ways: Way[]): Way[] =>
-  ways.filter(({ slug }) => !members.some((member) => hasRole(member, 'verifier', slug)));
+const unverified = ({ members }: LedgerState, activities: Methodology[]): Methodology[] =>
+  activities.filter(({ slug }) => !members.some((member) => hasRole(member, 'verifier', slug)));
 
 function actionsOf(
-  current: Current,
+  current: LedgerState,
   request: Request,
   uploads: Upload[],
   data: FormData,
 ): Action[] {
   const chosen = data.getAll('roles') as NewRole['role'][];
   const scheme = textOf(data, 'scheme') || (rideSchemes(current)[0]?.scheme ?? '');
-  const ways = waysOf(current, uploads, scheme).filter(({ slug }) =>
+  const activities = methodologiesOf(current, uploads, scheme).filter(({ slug }) =>
     data.getAll('ways').includes(slug),
   );
   const isScoped = (role: string): boolean => role === 'provider' || role === 'verifier';
   if (!chosen.length) throw new Error(say('请至少选择一个角色。', 'Choose at least one role.'));
-  if (chosen.some(isScoped) && !ways.length)
+  if (chosen.some(isScoped) && !activities.length)
     throw new Error(say('请选择报送或核查的场景。', 'Choose what it reports or verifies.'));
   if (chosen.filter(isScoped).length > 1)
     throw new Error(say('报送方不能核查自己的记录。', 'A provider cannot verify its own records.'));
-  const roleOf = (role: NewRole['role'], scope: Way[]): NewRole => ({
+  const roleOf = (role: NewRole['role'], scope: Methodology[]): NewRole => ({
     role,
     scope: isScoped(role) ? scope.map(({ slug }) => slug) : [],
     rank: role === 'provider' ? ((textOf(data, 'rank') || 'operator') as NewRole['rank']) : null,
     until: null,
   });
-  const reported = chosen.includes('provider') ? ways : [];
+  const reported = chosen.includes('provider') ? activities : [];
   const [lacking, verifier] = [unverified(current, reported), textOf(data, 'verifier')];
   const published = uploads.map(({ document, isFactors }): Action =>
     isFactors
@@ -152,7 +152,7 @@ function actionsOf(
     {
       type: 'member.admit',
       v: 1,
-      body: { ...request, roles: chosen.map((role) => roleOf(role, ways)) },
+      body: { ...request, roles: chosen.map((role) => roleOf(role, activities)) },
     },
     ...programmeChanges(current, request.member, chosen.includes('merchant'), reported),
   ];
@@ -165,7 +165,7 @@ function actionsOf(
   return actions;
 }
 
-/** What no vote can do. */
+/** The set-up that remains for people after the proposals have passed, by the new member's role. */
 const stepsAfter: Record<string, Words[string][]> = {
   merchant: [
     [
@@ -222,16 +222,16 @@ const numbered = (title: string, texts: string[]): View =>
     : null;
 
 function scopeFields(
-  { current, desk }: Drafting,
+  { current, context }: DraftContext,
   uploads: Upload[],
   data: FormData,
   upload: View,
 ): View {
-  const ways = waysOf(current, uploads, '');
+  const activities = methodologiesOf(current, uploads, '');
   const isProvider = data.getAll('roles').includes('provider');
   const lacking = unverified(
     current,
-    ways.filter(({ slug }) => data.getAll('ways').includes(slug)),
+    activities.filter(({ slug }) => data.getAll('ways').includes(slug)),
   );
   const verifiers = current.members.filter((member) => hasRole(member, 'verifier'));
   const schemes = rideSchemes(current).map(({ scheme, title }): [string, string] => [
@@ -242,7 +242,7 @@ function scopeFields(
     ? select(
         say('该场景还没有核查方，交给', 'Nobody verifies this yet. Give it to'),
         'verifier',
-        verifiers.map(({ member }) => [member, desk.memberName(member)]),
+        verifiers.map(({ member }) => [member, context.memberName(member)]),
       )
     : note(
         say(
@@ -254,7 +254,7 @@ function scopeFields(
     ${choices(
       say('场景', 'Activities'),
       'ways',
-      ways.map(({ slug, title }) => [slug, titleOf(title, slug)]),
+      activities.map(({ slug, title }) => [slug, titleOf(title, slug)]),
     )}
     ${upload}
     ${uploads.length > 0 &&
@@ -270,8 +270,8 @@ function scopeFields(
   `;
 }
 
-export function AdmissionForm(drafting: Drafting): View {
-  const { current, desk } = drafting;
+export function AdmissionForm(draftContext: DraftContext): View {
+  const { current, context } = draftContext;
   const [request, setRequest] = useState<Request | null>(null);
   const [uploads, setUploads] = useState<Upload[]>([]);
   const [data, setData] = useState(() => new FormData());
@@ -311,10 +311,10 @@ export function AdmissionForm(drafting: Drafting): View {
   const planned = (): string[] => {
     try {
       const first = current.members.find((member) => hasRole(member, 'verifier'))?.member ?? '';
-      if (!data.has('verifier')) data.set('verifier', first); // its field appears after this change
-      return build(data).map((action) => proposalTitle(action, desk.memberName));
+      if (!data.has('verifier')) data.set('verifier', first); // the default of a select that is not rendered yet
+      return build(data).map((action) => proposalTitle(action, context.memberName));
     } catch {
-      return []; // the button says why
+      return []; // the form is incomplete, and submitting it shows the error
     }
   };
   const roles = data.getAll('roles').map(String);
@@ -328,7 +328,7 @@ export function AdmissionForm(drafting: Drafting): View {
     takeUploads,
     { multiple: true, required: false },
   );
-  return html`<${DraftForm} ...${drafting} threshold="member" build=${build} changed=${setData}>
+  return html`<${DraftForm} ...${draftContext} threshold="member" build=${build} changed=${setData}>
     ${fileField(
       say('申请文件（.request.json）', 'Request file (.request.json)'),
       'request',
@@ -348,7 +348,7 @@ export function AdmissionForm(drafting: Drafting): View {
       offeredRoles.map((role) => [role, wordFor(roleWords, role)]),
     )}
     ${(roles.includes('provider') || roles.includes('verifier')) &&
-      scopeFields(drafting, uploads, data, upload)}
+      scopeFields(draftContext, uploads, data, upload)}
     ${numbered(say('将发起的提案', 'Proposals that it needs'), planned())}
     ${numbered(
       say('通过后还要做', 'After they pass'),

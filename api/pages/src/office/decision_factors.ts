@@ -9,17 +9,17 @@ import { rateText, unitOf } from '../units.js';
 import { type View, html, useEffect, useState } from '../view.js';
 import { useLoaded } from './api.js';
 import {
-  type Current,
-  type Drafting,
+  type DraftContext,
+  type LedgerState,
   DraftForm,
   digitsIn,
   note,
   select,
   waitForOpen,
 } from './decision_parts.js';
-import { chips, field, shown, table, textOf } from './parts.js';
+import { chips, field, table, textOf, whenLoaded } from './parts.js';
 
-async function readFactors({ methodologies }: Current) {
+async function readFactors({ methodologies }: LedgerState) {
   const read = <T>(kind: string, all: Document[]): Promise<T[]> =>
     Promise.all(all.map(({ ref }) => askJson<T>(`v1/${kind}/${ref}`)));
   const newest = (await readAll<Document>('v1/factors')).filter(({ superseded }) => !superseded);
@@ -54,7 +54,10 @@ function unusedName(wanted: string, taken: string[]): string {
   return name;
 }
 
-/** A set holds only one value of a factor without a year. Earlier days then depend on the replaced set. */
+/**
+ * Refuses to change a factor without a year too early. A set has only one value for it, so rides before `from` need
+ * the replaced set, which stays usable for only `graceDays`.
+ */
 function checkUndated(row: FactorRow, from: string, today: string): void {
   if (row.year !== null || from <= daysAfter(today, graceDays)) return;
   const first = dateText(daysAfter(from, -graceDays));
@@ -114,9 +117,9 @@ function nextSet(set: FactorSet, offered: FactorRow[], data: FormData, today: st
 function SetForm({
   set,
   methods,
-  ...drafting
-}: Drafting & { set: FactorSet; methods: Methodology[] }): View {
-  const { today, open } = drafting.current;
+  ...draftContext
+}: DraftContext & { set: FactorSet; methods: Methodology[] }): View {
+  const { today, open } = draftContext.current;
   const newYear = `${Number(today.slice(0, 4)) + 1}-01-01`;
   const used = new Set(methods.flatMap((method) => rowsUsed(method, set).map(seriesOf)));
   const offered = [...new Set(set.rows.map(seriesOf))].flatMap(
@@ -158,7 +161,7 @@ function SetForm({
       rows,
       say('现行方法学没有用到这个因子集。', 'No current methodology uses this set.'),
     );
-  return html`<${DraftForm} ...${drafting} threshold="factors" build=${build}>
+  return html`<${DraftForm} ...${draftContext} threshold="factors" build=${build}>
     <p class="soft">
       ${say(
         `只填有变化的。不分年份的因子只能在生效前 ${graceDays} 天内发起。`,
@@ -192,11 +195,11 @@ function SetForm({
   <//>`;
 }
 
-export function FactorsForm(drafting: Drafting): View {
+export function FactorsForm(draftContext: DraftContext): View {
   const [ref, setRef] = useState('');
-  const loaded = useLoaded('factors', () => readFactors(drafting.current));
-  useEffect(loaded.reload, [drafting.current]);
-  return shown(loaded, ({ sets, methods }) => {
+  const loaded = useLoaded('factors', () => readFactors(draftContext.current));
+  useEffect(loaded.reload, [draftContext.current]);
+  return whenLoaded(loaded, ({ sets, methods }) => {
     const set = sets.find((each) => each.set === ref) ?? sets[0];
     if (!set) return note(say('账本还没有因子集。', 'The ledger has no factor set yet.'));
     return html`
@@ -206,7 +209,7 @@ export function FactorsForm(drafting: Drafting): View {
           set.set,
           setRef,
         )}
-      <${SetForm} key=${set.set} ...${drafting} set=${set} methods=${methods} />
+      <${SetForm} key=${set.set} ...${draftContext} set=${set} methods=${methods} />
     `;
   });
 }

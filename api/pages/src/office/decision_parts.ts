@@ -18,31 +18,31 @@ import { draftHash } from '../parts/proposal_link.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { localTime } from '../zone.js';
-import { inOwnLanguage } from './node_link.js';
-import { type Desk, Form } from './parts.js';
+import { withLanguage } from './node_link.js';
+import { type OfficeContext, Form } from './parts.js';
 
-export interface Points {
-  /** With today's rate, and the coming ones. */
+export interface ProgrammeVersions {
+  /** The programme as it applies today, with the rates that are announced for later days. */
   today: ProgrammeView;
   newest: Programme;
 }
 
-export interface Current {
+export interface LedgerState {
   ledger: Ledger;
   today: string;
   members: Member[];
   open: Proposal[];
-  programmes: Points[];
+  programmes: ProgrammeVersions[];
   schemes: Scheme[];
   methodologies: Document[];
 }
 
-export interface Drafting {
-  desk: Desk;
-  current: Current;
+export interface DraftContext {
+  context: OfficeContext;
+  current: LedgerState;
 }
 
-async function readPoints({ slug, version }: Programme): Promise<Points> {
+async function readVersions({ slug, version }: Programme): Promise<ProgrammeVersions> {
   const [today, newest] = await Promise.all([
     askJson<ProgrammeView>(`v1/programmes/${slug}`),
     askJson<Programme>(`v1/programmes/${slug}@${version}`),
@@ -50,12 +50,12 @@ async function readPoints({ slug, version }: Programme): Promise<Points> {
   return { today, newest };
 }
 
-export async function readCurrent(): Promise<Current> {
+export async function readLedgerState(): Promise<LedgerState> {
   const [ledger, members, open, programmes, schemes, methodologies] = await Promise.all([
     askJson<Ledger>('v1/ledger'),
     readAll<Member>('v1/members'),
     readAll<Proposal>('v1/proposals', { state: 'open' }),
-    readAll<Programme>('v1/programmes').then((all) => Promise.all(all.map(readPoints))),
+    readAll<Programme>('v1/programmes').then((all) => Promise.all(all.map(readVersions))),
     readAll<Scheme>('v1/schemes'),
     readAll<Document>('v1/methodologies'),
   ]);
@@ -70,8 +70,8 @@ export const hasRole = ({ status, roles }: Member, wanted: string, slug?: string
       role === wanted && (!slug || scope.includes(slug)) && (!until || until > Date.now()),
   );
 
-/** Dated rates and budgets came with this rules version. */
-export const hasGrants = ({ ledger }: Current): boolean => ledger.rules >= 5;
+/** Whether the ledger supports dated rates and grant budgets, which need rules version 5. */
+export const hasGrants = ({ ledger }: LedgerState): boolean => ledger.rules >= 5;
 
 export const waitForOpen = (): string =>
   say(
@@ -79,10 +79,13 @@ export const waitForOpen = (): string =>
     'Another version of this is being voted on. Wait until it passes, or ask its proposer to withdraw it.',
   );
 
-/** Throws while another version is open: of two with one number, the later would fail. */
+/**
+ * The action that publishes a programme's next version. Throws while another version is being voted on, because
+ * both would have the same number, and the later one would fail.
+ */
 export function nextVersion(
-  current: Current,
-  { newest }: Points,
+  current: LedgerState,
+  { newest }: ProgrammeVersions,
   changes: Partial<ProgrammePublish2>,
 ): Action {
   if (
@@ -118,10 +121,10 @@ export const select = (
 
 export const note = (text: string): View => html`<p class="note">${text}</p>`;
 
-export const governorCount = ({ members }: Current): number =>
+export const governorCount = ({ members }: LedgerState): number =>
   members.filter(({ governs }) => governs).length;
 
-function votesText(current: Current, kind: keyof Thresholds): string {
+function votesText(current: LedgerState, kind: keyof Thresholds): string {
   const all = governorCount(current);
   const needed = { majority: Math.floor(all / 2) + 1, 'two-thirds': Math.ceil((2 * all) / 3), all }[
     current.ledger.thresholds[kind]
@@ -138,13 +141,16 @@ export const keyAdvice = (): string =>
     "The office never sees a key. You sign in a new window: check that its address is your organisation's node, or the offline version.",
   );
 
-/** Opens the node's page, which cannot reach this window, and which this one cannot reach. */
+/**
+ * Opens the node's signing page without an opener, so that the gateway's scripts cannot reach the window that gets
+ * the key.
+ */
 export const openSigning = (link: string): void =>
-  void window.open(inOwnLanguage(link), '_blank', 'noopener,noreferrer');
+  void window.open(withLanguage(link), '_blank', 'noopener,noreferrer');
 
-interface DraftProps extends Drafting {
+interface DraftProps extends DraftContext {
   threshold: keyof Thresholds;
-  /** Throws an Error that says what to correct. */
+  /** Turns the fields into actions, or throws an Error that says what to correct. */
   build: (data: FormData) => Action[];
   /** Gets the fields after each change. */
   changed?: (data: FormData) => void;
@@ -152,7 +158,7 @@ interface DraftProps extends Drafting {
 }
 
 export function DraftForm({
-  desk,
+  context,
   current,
   threshold,
   build,
@@ -161,9 +167,9 @@ export function DraftForm({
 }: DraftProps): View {
   const [link, setLink] = useState('');
   const act = async (data: FormData): Promise<void> => {
-    const made = `${desk.about.office.node}/${draftHash(build(data))}`;
-    openSigning(made);
-    setLink(made);
+    const address = `${context.about.office.node}/${draftHash(build(data))}`;
+    openSigning(address);
+    setLink(address);
   };
   const edit = ({ target }: Event): void => {
     setLink('');

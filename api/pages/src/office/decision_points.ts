@@ -13,9 +13,9 @@ import {
 import { count, say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import {
-  type Drafting,
+  type DraftContext,
+  type ProgrammeVersions,
   DraftForm,
-  type Points,
   digitsIn,
   hasGrants,
   hasRole,
@@ -26,10 +26,10 @@ import {
 import { chips, facts, field, table, textOf } from './parts.js';
 
 type Rate = Programme['rate'];
-type Changing = Drafting & { points: Points };
+type ProgrammeFormProps = DraftContext & { points: ProgrammeVersions };
 
-/** What a dated version sets. */
-function termsOn({ today }: Points, date: string) {
+/** The terms that apply to rides on `date`, as the fields of a version that starts on that day. */
+function termsOn({ today }: ProgrammeVersions, date: string) {
   const { rate, sponsor, on_revoke } =
     today.coming?.filter(({ earns_from: from }) => from <= date).at(-1) ?? today;
   return { rate, sponsor, on_revoke, earns_from: date };
@@ -79,8 +79,11 @@ function comparison({ clearing }: Programme, before: Rate, after: Rate | null): 
   );
 }
 
-/** A dated version cancels the rates after it, so a double day announces those again. */
-function doubleDay({ current, points }: Changing, date: string): Action[] {
+/**
+ * The versions that double the rate for one day, and restore it on the next. A dated version cancels all rates that
+ * were announced for later days, so these are published again.
+ */
+function doubleDay({ current, points }: ProgrammeFormProps, date: string): Action[] {
   const [day, next] = [termsOn(points, date), daysAfter(date, 1)];
   const later = (points.today.coming ?? [])
     .map(({ earns_from: from }) => from)
@@ -93,15 +96,15 @@ function doubleDay({ current, points }: Changing, date: string): Action[] {
   );
 }
 
-function RateForm(changing: Changing): View {
-  const { current, points } = changing;
+function RateForm(props: ProgrammeFormProps): View {
+  const { current, points } = props;
   const [kind, setKind] = useState<'lasting' | 'double'>('lasting');
   const [typed, setTyped] = useState({ grams: '', date: '' });
   const isDouble = kind === 'double';
   const before = termsOn(points, typed.date).rate;
   const build = (data: FormData): Action[] => {
     const [date, rate] = [textOf(data, 'date'), rateFrom(textOf(data, 'grams'))];
-    if (isDouble) return doubleDay(changing, date);
+    if (isDouble) return doubleDay(props, date);
     if (!rate)
       throw new Error(
         say('请输入大于 0 的克数，如 2 或 0.5。', 'Enter grams above 0, such as 2 or 0.5.'),
@@ -130,7 +133,7 @@ function RateForm(changing: Changing): View {
       setKind,
     )}
     <${DraftForm}
-      ...${changing}
+      ...${props}
       threshold="programme"
       build=${build}
       changed=${(data: FormData) =>
@@ -161,10 +164,10 @@ function RateForm(changing: Changing): View {
   `;
 }
 
-function BudgetForm(changing: Changing): View {
-  const { current, points, desk } = changing;
+function BudgetForm(props: ProgrammeFormProps): View {
+  const { current, points, context } = props;
   const { budgets = [], clearing, schemes } = points.newest;
-  const [member, setMember] = useState(desk.about.member);
+  const [member, setMember] = useState(context.about.member);
   const [month, setMonth] = useState('');
   const granting = current.methodologies.find(({ scheme }) =>
     current.schemes.some((each) => each.grants && each.scheme === scheme),
@@ -222,11 +225,11 @@ function BudgetForm(changing: Changing): View {
     setMember(textOf(data, 'member'));
     setMonth(digitsIn(textOf(data, 'month')));
   };
-  return html`<${DraftForm} ...${changing} threshold="programme" build=${build} changed=${changed}>
+  return html`<${DraftForm} ...${props} threshold="programme" build=${build} changed=${changed}>
     ${select(
       say('赠送积分的成员', 'Member that gives bonus points'),
       'member',
-      candidates.map((each) => [each.member, desk.memberName(each.member)]),
+      candidates.map((each) => [each.member, context.memberName(each.member)]),
       { value: member },
     )}
     <div class="pair">
@@ -252,12 +255,12 @@ function BudgetForm(changing: Changing): View {
 }
 
 /** Chooses the programme, if there are several. */
-export function PointsForm({ isRate, ...drafting }: Drafting & { isRate: boolean }): View {
-  const { programmes } = drafting.current;
+export function PointsForm({ isRate, ...draftContext }: DraftContext & { isRate: boolean }): View {
+  const { programmes } = draftContext.current;
   const [slug, setSlug] = useState('');
   const points = programmes.find(({ newest }) => newest.slug === slug) ?? programmes[0];
   if (!points) return note(say('账本还没有积分计划。', 'The ledger has no points programme yet.'));
-  if (!hasGrants(drafting.current))
+  if (!hasGrants(draftContext.current))
     return note(
       say(
         '这需要第 5 版账本规则。请各治理成员的技术人员运行 tanji rules activate latest。',
@@ -270,6 +273,6 @@ export function PointsForm({ isRate, ...drafting }: Drafting & { isRate: boolean
   ]);
   return html`
     ${programmes.length > 1 && chips(options, points.newest.slug, setSlug)}
-    <${isRate ? RateForm : BudgetForm} key=${slug} ...${drafting} points=${points} />
+    <${isRate ? RateForm : BudgetForm} key=${slug} ...${draftContext} points=${points} />
   `;
 }

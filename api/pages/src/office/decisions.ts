@@ -8,42 +8,51 @@ import { useCursor, useLoaded } from './api.js';
 import { AdmissionForm } from './decision_admission.js';
 import { FactorsForm } from './decision_factors.js';
 import {
-  type Current,
-  type Drafting,
+  type DraftContext,
+  type LedgerState,
   governorCount,
   keyAdvice,
   openSigning,
-  readCurrent,
+  readLedgerState,
 } from './decision_parts.js';
 import { PointsForm } from './decision_points.js';
-import { inOwnLanguage } from './node_link.js';
-import { Action, type Desk, Pager, chips, field, shown, tag, textOf } from './parts.js';
+import { withLanguage } from './node_link.js';
+import {
+  type OfficeContext,
+  Action,
+  Pager,
+  chips,
+  field,
+  tag,
+  textOf,
+  whenLoaded,
+} from './parts.js';
 
 const pageRows = 10;
 
-function tally(proposal: Proposal, current: Current): string {
-  const [lit, needed, all] = [agreed(proposal), proposal.needed ?? 0, governorCount(current)];
+function tally(proposal: Proposal, current: LedgerState): string {
+  const [approvals, needed, all] = [agreed(proposal), proposal.needed ?? 0, governorCount(current)];
   return say(
-    `已有 ${lit} 家赞成；本提案需 ${all} 家治理成员中的 ${needed} 家`,
-    `${lit} in favour so far; this proposal needs ${needed} of the ${all} governing members`,
+    `已有 ${approvals} 家赞成；本提案需 ${all} 家治理成员中的 ${needed} 家`,
+    `${approvals} in favour so far; this proposal needs ${needed} of the ${all} governing members`,
   );
 }
 
 function lamps(proposal: Proposal): View {
-  const [lit, needed] = [agreed(proposal), proposal.needed ?? 0];
+  const [approvals, needed] = [agreed(proposal), proposal.needed ?? 0];
   return html`<span class="lamps" aria-hidden="true">
-    ${Array.from({ length: needed }, (_, n) => html`<i class=${n < lit ? 'lit' : ''}></i>`)}
+    ${Array.from({ length: needed }, (_, n) => html`<i class=${n < approvals ? 'lit' : ''}></i>`)}
   </span>`;
 }
 
-function entry(proposal: Proposal, { desk, current }: Drafting): View {
-  const { about, memberName } = desk;
+function entry(proposal: Proposal, { context, current }: DraftContext): View {
+  const { about, memberName } = context;
   const { id, state, opener, votes, missing, must_approve: required } = proposal;
   const isOpen = state === 'open';
   const isDue = missing.includes(about.member);
   const own = votes.find(({ member }) => member === about.member);
-  const outside = {
-    href: inOwnLanguage(`${about.office.node}/#/proposals/${id}`),
+  const externalLink = {
+    href: withLanguage(`${about.office.node}/#/proposals/${id}`),
     target: '_blank',
     rel: 'noreferrer',
   };
@@ -53,7 +62,7 @@ function entry(proposal: Proposal, { desk, current }: Drafting): View {
   ];
   const nameOf = (member: string): string =>
     memberName(member) + (required.includes(member) ? say('（必须赞成）', ' (must approve)') : '');
-  const standing =
+  const statusTag =
     isOpen && own
       ? tag(
           own.approve
@@ -63,7 +72,7 @@ function entry(proposal: Proposal, { desk, current }: Drafting): View {
       : tag(stateText(state), state === 'executed' ? 'good' : state === 'failed' ? 'bad' : '');
   return html`<li class=${isDue ? 'due' : ''}>
     <div>
-      <a ...${outside}>${proposalTitle(proposal.action, memberName)}</a>
+      <a ...${externalLink}>${proposalTitle(proposal.action, memberName)}</a>
       <small>
         ${isOpen
           ? say(`${who}发起 · ${day}截止`, `By ${who} · until ${day}`)
@@ -76,23 +85,23 @@ function entry(proposal: Proposal, { desk, current }: Drafting): View {
     </div>
     ${isOpen && lamps(proposal)}
     ${isDue
-      ? html`<a class="button small primary" ...${outside}>${say('去表决', 'Vote')}</a>`
-      : standing}
+      ? html`<a class="button small primary" ...${externalLink}>${say('去表决', 'Vote')}</a>`
+      : statusTag}
   </li>`;
 }
 
-/** In the order in which they can pass. */
-function openProposals({ desk, current }: Drafting): View {
+/** The open proposals, oldest first, because a later one can depend on an earlier one. */
+function openProposals({ context, current }: DraftContext): View {
   const open = [...current.open].sort((a, b) => a.opened_at - b.opened_at);
   return open.length
     ? html`<ul class="proposals" data-open>
-        ${open.map((each) => entry(each, { desk, current }))}
+        ${open.map((each) => entry(each, { context, current }))}
       </ul>`
     : html`<p class="soft">${say('没有待表决的提案。', 'No proposal waits for a vote.')}</p>`;
 }
 
-/** The node's list starts with the open ones. */
-function ClosedProposals({ desk, current }: Drafting): View {
+/** The node lists open proposals first, so the first request asks for that many more rows, and drops them. */
+function ClosedProposals({ context, current }: DraftContext): View {
   const { cursor, paging } = useCursor('proposals');
   const limit = pageRows + (cursor ? 0 : Math.min(current.open.length, 400));
   const path = listPath('v1/proposals', { limit, cursor });
@@ -102,21 +111,23 @@ function ClosedProposals({ desk, current }: Drafting): View {
     const closed = data.filter(({ state }) => state !== 'open');
     return closed.length
       ? html`<ul class="proposals closed">
-          ${closed.map((each) => entry(each, { desk, current }))}
+          ${closed.map((each) => entry(each, { context, current }))}
         </ul>`
       : html`<p class="soft">${say('还没有。', 'None yet.')}</p>`;
   };
   return html`<section class="beside">
     <h2>${say('已结束的提案', 'Closed proposals')}</h2>
-    ${shown(loaded, rows)}
+    ${whenLoaded(loaded, rows)}
     <${Pager} list=${paging(loaded.value?.next)} />
   </section>`;
 }
 
-function Drafts(drafting: Drafting): View {
+function Drafts(draftContext: DraftContext): View {
   const [form, setForm] = useState('member');
-  const { desk, current } = drafting;
-  const governs = current.members.some((each) => each.member === desk.about.member && each.governs);
+  const { context, current } = draftContext;
+  const governs = current.members.some(
+    (each) => each.member === context.about.member && each.governs,
+  );
   const forms: [string, string][] = [
     ['member', say('接纳成员', 'Admit a member')],
     ['rate', say('积分比例', 'Rate')],
@@ -132,14 +143,14 @@ function Drafts(drafting: Drafting): View {
       )}
     </p>`}
     ${chips(forms, form, setForm)}
-    ${form === 'member' && html`<${AdmissionForm} ...${drafting} />`}
-    ${form === 'rate' && html`<${PointsForm} ...${drafting} isRate />`}
-    ${form === 'budget' && html`<${PointsForm} ...${drafting} />`}
-    ${form === 'factors' && html`<${FactorsForm} ...${drafting} />`}
+    ${form === 'member' && html`<${AdmissionForm} ...${draftContext} />`}
+    ${form === 'rate' && html`<${PointsForm} ...${draftContext} isRate />`}
+    ${form === 'budget' && html`<${PointsForm} ...${draftContext} />`}
+    ${form === 'factors' && html`<${FactorsForm} ...${draftContext} />`}
   </div>`;
 }
 
-function thawAction({ about }: Desk): View {
+function thawAction({ about }: OfficeContext): View {
   const act = async (data: FormData): Promise<void> => {
     const account = textOf(data, 'account').replace(/\s/g, '').toLowerCase();
     if (!/^[0-9a-f]{32}$/.test(account))
@@ -163,8 +174,8 @@ function thawAction({ about }: Desk): View {
   <//>`;
 }
 
-/** Whoever serves the signing page could make it send the key away. */
-function foreignNodeWarning({ about }: Desk, { members }: Current): View {
+/** Warns a governing member that runs no node: the member that serves its signing page could steal its key. */
+function foreignNodeWarning({ about }: OfficeContext, { members }: LedgerState): View {
   const own = members.find(({ member }) => member === about.member);
   if (!own?.governs || own.nodes.some(({ until }) => until === null)) return null;
   return html`<p class="note" data-foreign-node>
@@ -181,27 +192,27 @@ function foreignNodeWarning({ about }: Desk, { members }: Current): View {
   </p>`;
 }
 
-export function Decisions(desk: Desk): View {
-  const loaded = useLoaded('decisions', readCurrent);
-  // Votes are cast in another window.
+export function Decisions(context: OfficeContext): View {
+  const loaded = useLoaded('decisions', readLedgerState);
+  // Votes are cast in another window, so the proposals are reloaded when this one gets the focus back.
   useEffect(() => {
     addEventListener('focus', loaded.reload);
     return () => removeEventListener('focus', loaded.reload);
   }, []);
-  const columns = (current: Current): View => html`<div class="columns">
+  const columns = (current: LedgerState): View => html`<div class="columns">
     <div>
-      ${foreignNodeWarning(desk, current)}
-      ${openProposals({ desk, current })}
-      <${Drafts} desk=${desk} current=${current} />
+      ${foreignNodeWarning(context, current)}
+      ${openProposals({ context, current })}
+      <${Drafts} context=${context} current=${current} />
       <p class="soft">${keyAdvice()}</p>
     </div>
-    <${ClosedProposals} desk=${desk} current=${current} />
+    <${ClosedProposals} context=${context} current=${current} />
   </div>`;
   return html`
     <div class="row apart">
       <h1>${say('决议', 'Decisions')}</h1>
-      ${desk.about.parts.includes('wallet') && thawAction(desk)}
+      ${context.about.parts.includes('wallet') && thawAction(context)}
     </div>
-    ${shown(loaded, columns)}
+    ${whenLoaded(loaded, columns)}
   `;
 }

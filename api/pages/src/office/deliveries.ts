@@ -3,13 +3,13 @@ import { count, dayNames, say, time } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { startOfDay } from '../zone.js';
 import { type Paged, post, useGet, usePages } from './api.js';
-import { FileDialog, type Opened } from './delivery_file.js';
+import { FileDialog, type OpenedDelivery } from './delivery_file.js';
 import { requestView } from './delivery_preview.js';
 import { type Rejects, rejectsView } from './delivery_rejects.js';
 import { Sample } from './delivery_sample.js';
 import { type Receipt, Upload } from './delivery_upload.js';
 import { type Delivery, type Group, holdText, nameOfFile, rowsIn } from './delivery_words.js';
-import { type Column, type Desk, Form, Pager, pagedTable, tag } from './parts.js';
+import { type Column, type OfficeContext, Form, Pager, pagedTable, tag } from './parts.js';
 import type { RequestKind } from './requests.js';
 
 export const deliveryRequests = (): Record<string, RequestKind> => ({
@@ -24,7 +24,10 @@ function stateTag({ state }: Delivery): View {
   return tag(state === 'reading' ? say('读取中', 'Reading') : say('已撤回', 'Withdrawn'));
 }
 
-function fileColumns(hasScenes: boolean, open: (opened: Opened) => void): Column<Delivery>[] {
+function fileColumns(
+  hasScenes: boolean,
+  open: (opened: OpenedDelivery) => void,
+): Column<Delivery>[] {
   const nameCell = (file: Delivery): View => {
     const { first_day: first, last_day: last } = file;
     const days = first && last && dayNames(startOfDay(first), startOfDay(last));
@@ -54,7 +57,7 @@ function fileColumns(hasScenes: boolean, open: (opened: Opened) => void): Column
   ];
 }
 
-function heldView(held: Paged<Delivery>, open: (opened: Opened) => void): View {
+function heldView(held: Paged<Delivery>, open: (opened: OpenedDelivery) => void): View {
   if (!held.value?.data.length && !held.back) return null;
   return html`<section>
     <h2>${say('等待处理的文件', 'Files that wait for you')}</h2>
@@ -79,25 +82,28 @@ async function sendNow(): Promise<void> {
     );
 }
 
-/** Each scene reads a file. Those that want none of its rows have nothing to preview. */
+/**
+ * Chooses the delivery to preview, since an upload creates one for each scene. Other deliveries whose scene uses
+ * none of the rows change nothing, so they are accepted here.
+ */
 async function fileToPreview({ data }: Receipt): Promise<Delivery | undefined> {
   const isIdle = ({ rows, balance }: Delivery): boolean => balance['left_out'] === rows;
   const first = data.find((each) => !isIdle(each)) ?? data[0];
   for (const each of data) {
     if (each !== first && isIdle(each) && each.reason === 'asked' && !each.replaces)
-      await post(`v1/deliveries/${each.delivery}/accept`).catch(() => null); // else it stays listed
+      await post(`v1/deliveries/${each.delivery}/accept`).catch(() => null); // on failure it stays held
   }
   return first;
 }
 
-export function Deliveries(desk: Desk): View {
+export function Deliveries(context: OfficeContext): View {
   const list = usePages<Delivery>('v1/deliveries');
   const held = usePages<Delivery>('v1/deliveries?state=held');
   const rejects = useGet<Rejects>('v1/rejects');
-  const [opened, setOpened] = useState<Opened | null>(null);
-  const [news, setNews] = useState('');
-  const show = (text: string, next: Opened | null = null): void => {
-    setNews(text);
+  const [opened, setOpened] = useState<OpenedDelivery | null>(null);
+  const [notice, setNotice] = useState('');
+  const show = (text: string, next: OpenedDelivery | null = null): void => {
+    setNotice(text);
     setOpened(next);
     for (const each of [list, held, rejects]) each.reload();
   };
@@ -132,7 +138,7 @@ export function Deliveries(desk: Desk): View {
       )}
       done=${uploaded}
     />
-    <p class="news" role="status" data-news>${news}</p>
+    <p class="news" role="status" data-news>${notice}</p>
     ${heldView(held, setOpened)}
     ${rejectsView(rejects, changed)}
     <section>
@@ -150,7 +156,7 @@ export function Deliveries(desk: Desk): View {
         say('还没有文件。', 'No file has arrived.'),
       )}
     </section>
-    <${Sample} ...${desk} />
+    <${Sample} ...${context} />
     ${opened && html`<${FileDialog}
       key="${opened.file.delivery} ${opened.receipt?.upload}"
       ...${opened}

@@ -3,7 +3,7 @@ import type { Page } from '../node.js';
 import { saveCsv } from '../parts/tables.js';
 import { count, say, time } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { get, getPages, isDeferred, post, useGet, useLoaded } from './api.js';
+import { get, getPages, isPendingApproval, post, useGet, useLoaded } from './api.js';
 import { type Preview, previewView } from './delivery_preview.js';
 import { type Receipt, Upload } from './delivery_upload.js';
 import {
@@ -14,19 +14,19 @@ import {
   nameOfFile,
   outcomeText,
 } from './delivery_words.js';
-import { Dialog, Failure, Form, chips, facts, shown } from './parts.js';
+import { Dialog, Failure, Form, chips, facts, whenLoaded } from './parts.js';
 
-export interface Opened {
+export interface OpenedDelivery {
   file: Delivery;
-  /** Of the upload that has just brought it. */
+  /** The upload's receipt, if the file has just been uploaded. */
   receipt?: Receipt;
-  /** The file for which it was uploaded. */
+  /** The delivery that this upload is meant to replace. */
   replaced?: Delivery;
 }
 
-interface Deciding extends Opened {
+interface DecisionProps extends OpenedDelivery {
   /** Closes the dialog, and says what happened. */
-  finish: (news: string) => void;
+  finish: (notice: string) => void;
 }
 
 interface Line {
@@ -80,13 +80,13 @@ function Decision({
   body = {},
   needsApproval,
   finish,
-}: Deciding & { verb: 'accept' | 'withdraw'; body?: object; needsApproval: boolean }): View {
+}: DecisionProps & { verb: 'accept' | 'withdraw'; body?: object; needsApproval: boolean }): View {
   const path = `v1/deliveries/${file.delivery}/${verb}`;
   const loaded = useLoaded(path + JSON.stringify(body), () =>
     post<{ preview: Preview }>(`${path}?dry_run=true`, body),
   );
   const name = nameOfFile(file);
-  const [button, news] =
+  const [button, notice] =
     verb === 'accept'
       ? [say('采纳', 'Accept'), say(`已采纳 ${name}。`, `${name} was accepted.`)]
       : [say('撤回', 'Withdraw'), say(`已撤回 ${name}。`, `${name} was withdrawn.`)];
@@ -95,10 +95,10 @@ function Decision({
       loaded.reload(); // the preview may have changed
       throw error;
     });
-    if (!isDeferred(answer)) finish(news);
+    if (!isPendingApproval(answer)) finish(notice);
     return answer;
   };
-  return shown(
+  return whenLoaded(
     loaded,
     ({ preview }) => html`
       ${previewView(preview)}
@@ -110,15 +110,18 @@ function Decision({
   );
 }
 
-/** A held file is suspected to correct the live file of its name. */
-function usualReplaced({ file, replaced }: Opened, live: Delivery[]): number {
+/**
+ * The delivery to preselect as replaced, or 0. A file that was held as a likely correction defaults to the live
+ * file of the same name.
+ */
+function defaultReplaced({ file, replaced }: OpenedDelivery, live: Delivery[]): number {
   const isNamesake = ({ name }: Delivery): boolean =>
     name === file.name && ['rides_shifted', 'same_name'].includes(file.reason ?? '');
   return replaced?.delivery ?? file.replaces ?? live.find(isNamesake)?.delivery ?? 0;
 }
 
-function Acceptance(deciding: Deciding): View {
-  const { file, replaced } = deciding;
+function AcceptForm(props: DecisionProps): View {
+  const { file, replaced } = props;
   const [chosen, choose] = useState<number | null>(null);
   const loaded = useLoaded(`replaceable ${file.delivery}`, async () => {
     const { data: recent, next } = await get<Page<Delivery>>('v1/deliveries?state=live');
@@ -127,8 +130,8 @@ function Acceptance(deciding: Deciding): View {
       recent.push(await get<Delivery>(`v1/deliveries/${named}`));
     return { others: recent.filter(({ scene }) => scene === file.scene), hasOlder: next !== null };
   });
-  return shown(loaded, ({ others, hasOlder }) => {
-    const replaces = chosen ?? usualReplaced(deciding, others);
+  return whenLoaded(loaded, ({ others, hasOlder }) => {
+    const replaces = chosen ?? defaultReplaced(props, others);
     return html`
       <label class="field">
         <span>${say('它替换哪个文件', 'The file that it replaces')}</span>
@@ -149,7 +152,7 @@ function Acceptance(deciding: Deciding): View {
         )}
       </p>`}
       <${Decision}
-        ...${deciding}
+        ...${props}
         verb="accept"
         body=${replaces ? { replaces } : {}}
         needsApproval=${others.some((each) => each.delivery === replaces && each.state === 'live')}
@@ -158,7 +161,7 @@ function Acceptance(deciding: Deciding): View {
   });
 }
 
-function Discarding({ receipt, finish }: Deciding): View {
+function DiscardForm({ receipt, finish }: DecisionProps): View {
   const discard = async (): Promise<void> => {
     const answer = await post<{ discarded: number[] }>(`v1/uploads/${receipt?.upload}/discard`);
     finish(
@@ -174,7 +177,7 @@ function Discarding({ receipt, finish }: Deciding): View {
 
 type Step = 'balance' | 'accept' | 'discard' | 'withdraw' | 'replace' | 'recompute';
 
-function stepsOf({ file, receipt, replaced }: Opened): Step[] {
+function stepsOf({ file, receipt, replaced }: OpenedDelivery): Step[] {
   if (file.state === 'held') return ['accept', receipt ? 'discard' : 'withdraw'];
   if (file.state === 'withdrawn') return receipt ? ['accept'] : ['balance', 'accept'];
   if (file.state === 'reading') return ['balance'];
@@ -183,7 +186,7 @@ function stepsOf({ file, receipt, replaced }: Opened): Step[] {
   return ['balance', 'replace', 'withdraw', 'recompute'];
 }
 
-function notesOf({ file, receipt }: Opened): string[] {
+function notesOf({ file, receipt }: OpenedDelivery): string[] {
   const isRepeated = receipt?.data.some((each) => each.delivery === file.delivery && each.repeated);
   return [
     isRepeated &&
@@ -197,10 +200,13 @@ export function FileDialog({
   close,
   uploaded,
   ...opened
-}: Deciding & { close: () => void; uploaded: (receipt: Receipt, old: Delivery) => void }): View {
+}: DecisionProps & {
+  close: () => void;
+  uploaded: (receipt: Receipt, old: Delivery) => void;
+}): View {
   const file = useGet<Delivery>(`v1/deliveries/${opened.file.delivery}`).value ?? opened.file;
-  const deciding = { ...opened, file };
-  const steps = stepsOf(deciding);
+  const props = { ...opened, file };
+  const steps = stepsOf(props);
   const [chosen, choose] = useState<Step | null>(null);
   const step = steps.find((each) => each === chosen) ?? steps[0] ?? 'balance';
   const isLive = file.state === 'live';
@@ -208,12 +214,12 @@ export function FileDialog({
     balance: [say('明细', 'Balance'), null],
     accept: [
       steps[0] === 'accept' ? say('预览', 'Preview') : say('采纳…', 'Accept…'),
-      html`<${Acceptance} ...${deciding} />`,
+      html`<${AcceptForm} ...${props} />`,
     ],
-    discard: [say('放弃…', 'Discard…'), html`<${Discarding} ...${deciding} />`],
+    discard: [say('放弃…', 'Discard…'), html`<${DiscardForm} ...${props} />`],
     withdraw: [
       say('撤回…', 'Withdraw…'),
-      html`<${Decision} key="withdraw" ...${deciding} verb="withdraw" needsApproval=${isLive} />`,
+      html`<${Decision} key="withdraw" ...${props} verb="withdraw" needsApproval=${isLive} />`,
     ],
     replace: [
       say('替换…', 'Replace…'),
@@ -233,7 +239,7 @@ export function FileDialog({
             'This treats the file as the newest, and computes its rides with the present distances.',
           )}
         </p>
-        <${Decision} ...${deciding} verb="accept" body=${{ newest: true }} needsApproval />
+        <${Decision} ...${props} verb="accept" body=${{ newest: true }} needsApproval />
       `,
     ],
   };
@@ -247,7 +253,7 @@ export function FileDialog({
         )}
         ${by && say(` · 由 ${by} 处理`, ` · decided by ${by}`)}
       </small>
-      ${notesOf(deciding).map((note) => html`<p class="note">${note}</p>`)}
+      ${notesOf(props).map((note) => html`<p class="note">${note}</p>`)}
       ${steps.length > 1 &&
         chips(
           steps.map((each) => [each, views[each][0]]),

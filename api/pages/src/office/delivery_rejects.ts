@@ -3,7 +3,7 @@ import { count, say, time } from '../text.js';
 import { type View, html } from '../view.js';
 import { type Loaded, post } from './api.js';
 import { outcomeText } from './delivery_words.js';
-import { Action, Form, shown, table, textOf } from './parts.js';
+import { Action, Form, table, textOf, whenLoaded } from './parts.js';
 
 interface Station {
   scene: string;
@@ -25,7 +25,7 @@ export interface Rejects {
 }
 
 /** Says what happened, and loads the screen again. */
-type Changed = (news: string) => void;
+type Changed = (notice: string) => void;
 
 function stationRow({ scene, name, rides, suggestion }: Station, changed: Changed): View {
   const save = async (data: FormData): Promise<void> => {
@@ -117,7 +117,7 @@ export const rejectsView = (loaded: Loaded<Rejects>, changed: Changed): View => 
       )}
     </small>
   </h2>
-  ${shown(
+  ${whenLoaded(
     loaded,
     (rejects) => html`
       <div>${rejects.stations.map((each) => stationRow(each, changed))}</div>

@@ -7,10 +7,10 @@ import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { localTime } from '../zone.js';
 import { get } from './api.js';
-import { Action, type Desk, field, textOf } from './parts.js';
+import { type OfficeContext, Action, field, textOf } from './parts.js';
 
 /** `BATCH/7` names one record, as does a row of the console's CSV. A batch alone names all of its records. */
-async function namedIn(form: FormData): Promise<RegExpMatchArray[]> {
+async function recordsIn(form: FormData): Promise<RegExpMatchArray[]> {
   const lines = [textOf(form, 'batches')];
   for (const sheet of await sheetsOf(form.get('list') as File, 20e6))
     for await (const { cells } of sheet.rows(() => true)) lines.push(cells.join('\t'));
@@ -18,9 +18,12 @@ async function namedIn(form: FormData): Promise<RegExpMatchArray[]> {
   return [...text.matchAll(/\b([0-9a-f]{32})\b(?:\/(\d+))?/g)];
 }
 
-/** Skips the batches that this gateway does not have, and returns what to tell the person. */
+/**
+ * Saves the sample's ride numbers as a ZIP file, and returns a status message. Unknown batches are skipped, because
+ * the verifier's list may include other providers.
+ */
 async function saveSample(form: FormData, member: string): Promise<string> {
-  const named = await namedIn(form);
+  const named = await recordsIn(form);
   const batches = new Set(named.map(([, id]) => id));
   const files: Record<string, Uint8Array> = {};
   let [rides, skipped] = [0, 0];
@@ -56,8 +59,8 @@ async function saveSample(form: FormData, member: string): Promise<string> {
   return skipped ? saved + others : saved;
 }
 
-export function Sample({ may, about }: Desk): View {
-  const [news, setNews] = useState('');
+export function Sample({ may, about }: OfficeContext): View {
+  const [notice, setNotice] = useState('');
   const label = say('核查机构发来的清单或整份 CSV', 'The verifier’s list, or its whole CSV');
   return html`<section>
     <h2>${say('月度抽样', 'Monthly sample')}</h2>
@@ -70,7 +73,7 @@ export function Sample({ may, about }: Desk): View {
     ${may('manager') && html`<${Action}
       label=${say('下载行程编号', 'Download ride numbers')}
       button=${say('下载', 'Download')}
-      act=${(data: FormData) => saveSample(data, about.member).then(setNews)}
+      act=${(data: FormData) => saveSample(data, about.member).then(setNotice)}
     >
       ${field(label, 'list', { type: 'file', required: false })}
       <label class="field">
@@ -78,6 +81,6 @@ export function Sample({ may, about }: Desk): View {
         <textarea name="batches" rows="6"></textarea>
       </label>
     <//>`}
-    <p class="news" role="status" data-sample>${news}</p>
+    <p class="news" role="status" data-sample>${notice}</p>
   </section>`;
 }

@@ -17,8 +17,11 @@ export interface Receipt {
 const partBytes = 1 << 20;
 const failuresMax = 5;
 
-/** Both steps of an upload may be repeated. Reading a large file can outlast a proxy's timeout. */
-async function patiently<T>(request: () => Promise<T>): Promise<T> {
+/**
+ * Retries a request that gets no response, or finds the upload busy: reading a large file can outlast a proxy's
+ * timeout. This is safe because sending a part and finishing an upload are both idempotent.
+ */
+async function withRetries<T>(request: () => Promise<T>): Promise<T> {
   for (let failures = 0; ; await new Promise((resolve) => setTimeout(resolve, 2000))) {
     try {
       return await request();
@@ -34,19 +37,19 @@ async function patiently<T>(request: () => Promise<T>): Promise<T> {
 async function upload(
   file: File,
   scene: string | undefined,
-  show: (sent: number) => void,
+  onProgress: (sent: number) => void,
 ): Promise<Receipt> {
   if (!file.size) throw new Error(say('这个文件是空的。', 'This file is empty.'));
   const id = randomHex(16);
   const path = `v1/uploads/${id}`;
   try {
     for (let at = 0; at < file.size; at += partBytes) {
-      show(at / file.size);
-      await patiently(() => send('PUT', `${path}?offset=${at}`, file.slice(at, at + partBytes)));
+      onProgress(at / file.size);
+      await withRetries(() => send('PUT', `${path}?offset=${at}`, file.slice(at, at + partBytes)));
     }
-    show(1);
+    onProgress(1);
     const body = { name: file.name, sha256: await digestOf(file), hold: true, scene };
-    return { ...(await patiently(() => post<Receipt>(path, body))), upload: id };
+    return { ...(await withRetries(() => post<Receipt>(path, body))), upload: id };
   } catch (error) {
     await post(`${path}/discard`).catch(() => null); // only 16 uploads may be unfinished
     throw error;
@@ -65,9 +68,9 @@ export function FileDrop({
   isBusy?: boolean;
   take: (file: File) => void;
 }): View {
-  const [isCrowded, setCrowded] = useState(false);
+  const [hasManyFiles, setHasManyFiles] = useState(false);
   const offer = (files: FileList | null | undefined): void => {
-    setCrowded((files?.length ?? 0) > 1);
+    setHasManyFiles((files?.length ?? 0) > 1);
     if (files?.length === 1 && files[0] && !isBusy) take(files[0]);
   };
   const drop = (event: DragEvent): void => {
@@ -87,7 +90,7 @@ export function FileDrop({
     <div>
       <b>${title}</b>
       <small role="status">
-        ${isCrowded ? say('请一次只放一个文件。', 'Drop one file at a time.') : hint}
+        ${hasManyFiles ? say('请一次只放一个文件。', 'Drop one file at a time.') : hint}
       </small>
     </div>
     <label class="button">

@@ -23,7 +23,7 @@ export interface Delivery extends FileName {
 export const nameOfFile = ({ name }: FileName): string =>
   name ?? say('当天的接口报送', "The day's API requests");
 
-/** Files can have the same name. */
+/** A file's name with its time of arrival, because several files can have the same name. */
 export const fileText = (file: FileName): string =>
   `${nameOfFile(file)} · ${time(file.arrived * 1000)}`;
 

@@ -7,7 +7,7 @@ import { routeOf } from '../route.js';
 import { languageNow, say, setLanguage, titleOf } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
 import {
-  type About,
+  type GatewayInfo,
   type Role,
   type Staff,
   get,
@@ -18,8 +18,8 @@ import {
   useLoaded,
 } from './api.js';
 import { Enrol, Login } from './login.js';
-import { inOwnLanguage } from './node_link.js';
-import { type Desk, rolesText, shown, staffName } from './parts.js';
+import { withLanguage } from './node_link.js';
+import { type OfficeContext, rolesText, staffName, whenLoaded } from './parts.js';
 import { type Section, sections } from './sections.js';
 
 const logo = html`<svg width="30" height="30" viewBox="0 0 30 30" aria-hidden="true">
@@ -30,7 +30,7 @@ const logo = html`<svg width="30" height="30" viewBox="0 0 30 30" aria-hidden="t
 
 const officeName = (): string => say('碳迹运营后台', 'Tanji back office');
 
-/** Shows the view again after each such event, and counts them. */
+/** Renders the view again after each window event of this name, and returns how many there were. */
 function useEvents(name: string): number {
   const [count, setCount] = useState(0);
   useEffect(() => {
@@ -66,18 +66,18 @@ async function logOut(): Promise<void> {
 }
 
 /** The node's pages that this member's staff use too. */
-function outsideLinks({ about }: Desk): View {
+function nodeLinks({ about }: OfficeContext): View {
   const links: [string, string, boolean][] = [
     ['report', say('运行报告', 'Report'), true],
     ['shop', say('收银台与月度结算', 'Till and payouts'), true],
     ['verifier', say('核查工作台', 'Verifier console'), about.parts.includes('verdicts')],
   ];
   return links
-    .filter(([, , isShown]) => isShown)
+    .filter(([, , isVisible]) => isVisible)
     .map(
       ([page, title]) => html`<a
         class="outside"
-        href=${inOwnLanguage(`${about.office.node}/#/${page}`)}
+        href=${withLanguage(`${about.office.node}/#/${page}`)}
         target="_blank"
         rel="noreferrer"
       >
@@ -87,15 +87,15 @@ function outsideLinks({ about }: Desk): View {
 }
 
 function Menu({
-  desk,
+  context,
   offered,
   current,
 }: {
-  desk: Desk;
+  context: OfficeContext;
   offered: Section[];
   current?: Section;
 }): View {
-  const { about, me } = desk;
+  const { about, me } = context;
   const entry = (section: Section): View => html`<a
     href="#/${section.name}"
     aria-current=${section === current ? 'page' : undefined}
@@ -104,10 +104,10 @@ function Menu({
     ${section.title}
   </a>`;
   return html`<nav>
-    ${brand(desk.memberName(about.member))}
+    ${brand(context.memberName(about.member))}
     ${offered.map(entry)}
     <hr />
-    ${outsideLinks(desk)}
+    ${nodeLinks(context)}
     <div class="me">
       <b>${staffName(me)}</b>
       ${me.name && html`<small>${rolesText(me.roles)}</small>`}
@@ -125,22 +125,30 @@ function Menu({
   </nav>`;
 }
 
-function Workplace({ desk, name, foot }: { desk: Desk; name: string; foot: View }): View {
-  const offered = desk.sections.filter(
+function Layout({
+  context,
+  name,
+  foot,
+}: {
+  context: OfficeContext;
+  name: string;
+  foot: View;
+}): View {
+  const offered = context.sections.filter(
     ({ roles, parts }) =>
-      desk.may(...roles) && (parts?.some((part) => desk.about.parts.includes(part)) ?? true),
+      context.may(...roles) && (parts?.some((part) => context.about.parts.includes(part)) ?? true),
   );
   const current = offered.find((each) => each.name === name) ?? offered[0];
   return html`<div class="workplace">
-    <${Menu} desk=${desk} offered=${offered} current=${current} />
+    <${Menu} context=${context} offered=${offered} current=${current} />
     <div class="workspace">
-      <main class=${current?.name}>${current && html`<${current.Screen} ...${desk} />`}</main>
+      <main class=${current?.name}>${current && html`<${current.Screen} ...${context} />`}</main>
       ${foot && html`<footer>${foot}</footer>`}
     </div>
   </div>`;
 }
 
-function Entrance({ about }: { about: About }): View {
+function SessionGate({ about }: { about: GatewayInfo }): View {
   const sessions = useEvents(sessionChanged);
   const session = useLoaded(
     `session ${sessions}`,
@@ -154,14 +162,14 @@ function Entrance({ about }: { about: About }): View {
   const me = session.value;
   if (me && name !== 'enrol') {
     const may = (...roles: Role[]): boolean => roles.some((role) => me.roles.includes(role));
-    const desk = { ...place, about, me, may, memberName, sections: sections() };
-    return html`<${Workplace} desk=${desk} name=${name} foot=${foot} />`;
+    const context = { ...place, about, me, may, memberName, sections: sections() };
+    return html`<${Layout} context=${context} name=${name} foot=${foot} />`;
   }
   return html`<main class="entrance">
     <div class="row apart">${brand(memberName(about.member))}${languageButton()}</div>
     ${name === 'enrol'
       ? html`<${Enrol} about=${about} query=${place.query} />`
-      : shown(session, () => html`<${Login} about=${about} />`)}
+      : whenLoaded(session, () => html`<${Login} about=${about} />`)}
     ${foot}
   </main>`;
 }
@@ -172,9 +180,9 @@ export function Office(): View {
   document.documentElement.lang = languageNow();
   document.title = officeName();
   const about = useLoaded('about', async () => {
-    const gateway = await get<About>('v1/gateway');
+    const gateway = await get<GatewayInfo>('v1/gateway');
     chooseNode(gateway.office.node);
     return gateway;
   });
-  return shown(about, (value) => html`<${Entrance} about=${value} />`);
+  return whenLoaded(about, (value) => html`<${SessionGate} about=${value} />`);
 }

@@ -2,7 +2,7 @@
 import { centsText } from '../parts/money.js';
 import { count, say } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { isDeferred, post } from './api.js';
+import { isPendingApproval, post } from './api.js';
 import type { CaseProps, PointValue } from './cases_words.js';
 import { Form, facts } from './parts.js';
 import type { RequestKind } from './requests.js';
@@ -18,23 +18,23 @@ interface GoodwillPreview extends PointValue {
   limit: 'account' | 'clerk';
 }
 
-function goodwillPreview(asked: GoodwillPreview): View {
+function goodwillPreview(request: GoodwillPreview): View {
   const amount = (points: number): string =>
-    `${count(points)} ${say('积分', 'points')} · ${worth(points, asked)}`;
+    `${count(points)} ${say('积分', 'points')} · ${worth(points, request)}`;
   return facts([
     [
       say('用户反馈', 'The user’s case'),
-      html`<a href="#/cases/citizen/${asked.case}">${say('工单', 'Case')} ${asked.case}</a>`,
+      html`<a href="#/cases/citizen/${request.case}">${say('工单', 'Case')} ${request.case}</a>`,
     ],
-    [say('补偿', 'Goodwill'), amount(asked.points)],
-    [say('该用户本月已获补偿', 'Earlier this month'), amount(asked.points_this_month)],
+    [say('补偿', 'Goodwill'), amount(request.points)],
+    [say('该用户本月已获补偿', 'Earlier this month'), amount(request.points_this_month)],
     [
       say('需要复核的原因', 'Why it needs approval'),
-      asked.limit === 'account'
+      request.limit === 'account'
         ? say('超过每个账户的每月限额', 'It exceeds an account’s monthly limit')
         : say('超过该客服的每日限额', 'It exceeds the clerk’s daily limit'),
     ],
-    [say('答复', 'Answer'), html`<span class="written">${asked.text}</span>`],
+    [say('答复', 'Answer'), html`<span class="written">${request.text}</span>`],
   ]);
 }
 
@@ -66,9 +66,9 @@ const templates = (): [title: string, text: string][] => [
   ],
 ];
 
-export function Answer({ one, changed }: CaseProps): View {
-  const { goodwill, purchase } = one;
-  const isRebinding = one.kind === 'rebind';
+export function AnswerForm({ theCase, changed }: CaseProps): View {
+  const { goodwill, purchase } = theCase;
+  const isRebinding = theCase.kind === 'rebind';
   const mayPay = !isRebinding && !goodwill?.flaw;
   const [text, setText] = useState('');
   const [pays, setPays] = useState(false);
@@ -76,13 +76,13 @@ export function Answer({ one, changed }: CaseProps): View {
     purchase ? `${purchase.confirmed - purchase.refunded || ''}` : '',
   );
   const points = pays && /^\d{1,9}$/.test(typed) ? Number(typed) : 0;
-  const typing = (set: (value: string) => void) => (event: Event) =>
+  const onInput = (set: (value: string) => void) => (event: Event) =>
     set((event.target as HTMLInputElement).value);
   const answer = async (): Promise<unknown> => {
     const body = { text: text.trim(), points: pays ? Number(typed) : null };
-    const result = await post(`v1/cases/${one.case}/answer`, body);
+    const result = await post(`v1/cases/${theCase.case}/answer`, body);
     changed();
-    return isDeferred(result) ? null : result; // the case names its request
+    return isPendingApproval(result) ? null : result; // the reloaded case already links to the approval
   };
   const choose = (index: number, template: string): void => {
     setText(template);
@@ -104,7 +104,7 @@ export function Answer({ one, changed }: CaseProps): View {
           step="1"
           required
           value=${typed}
-          onInput=${typing(setTyped)}
+          onInput=${onInput(setTyped)}
         />
       </label>
       <span>${say('积分', 'points')}</span>
@@ -145,7 +145,7 @@ export function Answer({ one, changed }: CaseProps): View {
           maxlength="1000"
           required
           value=${text}
-          onInput=${typing(setText)}
+          onInput=${onInput(setText)}
         />
       </label>
       ${!isRebinding && payment}

@@ -2,7 +2,7 @@
 import { Code } from '../parts/code.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { type About, post, randomHex, setToken } from './api.js';
+import { type GatewayInfo, post, randomHex, setToken } from './api.js';
 import { Failure, Form, field, roleNames, textOf } from './parts.js';
 
 async function enter(path: string, body: object): Promise<void> {
@@ -21,7 +21,7 @@ const codeField = (): View =>
     },
   );
 
-/** Apps show `305 118`, and Chinese keyboards can type full-width digits. */
+/** A typed code, normalised: apps show `305 118`, and Chinese keyboards can type full-width digits. */
 const compact = (data: FormData, name: string): string =>
   textOf(data, name).normalize('NFKC').replace(/\s/g, '');
 
@@ -39,7 +39,7 @@ function DemoRoles(): View {
   </section>`;
 }
 
-export function Login({ about }: { about: About }): View {
+export function Login({ about }: { about: GatewayInfo }): View {
   const act = (data: FormData): Promise<void> =>
     enter('v1/session', {
       login: textOf(data, 'login'),
@@ -66,7 +66,7 @@ export function Login({ about }: { about: About }): View {
   `;
 }
 
-/** RFC 4648. Five hexadecimal digits are four characters. */
+/** Base32 (RFC 4648), which authenticator apps expect. Five hexadecimal digits give four characters. */
 const base32Of = (hex: string): string =>
   hex.replace(/.{5}/g, (digits) =>
     [15, 10, 5, 0]
@@ -74,7 +74,7 @@ const base32Of = (hex: string): string =>
       .join(''),
   );
 
-export function Enrol({ about, query }: { about: About; query: URLSearchParams }): View {
+export function Enrol({ about, query }: { about: GatewayInfo; query: URLSearchParams }): View {
   const [secret] = useState(() => randomHex(20));
   const login = query.get('login');
   const needsCode = query.get('needs') === 'code';

@@ -8,7 +8,7 @@ import { Office } from './frame.js';
 const place = document.getElementById('app');
 async function start(): Promise<void> {
   if (!place) return;
-  const guide = await enterDemoOffice().catch(() => null); // the login form reports a silent gateway
+  const guide = await enterDemoOffice().catch(() => null); // the login form reports an unreachable gateway
   place.textContent = '';
   render(html`${guide}<${Office} />`, place);
 }

@@ -5,12 +5,19 @@ import { showModal } from '../polyfills/elements.js';
 import type { Place } from '../route.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
-import { type About, type Loaded, type Paged, type Role, type Staff, isDeferred } from './api.js';
+import {
+  type GatewayInfo,
+  type Loaded,
+  type Paged,
+  type Role,
+  type Staff,
+  isPendingApproval,
+} from './api.js';
 import type { Section } from './sections.js';
 
-/** What every screen gets. */
-export interface Desk extends Place {
-  about: About;
+/** The props of every screen: the route, the gateway, and the person who is logged in. */
+export interface OfficeContext extends Place {
+  about: GatewayInfo;
   me: Staff;
   /** Whether the person has one of these roles. */
   may: (...roles: Role[]) => boolean;
@@ -61,8 +68,8 @@ export const Failure = ({ error }: { error: unknown }): View => html`<p
   ${reasonOf(error)}
 </p>`;
 
-/** The view of a value, or that it loads, or why it failed. */
-export function shown<T>({ value, error, reload }: Loaded<T>, view: (value: T) => View): View {
+/** Renders a loaded value with `view`. Until then it shows a loading note, or the error with a retry button. */
+export function whenLoaded<T>({ value, error, reload }: Loaded<T>, view: (value: T) => View): View {
   if (value !== null) return view(value);
   if (!error) return html`<p class="waiting soft">${say('正在加载…', 'Loading…')}</p>`;
   return html`
@@ -107,11 +114,11 @@ export function table<T>(columns: Column<T>[], rows: T[], empty: string): View {
 }
 
 export const pagedTable = <T>(list: Paged<T>, columns: Column<T>[], empty: string): View => html`
-  ${shown(list, ({ data }) => table(columns, data, empty))}
+  ${whenLoaded(list, ({ data }) => table(columns, data, empty))}
   <${Pager} list=${list} />
 `;
 
-/** `lit` needs a person, `good` is done, and `bad` has failed. */
+/** A status label. The tone `lit` means that a person must act, `good` is done, and `bad` has failed. */
 export const tag = (text: string, tone: '' | 'lit' | 'good' | 'bad' = ''): View => html`<span
   class="tag ${tone}"
 >
@@ -156,7 +163,7 @@ export const textOf = (data: FormData, name: string): string => String(data.get(
 
 export interface FormProps {
   button: string;
-  /** Sends the request. If it returns a Deferred, the form says that a manager must approve. */
+  /** Sends the request. If it returns a PendingApproval, the form says that a manager must approve. */
   act: (data: FormData) => Promise<unknown>;
   isDangerous?: boolean;
   /** More buttons. */
@@ -164,7 +171,7 @@ export interface FormProps {
   children?: ComponentChildren;
 }
 
-/** It sends once at a time, keeps its values after a refusal, and shows the reason. */
+/** A form that ignores a second submit while it sends. After a refusal it keeps its values, and shows the reason. */
 export function Form({ button, act, isDangerous, beside, children }: FormProps): View {
   const [state, setState] = useState({ isBusy: false, refusal: '', approval: 0 });
   const submit = async (event: Event): Promise<void> => {
@@ -174,7 +181,11 @@ export function Form({ button, act, isDangerous, beside, children }: FormProps):
     setState({ isBusy: true, refusal: '', approval: 0 });
     try {
       const answer = await act(new FormData(form));
-      setState({ isBusy: false, refusal: '', approval: isDeferred(answer) ? answer.approval : 0 });
+      setState({
+        isBusy: false,
+        refusal: '',
+        approval: isPendingApproval(answer) ? answer.approval : 0,
+      });
     } catch (error) {
       setState({ isBusy: false, refusal: reasonOf(error, form), approval: 0 });
     }
@@ -226,7 +237,7 @@ export function Action({
   const close = (): void => setOpen(false);
   const act = async (data: FormData): Promise<unknown> => {
     const answer = await form.act(data);
-    if (!isDeferred(answer)) close();
+    if (!isPendingApproval(answer)) close();
     return answer;
   };
   const beside = html`<button type="button" onClick=${close}>${say('关闭', 'Close')}</button>`;

@@ -2,10 +2,10 @@
 import { say } from '../text.js';
 import { type View, html } from '../view.js';
 import { post, useGet } from './api.js';
-import { Form, facts, shown, textOf } from './parts.js';
+import { Form, facts, textOf, whenLoaded } from './parts.js';
 import type { RequestKind } from './requests.js';
 
-interface State {
+interface RebindingState {
   state: string;
   case: number;
   phone: string | null;
@@ -24,19 +24,19 @@ const effect = (): string =>
     'The approval freezes the account and tells its old login. If nobody cancels within three days, the new login can recover it.',
   );
 
-const proved = (phone: string | null): [string, View] => [
+const verifiedPhone = (phone: string | null): [string, View] => [
   say('新登录账号已验证的手机号', 'The new login has proved'),
   say(`尾号 ${phone}`, `the number ending in ${phone}`),
 ];
 
-const preview = (asked: { case: number; phone: string; identified_by: string }): View => html`
+const preview = (details: { case: number; phone: string; identified_by: string }): View => html`
   ${facts([
     [
       say('用户的申请', "The person's request"),
-      html`<a href="#/cases/citizen/${asked.case}">${say('工单', 'Case')} ${asked.case}</a>`,
+      html`<a href="#/cases/citizen/${details.case}">${say('工单', 'Case')} ${details.case}</a>`,
     ],
-    proved(asked.phone),
-    [say('客服的核实说明', 'The clerk states'), checks()[asked.identified_by] ?? ''],
+    verifiedPhone(details.phone),
+    [say('客服的核实说明', 'The clerk states'), checks()[details.identified_by] ?? ''],
   ])}
   <p>${effect()}</p>
 `;
@@ -45,7 +45,7 @@ export const rebindingRequests = (): Record<string, RequestKind> => ({
   rebind_login: { title: say('换绑登录账号', 'Rebind a login'), preview },
 });
 
-const stopped = (account: string, state: string): View => html`
+const stoppedNote = (account: string, state: string): View => html`
   <p class="note">
     ${state === 'cancelled'
       ? say('账户持有人已取消换绑。', 'The holder has cancelled the rebinding. ')
@@ -72,7 +72,7 @@ export function Rebinding({
   changed: () => void;
 }): View {
   const path = `v1/people/${account}/login`;
-  const loaded = useGet<State>(path);
+  const loaded = useGet<RebindingState>(path);
   const request = async (data: FormData): Promise<void> => {
     await post(path, { case: id, identified_by: textOf(data, 'identified_by') });
     loaded.reload();
@@ -99,11 +99,11 @@ export function Rebinding({
       )}
     <p class="soft">${effect()}</p>
   <//>`;
-  const view = ({ state, phone, links, approval }: State): View => {
-    if (state === 'cancelled' || state === 'refused') return stopped(account, state);
+  const view = ({ state, phone, links, approval }: RebindingState): View => {
+    if (state === 'cancelled' || state === 'refused') return stoppedNote(account, state);
     return html`
       ${facts([
-        proved(phone),
+        verifiedPhone(phone),
         [
           say(
             '已绑卡号的尾号（请对方先说，不要念出）',
@@ -126,5 +126,5 @@ export function Rebinding({
       </p>
     `;
   };
-  return html`<div class="panel">${shown(loaded, view)}</div>`;
+  return html`<div class="panel">${whenLoaded(loaded, view)}</div>`;
 }

@@ -5,14 +5,14 @@ import { campaignRequests } from './budget.js';
 import { deliveryRequests } from './deliveries.js';
 import { goodwillRequests } from './goodwill.js';
 import { rebindingRequests } from './rebinding.js';
-import type { Desk } from './parts.js';
+import type { OfficeContext } from './parts.js';
 import { invitationLink, staffPreview } from './staff.js';
 
 export interface RequestKind {
   title: string;
-  /** The gateway's preview of this kind. */
-  preview: (preview: never, desk: Desk) => View;
-  /** What the approved request answered, if the manager needs it. */
+  /** Renders the preview that the gateway gives for a request of this kind. */
+  preview: (preview: never, context: OfficeContext) => View;
+  /** Renders the result of the approved request, if the manager needs it, such as an invitation link. */
   result?: (result: never) => View;
 }
 

@@ -7,21 +7,21 @@ import { Cases } from './cases.js';
 import { Coupons } from './coupons.js';
 import { Decisions } from './decisions.js';
 import { Deliveries } from './deliveries.js';
-import type { Desk } from './parts.js';
+import type { OfficeContext } from './parts.js';
 import { StaffAndAudit } from './staff.js';
 import { Support } from './support.js';
 import { Today } from './today.js';
 
 export interface Section {
-  /** As in `#/cases`. */
+  /** The section's name in the URL, as in `#/cases`. */
   name: string;
   title: string;
-  /** A path in a square of 24. */
+  /** SVG path data for a 24 × 24 view box. */
   icon: string;
   roles: Role[];
-  /** The gateway needs one of these. */
+  /** The section is offered only if the gateway runs one of these parts. */
   parts?: string[];
-  Screen: (desk: Desk) => View;
+  Screen: (context: OfficeContext) => View;
 }
 
 export const sections = (): Section[] => [

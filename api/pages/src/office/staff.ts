@@ -7,9 +7,9 @@ import { isoTime } from '../zone.js';
 import { actionNames, groundText } from './audit_words.js';
 import { type Role, type Staff, getPages, post, usePages } from './api.js';
 import {
-  Action,
   type Column,
-  type Desk,
+  type OfficeContext,
+  Action,
   Form,
   facts,
   field,
@@ -21,7 +21,7 @@ import {
   textOf,
 } from './parts.js';
 
-interface Listed extends Staff {
+interface StaffRow extends Staff {
   state: 'invited' | 'expired' | 'active' | 'locked' | 'disabled';
   last_login: number | null;
   invitation_code: string | null;
@@ -42,7 +42,7 @@ interface AuditRow {
 const exportRowsMax = 20_000;
 
 export const staffPreview = (
-  person: Staff & { new_roles?: Role[]; state?: Listed['state'] },
+  person: Staff & { new_roles?: Role[]; state?: StaffRow['state'] },
 ): View =>
   facts([
     [say('姓名', 'Name'), staffName(person)],
@@ -107,7 +107,7 @@ const roleChoice = (chosen: Role[]): View => html`<fieldset class="field">
   )}
 </fieldset>`;
 
-const stateTags = (): Record<Listed['state'], View> => ({
+const stateTags = (): Record<StaffRow['state'], View> => ({
   active: tag(say('正常', 'Active'), 'good'),
   invited: tag(say('已邀请，未开通', 'Invited'), 'lit'),
   expired: tag(say('邀请已过期', 'Invitation expired')),
@@ -115,7 +115,7 @@ const stateTags = (): Record<Listed['state'], View> => ({
   disabled: tag(say('已停用', 'Disabled')),
 });
 
-const stateOfStaff = ({ state, invitation_code: code }: Listed): View => html`
+const stateOfStaff = ({ state, invitation_code: code }: StaffRow): View => html`
   ${stateTags()[state]}
   ${state === 'invited' && code && html`<small>
     ${say('请把邀请码直接告诉本人：', 'Tell the person this invitation code: ')}
@@ -123,15 +123,15 @@ const stateOfStaff = ({ state, invitation_code: code }: Listed): View => html`
   </small>`}
 `;
 
-function staffActions(person: Listed, desk: Desk, reload: () => void): View {
+function staffActions(person: StaffRow, context: OfficeContext, reload: () => void): View {
   const path = `v1/staff/${person.staff}`;
   const name = staffName(person);
   const submit = say('提交复核', 'Request approval');
   const changeRoles = (data: FormData): Promise<unknown> =>
     post(`${path}/roles`, { roles: data.getAll('roles') });
-  const mayDisable = person.state !== 'disabled' && person.staff !== desk.me.staff;
+  const mayDisable = person.state !== 'disabled' && person.staff !== context.me.staff;
   return html`<div class="row">
-    ${desk.may('administrator') && html`
+    ${context.may('administrator') && html`
       <${Action} label=${say('角色', 'Roles')} title=${name} button=${submit} act=${changeRoles}>
         ${roleChoice(person.roles)}
       <//>
@@ -166,9 +166,9 @@ function staffActions(person: Listed, desk: Desk, reload: () => void): View {
   </div>`;
 }
 
-function StaffList(desk: Desk): View {
-  const list = usePages<Listed>('v1/staff');
-  const columns: Column<Listed>[] = [
+function StaffList(context: OfficeContext): View {
+  const list = usePages<StaffRow>('v1/staff');
+  const columns: Column<StaffRow>[] = [
     { title: say('编号', 'No.'), cell: ({ staff }) => `${staff}` },
     {
       title: say('员工', 'Person'),
@@ -181,10 +181,10 @@ function StaffList(desk: Desk): View {
       cell: ({ last_login }) => time((last_login ?? 0) * 1000),
     },
   ];
-  if (desk.may('administrator', 'manager'))
+  if (context.may('administrator', 'manager'))
     columns.push({
       title: say('操作', 'Actions'),
-      cell: (person) => staffActions(person, desk, list.reload),
+      cell: (person) => staffActions(person, context, list.reload),
     });
   return pagedTable(list, columns, '');
 }
@@ -226,7 +226,7 @@ function AuditTrail(): View {
   const [filter, setFilter] = useState<[string, string] | null>(null);
   const path = filter ? `v1/audit?${filter[0]}=${encodeURIComponent(filter[1])}` : 'v1/audit';
   const list = usePages<AuditRow>(path);
-  const filtering = (
+  const filterButton = (
     name: string,
     value: string | number | null | undefined,
     text: string,
@@ -239,18 +239,20 @@ function AuditTrail(): View {
     {
       title: say('员工', 'Who'),
       cell: ({ staff, address }) => html`
-        ${filtering('staff', staff?.staff, staff ? staffName(staff) : '–')}
+        ${filterButton('staff', staff?.staff, staff ? staffName(staff) : '–')}
         <small>${address}</small>
       `,
     },
     {
       title: say('操作', 'What'),
-      cell: (row) => html`${filtering('action', row.action, actionText(row))} ${outcomeTag(row)}`,
+      cell: (row) => html`
+        ${filterButton('action', row.action, actionText(row))} ${outcomeTag(row)}
+      `,
     },
     {
       title: say('账户', 'Account'),
       cell: ({ account }) =>
-        filtering(
+        filterButton(
           'account',
           account,
           account ? `${account.slice(0, 4)}…${account.slice(-4)}` : '–',
@@ -277,7 +279,7 @@ function AuditTrail(): View {
   </section>`;
 }
 
-export function StaffAndAudit(desk: Desk): View {
+export function StaffAndAudit(context: OfficeContext): View {
   const invite = (data: FormData): Promise<unknown> =>
     post('v1/staff', {
       login: textOf(data, 'login'),
@@ -292,7 +294,7 @@ export function StaffAndAudit(desk: Desk): View {
     <div>
       <div class="row apart">
         <h1>${say('员工与审计', 'Staff and audit')}</h1>
-        ${desk.may('administrator') && html`<${Action}
+        ${context.may('administrator') && html`<${Action}
           label=${say('邀请员工', 'Invite staff')}
           button=${say('提交复核', 'Request approval')}
           act=${invite}
@@ -302,8 +304,8 @@ export function StaffAndAudit(desk: Desk): View {
           ${roleChoice([])}
         <//>`}
       </div>
-      <${StaffList} ...${desk} />
-      ${desk.may('auditor') && html`<${AuditTrail} />`}
+      <${StaffList} ...${context} />
+      ${context.may('auditor') && html`<${AuditTrail} />`}
     </div>
     <section class="beside">
       <h2>${say('谁能做什么', 'What each role does')}</h2>

@@ -3,9 +3,9 @@ import { to } from '../route.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { post } from './api.js';
-import { type Desk, Form, chips, textOf } from './parts.js';
+import { type OfficeContext, Form, chips, textOf } from './parts.js';
 import { Cards } from './support_cards.js';
-import { OnePerson, whereCodeIs } from './support_person.js';
+import { PersonDetail, supportCodeHint } from './support_person.js';
 
 const withoutNumbers = (): string =>
   say(
@@ -13,9 +13,9 @@ const withoutNumbers = (): string =>
     'This wallet asks for no phone number at sign-up, so a search by number usually finds nobody.',
   );
 
-const advice = ({ about }: Desk): View => html`
+const advice = ({ about }: OfficeContext): View => html`
   <h1>${say('客服', 'Customer service')}</h1>
-  <p>${whereCodeIs()}</p>
+  <p>${supportCodeHint()}</p>
   <p>
     ${say(
       '手机丢了：请用户在任意一部手机或电脑上打开钱包，依次点击「已有账户」和「验证身份，找回账户」。登录后即可自行冻结，或获取服务码；已申请找回的，页面上有账户编号。',
@@ -34,10 +34,11 @@ const advice = ({ about }: Desk): View => html`
   </p>
 `;
 
-function People({ desk }: { desk: Desk }): View {
+function People({ context }: { context: OfficeContext }): View {
   const [searches, setSearches] = useState(0);
-  const [account] = desk.rest;
-  // The last person leaves the screen first, so that nobody takes them for the result of a miss.
+  const [account] = context.rest;
+  // A search first clears the previous person, whom a clerk could otherwise mistake for the result of a failed
+  // search.
   const find = async (data: FormData): Promise<void> => {
     location.assign(to('support'));
     const found = await post<{ account: string }>('v1/people/find', {
@@ -61,14 +62,14 @@ function People({ desk }: { desk: Desk }): View {
       <//>
     </div>
     ${account
-      ? html`<${OnePerson} key=${account} account=${account} desk=${desk} />`
-      : advice(desk)}
+      ? html`<${PersonDetail} key=${account} account=${account} context=${context} />`
+      : advice(context)}
   `;
 }
 
-export function Support(desk: Desk): View {
-  const { parts } = desk.about;
-  const isAtCards = !parts.includes('wallet') || desk.rest[0] === 'cards';
+export function Support(context: OfficeContext): View {
+  const { parts } = context.about;
+  const isAtCards = !parts.includes('wallet') || context.rest[0] === 'cards';
   const tasks: [string, string][] = [
     ['', say('查找用户', 'Find a person')],
     ['cards', say('绑卡与换卡', 'Link or change a card')],
@@ -77,6 +78,6 @@ export function Support(desk: Desk): View {
     ${parts.includes('wallet') &&
       parts.includes('rides') &&
       chips(tasks, isAtCards ? 'cards' : '', (task) => location.assign(to('support', task)))}
-    <${isAtCards ? Cards : People} desk=${desk} />
+    <${isAtCards ? Cards : People} context=${context} />
   `;
 }

@@ -4,8 +4,8 @@ import { Code } from '../parts/code.js';
 import { say, time } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { localTime, startOfDay } from '../zone.js';
-import { type About, post } from './api.js';
-import { type Desk, Form, chips, field, textOf } from './parts.js';
+import { type GatewayInfo, post } from './api.js';
+import { type OfficeContext, Form, chips, field, textOf } from './parts.js';
 
 type Task = 'change' | 'link' | 'unlink';
 
@@ -21,18 +21,21 @@ interface Ticket {
   ticket: string;
   expires_at: number;
   hint: string;
-  /** Of a changed card. */
+  /** The card that was unlinked, if the new one replaces it. */
   old?: Unlinked;
 }
 
-/** People type a number in the groups in which it is printed. */
+/** A card or meter number without spaces, because people type it in the groups in which it is printed. */
 function numberIn(data: FormData, name: string): string {
   const text = textOf(data, name).normalize('NFKC');
   return /^[\d ]+$/.test(text) ? text.replace(/ /g, '') : text;
 }
 
-/** The form calls the request's `card` or `meter` by this name. */
-const blaming =
+/**
+ * Rethrows a refusal with its errors about `card` or `meter` moved to the form's field `name`, so that the message
+ * has that field's label.
+ */
+const errorAtField =
   (name: string) =>
   (error: Refused): never => {
     for (const each of (error.problem as { errors?: { pointer: string }[] }).errors ?? []) {
@@ -41,7 +44,7 @@ const blaming =
     throw error;
   };
 
-/** `2026-12-20T10:42` in the ledger's zone. */
+/** Converts a time in the ledger's zone, such as `2026-12-20T10:42`, to Unix milliseconds. */
 const msOf = (local: string): number =>
   startOfDay(local.slice(0, 10)) + Date.parse(`1970-01-01T${local.slice(11)}Z`);
 
@@ -52,20 +55,20 @@ async function issue(data: FormData): Promise<Ticket> {
   if (number === old) {
     throw new Error(say('新旧号码相同。', 'The old and the new number are the same.'));
   }
-  const made = await post<Ticket>('v1/link-tickets', {
+  const created = await post<Ticket>('v1/link-tickets', {
     [kind]: number,
     first_day: textOf(data, 'first_day') || null,
-  }).catch(blaming('number'));
-  const ticket = { ...made, hint: number.slice(-4) };
+  }).catch(errorAtField('number'));
+  const ticket = { ...created, hint: number.slice(-4) };
   if (!old) return ticket;
-  // The gateway's present, because this computer's clock may be wrong.
-  const nowMs = (made.expires_at - ticketLifeS) * 1000;
+  // The current time is derived from the ticket's expiry, because this computer's clock may be wrong.
+  const nowMs = (created.expires_at - ticketLifeS) * 1000;
   const lost = textOf(data, 'until');
   const untilMs = lost ? Math.min(msOf(lost), nowMs) : nowMs;
   const { ended } = await post<{ ended: string[] }>('v1/links/end', {
     [kind]: old,
     until: untilMs / 1000,
-  }).catch(blaming('old'));
+  }).catch(errorAtField('old'));
   return { ...ticket, old: { hint: old.slice(-4), wasLinked: ended.length > 0, untilMs } };
 }
 
@@ -121,13 +124,13 @@ function ticketView({ ticket, expires_at, hint, old }: Ticket, page?: string): V
   </div>`;
 }
 
-// Without `until`, the link would cover none of its unsent rides.
+// Ends a card's link now. `until` is sent so that earlier rides that have not reached the ledger still count.
 async function unlink(data: FormData): Promise<Unlinked> {
   const [number, untilMs] = [numberIn(data, 'number'), Date.now()];
   const { ended } = await post<{ ended: string[] }>('v1/links/end', {
     [textOf(data, 'kind')]: number,
     until: Math.floor(untilMs / 1000),
-  }).catch(blaming('number'));
+  }).catch(errorAtField('number'));
   return { hint: number.slice(-4), wasLinked: ended.length > 0, untilMs };
 }
 
@@ -162,7 +165,7 @@ function cardFields(task: Task): View {
   `;
 }
 
-export function Cards({ desk }: { desk: Desk }): View {
+export function Cards({ context }: { context: OfficeContext }): View {
   const [task, setTask] = useState<Task>('change');
   const [result, setResult] = useState<Ticket | Unlinked | null>(null);
   const tasks: [Task, string][] = [
@@ -191,7 +194,10 @@ export function Cards({ desk }: { desk: Desk }): View {
     ${result
       ? html`
           ${'ticket' in result
-            ? ticketView(result, (desk.about as About & { wallet_page?: string }).wallet_page)
+            ? ticketView(
+                result,
+                (context.about as GatewayInfo & { wallet_page?: string }).wallet_page,
+              )
             : html`<div role="status">${oldCardNote(result)}</div>`}
           <button onClick=${() => setResult(null)}>${say('办理下一位', 'Next person')}</button>
         `

@@ -12,7 +12,7 @@ import { dayName, languageNow, say } from '../text.js';
 import { type View, html, useEffect, useState } from '../view.js';
 import { startOfDay } from '../zone.js';
 import { get } from './api.js';
-import { type Column, type Desk, reasonOf, table, tag } from './parts.js';
+import { type Column, type OfficeContext, reasonOf, table, tag } from './parts.js';
 
 export interface PersonLink {
   id: string;
@@ -38,10 +38,10 @@ const tones: Partial<Record<Prospect, 'good' | 'lit'>> = { counted: 'good', poss
 
 export const dateName = (day: string): string => dayName(startOfDay(day));
 export const endingIn = ({ hint }: PersonLink): string => say(`尾号 ${hint}`, `ending ${hint}`);
-export const caseLink = (one: OpenCase): View => html`<a
-  href=${to('cases', 'citizen', `${one.case}`)}
+export const caseLink = (theCase: OpenCase): View => html`<a
+  href=${to('cases', 'citizen', `${theCase.case}`)}
 >
-  ${say('工单', 'Case')} ${one.case}
+  ${say('工单', 'Case')} ${theCase.case}
 </a>`;
 
 function useDays(account: string, links: PersonLink[]) {
@@ -60,9 +60,9 @@ export function Days(props: {
   account: string;
   links: PersonLink[];
   cases: OpenCase[];
-  desk: Desk;
+  context: OfficeContext;
 }): View {
-  const { account, links, cases, desk } = props;
+  const { account, links, cases, context } = props;
   const { answers, load } = useDays(account, links);
   const [chosen, choose] = useState('');
   const [showsAll, setShowsAll] = useState(false);
@@ -70,7 +70,7 @@ export function Days(props: {
   const rowsOf = (link: PersonLink): DayRow[] => {
     const days = answers[link.id];
     if (!days || days instanceof Error) return [];
-    const complaints = cases.filter((one) => one.link === link.id);
+    const complaints = cases.filter((theCase) => theCase.link === link.id);
     const all = [...(days.rides?.days ?? []), ...complaints].flatMap(({ day }) => day ?? []);
     return [...new Set(chosen ? [chosen] : all)].flatMap((day) =>
       explainDay(days, day, languageNow()).map((outcome) => ({ ...outcome, day, link })),
@@ -78,7 +78,7 @@ export function Days(props: {
   };
   const noteOn = (link: PersonLink): View => {
     const days = answers[link.id];
-    const name = `${desk.memberName(link.provider)} ${endingIn(link)}${say('：', ': ')}`;
+    const name = `${context.memberName(link.provider)} ${endingIn(link)}${say('：', ': ')}`;
     if (!days) return html`<p class="waiting soft">${name}${say('正在查询…', 'asking…')}</p>`;
     const hasFailed = days instanceof Error;
     if (!hasFailed && (days.rides ? days.rides.days : days.last_day)) return null;
@@ -95,7 +95,10 @@ export function Days(props: {
     { title: say('日期', 'Day'), cell: ({ day }) => dateName(day) },
     {
       title: say('报送方', 'Provider'),
-      cell: ({ link }) => html`${desk.memberName(link.provider)}<small>${endingIn(link)}</small>`,
+      cell: ({ link }) => html`
+        ${context.memberName(link.provider)}
+        <small>${endingIn(link)}</small>
+      `,
     },
     { title: say('次数', 'Count'), cell: ({ count }) => `${count || '–'}` },
     { title: say('状态', 'State'), cell: ({ label, prospect }) => tag(label, tones[prospect]) },
@@ -104,13 +107,13 @@ export function Days(props: {
       cell: ({ text, day, link }) => html`
         ${text}
         ${cases
-          .filter((one) => one.link === link.id && one.day === day)
-          .map((one) => html`${' '}${caseLink(one)}`)}
+          .filter((theCase) => theCase.link === link.id && theCase.day === day)
+          .map((theCase) => html`${' '}${caseLink(theCase)}`)}
       `,
     },
   ];
   const rows = links.flatMap(rowsOf).sort((a, b) => b.day.localeCompare(a.day));
-  const shownRows = showsAll ? rows : rows.slice(0, rowsAtFirst);
+  const visibleRows = showsAll ? rows : rows.slice(0, rowsAtFirst);
   const notes = links.map(noteOn).filter(Boolean);
   const empty = links.length
     ? say('没有记录。选择某一天，可查看原因。', 'No records. Choose a day to see why.')
@@ -143,8 +146,8 @@ export function Days(props: {
       </div>
     </div>
     ${notes}
-    ${(rows.length > 0 || !notes.length) && table(columns, shownRows, empty)}
-    ${shownRows.length < rows.length && html`<button
+    ${(rows.length > 0 || !notes.length) && table(columns, visibleRows, empty)}
+    ${visibleRows.length < rows.length && html`<button
       class="small pager"
       onClick=${() => setShowsAll(true)}
     >

@@ -4,8 +4,17 @@ import { type Bilingual, count, say, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
 import { localTime } from '../zone.js';
 import { post, useCursor, useGet } from './api.js';
-import { inOwnLanguage } from './node_link.js';
-import { Action, type Column, type Desk, Pager, facts, shown, table, tag } from './parts.js';
+import { withLanguage } from './node_link.js';
+import {
+  type Column,
+  type OfficeContext,
+  Action,
+  Pager,
+  facts,
+  table,
+  tag,
+  whenLoaded,
+} from './parts.js';
 import {
   Days,
   type OpenCase,
@@ -68,7 +77,7 @@ interface Person {
 
 type Words = Record<string, string | undefined>;
 
-export const whereCodeIs = (): string =>
+export const supportCodeHint = (): string =>
   say(
     '请用户在钱包的「帮助与反馈」中获取 8 位服务码。输入后可查看积分、兑换和每天的出行情况。',
     'Ask the person for the eight-digit support code from Help in their wallet. It shows their points, orders and rides by day.',
@@ -76,7 +85,7 @@ export const whereCodeIs = (): string =>
 
 const signed = (points: number): string => `${points < 0 ? '−' : '+'}${count(Math.abs(points))}`;
 
-function wayBack({ has_keys, phone, change }: Person): string {
+function recoveryAdvice({ has_keys, phone, change }: Person): string {
   if (change === 'disputed') {
     return say(
       '找回有争议，登记机构裁定后即解冻。',
@@ -124,17 +133,17 @@ function stateText({ state, change }: Person): string {
   return change ? `${states[state]} · ${changes[change]}` : states[state];
 }
 
-function frozenNote(person: Person, { about }: Desk): View {
+function frozenNote(person: Person, { about }: OfficeContext): View {
   const until = dateName(person.frozen_until ?? '');
   return html`<p class="note" role="status">
     <b>${say(`已冻结至 ${until}。`, `Frozen until ${until}. `)}</b>
-    ${wayBack(person)}
+    ${recoveryAdvice(person)}
     ${say(
       '如属误冻结，请保管指令密钥的同事',
       ' If it was a mistake, the holder of the command key can ',
     )}
     <a
-      href=${inOwnLanguage(`${about.office.node}/#/proposals/thaw?account=${person.account}`)}
+      href=${withLanguage(`${about.office.node}/#/proposals/thaw?account=${person.account}`)}
       target="_blank"
       rel="noreferrer"
     >
@@ -183,7 +192,7 @@ function figures(points: Points, hasTitle: boolean): View {
   `;
 }
 
-function ordersTable({ orders }: Details, desk: Desk, pager: View): View {
+function ordersTable({ orders }: Details, context: OfficeContext, pager: View): View {
   const states: Words = {
     reserved: say('待核销', 'Reserved'),
     confirmed: say('已核销', 'Confirmed'),
@@ -199,7 +208,7 @@ function ordersTable({ orders }: Details, desk: Desk, pager: View): View {
       cell: ({ title, quantity, merchant }) => html`
         ${titleOf(title, '–')}
         ${quantity > 1 && ` × ${quantity}`}
-        <span class="soft"> · ${desk.memberName(merchant)}</span>
+        <span class="soft"> · ${context.memberName(merchant)}</span>
       `,
     },
     {
@@ -223,7 +232,7 @@ function ordersTable({ orders }: Details, desk: Desk, pager: View): View {
   </section>`;
 }
 
-function historyTable({ history, history_more }: Details, desk: Desk): View {
+function historyTable({ history, history_more }: Details, context: OfficeContext): View {
   const kinds: Words = {
     ride: say('出行积分', 'Points for rides'),
     grant: say('赠送积分', 'Bonus'),
@@ -239,7 +248,7 @@ function historyTable({ history, history_more }: Details, desk: Desk): View {
   const detailOf = ({ kind, member, ride_day }: Line): string => {
     const day = ride_day && dateName(ride_day);
     const parts = [
-      member && desk.memberName(member),
+      member && context.memberName(member),
       day && say(`出行截至 ${day}`, `rides up to ${day}`),
     ];
     return kind === 'grant' ? '' : parts.map((part) => (part ? ` · ${part}` : '')).join('');
@@ -268,7 +277,7 @@ function historyTable({ history, history_more }: Details, desk: Desk): View {
   </section>`;
 }
 
-function linkItem(link: PersonLink, desk: Desk): View {
+function linkItem(link: PersonLink, context: OfficeContext): View {
   const reasons: Words = {
     user: say('用户自行解绑', 'by the person'),
     provider: say('报送方解绑，如换卡', 'by the provider, as for a changed card'),
@@ -278,7 +287,7 @@ function linkItem(link: PersonLink, desk: Desk): View {
   const why = reasons[link.reason ?? ''];
   const [first, last] = [dateName(link.first_day), link.last_day && dateName(link.last_day)];
   return html`<li class=${last ? 'soft' : ''}>
-    ${desk.memberName(link.provider)} · ${endingIn(link)}
+    ${context.memberName(link.provider)} · ${endingIn(link)}
     <small>
       ${last ? say(`${last}解绑`, `Ended ${last}`) : say(`${first}起`, `Since ${first}`)}
       ${why && ` · ${why}`}
@@ -290,10 +299,10 @@ const casesPanel = ({ cases }: Person): View => html`<div class="panel">
   <h2>${say('工单与补偿', 'Cases and goodwill')}</h2>
   <ul>
     ${cases.map(
-      (one) => html`<li>
-        ${caseLink(one)}
-        ${one.kind === 'rebind' && say(' · 换绑登录', ' · rebind the login')}
-        ${one.day && ` · ${dateName(one.day)}`}
+      (theCase) => html`<li>
+        ${caseLink(theCase)}
+        ${theCase.kind === 'rebind' && say(' · 换绑登录', ' · rebind the login')}
+        ${theCase.day && ` · ${dateName(theCase.day)}`}
       </li>`,
     )}
   </ul>
@@ -307,32 +316,38 @@ const casesPanel = ({ cases }: Person): View => html`<div class="panel">
   </p>
 </div>`;
 
-function detailsView(person: Person, details: Details, desk: Desk, pager: View): View {
+function detailsView(person: Person, details: Details, context: OfficeContext, pager: View): View {
   const links = details.links.filter(({ reason }) => reason !== 'renewed');
   return html`<div class="columns">
     <div>
       ${details.points.map((each) => figures(each, details.points.length > 1))}
       ${!details.points.length && html`<p>${say('还没有积分。', 'No points yet.')}</p>`}
-      <${Days} account=${person.account} links=${links} cases=${person.cases} desk=${desk} />
-      ${ordersTable(details, desk, pager)}
-      ${historyTable(details, desk)}
+      <${Days} account=${person.account} links=${links} cases=${person.cases} context=${context} />
+      ${ordersTable(details, context, pager)}
+      ${historyTable(details, context)}
     </div>
     <div class="beside">
       <h2>${say('绑定', 'Links')}</h2>
-      <ul class="links">${links.map((link) => linkItem(link, desk))}</ul>
+      <ul class="links">${links.map((link) => linkItem(link, context))}</ul>
       ${!links.length && html`<p class="soft">${say('没有绑定。', 'None.')}</p>`}
       ${casesPanel(person)}
     </div>
   </div>`;
 }
 
-export function OnePerson({ account, desk }: { account: string; desk: Desk }): View {
+export function PersonDetail({
+  account,
+  context,
+}: {
+  account: string;
+  context: OfficeContext;
+}): View {
   const path = `v1/people/${encodeURIComponent(account)}`;
   const { cursor, paging } = useCursor(path);
   const loaded = useGet<Person>(listPath(path, { orders_after: cursor }));
   const pager = html`<${Pager} list=${paging(loaded.value?.details?.orders_next)} />`;
   const name = `${say('账户', 'Account')} ${account.slice(0, 4)}…${account.slice(-4)}`;
-  const freezing = (person: Person): View => html`<${Action}
+  const freezeButton = (person: Person): View => html`<${Action}
     label=${say('冻结账户', 'Freeze the account')}
     button=${say('确认冻结', 'Freeze')}
     isDangerous
@@ -344,9 +359,9 @@ export function OnePerson({ account, desk }: { account: string; desk: Desk }): V
         'Points still arrive, but nobody can spend them, for 30 days. The person gets a message. You cannot undo this yourself.',
       )}
     </p>
-    <p>${wayBack(person)}</p>
+    <p>${recoveryAdvice(person)}</p>
   <//>`;
-  return shown(
+  return whenLoaded(
     loaded,
     (person) => html`
       <div class="row apart">
@@ -355,21 +370,21 @@ export function OnePerson({ account, desk }: { account: string; desk: Desk }): V
           ${' '}
           ${groundTag(person)}
         </h1>
-        ${person.state === 'open' && freezing(person)}
+        ${person.state === 'open' && freezeButton(person)}
       </div>
       <p class="soft state">${person.phone && `${name} · `}${stateText(person)}</p>
-      ${person.frozen_until && frozenNote(person, desk)}
+      ${person.frozen_until && frozenNote(person, context)}
       ${person.change === 'disputed' && disputeNote(person)}
       ${person.details
-        ? detailsView(person, person.details, desk, pager)
+        ? detailsView(person, person.details, context, pager)
         : html`<div class="columns">
-            <p>${whereCodeIs()}</p>
+            <p>${supportCodeHint()}</p>
             <div class="beside">${casesPanel(person)}</div>
           </div>`}
       <p class="soft logged">
         ${say(
-          `本次查看已写入用户的「谁看过我的数据」，显示您的工号 ${desk.me.staff}。站点、线路、时刻、里程、完整卡号和券码不会传到此页面。`,
-          `The person sees this read, with your staff number ${desk.me.staff}. Stations, lines, times, distances, whole card numbers and coupon codes never reach this page.`,
+          `本次查看已写入用户的「谁看过我的数据」，显示您的工号 ${context.me.staff}。站点、线路、时刻、里程、完整卡号和券码不会传到此页面。`,
+          `The person sees this read, with your staff number ${context.me.staff}. Stations, lines, times, distances, whole card numbers and coupon codes never reach this page.`,
         )}
       </p>
     `,

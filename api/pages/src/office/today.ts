@@ -5,8 +5,8 @@ import { proposalTitle } from '../parts/proposal_words.js';
 import { clock, count, dayName, say } from '../text.js';
 import { type View, html } from '../view.js';
 import { onlyVerifies, useGet, useLoaded } from './api.js';
-import { inOwnLanguage } from './node_link.js';
-import { type Desk, facts, shown } from './parts.js';
+import { withLanguage } from './node_link.js';
+import { type OfficeContext, facts, whenLoaded } from './parts.js';
 import { BudgetBox } from './today_budget.js';
 import { type Provider, providersOf, ridesTable, skyline, total } from './today_rides.js';
 import {
@@ -53,23 +53,27 @@ function tasksSentence({ items, ledger_read: read }: Day): View {
   `;
 }
 
-function whoText({ for_you: isYours, waits_for: members, kind }: Item, desk: Desk): string {
+function whoText(
+  { for_you: isYours, waits_for: members, kind }: Item,
+  context: OfficeContext,
+): string {
   if (isYours) return say('等您处理', 'For you');
-  if (kind === 'requests' && desk.may('manager')) return say('等另一位主管', 'For another manager');
+  if (kind === 'requests' && context.may('manager'))
+    return say('等另一位主管', 'For another manager');
   const names = members.map((each) =>
-    each === desk.about.member ? say('本单位同事', 'your colleagues') : desk.memberName(each),
+    each === context.about.member ? say('本单位同事', 'your colleagues') : context.memberName(each),
   );
   return names.length ? say('等', 'For ') + listText(names) : '';
 }
 
-function taskRow(item: Item, task: Task, day: Day, desk: Desk): View {
+function taskRow(item: Item, task: Task, day: Day, context: OfficeContext): View {
   const others = task.page ? [task.page, say('查看', 'View')] : [];
   const [href = '', label] = (item.for_you && task.link) || others;
   const waited = durationText(day.time - item.since);
   return html`<li class=${item.for_you ? 'yours' : ''}>
     <div><b>${task.title}</b><small>${task.detail}</small></div>
     <div class="who">
-      ${whoText(item, desk)}
+      ${whoText(item, context)}
       ${item.since > 0 && html`<small class=${task.isUrgent ? 'red' : ''}>
         ${say(`已等 ${waited}`, `${waited} so far`)}
       </small>`}
@@ -77,7 +81,7 @@ function taskRow(item: Item, task: Task, day: Day, desk: Desk): View {
     <div class="go">
       ${href && html`<a
         class="button small"
-        href=${href.startsWith('#') ? href : inOwnLanguage(href)}
+        href=${href.startsWith('#') ? href : withLanguage(href)}
         target=${href.startsWith('#') ? undefined : '_blank'}
         rel="noreferrer"
       >
@@ -87,28 +91,29 @@ function taskRow(item: Item, task: Task, day: Day, desk: Desk): View {
   </li>`;
 }
 
-/** The person's own first, then the urgent ones, then the oldest. */
-function Tasks({ day, desk }: { day: Day; desk: Desk }): View {
+/** The to-do list. The person's own tasks come first; within each group the urgent ones, then the oldest. */
+function Tasks({ day, context }: { day: Day; context: OfficeContext }): View {
   const ids = day.items.filter(({ kind }) => kind === 'proposal').map(({ id }) => id);
   // Until the node answers, a proposal has the title of its type.
   const proposals = useLoaded(ids.join(), async () =>
     ids.length ? readAll<Proposal>('v1/proposals', { state: 'open' }) : [],
   );
   const described = day.items.map((item) => {
-    const task = taskOf(item, desk, day.time);
+    const task = taskOf(item, context, day.time);
     const action = proposals.value?.find(({ id }) => id === item.id)?.action;
-    if (action) task.title = say('决议：', 'Proposal: ') + proposalTitle(action, desk.memberName);
+    if (action)
+      task.title = say('决议：', 'Proposal: ') + proposalTitle(action, context.memberName);
     return { item, task, rank: (item.for_you ? 0 : 2) + (task.isUrgent ? 0 : 1) };
   });
   described.sort((a, b) => a.rank - b.rank || a.item.since - b.item.since);
   return html`<section>
     <h2>${say('待办', 'To do')} <small>${say('先列您的，再列其他人的', 'Yours first')}</small></h2>
-    <ul class="tasks">${described.map(({ item, task }) => taskRow(item, task, day, desk))}</ul>
+    <ul class="tasks">${described.map(({ item, task }) => taskRow(item, task, day, context))}</ul>
     ${!described.length && html`<p class="soft">${say('暂无待办。', 'Nothing waits.')}</p>`}
   </section>`;
 }
 
-function sources({ members, ledger_read: read }: Day, { about, memberName }: Desk): View {
+function sources({ members, ledger_read: read }: Day, { about, memberName }: OfficeContext): View {
   const asOf = (time: number): string =>
     say(`${clock(time * 1000)} 更新`, `as of ${clock(time * 1000)}`);
   const peers = members
@@ -131,8 +136,8 @@ function sources({ members, ledger_read: read }: Day, { about, memberName }: Des
   </section>`;
 }
 
-function screen(day: Day, desk: Desk, reload: () => void): View {
-  const providers = providersOf(day, desk);
+function screen(day: Day, context: OfficeContext, reload: () => void): View {
+  const providers = providersOf(day, context);
   const isPartial =
     providers.some((each) => each.isKnown) && providers.some((each) => !each.isKnown);
   return html`
@@ -152,10 +157,11 @@ function screen(day: Day, desk: Desk, reload: () => void): View {
       ${skyline(providers)}
     </header>
     <div class="columns">
-      <${Tasks} day=${day} desk=${desk} />
+      <${Tasks} day=${day} context=${context} />
       <div class="beside">
-        ${desk.may('finance', 'manager') && !onlyVerifies(desk.about) && html`<${BudgetBox} />`}
-        ${sources(day, desk)}
+        ${context.may('finance', 'manager') && !onlyVerifies(context.about) &&
+          html`<${BudgetBox} />`}
+        ${sources(day, context)}
       </div>
     </div>
     ${providers.length > 0 && html`<section class="rides">
@@ -173,7 +179,7 @@ function screen(day: Day, desk: Desk, reload: () => void): View {
   `;
 }
 
-export function Today(desk: Desk): View {
+export function Today(context: OfficeContext): View {
   const day = useGet<Day>('v1/today');
-  return shown(day, (value) => screen(value, desk, day.reload));
+  return whenLoaded(day, (value) => screen(value, context, day.reload));
 }

@@ -4,7 +4,7 @@ import { centsText } from '../parts/money.js';
 import { monthName, say, sum, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
 import { useGet } from './api.js';
-import { shown } from './parts.js';
+import { whenLoaded } from './parts.js';
 
 interface Budget {
   money: Money | null;
@@ -56,6 +56,6 @@ export function BudgetBox(): View {
       <h2>${say('本月已发放', 'Issued this month')}</h2>
       <a class="soft" href="#/budget">${say('查看预算', 'Budget')}</a>
     </div>
-    ${budget.error ? html`<small>${unavailable}</small>` : shown(budget, costs)}
+    ${budget.error ? html`<small>${unavailable}</small>` : whenLoaded(budget, costs)}
   </section>`;
 }

@@ -1,12 +1,12 @@
 // Yesterday's rides by provider: as a skyline whose windows light up with the points, and as a table.
 import { clock, count, say } from '../text.js';
 import { type View, html } from '../view.js';
-import { type Column, type Desk, table } from './parts.js';
+import { type Column, type OfficeContext, table } from './parts.js';
 import { type Day, type Reporter, causeText, counted, stateText } from './today_words.js';
 
 export interface Provider extends Reporter {
   name: string;
-  /** Whether it has counted yesterday's rides. Otherwise the figures are 0. */
+  /** Whether the provider has reported yesterday's counts. Otherwise the figures below are 0. */
   isKnown: boolean;
   isSilent: boolean;
   received: number;
@@ -18,8 +18,11 @@ export interface Provider extends Reporter {
 
 export const total = (numbers: number[]): number => numbers.reduce((a, b) => a + b, 0);
 
-/** The busiest first. A member that answers without rides reports them through no gateway. */
-export function providersOf(day: Day, { memberName }: Desk): Provider[] {
+/**
+ * The providers, busiest first. One whose gateway answers without ride counts sends its rides another way, and is
+ * left out.
+ */
+export function providersOf(day: Day, { memberName }: OfficeContext): Provider[] {
   return day.members
     .filter(({ is_provider, state, rides }) => is_provider && (state !== 'answers' || rides))
     .map((each) => {
@@ -55,7 +58,7 @@ function captionOf({ isKnown, isSilent, received, issued, unsent, unverified }: 
 function building(provider: Provider, perWindow: number): View {
   const { received, issued } = provider;
   const windows = Math.ceil(received / perWindow);
-  // All are lit only if all rides are credited.
+  // Rounded down, so that all windows are lit only if all rides are credited.
   const lit = received ? Math.floor((windows * issued) / received) : 0;
   const across = Math.min(windowsAcross, Math.max(3, Math.ceil(Math.sqrt(windows * 1.3))));
   const [width, top] = [across * 15 + 11, 140 - Math.ceil(windows / across) * 17 - 12];

@@ -5,7 +5,7 @@ import { payableText } from '../parts/money.js';
 import { count, dayName, monthName, say, time } from '../text.js';
 import { alarmAdvice } from './cases_alarms.js';
 import { outcomeText } from './delivery_words.js';
-import type { Desk } from './parts.js';
+import type { OfficeContext } from './parts.js';
 import { requestKinds } from './requests.js';
 
 export interface Item {
@@ -73,7 +73,7 @@ const states: Words = {
 };
 export const stateText = (state: string): string => wordFor(states, state) ?? state;
 
-const stops: Words = {
+const stopReasons: Words = {
   deviation: [
     '人均减排比前四周同日偏离两成以上',
     'grams a person differ by a fifth from that weekday in the last four weeks',
@@ -104,14 +104,14 @@ export const unpaidText = ({ unpaid, currency = '' }: Item): string =>
 export interface Task {
   title: string;
   detail: string;
-  /** Where it is done, and the label of the button. */
+  /** The screen on which the task is done, and the label of its button. */
   link?: [href: string, label: string];
   /** The node's page, for those who cannot act. */
   page?: string;
   isUrgent?: boolean;
 }
 
-type Describe = (item: Item, desk: Desk, now: number) => Task;
+type Describe = (item: Item, context: OfficeContext, now: number) => Task;
 
 const amount = (item: Item, noun: string): string =>
   say(
@@ -128,7 +128,7 @@ const caseTask = (item: Item, zh: string, en: string): Task => ({
   link: [`#/cases/${item.causes[0]}`, say('去答复', 'Answer')],
 });
 
-const monthTask = (item: Item, { about, memberName }: Desk, state: string): Task => ({
+const monthTask = (item: Item, { about, memberName }: OfficeContext, state: string): Task => ({
   title: say(`${monthName(item.month ?? '')}${state}`, `${monthName(item.month ?? '')} ${state}`),
   detail: `${memberName(item.waits_for[0] ?? '')} → ${memberName(item.member)} ${unpaidText(item)}`,
   link: [`${about.office.node}/#/shop/month`, say('去结算', 'Settle')],
@@ -146,7 +146,7 @@ const peerRemedies: Words = {
   refuses: ['请对方把我方加入 peers 和 share_with', 'Ask them to add us to peers and share_with'],
 };
 
-const anchorGivers: Words = {
+const anchorSources: Words = {
   chain: ['区块链', 'the blockchain'],
   timestamp: ['时间戳机构', 'the timestamp authority'],
   witness: ['外部见证方', 'the outside witness'],
@@ -162,12 +162,12 @@ const noAnchorTask = (member: string): Task => ({
 });
 
 function plannedAnchorTask(kind: string, member: string): Task {
-  const giver = wordFor(anchorGivers, kind) ?? kind;
+  const source = wordFor(anchorSources, kind) ?? kind;
   const command = kind === 'chain' ? 'tanjid chain status' : 'tanjid status';
   return {
-    title: say(`还没有${giver}的锚定`, `No anchor from ${giver} has arrived`),
+    title: say(`还没有${source}的锚定`, `No anchor from ${source} has arrived`),
     detail: say(
-      `按计划应在${giver}留证，但本节点尚未收到。积分和兑换不受影响。刚启动时需等几分钟；之后仍未收到的，请${member}的运维运行 ${command} 查明原因`,
+      `按计划应在${source}留证，但本节点尚未收到。积分和兑换不受影响。刚启动时需等几分钟；之后仍未收到的，请${member}的运维运行 ${command} 查明原因`,
       'It is planned, but this node has none yet. Points and sales still work. After a launch it takes some minutes; ' +
         `if it lasts, the IT staff of ${member} must find the cause with ${command}`,
     ),
@@ -225,7 +225,8 @@ const tasks: Record<string, Describe | undefined> = {
   }),
   batches_waiting: (item, { about, memberName }) => {
     const [reason] = item.causes;
-    const why = wordFor(stops, reason ?? '') ?? say('原因请询问核查方', 'ask the verifier why');
+    const why =
+      wordFor(stopReasons, reason ?? '') ?? say('原因请询问核查方', 'ask the verifier why');
     return {
       title: say(
         `${memberName(item.member)}的 ${count(item.count)} 次出行等待核证`,
@@ -271,9 +272,9 @@ const tasks: Record<string, Describe | undefined> = {
     link: ['#/decisions', say('去表决', 'Vote')],
     page: `${about.office.node}/#/proposals/${item.id}`,
   }),
-  month_unclosed: (item, desk) => monthTask(item, desk, say('尚未关账', 'is not closed')),
-  month_unpaid: (item, desk) =>
-    monthTask(item, desk, say('已关账，未付清', 'is closed and unpaid')),
+  month_unclosed: (item, context) => monthTask(item, context, say('尚未关账', 'is not closed')),
+  month_unpaid: (item, context) =>
+    monthTask(item, context, say('已关账，未付清', 'is closed and unpaid')),
   months_more: (item) => ({
     title: say(
       `另有 ${count(item.count)} 笔月度往来未结清`,
@@ -302,11 +303,11 @@ const tasks: Record<string, Describe | undefined> = {
   anchor_missing: ({ member, causes: [kind] }, { memberName }) =>
     kind ? plannedAnchorTask(kind, memberName(member)) : noAnchorTask(memberName(member)),
   anchor_late: ({ member, causes: [kind = ''] }, { memberName }) => {
-    const giver = wordFor(anchorGivers, kind) ?? kind;
+    const source = wordFor(anchorSources, kind) ?? kind;
     return {
-      title: say(`${giver}的锚定已中断`, `The anchor from ${giver} is late`),
+      title: say(`${source}的锚定已中断`, `The anchor from ${source} is late`),
       detail: say(
-        `已超过一天没有在${giver}留证，它无法证明此后的记录未被改写。积分和兑换不受影响。请${memberName(member)}的运维运行 tanjid status 查明原因`,
+        `已超过一天没有在${source}留证，它无法证明此后的记录未被改写。积分和兑换不受影响。请${memberName(member)}的运维运行 tanjid status 查明原因`,
         'It has recorded no new entries for over a day, so it cannot show that they are unchanged. Points and sales still work. ' +
           `The IT staff of ${memberName(member)} must find the cause with tanjid status`,
       ),
@@ -323,5 +324,5 @@ const tasks: Record<string, Describe | undefined> = {
   }),
 };
 
-export const taskOf = (item: Item, desk: Desk, now: number): Task =>
-  tasks[item.kind]?.(item, desk, now) ?? { title: item.kind, detail: '' };
+export const taskOf = (item: Item, context: OfficeContext, now: number): Task =>
+  tasks[item.kind]?.(item, context, now) ?? { title: item.kind, detail: '' };
