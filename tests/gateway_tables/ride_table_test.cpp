@@ -87,8 +87,8 @@ TEST_F(RideTable, RidesMakeExactlyTheDeclaredTransitions) {
         {"conflict",
          [&] { mark_conflicting_rides(db, "b", {0}); },
          {{"sent", "conflict"}, {"new", "conflict"}}},
-        {"refuse", [&] { refuse_sent_rides(db, "b", {0}); }, {{"sent", "wrong"}}},
-        {"refuse another", [&] { refuse_sent_rides(db, "b", {1}); }, {}},
+        {"refuse", [&] { mark_sent_rides_wrong(db, "b", {0}); }, {{"sent", "wrong"}}},
+        {"refuse another", [&] { mark_sent_rides_wrong(db, "b", {1}); }, {}},
         {"issue", [&] { issue_sent_rides(db, "b"); }, {{"sent", "issued"}}},
         {"issue another", [&] { issue_sent_rides(db, "c"); }, {}},
         {"retry", [&] { retry_sent_rides(db, "b"); }, {{"sent", "new"}}},
@@ -191,7 +191,7 @@ TEST_F(RideTable, ARefusalOfOldValuesDoesNotHitNewOnes) {
     want(10);
     send("first", 10);
     want(12);
-    EXPECT_EQ(refuse_sent_rides(db, "first", {0}), 0);
+    EXPECT_EQ(mark_sent_rides_wrong(db, "first", {0}), 0);
     send("second", 12);
     EXPECT_EQ(retry_sent_rides(db, "second"), 0);
 }

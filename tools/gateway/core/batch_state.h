@@ -13,7 +13,7 @@ enum class BatchState : std::uint8_t {
     sending,
     submitted,  // it waits for a verdict
     issued,
-    revoked,  // it was issued, and all its records were taken back
+    revoked,  // it was issued, and all its records were taken back or corrected
     rejected,
     lapsed,  // no verdict came in time
 };

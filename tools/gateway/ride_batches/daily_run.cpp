@@ -74,9 +74,11 @@ struct RideGroup {
     // These riders exceed the daily grams above which the verifier holds a batch for a check by a
     // person. They get their own batch, so that other rides do not wait with them.
     bool is_heavy = false;
-    // These rides were in a batch before. They go apart, so that a second rejection hits no others.
+    // These rides have never counted, but were in a batch before. They go apart, so that a second
+    // rejection hits no new rides. Corrections are grouped only by the batch that they correct.
     bool is_resent = false;
 
+    bool is_revocation() const { return region.empty(); }
     auto operator<=>(const RideGroup&) const = default;
 };
 
@@ -115,7 +117,7 @@ private:
         const ledger::BatchHeader& header
     ) const;
     void revoke(const std::string& batch, std::span<const DueRide> rides);
-    void execute(const std::string& id, const Submission& submission);
+    void queue_and_deliver(const std::string& id, const Submission& submission);
     void settle(std::span<const DueRide> rides, RideState state);
     void alarm_refusal(const Answer& answer) const;
 
@@ -244,7 +246,7 @@ void RideRun::send_planned(bool is_last) {
     const std::size_t batch_max =
         std::min(ledger::batch_records_max, (ledger::ndjson_bytes_max - 65'536) / line_bytes);
     for (auto& [group, rides] : planned_) {
-        const std::size_t max = group.region.empty() ? tanji::ranges_max : batch_max;
+        const std::size_t max = group.is_revocation() ? tanji::ranges_max : batch_max;
         while (!rides.empty() && !gateway_.is_stopping()) {
             const bool is_small = rides.size() > Pacer::small_batch && pacer_.shops_sell();
             const std::size_t size = is_small ? std::min(Pacer::small_batch, max) : max;
@@ -303,7 +305,8 @@ void RideRun::send(const RideGroup& group, DueRides rides) try {
             header.programme = *old.programme;
         }
     }
-    group.region.empty() ? revoke(group.old_batch, rides) : submit(group, header, std::move(rides));
+    group.is_revocation() ? revoke(group.old_batch, rides)
+                          : submit(group, header, std::move(rides));
 } catch (const RidesChanged&) {
     is_complete_ = false;
 }
@@ -342,7 +345,7 @@ std::string RideRun::signed_batch(
 ) const {
     tools::BatchDraft draft;
     draft.region = group.region;
-    draft.imported = {records.front()};  // it names the corrected batch
+    draft.imported = {records.front()};  // header_of() reads the corrected batch from it
     for (const tools::ImportedRecord& each : records) {
         draft.records.push_back(each.record);
     }
@@ -472,7 +475,7 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
             const Completion completion{
                 "rides.submitted", json_object({{"id", id}, {"rides", rides.size()}})
             };
-            execute(id, {std::move(body), completion, claim, std::string(target)});
+            queue_and_deliver(id, {std::move(body), completion, claim, std::string(target)});
             return;
         }
     }
@@ -514,13 +517,14 @@ void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
             }
         };
         const Completion completion{"rides.revoked", json_object({{"id", id}, {"batch", batch}})};
-        execute(id, {std::move(body), completion, claim});
+        queue_and_deliver(id, {std::move(body), completion, claim});
     }
 }
 
 // One transaction stores the command and claims its rides, and only then is it sent. After a crash
-// the outbox sends the same bytes again, which the ledger executes once.
-void RideRun::execute(const std::string& id, const Submission& submission) {
+// the outbox sends the same bytes again, which the ledger executes once. If the command has expired
+// by then, its rides become due.
+void RideRun::queue_and_deliver(const std::string& id, const Submission& submission) {
     gateway_.outbox().queue(id, submission);
     if (const Answer answer = gateway_.outbox().deliver(id); !answer.ok()) {
         throw answer.problem();  // the handler has released the rides, and the job runs again

@@ -33,7 +33,8 @@ void alarm_wrong_rides(Gateway& gateway, const std::string& batch, std::int64_t 
             "rides_wrong",
             batch,
             tr("{} rides of batch {} count only after you report corrected values; GET "
-               "/v1/rows lists them",
+               "/v1/rows lists them. Values that were issued earlier still count unless they were "
+               "revoked",
                rides,
                batch)
         );
@@ -83,7 +84,7 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
         erase_rides(gateway, id, record_indexes(batch.erased));
         request_cap_checks(db, id);
         gateway.count("rides_conflict", mark_conflicting_rides(db, id, conflicts));
-        std::int64_t wrong = refuse_sent_rides(db, id, refused);
+        std::int64_t wrong = mark_sent_rides_wrong(db, id, refused);
         if (is_issued) {
             gateway.count("rides_issued", issue_sent_rides(db, id));
         } else {
@@ -96,7 +97,7 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
                          "rejected before are sent once more",
                          id)
                     : tr("batch {} got no verdict in time. Its rides are sent once more, unless "
-                         "they are too late",
+                         "they are too late or have failed before",
                          id)
             );
         }

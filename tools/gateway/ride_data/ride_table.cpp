@@ -114,8 +114,8 @@ void insert_sending_command(Database& db, const std::string& id) {
 // Takes the sent rides with the indexes `first` to `last` out of a batch that has not issued them,
 // and adds to their `rejections`. Those concern only the values that were sent, so a ride whose
 // `wanted` has changed starts again at 0. A correction points back to the record that still
-// counts. Returns how many rides became `wrong`.
-std::int64_t release_rides(
+// counts. `capped * 0` resets an expectation, but keeps NULL. Returns how many became `wrong`.
+std::int64_t take_rides_out_of_batch(
     Database& db,
     const std::string& batch,
     int rejections,
@@ -174,7 +174,7 @@ RideState ride_state_of(const Row& row) {
 
 // The columns of `rides` that the header does not explain:
 //
-//     batch, n           the ride's newest record: its batch, and its index there
+//     batch, n           batch and index of the sent record, else the counted, else the last tried
 //     old_batch, old_n   while a correction waits, the record that still counts
 //     micrograms         those of `wanted`
 //     micrograms_before  those of the values that the ledger got before `wanted` changed
@@ -182,6 +182,7 @@ RideState ride_state_of(const Row& row) {
 //     refused            the values that somebody else has last revoked
 //     charged            what `counted` uses of the methodology's caps
 //     capped             NULL unless a cap withheld some; then 0, or what a resend should count
+//     cancelled          1 if the provider has cancelled the ride, whatever its `state`
 //     scene              NULL for the first scene
 //     basis, derived     DerivedRide's `basis` and `checksum`
 //
@@ -459,7 +460,7 @@ void confirm_ride_batch(Database& db, const std::string& batch) {
 // a row here, the next daily run adopts it.
 void discard_ride_batch(Database& db, const std::string& batch) {
     db.run("DELETE FROM ride_batches WHERE id = $1", {batch});
-    release_rides(db, batch, /*rejections=*/0);
+    take_rides_out_of_batch(db, batch, /*rejections=*/0);
 }
 
 std::int64_t finish_ride_revocation(
@@ -503,12 +504,12 @@ std::int64_t mark_conflicting_rides(
     ));
 }
 
-std::int64_t refuse_sent_rides(
+std::int64_t mark_sent_rides_wrong(
     Database& db, const std::string& batch, const RecordIndexes& records
 ) {
     std::int64_t wrong = 0;
     for (const std::int64_t index : records) {
-        wrong += release_rides(db, batch, ride_rejections_max, index, index);
+        wrong += take_rides_out_of_batch(db, batch, ride_rejections_max, index, index);
     }
     return wrong;
 }
@@ -523,7 +524,7 @@ std::int64_t issue_sent_rides(Database& db, const std::string& batch) {
 }
 
 std::int64_t retry_sent_rides(Database& db, const std::string& batch) {
-    return release_rides(db, batch, /*rejections=*/1);
+    return take_rides_out_of_batch(db, batch, /*rejections=*/1);
 }
 
 bool has_counted_rides(Database& db, const std::string& batch, const RecordIndexes& records) {

@@ -5,9 +5,9 @@
 //     sent      what is in a batch that has no verdict yet
 //     counted   what the ledger has issued
 //
-// Intake changes only `wanted`. The daily run (ride_batches/daily_run.h) then makes the ledger
-// agree: it submits a ride without `counted`, corrects one whose `counted` differs from `wanted`,
-// and revokes one without `wanted`.
+// Of these three, intake changes only `wanted`. The daily run (ride_batches/daily_run.h) then makes
+// the ledger agree: it submits a ride without `counted`, corrects one whose `counted` differs from
+// `wanted`, and revokes one without `wanted`.
 //
 // Each transition is an UPDATE that names the state it leaves, and skips all other rows. So
 // requests, jobs and peer messages may run at once, and a repeated call changes nothing. All
@@ -39,7 +39,7 @@ enum class RideState : std::uint8_t {
     revoking,   // its revocation is in the outbox
     issued,     // the ledger counts `wanted`
     cancelled,  // it is not wanted, and the ledger counts nothing for it
-    wrong,      // the ledger or the verifier refused `wanted`, so it waits for other values
+    wrong,      // the ledger or the verifier refused `wanted`. The ledger keeps `counted`
     too_late,   // the deadline for `wanted` has passed. The ledger keeps `counted`
     conflict,   // the ledger has this event from another batch, such as another provider's
     erased,     // only the tag is left, so that a repeated file cannot bring the ride back
@@ -131,7 +131,8 @@ using RecordIndexes = std::set<std::int64_t>;
 
 // The ledger has accepted the batch's command.
 void confirm_ride_batch(Database& db, const std::string& batch);
-// The ledger has refused it. Deletes the batch, and makes its rides due.
+// The ledger has refused the command, or it has expired. Deletes the batch, and makes its rides
+// due.
 void discard_ride_batch(Database& db, const std::string& batch);
 // The ledger has executed or refused the command that revokes rides of this batch. A ride becomes
 // `cancelled` if it was revoked and is still not wanted, and otherwise due. Returns their number.
@@ -144,17 +145,18 @@ std::int64_t finish_ride_revocation(
 [[nodiscard]] bool decide_ride_batch(
     Database& db, const std::string& batch, BatchState verdict, TimeS correctable_until
 );
-// The next four apply that verdict to the rides. Call the first two first, because the others take
-// all rides that are still `sent`. Except in a conflict, a ride whose `wanted` has changed since it
-// was sent becomes due. Each returns a number of rides, for the counters.
+// The next four apply that verdict to the rides. Call issue_sent_rides() or retry_sent_rides()
+// last, because they take all rides that are still `sent`. Except in a conflict, a ride whose
+// `wanted` has changed since it was sent becomes due. Each returns a number of rides, for the
+// counters.
 std::int64_t mark_conflicting_rides(
     Database& db, const std::string& batch, const RecordIndexes& records
 );
 // The verifier has named these records as wrong. Returns how many rides became `wrong`.
-std::int64_t refuse_sent_rides(
+std::int64_t mark_sent_rides_wrong(
     Database& db, const std::string& batch, const RecordIndexes& records
 );
-// `sent` becomes `counted`.
+// Moves the column `sent` into `counted`. The state becomes `issued`, or due.
 std::int64_t issue_sent_rides(Database& db, const std::string& batch);
 // The batch was rejected or has lapsed, perhaps because of other rides. So its rides get a second
 // attempt, and become `wrong` if that fails too. Returns how many did.
