@@ -216,7 +216,8 @@ describe('inbox', () => {
     await city.advance(11);
     put({ 'f.csv': csv() });
     await read();
-    await hears(/"f.csv" and all later files wait: tram.toml/);
+    await hears(/\.csv" and all later files wait: tram.toml/); // a round before f.csv arrived names a kept file
+    assert.ok(left().includes('f.csv'));
     useColumn('order');
     await city.advance(11);
     await read();

@@ -5,10 +5,7 @@ import { after, describe, test } from 'node:test';
 import { chat, city, metro, until } from './city.mjs';
 
 describe('tables', () => {
-  after(() => {
-    fs.rmSync(`${metro.folder}/inbox/gates.csv`);
-    return city.reset();
-  });
+  after(() => city.reset());
 
   test('check and the alarm name a faulty table of distances and its cause', async () => {
     const table = `${metro.folder}/metro-distances.csv`;
@@ -20,6 +17,7 @@ describe('tables', () => {
     fs.writeFileSync(`${metro.folder}/inbox/.upload`, 'card_no,deal_date,deal_type,station\n880011,2027-06-09 08:00:00,地铁入站,A\n');
     fs.renameSync(`${metro.folder}/inbox/.upload`, `${metro.folder}/inbox/gates.csv`);
     await until(() => chat.of('metro').some((line) => line.includes('"gates.csv"') && cause.test(line)));
+    fs.rmSync(`${metro.folder}/inbox/gates.csv`);
     fs.writeFileSync(table, 'from,to,km\nA,B,10\n');
     assert.match(await metro.run('check'), /ready to run/);
   });
