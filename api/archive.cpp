@@ -1,8 +1,29 @@
 #include "api/archive.h"
 
+#include "api/log_json.h"
 #include "ledger/history/horizon.h"
 
+#include <algorithm>
+
 namespace tanji::api {
+
+std::optional<TimeMs> next_pruning(const ledger::View& view) {
+    constexpr std::int64_t days_for_ever = 36'500;
+    const ledger::Horizon horizon = horizon_of(view);
+    if (horizon.next_days == 0) {
+        return std::nullopt;
+    }
+    const auto leaf = leaf_at(view, horizon.cursor);
+    const TimeMs oldest = leaf ? leaf->time : view.head().time;
+    const TimeMs by_present_days = oldest + horizon.days * ms_per_day;
+    if (horizon.days != 0 && std::max(by_present_days, view.head().time) < horizon.next_from) {
+        return by_present_days;
+    }
+    if (horizon.next_days >= days_for_ever) {
+        return std::nullopt;
+    }
+    return std::max(horizon.next_from, oldest + horizon.next_days * ms_per_day);
+}
 
 std::vector<ledger::StoredResult::Later> later_changes(
     const ledger::Reader& state, const CommandId& batch

@@ -11,6 +11,7 @@
 #include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <variant>
 #include <vector>
 
@@ -44,6 +45,10 @@ public:
         std::shared_ptr<const ledger::View> view, Wanted wanted, Restored done
     ) = 0;
 };
+
+// When the history horizon next passes a leaf. Nothing if the ledger keeps its history, which the
+// longest retention period also stands for.
+std::optional<TimeMs> next_pruning(const ledger::View& view);
 
 // What has happened to each record of a batch, also after the horizon has deleted its results.
 std::vector<ledger::StoredResult::Later> later_changes(

@@ -5,6 +5,7 @@
 #include "api/titles.h"
 #include "ledger/base/rules.h"
 #include "ledger/carbon/activities/batch_row.h"
+#include "ledger/carbon/activities/batch_sample.h"
 #include "ledger/carbon/activities/figures.h"
 #include "ledger/carbon/parties/account.h"
 #include "ledger/history/horizon.h"
@@ -152,11 +153,17 @@ SchemePeriods pruned_years(const ledger::Lifetime& lifetime) {
     return years;
 }
 
-BatchTotals batch_totals(const ledger::BatchRow& row) {
+BatchTotals batch_totals(
+    const ledger::View& view, const CommandId& id, const ledger::BatchRow& row
+) {
+    const bool is_by_program =
+        find_attestation_method(view, id) == ledger::AttestationMethod::program;
     const bool waits = row.state == ledger::BatchState::submitted;
     return {
         .records = waits ? 0 : row.live,
         .duplicates = row.counts[static_cast<std::size_t>(Outcome::conflict)],
+        .batches_by_people = !waits && !is_by_program ? 1U : 0U,
+        .batches_by_program = is_by_program ? 1U : 0U,
         .waiting_batches = waits ? 1U : 0U,
         .waiting_records = waits ? row.live : 0,
         .waiting_ug = waits ? row.counted_ug : 0,
@@ -201,6 +208,8 @@ Day first_day_of(ledger::Month month) {
 void BatchTotals::add(const BatchTotals& other) {
     records += other.records;
     duplicates += other.duplicates;
+    batches_by_people += other.batches_by_people;
+    batches_by_program += other.batches_by_program;
     waiting_batches += other.waiting_batches;
     waiting_records += other.waiting_records;
     waiting_ug += other.waiting_ug;
@@ -257,10 +266,18 @@ ReportCounts count_for_report(
         for (Day day = first; day <= last; ++day) {
             deliveries.days.insert(day);
         }
-        deliveries.by_last_day[last].add(batch_totals(row));
-        deliveries.by_month[batch.month].add(batch_totals(row));
+        const BatchTotals totals = batch_totals(view, id, row);
+        deliveries.by_last_day[last].add(totals);
+        deliveries.by_month[batch.month].add(totals);
     };
     scan_until_stopped<ledger::BatchRow>(view, ledger::schema::all_batches, stop, add);
+    const auto add_gap = [&](ByteView key, const ledger::CellGap& gap) {
+        if (gap.changes > 0) {
+            const ledger::FigureCell cell = ledger::cell_of_key(key);
+            counts.unpublished[*ledger::parse_month(cell.month)].insert(cell.credit_class);
+        }
+    };
+    scan_until_stopped<ledger::CellGap>(view, ledger::schema::all_cell_gaps(), stop, add_gap);
     for (const auto& [programme, batches] : grants) {
         counts.granted[programme] = granted_in_groups(view, batches);
     }

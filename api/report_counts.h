@@ -55,6 +55,8 @@ struct ReportPeriod {
 struct BatchTotals {
     std::uint64_t records = 0;  // issued, and neither revoked nor replaced
     std::uint64_t duplicates = 0;
+    std::uint64_t batches_by_people = 0;  // issued after a verdict of people
+    std::uint64_t batches_by_program = 0;
     std::uint64_t waiting_batches = 0;
     std::uint64_t waiting_records = 0;
     Int128 waiting_ug = 0;    // private
@@ -122,6 +124,9 @@ struct ReportCounts {
     std::map<CommandId, Batch> batches;  // without those of grants, like `deliveries`
     std::map<CommandId, BatchRevocations> revoked_batches;
     std::map<RevocationGroup, RevocationTotals> revocations;
+    // By month of activity, the classes with changes that no figure has published. The log shows
+    // that they exist, but not their grams.
+    std::map<ledger::Month, std::set<std::string>> unpublished;
 };
 
 // Parses only the headers and revocations that `earlier` lacks. That may be null.

@@ -156,7 +156,7 @@ private:
     bool has_private_corrections() const { return enforce_k_anonymity(view_.head().rules); }
 
     Figures figures_of(const ledger::BatchRow& batch) const {
-        if (!reader_ || !task_in_batch(request_, view_, batch, reader_->member)) {
+        if (!reader_ || !may_read_totals(request_, view_, batch, reader_->member)) {
             return Figures::open;
         }
         log_read(request_, *reader_, "batches");
@@ -169,7 +169,12 @@ private:
         if (batch.is_grant) {
             return 0;
         }
-        const auto figure = batch.live > 0 ? find_batch_figure(view_, id) : std::nullopt;
+        const auto stored = find_batch_figure(view_, id);
+        // A batch can keep grams without a valid record, if a correction has removed a loss.
+        if (stored && !stored->is_older && figures == Figures::all) {
+            return batch.grams - stored->revoked;
+        }
+        const auto figure = batch.live > 0 ? stored : std::nullopt;
         if (figure && figures == Figures::open && (figure->is_changed || !figure->has_own_figure)) {
             return std::nullopt;
         }

@@ -1,7 +1,7 @@
 // Routes that show batches, single records and their inclusion proofs. Exact figures of a batch go
-// only to members with a task in it; others get the public ones. The ledger has no index from
-// accounts to records, so this header offers an LRU cache of each batch's totals by account. It is
-// for the unattested batches, which every wallet searches.
+// only to members with a task in it, and to its auditors; others get the public ones. The ledger
+// has no index from accounts to records, so this header offers an LRU cache of each batch's totals
+// by account. It is for the unattested batches, which every wallet searches.
 
 #pragma once
 

@@ -2,6 +2,7 @@
 // and fork evidence, and the OpenAPI specification and error codes. All but the totals answer from
 // this node's state without a read barrier, so they work without a leader.
 
+#include "api/archive.h"
 #include "api/assets.h"
 #include "api/http/problem.h"
 #include "api/json.h"
@@ -80,7 +81,7 @@ void write_limits(JsonWriter& out, const Limits& limits) {
         .close_object();
 }
 
-void write_history_horizon(JsonWriter& out, const ledger::View& view) {
+void write_history_horizon(JsonWriter& out, const ledger::View& view, bool has_archive) {
     const ledger::Horizon horizon = horizon_of(view);
     if (horizon.next_days == 0) {
         return;
@@ -90,6 +91,9 @@ void write_history_horizon(JsonWriter& out, const ledger::View& view) {
         .member("days", static_cast<std::uint64_t>(horizon.days_at(view.head().time)))
         .member("leaf", horizon.cursor);
     write_time(out, "time", horizon.time);
+    if (const auto from = has_archive ? std::nullopt : next_pruning(view)) {
+        write_time(out, "unarchived_from", *from);
+    }
     if (view.head().time < horizon.next_from) {
         out.name("next").open_object().member(
             "days", static_cast<std::uint64_t>(horizon.next_days)
@@ -141,7 +145,7 @@ Response about(Context& context, const Request&, const ledger::View& view) {
         out.member("rules", decided->rules).member("block", decided->block);
     });
     write_rules_votes(out, view);
-    write_history_horizon(out, view);
+    write_history_horizon(out, view, context.service.archive() != nullptr);
     out.name("thresholds").open_object();
     for (const auto& [action, threshold] : view.thresholds()) {
         out.member(action, name_of(threshold));

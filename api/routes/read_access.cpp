@@ -425,6 +425,21 @@ Result<Task> task_in_batch(
                                             : Task::registrar;
 }
 
+bool may_read_totals(
+    const Request& request,
+    const ledger::View& view,
+    const ledger::BatchRow& batch,
+    const std::string& member
+) {
+    if (is_audit(request) && publish_figures(view.head().rules) && check_active(view, member)) {
+        const Roles roles = roles_in(view, batch, member);
+        if (roles.registers || roles.verifies) {
+            return true;
+        }
+    }
+    return task_in_batch(request, view, batch, member).has_value();
+}
+
 Figures exact_for(
     const Request& request,
     const ledger::View& view,

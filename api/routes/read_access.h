@@ -58,6 +58,15 @@ Result<Task> task_in_batch(
     const std::string& member
 );
 
+// Whether the member may read the batch's exact totals: during its task, and from rules 4 on also
+// afterwards, if it still is a registrar or verifier of the batch and states the purpose `audit`.
+bool may_read_totals(
+    const Request& request,
+    const ledger::View& view,
+    const ledger::BatchRow& batch,
+    const std::string& member
+);
+
 // Figures::all if, from rules 4 on, the caller has the credential of one of these members and that
 // member is active. It then gets exact amounts, and `object` gets a line in the access log.
 Figures exact_for(

@@ -237,6 +237,7 @@ public:
             .member("refreshing", is_refreshing);
         write_accounts(counts, active);
         write_records(counts);
+        write_unpublished(counts);
         write_deliveries(counts);
         write_revocations(counts);
         auto programmes = find_programmes(view_);
@@ -301,7 +302,21 @@ private:
         const Int128 tonnes = sum.waiting_ug / micrograms_per_gram / grams_per_tonne;
         write_amount_or_null(out_, "tonnes", is_registrar(), std::max<Int128>(tonnes, 0));
         out_.close_object();
+        out_.name("attested").open_object().member("by_people", sum.batches_by_people);
+        out_.member("by_program", sum.batches_by_program).close_object();
         write_gaps(days);
+    }
+
+    void write_unpublished(const ReportCounts& counts) {
+        std::set<std::string> classes;
+        for (const auto& [month, names] : counts.unpublished) {
+            for (const std::string& name : names) {
+                if (period_.contains(month) && covers(part_of(name, ClassPart::scheme))) {
+                    classes.insert(name);
+                }
+            }
+        }
+        write_texts(out_, "unpublished", {classes.begin(), classes.end()});
     }
 
     // The period's days without data, from the first data until yesterday.

@@ -91,7 +91,7 @@ void Archiver::tick() {
 
 Status Archiver::work() {
     if (dependencies_.folder.empty()) {
-        return dependencies_.view()->get(ledger::schema::horizon())
+        return api::next_pruning(*dependencies_.view())
                    ? refuse(
                          ErrorCode::internal,
                          "the ledger has a history horizon, but storage.archive is not set: this "

@@ -125,7 +125,8 @@ class Node:
         self.process.wait(READY_WAIT_S)
 
     def ask(self, target, bearer=None, body=None, media=JSON):
-        headers = {**({"Content-Type": media} if body else {}), "Tanji-Purpose": "test", "Accept": f"{JSON}, */*;q=0.5",
+        headers = {**({"Content-Type": media} if body else {}), "Tanji-Purpose": "audit",
+                   "Accept": f"{JSON}, */*;q=0.5",
                    **({"Authorization": f"Bearer {bearer}"} if bearer else {})}
         self.connection.request("POST" if body else "GET", target, body, headers)
         reply = self.connection.getresponse()

@@ -247,7 +247,10 @@ export interface Activity {
    * recomputed the batch, and no person checked a record
    */
   method?: 'sample' | 'all' | 'program';
-  /** From rules 4 on: whether the caller has a task in the batch, and so reads its exact amounts */
+  /**
+   * From rules 4 on: whether the caller has a task in the batch or audits it, and so reads its
+   * exact amounts
+   */
   exact?: boolean;
   /** From rules 4 on: the batch whose records this correction replaces */
   corrects?: Id | null;
@@ -1018,6 +1021,11 @@ export interface Ledger {
     time: Time;
     /** A decision that is not in force yet */
     next?: { days: Index; from: Time };
+    /**
+     * When this node next deletes history. Absent if it has an archive, or if the retention is
+     * 36,500 days
+     */
+    unarchived_from?: Time;
   };
 }
 
@@ -2141,6 +2149,18 @@ export interface Report {
   as_of: AsOf;
   /** For a registrar: how many `debts` omits */
   debts_omitted: Index | null;
+  /** The period's issued batches that still count, by who checked them. From release 0.5.0 on */
+  attested?: {
+    /** People checked a sample or every record */
+    by_people: Index;
+    /** A program recomputed them, and no person checked them */
+    by_program: Index;
+  };
+  /**
+   * The credit classes that have unpublished changes in the period's months. From release 0.5.0
+   * on
+   */
+  unpublished?: string[];
 }
 
 export interface Money {
