@@ -87,9 +87,9 @@ def decide(kind, body):
 
 
 def findings():
-    """Without those about the shop, the gateways and anchors, which this story does not start."""
+    """Without those about the shop, the gateways and anchors, which this story does not start, and retention."""
     said = subprocess.run("tanji doctor --json".split(), stdout=subprocess.PIPE, cwd="metro").stdout
-    ignored = ("merchant", "offer", "gateway", "unchecked", "anchor_missing")
+    ignored = ("history_unarchived", "short_corrections", "merchant", "offer", "gateway", "unchecked", "anchor_missing")
     return [each for each in json.loads(said)["findings"] if each["code"] not in ignored]
 
 

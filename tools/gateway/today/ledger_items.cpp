@@ -2,6 +2,7 @@
 
 #include "ledger/base/text.h"
 #include "tools/lib/client/anchor_gaps.h"
+#include "tools/lib/client/retention.h"
 
 #include <algorithm>
 
@@ -13,6 +14,9 @@ constexpr TimeS verdict_patience_s = 86'400;
 // Older proposals are not announced, because the outbox deduplicates chat messages only for 30
 // days.
 constexpr TimeS announced_s = TimeS{28} * 86'400;
+// A loss of history is announced this long before its vote is due, and again in the last week.
+constexpr TimeMs history_warning_ms = 90 * ms_per_day;
+constexpr TimeMs history_reminder_ms = 7 * ms_per_day;
 constexpr std::size_t months_listed_max = 50;
 
 using LedgerMembers = std::map<std::string, JsonValue>;
@@ -57,16 +61,30 @@ void add_proposals(Gateway& gateway, LedgerMembers& members, std::vector<Json>& 
 }
 
 // Each node gets its own anchors, so the item waits for the member whose node was asked.
-void add_anchor_gaps(Gateway& gateway, std::vector<Json>& items) {
+void add_anchor_gaps(Gateway& gateway, const JsonValue& about, std::vector<Json>& items) {
     const tools::GetJson get = [&](const std::string& target) {
         return gateway.node().read(target);
     };
-    const JsonValue about = get("/v1/ledger");
     const std::vector<std::string>& kinds = gateway.state<ExpectedAnchors>().kinds;
     for (const tools::AnchorGap& gap : tools::find_anchor_gaps(get, about, clock_ms(), kinds)) {
         TodayItem item{gap.since == 0 ? "anchor_missing" : "anchor_late", about.text_in("member")};
         items.push_back(item.add(gap.since / ms_per_s, gap.kind).json());
     }
+}
+
+// Every member is concerned, because it may lose its audits, and can ask for the vote.
+void add_history_loss(Gateway& gateway, const JsonValue& about, std::vector<Json>& items) {
+    const auto loss = tools::find_history_loss(about, clock_ms());
+    if (!loss || loss->vote_before - clock_ms() > history_warning_ms) {
+        return;
+    }
+    const TodayItem item{"history_unarchived", about.text_in("member"), {gateway.member()}};
+    items.push_back(item.json().add("due", loss->from / ms_per_s));
+    const bool is_urgent = loss->vote_before - clock_ms() <= history_reminder_ms;
+    gateway.outbox().queue_chat(
+        is_urgent ? "history reminder" : "history warning",
+        tr("{}: tanji {} --propose", loss->warning, tools::keep_history_command)
+    );
 }
 
 // A batch waits for the verifier that has stopped it, or else for all that may verify it.
@@ -117,7 +135,9 @@ Json read_ledger_items(Gateway& gateway, const StopsByMember& stops) {
         items.push_back(item.json().add("id", batch));
     }
     add_proposals(gateway, members, items);
-    add_anchor_gaps(gateway, items);
+    const JsonValue about = gateway.node().read("/v1/ledger");
+    add_anchor_gaps(gateway, about, items);
+    add_history_loss(gateway, about, items);
     return json_object({{"providers", providers}, {"items", items}});
 }
 

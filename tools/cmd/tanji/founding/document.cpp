@@ -67,7 +67,7 @@ Json grant_scheme_of(const Plan& plan) {
         {"issues", "grants"},
         {"accepts", std::array{"platform-rule"}},
         {"reserve_ppm", 0},
-        {"correction_days", field(plan.json, "correction_days")},
+        {"correction_days", plan.grant_correction_days()},
         {"obligation_days", 90},
         {"registrar", registrar},
         {"recovery_days", field(plan.json, "recovery_days")},
@@ -428,6 +428,7 @@ std::string Document::in_words(std::string_view language) const {
         const auto grant = unwrap(Exit::usage, ledger::read_methodology(builtin_pack("grant")));
         publish(grant.ref, grant.title, grant.digest);
         values["grant_scheme"] = plan.grant_scheme();
+        values["grant_days"] = fmt::to_string(plan.grant_correction_days());
     }
     for (const ledger::FactorSet& each : plan.factors) {
         publish(each.ref(), each.title(), each.digest());

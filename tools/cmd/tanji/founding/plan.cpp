@@ -6,6 +6,7 @@
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/factor_gaps.h"
+#include "tools/lib/client/retention.h"
 #include "tools/lib/rides/names.h"
 #include "tools/lib/rides/table_map.h"
 #include "tools/lib/table/encoding.h"
@@ -475,7 +476,25 @@ void check_newer_risks(Plan& plan) {
     }
 }
 
+void warn_of_retention(Plan& plan) {
+    if (const auto days = number_of(plan.json, "correction_days"); days < audited_year_days) {
+        plan.warnings.push_back(tr(
+            "records close after {} days, but the audit of a whole year needs correction_days = {}",
+            days,
+            audited_year_days
+        ));
+    }
+    if (const auto days = number_of(plan.json, "history_days"); days > 0) {
+        plan.warnings.push_back(
+            tr("nodes delete history after {} days, and then an audit needs an archive. "
+               "history_days = 0 keeps it",
+               days)
+        );
+    }
+}
+
 void check_risks(Plan& plan) {
+    warn_of_retention(plan);
     check_newer_risks(plan);
     if (are_open(plan.rules())) {
         plan.warnings.push_back(
@@ -539,6 +558,11 @@ std::string builtin_pack(std::string_view name) {
         fail("{} is neither a built-in pack nor a .json file", name);
     }
     return std::string(pack->text);
+}
+
+std::uint64_t Plan::grant_correction_days() const {
+    const bool is_stated = json.find("grant_correction_days") != nullptr;
+    return number_of(json, is_stated ? "grant_correction_days" : "correction_days");
 }
 
 std::string Plan::newest(std::string_view slug) const {
@@ -605,6 +629,9 @@ Plan read_plan(const JsonValue& json) {
     }
     in.integer("recovery_days", 1, 30);
     in.integer("correction_days", 0, 36'500);
+    if (json.find("grant_correction_days") != nullptr) {
+        in.integer("grant_correction_days", 0, 36'500);
+    }
     in.integer("history_days", number_of(json, "history_days") == 0 ? 0 : 90, 36'500);
     in.word("issuance", issuances);
     in.slugs("accept_risks");

@@ -77,6 +77,7 @@ struct Plan {
     Price price() const { return {terms.rate_points, terms.rate_grams, terms.micro_per_point}; }
     bool has_grants() const { return std::ranges::any_of(members, &PlannedMember::grants); }
     std::string grant_scheme() const { return json.text_in("scheme") + "-grants"; }
+    std::uint64_t grant_correction_days() const;
     // The plan's last version of this methodology, or empty.
     std::string newest(std::string_view slug) const;
     // Whether the launch publishes this version only because versions cannot be skipped.

@@ -1,8 +1,8 @@
 // `tanji doctor` lists what a ledger lacks before a ride earns points and a merchant sells for
 // them, who must act, and the commands, in an order that works. It needs no credential, and
 // verifies nothing. One complete methodology suffices: the gaps of others are then warnings.
-// It also warns of terms that cost riders points or sponsors money, and of missing or late anchors.
-// Members' private files are left to `tanji-gateway check`.
+// It also warns of terms that cost riders points or sponsors money or that prevent an audit, and of
+// missing or late anchors. Members' private files are left to `tanji-gateway check`.
 
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
@@ -19,6 +19,7 @@
 #include "tools/lib/client/factor_gaps.h"
 #include "tools/lib/client/present_members.h"
 #include "tools/lib/client/price.h"
+#include "tools/lib/client/retention.h"
 
 #include <algorithm>
 #include <chrono>
@@ -73,6 +74,7 @@ public:
             check_methodologies();
             check_offers();
             check_terms();
+            check_retention();
             check_gateways(gateways);
             check_anchors();
         }
@@ -433,6 +435,29 @@ private:
         );
         note("offer", tr("no offer is open and in stock for the points that riders earn"));
         ask(command, merchants.empty() ? Names{name} : merchants);
+    }
+
+    void check_retention() {
+        if (const auto loss = find_history_loss(ledger_, now_)) {
+            note("history_unarchived", loss->warning, false);
+            ask_governors(keep_history_command);
+        }
+        constexpr std::uint64_t year_days = 365;
+        for (const JsonValue& each : remote_.get_list("/v1/schemes")) {
+            const std::string scheme = text_of(each, "scheme");
+            const std::uint64_t days = number_of(each, "correction_days");
+            if (!flag_of(each, "grants") && days < year_days) {
+                const Message problem =
+                    tr("the records of {} close after {} days, so no verifier can recompute a "
+                       "year. A longer period applies only to later batches",
+                       scheme,
+                       days);
+                note("short_corrections", problem, false);
+                ask_governors(fmt::format(
+                    "scheme publish {} --set correction_days={}", scheme, audited_year_days
+                ));
+            }
+        }
     }
 
     void check_terms() {
