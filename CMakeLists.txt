@@ -411,7 +411,9 @@ tanji_embed(cli
     tools/cmd/tanji/founding/templates/terms.zh.txt founding_terms_zh
     tools/cmd/tanji/dossier/page.zh.html dossier_page_zh
     tools/cmd/tanji/dossier/page.en.html dossier_page_en
-    tools/cmd/tanji/dossier/page.css dossier_page_style)
+    tools/cmd/tanji/check/statement.zh.html statement_zh
+    tools/cmd/tanji/check/statement.en.html statement_en
+    tools/cmd/tanji/check/form.css form_style)
 
 add_executable(tanji tools/cmd/tanji/main.cpp)
 # With jemalloc, an import needs a tenth less CPU time.

@@ -135,7 +135,7 @@ has '5 records recomputed'
 lacks 'A registrar of'
 has '1 batches of grants recomputed'
 said 0 audit "$TANJI_NODE" --token-file certco.token
-has 'roles do not cover all batches'
+has 'because this token may not read them'
 tanji audit "$TANJI_NODE" --token-file certco.token --json |
     jq -c '[.records_recomputed, .records_recomputed_in_part, .grant_batches, .grant_batches_checked]' >said
 has '^\[4,2,1,1\]$'

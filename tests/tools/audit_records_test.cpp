@@ -25,7 +25,8 @@ protected:
     // Audits the saved log with a node that gives this answer for the records.
     Caught<void> audit_with(int status, std::string_view code, std::string_view reason = {}) {
         const FakeNode node([&](const FakeRequest& request) {
-            if (request.target.starts_with("/v1/blocks/")) {
+            if (request.target.starts_with("/v1/blocks/") ||
+                request.target.starts_with("/v1/summary")) {
                 return FakeReply{.status = 200, .body = "{}"};  // no block is deleted
             }
             if (request.target.starts_with("/v1/ledger")) {  // it has no history horizon
@@ -67,7 +68,8 @@ TEST_F(AuditRecordsTest, RecordsThatTheTokenMayNotReadAreLeftOut) {
 TEST_F(AuditRecordsTest, RecordsThatCanNoLongerBeCorrectedAreLeftOutOneByOne) {
     const auto audited = audit_with(403, "forbidden", "task_ended");
     ASSERT_TRUE(audited) << audited.error().message;
-    EXPECT_THAT(out.str(), HasSubstr("3 records were not recomputed, because this token may not"));
+    EXPECT_THAT(out.str(), HasSubstr("3 records were not recomputed, because their correction"));
+    EXPECT_THAT(out.str(), HasSubstr("; 3 of 3 records not recomputed"));
     EXPECT_THAT(out.str(), Not(HasSubstr("A registrar of their scheme")));
     EXPECT_GT(requests.size(), 1U);
 }

@@ -6,6 +6,7 @@
 #include "tests/tools/log_node.h"
 #include "tests/tools/small_log.h"
 #include "tools/cmd/tanji/check/check.h"
+#include "tools/cmd/tanji/check/form.h"
 #include "tools/cmd/tanji/dossier/dossier_page.h"
 
 #include <gmock/gmock.h>
@@ -216,6 +217,8 @@ TEST(FormTest, MarksAreFilledAndTextStaysText) {
     EXPECT_EQ(filled("{{grams|count}} g on {{day|day}}"), "81,647 g on 4 December 2026");
     EXPECT_EQ(filled("{{#rides}}{{to}} {{kind}}, {{/}}end"), "work ride, home ride, end");
     EXPECT_EQ(filled("{{#kind=ride}}a{{/}}{{#kind=walk}}b{{/}}"), "a");
+    EXPECT_EQ(filled("{{^kind=ride}}a{{/}}{{^kind=walk}}b{{/}}"), "b");
+    EXPECT_EQ(filled("{{grams|money}}"), "0.081647");
     EXPECT_EQ(filled("{{#none}}a{{/}}{{^none}}b{{/}}{{#grams}}c{{/}}{{#nobody}}d{{/}}"), "bc");
     EXPECT_EQ(filled("{{#list}}{{#who}}a{{/}}b{{/}}{{^list}}c{{/}}"), "c");
 }

@@ -188,7 +188,7 @@ assert.equal(inSources.filter(isSample).length, sampleCalls.length, `${inSources
 
 const [dist] = process.argv.slice(2);
 const shipped = readdirSync(dist, { recursive: true }).map((name) => `${dist}/${name}`);
-const embedded = ['demo/guide.css', 'tanji/dossier/page.css'].map((name) => `${here}../../tools/cmd/${name}`);
+const embedded = ['demo/guide.css', 'tanji/check/form.css'].map((name) => `${here}../../tools/cmd/${name}`);
 const faults = inSources.filter((fault) => !isSample(fault));
 // tanji.html has the code of the other files once more.
 for (const path of [...shipped, ...embedded].filter((each) => /\.(css|js)$|(import|office).index\.html$/.test(each))) {

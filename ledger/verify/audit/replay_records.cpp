@@ -203,7 +203,7 @@ Result<bool> RecordsReplay::feed_submit(
     }
     TRY_ASSIGN(const auto unsure, apply_caps(batch, leaf, computed, windows_[header.scheme]));
     for (const std::uint32_t i : batch.replaces) {
-        WindowMap& windows = windows_[old->batch.header.scheme];
+        Windows& windows = windows_[old->batch.header.scheme];
         raise_windows(
             *old->batch.methodology, old->records[i], old->results[i].micrograms, windows
         );
@@ -730,9 +730,12 @@ Status RecordsReplay::check_figures(const Leaf& leaf, Grams lowered, Grams issue
     std::vector<std::pair<FigureCell, Grams>> changes;
     if (const auto id = batch_lowered_by(leaf)) {
         changes.emplace_back(cells_.at(*id), lowered ? Grams(-*lowered) : lowered);
+        Grams& reversed = grams_[*id].reversed;
+        reversed = reversed && lowered ? Grams(*reversed + *lowered) : std::nullopt;
     }
     if (leaf.type == "activity.attest") {
         changes.emplace_back(cells_.at(leaf.effects.batch->id), issued);
+        grams_[leaf.effects.batch->id].issued = issued;
     }
     auto next = figures.begin();
     for (const auto& [cell, grams] : changes) {

@@ -47,6 +47,12 @@ public:
 // Feed it the leaves that Replay has accepted, in the same order.
 class RecordsReplay {
 public:
+    using Grams = std::optional<Int128>;  // nothing if they depend on records that are not known
+    struct BatchGrams {
+        Grams issued;
+        Grams reversed = 0;  // by revocations and corrections
+    };
+
     // `secret` is for ClaimedEvents. REQUIRES: `reader` outlives this object.
     RecordsReplay(BatchReader& reader, const Hash& secret);
 
@@ -72,6 +78,8 @@ public:
 
     // Whether this batch was recomputed.
     bool has(const CommandId& batch) const { return batches_.contains(batch); }
+    // What the records give for each batch of activities that was issued from rules 4 on.
+    const std::map<CommandId, BatchGrams>& grams() const { return grams_; }
     // How many figures were recomputed.
     std::uint64_t figures() const { return figures_; }
     // How many issued batches of grants were compared with their budgets.
@@ -80,8 +88,20 @@ public:
     std::uint64_t in_part() const { return in_part_; }
 
 private:
-    using Grams = std::optional<Int128>;  // nothing if they depend on records that are not known
     using AccountSums = std::map<UserId, Int128>;  // micrograms
+    // One map for each day or month of a cap, so that a lookup does not slow down as days pass.
+    class WindowsByPeriod : public Windows {
+    public:
+        WindowUse read(const WindowKey& key) override { return use_of(key); }
+        void write(const WindowKey& key, const WindowUse& use) override { use_of(key) = use; }
+
+    private:
+        WindowUse& use_of(const WindowKey& key) {
+            return uses_[{key.group, key.per, "", key.window, key.date}][key.who];
+        }
+
+        std::map<WindowKey, std::map<std::string, WindowUse>> uses_;
+    };
     // What the batch gives one account.
     struct Given {
         UserId account;
@@ -171,8 +191,8 @@ private:
 
     BatchReader& reader_;
     ClaimedEvents events_;
-    std::unique_ptr<Store> intervals_;          // the claimed ones, as the ledger stores them
-    std::map<std::string, WindowMap> windows_;  // by scheme
+    std::unique_ptr<Store> intervals_;                // the claimed ones, as the ledger stores them
+    std::map<std::string, WindowsByPeriod> windows_;  // by scheme
     std::map<std::pair<std::string, UserId>, Int128> deficits_;  // by methodology and account
     std::map<CommandId, Batch> batches_;
     std::set<LeafIndex> unread_;
@@ -185,6 +205,7 @@ private:
     std::map<CommandId, FigureCell> cells_;  // of all batches
     std::map<FigureCell, Grams> gaps_;       // since each cell's last `crowd`
     std::map<std::string, Int128> tonnes_;   // published, by class
+    std::map<CommandId, BatchGrams> grams_;
     BudgetReplay budgets_;
     std::uint64_t figures_ = 0;
     std::uint64_t grants_ = 0;

@@ -1,4 +1,4 @@
-"""A city's ledger on real nodes with a simulated calendar, for retention.py, sweep.py and wallet_ledger.py.
+"""A city's ledger on real nodes with a simulated calendar, for the measurements in this folder.
 
 A metro imports SYNTHETIC rides, a verifier attests them, and a shop sells for points. A preloaded library moves
 the clock of all programs, so that a day takes only as long as its work.
@@ -50,6 +50,7 @@ class City:
         self.salt = secrets.token_bytes(32)
         self.customers = [imported_account(self.salt, f"C{n}") for n in range(CUSTOMERS)]
         self.block_before_erasure = 0
+        self.methodology = "metro-shenzhen@1"
         self.environment = ["env", "-i", f"HOME={place.folder}", f"TANJI_NODE=http://127.0.0.1:{self.port}",
                             f"LD_PRELOAD={place.folder}/clock.so", "TANJI_TEST_CLOCK=clock", "TANJI_TEST_TIME_PASSES=1"]
         place.run(["cc", "-shared", "-fPIC", "-O1", "-o", "clock.so", ROOT / "tests/end_to_end/chaos_clock.c", "-ldl"])
@@ -112,6 +113,13 @@ class City:
             "quantity_max": 1, "hold_s_max": 3_600, "refund_days": 14, "terms": "11" * 32, "stock": None,
             "pickup": True})]], clients=1)
 
+    def add_caps(self) -> None:
+        """Later rides have the founding template's methodology, with caps by day and month."""
+        for version in (3, 4):
+            self.tanji(MEMBERS, "publish", "factors", ROOT / f"packs/factors-{version}.json")
+        self.tanji(MEMBERS, "publish", "methodology", ROOT / "packs/metro-shenzhen-2.json", "--scheme", "sz-ph")
+        self.methodology = "metro-shenzhen@2"
+
     def set_horizon(self) -> None:
         self.tanji(MEMBERS, "send", "history.set", f"days={RETENTION_DAYS}")
 
@@ -141,7 +149,7 @@ class City:
     def issue(self, rows: Sequence[str], *, open_accounts: bool) -> str:
         file = self.write("rides.csv", "\n".join(["operator,rider,ride,start,end,km", *rows, ""]))
         self.tanji(["metro"], "import", file, "--methodology",
-                   "metro-shenzhen@1", "--programme", "green-points", "--region", "440300", "--account-salt",
+                   self.methodology, "--programme", "green-points", "--region", "440300", "--account-salt",
                    "salt.hex", "--event-key", f"city/event-{self.today.year}.hex", "--strict", "--until", "certified",
                    *["--open-accounts", f"--operator-key={self.key_files['wallet']}"] * open_accounts)
         shutil.rmtree(self.place.folder / "rides.csv.tanji")

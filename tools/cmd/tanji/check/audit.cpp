@@ -15,6 +15,7 @@
 #include "tools/cmd/tanji/check/audit_history.h"
 #include "tools/cmd/tanji/check/audit_records.h"
 #include "tools/cmd/tanji/check/audit_report.h"
+#include "tools/cmd/tanji/check/audit_statement.h"
 #include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/tanji/check/follow.h"
 #include "tools/cmd/tanji/check/log_tree.h"
@@ -269,6 +270,7 @@ private:
     void take(std::uint64_t n, const Bundle& bundle);
     void check_history();
     void open_debts();
+    void open_year(AuditSource& source);
     void read_horizon();
     CliContext asking_node() const;
 
@@ -292,7 +294,9 @@ private:
     std::optional<ledger::Replay> replay_;
     std::optional<SavingsAudit> savings_;
     std::optional<DebtsAudit> debts_;
+    CoveredBatches covered_;
     std::optional<RecordsAudit> records_;
+    std::optional<YearAudit> year_;
     std::optional<CustodyAudit> custody_;
     SealAudit seals_;
     ledger::TreeBuilder tree_;
@@ -391,6 +395,9 @@ void Audit::check_checkpoint(const ledger::Pinned& pinned) {
 }
 
 void Audit::run() {
+    if (!options_.statement.empty()) {
+        check_statement_options(tool_, options_);
+    }
     auto history = AuditHistory::open(options_);
     history_ = std::move(history);
     AuditSource source = open_source();
@@ -398,12 +405,16 @@ void Audit::run() {
     savings_.emplace(std::move(savings));
     seals_.read(source);
     read_checkpoint(source);
+    if (!options_.statement.empty()) {
+        open_year(source);
+    }
+    warn_of_memory(asking_node(), options_, size());
     history_.gather(tool_, *genesis_, checkpoint_.checkpoint, source);
     replay_.emplace(*genesis_);
     read_horizon();
     open_debts();
     if (!tool_.token_file.empty()) {
-        records_.emplace(tool_, options_, jobs_, pruned_until_);
+        records_.emplace(tool_, jobs_, pruned_until_, options_, covered_);
         custody_.emplace(asking_node(), jobs_).find_oldest_block();
     }
     const auto begun = std::chrono::steady_clock::now();
@@ -429,23 +440,35 @@ void Audit::run() {
     const ledger::Pinned policies = followed(trust_.pinned, replay_->membership_history());
     const std::chrono::duration<double> took = std::chrono::steady_clock::now() - begun;
     const auto ticks = static_cast<double>(std::clock() - cpu_begun);
-    print_audit(
-        tool_,
-        {.genesis = *genesis_,
-         .checkpoint = checkpoint_,
-         .replay = *replay_,
-         .history = history_,
-         .seals = seals,
-         .debts = debts_ ? &*debts_ : nullptr,
-         .records = records_ ? &*records_ : nullptr,
-         .custody = custody_ ? &*custody_ : nullptr,
-         .savings = savings_->checked(policies),
-         .savings_2 = savings_->checked_2(policies),
-         .pruned_until = pruned_until_,
-         .is_pinned = is_pinned_,
-         .seconds = took.count(),
-         .cpu_seconds = ticks / CLOCKS_PER_SEC}
-    );
+    Audited audited{
+        .genesis = *genesis_,
+        .checkpoint = checkpoint_,
+        .replay = *replay_,
+        .history = history_,
+        .covered = covered_,
+        .seals = seals,
+        .debts = debts_ ? &*debts_ : nullptr,
+        .records = records_ ? &*records_ : nullptr,
+        .custody = custody_ ? &*custody_ : nullptr,
+        .savings = savings_->checked(policies),
+        .savings_2 = savings_->checked_2(policies),
+        .pruned_until = pruned_until_,
+        .is_pinned = is_pinned_,
+        .seconds = took.count(),
+        .cpu_seconds = ticks / CLOCKS_PER_SEC
+    };
+    if (year_) {
+        const YearBooks books = year_->close(*replay_, covered_, *records_);
+        if (try_call([&] { history_.verdict(); })) {
+            audited.statement = write_statement(tool_, options_, audited, books);
+        } else {
+            tool_.log_info(tr("no statement was written, because the audit is not complete"));
+        }
+    }
+    print_audit(tool_, audited);
+    if (audited.statement && !tool_.json) {
+        print_statement(tool_, *audited.statement);
+    }
     history_.verdict();
 }
 
@@ -467,6 +490,28 @@ void Audit::read_horizon() {
         horizon_ = fetch_ledger_info(remote).horizon;
         pruned_until_ = horizon_ != 0 ? horizon_ + ms_per_day : 0;
     }
+}
+
+// Reads the year's totals right after the checkpoint, so that revocations during a long audit do
+// not matter. One between the two reads needs a newer checkpoint.
+void Audit::open_year(AuditSource& source) {
+    constexpr int tries = 10;
+    for (int i = 0; i < tries; ++i) {
+        if (auto stated = read_stated_batches(asking_node(), options_.statement, size())) {
+            year_.emplace(options_.statement, std::move(*stated));
+            return;
+        }
+        if (!options_.source.contains("://")) {
+            break;
+        }
+        std::this_thread::sleep_for(std::chrono::milliseconds(500));
+        read_checkpoint(source);
+    }
+    fail(
+        Exit::unavailable,
+        "batches of {} have changed since this checkpoint: audit the node again",
+        options_.statement
+    );
 }
 
 void Audit::open_debts() {
@@ -502,7 +547,10 @@ void Audit::check_quorum() {
 }
 
 void Audit::walk() {
-    Progress progress(tool_, "audit", "leaves", size());
+    // One leaf can have thousands of records, so these count as progress, too.
+    const auto summary = records_ ? Remote(asking_node()).try_json("/v1/summary") : JsonValue();
+    const std::uint64_t total = size() + (summary ? number_of(*summary, "records") : 0);
+    Progress progress(tool_, "audit", records_ ? "leaves and records" : "leaves", total);
     const BundleReader reader{
         .genesis = *genesis_,
         .size = size(),
@@ -521,12 +569,12 @@ void Audit::walk() {
         const auto bundle = unwrap(bundles.next());
         take(n, bundle);
         if (records_) {
-            records_->take(bundle.leaves, *replay_);
+            records_->take(bundle.leaves, *replay_, progress);
         }
         if (custody_) {
             custody_->take(bundle.leaves, *replay_);
         }
-        progress.at(tree_.size());
+        progress.at(tree_.size() + (records_ ? records_->taken() : 0));
     }
     if (records_) {
         records_->finish(*replay_);
@@ -558,6 +606,10 @@ void Audit::take(std::uint64_t n, const Bundle& bundle) {
             );
         }
         savings_->take(bundle.leaves[i], *genesis_, *replay_);
+        note_batch(covered_, bundle.leaves[i], *replay_);
+        if (year_) {
+            year_->take(bundle.leaves[i], *replay_);
+        }
         if (debts_) {
             debts_->take(index, bundle.leaves[i], *replay_);
         }
@@ -586,7 +638,8 @@ void register_audit(Group& top) {
         "tanji audit copy",
         "tanji audit http://127.0.0.1:8460 --compare http://127.0.0.1:8470",
         "tanji audit http://127.0.0.1:8460 --debts green-points --key wallet.pem",
-        "tanji audit http://127.0.0.1:8460 --token-file token   recompute all records, too"
+        "tanji audit http://127.0.0.1:8460 --token-file token   recompute all records, too",
+        "tanji audit http://127.0.0.1:8460 --token-file token --statement 2027"
     );
     auto& options = command.run_with(audit);
     command
@@ -597,7 +650,17 @@ void register_audit(Group& top) {
         )
         .required();
     command.option("--save", &options.save, "folder for a copy of the log");
-    command.option("--from", &options.from, "skip the signatures of leaves before this one");
+    command.option(
+        "--statement",
+        &options.statement,
+        "a year: write statement-YEAR.html for its verifier to sign; needs --token-file"
+    );
+    command.option(
+        "--from",
+        &options.from,
+        "skip the signatures of leaves before this one; with --statement also their records, and "
+        "those of other years"
+    );
     command.option("--jobs", &options.jobs, "threads; default: one per core");
     command.option("--anchors-from", &options.anchors_from, "folder with anchors that you kept");
     command.option("--compare", &options.compare, "another node or copy that has to tell the same");

@@ -5,7 +5,7 @@
 // (ledger/verify/audit/replay.h). The root must be that of a checkpoint cosigned by the quorum that
 // follows from genesis. The monthly totals that members signed must be those of the log.
 // audit_history.h then looks for forks and truncation. With a token, audit_records.h and
-// audit_custody.h also check private data.
+// audit_custody.h also check private data, and audit_statement.h writes the statement of a year.
 //
 // Bundles are fetched and verified in parallel by the Prefetcher below; the tree and the replay are
 // sequential.

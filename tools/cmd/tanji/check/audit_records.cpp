@@ -4,6 +4,7 @@
 #include "ledger/base/error_code.h"
 #include "ledger/base/json.h"
 #include "ledger/log/batch.h"
+#include "ledger/verify/audit/replay_leaf.h"
 #include "tools/cmd/tanji/check/audit.h"
 
 #include <algorithm>
@@ -54,6 +55,14 @@ void failed_at(LeafIndex index, std::string_view type, const CommandId& id, cons
     not_proven("{}: {}{}", location, record, error.detail);
 }
 
+// The gap that a node's refusal to show records stands for. Nothing for other errors.
+std::optional<GapCause> gap_of_refusal(const Error& error) {
+    if (error.code == ErrorCode::forbidden) {
+        return error.reason == "task_ended" ? GapCause::closed : GapCause::no_role;
+    }
+    return error.code == ErrorCode::pruned ? std::optional(GapCause::pruned) : std::nullopt;
+}
+
 constexpr std::string_view ndjson_form = "application/x-ndjson";
 
 std::vector<std::string> lines_of_reply(std::string_view text) {
@@ -87,9 +96,15 @@ Result<std::vector<std::string>> RecordsAudit::Reader::allocations(const Command
 }
 
 RecordsAudit::RecordsAudit(
-    const CliContext& tool, const AuditOptions& options, unsigned jobs, TimeMs pruned_until
+    const CliContext& tool,
+    unsigned jobs,
+    TimeMs pruned_until,
+    const AuditOptions& options,
+    CoveredBatches& covered
 )
-    : nodes_([&] {
+    : options_(options),
+      covered_(covered),
+      nodes_([&] {
           std::deque<Reader> nodes;
           for (unsigned i = 0; i < jobs; ++i) {
               nodes.emplace_back(asking_node(tool, options), documents_);
@@ -109,6 +124,20 @@ bool RecordsAudit::may_read(const CommandId& id, const ledger::Replay::Batch& ba
     return found->second;
 }
 
+std::optional<GapCause> RecordsAudit::gap_of(
+    const CommandId& id, const ledger::Replay::Batch& batch
+) {
+    if (batch.submitted < first_kept_) {
+        return GapCause::horizon;
+    }
+    const int zone = documents_.methodology(batch.methodology).utc_offset_minutes;
+    const ledger::FigureCell cell = cell_of_submission(covered_.at(id).header, zone);
+    if (options_.skips(batch.submitted, cell.credit_class)) {
+        return GapCause::skipped;
+    }
+    return may_read(id, batch) ? std::nullopt : std::optional(GapCause::no_role);
+}
+
 std::vector<RecordsAudit::Step> RecordsAudit::steps_of(
     std::span<const Leaf> leaves, const ledger::Replay& replay
 ) {
@@ -120,14 +149,14 @@ std::vector<RecordsAudit::Step> RecordsAudit::steps_of(
             continue;
         }
         step.rules = replay.rules_at(step.index);
-        if (const auto& batch = leaf.effects.batch) {
-            const ledger::Replay::Batch& known = replay.batches().at(batch->id);
-            step.readable = known.submitted >= first_kept_ && may_read(batch->id, known);
-            step.grant = known.grant;
-        }
         if (leaf.type == "activity.submit") {
             step.header = *ledger::header_in(leaf);
             documents_.add(*step.header, replay);
+        }
+        if (const auto& batch = leaf.effects.batch) {
+            const ledger::Replay::Batch& known = replay.batches().at(batch->id);
+            step.gap = gap_of(batch->id, known);
+            step.grant = known.grant;
         }
         steps.push_back(std::move(step));
     }
@@ -136,7 +165,7 @@ std::vector<RecordsAudit::Step> RecordsAudit::steps_of(
 
 RecordsAudit::Read RecordsAudit::read(const Step& step, NodeBatches& node) {
     Read read;
-    if (!step.readable) {
+    if (step.gap) {
         return read;
     }
     if (step.header) {
@@ -148,46 +177,79 @@ RecordsAudit::Read RecordsAudit::read(const Step& step, NodeBatches& node) {
 }
 
 void RecordsAudit::take_step(const Step& step, Read read) {
-    if (!step.header) {
-        // The allocations of a skipped batch are never requested.
-        if (const auto& batch = step.leaf->effects.batch; batch && replay_.has(batch->id)) {
-            nodes_.front().ready = std::move(read.allocations);
-        }
-        const auto fed = replay_.feed(*step.leaf, step.rules, step.grant);
-        if (!fed) {
-            failed_at(step.index, step.leaf->type, step.leaf->id, fed.error());
-        }
+    if (step.header) {
+        take_submission(step, std::move(read));
         return;
     }
-    // Members read a batch only until its corrections end (docs/api.md, "Tasks").
-    const bool has_ended =
-        read.batch && !*read.batch && read.batch->error().code == ErrorCode::forbidden;
-    const ledger::Methodology& methodology = documents_.methodology(step.header->methodology);
-    // Only later leaves show whether the node was allowed to prune it.
-    const bool is_pruned =
-        read.batch && !*read.batch && read.batch->error().code == ErrorCode::pruned;
-    if (is_pruned) {
-        pruned_.push_back({step.index, step.leaf->id, read.batch->error()});
+    // The allocations of a skipped batch are never requested.
+    if (const auto& batch = step.leaf->effects.batch; batch && replay_.has(batch->id)) {
+        nodes_.front().ready = std::move(read.allocations);
     }
-    if (!step.readable || has_ended || is_pruned) {
-        replay_.leave_out(step.index, step.leaf->id, *step.header, methodology);
-        refused_ += !step.readable && step.index >= first_kept_ ? step.header->count : 0;
+    if (const auto fed = replay_.feed(*step.leaf, step.rules, step.grant); !fed) {
+        fail_step(step, fed.error());
+    }
+}
+
+void RecordsAudit::take_submission(const Step& step, Read read) {
+    const CommandId& id = step.leaf->id;
+    const ledger::Methodology& methodology = documents_.methodology(step.header->methodology);
+    CoveredBatch& covered = covered_.at(id);
+    covered.gap = read.batch && !*read.batch ? gap_of_refusal(read.batch->error()) : step.gap;
+    // Only later leaves show whether the node was allowed to prune it.
+    if (covered.gap == GapCause::pruned) {
+        pruned_.push_back({step.index, id, read.batch->error()});
+    }
+    if (covered.gap) {
+        replay_.leave_out(step.index, id, *step.header, methodology);
         return;
     }
     if (!*read.batch) {
-        failed_at(step.index, step.leaf->type, step.leaf->id, read.batch->error());
+        failed_at(step.index, step.leaf->type, id, read.batch->error());
     }
-    const std::size_t erased = (*read.batch)->erased;
+    covered.erased = (*read.batch)->erased;
+    const std::uint64_t in_part_before = replay_.in_part();
     const auto fed = replay_.feed_submit(
         step.index, *step.leaf, *step.header, methodology, std::move(**read.batch)
     );
     if (!fed) {
-        failed_at(step.index, step.leaf->type, step.leaf->id, fed.error());
+        fail_step(step, fed.error());
     }
-    recomputed_ += *fed ? step.header->count - erased : 0;
+    if (*fed) {
+        covered.in_part = replay_.in_part() - in_part_before;
+        recomputed_ += step.header->count - covered.erased;
+    } else {
+        covered.gap = GapCause::dependent;
+    }
 }
 
-void RecordsAudit::take(std::span<const Leaf> leaves, const ledger::Replay& replay) {
+// A batch is read at each of its leaves. If it closed, was pruned or had an erasure between two
+// reads, they differ without anybody's fault.
+void RecordsAudit::fail_step(const Step& step, const Error& error) {
+    std::vector<CommandId> ids = ledger::objects_of(*step.leaf);
+    if (const auto& batch = step.leaf->effects.batch) {
+        ids = {batch->id, covered_.at(batch->id).header.corrects.value_or(CommandId{})};
+    }
+    for (const CommandId& id : ids) {
+        const auto before = covered_.find(id);
+        if (before == covered_.end() || before->second.gap) {
+            continue;
+        }
+        const auto again = nodes_.front().records(id, before->second.header);
+        if (again ? again->erased > before->second.erased
+                  : gap_of_refusal(again.error()).has_value()) {
+            fail(
+                Exit::unavailable,
+                "records of batch {} were closed, erased or pruned during the audit: run it again",
+                id.hex()
+            );
+        }
+    }
+    failed_at(step.index, step.leaf->type, step.leaf->id, error);
+}
+
+void RecordsAudit::take(
+    std::span<const Leaf> leaves, const ledger::Replay& replay, Progress& progress
+) {
     const auto steps = steps_of(leaves, replay);
     Prefetcher<Read> ahead(
         steps.size(),
@@ -196,13 +258,16 @@ void RecordsAudit::take(std::span<const Leaf> leaves, const ledger::Replay& repl
     );
     for (const Step& step : steps) {
         take_step(step, ahead.next());
+        taken_ += step.header && !step.grant ? step.header->count : 0;
+        progress.at(step.index + taken_);
     }
 }
 
-void RecordsAudit::finish(const ledger::Replay& replay) const {
+void RecordsAudit::finish(const ledger::Replay& replay) {
+    const TimeMs now =
+        pruned_.empty() ? 0 : std::min(nodes_.front().block_time(), ledger_now_ms() + ms_per_day);
     for (const auto& [index, id, error] : pruned_) {
-        const std::string& state = replay.batches().at(id).state;
-        if (state != "rejected" && state != "lapsed" && state != "revoked") {
+        if (!may_be_pruned(id, covered_.at(id), replay, now)) {
             failed_at(index, "activity.submit", id, error);
         }
     }
@@ -246,12 +311,18 @@ Result<std::string> NodeBatches::get(
     const std::string target = fmt::format("/v1/activities/{}/{}", batch.hex(), what);
     const Fields fields{{"Accept", std::string(form)}, {"Tanji-Purpose", "audit"}};
     for (int i = 1;; ++i) {
-        auto text = remote_.try_text(target, fields);
-        if (text) {
-            return std::move(*text);
+        auto reply = try_call([&] { return remote_.get(target, fields); });
+        if (!reply) {
+            return error_from(reply.error());
         }
-        if (text.error().code != "rate_limited" || i == tries) {
-            return error_from(text.error());
+        if (reply->ok()) {
+            return std::move(reply->body);
+        }
+        auto refused = error_from(problem_of(*reply));
+        if (refused.error().code != ErrorCode::rate_limited || i == tries) {
+            refused.error().reason =
+                text_of(parse_tolerant_json(reply->body).value_or(JsonValue()), "reason");
+            return refused;
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(100));
     }
@@ -318,14 +389,8 @@ Result<std::vector<std::string>> NodeBatches::allocations(const CommandId& batch
 }
 
 bool NodeBatches::may_read(const CommandId& batch) {
-    const std::string target = fmt::format("/v1/activities/{}/records?limit=1", batch.hex());
-    const auto reply = try_call([&] { return remote_.get(target, {{"Tanji-Purpose", "audit"}}); });
-    constexpr int forbidden = 403;
-    if (!reply || reply->status != forbidden) {
-        return true;
-    }
-    const auto problem = parse_tolerant_json(reply->body);
-    return problem && text_of(*problem, "reason") == "task_ended";
+    const auto first = get(batch, "records?limit=1", ndjson_form);
+    return first || gap_of_refusal(first.error()) != GapCause::no_role;
 }
 
 }  // namespace tanji::tools

@@ -1,9 +1,9 @@
 // The part of an audit that recomputes private records: it evaluates every batch again, and
 // compares results, conflicts and allocations with the commitments in the public leaves. It needs
 // the token of a member that may read them: a registrar of the scheme, or a verifier of its
-// methodologies. Batches that the token may not read are skipped and counted, and so are pruned
-// ones that the log shows to have no live record. Batches are fetched and evaluated in parallel,
-// and replayed in log order.
+// methodologies. Batches that the token may not read are gaps (audit_coverage.h), and so are
+// pruned ones that the log shows to be beyond correction. Batches are fetched and evaluated in
+// parallel, and replayed in log order.
 
 #pragma once
 
@@ -11,6 +11,7 @@
 #include "ledger/log/leaf.h"
 #include "ledger/verify/audit/replay.h"
 #include "ledger/verify/audit/replay_records.h"
+#include "tools/cmd/tanji/check/audit_coverage.h"
 #include "tools/cmd/tanji/check/check.h"
 #include "tools/cmd/terminal/cli_context.h"
 #include "tools/lib/client/remote.h"
@@ -48,7 +49,7 @@ private:
 // Reads batches from a node with the token of a member. Retries when it is rate limited. Not
 // thread-safe.
 //
-// An error has the node's code, or `outcome_unknown` if there was no answer.
+// An error has the node's code and reason, or `outcome_unknown` if there was no answer.
 class NodeBatches : public ledger::BatchReader {
 public:
     // Keeps the reference.
@@ -64,6 +65,8 @@ public:
     // Whether the token may read the records of this batch, or could until its corrections ended.
     // Any other error counts as yes, because reading the records will report it.
     bool may_read(const CommandId& batch);
+    // The time of the node's newest block, by which it prunes.
+    TimeMs block_time() { return fetch_ledger_info(remote_).time; }
 
 private:
     Result<std::string> get(const CommandId& batch, std::string_view what, std::string_view form);
@@ -77,19 +80,30 @@ private:
 class RecordsAudit {
 public:
     // Reads from the audited node, or from `--node` if a saved copy is audited. Skips the batches
-    // up to `pruned_until`.
+    // up to `pruned_until`, and notes in `covered` what it did with each. Keeps the last two
+    // references.
     RecordsAudit(
-        const CliContext& tool, const AuditOptions& options, unsigned jobs, TimeMs pruned_until
+        const CliContext& tool,
+        unsigned jobs,
+        TimeMs pruned_until,
+        const AuditOptions& options,
+        CoveredBatches& covered
     );
 
-    // Takes the next leaves of the log. REQUIRES: `replay` has taken them.
-    void take(std::span<const ledger::Leaf> leaves, const ledger::Replay& replay);
+    // Takes the next leaves of the log. REQUIRES: `replay` and note_batch() have taken them.
+    void take(
+        std::span<const ledger::Leaf> leaves, const ledger::Replay& replay, Progress& progress
+    );
     // Fails for a pruned batch that nodes still have to keep. REQUIRES: all leaves are taken.
-    void finish(const ledger::Replay& replay) const;
+    void finish(const ledger::Replay& replay);
 
+    // The records of activities that were taken so far, recomputed or not.
+    std::uint64_t taken() const { return taken_; }
     std::uint64_t recomputed() const { return recomputed_; }
-    // How many records the node refused because of the token's roles.
-    std::uint64_t refused() const { return refused_; }
+    // REQUIRES: the batch has activities, and was issued from rules 4 on.
+    const ledger::RecordsReplay::BatchGrams& grams_of(const CommandId& batch) const {
+        return replay_.grams().at(batch);
+    }
     std::uint64_t figures_recomputed() const { return replay_.figures(); }
     std::uint64_t grants_checked() const { return replay_.grants(); }
     std::uint64_t recomputed_in_part() const { return replay_.in_part(); }
@@ -101,7 +115,7 @@ private:
         const ledger::Leaf* leaf = nullptr;
         std::uint64_t rules = 0;                    // under which it was made
         std::optional<ledger::BatchHeader> header;  // of a submission
-        bool readable = false;                      // whether the token may read the batch
+        std::optional<GapCause> gap = {};           // why the batch is not requested
         std::optional<ledger::GrantTerms> grant = {};
     };
     // What a step needs from the node.
@@ -125,9 +139,14 @@ private:
 
     std::vector<Step> steps_of(std::span<const ledger::Leaf> leaves, const ledger::Replay& replay);
     bool may_read(const CommandId& id, const ledger::Replay::Batch& batch);
+    std::optional<GapCause> gap_of(const CommandId& id, const ledger::Replay::Batch& batch);
     static Read read(const Step& step, NodeBatches& node);
     void take_step(const Step& step, Read read);
+    void take_submission(const Step& step, Read read);
+    void fail_step(const Step& step, const Error& error);
 
+    const AuditOptions& options_;
+    CoveredBatches& covered_;
     AuditDocuments documents_;
     std::deque<Reader> nodes_;  // one for each thread
     ledger::RecordsReplay replay_;
@@ -137,8 +156,8 @@ private:
     TimeMs pruned_until_;
     LeafIndex first_kept_ = 0;  // the first leaf after that time
     LeafIndex next_ = 0;
+    std::uint64_t taken_ = 0;
     std::uint64_t recomputed_ = 0;
-    std::uint64_t refused_ = 0;
 };
 
 }  // namespace tanji::tools

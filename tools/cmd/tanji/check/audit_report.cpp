@@ -27,6 +27,14 @@ std::uint64_t recomputed_by(const Audited& audited) {
     return audited.records != nullptr ? audited.records->recomputed() : 0;
 }
 
+Coverage coverage_of(const Audited& audited) {
+    Coverage coverage;
+    for (const auto& [id, batch] : audited.covered) {
+        coverage.add(batch);
+    }
+    return coverage;
+}
+
 // From rules 4 on, the totals of a class are those of its figures.
 bool has_figures(const ledger::Replay& replay) {
     return publish_figures(replay.rules_at(replay.leaves()));
@@ -79,7 +87,6 @@ Facts facts_of(const Audited& audited) {
         count("batches", replay.batches().size()),
         replay.draws() > 0 ? count("drawn", replay.draws()) : Fact{.name = "drawn", .value = {}},
         count("recomputed", recomputed),
-        count("left_out", replay.records() - recomputed),
         count("in_full", recomputed - recomputed_in_part_by(audited)),
         count("in_part", recomputed_in_part_by(audited)),
         count("grants_checked", grants_checked_by(audited)),
@@ -165,19 +172,16 @@ void print_confirmations(
 // Says how many records were computed again, and what the others need.
 void print_records(const CliContext& tool, const Audited& audited) {
     const Facts facts = facts_of(audited);
-    const std::uint64_t recomputed = recomputed_by(audited);
-    if (recomputed > 0) {
+    const Coverage coverage = coverage_of(audited);
+    if (recomputed_by(audited) > 0) {
         tool.tick(true, phrase("audit_records", facts, tool.language));
+        tool.out << "    " << tool.text(coverage.recomputed_days()) << '\n';
     }
     if (recomputed_in_part_by(audited) > 0) {
         tool.out << "  ? " << phrase("audit_in_part", facts, tool.language) << '\n';
     }
-    if (recomputed < audited.replay.records()) {
-        const char* why = audited.records == nullptr ? "audit_private" : "audit_left_out";
-        tool.out << "    " << phrase(why, facts, tool.language) << '\n';
-    }
-    if (audited.records != nullptr && audited.records->refused() > 0) {
-        tool.out << "    " << phrase("audit_other_token", facts, tool.language) << '\n';
+    for (const Message& gap : coverage.gap_messages()) {
+        tool.out << "  ? " << tool.text(gap) << '\n';
     }
     if (grants_checked_by(audited) > 0) {
         tool.tick(true, phrase("audit_grants", facts, tool.language));
@@ -354,6 +358,10 @@ void print_audit(const CliContext& tool, const Audited& audited) {
         out.member("batches", std::uint64_t{replay.batches().size()});
         out.member("signed_savings", audited.savings).member("signed_savings_2", audited.savings_2);
         out.member("records", replay.records()).member("records_recomputed", recomputed);
+        out.name("gaps").raw(coverage_of(audited).gaps_json());
+        if (audited.statement) {
+            out.name("statement").raw(to_canonical_text(*audited.statement));
+        }
         if (recomputed_in_part_by(audited) > 0) {
             out.member("records_recomputed_in_part", recomputed_in_part_by(audited));
         }
@@ -451,12 +459,18 @@ void print_audit(const CliContext& tool, const Audited& audited) {
     print_checkpoint(tool, audited);
     const std::string records =
         fmt::format(", {} records in a second of CPU time", with_separators(records_rate));
+    const std::string skipped = fmt::format(
+        "; {} of {} records not recomputed",
+        with_separators(replay.records() - recomputed),
+        with_separators(replay.records())
+    );
     tool.print(fmt::format(
-        "audit: {}  {:.2f} s, {} leaves/s{}",
+        "audit: {}  {:.2f} s, {} leaves/s{}{}",
         try_call([&] { return audited.history.verdict(); }) ? "ok" : "not complete",
         seconds,
         with_separators(leaves_rate),
-        recomputed > 0 ? records : ""
+        recomputed > 0 ? records : "",
+        recomputed < replay.records() ? skipped : ""
     ));
     if (!audited.is_pinned) {
         tool.print(phrase("audit_unpinned", facts, tool.language));

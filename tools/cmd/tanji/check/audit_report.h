@@ -19,6 +19,7 @@
 #include "tools/cmd/tanji/month/settled.h"
 #include "tools/cmd/terminal/cli_context.h"
 
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -31,6 +32,7 @@ struct Audited {
     const ledger::NoteVerdict& checkpoint;
     const ledger::Replay& replay;
     const AuditHistory& history;
+    const CoveredBatches& covered;
     CheckedSeals seals = {};
     const DebtsAudit* debts = nullptr;      // null unless they were checked
     const RecordsAudit* records = nullptr;  // null unless records were computed again
@@ -42,6 +44,7 @@ struct Audited {
     bool is_pinned = true;
     double seconds = 0;
     double cpu_seconds = 0;  // of all threads
+    std::optional<JsonValue> statement = {};
 };
 
 void print_audit(const CliContext& tool, const Audited& audited);

@@ -55,6 +55,13 @@ struct AuditOptions {
     std::string anchors_from = {};  // folder with anchors that the auditor kept
     std::string compare = {};       // another node or copy that must be consistent with it
     std::uint64_t accept_lost = 0;  // anchored leaves that a successor may have dropped
+    std::string statement = {};     // a year
+
+    // With --statement, --from also skips the records of earlier batches and of other years.
+    bool skips(std::uint64_t submitted, const std::string& credit_class) const {
+        return !statement.empty() && from > 0 &&
+               (submitted < from || !credit_class.ends_with(statement));
+    }
 };
 void audit(CliContext& tool, const AuditOptions& options);
 

@@ -167,11 +167,7 @@ private:
         }
         JsonErrors errors;
         JsonReader in(verdict, "", errors);
-        std::uint64_t records = 0;
-        for (const auto& [first, last] : in.ranges("looked")) {
-            records += last - first + 1;
-        }
-        number("sampled", records);
+        number("sampled", count_in_ranges(in.ranges("looked")));
     }
 
     void effects(const ledger::Effects& effects) {
@@ -418,6 +414,14 @@ Proven proven_by(
 bool names_grants(const ledger::BatchHeader& header, const ledger::Methodology* methodology) {
     return methodology != nullptr ? methodology->kind == grant_kind
                                   : slug_of(header.methodology) == "grant";
+}
+
+std::uint64_t count_in_ranges(std::span<const std::pair<std::uint32_t, std::uint32_t>> ranges) {
+    std::uint64_t records = 0;
+    for (const auto& [first, last] : ranges) {
+        records += last - first + 1;
+    }
+    return records;
 }
 
 std::string day_of(const Trust& trust, TimeS time) {

@@ -54,6 +54,9 @@ Proven proven_by(
 // by the kind of its methodology, or by the name if that is null.
 bool names_grants(const ledger::BatchHeader& header, const ledger::Methodology* methodology);
 
+// How many records these ranges of a verdict or revocation name.
+std::uint64_t count_in_ranges(std::span<const std::pair<std::uint32_t, std::uint32_t>> ranges);
+
 // The local day of a time, as YYYY-MM-DD.
 std::string day_of(const Trust& trust, TimeS time);
 

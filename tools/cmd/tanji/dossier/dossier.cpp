@@ -39,6 +39,7 @@ struct DossierSubject {
     std::string name;                     // of the person behind a retirement, and its salt
     std::string salt;
     std::vector<LeafIndex> leaves;  // all that belong to it, ascending; at least one
+    JsonValue batch;                // as the node states it, if the matter has one
     bool is_whole = true;           // false if only others may know what came later
 };
 
@@ -113,8 +114,10 @@ DossierSubject find_subject(const CliContext& tool, Remote& remote, const Dossie
     }
     const auto leaf = unwrap(Exit::unavailable, ledger::read_leaf(text_of(receipt, "leaf")));
     if (leaf.effects.batch) {
-        const auto batch = remote.get_json("/v1/activities/" + leaf.effects.batch->id.hex());
-        subject.leaves = leaf_indexes_in(batch, "leaves");
+        subject.batch = remote.get_json(
+            "/v1/activities/" + leaf.effects.batch->id.hex(), {{"Tanji-Purpose", "audit"}}
+        );
+        subject.leaves = leaf_indexes_in(subject.batch, "leaves");
     } else if (leaf.effects.redemption) {
         const std::string id = leaf.effects.redemption->id.hex();
         subject.leaves = steps_of_purchase(tool, remote, id, options.account);
@@ -201,6 +204,10 @@ private:
         subject_ = find_subject(tool_, remote_, options_);
         dossier_.id =
             subject_.record ? fmt::format("{}/{}", subject_.id, *subject_.record) : subject_.id;
+        // The dossier of one record goes to its holder, who may not know the batch's exact totals.
+        if (!subject_.record) {
+            dossier_.batch = subject_.batch;
+        }
         if (!subject_.is_whole) {
             dossier_.lacks.push_back(
                 tr("what became of this purchase later. Make a new folder with the --key of the "

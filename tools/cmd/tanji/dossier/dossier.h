@@ -50,6 +50,7 @@ struct Dossier {
     std::vector<DossierFile> files;
     std::vector<Message> lacks;  // what would make it stronger, and how to get it
     std::string methodology;     // the document, for a batch
+    JsonValue batch;             // as the node states it; null for other matters
     std::string report_file;     // the verifier's report, if it is there
     bool is_private = false;     // names an account or a person
 

@@ -2,11 +2,14 @@
 
 #include "ledger/anchor/chain_reference.h"
 #include "ledger/anchor/evm_proof.h"
+#include "ledger/carbon/activities/commands.h"
 #include "ledger/carbon/methodology/methodology.h"
 #include "ledger/log/batch.h"
 #include "ledger/log/command.h"
+#include "ledger/verify/audit/replay_leaf.h"
 #include "tools/cmd/tanji/check/anchor_check.h"
 #include "tools/cmd/tanji/check/check.h"
+#include "tools/cmd/tanji/check/form.h"
 #include "tools/cmd/tanji/check/proven.h"
 #include "tools/cmd/tanji/check/wording.h"
 #include "tools/cmd/tanji/dossier/dossier.h"
@@ -17,7 +20,6 @@
 
 #include <algorithm>
 #include <array>
-#include <ranges>
 #include <sstream>
 
 #include <fmt/format.h>
@@ -27,7 +29,6 @@ namespace tanji::assets {
 
 extern const std::string_view dossier_page_zh;
 extern const std::string_view dossier_page_en;
-extern const std::string_view dossier_page_style;
 
 }  // namespace tanji::assets
 
@@ -183,6 +184,7 @@ private:
         }
         if (const auto command = ledger::read_command(entry.leaf.payload)) {
             out.member("report", text_of(command->body, "report"));
+            out.member("revoked", revoked_records(entry.leaf));
         }
         // What a later entry took back of a record, and this one of a batch.
         out.name("revocations").raw(to_canonical_text(*said.find("revocations")));
@@ -201,6 +203,12 @@ private:
         return out.close_object().take();
     }
 
+    // How many records a revocation names. Empty if it takes all, and for other entries.
+    static std::string revoked_records(const ledger::Leaf& leaf) {
+        const auto revoke = ledger::read_body<ledger::ActivityRevoke>(leaf);
+        return revoke && revoke->records ? fmt::to_string(count_in_ranges(*revoke->records)) : "";
+    }
+
     std::string signer_name(const std::string& signer) const {
         const auto id = KeyId::from_hex(signer);
         const auto known = id ? dossier_.trust.keys.find(*id) : dossier_.trust.keys.end();
@@ -216,6 +224,12 @@ private:
             out_.name("statement").open_array().raw(statement_).close_array();
         }
         out_.member("report_file", dossier_.report_file);
+        if (number_of(dossier_.batch, "issued_at") != 0) {
+            out_.name("totals").open_object();
+            out_.member("grams", text_of(dossier_.batch, "grams"));
+            out_.member("live_grams", text_of(dossier_.batch, "live_grams"));
+            out_.member("exact", flag_of(dossier_.batch, "exact")).close_object();
+        }
         const auto submitted =
             std::ranges::find_if(dossier_.entries, [](const DossierEntry& entry) {
                 return entry.leaf.type == "activity.submit";
@@ -301,120 +315,6 @@ private:
     std::string statement_;  // the facts of the verdict
 };
 
-std::string html_text(std::string_view text) {
-    std::string safe;
-    for (const char c : text) {
-        switch (c) {
-            case '&':
-                safe += "&amp;";
-                break;
-            case '<':
-                safe += "&lt;";
-                break;
-            case '>':
-                safe += "&gt;";
-                break;
-            case '"':
-                safe += "&quot;";
-                break;
-            default:
-                safe += c;
-        }
-    }
-    return safe;
-}
-
-class FormFiller {
-public:
-    FormFiller(const JsonValue& facts, std::string_view language)
-        : scopes_{&facts},
-          language_(language) {}
-
-    // Fills up to the end of the section or of the form, and removes that from `form`.
-    std::string fill(std::string_view& form) {
-        std::string text;
-        for (;;) {
-            const std::size_t open = std::min(form.find("{{"), form.size());
-            text += form.substr(0, open);
-            const std::size_t close = form.find("}}", open);
-            if (close == std::string_view::npos) {
-                form = {};
-                return text;
-            }
-            const std::string_view mark = form.substr(open + 2, close - open - 2);
-            form.remove_prefix(close + 2);
-            if (mark == "/") {
-                return text;
-            }
-            const bool is_section = mark.starts_with('#') || mark.starts_with('^');
-            text += is_section ? section(mark, form) : shown(mark);
-        }
-    }
-
-private:
-    const JsonValue* find(std::string_view name) const {
-        for (const JsonValue* scope : std::views::reverse(scopes_)) {
-            if (const JsonValue* found = scope->find(name)) {
-                return found;
-            }
-        }
-        return nullptr;
-    }
-
-    // Empty for whatever is no text and no number.
-    std::string text_at(std::string_view name) const {
-        const JsonValue* found = find(name);
-        if (found == nullptr) {
-            return {};
-        }
-        return found->string() != nullptr    ? *found->string()
-               : found->integer() != nullptr ? fmt::to_string(*found->integer())
-                                             : std::string();
-    }
-
-    std::string shown(std::string_view mark) const {
-        const std::size_t bar = mark.find('|');
-        std::string text = text_at(mark.substr(0, bar));
-        if (mark.ends_with("|count")) {
-            text = with_commas(text);
-        } else if (mark.ends_with("|day")) {
-            const auto day = parse_date(text);
-            text = day ? day_text(*day).in(language_) : text;
-        }
-        return html_text(text);
-    }
-
-    std::string section(std::string_view mark, std::string_view& form) {
-        const std::string_view inside = form;
-        const std::string_view asked = mark.substr(1);
-        const std::size_t equals = asked.find('=');
-        const std::string_view name = asked.substr(0, equals);
-        const JsonValue* found = find(name);
-        std::string text;
-        if (mark.front() == '#' && found != nullptr && found->array() != nullptr) {
-            for (const JsonValue& element : *found->array()) {
-                form = inside;
-                scopes_.push_back(&element);
-                text += fill(form);
-                scopes_.pop_back();
-            }
-            if (!found->array()->empty()) {
-                return text;
-            }
-        }
-        const std::string value = text_at(name);
-        const bool is_there = !value.empty() || (found != nullptr && found->array() != nullptr &&
-                                                 !found->array()->empty());
-        const bool is_asked = equals == std::string_view::npos ? is_there == (mark.front() == '#')
-                                                               : value == asked.substr(equals + 1);
-        text = fill(form);  // also to find its end
-        return is_asked ? text : std::string();
-    }
-
-    std::vector<const JsonValue*> scopes_;  // the innermost is the last
-    std::string_view language_;
-};
-
 }  // namespace
 
 std::string Dossier::name_of(std::string_view member, std::string_view language) const {
@@ -427,24 +327,11 @@ std::string Dossier::name_of(std::string_view member, std::string_view language)
 
 std::string dossier_page(const Dossier& dossier) {
     use_ledger_zone(dossier.trust.genesis->utc_offset_minutes);
-    std::string page = fmt::format(
-        "<!doctype html>\n<html lang=\"zh-CN\">\n<meta charset=\"utf-8\">\n"
-        "<meta name=\"viewport\" content=\"width=device-width\">\n"
-        "<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; style-src "
-        "'unsafe-inline'\">\n<title>电子数据证据说明 · About this electronic evidence</title>\n"
-        "<style>\n{}</style>\n",
-        assets::dossier_page_style
+    return printable_page(
+        "电子数据证据说明 · About this electronic evidence",
+        PageFacts(dossier, assets::dossier_page_zh, "zh").fill() +
+            PageFacts(dossier, assets::dossier_page_en, "en").fill()
     );
-    for (const auto& [form, language] :
-         {std::pair(assets::dossier_page_zh, "zh"), std::pair(assets::dossier_page_en, "en")}) {
-        const auto part = PageFacts(dossier, form, language).fill();
-        page += part;
-    }
-    return page + "</html>\n";
-}
-
-std::string filled_form(std::string_view form, const JsonValue& facts, std::string_view language) {
-    return FormFiller(facts, language).fill(form);
 }
 
 void register_dossier(Group& top) {

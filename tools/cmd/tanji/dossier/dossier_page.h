@@ -1,28 +1,15 @@
-// Renders a dossier's README.html in Chinese and English, with a small Mustache-like template
-// engine that HTML-escapes every value. The facts about each entry come from running `tanji verify`
-// on the folder itself. The module also declares the options of `tanji dossier`.
+// Renders a dossier's README.html in Chinese and English. The facts about each entry come from
+// running `tanji verify` on the folder itself. The module also declares the options of `tanji
+// dossier`.
 
 #pragma once
 
-#include "ledger/base/json.h"
 #include "tools/cmd/terminal/cli_context.h"
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace tanji::tools {
-
-// Fills facts into `form`, an HTML template with these tags:
-//
-//     {{name}}               a text or number
-//     {{name|count}}         1,234
-//     {{name|day}}           2026-12-04 as people write it
-//     {{#name}} … {{/}}      for each element of a list, which then is asked first for names; once
-//                            for a text; not at all if the fact is missing or empty
-//     {{#name=word}} … {{/}} if the text is this word
-//     {{^name}} … {{/}}      if the fact is missing or empty
-std::string filled_form(std::string_view form, const JsonValue& facts, std::string_view language);
 
 struct DossierOptions {
     std::string id;  // of a command, batch, retirement or redemption; BATCH/RECORD; or a code

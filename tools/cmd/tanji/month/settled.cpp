@@ -228,10 +228,31 @@ DebtsAudit DebtsAudit::open(
     auto reader = AuthorisedReader::open(tool);
     auto found = reader.get("/v1/programmes/" + programme);
     const std::string owner = text_of(found, "owner");
+    // The token may be a verifier's, for the records, and the key the owner's.
+    if (!tool.token_file.empty() && !tool.key_file.empty()) {
+        CliContext with_key = tool;
+        with_key.token_file.clear();
+        auto other = try_call([&] { return AuthorisedReader::open(with_key); });
+        if (other && other->member() == owner) {
+            return open(with_key, programme, pruned_until);
+        }
+    }
+    const Failure refusal = make_error(
+        Exit::refused,
+        "only {}, who owns {}, may read all its debts: use its --key or token",
+        owner,
+        programme
+    );
     if (!reader.member().empty() && reader.member() != owner) {
-        fail(Exit::refused, "only {}, who owns {}, may read all its debts", owner, programme);
+        throw Failure(refusal);
     }
     DebtsAudit audit(std::move(reader), programme);
+    // A token does not name its member, but the owner's gets the awarded points. Another one still
+    // suffices if every debt concerns its member.
+    const JsonValue* supply = found.find("supply");
+    if (supply != nullptr && text_of(*supply, "awarded").empty()) {
+        audit.missing_right_ = refusal;
+    }
     audit.pruned_until_ = pruned_until;
     auto months = read_months(audit.reader_, {.month = {}, .programme = programme, .member = {}});
     for (const SettledMonth& month : months) {
@@ -240,6 +261,12 @@ DebtsAudit DebtsAudit::open(
         }
     }
     return audit;
+}
+
+void DebtsAudit::require_right() const {
+    if (missing_right_) {
+        throw *missing_right_;
+    }
 }
 
 void DebtsAudit::read_page(LeafIndex from) {
@@ -280,6 +307,7 @@ std::vector<std::string> DebtsAudit::debts_of(LeafIndex index) {
         read_page(index);
     }
     if (shown_.empty() || shown_.front().leaf != index) {
+        require_right();
         not_proven("{} does not show the debts of leaf {}", reader_.remote().url(), index);
     }
     return shown_.front().debts;
@@ -298,6 +326,9 @@ void DebtsAudit::take(LeafIndex index, const ledger::Leaf& leaf, ledger::Replay&
         return;
     }
     auto texts = debts_of(index);
+    if (texts.size() < leaf.effects.debts->count) {
+        require_right();
+    }
     if (auto fed = replay.feed_debts(leaf, texts); !fed) {
         not_proven("the debts of leaf {}: {}", index, fed.error().detail);
     }
@@ -338,8 +369,8 @@ void DebtsAudit::add(
 }
 
 void DebtsAudit::compare(TreeSize size) {
-    auto months = read_months(reader_, {.month = {}, .programme = programme_, .member = {}});
-    for (const SettledMonth& month : months) {
+    months_ = read_months(reader_, {.month = {}, .programme = programme_, .member = {}});
+    for (const SettledMonth& month : months_) {
         const Key key{month.month, month.members[0], month.members[1]};
         if (closed_.contains(key) && closed_.at(key) <= pruned_until_) {
             continue;
@@ -358,7 +389,8 @@ void DebtsAudit::compare(TreeSize size) {
             }
         });
         const auto proven = proven_.extract(key);
-        if (shown != (proven.empty() ? Sum{} : proven.mapped())) {
+        const Amount net = std::abs(month.owes[0].value - month.owes[1].value);
+        if (month.value != net || shown != (proven.empty() ? Sum{} : proven.mapped())) {
             not_proven(
                 "the clearing month {} of {} and {} has other rows than the log",
                 month.month,

@@ -118,6 +118,7 @@ public:
     // After compare(): how many debts were proven, and what each member is owed or owes.
     std::uint64_t debts() const { return count_; }
     const std::map<std::string, Int128>& nets() const { return nets_; }
+    const std::vector<SettledMonth>& months() const { return months_; }
     const std::string& programme() const { return programme_; }
 
 private:
@@ -140,6 +141,7 @@ private:
           programme_(std::move(programme)) {}
 
     std::vector<std::string> debts_of(LeafIndex index);
+    void require_right() const;
     void read_page(LeafIndex from);
     void add(
         LeafIndex index,
@@ -150,6 +152,8 @@ private:
 
     AuthorisedReader reader_;
     std::string programme_;
+    std::vector<SettledMonth> months_;
+    std::optional<Failure> missing_right_;  // if the token is not the owner's
     TimeMs pruned_until_ = 0;
     std::map<std::string, Key> closings_;  // by their ids
     std::map<Key, TimeMs> closed_;         // those before the last leaf, with their time
