@@ -95,6 +95,7 @@ function largeCity(ledger) {
   const report = {
     ...{ period: '2025', from: '2025-01-01', to: '2025-12-31', today: '2026-01-05', provisional_until: '2026-01-31', scheme: null, access: 'registrar', k: 20, debts_omitted: 9, gaps },
     ...{ accounts: { opened: 12_345_678, new: 2_345_678, active: 8_765_420 }, records: 987_654_321, waiting: { batches: 321, records: 3_210_000, tonnes: '1234' } },
+    ...{ unpublished: ['city:metro@1:500100:2025'], attested: { by_people: 1234, by_program: 98_765 } },
     points: times(7, (n) => ({ programme: `p${n}`, title: name(n), currency: 'CNY', micro_per_point: '10000', step: '200000', total, period: total })),
     debts: times(60, (n) => ({
       ...{ programme: 'p0', month: '2025-12', debtor: 'm', debtor_name: name(0), creditor: `m${n}`, creditor_name: name(n), currency: 'CNY' },
@@ -166,6 +167,8 @@ export async function readLargeCity(browser, { url, facts }, folder) {
   const owed = added(report.debts.filter(({ state }) => state !== 'paid').map(({ value }) => Math.floor(value / 1e6)));
   assert.equal(digits(await page.innerText('.r-debts h2')), owed);
   assert.equal(added((await rowsOf(page, '.r-debts tbody tr:not(.noprint, .r-total)')).map((row) => digits(row.at(-1)))), owed);
+  assert.match(await page.innerText('.r-top'), /Up to 1\st of small batches/);
+  assert.match(await page.innerText('.r-districts h2'), /leads with/, 'the margin is far below the lead');
   const book = await workbookOf(page, `${folder}/large.xlsx`);
   assert.deepEqual([book.Revocations, book.Debts, book.Deliveries, book.Details].map(({ length }) => length - 1), [9, 60, 40, 12 * 7 * 38 + 1]);
   assert.equal(book.Summary[3][2], 'Unsigned');
@@ -265,6 +268,11 @@ export async function readReport(browser, alliance, programs, folder, size, revo
     const label = await page.locator(`.r-houses a[href$="${month}"] text`).nth(1).textContent();
     assert.equal(digits(label), Math.round(grams / 1000), `${month} in ${period}`);
   }
+  const year = await json(`${url}/v1/report?period=${month.slice(0, 4)}`);
+  assert.ok(year.unpublished.length > 0 && year.attested.by_people > 0);
+  assert.match(await page.innerText('.r-top'), new RegExp(`最多可相差\\s${year.unpublished.length}\\s吨`));
+  assert.doesNotMatch(await page.innerText('.r-report'), /贡献最大|最多，占/, 'what is unpublished could overturn these');
+  assert.match(await page.innerText('.r-legend'), new RegExp(`${year.attested.by_people}\\s个批次经人工核查`));
   await page.click('.r-access button');
   await page.waitForSelector('[data-access=public]');
   await show(window, '#/report?period=2026-13');

@@ -11,6 +11,7 @@ import objection from '../../../../packs/declarations/objection.json';
 import offered from '../../../../packs/declarations/offered.json';
 import productFootprint from '../../../../packs/declarations/product-footprint.json';
 import target from '../../../../packs/declarations/target.json';
+import verification from '../../../../packs/declarations/verification.json';
 import wanted from '../../../../packs/declarations/wanted.json';
 import type { DeclarationKind as Kind } from '../../../js/src/contract.js';
 import { recallJson, remember } from '../memory.js';
@@ -34,6 +35,7 @@ const shipped: Kind[] = [
   offered,
   productFootprint,
   target,
+  verification,
   wanted,
 ];
 const jsonBytesMax = 4 << 20;

@@ -22,10 +22,10 @@ const isLit = ({ is }: Story): string => (is === 'checked' ? 'lit' : '');
 const withUnit = (grams: bigint, whole: bigint): string =>
   `${massWithin(grams, whole)} ${mass(whole)[1]}`;
 
-/** `地铁减排最多：2.71 吨`. One unit for all parts of a figure. */
+/** `已公布的减排中，地铁最多：2.71 吨`. One unit for all parts of a figure. */
 function Largest({ name, grams, whole }: { name: string; grams: bigint; whole: bigint }): View {
   return html`<h2>
-    ${say(`${name}减排最多：`, `${name} saved\u00a0most: `)}
+    ${say(`已公布的减排中，${name}最多：`, `As published, ${name} saved\u00a0most: `)}
     <wbr />
     ${withUnit(grams, whole)}
   </h2>`;

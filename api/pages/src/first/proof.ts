@@ -3,7 +3,7 @@ import { AnchorNote } from '../parts/anchor.js';
 import { Text } from '../parts/documents.js';
 import { FailedCheck, type Standing } from '../parts/marks.js';
 import type { Power } from '../parts/power.js';
-import type { Sums } from '../parts/sums.js';
+import { type Sums, prunedText } from '../parts/sums.js';
 import { useFounders } from '../parts/names.js';
 import { Signatures, useTrust } from '../parts/trust_bar.js';
 import type { Trust } from '../proof/trust.js';
@@ -59,7 +59,8 @@ function Meaning({ is, size, done }: { is: Standing; size: number; done: number 
   </p>`;
 }
 
-const noAnswer = (): string => say('服务器暂无响应。', 'The server is not responding.');
+const problemText = ({ isPruned }: Sums): string =>
+  isPruned ? prunedText() : say('服务器暂无响应。', 'The server is not responding.');
 
 /** The browser has checked who signed the sums of a long log. It can still add up everything itself. */
 function SignedByMembers({
@@ -98,11 +99,12 @@ function SignedByMembers({
           </button>
         </p>`
       : html`<p role="status">
-          ${say(
-            `正在复算，已完成 ${count(done)} 条。`,
-            `Adding them up here: ${count(done)} are done.`,
-          )}
-          ${problem && ` ${noAnswer()}`}
+          ${!sums.isPruned &&
+            say(
+              `正在复算，已完成 ${count(done)} 条。`,
+              `Adding them up here: ${count(done)} are done.`,
+            )}
+          ${problem && ` ${problemText(sums)}`}
         </p>`}
   `;
 }
@@ -211,7 +213,7 @@ export function Proof({ is, sums, signed, isEmpty, power }: Shown & { isEmpty: b
         ${say(`现在核对 ${count(left)} 条记录`, `Check ${count(left)} entries now`)}
       </button>
     </p>`}
-    ${!failed && is === 'told' && problem && html`<p class="soft">${noAnswer()}</p>`}
+    ${!failed && is === 'told' && problem && html`<p class="soft">${problemText(sums)}</p>`}
     ${known && is !== 'waiting' && is !== 'wrong' && html`<${AnchorNote}
       version=${sums.books?.size}
     />`}

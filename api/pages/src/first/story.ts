@@ -189,9 +189,13 @@ async function askMembers(wanted: string | null): Promise<[SignedSums | null, Si
   return Promise.all([signedSums(known, wanted), signedCells(known, wanted, wanted)]);
 }
 
-/** The sums that the members have signed, if the log is too long to be added up at once. */
-function useSigned({ left, books }: Sums, wanted: string | null, version: number): Members {
-  const isLong = useLast('long', left > 0 || null) !== null && !books;
+/** The sums that the members have signed, if the log is pruned, or too long to be added up at once. */
+function useSigned(
+  { left, books, isPruned }: Sums,
+  wanted: string | null,
+  version: number,
+): Members {
+  const isLong = useLast('long', left > 0 || isPruned || null) !== null && !books;
   const { value, check, problem } = useAnswer(
     `signed ${isLong} ${wanted}`,
     async () => (isLong ? askMembers(wanted) : null),
@@ -219,7 +223,7 @@ function standingOf(
 ): Standing {
   if (failed) return 'wrong';
   if (books || source) return 'checked';
-  return problem || (left && !isAsking) ? 'told' : 'waiting';
+  return (problem || left) && !isAsking ? 'told' : 'waiting';
 }
 
 export interface Told {

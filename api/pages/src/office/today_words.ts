@@ -314,6 +314,31 @@ const tasks: Record<string, Describe | undefined> = {
       isUrgent: true,
     };
   },
+  history_unarchived: ({ member, due = 0 }, { memberName }, now) => {
+    const voteBefore = due - 30 * 86_400;
+    const [day, voteDay] = [dayName(due * 1000), dayName(voteBefore * 1000)];
+    const vote =
+      now < voteBefore
+        ? say(
+            `也可在 ${voteDay}之前表决保留历史：`,
+            `Or members vote before ${voteDay} to keep it: `,
+          )
+        : say('表决通过 30 天后才能停止删除：', 'A vote stops the deletion only after 30 days: ');
+    return {
+      title: say(
+        `未归档的历史数据将于 ${day}删除`,
+        `History will be deleted without an archive on ${day}`,
+      ),
+      detail:
+        say(
+          `删除后无法恢复，该节点的账目也无法再审计。请${memberName(member)}的运维配置归档。`,
+          `That is final, and ends audits of that node. The IT staff of ${memberName(member)} can set up an archive. `,
+        ) +
+        vote +
+        'tanji rules history --keep-days 36500 --propose',
+      isUrgent: voteBefore - now < 30 * 86_400,
+    };
+  },
   node_silent: () => ({
     title: say('网关读不到账本', 'The gateway cannot read the ledger'),
     detail: say(

@@ -68,9 +68,10 @@ function Months({ cells, titles }: Table): View {
 }
 
 export default function Figures(): View {
-  const { books, hint, failed, left } = useSums();
-  const { value: signed, check } = useAnswer(`signed ${left > 0}`, async () =>
-    left > 0 ? signedTable() : null,
+  const { books, hint, failed, left, isPruned } = useSums();
+  const needsSigned = left > 0 || isPruned;
+  const { value: signed, check } = useAnswer(`signed ${needsSigned}`, async () =>
+    needsSigned ? signedTable() : null,
   );
   const table = books ? { cells: cellsOf(books), titles: books.titles } : signed;
   return html`<article>

@@ -19,9 +19,17 @@ export interface Sums {
   /** How many entries are left, if they are so many that the reader decides whether to begin. */
   left: number;
   begin: () => void;
+  /** The node has deleted entries, so only the members' signed sums can be checked. */
+  isPruned: boolean;
   /** Says how far it is, or asks whether to begin. Null when there is nothing to say. */
   hint: View;
 }
+
+export const prunedText = (): string =>
+  say(
+    '较早的记录已超出保留期，无法在本机逐条复算。',
+    'Older entries are past the retention period, so this browser cannot add them up.',
+  );
 
 let adding: Promise<unknown> = Promise.resolve();
 
@@ -53,10 +61,12 @@ export function useSums(version = 0): Sums {
   const newest = useLast('books', value?.books ?? null);
   const books = check ? null : newest;
   const [left, begin] = [value?.left ?? 0, () => setWanted(true)];
-  return { books, failed: check, problem, done, left, begin, hint: hintOf(left) };
+  const isPruned = problem?.code === 'pruned';
+  return { books, failed: check, problem, done, left, begin, isPruned, hint: hintOf(left) };
 
   function hintOf(waiting: number): View {
     if (check) return html`<${FailedCheck} check=${check} />`;
+    if (isPruned) return html`<p class="note">${prunedText()}</p>`;
     if (waiting) {
       return html`<p class="note">
         ${say(

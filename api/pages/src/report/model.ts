@@ -9,6 +9,7 @@ import { decimal, roundTo, say, sum } from '../text.js';
 
 /** Activities beyond this many share the last column. */
 const columnsMax = 5;
+const gramsPerTonne = 1_000_000n;
 
 export interface Part {
   /** A month, the name of an activity, or a district code. Empty for amounts without one. */
@@ -42,6 +43,8 @@ export interface Model {
   /** Grams without a month: in `cumulative`, in the period, and those that wait for the end of their year. */
   undated: { all: bigint; own: bigint; later: bigint };
   cumulative: bigint;
+  /** By how many grams the period's true total can differ from the published one. */
+  margin: bigint;
   /** The period's finished months, and those they are compared with. `before` is empty if there is no comparison. */
   finished: string[];
   before: string[];
@@ -116,6 +119,22 @@ function crossTable(periods: Periods, sums: SignedCells): Pick<Model, 'districts
   return { districts, activities };
 }
 
+const tonnePerClass = ({ unpublished = [] }: Report): bigint =>
+  BigInt(unpublished.length) * gramsPerTonne;
+
+/**
+ * The grams that can be missing from the period's months and districts: under a tonne for each class with
+ * unpublished changes, and the whole tonnes that these classes have published without a month.
+ */
+export function unplacedGrams(report: Report, sums: SignedCells): bigint {
+  const waits = ({ scheme, methodology, year }: Cell): boolean =>
+    (report.unpublished ?? []).some(
+      (name) => name.startsWith(`${scheme}:${methodology}:`) && name.endsWith(year),
+    );
+  const undated = sums.cells.filter((cell) => !cell.month && waits(cell));
+  return tonnePerClass(report) + sum(undated.map(({ grams }) => grams.replace('-', '')));
+}
+
 export function modelOf(report: Report, sums: SignedCells): Model {
   const isRunning = report.today <= report.to;
   const end = report.to.slice(0, 7);
@@ -143,6 +162,7 @@ export function modelOf(report: Report, sums: SignedCells): Model {
   const decimals = Math.max(0, Math.min(3, 11 - digits));
   const step = 10n ** BigInt(6 - decimals);
   const cumulative = gramsOf(all);
+  const margin = months.length === 12 ? tonnePerClass(report) : unplacedGrams(report, sums);
   const later = ofScheme.filter(
     ({ month, year }) => !month && year === end.slice(0, 4) && !isRunning && !end.endsWith('-12'),
   );
@@ -155,6 +175,7 @@ export function modelOf(report: Report, sums: SignedCells): Model {
       total,
       history,
       cumulative,
+      margin,
       finished,
       before,
       cells: periods[0],
@@ -163,7 +184,9 @@ export function modelOf(report: Report, sums: SignedCells): Model {
     city: regionOver([...new Set((all.length ? all : ofScheme).map(({ region }) => region ?? ''))]),
     undated: { all: gramsOf(within([''])), own: gramsOf(ofYear), later: gramsOf(later) },
     perDay: isRunning || !finished.length ? null : total.grams / BigInt(daysIn(finished)),
-    perAccount: report.accounts.active ? total.grams / BigInt(report.accounts.active) : null,
+    perAccount: report.accounts.active
+      ? (total.grams + margin) / BigInt(report.accounts.active)
+      : null,
     tonnes: (grams) => {
       const [whole = '', rest = ''] = decimal(roundTo(grams, step), 6, decimals).split('.');
       return decimals ? `${whole}.${rest.padEnd(decimals, '0')}` : whole;

@@ -359,6 +359,15 @@ function Deliveries({ deliveries }: Report): View {
   </section>`;
 }
 
+export function attestedNote({ attested }: Report): string {
+  if (!attested) return '';
+  const [people, program] = [count(attested.by_people), count(attested.by_program)];
+  return say(
+    `本期 ${people} 个批次经人工核查（抽样或逐条），${program} 个批次仅由程序复算。`,
+    `Batches checked by people, by sample or in full: ${people}. Only by a program: ${program}.`,
+  );
+}
+
 export function Legend(model: Model, signers: string): View {
   const figures: [Source, string][] = [
     [tonnesSource(model), say('核证减排量（含缓冲储备）', 'Reductions, including the buffer')],
@@ -377,9 +386,10 @@ export function Legend(model: Model, signers: string): View {
   const note = sentences(
     model.sums.isSigned && say(`联署成员：${signers}。`, `Signed by ${signers}.`),
     say(
-      '签名证明各方账目一致；行为是否真实，由核查机构负责。',
-      'Signatures prove that members agree on the totals. Verifiers check that the activity took place.',
+      '签名只证明各方账目一致，不证明行为真实。',
+      'Signatures prove that members agree on the totals, not that the activity took place.',
     ),
+    attestedNote(model.report),
   );
   return html`<section class="r-legend">
     ${heading(say('哪些数字有成员签名', 'Which figures members signed'), null, note)}

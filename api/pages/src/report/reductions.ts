@@ -18,6 +18,7 @@ import {
   changeOf,
   districtName,
   gramsOf,
+  unplacedGrams,
 } from './model.js';
 import { deliveryWarnings } from './operations.js';
 
@@ -35,33 +36,53 @@ function percent(change: number | null): string {
   return isFlat(change) ? say('持平', '0.0%') : (change > 0 ? '+' : '−') + size(change);
 }
 
-function finding({ total, activities, finished, before, isRunning }: Model): string {
+/** Whether the first of these amounts stays the largest, however the `margin` is distributed. */
+const leadsSafely = ([first = 0n, ...others]: bigint[], margin: bigint): boolean =>
+  [0n, ...others].every((other) => first - other > margin);
+
+/** `changeMargin` bounds what is missing in this period and the previous one. */
+function finding(model: Model, changeMargin: bigint): string {
+  const { total, activities, finished, before, isRunning, margin } = model;
   const [largest] = activities;
   const { change } = total;
   if (!largest) return say('本期暂无已公布的减排量。', 'Nothing is published for this period.');
   if (change === null) {
     const [name, share] = [activityName(largest.key), shareOf(largest.grams, total.grams)];
-    return total.grams > 0n
+    const named = activities.filter(({ key }) => key).map(({ grams }) => grams);
+    return total.grams > 0n && leadsSafely(named, margin)
       ? say(`${name}贡献最大，占 ${share}。`, `${name} leads with ${share}.`)
       : '';
   }
+  const sign = change > 0 ? 1n : -1n;
+  if (sign * total.difference < changeMargin) return '';
   const [start, then] = [isRunning ? spanName(finished) + say('', ': ') : '', spanName(before)];
   if (isFlat(change)) return start + say(`与${then}持平。`, `Level with ${then}.`);
-  const [driver = largest] = [...activities].sort(
-    (a, b) => change * Number(b.difference - a.difference),
+  const drivers = [...activities].sort((a, b) => change * Number(b.difference - a.difference));
+  const cause = activityName(drivers[0]?.key ?? '');
+  const [trend, driver] =
+    change > 0
+      ? [
+          say(`比${then}增长\u00a0${size(change)}`, `Up ${size(change)} on ${then}`),
+          say(`，增量主要来自${cause}`, `. ${cause} rose most`),
+        ]
+      : [
+          say(`比${then}下降\u00a0${size(change)}`, `Down ${size(change)} on ${then}`),
+          say(`，主要因为${cause}减少`, `. ${cause} fell most`),
+        ];
+  const hasDriver = leadsSafely(
+    drivers.map(({ difference }) => sign * difference),
+    changeMargin,
   );
-  const cause = activityName(driver.key);
-  return change > 0
-    ? start +
-        say(
-          `比${then}增长\u00a0${size(change)}，增量主要来自${cause}。`,
-          `Up ${size(change)} on ${then}. ${cause} rose most.`,
-        )
-    : start +
-        say(
-          `比${then}下降\u00a0${size(change)}，主要因为${cause}减少。`,
-          `Down ${size(change)} on ${then}. ${cause} fell most.`,
-        );
+  return start + trend + (hasDriver ? driver : '') + say('。', '.');
+}
+
+export function unpublishedNote({ margin }: Model): string {
+  if (!margin) return '';
+  const tonnes = count(margin / 1_000_000n);
+  return say(
+    `为保护隐私，小批次和更正暂不公布，实际总量最多可相差 ${tonnes} 吨。`,
+    `Up to ${tonnes} t of small batches and corrections may be unpublished, for privacy.`,
+  );
 }
 
 export function finality({
@@ -81,15 +102,16 @@ export function finality({
   );
 }
 
-function Headline(model: Model): View {
+function Headline(model: Model, previous: Report | null): View {
   const { report, sums, total, isRunning } = model;
   const [name, figure, signers] = [
     periodName(report.period),
     model.tonnes(total.grams),
     sums.signers.length,
   ];
-  const fallen = model.activities.flatMap(({ key, change }) =>
-    change !== null && change <= -notableFall
+  const changeMargin = unplacedGrams(report, sums) + unplacedGrams(previous ?? report, sums);
+  const fallen = model.activities.flatMap(({ key, change, difference }) =>
+    change !== null && change <= -notableFall && -difference > changeMargin
       ? [activityName(key) + say('环比下降 ', ' fell by ') + size(change)]
       : [],
   );
@@ -113,9 +135,12 @@ function Headline(model: Model): View {
           't of CO₂',
         )}
       </span>
-      ${finding(model)}
+      ${finding(model, changeMargin)}
     </h2>
-    <p>${mark(tonnesSource(model), signed)}<small>${finality(model)}</small></p>
+    <p>
+      ${mark(tonnesSource(model), signed)}
+      <small>${sentences(unpublishedNote(model), finality(model))}</small>
+    </p>
     ${warnings.length > 0 && html`<div class="r-attention">
       <b class="r-late">${say('需要关注', 'Attention')}</b>
       <ol>${warnings.map((text) => html`<li>${text}</li>`)}</ol>
@@ -278,8 +303,8 @@ function Participation(model: Model, previous: Report | null): View {
           sentences(
             note,
             say(
-              `活跃户数按 ${k} 户向下取整，户均量为上限。`,
-              `Active accounts are rounded down to a multiple of ${k}, so the average is an upper bound.`,
+              `活跃户数按 ${k} 户向下取整，并计入可能未公布的数量，户均量为上限。`,
+              `Active accounts are rounded down to a multiple of ${k}, and what may be unpublished is added, so the average is an upper bound.`,
             ),
           ),
         )}
@@ -323,7 +348,7 @@ const shade = (part: number): string =>
     ? `color-mix(in srgb, #ffc53d ${Math.round(part / 0.007)}%, #fffbef)`
     : `color-mix(in srgb, #e08e00 ${Math.round((part - 0.7) / 0.003)}%, #ffc53d)`;
 
-function HeatMap({ city, tonnes, total }: Model, ranked: Part[]): View {
+function HeatMap({ city, tonnes, total }: Model, ranked: Part[], margin: bigint): View {
   const [first] = ranked;
   if (!first) return null;
   const map = mapOf(city);
@@ -355,7 +380,11 @@ function HeatMap({ city, tonnes, total }: Model, ranked: Part[]): View {
           : say('按减排量排列', 'Largest first')}
       </span>
     </p>
-    ${ranked.length > 3 && html`<p>
+    ${ranked.length > 3 &&
+        leadsSafely(
+          ranked.slice(2).map(({ grams }) => grams),
+          margin,
+        ) && html`<p>
       ${say(`前三个区合计占 ${topThree}。`, `The top three districts have ${topThree}.`)}
     </p>`}
   `;
@@ -369,6 +398,13 @@ function Districts(model: Model): View {
     districtName(ranked[0]?.key ?? ''),
     shareOf(ranked[0]?.grams ?? 0n, total.grams),
   ];
+  const margin = unplacedGrams(model.report, model.sums);
+  const leader = leadsSafely(
+    ranked.map(({ grams }) => grams),
+    margin,
+  )
+    ? say(`${name}最多，占 ${share}`, `${name} leads with ${share}`)
+    : say('各区已公布的减排量', 'Published reductions by district');
   const line = (title: string, parts: Part[], { grams, change }: Compared): Row => [
     title,
     ...parts.map((part) => (part.grams ? tonnes(part.grams) : '—')),
@@ -394,14 +430,12 @@ function Districts(model: Model): View {
   );
   return html`<section class="r-districts">
     ${heading(
-      ranked.length
-        ? say(`${name}最多，占 ${share}`, `${name} leads with ${share}`)
-        : say('暂无分区数据', 'No figures by district'),
+      ranked.length ? leader : say('暂无分区数据', 'No figures by district'),
       tonnesSource(model),
       say('按批次所属行政区统计。单位：吨', 'Tonnes by the district of each batch'),
     )}
     <div class="r-columns">
-      <div>${HeatMap(model, ranked)}<small>${notes}</small></div>
+      <div>${HeatMap(model, ranked, margin)}<small>${notes}</small></div>
       ${table({
         head: [
           say('行政区', 'District'),
@@ -429,7 +463,7 @@ function Districts(model: Model): View {
 }
 
 export const Reductions = (model: Model, previous: Report | null): View => html`
-  <section class="r-columns r-top">${Headline(model)}${Houses(model)}</section>
+  <section class="r-columns r-top">${Headline(model, previous)}${Houses(model)}</section>
   ${Participation(model, previous)}
   ${Districts(model)}
 `;

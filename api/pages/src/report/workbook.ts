@@ -19,10 +19,11 @@ import {
   pointKinds,
   pointsSource,
   providerName,
+  attestedNote,
   roundedWorth,
   whyWithheld,
 } from './operations.js';
-import { finality } from './reductions.js';
+import { finality, unpublishedNote } from './reductions.js';
 import { debtRounding, hidesCents, pointsRounding, withoutCents } from './rounding.js';
 
 const whole = (value: Amount | null = null): Cell => (value === null ? null : BigInt(value));
@@ -104,8 +105,8 @@ function summary(model: Model, ledger: string, signers: string): Sheet {
       node,
       restricted(
         say(
-          '上限，由取整后的活跃户数推算',
-          'Upper bound, derived from the rounded active accounts',
+          '上限，由取整后的活跃户数推算，含可能未公布的数量',
+          'Upper bound, derived from the rounded active accounts, with what may be unpublished',
         ),
       ),
     ],
@@ -118,6 +119,13 @@ function summary(model: Model, ledger: string, signers: string): Sheet {
       node,
       restricted(say('按整吨向下取整', 'Rounded down to whole tonnes')),
     ],
+    [
+      say('可能未公布（吨）', 'Possibly unpublished (t)'),
+      micro(model.margin),
+      log,
+      unpublishedNote(model),
+    ],
+    [say('核查方式', 'Who checked'), null, log, attestedNote(report)],
     [say('无数据的日期', 'Days without data'), null, log, gapsText(report.gaps)],
     [say('往来', 'Debts'), null, node, debtsNote(report)],
     [say('减排量截至', 'Reductions as of'), { time: localTime(sums.time) }, signed, zoneName()],

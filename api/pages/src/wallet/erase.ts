@@ -1,5 +1,6 @@
 // The sheet on which a holder deletes their activity data (docs/rules.md, account.erase).
-import type { AccountView, Ledger } from '../../../js/src/contract.js';
+import type { AccountView, Ledger, Scheme } from '../../../js/src/contract.js';
+import type { Page } from '../node.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { fieldsOf, told, useWork } from '../parts/work.js';
 import { day, say, time } from '../text.js';
@@ -17,6 +18,11 @@ const lookAgainMs = 1000;
 
 /** What an erasure does, for somebody who has not decided yet. */
 function Effects({ overview: { me, home } }: Shown): View {
+  const schemes = useJson<Page<Scheme>>('v1/schemes?limit=500').value?.data ?? [];
+  const days = Math.max(0, ...schemes.map((each) => each.correction_days));
+  const period = days
+    ? say(`（目前为核证后 ${days} 天）`, `, at present ${days} days after verification`)
+    : '';
   const total = me
     ? say(
         '减排数据中，运营方只保留一个数：累计减排。',
@@ -49,8 +55,8 @@ function Effects({ overview: { me, home } }: Shown): View {
       say('积分、可捐减排量、待领取的礼品。', 'Points, savings to give and rewards to collect. ') +
         total +
         say(
-          '账本中每批的克数留作更正之用，期满后删除。',
-          'The ledger keeps grams per batch until corrections close.',
+          `账本保留每条记录的账户编号和克数至更正期满${period}，此后只留克数。`,
+          `Each record keeps your account number and its grams until corrections close${period}. Then only the grams stay.`,
         ),
     )}
     ${point(

@@ -1,0 +1,65 @@
+// A history horizon without an archive: Today and the chat announce it, and the public pages work behind it.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { failures, openPages, settled, show } from '../../api/pages/test/browser.mjs';
+import { chat, city, until, wallet } from './city.mjs';
+import { browser, look, openOffice, press, skip, textIn } from './office/browser.mjs';
+import { staffOf } from './office/office.mjs';
+import { attest, submit } from './people.mjs';
+import { riders } from './providing.mjs';
+
+const day = 86_400;
+const announced = () => chat.of('wallet').filter((line) => line.includes('rules history --keep-days 36500'));
+let batch;
+
+async function warningsAfter(days) {
+  await city.advance(days * day);
+  assert.deepEqual(await wallet.runJobs('today_ledger'), []);
+  const { items } = await (await staffOf(wallet, 'manager')).ok('/v1/today');
+  return items.filter(({ kind }) => kind === 'history_unarchived');
+}
+
+test('Today and the chat name the day of the deletion, while a vote can prevent it', async (test) => {
+  const people = await riders(20);
+  batch = await submit(people.map(({ account }) => account), 12_000);
+  await attest(batch);
+  await people[0].buy(); // the horizon deletes the entries of sales
+  await city.tanji('rules history --keep-days 150', { by: 'all' });
+  const due = Math.floor((await city.get('/v1/leaves/0')).value.time / 1000) + 150 * day;
+  assert.deepEqual(await warningsAfter(1), []);
+  assert.deepEqual((await warningsAfter(40)).map((item) => [item.due, item.for_you]), [[due, true]]);
+  await until(() => announced().length === 1, 'the warning');
+  assert.match(announced()[0], /on \d+ \w+ \d{4}, the node of .* pass this vote before \d+ \w+ \d{4}/);
+  if (!skip) {
+    const window = await openOffice(test, await staffOf(wallet, 'manager'), '#/staff');
+    await press(window, 'Today');
+    assert.match(await textIn(window, '.tasks'), /History will be deleted without an archive on [^]*vote before/);
+    await look(window, 'today-history');
+  }
+  await warningsAfter(75);
+  await until(() => announced().length === 2, 'the reminder');
+
+  await warningsAfter(10);
+  await city.tanji('rules history --keep-days 36500', { by: 'all' });
+  assert.deepEqual((await warningsAfter(1)).map((item) => item.due), [due], 'that vote came too late');
+});
+
+test('the public pages work behind the horizon', { skip }, async () => {
+  await city.advance(27 * day);
+  const { size } = await city.get('/v1/ledger');
+  await until(async () => (await fetch(`${city.url}/v1/leaves?from=0&limit=${size}`)).status === 410, 'the sweep');
+  await until(async () => JSON.parse((await city.get('/log/savings/2')).savings).size >= size, 'new signed sums');
+  const window = await openPages(await browser(), city.url, { locale: 'en' });
+  await window.page.clock.setSystemTime(Date.now());
+  await window.page.goto(city.url);
+  await settled(window);
+  assert.match(await textIn(window), /11\.2[^]*checked by your device/);
+  const lists = 'batches blocks declarations factors log members methodologies offers proposals retirements supply';
+  for (const name of ['', ...lists.split(' '), `batches/${batch}`, 'report', 'wall', 'figures']) {
+    await show(window, `#/${name}`);
+    assert.doesNotMatch(await window.page.textContent('body'), /not responding|No answer|Past the retention/, name);
+    assert.deepEqual(await failures(window), [], name);
+  }
+  assert.match(await textIn(window), /cannot add them up[^]*Download CSV/);
+  assert.deepEqual(window.faults, []);
+});
