@@ -272,7 +272,11 @@ def sign(city, statement):
     city.tanji("submit", "to-sign.json", "--until", "certified")
     leaf = city.log()[-1]
     assert statement["sha256"] in leaf["payload"] and not json.loads(leaf["payload"])["body"]["figures"]
+    umask = os.umask(0o022)
     city.tanji("dossier", leaf["id"], "--add", FILE, "--to", "signed")
+    os.umask(umask)
+    assert (city.folder / "signed/files" / FILE).stat().st_mode & 0o777 == 0o600
+    assert (city.folder / "signed/README.html").read_text().count("“No misstatement”") == 2
     city.stop()
     city.tanji("verify", "signed")
     (city.folder / "signed/files" / FILE).write_text(page.replace("600", "601"))
@@ -317,6 +321,8 @@ def with_template(city):
     assert "expected a year" in city.audit("certco", "--statement", "last", status=2)
     assert "no activities of" in city.audit("certco", "--statement", YEAR - 1, status=3)
     assert [each["methodology"] for each in city.statement("metro")["unstated"]] == ["office-electricity@1"]
+    assert "(incomplete)</h1>" in (city.folder / FILE).read_text()
+    assert "the log has only" in city.audit("certco", "--statement", YEAR, "--from", 10**6, status=2)
 
     limited = subprocess.run(["prlimit", f"--rss={250 * city.get('/v1/ledger')['size'] + 1_500}",
                               city.programs / "tanji", "audit", city.url, "--token-file", "certco.token"],
@@ -386,11 +392,14 @@ def with_old_plan(city):
     access_log = next(city.folder.glob("city/**/access.log"))
     until(lambda: any(all(f'"{word}"' in line for word in ("listActivities", "certco", "batches", "audit"))
                       for line in access_log.read_text().splitlines()), "the access log has the read")
+    city.audit("certco", "--save", "older")
     city.tanji("member", "suspend", "certco", "--reason", "test", by=GOVERNORS)
     for member in ("", "cafe", "grid", "certco"):
         assert city.as_auditor(batch, member)[1] == city.get(batch), member
     for member in ("cafe", "certco"):
         assert "gets no exact totals" in city.audit(member, "--statement", YEAR, status=1)
+    city.audit("city")
+    assert "your last audit saw" in city.audit("city", "--statement", YEAR, url="older", status=5)
 
 
 def main():

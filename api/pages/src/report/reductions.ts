@@ -40,7 +40,10 @@ function percent(change: number | null): string {
 const leadsSafely = ([first = 0n, ...others]: bigint[], margin: bigint): boolean =>
   [0n, ...others].every((other) => first - other > margin);
 
-/** `changeMargin` bounds what is missing in this period and the previous one. */
+/** The grams that can be missing in this period and the previous one. A smaller change has no certain sign. */
+const changeMarginOf = ({ report, sums }: Model, previous: Report | null): bigint =>
+  unplacedGrams(report, sums) + unplacedGrams(previous ?? report, sums);
+
 function finding(model: Model, changeMargin: bigint): string {
   const { total, activities, finished, before, isRunning, margin } = model;
   const [largest] = activities;
@@ -109,7 +112,7 @@ function Headline(model: Model, previous: Report | null): View {
     model.tonnes(total.grams),
     sums.signers.length,
   ];
-  const changeMargin = unplacedGrams(report, sums) + unplacedGrams(previous ?? report, sums);
+  const changeMargin = changeMarginOf(model, previous);
   const fallen = model.activities.flatMap(({ key, change, difference }) =>
     change !== null && change <= -notableFall && -difference > changeMargin
       ? [activityName(key) + say('环比下降 ', ' fell by ') + size(change)]
@@ -390,7 +393,7 @@ function HeatMap({ city, tonnes, total }: Model, ranked: Part[], margin: bigint)
   `;
 }
 
-function Districts(model: Model): View {
+function Districts(model: Model, previous: Report | null): View {
   const { districts, activities, total, finished, before, tonnes } = model;
   if (!districts.length) return null;
   const ranked = districts.filter(({ key, grams }) => key && grams > 0n);
@@ -405,11 +408,14 @@ function Districts(model: Model): View {
   )
     ? say(`${name}最多，占 ${share}`, `${name} leads with ${share}`)
     : say('各区已公布的减排量', 'Published reductions by district');
-  const line = (title: string, parts: Part[], { grams, change }: Compared): Row => [
+  const changeMargin = changeMarginOf(model, previous);
+  const certainChange = ({ change, difference }: Compared): string =>
+    percent(difference >= changeMargin || -difference >= changeMargin ? change : null);
+  const line = (title: string, parts: Part[], whole: Compared): Row => [
     title,
     ...parts.map((part) => (part.grams ? tonnes(part.grams) : '—')),
-    html`<b>${tonnes(grams)}</b>`,
-    percent(change),
+    html`<b>${tonnes(whole.grams)}</b>`,
+    certainChange(whole),
   ];
   const [totalName, changeName] = [say('合计', 'Total'), say('环比', 'Change')];
   const notes = sentences(
@@ -424,8 +430,8 @@ function Districts(model: Model): View {
         '“No district” was reported citywide, or published only in aggregate.',
       ),
     say(
-      `“—”表示暂无公布数据。各数分别四舍五入到 ${model.tonnes(model.step)} 吨，分项之和与合计可能略有出入。`,
-      `A dash: nothing published. Each figure is rounded to ${model.tonnes(model.step)} t, so parts may not add up.`,
+      `“—”表示暂无公布数据或增减未定。各数分别四舍五入到 ${model.tonnes(model.step)} 吨，分项之和与合计可能略有出入。`,
+      `A dash: unpublished or uncertain. Each figure is rounded to ${model.tonnes(model.step)} t, so parts may not add up.`,
     ),
   );
   return html`<section class="r-districts">
@@ -446,9 +452,7 @@ function Districts(model: Model): View {
         rows: districts.map((row) => line(districtName(row.key), row.byActivity, row)),
         totals: [
           line(totalName, activities, total),
-          ...(before.length
-            ? [[changeName, ...activities.map(({ change }) => percent(change)), null, null]]
-            : []),
+          ...(before.length ? [[changeName, ...activities.map(certainChange), null, null]] : []),
         ],
         printed: 17,
         rest: (from) => {
@@ -465,5 +469,5 @@ function Districts(model: Model): View {
 export const Reductions = (model: Model, previous: Report | null): View => html`
   <section class="r-columns r-top">${Headline(model, previous)}${Houses(model)}</section>
   ${Participation(model, previous)}
-  ${Districts(model)}
+  ${Districts(model, previous)}
 `;

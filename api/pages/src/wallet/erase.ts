@@ -1,10 +1,9 @@
 // The sheet on which a holder deletes their activity data (docs/rules.md, account.erase).
 import type { AccountView, Ledger, Scheme } from '../../../js/src/contract.js';
-import type { Page } from '../node.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { fieldsOf, told, useWork } from '../parts/work.js';
 import { day, say, time } from '../text.js';
-import { type View, html, useAnswer, useEffect, useJson, useState } from '../view.js';
+import { type View, html, useAnswer, useAll, useEffect, useJson, useState } from '../view.js';
 import { dayMs } from '../zone.js';
 import { Sheet, point } from './layout.js';
 import type { Shown } from './session.js';
@@ -18,7 +17,7 @@ const lookAgainMs = 1000;
 
 /** What an erasure does, for somebody who has not decided yet. */
 function Effects({ overview: { me, home } }: Shown): View {
-  const schemes = useJson<Page<Scheme>>('v1/schemes?limit=500').value?.data ?? [];
+  const schemes = useAll<Scheme>('v1/schemes').value ?? [];
   const days = Math.max(0, ...schemes.map((each) => each.correction_days));
   const period = days
     ? say(`（目前为核证后 ${days} 天）`, `, at present ${days} days after verification`)

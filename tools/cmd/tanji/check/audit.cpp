@@ -410,6 +410,9 @@ void Audit::run() {
     }
     warn_of_memory(asking_node(), options_, size());
     history_.gather(tool_, *genesis_, checkpoint_.checkpoint, source);
+    if (year_) {
+        check_statement_log(options_, history_, size());
+    }
     replay_.emplace(*genesis_);
     read_horizon();
     open_debts();

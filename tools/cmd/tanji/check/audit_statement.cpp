@@ -149,6 +149,7 @@ private:
             {"schemes", json_array(books_.schemes, scheme)},
             {"providers", json_array(books_.providers, [&](auto& slug) { return member(slug); })},
             {"documents", rows(books_.documents, document)},
+            {"incomplete", !books_.unstated.empty()},
             {"unstated", rows(books_.unstated, unstated)},
             {"grant_batches", books_.grant_batches},
         });
@@ -299,6 +300,23 @@ void check_statement_options(const CliContext& tool, const AuditOptions& options
     }
     if (access(".", W_OK) != 0) {
         fail("{} cannot be written in this folder", file);
+    }
+}
+
+void check_statement_log(const AuditOptions& options, const AuditHistory& history, TreeSize size) {
+    for (const auto& before : {history.copy().before(), history.past().before()}) {
+        if (before && before->size > size) {
+            fail(
+                Exit::unavailable,
+                "this log has {} leaves, but your last audit saw {}: a statement needs a node with "
+                "all of them",
+                size,
+                before->size
+            );
+        }
+    }
+    if (options.from > size) {
+        fail("--from {}: the log has only {} leaves", options.from, size);
     }
 }
 

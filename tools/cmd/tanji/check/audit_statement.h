@@ -13,6 +13,11 @@ namespace tanji::tools {
 // Fails if the options cannot give a statement, or if its file exists, which may be signed.
 void check_statement_options(const CliContext& tool, const AuditOptions& options);
 
+// Fails if an earlier audit saw more than these `size` leaves: the totals of a lagging or restored
+// node would be too low. Also fails for a --from beyond the log. REQUIRES: history.gather() has
+// run.
+void check_statement_log(const AuditOptions& options, const AuditHistory& history, TreeSize size);
+
 // Writes statement-YEAR.html, readable only by its owner, and returns its facts with `file` and
 // `sha256`.
 JsonValue write_statement(

@@ -408,6 +408,11 @@ private:
                 fail("two files are called {}: rename one", name);
             }
             add(name, "added", bytes);
+            // A confidential file, such as an annual statement, must not become readable by others.
+            std::error_code unsupported;
+            const fs::perms denied = ~fs::status(file, unsupported).permissions() &
+                                     (fs::perms::group_all | fs::perms::others_all);
+            fs::permissions(dossier_.folder / name, denied, fs::perm_options::remove, unsupported);
         }
         for (const DossierEntry& entry : dossier_.entries) {
             const auto command = ledger::read_command(entry.leaf.payload);

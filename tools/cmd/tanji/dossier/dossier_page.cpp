@@ -185,6 +185,9 @@ private:
         if (const auto command = ledger::read_command(entry.leaf.payload)) {
             out.member("report", text_of(command->body, "report"));
             out.member("revoked", revoked_records(entry.leaf));
+            if (entry.leaf.applied && entry.leaf.type == "declaration.file") {
+                out.name("declared").raw(to_canonical_text(command->body));
+            }
         }
         // What a later entry took back of a record, and this one of a batch.
         out.name("revocations").raw(to_canonical_text(*said.find("revocations")));
