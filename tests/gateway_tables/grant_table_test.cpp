@@ -119,6 +119,12 @@ TEST_F(GrantTable, ARevocationStaysOpenUntilTheLedgerHasIt) {
     EXPECT_EQ(stored().integer("revokes"), 0);
 }
 
+TEST_F(GrantTable, ASecondBatchCannotTakeASentGrant) {
+    send();
+    db.transaction([&] { EXPECT_FALSE(claim_grants_for_batch(db, "c", {"t"}, grant.points)); });
+    EXPECT_EQ(stored().text("batch"), "b");
+}
+
 TEST_F(GrantTable, AGrantThatWasRevokedInAFailedBatchIsNotSentAgain) {
     send();
     revoke();
