@@ -12,7 +12,7 @@ import { TrustAlarm, TrustBar } from './parts/trust_bar.js';
 import { laterPages, readyPages } from './pages.js';
 import { type Route, routeOf, to } from './route.js';
 import { type Bilingual, languageNow, say, setLanguage, titleOf } from './text.js';
-import { type View, html, useAnswer, useEffect, useState } from './view.js';
+import { type View, html, useAnswer, useEffect, useLayoutEffect, useState } from './view.js';
 
 // From here, so that it is in the first chunk (see build.mjs).
 export { withPolyfills } from './polyfills/elements.js';
@@ -115,7 +115,8 @@ function Foot({ root, page }: { root: Root | null; page: string }): View {
 
 function useRoute(): Route {
   const [route, setRoute] = useState(() => routeOf(location.hash));
-  useEffect(() => {
+  // useEffect would subscribe a frame later, and miss a change until then.
+  useLayoutEffect(() => {
     const pageNow = (hash: string): string => hash.split('?', 1)[0] ?? '';
     let shown = pageNow(location.hash);
     const follow = (): void => {

@@ -1,12 +1,12 @@
 // What every view needs: templates, hooks, and answers that arrive later.
 import { html } from 'htm/preact';
 import type { VNode } from 'preact';
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Check } from '../../js/src/proof/verify.js';
 import { type Problem, type Refused, askJson, readAll } from './node.js';
 import { checkOf } from './proof/trust.js';
 
-export { html, useEffect, useRef, useState };
+export { html, useEffect, useLayoutEffect, useRef, useState };
 export type View = VNode | VNode[] | string | null;
 
 export interface Answer<T> {

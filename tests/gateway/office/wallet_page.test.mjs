@@ -147,6 +147,23 @@ describe('the wallet with a back office', { skip }, () => {
     await look('readers');
   });
 
+  test('the page follows an address that changes before its first frame', async (test) => {
+    const { page, shows } = await openWallet(test, me);
+    await page.addInitScript(() => {
+      const observer = new globalThis.MutationObserver((changes) => {
+        if (!changes.some(({ target, removedNodes }) => target.id === 'app' && removedNodes.length)) return; // not drawn yet
+        observer.disconnect();
+        // The browser's own event could come after that frame.
+        globalThis.history.replaceState(null, '', '#/wallet/messages');
+        globalThis.dispatchEvent(new Event('hashchange'));
+      });
+      observer.observe(globalThis.document, { childList: true, subtree: true });
+    });
+    await shows('[data-total]');
+    await page.reload();
+    await shows('[data-message=trips]');
+  });
+
   test('a citizen checks in, misses a coffee, learns of a revocation, and downloads the grams of the wallet', async (test) => {
     const { page, shows, visit, press, look, saved } = await openWallet(test, me);
     const request = { name: 'Daily', trigger: 'check-in', points: 20, budget: 1000, first_day: dayOf(0), last_day: dayOf(-1) };

@@ -5,7 +5,7 @@ import { useMembers } from '../parts/names.js';
 import { siteLinks } from '../parts/site_links.js';
 import { routeOf } from '../route.js';
 import { languageNow, say, setLanguage, titleOf } from '../text.js';
-import { type View, html, useEffect, useState } from '../view.js';
+import { type View, html, useEffect, useLayoutEffect, useState } from '../view.js';
 import {
   type GatewayInfo,
   type Role,
@@ -33,7 +33,8 @@ const officeName = (): string => say('碳迹运营后台', 'Tanji back office');
 /** Renders the view again after each window event of this name, and returns how many there were. */
 function useEvents(name: string): number {
   const [count, setCount] = useState(0);
-  useEffect(() => {
+  // useEffect would subscribe a frame later, and miss a change until then.
+  useLayoutEffect(() => {
     const note = (): void => setCount((last) => last + 1);
     addEventListener(name, note);
     return () => removeEventListener(name, note);

@@ -2,7 +2,7 @@
 import { siteLinks } from '../parts/site_links.js';
 import { count, languageNow, say, setLanguage, time } from '../text.js';
 import { nextTheme, themeName } from '../theme.js';
-import { type View, html, useEffect, useState } from '../view.js';
+import { type View, html, useEffect, useLayoutEffect, useState } from '../view.js';
 import { Actions } from './actions.js';
 import { alarmsOf } from './alarms.js';
 import { Chart } from './chart.js';
@@ -85,7 +85,8 @@ function Body({ watch, seen }: { watch: Watch; seen: Seen }): View {
 /** What stands behind `#`. */
 function useHash(): string {
   const [hash, setHash] = useState(location.hash);
-  useEffect(() => {
+  // useEffect would subscribe a frame later, and miss a change until then.
+  useLayoutEffect(() => {
     const follow = (): void => setHash(location.hash);
     addEventListener('hashchange', follow);
     return () => removeEventListener('hashchange', follow);
