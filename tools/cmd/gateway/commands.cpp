@@ -2,6 +2,7 @@
 
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
+#include "tools/cmd/gateway/recover.h"
 #include "tools/gateway/core/registry.h"
 #include "tools/gateway/office/staff.h"
 #include "tools/lib/base/external_key.h"
@@ -27,6 +28,7 @@ secret       = "gateway.secret"  # back it up, and never change it
 token_secret = "token.secret"    # replacing it ends all logins
 database     = "gateway.sqlite"  # or "postgresql://USER@HOST/DATABASE"
 daily_at     = "04:00"
+careful_recovery = true          # after a restore, outdated work waits for `tanji-gateway recover`
 trusted_proxies = ["127.0.0.1", "::1"]  # your TLS proxy, which must set X-Forwarded-For
 # chat    = "https://robot.example/send?key=…"
 # peers   = {{ wallet = "https://gateway.wallet.example" }}
@@ -431,6 +433,16 @@ void register_gateway(tools::Group& top, const std::vector<Part>& parts) {
                 );
             }
         }
+    );
+
+    tools::Subcommand recovery = top.add(
+        "recover", "show what a restore has lost, and end its waits; the gateway may be running"
+    );
+    const RecoverOptions& step = recovery.include(add_recover_options);
+    with_gateway(
+        parts,
+        recovery.examples("tanji-gateway recover", "tanji-gateway recover --finish"),
+        [&](tools::CliContext& tool, Gateway& gateway) { recover(tool, gateway, step); }
     );
 
     tools::Subcommand backup =

@@ -1,6 +1,7 @@
 #include "tools/gateway/core/gateway.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/core/registry.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/present_members.h"
@@ -151,8 +152,9 @@ std::vector<Message> Gateway::start() {
         db_->upgrade(part.name, part.schema);
     }
     const std::string probe = marked("probe").value_or("");  // see Health::check_database()
-    if (const auto last = parse_int<TimeS>(probe.substr(0, probe.find(' ')));
-        last && *last < now() - restart_s) {
+    const auto last = parse_int<TimeS>(probe.substr(0, probe.find(' ')));
+    start_recovery(*this, last);
+    if (last && *last < now() - restart_s) {
         away_since_ = last;
     }
     for (const auto& check : core_->start_checks) {

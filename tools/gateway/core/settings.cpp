@@ -2,6 +2,7 @@
 // FieldReader validates it like a request and reports every unknown or invalid setting at once.
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/core/registry.h"
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/files.h"
@@ -201,6 +202,8 @@ Gateway::Gateway(const std::filesystem::path& settings_file, std::vector<Part> p
     const std::filesystem::path secret = path(settings_, "secret");
     const std::string token_secret = settings_.text_or("token_secret", "", url_bytes_max);
 
+    core.adding = "core";
+    add_recovery(*this, settings_);
     core.parts = std::move(parts);
     for (const Part& part : core.parts) {
         FieldReader in = section(part.name);

@@ -1,0 +1,61 @@
+#include "tools/gateway/core/ledger_reads.h"
+
+#include "ledger/log/leaf.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+bool is_own_service_key(NodeClient& node, const std::string& signer) {
+    if (signer == node.key().id().hex()) {
+        return true;
+    }
+    if (!KeyId::from_hex(signer)) {
+        return false;  // a commitment
+    }
+    const JsonValue key = node.read("/v1/keys/" + signer);
+    return key.text_in("owner") == node.member() && !words_of(key, "types").empty();
+}
+
+}  // namespace
+
+void each_batch_since(
+    Gateway& gateway,
+    const std::string& filter,
+    TimeS since,
+    const std::function<void(const JsonValue&)>& take
+) {
+    tools::Remote remote = gateway.node().anonymous();
+    const TimeMs from = std::max<TimeMs>(since * ms_per_s - clock_tolerance_ms, 0);
+    tools::each_element(
+        fmt::format("/v1/activities?{}&from={}", filter, from),
+        [&](const std::string& target) { return remote.get_json(target); },
+        take
+    );
+}
+
+std::optional<client::Batch> find_batch(Gateway& gateway, const std::string& id) {
+    const auto found = gateway.node().anonymous().try_json("/v1/activities/" + id);
+    if (!found && found.error().cause == tools::Cause::not_found) {
+        return std::nullopt;
+    }
+    return client::read_batch(tools::unwrap(found), gateway.node().rules());
+}
+
+LedgerEntry read_entry(Gateway& gateway, std::int64_t leaf_index) {
+    NodeClient& node = gateway.node();
+    const JsonValue found = node.read(fmt::format("/v1/leaves/{}", leaf_index));
+    const ledger::Leaf leaf =
+        tools::unwrap(tools::Cause::unavailable, ledger::read_leaf(required_text(found, "text")));
+    const auto is_own = [&](const std::string& signer) { return is_own_service_key(node, signer); };
+    return {
+        .id = leaf.id.hex(),
+        .type = leaf.type,
+        .time = leaf.time / ms_per_s,
+        .body = member_of(json_of(leaf.payload), "body"),
+        .is_of_gateway = std::ranges::any_of(leaf.signers, is_own),
+    };
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,37 @@
+// The public reads on which reconciliation (recovery.h) decides what the ledger has. All throw if
+// no node answers. REQUIRES: outside a transaction.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+#include <functional>
+#include <optional>
+#include <string>
+
+namespace tanji::gateway {
+
+// Calls `take` with each batch that was submitted since then, or up to five minutes earlier, as
+// GET /v1/activities lists it. `filter` is like `provider=metro`. It reads no records.
+void each_batch_since(
+    Gateway& gateway,
+    const std::string& filter,
+    TimeS since,
+    const std::function<void(const JsonValue&)>& take
+);
+
+// GET /v1/activities/{id} without a credential. Nothing if the ledger lacks the batch.
+std::optional<client::Batch> find_batch(Gateway& gateway, const std::string& id);
+
+// A command, as its leaf shows it.
+struct LedgerEntry {
+    std::string id;
+    std::string type;
+    TimeS time = 0;
+    JsonValue body;  // null if the leaf is sealed
+    // A service key of this member has signed it, perhaps one that has ended since.
+    bool is_of_gateway = false;
+};
+LedgerEntry read_entry(Gateway& gateway, std::int64_t leaf_index);
+
+}  // namespace tanji::gateway

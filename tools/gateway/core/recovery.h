@@ -1,0 +1,129 @@
+// What a gateway does when its database or the ledger has gone back in time. Detectors report a
+// loss here, and each part registers how it takes part. These rules hold for all parts:
+//
+// - The ledger decides what was paid, and deliveries and requests decide what is due.
+// - Restored data undoes no newer entry of the ledger, and missing data revokes nothing.
+// - A 404 proves no loss. Only a LedgerCut does.
+// - Withdrawals, erasures and verifiers' revocations stay wherever they are known.
+// - An outage needs no person.
+//
+// A recovery is open from a detection until a person runs `tanji-gateway recover --finish`. Time
+// ends none. Its state is in the database, so all instances share it, and it survives a crash.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace tanji::gateway {
+
+struct LostPeriod {
+    TimeS from = 0;   // the surviving data ends here, or later; 0: there is none
+    TimeS until = 0;  // when the loss was detected
+
+    bool operator==(const LostPeriod&) const = default;
+};
+
+// The ledger has lost, or may have lost, its leaves from the index `size` on.
+struct LedgerCut {
+    TreeSize size = 0;
+    TimeS time = 0;  // no lost leaf is older
+};
+
+// What the parts add to the output of `recover`.
+struct RecoveryReport {
+    std::vector<Message> waiting;  // for `recover --finish`, or for another step that it names
+    std::vector<Message> lost;
+    // What `recover --finish` would set off, before caps and budgets.
+    Int128 points_added = 0;
+    Int128 points_taken = 0;
+    std::optional<Day> deadline;  // the first day after which something that waits is lost
+};
+
+// How one topic takes part in recoveries. All members but the name are optional.
+struct RecoverySteps {
+    std::string name;  // with `reconcile`, that of the part whose jobs call it
+    // What people have to repeat after each kind of loss, such as "deliver the files again".
+    Message after_restore = {};
+    Message after_rewind = {};
+    // These run in the transaction that records a loss or its end, and must not call the network.
+    std::function<void(const LostPeriod&)> on_restore = {};
+    std::function<void(const LedgerCut&)> on_rewind = {};
+    std::function<void()> on_finish = {};
+    // Compares the part's tables with the ledger, in both directions, and sends nothing new. It
+    // must be repeatable after a crash at any point. After a rewind it gets the cut, until it has
+    // returned once.
+    std::function<void(const std::optional<LedgerCut>&)> reconcile = {};
+    // Runs outside a transaction, daily and for `recover`, also if no recovery is open.
+    std::function<void(RecoveryReport&)> report = {};
+};
+// REQUIRES: a part is being added.
+void add_recovery_steps(Gateway& gateway, RecoverySteps steps);
+
+// --- For detectors. Each joins the caller's transaction ---
+
+// Opens a recovery or extends the open one, runs on_restore, and raises `database_went_back`.
+// `evidence` completes "because …".
+void database_went_back(Gateway& gateway, TimeS data_ends, const Message& evidence);
+// The ledger has an entry from that time which a service key of this member has signed, and of
+// which the database knows nothing. Calls database_went_back(), unless a known loss explains it, or
+// it is older than watched_since().
+void found_lost_entry(Gateway& gateway, TimeS time);
+// Runs on_rewind, and raises `ledger_went_back`. Nothing waits for a person afterwards.
+void ledger_went_back(Gateway& gateway, const LedgerCut& cut);
+// This instance did not run, or reached no node, from that time until now.
+void note_absence(Gateway& gateway, TimeS since);
+
+// --- For parts ---
+
+// The setting `careful_recovery`. Without it, a loss raises alarms, but causes no refusal or wait.
+bool is_careful(Gateway& gateway);
+// The latest period that the database has lost, also if its recovery is finished.
+std::optional<LostPeriod> last_restore(Gateway& gateway);
+// That period, while its recovery is open and the gateway is careful. What the database had before
+// its `until` may be outdated, and waits for a person.
+std::optional<LostPeriod> recovery_hold(Gateway& gateway);
+// When an older release last ran on this database; 0 if none did. Such a release may have left
+// batches without a row, so older ones prove no loss.
+TimeS watched_since(Gateway& gateway);
+// Keeps a line for `recover` about something that stays lost, such as a sale's ID, until the
+// recovery is finished. REQUIRES: it names no person or account.
+void note_loss(Gateway& gateway, const Message& line);
+
+// Runs the part's `reconcile`. REQUIRES: inside one of its jobs, and outside a transaction.
+void reconcile(Gateway& gateway, std::string_view part);
+// The same, unless this instance has done so since its start, the last loss and the last absence.
+void reconcile_if_due(Gateway& gateway, std::string_view part);
+// Throws 503 if that is due. Jobs call this before they sign each batch, revocation or verdict.
+void need_reconciled(Gateway& gateway, std::string_view part);
+
+// --- For the program ---
+
+// Reads the setting, and registers the daily reminder. REQUIRES: before the parts are added.
+void add_recovery(Gateway& gateway, FieldReader& settings);
+// `last_alive` is when an instance last ran on this database, if one has. REQUIRES: the core's
+// schema is current.
+void start_recovery(Gateway& gateway, std::optional<TimeS> last_alive);
+
+struct RecoveryStatus {
+    std::optional<LostPeriod> of_database;  // while its recovery is open
+    std::optional<LostPeriod> of_ledger;
+    std::vector<Message> to_repeat;
+    RecoveryReport report;
+};
+// Reconciles all parts, waiting for their running jobs.
+void reconcile_all(Gateway& gateway);
+RecoveryStatus recovery_status(Gateway& gateway);
+// Such as "from 2027-06-10 03:00:00 +08:00 to …".
+Message period_text(const LostPeriod& period);
+// Opens a recovery for a restore that no detector can see, from the start of the last absence.
+void begin_recovery(Gateway& gateway);
+// Ends the recovery and its waits. Throws 409 if there was another loss since `seen` was read.
+void finish_recovery(Gateway& gateway, const RecoveryStatus& seen);
+
+}  // namespace tanji::gateway
