@@ -336,7 +336,12 @@ void back_up_database(tools::CliContext& tool, Gateway& gateway, const std::stri
         tools::fail(tools::Cause::usage, tr("{} exists: choose a new name for each backup", file));
     }
     std::filesystem::remove(file + ".part");
+    const std::string time = std::to_string(now());
     gateway.db().copy_to(file + ".part");
+    // A gateway that finds this mark knows that it was restored. An older mark means that the
+    // source is itself a copy on which no gateway has run.
+    Database(file + ".part")
+        .run("INSERT INTO marks VALUES ('backup.copy', $1) ON CONFLICT DO NOTHING", {time});
     std::filesystem::rename(file + ".part", file);
     tool.print(file);
 }
