@@ -1,10 +1,11 @@
 // The back offices of the test city, and their staff. Importing this file gives every gateway an office, and lets the
 // wallet grant points, so these tests have a city of their own.
 import assert from 'node:assert/strict';
-import { createHmac, randomBytes } from 'node:crypto';
+import { randomBytes } from 'node:crypto';
 import { Proxy, city, fresh, gateways, request, wallet } from '../city.mjs';
 import { addGrantKey, addGrantRole, addGrantScheme, addGrantSection, setBudget, setReview } from '../granting.mjs';
 import { checkAnswer } from '../specification.mjs';
+import { codeOf } from '../totp.mjs';
 
 await addGrantScheme();
 await setReview(0);
@@ -26,12 +27,7 @@ for (const gateway of Object.values(gateways)) {
   gateway.settings = structuredClone(gateway.defaults);
 }
 
-/** RFC 6238 */
-export function codeOf(secret, step = Math.floor(Date.now() / 30_000)) {
-  const mac = createHmac('sha1', secret).update(Buffer.from(step.toString(16).padStart(16, '0'), 'hex')).digest();
-  return `${(mac.readUInt32BE(mac[19] & 15) & 0x7fffffff) % 1_000_000}`.padStart(6, '0');
-}
-
+export { codeOf };
 export const refusal = ({ status, body }) => `${status} ${body.code}`;
 export const tokenIn = (link) => /token=(\w+)/.exec(link)[1];
 

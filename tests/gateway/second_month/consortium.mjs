@@ -2,9 +2,10 @@
 // robot are stand-ins.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
+import { adaptGateway, addToken, approvePlan, edit, launchCity, launchNode, read, tanji, write } from '../founding.mjs';
 import { request, until } from '../http.mjs';
 import { env, folder, fresh, isAlive, launch, port, run, sha256, shiftClock } from '../machine.mjs';
-import { chat, weChat } from '../stand_ins.mjs';
+import { weChat } from '../stand_ins.mjs';
 
 export const year = new Date().getUTCFullYear();
 shiftClock(Date.parse(`${year}-11-22T09:00:00+08:00`) - Date.now());
@@ -14,11 +15,7 @@ const first = port(26);
 const ports = { city: first, bureau: first + 4, metro: first + 6, bike: first + 8, certco: first + 12, bus: first + 14 };
 export const nodeUrl = (env.TANJI_NODE = `http://127.0.0.1:${first}`);
 export const gatewayUrl = (member) => `http://127.0.0.1:${ports[member] + 10}`;
-export const read = (file) => fs.readFileSync(`${folder}/${file}`, 'utf8');
-export const write = (file, text) => fs.writeFileSync(`${folder}/${file}`, text, { mode: 0o600 });
-const edit = (file, change) => write(file, change(read(file)));
-export const tanji = (words) => run('tanji', `--yes ${words}`);
-const addToken = async (member, scope) => /^\S{32,}$/m.exec(await run('tanjid', `token add --member ${member} --scope ${scope} --days 90 --data-dir city/data`))[0];
+export { read, tanji, write };
 
 write('plan.toml', `name_en = "Shenzhen Trial"
 name_zh = "深圳试点"
@@ -48,16 +45,11 @@ grant_yuan_month = 5000
 /** Ten kilometres apart, which is invented, so that every ride saves whole grams. */
 export const stations = ['罗湖', '会展中心', '世界之窗', '机场东'];
 write('metro-distances.csv', `from,to,km\n${stations.slice(1).map((name, n) => `${stations[n]},${name},10\n`).join('')}`);
-write('wechat.secret', weChat.secret);
 
 const founders = ['bureau', 'city', 'metro', 'bike', 'certco', 'cafe'];
-const files = { city: ' --file wechat.secret', metro: ' --file metro-distances.csv' };
-await tanji('found invite');
-for (const member of founders) await tanji(`found join ${member}.invitation.json --member ${member} --dir ${member}${files[member] ?? ''}`);
-await tanji(`found assemble ${founders.map((member) => `${member}.reply.json`).join(' ')}`);
-/** What `approve` printed, by member. */
-export const invitations = {};
-for (const member of founders) invitations[member] = (await tanji(`found approve founding.json --dir ${member}`)).match(/ {2}\w+ http\S+enrol\S+/g);
+const printed = await approvePlan(founders, { metro: 'metro-distances.csv' });
+/** The links that enrol the first staff, by member. */
+export const invitations = Object.fromEntries(founders.map((member) => [member, printed[member].match(/ {2}\w+ http\S+enrol\S+/g)]));
 
 const gateways = new Map();
 export const members = () => [...gateways.keys()];
@@ -74,15 +66,13 @@ const isReady = (member) =>
     return (await request(`${gatewayUrl(member)}/readyz`)).status === 200;
   });
 
-edit('city/gateway/gateway.toml', (text) => text.replace('wechat = { ', `wechat = { url = "${weChat.url}", `).replace('# phone =', 'phone ='));
-// All people share one address, and a day passes in seconds.
-launch('tanjid', ['start', '-c', 'city/node.toml', ...['ip', 'member', 'signer', 'compute'].flatMap((name) => ['--set', `rate.${name}=[0,0]`])], { log: `${folder}/node.log` });
-const common = (member) => `chat = "${chat.url(member)}"\nchat_lines_a_minute = 1000\nrequests_a_second = 0\n`;
+edit('city/gateway/gateway.toml', (text) => text.replace('# phone =', 'phone ='));
+launchNode();
 for (const member of founders.filter((each) => each in ports)) {
-  edit(`${member}/gateway/gateway.toml`, (text) => common(member) + text.replace(/inbox_quiet_s = \d+/, 'inbox_quiet_s = 0'));
+  adaptGateway(member);
   await startGateway(member);
 }
-await tanji(`found launch --timeout 600 ${founders.map((member) => `${member}.approval.json`).join(' ')}`);
+await launchCity(founders);
 await Promise.all(members().map(isReady));
 
 // The node's operator hands these to the members without a node.

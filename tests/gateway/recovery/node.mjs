@@ -1,0 +1,108 @@
+// The city's only node: its process, commands and reads, its clock, and its backups.
+import assert from 'node:assert/strict';
+import { addToken, edit, launchNode, read, write } from '../founding.mjs';
+import { request, until } from '../http.mjs';
+import { env, envelopeOf, folder, fresh, isAlive, keyIn, port, run, shiftClock } from '../machine.mjs';
+
+export const HOUR = 3_600_000;
+export const DAY = 24 * HOUR;
+export const now = () => Date.now();
+export const localTime = (ms) => new Date(ms + 8 * HOUR).toISOString().slice(0, 19).replace('T', ' ');
+export const dayOf = (ms) => localTime(ms).slice(0, 10);
+export const iso = (ms) => new Date(ms).toISOString().replace(/\.\d+/, '');
+
+/** The body of a reply that has to be a success. */
+export function ok(reply) {
+  assert.ok(reply.status === 200 || reply.status === 202, `${reply.status} ${reply.text}`);
+  return reply.body;
+}
+
+// A member's gateway is at its port + 10, and its office at + 11.
+const first = port(20);
+export const ports = { city: first, metro: first + 4, certco: first + 6, cafe: first + 8 };
+export const members = Object.keys(ports);
+export const node = (env.TANJI_NODE = `http://127.0.0.1:${first}`);
+/** The ledger's ID, and the node's process, settings and data. A successor changes all four. */
+export const city = { ledger: null, node: null, settings: 'city/node.toml', data: 'city/data' };
+
+export async function startNode() {
+  city.node = launchNode(city.settings);
+  await until(async () => {
+    assert.ok(isAlive(city.node), city.node.output);
+    return (await request(`${node}/readyz`)).status === 200;
+  });
+  city.ledger = ok(await request(`${node}/v1/ledger`)).ledger;
+}
+
+export function stopNode(signal = 'SIGKILL') {
+  city.node.kill(signal);
+  return city.node.ended;
+}
+
+// --- commands and reads ---
+
+export const memberKey = (member) => keyIn(`${folder}/${member}/member/${member}.key`);
+export const envelope = (key, kind, payload) => envelopeOf(key, `application/vnd.tanji.${kind}+json`, payload);
+export const command = (key, type, body, { v = 1, id = fresh() } = {}) =>
+  envelope(key, 'command', { type, v, ledger: city.ledger, id, not_after: now() + 300_000, salt: fresh(), body });
+export const send = (...words) => request(`${node}/v1/commands?until=certified`, { body: command(...words) });
+
+export function readAs(key, account, path) {
+  const text = JSON.stringify({ ledger: city.ledger, account, scope: ['account', 'history', 'records'], not_after: now() + 300_000 });
+  const encoded = (bytes) => Buffer.from(bytes).toString('base64url');
+  const grant = `tg1.${encoded(text)}.${key.id}.${encoded(key.sign('application/vnd.tanji.read-grant+json', text))}`;
+  return request(node + path, { headers: { authorization: `Bearer ${grant}`, 'tanji-purpose': 'test' } });
+}
+
+/** The oldest first. */
+export async function batches(provider = 'metro') {
+  const all = [];
+  let cursor;
+  do {
+    const page = ok(await request(`${node}/v1/activities?provider=${provider}&limit=200${cursor ? `&cursor=${cursor}` : ''}`));
+    all.push(...page.data);
+    cursor = page.next;
+  } while (cursor);
+  return all.sort((a, b) => a.leaves[0] - b.leaves[0]);
+}
+
+// --- the clock ---
+
+/** Moves all clocks. The ledger's follows with its next entry, so this adds one. */
+export async function advance(ms) {
+  shiftClock(ms);
+  const openAccount = () => send(memberKey('city'), 'account.open', { account: fresh(), kind: 'user', keys: [], owner: null });
+  await until(async () => (await openAccount()).status === 200);
+}
+
+/** Moves on to the next time that the local clock shows this hour. */
+export const at = (hour) => advance(DAY - ((now() + (8 - hour) * HOUR) % DAY));
+
+// --- backups ---
+
+let lastBackup;
+let generation = 1;
+
+/** Returns the backup's folder. */
+export async function backUpNode() {
+  lastBackup = `node-backup-${fresh()}`;
+  await run('tanjid', `backup --data-dir ${city.data} --to ${lastBackup}`);
+  return lastBackup;
+}
+
+/** Kills the node, and starts a successor ledger from its backup at the same address, by the manual's steps. */
+export async function replaceLedger(backup = lastBackup) {
+  await stopNode();
+  const home = `city-${++generation}`;
+  const [data, plan] = [`city/data-${generation}`, `successor-${generation}.json`];
+  await run('tanjid', `init --keys-only --member city --address 127.0.0.1:${first + 1} --data-dir ${data} --out city/member`);
+  await run('tanjid', `successor plan --from ${backup} --origin log.example/trial-${generation} --reason fire --out ${plan} city/member/city.member.json`);
+  await run('tanjid', `successor sign ${plan} --key city/member/city.key --disk-lost`);
+  // Members without a vote cannot sign.
+  for (const member of members.slice(1)) await run('tanjid', `successor sign ${plan} --key ${member}/member/${member}.key`, { status: null });
+  await run('tanjid', `init --member city --genesis ${plan} --from ${backup} --data-dir ${data} --out ${home}`);
+  edit(`${home}/node.toml`, (made) => read(city.settings).replace(/^(data_dir|genesis) *=.*/gm, (_, name) => RegExp(`^${name} *=.*`, 'm').exec(made)[0]));
+  Object.assign(city, { settings: `${home}/node.toml`, data });
+  write('city/gateway/money.token', await addToken('city', 'money', data));
+  await startNode();
+}
