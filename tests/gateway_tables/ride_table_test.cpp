@@ -97,6 +97,22 @@ TEST_F(RideTable, RidesMakeExactlyTheDeclaredTransitions) {
          {{"new", "wrong"}, {"issued", "wrong"}, {"too_late", "wrong"}}},
         {"adopt", [&] { adopt("c", ride_of_km(12)); }, {{"new", "sent"}}},
         {"adopt its own batch", [&] { adopt("b", ride_of_km(10)); }, {}},
+        {"adopt a lost batch",
+         [&] {
+             adopt_lost_batch(
+                 db, random_id(), 0, std::array{BatchRecord{4, ride_of_km(12), "counted", 1, ""}}
+             );
+         },
+         {{"new", "sent"},
+          {"issued", "sent"},
+          {"cancelled", "sent"},
+          {"wrong", "sent"},
+          {"too_late", "sent"}}},
+        {"adopt a revocation",
+         [&] { adopt_revocation(db, "b", {0}); },
+         {{"issued", "new"}, {"too_late", "new"}}},
+        {"rewind", [&] { rewind_ride_batch(db, "b", false); }, {{"sent", "new"}, {"issued", "new"}}
+        },
         {"reopen", [&] { reopen_capped_ride(db, tag); }, {{"issued", "new"}}},
         {"erase", [&] { erase_ride(db, "b", 0); }, erasure},
         {"forget", [&] { forget_rides(db, "link", 100); }, erasure},
@@ -238,6 +254,15 @@ TEST_F(RideTable, AnEndedLinkSendsNoNewValues) {
     want(3);
     delete_unsent_rides(db, "link");
     EXPECT_TRUE(stored().is_null("wanted"));
+}
+
+TEST_F(RideTable, AVerifiersRevocationOutlastsTheLink) {
+    issue("first", 10);
+    refuse_counted_rides(db, "first", {0}, 3);
+    delete_unsent_rides(db, "link");
+    EXPECT_TRUE(stored().is_null("link") && is_concealed(stored().text("refused")));
+    want(10);
+    EXPECT_EQ(settled_state(stored()), RideState::wrong);
 }
 
 TEST_F(RideTable, AnErasedRideKeepsNoValuesAndTakesNone) {

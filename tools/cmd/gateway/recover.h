@@ -16,6 +16,7 @@ namespace tanji::gateway {
 struct RecoverOptions {
     bool begins = false;
     bool finishes = false;
+    std::optional<std::int64_t> delivery;
     bool is_confirmed = false;
 };
 void add_recover_options(tools::Subcommand& command, RecoverOptions& options);

@@ -1,7 +1,9 @@
 #include "tools/gateway/intake/delivery_routes.h"
 
 #include "ledger/base/rules.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/intake/derivation.h"
+#include "tools/gateway/intake/pairing.h"
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/office/approvals.h"
 #include "tools/gateway/ride_data/ride_table.h"
@@ -172,7 +174,9 @@ Json preview_json(Gateway& gateway, const Preview& preview) {
               {"changed", preview.changed},
               {"revoked", preview.revoked},
               {"too_late", preview.too_late},
-              {"supported", preview.supported}}
+              {"supported", preview.supported},
+              {"paired", preview.paired},
+              {"lost", preview.lost}}
          )},
         {"people", preview.people},
         {"people_losing", preview.people_losing},
@@ -226,6 +230,12 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
     const std::int64_t replaces = accepts ? in.integer("replaces", 1, UINT32_MAX, 0) : 0;
     const std::string digest = in.text_or("digest", "", 64);
     in.finish();
+    if (has_ride_pairs(db)) {  // this decision may pair the same rides again
+        db.exclusively("jobs rides", true, [&] {
+            derive_due(gateway);
+            apply_ride_pairs(gateway);
+        });
+    }
     Json preview = nullptr;
     with_deliveries_locked(db, [&] {
         std::vector<DeliveryRow> changed{named_delivery(gateway, call)};
@@ -265,7 +275,8 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
             each.decided = now();
         }
         derive_due(gateway);
-        Preview result = preview_deliveries(gateway, assumed);
+        const std::vector<RidePair> pairs = find_ride_pairs(gateway, assumed);
+        Preview result = preview_deliveries(gateway, assumed, nullptr, pairs);
         result.too_late += accepts ? count_refused(db, changed.front().id, "too_late") : 0;
         preview = preview_json(gateway, result);
         call.is_replay = is_repeat && dry_run != "true";
@@ -280,9 +291,23 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
                 json_object({{"preview", preview}})
             );
         }
+        // If some rides pair, a person who has seen the preview may give up the others.
+        const bool accepts_loss = !pairs.empty() && (!digest.empty() || call.approval);
+        if (replaced != 0 && result.loses_rides() && !accepts_loss && is_careful(gateway)) {
+            const Message remedy = pairs.empty()
+                                       ? tr("To give them up, withdraw the old delivery instead")
+                                       : tr("To give them up, send the preview's digest");
+            throw Problem(
+                409,
+                "rides_lost",
+                result.loss_text() + Message(". ", "。") + remedy,
+                json_object({{"preview", preview}})
+            );
+        }
         db.transaction([&] {
             lock_facts(db);
             need_delivery_approval(gateway, call, changed, preview);
+            queue_ride_pairs(db, pairs, PairCause::replacement);
             for (DeliveryRow& each : changed) {
                 each.rows = delivery_with_id(db, each.id).rows;  // requests may have added some
                 update_delivery(db, each, true);

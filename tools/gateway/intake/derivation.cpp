@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <set>
+#include <unordered_set>
 
 namespace tanji::gateway {
 namespace {
@@ -83,25 +84,23 @@ void inherit_gate_entries(Gateway& gateway) {
 // Adds up the changes of several pages, each ride once.
 class PreviewSums {
 public:
-    PreviewSums(Gateway& gateway, RideValuer& valuer, const FactPage::Deliveries& assumed)
-        : valuer_(valuer),
-          assumed_(assumed) {
-        tools::Remote remote = gateway.node().anonymous();
-        for (const RideRulesPtr& rules : gateway.state<RideSetup>().all_rules(gateway)) {
-            periods_.try_emplace(
-                rules->scene.key, remote, rules->scene.programme, rules->kept_since()
-            );
+    PreviewSums(
+        Gateway& gateway, const FactPage::Deliveries& assumed, std::span<const RidePair> pairs
+    )
+        : valuer_(gateway),
+          assumed_(assumed),
+          periods_(earning_periods(gateway)) {
+        for (const RidePair& pair : pairs) {
+            paired_.insert({pair.tag, pair.old_tag});
         }
+        preview_.changed = preview_.paired = std::ssize(pairs);
+        digest_ = pairs.size();
     }
 
-    void add(FactPage& page, const std::vector<AccountDay>& days) {
-        page.load(days);
-        std::set<UserId> accounts;
-        for (const AccountDay& day : days) {
-            accounts.insert(day.account);
-        }
+    void add(FactPage& page, const std::set<UserId>& accounts) {
+        page.waive_deadline([this](const std::string& tag) { return paired_.contains(tag); });
         std::map<std::string_view, Stated> stated;
-        for (const facts::Fact* const fact : page.facts_of(std::move(accounts))) {
+        for (const facts::Fact* const fact : page.facts_of(accounts)) {
             for (const facts::Statement& statement : fact->statements) {
                 if (const auto found = assumed_.find(statement.delivery);
                     found != assumed_.end() && !fact->tag.empty()) {
@@ -175,6 +174,10 @@ private:
             return;
         }
         digest_ += read_u64(sha256(change.tag, after.known.valuation.values).view());
+        if (paired_.contains(change.tag)) {
+            sums_of(after);  // its person is concerned, and keeps the points
+            return;
+        }
         if (before.correctable_until != 0 && before.correctable_until <= now()) {
             ++preview_.too_late;
             return;
@@ -182,6 +185,11 @@ private:
         ++(!before.is_wanted() ? preview_.added
            : after.is_wanted() ? preview_.changed
                                : preview_.revoked);
+        const RideRules* const rules = valuer_.rules(before.scene);
+        if (!after.is_wanted() && !before.on_ledger.empty() && rules != nullptr &&
+            rules->days_left(before.known.start, before.known.end) < 1) {
+            ++preview_.lost;
+        }
         if (before.is_wanted()) {
             sums_of(before).first += before.expected_micrograms;
         }
@@ -203,9 +211,10 @@ private:
         return micrograms_[{ride.account, ride.scene, terms}];
     }
 
-    RideValuer& valuer_;
+    RideValuer valuer_;
     const FactPage::Deliveries& assumed_;
     std::map<std::string, EarningPeriods> periods_;  // by scene
+    std::unordered_set<std::string_view> paired_;
     tools::SeenTags seen_;
     // Before and after, by account, scene and the start of the earning terms.
     std::map<std::tuple<UserId, std::string, TimeS>, std::pair<Int128, Int128>> micrograms_;
@@ -217,7 +226,8 @@ private:
 }  // namespace
 
 std::string_view result_of(const RideChange& change) {
-    return !change.after.is_wanted() ? "cancelled" : change.before ? "corrected" : "accepted";
+    const bool was_stated = change.before && !change.before->link.empty();
+    return !change.after.is_wanted() ? "cancelled" : was_stated ? "corrected" : "accepted";
 }
 
 void count_result(Gateway& gateway, std::string_view result, std::int64_t rides) {
@@ -361,14 +371,30 @@ std::vector<AccountDay> days_of_delivery(
 }
 
 Preview preview_deliveries(
-    Gateway& gateway, const FactPage::Deliveries& assumed, const std::vector<AccountDay>* days
+    Gateway& gateway,
+    const FactPage::Deliveries& assumed,
+    const std::vector<AccountDay>* days,
+    std::span<const RidePair> pairs
 ) {
-    RideValuer valuer(gateway);
-    PreviewSums sums(gateway, valuer, assumed);
+    PreviewSums sums(gateway, assumed, pairs);
+    each_assumed_page(gateway, assumed, days, [&](FactPage& page, const auto& accounts) {
+        sums.add(page, accounts);
+    });
+    return sums.finish();
+}
+
+void each_assumed_page(
+    Gateway& gateway,
+    const FactPage::Deliveries& assumed,
+    const std::vector<AccountDay>* days,
+    const std::function<void(FactPage&, const std::set<UserId>&)>& visit
+) {
     const auto add = [&](const std::vector<AccountDay>& some) {
         need(!gateway.is_stopping(), 503, "stopping", tr("the gateway is stopping"));
         FactPage page(gateway, assumed);
-        sums.add(page, some);
+        page.load(some);
+        const auto accounts = std::views::transform(some, &AccountDay::account);
+        visit(page, {accounts.begin(), accounts.end()});
     };
     for (std::size_t at = 0; days != nullptr && at < days->size(); at += derive_page) {
         const auto some = std::span(*days).subspan(at, std::min(derive_page, days->size() - at));
@@ -380,7 +406,6 @@ Preview preview_deliveries(
             add(some);
         }
     }
-    return sums.finish();
 }
 
 }  // namespace tanji::gateway

@@ -42,6 +42,8 @@ struct Preview {
     std::int64_t revoked = 0;
     std::int64_t too_late = 0;   // past a deadline, so that the ledger keeps what it has
     std::int64_t supported = 0;  // of a withdrawn delivery, but another one states them too
+    std::int64_t paired = 0;     // of `changed`: they get other times, and keep their records
+    std::int64_t lost = 0;       // of `revoked`: they are too old to be reported again
     std::int64_t people = 0;
     std::int64_t people_losing = 0;
     Int128 points_added = 0;  // before caps, net for each person
@@ -51,6 +53,14 @@ struct Preview {
     std::int64_t taken_back = 0;
     std::int64_t people_taken_from = 0;
     std::string digest;  // of all changes
+
+    // Whether a replacement takes rides back while it cannot report its own.
+    bool loses_rides() const { return revoked > 0 && too_late > 0; }
+    Message loss_text() const {
+        return tr(
+            "the replacement revokes {} rides, while {} of its own are too late", revoked, too_late
+        );
+    }
 };
 
 // What would change if these deliveries had these states. It writes nothing. `days` limits it to
@@ -58,7 +68,15 @@ struct Preview {
 Preview preview_deliveries(
     Gateway& gateway,
     const FactPage::Deliveries& assumed,
-    const std::vector<facts::AccountDay>* days = nullptr
+    const std::vector<facts::AccountDay>* days = nullptr,
+    std::span<const RidePair> pairs = {}
+);
+// Loads those account days a page at a time, and passes each page with their accounts to `visit`.
+void each_assumed_page(
+    Gateway& gateway,
+    const FactPage::Deliveries& assumed,
+    const std::vector<facts::AccountDay>* days,
+    const std::function<void(FactPage&, const std::set<UserId>&)>& visit
 );
 
 // Up to `limit` account days of a delivery, after `after`, by day and account.

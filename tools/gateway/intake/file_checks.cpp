@@ -1,5 +1,6 @@
 #include "tools/gateway/intake/file_checks.h"
 
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/rides/zone.h"
@@ -61,16 +62,23 @@ bool is_shifted(Database& db, const DeliveryRow& older, const DeliveryRow& newer
 }
 
 std::optional<Suspicion> find_mass_reduction(
-    Gateway& gateway, const FileIntake::Totals& totals, const DeliveryRow& delivery
+    Gateway& gateway,
+    const FileIntake::Totals& totals,
+    const DeliveryRow& delivery,
+    std::span<const RidePair> pairs
 ) {
-    FactPage::Deliveries assumed{{delivery.id, {true, delivery.is_dated, delivery.as_of}}};
-    if (delivery.replaces != 0) {
-        assumed[delivery.replaces] = {};
-    } else if (std::ssize(totals.revisited) < people_min) {
+    if (delivery.replaces == 0 && std::ssize(totals.revisited) < people_min) {
         return std::nullopt;
     }
-    const Preview preview =
-        preview_deliveries(gateway, assumed, delivery.replaces != 0 ? nullptr : &totals.revisited);
+    const Preview preview = preview_deliveries(
+        gateway,
+        states_if_taken(delivery),
+        delivery.replaces != 0 ? nullptr : &totals.revisited,
+        pairs
+    );
+    if (delivery.replaces != 0 && preview.loses_rides() && is_careful(gateway)) {
+        return Suspicion{"takes_back", preview.loss_text()};
+    }
     if (preview.people_taken_from < people_min || 10 * preview.taken_back < totals.tagged) {
         return std::nullopt;
     }
@@ -89,7 +97,8 @@ std::optional<Suspicion> find_reason_to_hold(
     const IncomingFile& file,
     FileIntake& intake,
     const DeliveryRow& delivery,
-    const std::optional<DeliveryRow>& namesake
+    const std::optional<DeliveryRow>& namesake,
+    std::span<const RidePair> pairs
 ) {
     const std::optional<std::uint64_t> stated = intake.summary().stated_rows;
     if (stated && *stated != intake.summary().data_rows) {
@@ -125,7 +134,24 @@ std::optional<Suspicion> find_reason_to_hold(
                lacking)
         };
     }
-    return find_mass_reduction(gateway, intake.totals(), delivery);
+    const std::int64_t late = intake.totals().late.count("too_late");
+    if (delivery.replaces == 0 && 2 * late > intake.totals().tagged && is_careful(gateway)) {
+        return Suspicion{
+            "rides_late",
+            tr("{} of its rides are past the reporting deadline. If it repairs the times of an "
+               "earlier delivery, it must replace it",
+               late)
+        };
+    }
+    return find_mass_reduction(gateway, intake.totals(), delivery, pairs);
+}
+
+FactPage::Deliveries states_if_taken(const DeliveryRow& delivery) {
+    FactPage::Deliveries assumed{{delivery.id, {true, delivery.is_dated, delivery.as_of}}};
+    if (delivery.replaces != 0) {
+        assumed[delivery.replaces] = {};
+    }
+    return assumed;
 }
 
 Message find_shortage(Gateway& gateway, const DeliveryRow& delivery) {

@@ -24,8 +24,11 @@ std::optional<Suspicion> find_reason_to_hold(
     const IncomingFile& file,
     FileIntake& intake,
     const DeliveryRow& delivery,
-    const std::optional<DeliveryRow>& namesake
+    const std::optional<DeliveryRow>& namesake,
+    std::span<const RidePair> pairs
 );
+// The delivery is live, and the one that it replaces is withdrawn.
+FactPage::Deliveries states_if_taken(const DeliveryRow& delivery);
 
 // Why a file gave unusually few facts. Empty if it did not.
 Message find_shortage(Gateway& gateway, const DeliveryRow& delivery);

@@ -1,8 +1,10 @@
 #include "tools/gateway/intake/file_delivery.h"
 
 #include "ledger/base/crypto.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/intake/file_checks.h"
+#include "tools/gateway/intake/pairing.h"
 #include "tools/gateway/ride_data/ride_table.h"
 
 #include <algorithm>
@@ -70,8 +72,10 @@ public:
         }
         is_inherited_ = is_in_ride_files(gateway_, rules_, file_.path);
         begin();
+        const bool may_replace =
+            !is_repeated_ && (file_.is_held || delivery_.replaces != 0 || is_careful(gateway_));
         const bool is_stored =
-            intake_.store(delivery_, is_repeated_, namesake_ ? namesake_->id : 0);
+            intake_.store(delivery_, is_repeated_, namesake_ ? namesake_->id : 0, may_replace);
         // If the clock has jumped ahead, rows were refused as too late.
         if (!is_stored || !file_.is_complete() || gateway_.node().is_clock_ahead()) {
             return {};
@@ -136,11 +140,13 @@ private:
 
     void activate_or_hold() {
         std::optional<Suspicion> suspicion;
+        std::vector<RidePair> pairs;
         if (!is_repeated_) {
+            pairs = find_ride_pairs(gateway_, states_if_taken(delivery_));
             const DeliveryRow stored = find_delivery(db_, "WHERE id = $1", {delivery_.id}).value();
             delivery_.first_day = stored.first_day;
             delivery_.last_day = stored.last_day;
-            suspicion = find_reason_to_hold(gateway_, file_, intake_, delivery_, namesake_);
+            suspicion = find_reason_to_hold(gateway_, file_, intake_, delivery_, namesake_, pairs);
             const bool is_strict = gateway_.state<RideSetup>().settings.is_strict;
             const bool is_held =
                 file_.is_held || !earlier_hold_reason_.empty() || (suspicion && is_strict);
@@ -160,6 +166,11 @@ private:
                 refused.save_lines(db_, delivery_.id);
             }
             update_delivery(db_, delivery_, is_live);
+            if (is_live && pairs.empty()) {
+                intake_.totals().late.save_lines(db_, delivery_.id);
+            } else if (is_live) {
+                queue_ride_pairs(db_, pairs, PairCause::replacement);
+            }
             if (auto replaced = find_delivery(db_, "WHERE id = $1", {delivery_.replaces});
                 replaced && !is_repeated_ && (is_live || replaced->state == "held")) {
                 replaced->state = "withdrawn";

@@ -76,7 +76,10 @@ bool FileIntake::may_be_known(const Fact& fact) {
     return known->second && filter_[filter_bit(fact.tag)];
 }
 
-bool FileIntake::store(const DeliveryRow& delivery, bool is_repeated, facts::DeliveryId namesake) {
+bool FileIntake::store(
+    const DeliveryRow& delivery, bool is_repeated, facts::DeliveryId namesake, bool keeps_late_rows
+) {
+    keeps_late_rows_ = keeps_late_rows;
     delivery_ = delivery.id;
     is_inherited_ = delivery.as_of == before_inherited;
     is_repeated_ = is_repeated;
@@ -248,6 +251,9 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
         shared = 0;
         FactPage page(gateway_);
         RideIntake intake(gateway_, page, valuer_, is_repeated_);
+        if (keeps_late_rows_) {
+            intake.keep_late_rows();
+        }
         intake.load(rows);
         // Release 0.3.0 applied these cancellations, and kept no trace of a later reinstatement.
         for (OfferedRow& row : rows) {
@@ -270,6 +276,11 @@ void FileIntake::store_page(const std::vector<OfferedRow>& offered) {
         page.save();
     });
     finish_rows(gateway_, rows, totals_.refused, alarm_subject_);
+    for (const OfferedRow& row : rows) {
+        if (row.is_late && row.outcome.empty()) {
+            totals_.late.add(row.statement.line, "too_late");
+        }
+    }
     for (const OfferedRow& row : rows) {
         const bool is_entry = row.fact.kind == Fact::Kind::entry;
         totals_.tagged += !is_entry && row.outcome.empty() ? 1 : 0;

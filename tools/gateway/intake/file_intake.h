@@ -21,6 +21,7 @@ public:
     // What the checks of a file need to know.
     struct Totals {
         RefusedRows refused;
+        RefusedRows late;           // stored all the same, see RideIntake::keep_late_rows()
         std::int64_t parsed = 0;    // rows other than entries that passed the filter
         std::int64_t unlinked = 0;  // rows other than entries
         std::int64_t tagged = 0;    // facts other than entries
@@ -37,7 +38,12 @@ public:
 
     const tools::FileSummary& summary() const { return rows_.summary(); }
     // False if the gateway is stopping. Throws 503 `event_key_missing`; earlier pages stay stored.
-    bool store(const DeliveryRow& delivery, bool is_repeated, facts::DeliveryId namesake);
+    bool store(
+        const DeliveryRow& delivery,
+        bool is_repeated,
+        facts::DeliveryId namesake,
+        bool keeps_late_rows
+    );
     Totals& totals() { return totals_; }
 
 private:
@@ -69,6 +75,7 @@ private:
     facts::DeliveryId namesake_ = 0;
     bool is_repeated_ = false;
     bool is_inherited_ = false;
+    bool keeps_late_rows_ = false;
     std::string alarm_subject_ = random_id();
 
     std::vector<bool> filter_;  // of links' cards, and the known tags of `days_`; empty: all pass

@@ -187,9 +187,10 @@ void RideIntake::store_covered(OfferedRow& row) {
                           (fact.kind == Fact::Kind::meter_day && fact.end >= rules.kept_since()));
     const bool is_late =
         known == nullptr && !may_serve && rules.days_left(fact.start, fact.end) < 1;
+    row.is_late = is_late && keeps_late_rows_ && may_pair(fact) && fact.end >= rules.kept_since();
     if (known != nullptr && known->is_final()) {
         row.outcome = known->state == RideState::erased ? "erased" : "conflict";
-    } else if (is_late && page_.versions_of(fact).empty()) {
+    } else if (is_late && !row.is_late && page_.versions_of(fact).empty()) {
         row.outcome = "too_late";
     } else if (fact.end > latest_end_) {
         refuse_row(

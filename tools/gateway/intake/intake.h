@@ -31,6 +31,7 @@ struct OfferedRow {
     std::string_view outcome = {};
     tools::RejectedRow why = {};  // if it is unreadable
     facts::Fact* stored = nullptr;
+    bool is_late = false;  // and stored, see RideIntake::keep_late_rows()
 };
 
 // The tag is empty without the event key. `map` is the scene's, or its `otherwise`.
@@ -55,6 +56,10 @@ public:
         Gateway& gateway, FactPage& page, RideValuer& valuer, bool is_repeated, Check check = {}
     );
 
+    // Stores rows past the reporting deadline too, if a replacement could pair their rides. Those
+    // that none pairs are deleted when they are derived.
+    void keep_late_rows() { keeps_late_rows_ = true; }
+
     // Loads all that these rows need, in a few queries.
     void load(std::span<const OfferedRow> rows);
     // Sets the empty outcomes. Throws 503 `event_key_missing` if a covered row has no key.
@@ -74,6 +79,7 @@ private:
     FactPage& page_;
     RideValuer& valuer_;
     bool is_repeated_;
+    bool keeps_late_rows_ = false;
     Check check_;
     TimeS latest_end_;
 };

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <ranges>
-#include <set>
 #include <tuple>
 
 namespace tanji::gateway {
@@ -46,7 +45,8 @@ Resends resends_of_account(
         RideEvaluator& evaluator = scenes.at(ride.text("scene")).evaluator;
         evaluated = {};
         evaluated.record = ride_record(ride.text("tag"), ride.text(column));
-        const auto choice = ride.is_null(column) ? std::nullopt : evaluator.evaluate(evaluated);
+        const bool is_unknown = ride.is_null(column) || is_concealed(ride.text(column));
+        const auto choice = is_unknown ? std::nullopt : evaluator.evaluate(evaluated);
         return choice ? evaluator.documents(*choice).methodology : nullptr;
     };
     std::ranges::sort(rides, {}, [](const Row& ride) {
@@ -89,31 +89,6 @@ Resends resends_of_account(
 }
 
 }  // namespace
-
-void learn_charges(Gateway& gateway, const RideRules& rules) {
-    std::set<std::string> with_caps;
-    for (const ledger::Methodology& version : rules.versions) {
-        if (!version.caps.empty()) {
-            with_caps.insert(version.ref);
-        }
-    }
-    if (with_caps.empty()) {
-        return;
-    }
-    Database& db = gateway.db();
-    for (const client::Batch& batch : batches_since(gateway, rules.kept_since())) {
-        if (gateway.is_stopping() || !with_caps.contains(batch.methodology) ||
-            !db.one(
-                "SELECT id FROM ride_batches WHERE id = $1 AND state IN ('issued', 'revoked')"
-                " AND leaves <> $2",
-                {batch.id, batch.leaves.size()}
-            )) {
-            continue;
-        }
-        const std::vector<BatchRecord> records = gateway.node().read_records(batch.id);
-        db.transaction([&] { store_cap_charges(db, batch.id, records, batch.leaves.size()); });
-    }
-}
 
 Resends find_resends(Database& db, const std::vector<RideRulesPtr>& current_scenes) {
     CappedScenes scenes;

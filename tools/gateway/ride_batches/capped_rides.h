@@ -20,16 +20,12 @@
 
 namespace tanji::gateway {
 
-// Copies the ledger's results into `charged` and `capped`, for each decided batch under caps that
-// is new or has changed, such as by a verifier's revocation.
-void learn_charges(Gateway& gateway, const RideRules& rules);
-
 // By tag, the micrograms that a ride would count if it were resent now.
 using Resends = std::map<std::string, Amount>;
 
 // A waiting correction uses a window twice. So an account gets rides of one batch only, and none
-// while one of its corrections waits. Rides of other scenes than these wait. REQUIRES: for each,
-// learn_charges() ran after the last verdict.
+// while one of its corrections waits. Rides of other scenes than these wait. REQUIRES: a
+// reconciliation has copied the ledger's charges since the last verdict.
 Resends find_resends(Database& db, const std::vector<RideRulesPtr>& current_scenes);
 
 }  // namespace tanji::gateway

@@ -5,10 +5,12 @@
 #include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/log/command.h"
 #include "tools/gateway/core/pacer.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/ride_batches/capped_rides.h"
 #include "tools/gateway/ride_batches/ride_verdicts.h"
+#include "tools/gateway/ride_data/ride_holds.h"
 #include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/client/compose.h"
 #include "tools/lib/rides/closed_accounts.h"
@@ -157,7 +159,8 @@ void RideRun::send_in_passes() {
 // as a new one. That is not done if its deadline is near, or its record cannot be revoked.
 bool RideRun::changes_terms(const Row& row, const ledger::Record& wanted) const {
     const std::string& tag = row.text("tag");
-    return periods_.start_of(ride_record(tag, row.text("counted")).end) !=
+    return !is_concealed(row.text("counted")) &&
+           periods_.start_of(ride_record(tag, row.text("counted")).end) !=
                periods_.start_of(wanted.end) &&
            rules_->days_left(wanted.start, wanted.end) >= 1 && !unrevocable_.contains(tag);
 }
@@ -182,25 +185,37 @@ void RideRun::drop_forbidden(const Row& row) {
 //     no `counted`                a batch: the group has a region
 //     both, and they differ       a correction: the group has a region and the old batch
 //     no `wanted`                 a revocation: the group has only the old batch
+//
+// Values that the verifier has refused count as not wanted. Held and paired rides stay due.
 void RideRun::plan_page(const std::vector<Row>& page) {
     const Amount grams = gateway_.state<RideSetup>().settings.daily_grams;
     const DayTotals heavy = heavy_days(db_, page, grams * micrograms_per_gram);
+    const std::map<std::string, RideHold> held = held_rides(gateway_, page);
+    const std::set<std::string> paired =
+        has_ride_pairs(db_) ? paired_tags(db_, tags_of(page)) : std::set<std::string>();
     std::map<RideState, DueRides> settled;
     for (const Row& row : page) {
         DueRide ride{row.text("tag"), row.text("wanted"), row.integer("n")};
+        ride.ledger_tag = row.text("ledger_tag");
         const bool is_counted = !row.is_null("counted");
         RideGroup group{is_counted ? row.text("batch") : "", {}, {}};
         if (row.integer("ended") <= row.integer("erased")) {
             drop_forbidden(row);
             continue;
         }
-        const bool has_room = resends_.contains(ride.tag) && !row.is_null("live");
-        if (ride.wanted == row.text("counted") && !(has_room && is_counted)) {
-            settled[is_counted ? RideState::issued : RideState::cancelled].push_back(std::move(ride)
-            );
+        const bool waits = held.contains(ride.tag) || paired.contains(ride.tag);
+        const bool has_room = resends_.contains(ride.tag) && !row.is_null("live") && !waits;
+        const std::optional<RideState> state = is_refused(row) && unrevocable_.contains(ride.tag)
+                                                   ? RideState::wrong
+                                                   : settled_state(row);
+        if (state && !(has_room && state == RideState::issued)) {
+            settled[*state].push_back(std::move(ride));
             continue;
         }
-        if (!ride.wanted.empty()) {
+        if (waits) {
+            continue;
+        }
+        if (!ride.wanted.empty() && !is_refused(row)) {
             if (row.is_null("live")) {
                 drop_forbidden(row);
                 continue;
@@ -385,7 +400,8 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
     std::vector<tools::ImportedRecord> records;
     for (const DueRide& ride : rides) {
         tools::ImportedRecord& evaluated = records.emplace_back();
-        evaluated.record = ride_record(ride.tag, ride.wanted);
+        evaluated.record =
+            ride_record(ride.ledger_tag.empty() ? ride.tag : ride.ledger_tag, ride.wanted);
         evaluated.corrects = CommandId::from_hex(group.old_batch);
         evaluator_->evaluate(evaluated);  // sets `required`; the dry run names what is wrong
     }
@@ -413,6 +429,7 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
         const std::string id = tools::new_id(now() * ms_per_s).hex();
         std::string body = signed_batch(id, records, group, header);
         const Answer dry_run = gateway_.node().dry_run(target, body);
+        need_reconciled(gateway_, "rides");  // the reply may have shown that this machine slept
         const auto refused_index = [&] {
             return static_cast<std::size_t>(required_number(dry_run.json, "index"));
         };
@@ -493,6 +510,7 @@ void RideRun::revoke(const std::string& batch, std::span<const DueRide> rides) {
     };
     std::string body = gateway_.node().command(id, revocation.draft());
     const Answer dry_run = gateway_.node().dry_run("/v1/commands", body);
+    need_reconciled(gateway_, "rides");
     // A ride that is revoked although it is wanted (see changes_terms()) needs another pass.
     is_complete_ = is_complete_ && std::ranges::all_of(rides, [](const DueRide& ride) {
                        return ride.wanted.empty();
@@ -589,40 +607,28 @@ void send_due_rides(Gateway& gateway) {
     RideSetup& setup = gateway.state<RideSetup>();
     IndependentSteps steps;
     steps.run([&] { derive_due(gateway); });
-    for (const Row& open : db.all("SELECT id FROM ride_batches WHERE state = 'sending'")) {
-        gateway.outbox().deliver(open.text("id"));
+    setup.invalidate();
+    reconcile(gateway, "rides");
+    std::set<std::string> due_scenes;
+    for (const Row& row : first_due_rides(db)) {
+        due_scenes.insert(row.text("scene"));
     }
-    follow_ride_verdicts(gateway);
-    steps.run([&] { follow_revocations(gateway); });
-    std::map<std::string, TimeS> oldest;  // of the due rides, by scene
-    for (const Row& row :
-         db.all("SELECT COALESCE(scene, '') AS scene, MIN(ended) AS ended FROM rides"
-                " WHERE state = 'new' GROUP BY 1")) {
-        oldest[row.text("scene")] = row.integer("ended");
-    }
-    if (!oldest.empty()) {
+    if (!due_scenes.empty()) {
         learn_endings(gateway);
     }
-    setup.invalidate();
     Pacer pacer(gateway);
     Resends resends;
     std::vector<RideRulesPtr> current_scenes;
     for (const SceneSettings& scene : setup.settings.scenes) {
-        const auto due = oldest.extract(scene.key);
+        const bool is_due = due_scenes.erase(scene.key) > 0;
         steps.run([&] {
-            const RideRulesPtr rules = setup.rules(gateway, scene.key);
-            if (due) {  // a batch with one of these rides was submitted after it ended
-                adopt_batches(gateway, *rules, due.mapped());
-                follow_ride_verdicts(gateway);
-            }
-            learn_charges(gateway, *rules);
-            if (due) {
+            if (is_due) {
                 RideRun(gateway, pacer, scene.key, resends).send_in_passes();
             }
             current_scenes.push_back(setup.rules(gateway, scene.key));
         });
     }
-    for (const auto& [scene, ended] : oldest) {
+    for (const std::string& scene : due_scenes) {
         gateway.alarm(
             "scene_unknown",
             scene,
@@ -667,6 +673,7 @@ void delete_old_rides(Gateway& gateway) {
     steps.finish();
     // Also the rides of scenes that the settings no longer have.
     delete_rides_before(gateway, before, std::nullopt);
+    delete_orphaned_holds(gateway.db());
     delete_file_digests_before(gateway.db(), before);
     delete_ride_batches_before(gateway.db(), before - report_days * tools::day_s);
 }

@@ -1,4 +1,4 @@
-// Reconciles the ledger with the table `rides`, scene by scene: it submits new rides in batches by
+// Makes the ledger agree with `wanted`, scene by scene: it submits new rides in batches by
 // district and month, changed ones as atomic corrections of their old batches, and revokes
 // cancelled ones. A batch has a range of accounts, so a person's rides share one allocation, and
 // one factor set and one version of methodology and earning terms (ride_documents.h). While shops

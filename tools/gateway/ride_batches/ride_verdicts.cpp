@@ -1,7 +1,9 @@
 #include "tools/gateway/ride_batches/ride_verdicts.h"
 
-#include "ledger/log/leaf.h"
+#include "tools/gateway/core/recovery.h"
+#include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/ride_data/fact_page.h"
+#include "tools/gateway/ride_data/ride_holds.h"
 #include "tools/gateway/ride_data/ride_table.h"
 
 #include <algorithm>
@@ -9,21 +11,51 @@
 namespace tanji::gateway {
 namespace {
 
-// The records that a rejection names as wrong. Only its leaf has them.
-RecordIndexes records_named_wrong(NodeClient& node, const client::Batch& batch) {
-    const JsonValue found =
-        node.read(fmt::format("/v1/leaves/{}", batch.leaves.at(batch.leaves.size() - 1)));
-    const ledger::Leaf leaf =
-        tools::unwrap(tools::Cause::unavailable, ledger::read_leaf(required_text(found, "text")));
-    const JsonValue verdict = json_of(leaf.payload);
+RecordIndexes records_in_ranges(const JsonValue::Array& ranges) {
     RecordIndexes named;
-    for (const JsonValue& range : list_of(member_of(verdict, "body"), "except")) {
+    for (const JsonValue& range : ranges) {
         const JsonValue::Array& ends = *range.array();
         for (std::uint64_t n = *ends.at(0).integer(); n <= *ends.at(1).integer(); ++n) {
             named.insert(static_cast<std::int64_t>(n));
         }
     }
     return named;
+}
+
+// The records that a verdict names as wrong. Of a rejection, only the leaf has them. An issued
+// batch has released them, but with later leaves also those that were revoked or corrected.
+RecordIndexes records_named_wrong(Gateway& gateway, const client::Batch& batch) {
+    if (batch.state == "rejected") {
+        const LedgerEntry verdict = read_entry(gateway, batch.leaves.at(batch.leaves.size() - 1));
+        return records_in_ranges(list_of(verdict.body, "except"));
+    }
+    RecordIndexes named = batch.issued_at ? record_indexes(batch.released) : RecordIndexes();
+    if (!named.empty() && batch.leaves.size() > 2) {
+        for (const BatchRecord& each : gateway.node().read_records(batch.id)) {
+            if (each.later != "excluded") {
+                named.erase(each.index);
+            }
+        }
+    }
+    return named;
+}
+
+// Applies the gateway's own revocations among the batch's leaves, if the database missed them.
+void adopt_own_revocations(Gateway& gateway, const client::Batch& batch) {
+    Database& db = gateway.db();
+    for (std::size_t i = 2; i < batch.leaves.size(); ++i) {
+        const LedgerEntry entry = read_entry(gateway, batch.leaves[i]);
+        if (entry.type != "activity.revoke" || !entry.is_of_gateway ||
+            !flag_of(entry.body, "free")) {
+            continue;
+        }
+        const RecordIndexes records = records_in_ranges(list_of(entry.body, "records"));
+        const auto adopt = [&] { return adopt_revocation(db, batch.id, records); };
+        if (has_counted_rides(db, batch.id, records)) {
+            is_lost_entry(gateway, entry) ? commit_lost_entry(gateway, entry.time, adopt)
+                                          : db.transaction(adopt);
+        }
+    }
 }
 
 void alarm_wrong_rides(Gateway& gateway, const std::string& batch, std::int64_t rides) {
@@ -60,6 +92,8 @@ RecordIndexes records_in_conflict(NodeClient& node, const client::Batch& batch) 
     return records;
 }
 
+}  // namespace
+
 void apply_ride_verdict(Gateway& gateway, const std::string& id) {
     NodeClient& node = gateway.node();
     const client::Batch batch = node.read_batch(id);
@@ -69,11 +103,7 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
     }
     const bool is_issued = state == BatchState::issued || state == BatchState::revoked;
     const bool is_rejected = state == BatchState::rejected;
-    // An issued batch has released the records that its verdict excluded, or that were revoked
-    // since.
-    const RecordIndexes refused = is_issued     ? record_indexes(batch.released)
-                                  : is_rejected ? records_named_wrong(node, batch)
-                                                : RecordIndexes();
+    const RecordIndexes refused = records_named_wrong(gateway, batch);
     const RecordIndexes conflicts = records_in_conflict(node, batch);
     const TimeS correctable_until = is_issued ? batch.correctable_until.value() / ms_per_s : 0;
     Database& db = gateway.db();
@@ -82,6 +112,7 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
             return;  // another instance took over after a lost database session
         }
         erase_rides(gateway, id, record_indexes(batch.erased));
+        touch_ride_batch(db, batch.corrects.value_or(""));
         request_cap_checks(db, id);
         gateway.count("rides_conflict", mark_conflicting_rides(db, id, conflicts));
         std::int64_t wrong = mark_sent_rides_wrong(db, id, refused);
@@ -103,6 +134,9 @@ void apply_ride_verdict(Gateway& gateway, const std::string& id) {
         }
         alarm_wrong_rides(gateway, id, wrong);
     });
+    if (is_issued && batch.leaves.size() > 2) {
+        apply_revocations(gateway, batch);
+    }
 }
 
 // Finds the records of an issued batch that somebody else has revoked. The batch's `released` lists
@@ -114,18 +148,19 @@ void apply_revocations(Gateway& gateway, const client::Batch& batch) {
     RecordIndexes revoked;
     if (has_counted_rides(db, batch.id, record_indexes(batch.released))) {
         for (const BatchRecord& each : gateway.node().read_records(batch.id)) {
-            if ((each.later == "revoked" || each.later == "freed") && each.outcome != "capped") {
+            if (!each.later.empty() && each.later != "replaced" && each.outcome != "capped") {
                 revoked.insert(each.index);
             }
         }
+    }
+    if (has_counted_rides(db, batch.id, revoked)) {
+        adopt_own_revocations(gateway, batch);
     }
     db.transaction([&] {
         const std::int64_t wrong = refuse_counted_rides(db, batch.id, revoked, batch.leaves.size());
         alarm_wrong_rides(gateway, batch.id, wrong);
     });
 }
-
-}  // namespace
 
 RecordIndexes record_indexes(const std::optional<std::vector<std::int64_t>>& list) {
     return list ? std::set(list->begin(), list->end()) : RecordIndexes();
@@ -173,42 +208,36 @@ void follow_ride_verdicts(Gateway& gateway) {
          gateway.db().all("SELECT id FROM ride_batches WHERE state = 'submitted' ORDER BY sent_at"
          )) {
         const std::string& id = batch.text("id");
-        if (!gateway.is_stopping() &&
-            client::read_batch(remote.get_json("/v1/activities/" + id), gateway.node().rules())
-                    .state != "submitted") {
+        if (gateway.is_stopping()) {
+            return;
+        }
+        const auto reply = remote.try_json("/v1/activities/" + id);
+        if (!reply && reply.error().cause == tools::Cause::not_found) {
+            continue;  // the reconciliation finds out why
+        }
+        if (client::read_batch(tools::unwrap(reply), gateway.node().rules()).state != "submitted") {
             apply_ride_verdict(gateway, id);
         }
     }
 }
 
-// Each revocation adds a leaf to its batch, so only batches with new leaves are read.
-void follow_revocations(Gateway& gateway) {
-    Database& db = gateway.db();
-    const Row first = db.one("SELECT MIN(sent_at) AS sent FROM ride_batches").value();
-    for (const client::Batch& batch :
-         batches_since(gateway, first.is_null("sent") ? now() : first.integer("sent"))) {
-        if (!gateway.is_stopping() &&
-            db.one(
-                "SELECT id FROM ride_batches WHERE id = $1 AND state IN ('issued', 'revoked')"
-                " AND followed < $2",
-                {batch.id, batch.leaves.size()}
-            )) {
-            apply_revocations(gateway, gateway.node().read_batch(batch.id));
-        }
-    }
+bool is_lost_entry(Gateway& gateway, const LedgerEntry& entry) {
+    return entry.is_of_gateway &&
+           !gateway.db().one("SELECT id FROM outbox WHERE id = $1", {entry.id});
 }
 
-void adopt_batches(Gateway& gateway, const RideRules& rules, TimeS since) {
-    for (const client::Batch& batch : batches_since(gateway, since)) {
-        const std::string& id = batch.id;
-        if ((batch.state == "submitted" || batch.state == "issued") &&
-            slug_of(batch.methodology) == slug_of(rules.methodology.ref) &&
-            !gateway.db().one("SELECT id FROM ride_batches WHERE id = $1 AND is_own = 1", {id})) {
-            const std::vector<BatchRecord> records = gateway.node().read_records(id);
-            const TimeS sent_at = batch.submitted_at.value() / ms_per_s;
-            gateway.db().transaction([&] { adopt_ride_batch(gateway.db(), id, sent_at, records); });
-        }
-    }
+void commit_lost_entry(
+    Gateway& gateway, TimeS time, const std::function<std::vector<LostChange>()>& adopt
+) {
+    derive_due(gateway);  // later, the backup's own statements would count as new
+    Database& db = gateway.db();
+    db.transaction([&] {
+        found_lost_entry(gateway, time);
+        lock_facts(db);
+        doubt_rides(db, adopt());
+        const TimeS newest = parse_amount(gateway.marked(lost_entry_mark).value_or("")).value_or(0);
+        gateway.mark(lost_entry_mark, std::to_string(std::max(newest, time)));
+    });
 }
 
 }  // namespace tanji::gateway

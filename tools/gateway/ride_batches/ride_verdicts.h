@@ -3,6 +3,7 @@
 
 #pragma once
 
+#include "tools/gateway/core/ledger_reads.h"
 #include "tools/gateway/ride_data/ride_rules.h"
 #include "tools/gateway/ride_data/ride_table.h"
 
@@ -13,11 +14,18 @@ void add_ride_handlers(Gateway& gateway);
 
 // Applies the verdicts and lapses of waiting batches.
 void follow_ride_verdicts(Gateway& gateway);
+void apply_ride_verdict(Gateway& gateway, const std::string& id);
 // Issued rides that someone else has revoked become `wrong`.
-void follow_revocations(Gateway& gateway);
-// Calls adopt_ride_batch() for the provider's batches since then that this database did not send.
-// Otherwise a restored backup would send their rides a second time.
-void adopt_batches(Gateway& gateway, const RideRules& rules, TimeS since);
+void apply_revocations(Gateway& gateway, const client::Batch& batch);
+
+// Whether a gateway of this member has sent the command, and this database's outbox lacks it.
+bool is_lost_entry(Gateway& gateway, const LedgerEntry& entry);
+// Runs `adopt`, doubts the rides that it returns, and reports the loss, in one transaction.
+void commit_lost_entry(
+    Gateway& gateway, TimeS time, const std::function<std::vector<LostChange>()>& adopt
+);
+// The time of the newest such entry, until a reconciliation has reviewed all holds.
+inline constexpr std::string_view lost_entry_mark = "rides.lost";
 
 // A batch's `erased` or `released`. Empty if the node has pruned the records, and so omits the
 // list.

@@ -2,6 +2,7 @@
 
 #include "ledger/base/crypto.h"
 #include "tools/gateway/ride_data/deliveries.h"
+#include "tools/gateway/ride_data/ride_holds.h"
 #include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/base/format.h"
 
@@ -33,6 +34,7 @@ StoredRide stored_ride(const Row& row) {
         .number = row.text("number"),
         .state = ride_state_of(row),
         .refused = row.text("refused"),
+        .on_ledger = row.text("on_ledger"),
         .known =
             {.valuation = {.values = row.text("wanted"), .micrograms = row.integer("micrograms")},
              .basis = row.integer("basis"),
@@ -44,7 +46,7 @@ StoredRide stored_ride(const Row& row) {
         .derived = row.is_null("derived") ? std::nullopt : std::optional(row.integer("derived")),
     };
     ride.known.account = ride.account;
-    const bool is_on_ledger = row.integer("is_on_ledger") != 0;
+    const bool is_on_ledger = !ride.on_ledger.empty();
     ride.is_dropped = ride.state == RideState::revoking ||
                       (!is_on_ledger && (!ride.is_wanted() || ride.state != RideState::due));
     if (ride.state == RideState::wrong || ride.state == RideState::too_late) {
@@ -220,7 +222,7 @@ void FactPage::read_rides(const std::vector<std::string>& tags, std::vector<Acco
              db_,
              "SELECT tag, link, card, account, scene, number, state, wanted, micrograms, basis,"
              " rides.ended, cancelled, derived, micrograms_before, refused,"
-             " CASE WHEN COALESCE(sent, counted) IS NULL THEN 0 ELSE 1 END AS is_on_ledger,"
+             " COALESCE(sent, counted) AS on_ledger,"
              " (SELECT correctable_until FROM ride_batches WHERE id = batch"
              " AND counted IS NOT NULL) AS correctable_until"
              " FROM rides LEFT JOIN links ON links.id = link WHERE tag IN ({})",
@@ -510,6 +512,11 @@ void FactPage::save_rides() {
         }
     }
     rebase_rides(db_, rides);
+    if ((!changed_.empty() || !restated_.empty()) && has_ride_holds(db_)) {
+        std::vector<std::string> tags;
+        std::ranges::set_union(changed_, restated_, std::back_inserter(tags));
+        review_ride_holds(db_, tags, restated_);
+    }
 }
 
 void FactPage::save() {

@@ -42,15 +42,19 @@ void lock_facts(Database& db);
 // The facts of a row of `fact_days`. Throws a DatabaseError if they are damaged.
 std::vector<facts::Fact> facts_in(const Row& row);
 
+// Whether the fact belongs to a ride whose tag changes with its times (ride_pairs.h).
+bool may_pair(const facts::Fact& fact);
+
 // A row of `rides`.
 struct StoredRide {
-    std::string link;  // empty: it is erased
+    std::string link;  // empty: it is erased, or only the ledger knows it
     std::string card;  // the digest of the link's
     UserId account;
     std::string scene;
     std::string number;
     RideState state = RideState::due;
     std::string refused;     // values that are not sent again
+    std::string on_ledger;   // the values that are sent, or else counted
     facts::KnownRide known;  // without values unless it is wanted; `end` is always set
     bool is_cancelled = false;
     bool is_dropped = false;         // neither on the ledger nor due, so it can only be sent anew
@@ -109,6 +113,12 @@ public:
     // is none. save() drops facts without statements.
     facts::Fact& find_or_add(facts::Fact fact);
 
+    // The reporting deadline does not apply to these tags, nor to those of queued pairs, because
+    // they are sent as corrections.
+    void waive_deadline(std::function<bool(const std::string& tag)> is_waived) {
+        is_waived_ = std::move(is_waived);
+    }
+
     // Deletes what links, erasures and discarded deliveries no longer allow.
     void purge();
     // Derives the loaded days, or only those of `accounts`, and changes their rides in memory.
@@ -160,12 +170,14 @@ private:
     void prepare(RideValuer& valuer);
     std::vector<facts::Fact*> earlier_meter_days(std::span<facts::Fact* const> facts);
     void apply(const std::string& tag, const facts::Ride& ride, PageResult& result);
+    bool is_newly_stated(const facts::Fact* fact);
     void count_new_rows(facts::Fact& fact, PageResult& result);
     void remove(facts::Fact& fact, std::string_view outcome);
 
     Gateway& gateway_;
     Database& db_;
     RideValuer* valuer_ = nullptr;
+    std::function<bool(const std::string&)> is_waived_;
     Day floor_;
     std::optional<bool> has_inheritable_;
     std::map<facts::DeliveryId, std::optional<facts::Delivery>> deliveries_;
@@ -177,8 +189,9 @@ private:
     std::set<facts::AccountDay> unexpanded_;  // their adjacent days may have to be loaded
     std::set<UserId> unpurged_;
     std::vector<std::string> uninherited_;
-    std::set<std::string> changed_;  // rides
-    std::set<std::string> rebased_;  // rides with only another basis or checksum
+    std::set<std::string> changed_;   // rides
+    std::set<std::string> rebased_;   // rides with only another basis or checksum
+    std::set<std::string> restated_;  // known rides that a new statement decides
     Tally tally_;
     RejectCounts rejects_;
 };

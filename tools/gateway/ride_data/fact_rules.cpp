@@ -2,6 +2,7 @@
 // `rides`, and how derived rides change that table.
 
 #include "tools/gateway/ride_data/fact_page.h"
+#include "tools/gateway/ride_data/ride_pairs.h"
 #include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/base/format.h"
 
@@ -43,6 +44,11 @@ Attention attention_of(std::string_view outcome) {
     return contains(final, outcome)                                  ? Attention::none
            : outcome == "entry_missing" || outcome == "exit_missing" ? Attention::lone_tap
                                                                      : Attention::rejected;
+}
+
+bool may_pair(const Fact& fact) {
+    return (fact.kind == Fact::Kind::exit || fact.kind == Fact::Kind::ride) &&
+           is_named_by_time(fact.number);
 }
 
 bool FactPage::has_consent(const Fact& fact) const {
@@ -199,7 +205,13 @@ facts::Valuation FactPage::value(const facts::Trip& trip) {
     // over.
     if (valuation.reason.empty() && needs_sending &&
         valuer_->rules(trip.fact->scene)->days_left(trip.start(), trip.fact->end) < 1) {
-        return {.reason = "too_late"};
+        const std::string& tag = trip.fact->tag;
+        const bool is_paired =
+            may_pair(*trip.fact) && ((is_waived_ && is_waived_(tag)) ||
+                                     !paired_tags(db_, as_rows(std::array{tag})).empty());
+        if (!is_paired) {
+            return {.reason = "too_late"};
+        }
     }
     return valuation;
 }
@@ -225,6 +237,13 @@ std::vector<Fact*> FactPage::earlier_meter_days(std::span<Fact* const> facts) {
     return earlier;
 }
 
+bool FactPage::is_newly_stated(const Fact* fact) {
+    return fact != nullptr && std::ranges::any_of(fact->statements, [&](const auto& each) {
+               return each.standing == facts::Statement::Standing::current &&
+                      (each.is_new || delivery(each.delivery).is_restated);
+           });
+}
+
 // Compares a derived ride with the stored one, and notes a change of `wanted` for save(). `ride`
 // has no fact if no live delivery states the tag.
 void FactPage::apply(const std::string& tag, const facts::Ride& ride, PageResult& result) {
@@ -233,6 +252,10 @@ void FactPage::apply(const std::string& tag, const facts::Ride& ride, PageResult
     facts::Valuation valuation = ride.valuation;
     if (stored ? stored->is_final() : valuation.values.empty() && !ride.is_cancelled) {
         return;
+    }
+    if (stored && (is_newly_stated(fact) || is_newly_stated(ride.entry)) &&
+        (!valuation.values.empty() || is_removal(*fact))) {
+        restated_.insert(tag);
     }
     // Values that the verifier has revoked do not return.
     if (stored && valuation.values == stored->refused &&

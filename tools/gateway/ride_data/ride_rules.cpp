@@ -195,6 +195,7 @@ RideRulesPtr RideSetup::rules(Gateway& gateway, const std::string& scene) {
     if (!held || std::abs(now() - held->loaded_at) > ride_rules_life_s) {
         const SceneSettings& of_scene = *settings.find_scene(settings.name_of(scene));
         held = load_ride_rules(gateway, of_scene, settings.event_keys);
+        last_valid_[scene] = held;
     }
     return held;
 }
@@ -208,6 +209,16 @@ std::vector<RideRulesPtr> RideSetup::all_rules(Gateway& gateway) {
     return all;
 }
 
+std::vector<RideRulesPtr> RideSetup::last_valid_rules(Gateway& gateway) {
+    std::vector<RideRulesPtr> all;
+    for (const SceneSettings& scene : settings.scenes) {
+        const auto loaded = tools::try_call([&] { return rules(gateway, scene.key); });
+        const std::scoped_lock lock(mutex_);
+        all.push_back(loaded.value_or(last_valid_.at(scene.key)));
+    }
+    return all;
+}
+
 void RideSetup::invalidate() {
     const std::scoped_lock lock(mutex_);
     rules_.clear();
@@ -217,19 +228,13 @@ std::string withdrawal_mark(const std::string& methodology) {
     return "rides.withdrawn " + methodology;
 }
 
-std::vector<client::Batch> batches_since(Gateway& gateway, TimeS since) {
-    constexpr TimeS tolerance_s = 300;
+std::map<std::string, EarningPeriods> earning_periods(Gateway& gateway) {
     tools::Remote remote = gateway.node().anonymous();
-    const std::string list = fmt::format(
-        "/v1/activities?provider={}&from={}",
-        gateway.member(),
-        std::max<TimeS>(since - tolerance_s, 0) * ms_per_s
-    );
-    std::vector<client::Batch> batches;
-    for (const JsonValue& each : remote.get_list(list)) {
-        batches.push_back(client::read_batch(each, gateway.node().rules()));
+    std::map<std::string, EarningPeriods> periods;
+    for (const RideRulesPtr& rules : gateway.state<RideSetup>().all_rules(gateway)) {
+        periods.try_emplace(rules->scene.key, remote, rules->scene.programme, rules->kept_since());
     }
-    return batches;
+    return periods;
 }
 
 std::int64_t report_within_days(Gateway& gateway) {

@@ -97,20 +97,24 @@ public:
     // and a scene has this key.
     RideRulesPtr rules(Gateway& gateway, const std::string& scene = {});
     std::vector<RideRulesPtr> all_rules(Gateway& gateway);
+    // Like all_rules(), but a scene that fails to load keeps its last snapshot. REQUIRES: each has
+    // loaded once, as it has after the start.
+    std::vector<RideRulesPtr> last_valid_rules(Gateway& gateway);
     // The next calls load them again.
     void invalidate();
 
 private:
     std::mutex mutex_;
     std::map<std::string, RideRulesPtr> rules_;  // by key
+    std::map<std::string, RideRulesPtr> last_valid_;
 };
 
 // Before rules 5, nodes do not list withdrawals. This mark records that the ledger has refused a
 // version, which then comes last.
 std::string withdrawal_mark(const std::string& methodology);
 
-// The provider's batches that were submitted since then, also by other programs.
-std::vector<client::Batch> batches_since(Gateway& gateway, TimeS since);
+// By the keys of the scenes. REQUIRES: outside a transaction.
+std::map<std::string, EarningPeriods> earning_periods(Gateway& gateway);
 
 // The reporting deadline of the first scene's methodology. REQUIRES: outside a transaction, because
 // it may ask a node.

@@ -1,5 +1,6 @@
 #include "tools/gateway/ride_data/ride_table.h"
 
+#include "ledger/base/crypto.h"
 #include "ledger/carbon/activities/batch_records.h"
 #include "ledger/carbon/methodology/cap.h"
 #include "tools/lib/rides/plausibility.h"
@@ -27,6 +28,14 @@ constexpr std::string_view erase_ride_sql =
 constexpr std::string_view counted_records_sql =
     "batch = $1 AND n IN ({}) AND state NOT IN ('sent', 'revoking') AND counted IS NOT NULL";
 
+// Makes a ride the record v.column2 of the batch $1.
+constexpr std::string_view enter_batch_sql =
+    "state = 'sent', batch = $1, n = CAST(v.column2 AS BIGINT),"
+    " old_batch = CASE WHEN counted IS NOT NULL THEN batch END,"
+    " old_n = CASE WHEN counted IS NOT NULL THEN n END";
+
+constexpr std::string_view is_idle_sql = "state NOT IN ('sent', 'revoking', 'conflict', 'erased')";
+
 // A ride becomes `wrong` with this many failed batches.
 constexpr int ride_rejections_max = 2;
 
@@ -42,14 +51,71 @@ std::string for_rides_of_link(std::string_view statement, std::string_view rest 
     );
 }
 
-// One row for each value, for run_in_bulk().
-std::vector<SqlValues> as_rows(const auto& values) {
+// The records that are not erased, by the tags of their rides.
+std::map<std::string, const BatchRecord*> by_ride(
+    Database& db, std::span<const BatchRecord> records
+) {
+    std::map<std::string, const BatchRecord*> found;
+    for (const BatchRecord& each : records) {
+        if (each.record) {
+            found.emplace(ride_key(*each.record), &each);
+        }
+    }
+    if (!db.one("SELECT tag FROM rides WHERE ledger_tag > '' ORDER BY ledger_tag LIMIT 1")) {
+        return found;
+    }
+    std::map<std::string, const BatchRecord*> paired;
+    for (const Row& ride : run_in_bulk(
+             db,
+             "SELECT tag, ledger_tag FROM rides WHERE ledger_tag IN ({})",
+             {},
+             as_rows(std::views::keys(found))
+         )) {
+        if (const auto record = found.extract(ride.text("ledger_tag"))) {
+            paired[ride.text("tag")] = record.mapped();
+        }
+    }
+    paired.merge(found);
+    return paired;
+}
+
+// Rows of tag, index, values, concealed values and micrograms, for all records but conflicts.
+std::vector<SqlValues> rows_of_records(
+    Database& db, std::span<const BatchRecord> records, bool with_released
+) {
     std::vector<SqlValues> rows;
-    rows.reserve(values.size());
-    for (const auto& value : values) {
-        rows.push_back({value});
+    for (const auto& [tag, each] : by_ride(db, records)) {
+        if (each->outcome != "conflict" && (with_released || each->later.empty())) {
+            const std::string values = ride_values(*each->record);
+            rows.push_back(
+                {tag,
+                 std::to_string(each->index),
+                 values,
+                 concealed(values),
+                 std::to_string(each->micrograms)}
+            );
+        }
     }
     return rows;
+}
+
+// Makes the rides of such rows `sent`, whatever they want. Their values are concealed unless they
+// meet `is_plain`. Returns each ride's `tag` and `counted`.
+std::vector<Row> force_rides_into_batch(
+    Database& db,
+    const std::string& batch,
+    std::span<const SqlValues> rows,
+    std::string_view is_plain
+) {
+    const std::string sql = fmt::format(
+        "UPDATE rides SET {}, sent = CASE WHEN {} THEN v.column3 ELSE v.column4 END,"
+        " micrograms_before = CAST(v.column5 AS BIGINT) FROM (VALUES {{}}) AS v"
+        " WHERE tag = v.column1 AND {} RETURNING tag, counted",
+        enter_batch_sql,
+        is_plain,
+        is_idle_sql
+    );
+    return run_in_bulk(db, sql, {batch}, rows);
 }
 
 std::int64_t count_wrong(const std::vector<Row>& rides) {
@@ -76,10 +142,9 @@ std::size_t put_rides_into_batch(
     std::string_view condition
 ) {
     const std::string sql = fmt::format(
-        "UPDATE rides SET state = 'sent', sent = v.column3, batch = $1,"
-        " n = CAST(v.column2 AS BIGINT), old_batch = CASE WHEN counted IS NOT NULL THEN batch END,"
-        " old_n = CASE WHEN counted IS NOT NULL THEN n END FROM (VALUES {{}}) AS v"
+        "UPDATE rides SET {}, sent = v.column3 FROM (VALUES {{}}) AS v"
         " WHERE tag = v.column1 AND state || '' = 'new' AND {} RETURNING tag",
+        enter_batch_sql,
         condition
     );
     return run_in_bulk(db, sql, {batch}, rows).size();
@@ -130,7 +195,8 @@ std::int64_t take_rides_out_of_batch(
         "UPDATE rides SET state = CASE WHEN wanted = sent AND rejections + $2 >= $5 THEN 'wrong'"
         " ELSE 'new' END, rejections = CASE WHEN wanted = sent THEN rejections + $2 ELSE 0 END,"
         " sent = NULL, batch = COALESCE(old_batch, batch), n = COALESCE(old_n, n),"
-        " old_batch = NULL, old_n = NULL, capped = capped * 0"
+        " old_batch = NULL, old_n = NULL, capped = capped * 0, refused = CASE"
+        " WHEN $2 >= $5 AND counted IS NULL AND sent LIKE '#%' THEN sent ELSE refused END"
         " WHERE batch = $1 AND n BETWEEN $3 AND $4 AND state = 'sent' RETURNING state",
         {batch, rejections, first, last, ride_rejections_max}
     ));
@@ -144,17 +210,17 @@ const StateMachine<RideState>& ride_states() {
         {due, "new", {sent, revoking, issued, cancelled, wrong, too_late, conflict, erased}},
         {sent, "sent", {issued, due, wrong, conflict, erased}},
         {revoking, "revoking", {cancelled, due, erased}},
-        {issued, "issued", {due, wrong, erased}},
-        {cancelled, "cancelled", {due, erased}},
-        {wrong, "wrong", {due, erased}},
-        {too_late, "too_late", {due, wrong, erased}},
+        {issued, "issued", {due, sent, wrong, erased}},
+        {cancelled, "cancelled", {due, sent, erased}},
+        {wrong, "wrong", {due, sent, erased}},
+        {too_late, "too_late", {due, sent, wrong, erased}},
         {conflict, "conflict", {erased}},
         {erased, "erased", {}},
     }};
     return machine;
 }
 
-// A decided batch becomes `submitted` again when it adopts more rides.
+// A decided batch becomes `submitted` again when it adopts more rides, or loses its verdict.
 const BatchStates& ride_batch_states() {
     using enum BatchState;
     static const BatchStates machine{{
@@ -185,10 +251,12 @@ RideState ride_state_of(const Row& row) {
 //     cancelled          1 if the provider has cancelled the ride, whatever its `state`
 //     scene              NULL for the first scene
 //     basis, derived     DerivedRide's `basis` and `checksum`
+//     ledger_tag         the tag of its records, if a pair has given it another than its own
 //
-// An adopted batch has `is_own` 0. Each command that concerns a batch adds a leaf to it on the
-// ledger: `leaves` and `followed` are how many it had when its charges and its revocations were
-// last copied. Only release 0.3.0 adds rows to `gate_entries` and `ride_files`.
+// A batch of another program has `is_own` 0. Each command that concerns a batch adds a leaf to it
+// on the ledger: `leaves` and `followed` are how many it had when its charges and its revocations
+// were last copied, and `changed` is when the gateway last learnt of one. Only release 0.3.0 adds
+// rows to `gate_entries` and `ride_files`.
 std::vector<std::string_view> ride_schema() {
     return {
         R"(
@@ -249,7 +317,15 @@ ALTER TABLE ride_batches ADD COLUMN followed BIGINT NOT NULL DEFAULT 2)",
         R"(
 CREATE TABLE reject_counts (reason TEXT, scene TEXT, station BLOB, n BIGINT NOT NULL,
     PRIMARY KEY (reason, scene, station));
-CREATE INDEX deliveries_listed_by_state ON deliveries (state, id))"
+CREATE INDEX deliveries_listed_by_state ON deliveries (state, id))",
+        R"(
+ALTER TABLE rides ADD COLUMN ledger_tag TEXT;
+CREATE INDEX rides_by_ledger_tag ON rides (ledger_tag) WHERE ledger_tag IS NOT NULL;
+ALTER TABLE ride_batches ADD COLUMN changed BIGINT;
+CREATE TABLE ride_pairs (tag TEXT PRIMARY KEY, old_tag TEXT NOT NULL UNIQUE, is_sent BIGINT NOT NULL);
+CREATE TABLE ride_holds (tag TEXT PRIMARY KEY, is_doubted BIGINT NOT NULL, undone TEXT,
+    restated TEXT, moved_to TEXT) WITHOUT ROWID;
+CREATE INDEX ride_holds_by_move ON ride_holds (moved_to) WHERE moved_to IS NOT NULL)"
     };
 }
 
@@ -298,6 +374,16 @@ ledger::Record ride_record(const std::string& tag, const std::string& values) {
         record.keys.push_back(static_cast<std::uint16_t>(number(key)));
     }
     return record;
+}
+
+std::string concealed(const std::string& values) {
+    constexpr std::size_t digits = 16;
+    return values.empty() || is_concealed(values) ? values
+                                                  : '#' + sha256(values).hex().substr(0, digits);
+}
+
+std::vector<SqlValues> tags_of(const std::vector<Row>& rides) {
+    return as_rows(std::views::transform(rides, [](const Row& ride) { return ride.text("tag"); }));
 }
 
 // --- Intake states what is wanted ---
@@ -366,6 +452,7 @@ std::vector<Row> take_gate_entries(Database& db) {
 std::vector<Row> due_rides(Database& db, const std::string& scene, const std::string& after) {
     static const std::string sql = fmt::format(
         "SELECT {0} AS person, tag, rides.ended, link, wanted, counted, batch, n, account, erased,"
+        " refused, ledger_tag, micrograms, micrograms_before,"
         " CASE WHEN links.ended IS NULL OR rides.ended <= covers_until THEN links.id END AS live"
         " FROM rides LEFT JOIN links ON links.id = link WHERE {1} AND {0} > $2 AND {0} <="
         " (SELECT MAX(person) FROM (SELECT {0} AS person FROM rides WHERE {1} AND {0} > $2"
@@ -374,6 +461,28 @@ std::vector<Row> due_rides(Database& db, const std::string& scene, const std::st
         "state = 'new' AND COALESCE(scene, '') = $1"
     );
     return db.all(sql, {scene, after});
+}
+
+std::vector<Row> first_due_rides(Database& db) {
+    return db.all(
+        "SELECT COALESCE(scene, '') AS scene, MIN(ended) AS ended FROM rides"
+        " WHERE state = 'new' GROUP BY 1"
+    );
+}
+
+bool is_refused(const Row& ride) {
+    return !ride.is_null("refused") &&
+           concealed(ride.text("refused")) == concealed(ride.text("wanted"));
+}
+
+std::optional<RideState> settled_state(const Row& due) {
+    if (is_refused(due)) {
+        return due.is_null("counted") ? std::optional(RideState::wrong) : std::nullopt;
+    }
+    if (due.is_null("link") || due.text("wanted") == due.text("counted")) {
+        return due.is_null("counted") ? RideState::cancelled : RideState::issued;
+    }
+    return std::nullopt;
 }
 
 DayTotals heavy_days(Database& db, const std::vector<Row>& due, Amount micrograms_max) {
@@ -454,6 +563,7 @@ void confirm_ride_batch(Database& db, const std::string& batch) {
     db.run(
         "UPDATE ride_batches SET state = 'submitted' WHERE id = $1 AND state = 'sending'", {batch}
     );
+    touch_ride_batch(db, batch);
 }
 
 // If this database is a restored backup, the ledger may have the batch despite its refusal. Without
@@ -467,6 +577,7 @@ std::int64_t finish_ride_revocation(
     Database& db, const std::string& command, const std::string& batch, bool is_executed
 ) {
     db.run("DELETE FROM ride_batches WHERE id = $1", {command});
+    touch_ride_batch(db, batch);
     return db.run(
         "UPDATE rides SET counted = CASE WHEN $2 = 0 THEN counted END,"
         " state = CASE WHEN $2 = 1 AND wanted IS NULL THEN 'cancelled' ELSE 'new' END"
@@ -484,6 +595,7 @@ bool decide_ride_batch(
         " WHERE id = $1 AND state = 'submitted'",
         {batch, ride_batch_states().name(verdict), correctable_until}
     );
+    touch_ride_batch(db, batch);
     return decided > 0;
 }
 
@@ -516,7 +628,8 @@ std::int64_t mark_sent_rides_wrong(
 
 std::int64_t issue_sent_rides(Database& db, const std::string& batch) {
     return db.run(
-        "UPDATE rides SET state = CASE WHEN wanted = sent THEN 'issued' ELSE 'new' END,"
+        "UPDATE rides SET state = CASE WHEN refused = sent THEN 'new'"
+        " WHEN wanted = sent THEN 'issued' ELSE 'new' END,"
         " counted = sent, sent = NULL, old_batch = NULL, old_n = NULL, rejections = 0"
         " WHERE batch = $1 AND state = 'sent'",
         {batch}
@@ -545,18 +658,14 @@ std::int64_t refuse_counted_rides(
     );
     const std::int64_t wrong = count_wrong(run_in_bulk(db, sql, {batch}, rows));
     db.run("UPDATE ride_batches SET followed = $2 WHERE id = $1", {batch, leaves});
+    touch_ride_batch(db, batch);
     return wrong;
 }
 
 void adopt_ride_batch(
     Database& db, const std::string& batch, TimeS sent_at, std::span<const BatchRecord> records
 ) {
-    std::vector<SqlValues> rows;
-    for (const auto& [index, record, outcome, micrograms, later] : records) {
-        if (record && later.empty() && outcome != "conflict") {
-            rows.push_back({ride_key(*record), std::to_string(index), ride_values(*record)});
-        }
-    }
+    const std::vector<SqlValues> rows = rows_of_records(db, records, /*with_released=*/false);
     constexpr std::string_view may_adopt =
         "CASE WHEN counted IS NOT NULL THEN batch <> $1"
         " ELSE wanted IS NULL OR substr(wanted, 1, 32) = substr(v.column3, 1, 32) END";
@@ -573,20 +682,162 @@ void erase_ride(Database& db, const std::string& batch, std::int64_t index) {
     db.run(fmt::format("{} WHERE batch = $1 AND n = $3", erase_ride_sql), {batch, now(), index});
 }
 
+// --- The database or the ledger went back ---
+
+std::vector<LostChange> adopt_lost_batch(
+    Database& db, const std::string& batch, TimeS sent_at, std::span<const BatchRecord> records
+) {
+    db.run(
+        "INSERT INTO ride_batches (id, state, is_own, sent_at) VALUES ($1, 'submitted', 1, $2)",
+        {batch, sent_at}
+    );
+    const std::vector<SqlValues> rows = rows_of_records(db, records, /*with_released=*/true);
+    std::map<std::string, std::string> values;  // by tag
+    std::vector<SqlValues> blanks;
+    for (const SqlValues& row : rows) {
+        values[row[0].bytes] = row[2].bytes;
+        blanks.push_back({row[0], sent_at, 0, 0, "new"});
+    }
+    run_in_bulk(
+        db,
+        "INSERT INTO rides (tag, ended, micrograms, cancelled, state) VALUES {}"
+        " ON CONFLICT DO NOTHING",
+        {},
+        blanks
+    );
+    std::vector<LostChange> changes;
+    for (const Row& ride :
+         force_rides_into_batch(db, batch, rows, "v.column3 IN (wanted, counted)")) {
+        changes.push_back({ride.text("tag"), ride.text("counted"), values.at(ride.text("tag"))});
+    }
+    return changes;
+}
+
+std::vector<LostChange> adopt_revocation(
+    Database& db, const std::string& batch, const RecordIndexes& records
+) {
+    const std::vector<SqlValues> rows = as_rows(records);
+    const std::string source = fmt::format("rides WHERE {}", counted_records_sql);
+    run_in_bulk(db, recheck_caps_sql("counted", source), {batch}, rows);
+    const std::vector<Row> rides =
+        run_in_bulk(db, "SELECT tag, counted FROM " + source, {batch}, rows);
+    run_in_bulk(
+        db, "UPDATE rides SET counted = NULL, state = 'new' WHERE tag IN ({})", {}, tags_of(rides)
+    );
+    std::vector<LostChange> changes;
+    changes.reserve(rides.size());
+    for (const Row& ride : rides) {
+        changes.push_back({ride.text("tag"), ride.text("counted"), ""});
+    }
+    return changes;
+}
+
+void settle_rides_without_facts(Database& db) {
+    db.run(
+        "UPDATE rides SET state = CASE WHEN counted IS NULL THEN 'cancelled' ELSE 'issued' END"
+        " WHERE state = 'new' AND link IS NULL"
+    );
+}
+
+void reveal_wanted_values(Database& db, std::span<const DueRide> rides) {
+    std::vector<SqlValues> rows;
+    for (const DueRide& ride : rides) {
+        rows.push_back({ride.tag, concealed(ride.wanted)});
+    }
+    run_in_bulk(
+        db,
+        "UPDATE rides SET sent = CASE WHEN sent = v.column2 THEN wanted ELSE sent END,"
+        " counted = CASE WHEN counted = v.column2 THEN wanted ELSE counted END"
+        " FROM (VALUES {}) AS v WHERE tag = v.column1",
+        {},
+        rows
+    );
+    request_cap_checks(db, rides);
+}
+
+void touch_ride_batch(Database& db, const std::string& batch) {
+    db.run("UPDATE ride_batches SET changed = $2 WHERE id = $1", {batch, now()});
+}
+
+void rewind_ride_batch(Database& db, const std::string& batch, bool is_kept) {
+    take_rides_out_of_batch(db, batch, /*rejections=*/0);
+    request_cap_checks(db, batch);
+    // Their waiting corrections are lost too, and will be rewound.
+    db.run(
+        "UPDATE rides SET counted = NULL, old_batch = NULL, old_n = NULL WHERE old_batch = $1",
+        {batch}
+    );
+    db.run(
+        "UPDATE rides SET state = CASE WHEN state = 'issued' THEN 'new' ELSE state END,"
+        " counted = NULL, batch = NULL, n = NULL, charged = 0, capped = NULL WHERE batch = $1",
+        {batch}
+    );
+    db.run(
+        is_kept ? "UPDATE ride_batches SET state = 'submitted' WHERE id = $1"
+                : "DELETE FROM ride_batches WHERE id = $1",
+        {batch}
+    );
+}
+
+void return_rides_to_batch(
+    Database& db, const std::string& batch, std::span<const BatchRecord> records
+) {
+    const auto row = db.one(
+        "UPDATE ride_batches SET leaves = 0, followed = 1 WHERE id = $1 RETURNING state", {batch}
+    );
+    const BatchState state = ride_batch_states().parse(row.value().text("state"));
+    const std::vector<SqlValues> rows =
+        rows_of_records(db, records, /*with_released=*/state == BatchState::submitted);
+    if (state == BatchState::submitted) {
+        force_rides_into_batch(db, batch, rows, "link IS NOT NULL");
+    } else if (state == BatchState::issued || state == BatchState::revoked) {
+        const std::string sql = fmt::format(
+            "UPDATE rides SET state = 'new', batch = $1, n = CAST(v.column2 AS BIGINT),"
+            " counted = CASE WHEN link IS NOT NULL THEN v.column3 ELSE v.column4 END,"
+            " micrograms_before = CAST(v.column5 AS BIGINT) FROM (VALUES {{}}) AS v"
+            " WHERE tag = v.column1 AND counted IS NULL AND {}",
+            is_idle_sql
+        );
+        run_in_bulk(db, sql, {batch}, rows);
+    }
+}
+
+// --- Pairs ---
+
+// Both rides of a pair change in one statement, so that each reads the other's old columns.
+void exchange_ride_records(Database& db, std::span<const RidePair> pairs) {
+    std::vector<SqlValues> rows;
+    for (const RidePair& pair : pairs) {
+        rows.push_back({pair.tag, pair.old_tag});
+    }
+    run_in_bulk(
+        db,
+        "UPDATE rides SET ledger_tag = NULLIF(COALESCE(o.ledger_tag, o.tag), rides.tag),"
+        " state = CASE WHEN o.state = 'sent' THEN 'sent' ELSE 'new' END, sent = o.sent,"
+        " counted = o.counted, batch = o.batch, n = o.n, old_batch = o.old_batch, old_n = o.old_n,"
+        " charged = o.charged, capped = o.capped, micrograms_before = o.micrograms_before,"
+        " refused = COALESCE(rides.refused, o.refused)"
+        " FROM (SELECT own, rides.* FROM (SELECT column1 AS own, column2 AS other"
+        " FROM (VALUES {0}) AS v UNION ALL SELECT column2, column1 FROM (VALUES {0}) AS v) AS p"
+        " CROSS JOIN rides WHERE tag = other) AS o WHERE rides.tag = own",
+        {},
+        rows
+    );
+}
+
 // --- Caps ---
 
 void store_cap_charges(
     Database& db, const std::string& batch, std::span<const BatchRecord> records, std::size_t leaves
 ) {
     std::vector<SqlValues> rows;  // of tag, micrograms, and 1 if a cap withheld some
-    for (const auto& [index, record, outcome, micrograms, later] : records) {
+    for (const auto& [tag, each] : by_ride(db, records)) {
+        const auto& [index, record, outcome, micrograms, later] = *each;
         // The ledger frees capped records with the last record of their batch that counts.
         const bool is_capped = (outcome == "cut" && later.empty()) ||
                                (outcome == "capped" && (later.empty() || later == "freed"));
         const Amount charged = later.empty() || later == "revoked" ? micrograms : 0;
-        if (record) {
-            rows.push_back({ride_key(*record), std::to_string(charged), is_capped ? "1" : "0"});
-        }
+        rows.push_back({tag, std::to_string(charged), is_capped ? "1" : "0"});
     }
     // An account needs a check if a ride now uses less, or is newly capped.
     const std::string recheck = recheck_caps_sql(
@@ -655,13 +906,22 @@ void delete_unsent_rides(Database& db, const std::string& link, std::string_view
     if (kept_scenes.empty()) {
         db.run("DELETE FROM gate_entries WHERE link = $1", {link});
     }
-    db.run(
-        for_rides_of_link(
-            "DELETE FROM rides",
-            uncovered + "AND counted IS NULL AND sent IS NULL AND state <> 'conflict'"
-        ),
-        {link, std::string(kept_scenes)}
-    );
+    for (const Row& deleted : db.all(
+             for_rides_of_link(
+                 "DELETE FROM rides",
+                 uncovered + "AND counted IS NULL AND sent IS NULL AND state <> 'conflict'"
+                             " RETURNING tag, refused"
+             ),
+             {link, std::string(kept_scenes)}
+         )) {
+        if (!deleted.is_null("refused")) {
+            db.run(
+                "INSERT INTO rides (tag, ended, micrograms, cancelled, state, refused)"
+                " VALUES ($1, $2, 0, 0, 'cancelled', $3)",
+                {deleted.text("tag"), now(), concealed(deleted.text("refused"))}
+            );
+        }
+    }
     // The ledger keeps what it has, unless the provider lowered it or gave it to another person.
     db.run(
         for_rides_of_link(

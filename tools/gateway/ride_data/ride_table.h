@@ -63,6 +63,24 @@ std::string ride_key(const ledger::Record& record);
 std::string ride_values(const ledger::Record& record);
 ledger::Record ride_record(const std::string& tag, const std::string& values);
 
+// A digest that stands for values. The columns have it for what the ledger shows and no delivery
+// states, because no link may cover that. Empty and concealed values stay as they are.
+std::string concealed(const std::string& values);
+inline bool is_concealed(std::string_view values) {
+    return values.starts_with('#');
+}
+
+// One row for each value, for run_in_bulk().
+std::vector<SqlValues> as_rows(const auto& values) {
+    std::vector<SqlValues> rows;
+    rows.reserve(values.size());
+    for (const auto& value : values) {
+        rows.push_back({value});
+    }
+    return rows;
+}
+std::vector<SqlValues> tags_of(const std::vector<Row>& rides);
+
 // --- Intake states what is wanted ---
 
 // A ride as a FactPage has derived it.
@@ -93,6 +111,13 @@ std::vector<Row> take_gate_entries(Database& db);
 // A page with all due rides of a scene for the next accounts after `after`, by account (`person`)
 // and end. Each has its link's `account` and `erased`, and `live` if the link's consent covers it.
 std::vector<Row> due_rides(Database& db, const std::string& scene, const std::string& after);
+// Each `scene` that has due rides, and when the first of them `ended`.
+std::vector<Row> first_due_rides(Database& db);
+// Whether the ride's `wanted` is what the verifier has revoked.
+bool is_refused(const Row& ride);
+// The state for a due ride that needs no command. That includes one without facts, which keeps
+// what the ledger has.
+std::optional<RideState> settled_state(const Row& due);
 
 // Micrograms by account and tools::day_of_total().
 using DayTotals = std::map<std::pair<std::string, Day>, Int128>;
@@ -108,6 +133,7 @@ struct DueRide {
     std::string wanted;      // empty: the ride must not count
     std::int64_t index = 0;  // of its counted record, in that record's batch
     Amount micrograms = 0;
+    std::string ledger_tag = {};  // empty: its records have `tag`
 };
 // Makes the rides the records of a new batch, in this order, and stores the batch as `sending`.
 // If a ride was skipped, the signed batch has outdated values: this returns false, and the caller
@@ -171,15 +197,58 @@ std::int64_t refuse_counted_rides(
     Database& db, const std::string& batch, const RecordIndexes& records, std::size_t leaves
 );
 
-// The ledger has a batch of this provider that this database did not send, as after a restored
-// backup. Due rides that are among its records become `sent` with the ledger's values, and the
-// batch `submitted`, so that its verdict applies as usual. A record of another account, as `tanji
-// import` may have sent it, adopts no uncounted ride: that ride will end as a conflict.
+// The ledger has a batch that another program of this provider has sent, such as `tanji import`.
+// Due rides that are among its records become `sent` with the ledger's values, and the batch
+// `submitted`, so that its verdict applies as usual. A record of another account adopts no
+// uncounted ride: that ride will end as a conflict.
 void adopt_ride_batch(
     Database& db, const std::string& batch, TimeS sent_at, std::span<const BatchRecord> records
 );
 // The ledger has erased this record.
 void erase_ride(Database& db, const std::string& batch, std::int64_t index);
+
+// --- The database or the ledger went back (ride_batches/reconciliation.h) ---
+
+// What a batch or revocation that the database lacked does to a ride. Empty: it counts nothing.
+struct LostChange {
+    std::string tag;
+    std::string before;
+    std::string after;
+};
+// Stores such a batch as `submitted`, and makes its rides `sent`, except erased ones. A ride that
+// the table lacks gets a row without link. REQUIRES: all earlier batches are reconciled.
+std::vector<LostChange> adopt_lost_batch(
+    Database& db, const std::string& batch, TimeS sent_at, std::span<const BatchRecord> records
+);
+// This gateway has revoked these records. Rides that still count with them become due.
+std::vector<LostChange> adopt_revocation(
+    Database& db, const std::string& batch, const RecordIndexes& records
+);
+// Gives due rides without link their settled_state().
+void settle_rides_without_facts(Database& db);
+// Replaces a concealed `sent` or `counted` with `wanted`, if that is what it stands for.
+void reveal_wanted_values(Database& db, std::span<const DueRide> rides);
+
+// Notes that a new leaf concerns the batch, so that a rewind reads it again.
+void touch_ride_batch(Database& db, const std::string& batch);
+// The ledger has lost the batch, or with `is_kept` only its verdict. Its rides lose their records
+// and become due. Those that the verifier has refused stay `wrong`.
+void rewind_ride_batch(Database& db, const std::string& batch, bool is_kept);
+// Gives the records of a submitted or issued batch back to the rides that have none, because the
+// ledger has lost its verdict, or their correction or revocation.
+void return_rides_to_batch(
+    Database& db, const std::string& batch, std::span<const BatchRecord> records
+);
+
+// --- Pairs (ride_pairs.h) ---
+
+struct RidePair {
+    std::string tag;
+    std::string old_tag;
+};
+// The two rides exchange all that they have on the ledger, including the tags for their records.
+// So no two rides ever share one. REQUIRES: neither is `revoking`, `conflict` or `erased`.
+void exchange_ride_records(Database& db, std::span<const RidePair> pairs);
 
 // --- Caps (ride_batches/capped_rides.h) ---
 
@@ -207,7 +276,8 @@ std::vector<Row> rides_of_account(Database& db, const std::string& account);
 // Deletes the rides and corrections of an ended link that the ledger does not have, except those up
 // to its `covers_until`, and those of `kept_scenes`, which is written like CardLink::scenes without
 // times. Without consent no new values may be sent, so a ride that was corrected downwards is
-// revoked instead.
+// revoked instead. One that the verifier has revoked keeps its tag and a digest, in case the card
+// is linked again.
 void delete_unsent_rides(Database& db, const std::string& link, std::string_view kept_scenes = {});
 // Erases the link's rides that ended up to `until`.
 void forget_rides(Database& db, const std::string& link, TimeS until);

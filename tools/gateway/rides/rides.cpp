@@ -8,13 +8,16 @@
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/intake/file_delivery.h"
 #include "tools/gateway/intake/inbox.h"
+#include "tools/gateway/intake/pairing.h"
 #include "tools/gateway/intake/ride_requests.h"
 #include "tools/gateway/intake/uploads.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/office/audit.h"
 #include "tools/gateway/ride_batches/daily_run.h"
+#include "tools/gateway/ride_batches/reconciliation.h"
 #include "tools/gateway/ride_batches/ride_verdicts.h"
 #include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/rides/held_rides.h"
 #include "tools/gateway/rides/summary.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/rides/record_maker.h"
@@ -110,7 +113,7 @@ Json show_ride_rows(Gateway& gateway, Call& call) {
         rows.push_back(json_object({
             {"index", ride.integer("n")},
             {"number", or_null(ride.text("number"))},
-            {"link", call.staff ? Json(nullptr) : Json(ride.text("link"))},
+            {"link", call.staff ? Json(nullptr) : or_null(ride.text("link"))},
             {"state", ride.text("state")},
         }));
     }
@@ -156,6 +159,31 @@ void check_ride_supply(Gateway& gateway) {
         if (rules->import.event_key(year, time_s_max) == nullptr) {
             gateway.alarm("event_key_missing", std::to_string(year), missing_key_message(year));
         }
+    }
+}
+
+// REQUIRES: the verdicts were just followed.
+void check_verifier(Gateway& gateway) {
+    std::int64_t settle_days = 0;  // for which the ledger accepts no verdict
+    for (const RideRulesPtr& rules : gateway.state<RideSetup>().last_valid_rules(gateway)) {
+        settle_days = std::max<std::int64_t>(settle_days, rules->versions.front().settle_days);
+    }
+    const Row waiting = gateway.db()
+                            .one(
+                                "SELECT COUNT(*) AS n, MIN(id) AS id FROM ride_batches"
+                                " WHERE state = 'submitted' AND sent_at < $1",
+                                {now() - (settle_days + 1) * tools::day_s}
+                            )
+                            .value();
+    if (waiting.integer("n") > 0) {
+        gateway.alarm(
+            "verifier_silent",
+            "",
+            tr("{} batches have waited for a verdict for over a day, so their riders have no "
+               "points yet. Ask the verifier about batch {}",
+               waiting.integer("n"),
+               waiting.text("id"))
+        );
     }
 }
 
@@ -290,17 +318,34 @@ void add_rides(Gateway& gateway, FieldReader& in) {
     add_ride_handlers(gateway);
     gateway.describe("strict", [&setup] { return Json(setup.settings.is_strict); });
 
+    add_recovery_steps(
+        gateway,
+        {
+            .name = "rides",
+            .after_restore = tr("deliver the files again, repeat the requests with rides, and "
+                                "repeat each acceptance, replacement, withdrawal and alias"),
+            .reconcile = std::bind_front(reconcile_rides, std::ref(gateway)),
+            .report = std::bind_front(report_held_rides, std::ref(gateway)),
+        }
+    );
+
+    // This comes before the inbox, so that files which are delivered again count as new statements.
+    gateway.every_round("rides_reconcile", [&gateway] { reconcile_if_due(gateway, "rides"); });
     gateway.every_round("rides_tidy", [&gateway] { repair_facts(gateway); });
     if (!setup.settings.inbox.empty()) {
         const auto inbox = std::make_shared<RideInbox>(gateway);
         gateway.every_round("rides_inbox", [inbox] { inbox->read_files(); });
         gateway.daily("rides_old_files", [inbox] { inbox->sweep(); });
     }
-    gateway.every_round("rides_derive", [&gateway] { derive_due(gateway); });
+    gateway.every_round("rides_derive", [&gateway] {
+        derive_due(gateway);
+        apply_ride_pairs(gateway);
+    });
     gateway.every_round("rides_verdicts", [&gateway, polled = TimeS{0}]() mutable {
         if (now() - polled >= verdict_poll_s) {
             polled = now();
             follow_ride_verdicts(gateway);
+            check_verifier(gateway);
         }
     });
     gateway.daily("rides_retry", [&gateway] {

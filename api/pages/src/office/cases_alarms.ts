@@ -160,6 +160,7 @@ const fileAlarms = (): Record<string, Advice> => {
       ...replace,
     ),
     rides_shifted: advice(say('行程整体偏移了几个小时', 'Rides moved by whole hours'), ...replace),
+    rides_late: advice(say('文件已过报送期限', 'A file is past the deadline'), ...replace),
     exported_later: advice(
       say('文件的导出时间在未来', 'A file was exported in the future'),
       '请核对导出系统的时钟，再采纳或撤回。',
@@ -265,6 +266,14 @@ const rideAlarms = (): Record<string, Advice> => {
         'Propose factors that cover those days. The rides wait until their deadline.',
       ),
       'decisions',
+    ],
+    verifier_silent: [
+      say('批次超过一天未核查', 'Batches have had no verdict for a day'),
+      say('请联系核查机构。', 'Ask the verifier.'),
+    ],
+    batch_missing: [
+      say('节点上缺少已报送的批次', 'The node lacks a batch that was sent'),
+      forTechnician('联系节点的运维人员。', 'ask the operator of the node.'),
     ],
     rides_wrong: [say('核查方认定部分行程有误', 'The verifier found wrong rides'), ask],
     batch_rejected: [say('批次被核查方驳回', 'The verifier rejected a batch'), ask],

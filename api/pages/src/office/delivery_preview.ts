@@ -5,7 +5,8 @@ import { type FileName, fileText } from './delivery_words.js';
 import { facts } from './parts.js';
 
 export interface Preview {
-  rides: Record<'added' | 'changed' | 'revoked' | 'too_late' | 'supported', number>;
+  rides: Record<'added' | 'changed' | 'revoked' | 'too_late' | 'supported', number> &
+    Partial<Record<'paired' | 'lost', number>>;
   people: number;
   people_losing: number;
   points_added: string;
@@ -40,7 +41,7 @@ export function previewView(preview: Preview): View {
       [say('更正的出行', 'Rides corrected'), count(rides.changed)],
       [say('撤销的出行', 'Rides revoked'), count(rides.revoked)],
       ...unlessZero(say('其他文件中也有，不变', 'Kept: another file has them'), rides.supported),
-      ...unlessZero(say('已过期限，不变', 'Unchanged: past the deadline'), rides.too_late),
+      ...unlessZero(say('已过期限，无法报送', 'Cannot be sent: past the deadline'), rides.too_late),
       [say('补发积分', 'Points added'), count(preview.points_added)],
       [say('扣回积分', 'Points taken back'), count(preview.points_taken)],
       [
@@ -51,6 +52,18 @@ export function previewView(preview: Preview): View {
       ],
     ])}
     <small>${say('积分未计上限和取整。', 'Points are before caps and rounding.')}</small>
+    ${!!rides.lost && html`<p class="note">
+      ${say(
+        `撤销的出行中有 ${count(rides.lost)} 次已过报送期限，撤销后无法恢复。`,
+        `Lost for good: ${count(rides.lost)} of the revoked rides cannot be reported again.`,
+      )}
+    </p>`}
+    ${!!rides.paired && html`<p class="note">
+      ${say(
+        `${count(rides.paired)} 次出行只更正时间，积分不变。此后如有他方重复报送这些出行，账本无法识别。`,
+        `Only the times change for ${count(rides.paired)} of the corrected rides. The ledger will not notice a second report of them.`,
+      )}
+    </p>`}
     ${preview.may_pay_again && html`<p class="note">
       ${say(
         '按账本现行规则，已花掉的积分不会扣回；这些出行若再次计入，会再发一次。',

@@ -100,6 +100,10 @@ export function holdText({ reason }: Delivery): string {
       '它与此前的文件同名，但时间整体相差若干小时：其中一份可能是按 UTC 导出的。请替换原文件，否则会重复发放。',
       'It has the rides of an earlier file, moved by whole hours: one of them may be in UTC. Replace that file, or the rides are paid twice.',
     ),
+    rides_late: say(
+      '其中多数出行已过报送期限。如果它更正的是此前某个文件的时间，请替换该文件。',
+      'Most of its rides are past the reporting deadline. If it repairs the times of an earlier file, replace that file.',
+    ),
     exported_later: say(
       '它的导出时间晚于现在。请检查导出系统的时钟。',
       'Its export time lies in the future. Check the clock of the exporting system.',

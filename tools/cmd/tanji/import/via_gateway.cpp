@@ -72,6 +72,7 @@ Message named_doubt(const std::string& code) {
     return code == "count_differs"    ? tr("its rows differ from the count that it states")
            : code == "exported_later" ? tr("its export time lies in the future")
            : code == "rides_shifted"  ? tr("it moves the rides of its namesake by whole hours")
+           : code == "rides_late"     ? tr("most of its rides are past the reporting deadline")
            : code == "same_name"      ? tr("it lacks rows of an earlier file of that name")
            : code == "takes_back"     ? tr("it lowers or revokes many rides")
            : code == "withdrawn"      ? tr("these rows were withdrawn before")
@@ -221,6 +222,17 @@ private:
                preview.text_in("points_added"),
                preview.text_in("points_taken"))
         );
+        if (const std::uint64_t paired = number_of(rides, "paired"); paired > 0) {
+            show(tr(
+                "{} rides only get other times. The ledger will not notice a second report of them",
+                paired
+            ));
+        }
+        if (const std::uint64_t lost = number_of(rides, "lost"); lost > 0) {
+            show(tr(
+                "{} revoked rides are too old to be reported again: they are lost for good", lost
+            ));
+        }
         if (flag_of(preview, "may_pay_again")) {
             show(tr("before rules 5, spent points of a revoked ride can be paid again"));
         }

@@ -1,0 +1,209 @@
+// A provider's rides after its database or the ledger went back, and the repair of a gate file's times.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  DAY, HOUR, advance, alarms, backUpNode, batches, certco, deliver, forgetAlarms, found, fresh, jobs, metro, night, now, ok, people,
+  recordOf, report, revoke, ride, successor, taps,
+} from './world.mjs';
+
+await found();
+const node = await metro.proxy();
+
+const pointsOf = (all) => Promise.all(all.map((each) => each.points()));
+const file = (...rows) => deliver(`${fresh().replace(/\d/g, '')}x.csv`, rows);
+const decide = ({ delivery }, verb, body = {}) => metro.call(`/v1/deliveries/${delivery}/${verb}`, body);
+const replace = async (old, delivery) => ok(await decide(delivery, 'accept', { replaces: old.delivery })).preview;
+const recordReads = () => node.seen.filter(({ path }) => path.includes('/records')).length;
+
+async function run() {
+  await advance(5_000);
+  assert.deepEqual(await jobs(metro, certco, metro), []);
+}
+
+/** Boots from the snapshot, and kills the gateway when it reads the second batch's records. */
+async function revertWithKill(snapshot) {
+  await metro.kill();
+  let reads = 0;
+  const isReached = new Promise((resolve) => {
+    node.intercept = (asked, forward) => (asked.path.includes('/records') && ++reads > 1 ? new Promise(resolve) : forward());
+  });
+  await metro.revert(snapshot);
+  await isReached;
+  await metro.kill();
+  node.reset();
+  await metro.start();
+}
+
+test('after an unmarked snapshot and a kill, outdated gate rides wait, and repeating the lost period releases them', async () => {
+  const all = await people(6);
+  const [misdated, unsent, old, tapped, withdrawn, newcomer] = all;
+  const end = now() - DAY;
+  const [entry, exit] = taps(tapped, 50, end);
+  const wrong = await file(taps(misdated, 10, end - 2 * DAY));
+  await file(taps(unsent, 50, end), taps(old, 50, end), [entry, exit]);
+  const snapshot = await metro.snapshot();
+
+  let added;
+  const beforeRun = async () => {
+    await replace(wrong, await file(taps(misdated, 10, end)));
+    added = await file(taps(withdrawn, 10, end));
+  };
+  const laterEntry = { ...taps(tapped, 10, end + 600_000)[0], station: taps(tapped, 30)[1].station };
+  const corrections = () => file(taps(old, 10, end), [laterEntry]);
+  await beforeRun();
+  await run();
+  await corrections();
+  await run();
+  const paid = [467, 2335, 467, 934, 467];
+  assert.deepEqual(await pointsOf(all), [...paid, 0]);
+
+  await revertWithKill(snapshot);
+  const status = await metro.recover();
+  assert.ok(status.database && status.deliveries.includes(wrong.delivery));
+  assert.match(status.lost.join(), /the rows of 2 rides/);
+  assert.ok(!(await metro.database.dump()).includes(`${withdrawn.account} `), 'the ledger’s values are not copied');
+  await advance(2 * HOUR);
+  await report(ride(newcomer, 10, now() - HOUR));
+  await run();
+  assert.deepEqual(await pointsOf(all), [...paid, 467]);
+
+  await beforeRun();
+  await corrections();
+  await file(taps(unsent, 20, end));
+  ok(await decide(added, 'withdraw'));
+  await run();
+  assert.deepEqual(await pointsOf(all), [...paid, 467]);
+  assert.match(alarms('metro').join(), /the first deadline is/);
+  assert.match(await metro.tool('recover --finish', { status: 2 }), /pays 0 points and takes back 1868/);
+  assert.deepEqual((await metro.finish()).deliveries, []);
+  await run();
+  assert.deepEqual(await pointsOf(all), [467, 934, 467, 934, 0, 467]);
+});
+
+test('if nobody repeats the lost decisions, only --delivery sends undone values', async () => {
+  const all = await people(2);
+  const end = now() - DAY;
+  const skipped = await file(taps(all[0], 10, end));
+  const backup = await metro.backup();
+  ok(await decide(skipped, 'withdraw'));
+  for (const km of [50, 10]) await file(taps(all[1], km, end)).then(run);
+  await metro.restore(backup);
+  await metro.finish();
+  const old = await file(taps(all[1], 50, end));
+  await run();
+  assert.deepEqual(await pointsOf(all), [0, 467]);
+  assert.deepEqual((await metro.recover()).deliveries, [skipped.delivery, old.delivery]);
+  assert.match(await metro.tool(`recover --delivery ${old.delivery} --yes`), /pays 1868 points/);
+  await run();
+  assert.deepEqual(await pointsOf(all), [0, 2335]);
+  ok(await decide(skipped, 'withdraw'));
+});
+
+test('with released settings and no person, what was taken back stays so', async () => {
+  await metro.restart({ careful_recovery: undefined });
+  const all = await people(5);
+  const [lowered, cancelled, revoked, plain, unknown] = all.map((each) => ride(each, 50));
+  await report(lowered, cancelled, revoked, plain);
+  const backup = await metro.backup();
+  await report(unknown);
+  await run();
+  const repairs = [{ ...lowered, distance_m: 10_000 }, { ...cancelled, cancelled: true }];
+  await report(...repairs);
+  for (const each of [revoked, unknown]) await revoke(await recordOf(each));
+  await run();
+  await metro.restore(backup);
+  for (const repeated of [[plain], [unknown, ...repairs]]) {
+    await run();
+    await report(...repeated);
+    await run();
+    assert.deepEqual(await pointsOf(all), [467, 0, 0, 2335, 0]);
+  }
+  await metro.finish();
+  await metro.restart({ careful_recovery: true });
+});
+
+test('a successor gets lost rides, verdicts, corrections and known revocations again', async () => {
+  const all = await people(6);
+  const [lowered, cancelled, revoked, waiting, lost, lostAndRevoked] = all.map((each) => ride(each, 50));
+  await report(lowered, cancelled, revoked);
+  await run();
+  await advance(2 * HOUR);
+  await report(waiting);
+  await jobs(metro);
+  await backUpNode();
+  await report({ ...lowered, distance_m: 10_000 }, { ...cancelled, cancelled: true }, lost, lostAndRevoked);
+  await run();
+  for (const each of [revoked, lostAndRevoked]) await revoke(await recordOf(each));
+  await run();
+  await successor();
+  await night();
+  assert.deepEqual(await pointsOf(all), [467, 0, 0, 2335, 2335, 0]);
+  assert.equal((await metro.finish()).database, null);
+});
+
+test('an unchanged day reads no record, and a verifier’s silence is an alarm after a day', async () => {
+  await certco.stop();
+  await report(ride((await people(1))[0], 10));
+  await jobs(metro);
+  forgetAlarms();
+  node.reset();
+  for (const [hours, isRaised] of [[23, false], [2, true]]) {
+    await advance(hours * HOUR);
+    assert.deepEqual(await jobs(metro, metro), []);
+    assert.equal(alarms('metro').join().includes('waited for a verdict'), isRaised);
+  }
+  assert.equal(recordReads(), 0);
+  await certco.start();
+  await run();
+});
+
+test('a repaired file that comes again after a restore finds its corrected records', async () => {
+  const [me] = await people(1);
+  const end = now() - DAY;
+  const wrong = await file(taps(me, 10, end - 8 * HOUR));
+  await run();
+  const backup = await metro.backup();
+  assert.equal((await replace(wrong, await file(taps(me, 10, end)))).rides.paired, 1);
+  await run();
+  await metro.restore(backup);
+  await metro.finish();
+  const count = (await batches()).length;
+  const right = await file(taps(me, 10, end));
+  await run();
+  await replace(wrong, right);
+  await run();
+  assert.deepEqual([await me.points(), (await batches()).length], [467, count]);
+  ok(await decide(right, 'withdraw'));
+  await run();
+  assert.equal(await me.points(), 0);
+});
+
+test('repairing times on day 40 is a correction, and the preview names the ride that it would lose', async () => {
+  const all = await people(3);
+  const end = now() - 20 * DAY;
+  const rows = (shift, lastKm) => all.map((each, n) => taps(each, n === 2 ? lastKm : 10, end + shift));
+  const wrong = await file(...rows(-8 * HOUR, 10));
+  await run();
+  const count = (await batches()).length;
+  await advance(20 * DAY);
+
+  const unpaired = await file(taps(all[0], 70, end + HOUR));
+  const { digest } = ok(await decide(unpaired, 'accept?dry_run=true', { replaces: wrong.delivery })).preview;
+  assert.equal((await decide(unpaired, 'accept', { replaces: wrong.delivery, digest })).body.code, 'rides_lost');
+  const right = await file(...rows(0, 20));
+  assert.deepEqual([right.state, right.reason], ['held', 'rides_late']);
+  const { code, preview } = (await decide(right, 'accept', { replaces: wrong.delivery })).body;
+  assert.deepEqual([code, preview.points_taken], ['rides_lost', '467']);
+  assert.deepEqual(preview.rides, { added: 0, changed: 2, paired: 2, revoked: 1, lost: 1, too_late: 1, supported: 0 });
+  ok(await decide(right, 'accept', { replaces: wrong.delivery, digest: preview.digest }));
+  await run();
+  assert.deepEqual(await pointsOf(all), [467, 467, 0]);
+
+  await file(taps(all[0], 30, end));
+  await run();
+  assert.deepEqual(await pointsOf(all), [1401, 467, 0]);
+  assert.equal((await replace(right, wrong)).rides.paired, 1);
+  await run();
+  assert.deepEqual(await pointsOf(all), [1401, 467, 0]);
+  assert.deepEqual((await batches()).slice(count).map(({ corrects }) => Boolean(corrects)), [true, true, true]);
+});

@@ -1,0 +1,219 @@
+#include "tools/gateway/ride_batches/reconciliation.h"
+
+#include "tools/gateway/core/ledger_reads.h"
+#include "tools/gateway/intake/pairing.h"
+#include "tools/gateway/ride_batches/ride_verdicts.h"
+#include "tools/gateway/ride_data/ride_holds.h"
+
+#include <algorithm>
+#include <unordered_map>
+
+namespace tanji::gateway {
+namespace {
+
+// Unknown batches from before this time were checked for a gateway's signature.
+constexpr std::string_view compared_rides_mark = "rides.compared";
+
+bool was_issued(std::string_view state) {
+    return state == "issued" || state == "revoked";
+}
+
+TimeS submitted_s(const client::Batch& batch) {
+    return batch.submitted_at.value() / ms_per_s;
+}
+
+// Undoes what this database has learnt from lost leaves. All rides leave their lost records first,
+// and then return to the surviving ones, in the ledger's order.
+void rewind_rides(Gateway& gateway, const LedgerCut& cut) {
+    Database& db = gateway.db();
+    std::map<std::int64_t, client::Batch> surviving;  // by their first leaves
+    for (const Row& row : db.all(
+             "SELECT id, state FROM ride_batches WHERE COALESCE(changed, $2) >= $1 OR sent_at >= "
+             "$1",
+             {cut.time - clock_tolerance_ms / ms_per_s, watched_since(gateway)}
+         )) {
+        const std::string& state = row.text("state");
+        const auto batch = find_batch(gateway, row.text("id"));
+        const bool keeps_verdict = batch && (state == "submitted" || state == batch->state ||
+                                             (was_issued(state) && was_issued(batch->state)));
+        if (!keeps_verdict) {
+            db.transaction([&] { rewind_ride_batch(db, row.text("id"), batch.has_value()); });
+        }
+        if (batch) {
+            surviving.emplace(batch->leaves.at(0), *batch);
+        }
+    }
+    for (const auto& [leaf, batch] : surviving) {
+        const std::vector<BatchRecord> records = gateway.node().read_records(batch.id);
+        db.transaction([&] { return_rides_to_batch(db, batch.id, records); });
+    }
+}
+
+class RideReconciliation {
+public:
+    explicit RideReconciliation(Gateway& gateway) : gateway_(gateway), db_(gateway.db()) {
+        std::map<std::string, TimeS> first_due;  // by scene
+        for (const Row& row : first_due_rides(db_)) {
+            first_due[row.text("scene")] = row.integer("ended");
+        }
+        for (const RideRulesPtr& rules : gateway.state<RideSetup>().last_valid_rules(gateway)) {
+            since_ = std::min(since_, rules->kept_since());
+            TimeS& due =
+                first_due_.emplace(slug_of(rules->methodology.ref), time_s_max).first->second;
+            due = std::min(due, first_due.try_emplace(rules->scene.key, time_s_max).first->second);
+            for (const ledger::Methodology& version : rules->versions) {
+                if (!version.caps.empty()) {
+                    with_caps_.insert(version.ref);
+                }
+            }
+        }
+        compared_ = std::max({since_, watched_since(gateway) + 1, time_in(compared_rides_mark)});
+    }
+
+    void run() {
+        TimeS newest = compared_;
+        for (const auto& [leaf, batch] : differing_batches()) {
+            if (gateway_.is_stopping()) {
+                return;
+            }
+            follow(batch);
+            newest = std::max(newest, submitted_s(batch));
+        }
+        gateway_.mark(compared_rides_mark, std::to_string(std::min(newest, now())));
+        if (const TimeS last_entry = time_in(lost_entry_mark); last_entry != 0) {
+            complete_holds(last_entry);
+        }
+    }
+
+private:
+    TimeS time_in(std::string_view mark) {
+        return parse_amount(gateway_.marked(mark).value_or("")).value_or(0);
+    }
+
+    // What a batch may need. `row` is its row in `ride_batches`.
+    bool may_be_lost(const client::Batch& batch, const std::optional<Row>& row) const {
+        return !row && first_due_.contains(slug_of(batch.methodology)) &&
+               submitted_s(batch) >= compared_;
+    }
+    bool may_have_due_rides(const client::Batch& batch, const std::optional<Row>& row) const {
+        const auto due = first_due_.find(slug_of(batch.methodology));
+        return (!row || row->integer("is_own") == 0) && due != first_due_.end() &&
+               (batch.state == "submitted" || batch.state == "issued") &&
+               submitted_s(batch) + clock_tolerance_ms / ms_per_s >= due->second;
+    }
+    static bool has_new_verdict(const client::Batch& batch, const std::optional<Row>& row) {
+        return row && row->text("state") == "submitted" && batch.state != "submitted";
+    }
+    static bool has_new_leaves(const client::Batch& batch, const std::optional<Row>& row) {
+        return row && was_issued(row->text("state")) &&
+               row->integer("followed") < std::ssize(batch.leaves);
+    }
+    bool has_new_charges(const client::Batch& batch, const std::optional<Row>& row) const {
+        return row && was_issued(row->text("state")) && with_caps_.contains(batch.methodology) &&
+               row->integer("leaves") < std::ssize(batch.leaves);
+    }
+
+    // By their first leaves. Also raises the alarm for batches that the list lacks.
+    std::map<std::int64_t, client::Batch> differing_batches() {
+        std::unordered_map<std::string, Row> unlisted;
+        for (const Row& row : db_.all("SELECT * FROM ride_batches WHERE state <> 'sending'")) {
+            since_ = std::min(since_, row.integer("sent_at"));
+            unlisted.emplace(row.text("id"), row);
+        }
+        std::map<std::int64_t, client::Batch> differing;
+        const auto compare = [&](const JsonValue& listed) {
+            const client::Batch batch = client::read_batch(listed, gateway_.node().rules());
+            const auto known = unlisted.extract(batch.id);
+            const auto row = known ? std::optional(std::move(known.mapped())) : std::nullopt;
+            if (may_be_lost(batch, row) || may_have_due_rides(batch, row) ||
+                has_new_verdict(batch, row) || has_new_leaves(batch, row) ||
+                has_new_charges(batch, row)) {
+                differing.emplace(batch.leaves.at(0), batch);
+            }
+        };
+        each_batch_since(gateway_, "provider=" + gateway_.member(), since_, compare);
+        for (const auto& [id, row] : unlisted) {
+            const bool may_change =
+                row.text("state") == "submitted" || row.integer("correctable_until") > now();
+            if (may_change && !find_batch(gateway_, id)) {
+                gateway_.alarm(
+                    "batch_missing",
+                    "",
+                    tr("the node lacks the batch {}, which the ledger had accepted. Its rides are "
+                       "not sent again: ask the node's operator",
+                       id)
+                );
+                break;
+            }
+        }
+        return differing;
+    }
+
+    // The row is read after the list, because another instance stores a batch before it sends it.
+    void follow(const client::Batch& batch) {
+        const std::string& id = batch.id;
+        const auto row = [&] { return db_.one("SELECT * FROM ride_batches WHERE id = $1", {id}); };
+        std::optional<std::vector<BatchRecord>> records;
+        if (may_be_lost(batch, row()) &&
+            is_lost_entry(gateway_, read_entry(gateway_, batch.leaves.at(0)))) {
+            records = gateway_.node().read_records(id);
+            commit_lost_entry(gateway_, submitted_s(batch), [&] {
+                return adopt_lost_batch(db_, id, submitted_s(batch), *records);
+            });
+        } else if (may_have_due_rides(batch, row())) {
+            records = gateway_.node().read_records(id);
+            db_.transaction([&] { adopt_ride_batch(db_, id, submitted_s(batch), *records); });
+        }
+        if (has_new_verdict(batch, row())) {
+            apply_ride_verdict(gateway_, id);
+        }
+        if (has_new_leaves(batch, row())) {
+            apply_revocations(gateway_, gateway_.node().read_batch(id));
+        }
+        if (has_new_charges(batch, row())) {
+            if (!records) {
+                records = gateway_.node().read_records(id);
+            }
+            db_.transaction([&] { store_cap_charges(db_, id, *records, batch.leaves.size()); });
+        }
+    }
+
+    // Only now does each ride have the ledger's final values.
+    void complete_holds(TimeS last_entry) {
+        db_.transaction([&] {
+            lock_facts(db_);
+            settle_rides_without_facts(db_);
+            doubt_skipped_rides(gateway_, last_entry);
+        });
+        for (std::string after = " ", next; !after.empty(); after = next) {
+            db_.transaction([&] {
+                lock_facts(db_);
+                next = review_page_of_holds(db_, after);
+            });
+        }
+        gateway_.mark(lost_entry_mark, "");
+    }
+
+    Gateway& gateway_;
+    Database& db_;
+    TimeS since_ = now();
+    TimeS compared_ = 0;
+    std::map<std::string, TimeS, std::less<>> first_due_;  // by the slugs of all methodologies
+    std::set<std::string> with_caps_;
+};
+
+}  // namespace
+
+void reconcile_rides(Gateway& gateway, const std::optional<LedgerCut>& cut) {
+    for (const Row& open :
+         gateway.db().all("SELECT id FROM ride_batches WHERE state = 'sending'")) {
+        gateway.outbox().deliver(open.text("id"));
+    }
+    if (cut) {
+        rewind_rides(gateway, *cut);
+    }
+    RideReconciliation(gateway).run();
+    apply_ride_pairs(gateway);
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,60 @@
+// The owner of `ride_holds`. A restored database may lack the newest statements about a ride, so
+// sending its `wanted` could undo a newer entry of the ledger. A *lost entry* is a batch or
+// revocation that this gateway sent after its backup. The daily run holds a ride back while:
+//
+// 1. a recovery is open, and the ride ended before the loss was detected;
+// 2. it is *doubted*: it differed from the ledger when lost entries were found, and no statement
+//    that has arrived since decides it;
+// 3. it wants values that a lost entry has *undone*, by a correction or revocation.
+//
+// Without `careful_recovery`, only the second holds, and only for the rides of lost entries.
+//
+// Once a ride agrees with the ledger, it is not doubted, and the undone values that it has wanted
+// meanwhile are free again. So if staff repeat the lost period in order, only the first hold
+// remains. All that writes REQUIRES a transaction, after lock_facts().
+
+#pragma once
+
+#include "tools/gateway/ride_data/ride_pairs.h"
+#include "tools/gateway/ride_data/ride_table.h"
+
+#include <map>
+#include <set>
+#include <span>
+#include <string>
+#include <vector>
+
+namespace tanji::gateway {
+
+bool has_ride_holds(Database& db);
+
+// Doubts the rides of a lost entry, and notes what it has undone.
+void doubt_rides(Database& db, std::span<const LostChange> changes);
+// The same for the rides that differ from the ledger, and ended by the last lost entry. The lost
+// run would have sent them, unless staff had withdrawn or corrected them.
+void doubt_skipped_rides(Gateway& gateway, TimeS last_entry);
+
+// Updates the holds of rides whose `wanted` or records have changed. A new statement decides those
+// in `restated`. This also reveals concealed values that are wanted now, and pairs a ride with a
+// record that a lost correction has moved to its times.
+void review_ride_holds(
+    Database& db, const std::vector<std::string>& tags, const std::set<std::string>& restated = {}
+);
+// Reviews a page of all holds. Returns the next page's `after`, or an empty text.
+std::string review_page_of_holds(Database& db, const std::string& after);
+// Follows exchange_ride_records(): the record's holds now apply to both rides.
+void share_ride_holds(Database& db, std::span<const RidePair> pairs);
+
+enum class RideHold : std::uint8_t {
+    until_finished,  // the first hold only
+    until_restated,  // the second or third
+};
+// The held ones among a page of due_rides(), by tag.
+std::map<std::string, RideHold> held_rides(Gateway& gateway, const std::vector<Row>& due);
+// A person has decided that the `wanted` of these due rides is right.
+void release_rides(Database& db, const std::vector<Row>& due);
+
+// Deletes the holds of erased and deleted rides. It needs no lock.
+void delete_orphaned_holds(Database& db);
+
+}  // namespace tanji::gateway

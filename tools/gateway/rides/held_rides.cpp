@@ -1,0 +1,175 @@
+#include "tools/gateway/rides/held_rides.h"
+
+#include "tools/gateway/intake/derivation.h"
+#include "tools/gateway/ride_data/deliveries.h"
+#include "tools/gateway/ride_data/ride_holds.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+namespace {
+
+using HeldGroup = std::pair<RideHold, std::int64_t>;  // with the delivery
+
+std::int64_t delivery_of_ride(FactPage& page, const std::string& tag) {
+    const StoredRide* const ride = page.ride(tag);
+    if (ride == nullptr) {
+        return 0;
+    }
+    std::pair<bool, facts::DeliveryId> best;
+    for (const facts::Fact* const fact :
+         page.versions_of({.tag = tag, .end = ride->known.end, .account = ride->account})) {
+        for (const facts::Statement& each : fact->statements) {
+            best = std::max(
+                best, {each.standing == facts::Statement::Standing::current, each.delivery}
+            );
+        }
+    }
+    return best.second;
+}
+
+// Visits the held rides that differ from the ledger, as rows of due_rides(), a page at a time.
+void each_held_group(
+    Gateway& gateway,
+    const std::function<void(const RideRules&, HeldGroup, const std::vector<Row>&)>& visit
+) {
+    Database& db = gateway.db();
+    if (!gateway.has("rides") || (!recovery_hold(gateway) && !has_ride_holds(db))) {
+        return;
+    }
+    derive_due(gateway);
+    for (const RideRulesPtr& rules : gateway.state<RideSetup>().all_rules(gateway)) {
+        const std::string& scene = rules->scene.key;
+        for (auto due = due_rides(db, scene, ""); !due.empty();
+             due = due_rides(db, scene, due.back().text("person"))) {
+            const std::map<std::string, RideHold> held = held_rides(gateway, due);
+            const auto tags = std::views::keys(held);
+            FactPage page(gateway);
+            page.load({}, {tags.begin(), tags.end()});
+            std::map<HeldGroup, std::vector<Row>> groups;
+            for (const Row& ride : due) {
+                const std::string& tag = ride.text("tag");
+                if (held.contains(tag) && !settled_state(ride)) {
+                    groups[{held.at(tag), delivery_of_ride(page, tag)}].push_back(ride);
+                }
+            }
+            for (const auto& [group, rides] : groups) {
+                visit(*rules, group, rides);
+            }
+        }
+    }
+}
+
+void add_held_ride(HeldRides& sum, const Row& ride, const EarningPeriods& periods) {
+    const auto points = [&](std::string_view column) {
+        return periods.points_for(
+            ride.integer(column) / micrograms_per_gram, ride.integer("ended")
+        );
+    };
+    const Int128 change = (ride.is_null("wanted") || is_refused(ride) ? 0 : points("micrograms")) -
+                          (ride.is_null("counted") ? 0 : points("micrograms_before"));
+    ++sum.count;
+    (change > 0 ? sum.points_added : sum.points_taken) += std::max(change, -change);
+}
+
+// The last day on which the ledger accepts a command for the ride.
+Day deadline_of_ride(const Row& ride, const RideRules& rules) {
+    const TimeS end = ride.integer("ended");
+    return ride.is_null("counted") ? today() + rules.days_left(end, end)
+                                   : day_of(end) + rules.correction_days - 1;
+}
+
+std::map<HeldGroup, HeldRides> sum_held_rides(Gateway& gateway, std::optional<Day>& deadline) {
+    std::map<HeldGroup, HeldRides> sums;
+    std::map<std::string, EarningPeriods> periods;
+    each_held_group(gateway, [&](const RideRules& rules, HeldGroup group, const auto& rides) {
+        if (periods.empty()) {
+            periods = earning_periods(gateway);
+        }
+        for (const Row& ride : rides) {
+            add_held_ride(sums[group], ride, periods.at(rules.scene.key));
+            deadline = std::min(deadline.value_or(INT32_MAX), deadline_of_ride(ride, rules));
+        }
+    });
+    return sums;
+}
+
+Message delivery_title(Database& db, std::int64_t id) {
+    const auto found = find_delivery(db, "WHERE id = $1", {id});
+    if (!found) {
+        return tr("delivery {}", id);
+    }
+    const Message source = found->name.empty() ? tr("the requests of {}",
+                                                    to_text(civil_from_day(day_of(found->arrived))))
+                                               : Message(found->name);
+    return tr("delivery {} ({}, {})", id, source, look_up(found->state, "delivery"));
+}
+
+}  // namespace
+
+std::map<std::int64_t, HeldRides> doubted_deliveries(Gateway& gateway) {
+    std::map<std::int64_t, HeldRides> doubted;
+    std::optional<Day> deadline;
+    for (const auto& [group, sum] : sum_held_rides(gateway, deadline)) {
+        if (group.first == RideHold::until_restated) {
+            doubted[group.second] = sum;
+        }
+    }
+    return doubted;
+}
+
+void release_delivery(Gateway& gateway, std::int64_t delivery) {
+    Database& db = gateway.db();
+    each_held_group(gateway, [&](const RideRules&, HeldGroup group, const auto& rides) {
+        if (group == HeldGroup(RideHold::until_restated, delivery)) {
+            db.transaction([&] {
+                lock_facts(db);
+                release_rides(db, rides);
+            });
+        }
+    });
+}
+
+void report_held_rides(Gateway& gateway, RecoveryReport& report) {
+    Database& db = gateway.db();
+    for (const auto& [group, sum] : sum_held_rides(gateway, report.deadline)) {
+        const auto [hold, id] = group;
+        const Message rides =
+            tr("{} rides of {}, which would pay {} points and take back {}",
+               sum.count,
+               delivery_title(db, id),
+               sum.points_added,
+               sum.points_taken);
+        if (hold == RideHold::until_finished) {
+            report.waiting.push_back(rides);
+            report.points_added += sum.points_added;
+            report.points_taken += sum.points_taken;
+        } else {
+            report.waiting.push_back(
+                tr("{}. The ledger shows that they were probably corrected or withdrawn later, so "
+                   "--finish does not release them. Repeat that change. Only if there was none, "
+                   "run: tanji-gateway recover --delivery {}",
+                   rides,
+                   id)
+            );
+        }
+    }
+    const Row orphans =
+        db.one(
+              "SELECT COUNT(*) AS n, MIN(ended) AS first_sent, MAX(ended) AS last_sent"
+              " FROM ride_holds CROSS JOIN rides WHERE rides.tag = ride_holds.tag"
+              " AND link IS NULL AND COALESCE(sent, counted) IS NOT NULL"
+        )
+            .value();
+    if (orphans.integer("n") > 0) {
+        report.lost.push_back(
+            tr("the rows of {} rides that went to the ledger from {} to {}. They stay paid, but "
+               "can be checked or withdrawn only after you deliver them again",
+               orphans.integer("n"),
+               to_text(civil_from_day(day_of(orphans.integer("first_sent")))),
+               to_text(civil_from_day(day_of(orphans.integer("last_sent")))))
+        );
+    }
+}
+
+}  // namespace tanji::gateway
