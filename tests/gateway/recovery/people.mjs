@@ -2,11 +2,11 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { read } from '../founding.mjs';
 import { request } from '../http.mjs';
-import { base64, fresh, keyOf, sha256 } from '../machine.mjs';
+import { base64, fresh, sha256 } from '../machine.mjs';
 import { weChat } from '../stand_ins.mjs';
 import { codeOf } from '../totp.mjs';
 import { metro, wallet } from './gateways.mjs';
-import { DAY, advance, city, command, dayOf, envelope, now, ok, readAs, send } from './node.mjs';
+import { DAY, advance, city, command, dayOf, envelope, freshKey, now, ok, readAs, send } from './node.mjs';
 
 /** The reward for 10 km. */
 export const coffeePrice = 467;
@@ -19,7 +19,7 @@ function base32(bytes) {
 }
 
 export class Citizen {
-  key = keyOf(randomBytes(32));
+  key = freshKey();
   account = fresh();
 
   constructor(openid = fresh()) {
