@@ -1,5 +1,7 @@
 #include "tools/cmd/gateway/recover.h"
 
+#include "tools/gateway/core/database_watch.h"
+#include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/rides/held_rides.h"
 
@@ -86,7 +88,14 @@ void recover_delivery(tools::CliContext& tool, Gateway& gateway, std::int64_t de
 }  // namespace
 
 void add_recover_options(tools::Subcommand& command, RecoverOptions& options) {
-    command.option("--begin", &options.begins, "report a restore that the gateway has not noticed");
+    command.option(
+        "--begin", &options.begins, "report an unnoticed restore, or confirm a lost database"
+    );
+    command.option(
+        "--ledger",
+        &options.ledger,
+        "continue on the ledger with this ID, although it lacks entries"
+    );
     command.option("--finish", &options.finishes, "preview the points, and end the waits");
     command.option(
         "--delivery",
@@ -98,7 +107,13 @@ void add_recover_options(tools::Subcommand& command, RecoverOptions& options) {
 
 void recover(tools::CliContext& tool, Gateway& gateway, const RecoverOptions& options) {
     tool.yes = options.is_confirmed;
+    if (options.begins) {
+        accept_empty_database(gateway);
+    }
     gateway.start();
+    if (!options.ledger.empty()) {
+        accept_ledger(gateway, options.ledger);
+    }
     if (options.begins) {
         begin_recovery(gateway);
     }

@@ -15,6 +15,7 @@ namespace tanji::gateway {
 
 struct RecoverOptions {
     bool begins = false;
+    std::string ledger;
     bool finishes = false;
     std::optional<std::int64_t> delivery;
     bool is_confirmed = false;

@@ -42,6 +42,13 @@ public:
     virtual void script(const std::string& sql) = 0;
     // Whether the pool may hand it out again.
     virtual bool is_usable() { return true; }
+    virtual void commit_with(std::string_view sql, const SqlValues& values) {
+        query(sql, values);
+        query("COMMIT", {});
+    }
+
+    const std::string name = to_hex(random_bytes(8));
+    bool has_changes = false;  // in its open transaction
 };
 
 std::string sql_replaced(std::string_view sql, std::string_view from, std::string_view to) {
@@ -197,6 +204,19 @@ public:
         fail_with(error);
     }
 
+    // A script has no parameters, so the values become literals.
+    void commit_with(std::string_view sql, const SqlValues& values) override {
+        std::string text(sql);
+        for (std::size_t n = values.size(); n > 0; --n) {
+            const SqlValue& value = values[n - 1];
+            const bool is_text = value.kind == SqlValue::Kind::text;
+            assert(!is_text || from_hex(value.bytes));
+            const auto literal = is_text ? "'" + value.bytes + "'" : std::to_string(value.integer);
+            text = sql_replaced(text, fmt::format("${}", n), literal);
+        }
+        script(text + "; COMMIT");
+    }
+
     bool is_usable() override {
         return !has_stale_plans_ && switchovers_ == switchovers_before_ && db_.is_idle();
     }
@@ -272,6 +292,27 @@ struct Database::Pool {
         return std::make_unique<SqliteConnection>(address);
     }
 
+    // The address may now lead to a server that lacks the last commits.
+    std::unique_ptr<SqlConnection> connect_checked() {
+        std::unique_ptr<SqlConnection> connection = connect();
+        if (is_postgresql && on_connect) {
+            connection->script("BEGIN");
+            run_in_transaction(*connection, on_connect);
+            commit(*connection);
+        }
+        return connection;
+    }
+
+    void commit(SqlConnection& connection) const {
+        if (std::exchange(connection.has_changes, false) && commit_changes) {
+            commit_changes(
+                connection.name, std::bind_front(&SqlConnection::commit_with, &connection)
+            );
+        } else {
+            connection.script("COMMIT");
+        }
+    }
+
     // Lends a connection to `use`, and another one after a transient error if `may_repeat`.
     void borrow(const bool& may_repeat, const std::function<void(SqlConnection&)>& use) {
         for (int attempt = 1;; ++attempt) {
@@ -288,7 +329,7 @@ struct Database::Pool {
             const std::unique_ptr<Pool, decltype(give_back)> gives_back(this, give_back);
             try {
                 if (!connection || !connection->is_usable()) {
-                    connection = connect();
+                    connection = connect_checked();
                 }
                 use(*connection);
                 return;
@@ -307,11 +348,12 @@ struct Database::Pool {
             try {
                 run_in_transaction(connection, work);
             } catch (...) {
+                connection.has_changes = false;
                 connection.script("ROLLBACK");
                 throw;
             }
             may_repeat = false;  // a commit whose reply is lost may have happened
-            connection.script("COMMIT");
+            commit(connection);
         });
     }
 
@@ -340,7 +382,7 @@ struct Database::Pool {
             }
             writer->query("RELEASE work", {});
             if (waiting_writers == 0 || ++group->size == group_commit_max) {
-                writer->query("COMMIT", {});
+                commit(*writer);
                 group->committed.set_value();
                 group.reset();
             }
@@ -358,17 +400,17 @@ struct Database::Pool {
     }
 
     SqlResult query(Database& database, std::string_view sql, const SqlValues& values) {
-        if (sql_transaction != nullptr) {
-            return sql_transaction->query(sql, values);
-        }
         SqlResult result;
         const bool is_read = sql.substr(sql.find_first_not_of(" \n")).starts_with("SELECT");
-        if (is_read || is_postgresql) {
+        if (sql_transaction != nullptr) {
+            result = sql_transaction->query(sql, values);
+            sql_transaction->has_changes |= !is_read && result.changed > 0;
+        } else if (is_read) {
             borrow(is_read, [&](SqlConnection& connection) {
                 result = connection.query(sql, values);
             });
         } else {
-            database.transaction([&] { result = sql_transaction->query(sql, values); });
+            database.transaction([&] { result = query(database, sql, values); });
         }
         return result;
     }
@@ -406,6 +448,8 @@ struct Database::Pool {
     std::string address;
     bool is_postgresql = false;
     std::atomic<int> switchovers = 0;
+    Commit commit_changes;
+    std::function<void()> on_connect;
 
     std::condition_variable returned;
     std::mutex idle_mutex;
@@ -445,6 +489,18 @@ Database::~Database() {
 
 bool Database::is_postgresql() const {
     return pool_->is_postgresql;
+}
+
+const std::string& Database::address() const {
+    return pool_->address;
+}
+
+bool Database::has_table(std::string_view name) {
+    if (is_postgresql()) {
+        return one("SELECT 1 WHERE to_regclass($1) IS NOT NULL", {name}).has_value();
+    }
+    return access(address().c_str(), F_OK) == 0 &&
+           one("SELECT 1 FROM sqlite_master WHERE name = $1", {name});
 }
 
 std::optional<Message> Database::check() {
@@ -490,6 +546,19 @@ void Database::transaction(const std::function<void()>& work) {
     } else {
         pool_->write_sqlite(work);
     }
+}
+
+void Database::watch(Commit commit, std::function<void()> on_connect) {
+    pool_->commit_changes = std::move(commit);
+    pool_->on_connect = std::move(on_connect);
+}
+
+void Database::unwatched_transaction(const std::function<void()>& work) {
+    transaction([&] {
+        const bool had_changes = sql_transaction->has_changes;
+        work();
+        sql_transaction->has_changes = had_changes;
+    });
 }
 
 void Database::lock(std::string_view name) {

@@ -86,6 +86,9 @@ public:
     Database& operator=(const Database&) = delete;
 
     bool is_postgresql() const;
+    const std::string& address() const;
+    // Creates no SQLite file.
+    bool has_table(std::string_view name);
     // Throws Failure if PostgreSQL's version, encoding or pooler is unfit. If a version without
     // this check created the database, it returns the flaw as a warning instead.
     // REQUIRES: it comes before the first upgrade().
@@ -102,6 +105,16 @@ public:
     void transaction(const std::function<void()>& work);
     // Serialises the transactions that lock the same name. REQUIRES: inside a transaction.
     void lock(std::string_view name);
+
+    // Runs one more statement and commits, in one round trip. REQUIRES: texts are hexadecimal.
+    using CommitWith = std::function<void(std::string_view sql, const SqlValues& values)>;
+    // Gets a name that no other connection of any process has.
+    using Commit = std::function<void(const std::string& connection, const CommitWith&)>;
+    // From now on, `commit` ends each transaction that has changed a row, and `on_connect` is the
+    // first transaction of each new connection to PostgreSQL. REQUIRES: no other thread runs.
+    void watch(Commit commit, std::function<void()> on_connect);
+    // A transaction that does not count as a change, for rows whose loss does not matter.
+    void unwatched_transaction(const std::function<void()>& work);
 
     // Runs `work` while no other thread or process has the lock of this name. Without `waits`, it
     // returns false at once if one has.

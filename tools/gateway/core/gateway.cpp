@@ -1,6 +1,8 @@
 #include "tools/gateway/core/gateway.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/database_watch.h"
+#include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/core/registry.h"
 #include "tools/lib/base/format.h"
@@ -10,8 +12,6 @@
 
 namespace tanji::gateway {
 namespace {
-
-constexpr TimeS restart_s = 600;
 
 const std::vector<std::string_view>& core_schema() {
     static const std::vector<std::string_view> steps{
@@ -95,6 +95,10 @@ std::string Call::parameter(std::string_view name) const {
 
 Gateway::~Gateway() = default;
 
+const std::filesystem::path& Gateway::folder() const {
+    return core_->folder;
+}
+
 std::vector<Message> Gateway::start() {
     node_->connect();
     tools::Remote remote = node_->anonymous();
@@ -130,6 +134,7 @@ std::vector<Message> Gateway::start() {
             tools::fail(tools::Cause::usage, tr("peers: the ledger has no member {}", peer));
         }
     }
+    load_write_counters(*this);
     if (const auto flaw = db_->check()) {
         warn(*flaw);
     }
@@ -151,14 +156,24 @@ std::vector<Message> Gateway::start() {
     for (const Part& part : core_->parts) {
         db_->upgrade(part.name, part.schema);
     }
-    const std::string probe = marked("probe").value_or("");  // see Health::check_database()
-    const auto last = parse_int<TimeS>(probe.substr(0, probe.find(' ')));
+    const std::optional<TimeS> last = last_probe(*this);
     start_recovery(*this, last);
-    if (last && *last < now() - restart_s) {
+    start_database_watch(*this);
+    if (last && *last < now() - unnoticed_absence_s) {
         away_since_ = last;
+        note_absence(*this, *last);
     }
+    start_ledger_watch(*this, last);
+    // A suspended gateway has to start too, to send its alarm and to run `recover`.
+    const std::optional<Message> suspension = node_->suspension();
+    node_->suspend(std::nullopt);
     for (const auto& check : core_->start_checks) {
         check();
+    }
+    node_->suspend(suspension);
+    node_->on_doubt([this] { check_ledger(*this); });
+    if (suspension) {
+        warn(*suspension);
     }
     if (away_since_) {
         mark("probe", std::to_string(now()));

@@ -158,6 +158,8 @@ public:
     NodeClient& node() { return *node_; }
     Outbox& outbox() { return *outbox_; }
     const std::string& member() const { return node_->member(); }
+    // Of the settings file.
+    const std::filesystem::path& folder() const;
 
     // --- While a part is added ---
 

@@ -1,6 +1,7 @@
 #include "tools/gateway/core/health.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/core/registry.h"
 
 #include <bit>
@@ -22,17 +23,27 @@ Problem clock_ahead() {
     };
 }
 
+std::optional<TimeS> last_probe(Gateway& gateway) {
+    const std::string probe = gateway.marked("probe").value_or("");
+    return parse_int<TimeS>(probe.substr(0, probe.find(' ')));
+}
+
 void Health::check_database(Gateway& gateway) {
     std::unique_lock guard(mutex_);
     const bool is_doubted = doubts_database_.exchange(false) || database_fault_;
     writing_since_ = std::chrono::steady_clock::now();
     guard.unlock();
+    const auto probe = [&](const std::string& filler) {
+        gateway.db().unwatched_transaction([&] {
+            gateway.mark("probe", fmt::format("{} {}", now(), filler));
+        });
+    };
     std::optional<Message> fault;
     try {
         if (is_doubted) {  // on a full disk, a small row may still fit into an existing page
-            gateway.mark("probe", to_hex(random_bytes(large_probe_bytes)));
+            probe(to_hex(random_bytes(large_probe_bytes)));
         }
-        gateway.mark("probe", fmt::format("{} {}", now(), random_id()));
+        probe(random_id());
     } catch (...) {
         fault = tr("the database cannot store data: {}", current_problem().detail);
     }
@@ -55,9 +66,12 @@ std::optional<Message> Health::database_fault() {
     return database_fault_;
 }
 
-std::optional<Problem> Health::unready() {
+std::optional<Problem> Health::unready(Gateway& gateway) {
     if (database_fault()) {
         return Problem(503, "database_unavailable", tr("the database cannot store data"));
+    }
+    if (const auto suspension = gateway.node().suspension()) {
+        return Problem(503, "node_unavailable", *suspension);
     }
     if (lacks_node_) {
         return Answer().problem();
@@ -87,6 +101,11 @@ void Health::watch(Gateway& gateway) {
         lead < -clock_tolerance_ms,
         tr("the clock is {} minutes behind the node's", minutes)
     );
+    const NodeClient::Absence absence = gateway.node().last_absence();
+    if (absence.was_paused && absence.until != noted_absence_ && can_store()) {
+        note_absence(gateway, absence.from);
+        noted_absence_ = absence.until;
+    }
 }
 
 void Health::follow(

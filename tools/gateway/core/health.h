@@ -4,6 +4,7 @@
 
 #pragma once
 
+#include "ledger/base/time.h"
 #include "tools/gateway/core/fields.h"
 
 #include <atomic>
@@ -20,6 +21,9 @@ class Gateway;
 // 503 `clock_wrong`, for what must wait while the clock is ahead of the node's.
 Problem clock_ahead();
 
+// When an instance last checked the database, if one has.
+std::optional<TimeS> last_probe(Gateway& gateway);
+
 class Health {
 public:
     // Writes to the database, because a full or read-only one can still be read.
@@ -31,7 +35,7 @@ public:
 
     bool can_store() { return !database_fault(); }
     // Why this instance is not ready. Anyone may read it.
-    std::optional<Problem> unready();
+    std::optional<Problem> unready(Gateway& gateway);
 
 private:
     struct Streak {
@@ -44,6 +48,7 @@ private:
     void follow(Gateway& gateway, const std::string& kind, const std::optional<Message>& fault);
 
     std::map<std::string, Streak> streaks_;  // by kind of alarm
+    TimeS noted_absence_ = 0;                // its end
     std::atomic<bool> lacks_node_ = false;
     std::atomic<bool> doubts_database_ = false;
 

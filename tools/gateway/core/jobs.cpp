@@ -8,6 +8,9 @@
 
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
+#include "tools/gateway/core/database_watch.h"
+#include "tools/gateway/core/ledger_watch.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/core/registry.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/present_members.h"
@@ -162,7 +165,11 @@ bool Gateway::run_job(Job& job, bool is_forced) {
     const std::string name = job.part + " " + job.name;
     const std::string day = std::to_string(job_day());
     try {
-        job.run();
+        try {
+            job.run();
+        } catch (const ReconciliationDue&) {
+            job.run();  // which reconciles first
+        }
         if (job.is_daily && !is_stopping_ && marked("daily " + name) != day) {
             mark("daily " + name, day);
         }
@@ -199,6 +206,7 @@ std::vector<std::string> Gateway::run_jobs(const std::vector<std::string>& names
     if (node_->is_clock_ahead()) {
         throw clock_ahead();
     }
+    check_ledger(*this);
     outbox_->send_due("ledger", true);  // jobs build on the outcomes
     std::vector<std::string> failed;
     for (Job& job : core_->jobs) {
@@ -245,9 +253,14 @@ std::vector<std::jthread> Gateway::start_jobs() {
     };
     repeat(interval, [this] { core_->health.check_database(*this); });
     repeat(interval, [this] { core_->health.watch(*this); });
-    repeat(interval, [this] {
-        if (node_->rules() < newest_rules) {
+    repeat(interval, [this] { check_ledger(*this); });
+    repeat(interval, [this] { detect_restore(*this); });
+    repeat(interval, [this] { save_write_counters(*this); });  // also while the database hangs
+    repeat(interval, [this, asked = node_->ledger().ledger]() mutable {
+        // A successor may have lost the activation of the newest rules.
+        if (const Hash id = node_->ledger().ledger; node_->rules() < newest_rules || id != asked) {
             node_->refresh_rules();
+            asked = id;
         }
     });
     std::map<std::string, std::vector<Job*>> by_part;

@@ -12,6 +12,7 @@
 #include <chrono>
 #include <ctime>
 #include <ranges>
+#include <set>
 #include <thread>
 
 #include <fmt/ranges.h>
@@ -22,6 +23,7 @@ namespace {
 constexpr TimeS grant_life_s = 600;
 constexpr TimeS grant_renewal_s = 240;
 constexpr int rate_limited_attempts_max = 50;
+constexpr int agreement_attempts_max = 3;
 
 // Each clock is kept as its offset from the steady clock, which never jumps. So the node's time can
 // be continued between replies, and a jump of this machine's clock shows as a change of
@@ -68,6 +70,16 @@ decltype(auto) present(const auto& value, std::string_view name) {
         tools::fail(tools::Cause::unavailable, tr("the node's reply has no valid field {}", name));
     }
     return *value;
+}
+
+std::string record_essentials(const Answer& listed) {
+    std::string text;
+    for (const auto line : std::views::split(listed.text, '\n')) {
+        const JsonValue read = json_of({line.begin(), line.end()});
+        text += fields_text(read, {"index", "record", "later"});
+        text += fields_text(member_of(read, "result"), {"outcome", "ug"});
+    }
+    return text;
 }
 
 }  // namespace
@@ -167,21 +179,68 @@ bool has_role(const JsonValue& member, std::string_view role, std::string_view s
            std::ranges::any_of(list_of(member, "roles"), is_granted);
 }
 
+std::string fields_text(const JsonValue& object, std::initializer_list<const char*> names) {
+    std::string text;
+    for (const char* name : names) {
+        text += to_canonical_text(member_of(object, name)) + '\n';
+    }
+    return text;
+}
+
+std::string batch_essentials(const JsonValue& batch) {
+    return fields_text(
+        batch,
+        {"id",
+         "state",
+         "provider",
+         "methodology",
+         "factors",
+         "count",
+         "counts",
+         "index",
+         "leaves",
+         "header",
+         "programme",
+         "verifier",
+         "grams",
+         "submitted_at",
+         "issued_at",
+         "corrects",
+         "correctable_until",
+         "erased",
+         "released"}
+    );
+}
+
+Problem nodes_disagree() {
+    return {
+        503,
+        "node_unavailable",
+        tr("two nodes must give the same answer, but they differ or cannot be reached")
+    };
+}
+
 NodeClient::NodeClient(const std::vector<std::string>& urls, const std::string& key_file)
-    : options_{.nodes = fmt::format("{}", fmt::join(urls, ","))},
-      key_file_(key_file) {}
+    : key_file_(key_file) {
+    for (const std::string& url : urls) {
+        if (const std::string server = url.substr(0, url.find_last_not_of('/') + 1);
+            !contains(urls_, server)) {
+            urls_.push_back(server);
+        }
+    }
+    use({}, urls_);
+}
 
 void NodeClient::connect() {
     using tools::Cause;
     key_ = tools::require_private(tools::load_key(key_file_));
     tools::Remote remote(options_);
-    ledger_ = tools::fetch_ledger_info(remote);
-    rules_ = ledger_.rules;
-    learning_time([&] { return remote.get("/v1/ledger"); });
-    if (!have_service_keys(ledger_.rules)) {
+    ledgers_.back() = tools::fetch_ledger_info(remote);
+    rules_ = ledger().rules;
+    note_contact(learning_time([&] { return remote.get("/v1/ledger"); }));
+    if (!have_service_keys(rules())) {
         tools::fail(
-            Cause::usage,
-            tr("the gateway needs rules 4, but the ledger has rules {}", ledger_.rules)
+            Cause::usage, tr("the gateway needs rules 4, but the ledger has rules {}", rules())
         );
     }
     const auto found = remote.try_json("/v1/keys/" + key_.id().hex());
@@ -213,7 +272,7 @@ std::uint64_t NodeClient::refresh_rules() {
 }
 
 std::string NodeClient::first_node() const {
-    return options_.nodes.substr(0, options_.nodes.find(','));
+    return urls_.empty() ? "" : urls_.front();
 }
 
 bool NodeClient::may_sign(std::string_view type) const {
@@ -225,28 +284,109 @@ tools::Fields NodeClient::credential() {
     if (const TimeS time = now(); std::abs(time - granted_at_) > grant_renewal_s) {
         const std::vector<std::string> scopes{"account", "history", "records"};
         grant_ =
-            "Bearer " +
-            tools::make_grant(key_, ledger_.ledger, member_, scopes, grant_life_s, time * ms_per_s);
+            "Bearer " + tools::make_grant(
+                            key_, ledger().ledger, member_, scopes, grant_life_s, time * ms_per_s
+                        );
         granted_at_ = time;
     }
     return {{"Authorization", grant_}, {"Tanji-Purpose", "gateway"}};
 }
 
-Answer NodeClient::ask(const std::function<tools::Reply(tools::Remote&)>& request) {
+std::vector<std::string> NodeClient::usable_urls() const {
+    const std::scoped_lock guard(mutex_);
+    return suspension_ ? std::vector<std::string>() : usable_urls_;
+}
+
+void NodeClient::use(const Hash& id, const std::vector<std::string>& urls) {
+    const std::string nodes = fmt::format("{}", fmt::join(urls, ","));
+    const std::scoped_lock guard(mutex_);
+    if (id != ledger().ledger) {
+        ledgers_.emplace_back(ledger()).ledger = id;
+        ledger_ = &ledgers_.back();
+        granted_at_ = 0;
+    } else if (nodes == options_.nodes) {
+        return;
+    }
+    options_.nodes = nodes;
+    usable_urls_ = urls;
+    idle_.clear();
+    certified_.clear();
+    ++generation_;
+}
+
+void NodeClient::suspend(const std::optional<Message>& reason) {
+    const std::scoped_lock guard(mutex_);
+    suspension_ = reason;
+}
+
+std::optional<Message> NodeClient::suspension() const {
+    const std::scoped_lock guard(mutex_);
+    return suspension_;
+}
+
+void NodeClient::note_contact(const tools::Reply& reply) {
+    if (reply.status >= 500) {
+        return;
+    }
+    const std::scoped_lock guard(mutex_);
+    const TimeS time = now();
+    timespec uptime{};
+    clock_gettime(CLOCK_BOOTTIME, &uptime);
+    if (const TimeS gap = time - last_contact_; last_contact_ != 0 && gap > unnoticed_absence_s) {
+        const TimeS running = uptime.tv_sec - uptime_at_contact_;
+        absence_ = {last_contact_, time, gap - running > unnoticed_absence_s};
+    }
+    last_contact_ = time;
+    uptime_at_contact_ = uptime.tv_sec;
+}
+
+NodeClient::Absence NodeClient::last_absence() const {
+    const std::scoped_lock guard(mutex_);
+    return absence_;
+}
+
+bool NodeClient::is_out_of_contact() const {
+    const std::scoped_lock guard(mutex_);
+    return now() - last_contact_ > unnoticed_absence_s;
+}
+
+// `before` has the certified sizes from before the request, because replies overtake each other.
+void NodeClient::check_if_doubtful(
+    const std::string& url, const tools::Reply& reply, const std::map<std::string, TreeSize>& before
+) {
+    const auto size = parse_int<TreeSize>(reply.field("tanji-certified"));
+    const bool has_shrunk = size && before.contains(url) && *size < before.at(url);
+    const bool is_other_ledger =
+        reply.status == 401 || (!reply.ok() && tools::problem_of(reply).code == "wrong_ledger");
+    if (check_ledger_ && (has_shrunk || is_other_ledger)) {
+        check_ledger_();
+    }
+    if (size) {
+        const std::scoped_lock guard(mutex_);
+        certified_[url] = has_shrunk ? *size : std::max(*size, certified_[url]);
+    }
+}
+
+Answer NodeClient::ask(
+    const std::function<tools::Reply(tools::Remote&)>& request, const std::string& url
+) {
     const Bulkhead::Permit permit = bulkhead_.enter();
     if (!permit) {
         return {.text = "too many requests wait for the node"};
     }
     std::unique_lock guard(mutex_);
-    if (idle_.empty()) {
-        idle_.push_back(std::make_unique<tools::Remote>(options_));
+    if (suspension_) {
+        return {.text = suspension_->english};
     }
-    std::unique_ptr<tools::Remote> remote = std::move(idle_.back());
-    idle_.pop_back();
+    const std::uint64_t generation = generation_;
+    const auto certified = certified_;
+    const std::string nodes = url.empty() ? options_.nodes : url;
+    auto idle = idle_.extract(nodes);
     guard.unlock();
 
+    tools::Remote remote = idle ? std::move(idle.mapped()) : tools::Remote({.nodes = nodes});
     const auto send = [&] {
-        return tools::try_call([&] { return learning_time([&] { return request(*remote); }); });
+        return tools::try_call([&] { return learning_time([&] { return request(remote); }); });
     };
     auto reply = send();
     if (reply && reply->status == 401) {  // its Date may have shown that the grant is too old
@@ -256,20 +396,33 @@ Answer NodeClient::ask(const std::function<tools::Reply(tools::Remote&)>& reques
         std::this_thread::sleep_for(std::chrono::milliseconds(200));
         reply = send();
     }
+    if (reply) {
+        note_contact(*reply);
+        check_if_doubtful(remote.url(), *reply, certified);
+    }
 
     guard.lock();
-    idle_.push_back(std::move(remote));
+    if (suspension_ || generation != generation_) {
+        return {.text = "the ledger or its nodes have changed"};
+    }
+    idle_.emplace(nodes, std::move(remote));
     guard.unlock();
     return answer_of_node(std::move(reply));
 }
 
 Answer NodeClient::probe() {
+    std::unique_lock guard(mutex_);
     tools::ClientOptions short_timeout = options_;
+    guard.unlock();
     short_timeout.timeout_s = 0;  // the client adds five seconds
     const auto send = [&] {
         return tools::Remote(short_timeout).get("/v1/commands/" + random_id());
     };
-    return answer_of_node(tools::try_call([&] { return learning_time(send); }));
+    auto reply = tools::try_call([&] { return learning_time(send); });
+    if (reply) {
+        note_contact(*reply);
+    }
+    return answer_of_node(std::move(reply));
 }
 
 bool NodeClient::is_clock_ahead() {
@@ -284,16 +437,54 @@ bool NodeClient::is_clock_ahead() {
     return clock_lead_ms() > clock_tolerance_ms;
 }
 
+tools::Fields NodeClient::with_credential(const tools::Fields& fields) {
+    tools::Fields all = fields;
+    for (auto& field : credential()) {
+        if (std::ranges::count(fields, field.first, &tools::Fields::value_type::first) == 0) {
+            all.push_back(std::move(field));
+        }
+    }
+    return all;
+}
+
 Answer NodeClient::get(std::string_view target, const tools::Fields& fields) {
-    return ask([&](tools::Remote& remote) {
-        tools::Fields all = fields;
-        for (auto& field : credential()) {
-            if (std::ranges::count(fields, field.first, &tools::Fields::value_type::first) == 0) {
-                all.push_back(std::move(field));
+    return ask([&](tools::Remote& remote) { return remote.get(target, with_credential(fields)); });
+}
+
+// Reads are linearizable, so honest nodes differ only if the ledger changes between their answers.
+Answer NodeClient::get_agreed(
+    std::string_view target,
+    const std::function<std::string(const Answer&)>& essentials,
+    const std::optional<tools::Fields>& fields
+) {
+    const auto request = [&](tools::Remote& remote) {
+        return remote.get(target, fields ? with_credential(*fields) : tools::Fields());
+    };
+    if (!needs_agreement()) {
+        return ask(request);
+    }
+    for (int attempt = 0; attempt < agreement_attempts_max; ++attempt) {
+        std::set<std::pair<int, std::string>> said;
+        for (const std::string& url : usable_urls()) {
+            Answer answer = ask(request, url);
+            if (!answer.ok() && answer.problem().is_retryable()) {
+                const std::scoped_lock guard(mutex_);
+                if (std::erase(usable_urls_, url) > 0) {
+                    usable_urls_.push_back(url);
+                }
+            } else if (!said.emplace(
+                                answer.status, answer.ok() ? essentials(answer) : answer.code()
+                       )
+                            .second) {
+                return answer;
             }
         }
-        return remote.get(target, all);
-    });
+        if (said.size() < 2) {
+            break;
+        }
+    }
+    const Json problem = nodes_disagree().json();
+    return {.status = 503, .json = json_of(problem.text()), .text = problem.text()};
 }
 
 Answer NodeClient::post(std::string_view target, std::string_view body) {
@@ -307,11 +498,18 @@ Answer NodeClient::post(std::string_view target, std::string_view body) {
 
 Answer NodeClient::get_with_token(std::string_view target, const std::string& token) const {
     const tools::Fields fields{{"Authorization", "Bearer " + token}, {"Tanji-Purpose", "gateway"}};
+    if (!contains(usable_urls(), first_node())) {
+        return {.text = "the first node has another history"};
+    }
     tools::Remote remote(tools::ClientOptions{.nodes = first_node()});
     return answer_of_node(tools::try_call([&] { return remote.get(target, fields); }));
 }
 
 tools::Remote NodeClient::anonymous() const {
+    const std::scoped_lock guard(mutex_);
+    if (suspension_) {
+        tools::fail(tools::Cause::unavailable, *suspension_);
+    }
     tools::Remote remote(options_);
     remote.retry_rate_limited();
     return remote;
@@ -346,12 +544,21 @@ JsonValue NodeClient::read(std::string_view target) {
 }
 
 client::Batch NodeClient::read_batch(const std::string& id) {
-    return client::read_batch(read("/v1/activities/" + id), rules());
+    const Answer batch = get_agreed("/v1/activities/" + id, [](const Answer& each) {
+        return batch_essentials(each.json);
+    });
+    if (!batch.ok()) {
+        throw batch.problem();
+    }
+    return client::read_batch(batch.json, rules());
 }
 
 std::vector<BatchRecord> NodeClient::read_records(const std::string& batch) {
-    const Answer listed =
-        get("/v1/activities/" + batch + "/records", {{"Accept", "application/x-ndjson"}});
+    const Answer listed = get_agreed(
+        "/v1/activities/" + batch + "/records",
+        record_essentials,
+        tools::Fields{{"Accept", "application/x-ndjson"}}
+    );
     if (listed.code() == "pruned") {
         return {};
     }
@@ -379,7 +586,7 @@ std::string NodeClient::command(std::string_view id, const tools::Draft& draft) 
     return sign({
         .payload_type = std::string(ledger::command_payload_type),
         .payload =
-            payload_of(draft, ledger_.ledger, CommandId::from_hex(id).value(), not_after, salt),
+            payload_of(draft, ledger().ledger, CommandId::from_hex(id).value(), not_after, salt),
     });
 }
 

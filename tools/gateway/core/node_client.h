@@ -16,6 +16,8 @@
 
 #include <atomic>
 #include <functional>
+#include <list>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -87,6 +89,16 @@ std::string random_id();
 // this slug if there is one.
 bool has_role(const JsonValue& member, std::string_view role, std::string_view slug = {});
 
+// These fields of an object, for comparisons.
+std::string fields_text(const JsonValue& object, std::initializer_list<const char*> names);
+// What two nodes must say alike about a batch. Other fields can differ between releases.
+std::string batch_essentials(const JsonValue& batch);
+// 503 `node_unavailable`.
+Problem nodes_disagree();
+
+// A shorter time without contact counts as a restart.
+inline constexpr TimeS unnoticed_absence_s = 600;
+
 class NodeClient {
 public:
     // More threads than these get no response instead of waiting for a node.
@@ -99,7 +111,7 @@ public:
     void connect();
 
     // These are known after connect().
-    const tools::LedgerInfo& ledger() const { return ledger_; }
+    const tools::LedgerInfo& ledger() const { return *ledger_; }
     const std::string& member() const { return member_; }
     bool is_till() const { return is_till_; }
     bool may_sign(std::string_view type) const;
@@ -129,6 +141,16 @@ public:
     // member, the node would also read each batch's records.
     tools::Remote anonymous() const;
 
+    // Whether a single node's word is not enough: the gateway is careful, and has several nodes.
+    bool needs_agreement() const { return distrusts_single_node && urls_.size() > 1; }
+    // Like get(). If agreement is needed, the answer is 503 unless two nodes give the same
+    // status and `essentials`. If `fields` is nullopt, it sends no credential.
+    Answer get_agreed(
+        std::string_view target,
+        const std::function<std::string(const Answer&)>& essentials,
+        const std::optional<tools::Fields>& fields = tools::Fields()
+    );
+
     // Returns the dry run's success or final refusal. Throws if a later attempt may succeed, so
     // that the calling job runs again soon.
     Answer dry_run(std::string_view target, std::string_view body);
@@ -139,6 +161,7 @@ public:
 
     // The body of a successful GET. Otherwise throws its problem().
     JsonValue read(std::string_view target);
+    // This and read_records() use get_agreed().
     client::Batch read_batch(const std::string& id);
     // Calls `take` for each element of a list, page by page.
     void each(const std::string& target, const std::function<void(const JsonValue&)>& take);
@@ -155,17 +178,56 @@ public:
     // Adds the gateway's signature to an envelope of any payload type.
     std::string sign(ledger::Envelope envelope) const;
 
+    // --- For the detection of losses (ledger_watch.h, recovery.h) ---
+
+    // All nodes of the settings, each once.
+    const std::vector<std::string>& urls() const { return urls_; }
+    // Those in use. One that has failed in get_agreed() comes last.
+    std::vector<std::string> usable_urls() const;
+    // Signs for this ledger, and asks only these nodes. After a change, calls that are under way
+    // get no response.
+    void use(const Hash& id, const std::vector<std::string>& urls);
+    // While there is a reason, only probe() reaches a node.
+    void suspend(const std::optional<Message>& reason);
+    std::optional<Message> suspension() const;
+    // `check` runs before a reply is returned that suggests another ledger or a shorter log.
+    // REQUIRES: no other thread runs.
+    void on_doubt(std::function<void()> check) { check_ledger_ = std::move(check); }
+
+    // A time between two replies that was longer than unnoticed_absence_s.
+    struct Absence {
+        TimeS from = 0;
+        TimeS until = 0;
+        bool was_paused = false;  // the machine's uptime lacks that time, as in a resumed snapshot
+    };
+    Absence last_absence() const;
+    // Whether the next reply will end an absence.
+    bool is_out_of_contact() const;
+
     TimeS command_seconds = 120;
+    bool distrusts_single_node = false;
 
 private:
     static constexpr std::size_t connections_max = 48;  // a node accepts 64 from one address
 
-    Answer ask(const std::function<tools::Reply(tools::Remote&)>& request);
+    // Asks that node, or else any.
+    Answer ask(
+        const std::function<tools::Reply(tools::Remote&)>& request, const std::string& url = {}
+    );
+    tools::Fields with_credential(const tools::Fields& fields);
+    void note_contact(const tools::Reply& reply);
+    void check_if_doubtful(
+        const std::string& url,
+        const tools::Reply& reply,
+        const std::map<std::string, TreeSize>& before
+    );
 
-    tools::ClientOptions options_;
+    std::vector<std::string> urls_;
+    std::function<void()> check_ledger_;
     std::string key_file_;
     SigningKey key_;
-    tools::LedgerInfo ledger_;
+    std::list<tools::LedgerInfo> ledgers_{1};  // earlier ones stay, because threads may read them
+    std::atomic<const tools::LedgerInfo*> ledger_ = &ledgers_.back();
     std::atomic<std::uint64_t> rules_ = 0;
     std::string member_;
     bool is_till_ = false;
@@ -175,8 +237,16 @@ private:
     std::mutex jump_mutex_;  // guards the next member
     TimeMs probed_offset_ = 0;
 
-    std::mutex mutex_;  // guards what follows
-    std::vector<std::unique_ptr<tools::Remote>> idle_;
+    mutable std::mutex mutex_;  // guards what follows
+    tools::ClientOptions options_;
+    std::vector<std::string> usable_urls_;
+    std::optional<Message> suspension_;
+    std::uint64_t generation_ = 0;               // counts the changes by use()
+    std::map<std::string, TreeSize> certified_;  // by node
+    TimeS last_contact_ = 0;
+    TimeS uptime_at_contact_ = 0;
+    Absence absence_;
+    std::multimap<std::string, tools::Remote> idle_;  // by their nodes
     std::string grant_;
     TimeS granted_at_ = 0;
 };

@@ -18,6 +18,7 @@ constexpr std::chrono::seconds failed_peer_pause{30};
 // The request that stores a command sends it. The background sends it after this time.
 constexpr TimeS command_retry_s = 2;
 constexpr TimeS stuck_retry_s = 60;
+constexpr std::int64_t answers_a_second_max = 500;
 constexpr std::size_t chat_bytes_max = 2'000;  // WeCom accepts 2,048
 
 struct ChatPace {
@@ -70,6 +71,14 @@ Problem already_executed() {
         "already_executed",
         tr("this request was executed before, but its answer is no longer stored")
     };
+}
+
+Answer expired_unexecuted() {
+    return answer_from(
+        {410,
+         "command_expired",
+         tr("the command expired and was not executed: send the request again")}
+    );
 }
 
 Problem unknown_outcome() {
@@ -217,6 +226,9 @@ JsonValue Outbox::execute(
     const std::function<Submission()>& prepare,
     bool* is_replay
 ) {
+    if (gateway_.node().suspension()) {  // a stored answer may no longer be true
+        throw Answer().problem();
+    }
     const auto is_known = [&] {
         const auto row = gateway_.db().one("SELECT digest FROM outbox WHERE id = $1", {id});
         if (row && row->text("digest") != gateway_.mac({"request", request})) {
@@ -398,6 +410,30 @@ void Outbox::delete_answered_before(TimeS time) {
     );
 }
 
+std::vector<ExecutedCommand> Outbox::executed_since(LeafIndex first, TimeS time, std::int64_t max) {
+    const std::vector<Row> rows = gateway_.db().all(
+        "SELECT id, answer FROM outbox WHERE status IS NOT NULL AND due >= $1 AND kind = 'ledger'"
+        " ORDER BY due DESC LIMIT $2",
+        {time - clock_tolerance_ms / ms_per_s, max}
+    );
+    std::vector<ExecutedCommand> commands;
+    for (const Row& row : rows) {
+        const JsonValue answer = json_of(row.text("answer"));
+        if (const auto* leaf = member_of(answer, "leaf_index").integer(); leaf && *leaf >= first) {
+            commands.push_back(
+                {row.text("id"), answer.text_in("command"), answer.text_in("type"), *leaf}
+            );
+        }
+    }
+    return commands;
+}
+
+std::optional<ExecutedCommand> Outbox::last_executed(LeafIndex first, TimeS time) {
+    const std::vector<ExecutedCommand> newest = executed_since(first, time, answers_a_second_max);
+    const auto last = std::ranges::max_element(newest, {}, &ExecutedCommand::leaf_index);
+    return last != newest.end() ? std::optional(*last) : std::nullopt;
+}
+
 std::optional<Answer> Outbox::send_command(const Row& row) {
     NodeClient& node = gateway_.node();
     const JsonValue payload = payload_in(row.text("body"));
@@ -406,13 +442,12 @@ std::optional<Answer> Outbox::send_command(const Row& row) {
     Answer answer;
     // Sending an expired command that the ledger lacks would log a refusal and use up its id.
     if (std::cmp_less_equal(not_after, clock_ms())) {
-        answer = node.get(fmt::format("/v1/commands/{}?not_after={}", id, not_after));
+        answer = node.get_agreed(
+            fmt::format("/v1/commands/{}?not_after={}", id, not_after),
+            [](const Answer& each) { return each.json.text_in("status"); }
+        );
         if (answer.json.text_in("status") == "expired") {
-            return answer_from(
-                {410,
-                 "command_expired",
-                 tr("the command expired and was not executed: send the request again")}
-            );
+            return expired_unexecuted();
         }
         if (answer.json.find("leaf_index") == nullptr && answer.code() != "command_too_old") {
             return std::nullopt;
@@ -427,6 +462,10 @@ std::optional<Answer> Outbox::send_command(const Row& row) {
             id,
             tr("the ledger no longer knows whether it executed the command {}", id)
         );
+    } else if (answer.code() == "wrong_ledger") {
+        // A successor replays the commands that it has kept, and can execute no other old one.
+        const bool has_ended = payload.text_in("ledger") != node.ledger().ledger.hex();
+        return has_ended ? std::optional(expired_unexecuted()) : std::nullopt;
     } else if (answer.code() == "id_reused") {
         return answer_from(already_executed());
     } else if (answer.ok() ? !flag_of(answer.json, "certified") : !is_final_refusal(answer)) {

@@ -42,6 +42,14 @@ struct Submission {
     bool needs_dry_run = true;
 };
 
+// A command whose stored answer names its leaf.
+struct ExecutedCommand {
+    std::string row;  // its id in the outbox
+    std::string id;
+    std::string type;
+    LeafIndex leaf_index = 0;
+};
+
 // The payload of the command in a submission's body.
 JsonValue payload_in(std::string_view submission);
 // 422 `idempotency_key_reused`.
@@ -98,6 +106,12 @@ public:
     // Deletes a row even if it was not sent yet. Its handler never runs.
     void cancel(const std::string& id);
     void delete_answered_before(TimeS time);
+    // The commands from this leaf on, which is not older than `time`: the newest `max` answers.
+    std::vector<ExecutedCommand> executed_since(
+        LeafIndex first, TimeS time, std::int64_t max = INT64_MAX
+    );
+    // The last of them in the log.
+    std::optional<ExecutedCommand> last_executed(LeafIndex first, TimeS time);
 
     // Whether the settings ask for webhooks of this type.
     bool wants(std::string_view type) const;

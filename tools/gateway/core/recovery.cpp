@@ -1,6 +1,8 @@
 #include "tools/gateway/core/recovery.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/ledger_watch.h"
+#include "tools/gateway/core/write_counters.h"
 #include "tools/lib/base/format.h"
 
 #include <algorithm>
@@ -16,19 +18,21 @@ constexpr std::string_view last_restore_mark = "recovery.restored";
 constexpr std::string_view open_restore_mark = "recovery.database";
 constexpr std::string_view open_rewind_mark = "recovery.ledger";
 constexpr std::string_view absence_mark = "recovery.absence";
-// This one changes with each loss and absence.
+// This one changes with each loss.
 constexpr std::string_view epoch_mark = "recovery.epoch";
 constexpr std::string_view watched_mark = "recovery.watched";
 
-constexpr TimeS unnoticed_absence_s = 600;
 constexpr std::size_t losses_listed_max = 10'000;
+
+using RecoveryEpoch = std::pair<std::string, TimeS>;
 
 struct RecoverySetup {
     bool is_careful = false;
     std::vector<RecoverySteps> steps;
+    std::atomic<bool> has_detected_restore = false;  // in this process
 
-    std::mutex mutex;                                                   // guards what follows
-    std::map<std::string, std::string, std::less<>> reconciled_epochs;  // by part
+    std::mutex mutex;                                                     // guards what follows
+    std::map<std::string, RecoveryEpoch, std::less<>> reconciled_epochs;  // by part
 };
 
 std::optional<LostPeriod> marked_period(Gateway& gateway, std::string_view mark) {
@@ -88,8 +92,31 @@ Message with_next_steps(Gateway& gateway, const Message& loss, Message RecoveryS
     return loss + Message(". ", "。") + as_one_sentence(lines);
 }
 
+// The shared epoch, and the end of this instance's last absence.
+RecoveryEpoch current_epoch(Gateway& gateway) {
+    return {gateway.marked(epoch_mark).value_or(""), gateway.node().last_absence().until};
+}
+
+// A pass must not compare the database with a ledger that has gone back unnoticed.
+void need_known_ledger(Gateway& gateway) {
+    NodeClient& node = gateway.node();
+    if (node.is_out_of_contact()) {
+        node.probe();
+    }
+    const bool is_confirmed = check_ledger(gateway);
+    if (const auto suspension = node.suspension()) {
+        throw Problem(503, "node_unavailable", *suspension);
+    }
+    if (node.is_out_of_contact() || (is_careful(gateway) && !is_confirmed)) {
+        throw Answer().problem();
+    }
+}
+
 bool is_reconciled(Gateway& gateway, std::string_view part) {
-    const std::string epoch = gateway.marked(epoch_mark).value_or("");
+    if (gateway.node().is_out_of_contact()) {
+        return false;
+    }
+    const RecoveryEpoch epoch = current_epoch(gateway);
     auto& setup = gateway.state<RecoverySetup>();
     const std::scoped_lock lock(setup.mutex);
     const auto found = setup.reconciled_epochs.find(part);
@@ -135,7 +162,9 @@ void database_went_back(Gateway& gateway, TimeS data_ends, const Message& eviden
             random_id(),
             with_next_steps(gateway, loss, &RecoverySteps::after_restore)
         );
+        gateway.state<WriteCounters>().settle(gateway.db());
     });
+    gateway.state<RecoverySetup>().has_detected_restore = true;
 }
 
 void found_lost_entry(Gateway& gateway, TimeS time) {
@@ -181,9 +210,18 @@ void ledger_went_back(Gateway& gateway, const LedgerCut& cut) {
 
 void note_absence(Gateway& gateway, TimeS since) {
     gateway.db().transaction([&] {
-        gateway.db().lock("recovery");
-        gateway.mark(absence_mark, "");
-        extend_period(gateway, absence_mark, since);
+        gateway.mark(absence_mark, fmt::format("{} {}", since, now()));
+        if (const auto known = last_restore(gateway);
+            known && known->until > since + unnoticed_absence_s) {
+            return;  // its own alarm says more
+        }
+        gateway.alarm(
+            "gateway_was_away",
+            std::to_string(since),
+            tr("the gateway's data ends at {}. After an outage, there is nothing to do. If a "
+               "snapshot or backup was restored, run `tanji-gateway recover --begin`",
+               tools::local_time_text(since * ms_per_s))
+        );
     });
 }
 
@@ -199,6 +237,15 @@ std::optional<LostPeriod> last_restore(Gateway& gateway) {
 
 std::optional<LostPeriod> recovery_hold(Gateway& gateway) {
     return is_careful(gateway) ? marked_period(gateway, open_restore_mark) : std::nullopt;
+}
+
+std::optional<TimeS> recovery_open_since(Gateway& gateway) {
+    for (const std::string_view mark : {open_restore_mark, open_rewind_mark}) {
+        if (const auto open = marked_period(gateway, mark)) {
+            return open->until;
+        }
+    }
+    return std::nullopt;
 }
 
 TimeS watched_since(Gateway& gateway) {
@@ -220,14 +267,15 @@ void reconcile(Gateway& gateway, std::string_view part) {
     });
     assert(steps != setup.steps.end());
     for (bool is_current = false; !is_current; is_current = is_reconciled(gateway, part)) {
-        const std::string epoch = gateway.marked(epoch_mark).value_or("");
+        need_known_ledger(gateway);
+        const RecoveryEpoch epoch = current_epoch(gateway);
         const std::optional<LedgerCut> cut = pending_cut(gateway, part);
         steps->reconcile(cut);
         need(!gateway.is_stopping(), 503, "stopping", tr("the gateway is stopping"));
         if (cut) {
             gateway.db().transaction([&] {
                 gateway.db().lock("recovery");
-                if (gateway.marked(epoch_mark) == epoch) {
+                if (gateway.marked(epoch_mark) == epoch.first) {
                     gateway.mark(cut_mark(part), "");
                 }
             });
@@ -244,12 +292,13 @@ void reconcile_if_due(Gateway& gateway, std::string_view part) {
 }
 
 void need_reconciled(Gateway& gateway, std::string_view part) {
-    need(
-        is_reconciled(gateway, part),
-        503,
-        "job_overtaken",
-        tr("the gateway first has to reconcile its database with the ledger")
-    );
+    if (!is_reconciled(gateway, part)) {
+        throw ReconciliationDue(
+            503,
+            "job_overtaken",
+            tr("the gateway first has to reconcile its database with the ledger")
+        );
+    }
 }
 
 // --- For the program ---
@@ -264,12 +313,10 @@ void start_recovery(Gateway& gateway, std::optional<TimeS> last_alive) {
         "recovery", {"CREATE TABLE losses (english TEXT PRIMARY KEY, chinese TEXT NOT NULL)"}
     );
     gateway.mark_if_absent(watched_mark, std::to_string(std::min(last_alive.value_or(0), now())));
-    if (last_alive && *last_alive < now() - unnoticed_absence_s) {
-        note_absence(gateway, *last_alive);
-    }
 }
 
 void reconcile_all(Gateway& gateway) {
+    need_known_ledger(gateway);
     for (const RecoverySteps& steps : gateway.state<RecoverySetup>().steps) {
         if (steps.reconcile) {
             gateway.db().exclusively("jobs " + steps.name, true, [&] {
@@ -320,6 +367,9 @@ Message period_text(const LostPeriod& period) {
 }
 
 void begin_recovery(Gateway& gateway) {
+    if (gateway.state<RecoverySetup>().has_detected_restore) {
+        return;  // the start has opened it, with a better date
+    }
     const auto absence = marked_period(gateway, absence_mark);
     database_went_back(
         gateway,

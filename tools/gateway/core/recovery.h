@@ -76,7 +76,8 @@ void database_went_back(Gateway& gateway, TimeS data_ends, const Message& eviden
 void found_lost_entry(Gateway& gateway, TimeS time);
 // Runs on_rewind, and raises `ledger_went_back`. Nothing waits for a person afterwards.
 void ledger_went_back(Gateway& gateway, const LedgerCut& cut);
-// This instance did not run, or reached no node, from that time until now.
+// The gateway did not run from that time until now. Raises `gateway_was_away`, because a restored
+// snapshot looks the same.
 void note_absence(Gateway& gateway, TimeS since);
 
 // --- For parts ---
@@ -88,6 +89,8 @@ std::optional<LostPeriod> last_restore(Gateway& gateway);
 // That period, while its recovery is open and the gateway is careful. What the database had before
 // its `until` may be outdated, and waits for a person.
 std::optional<LostPeriod> recovery_hold(Gateway& gateway);
+// When the open recovery, of database or ledger, was detected.
+std::optional<TimeS> recovery_open_since(Gateway& gateway);
 // When an older release last ran on this database; 0 if none did. Such a release may have left
 // batches without a row, so older ones prove no loss.
 TimeS watched_since(Gateway& gateway);
@@ -101,6 +104,10 @@ void reconcile(Gateway& gateway, std::string_view part);
 void reconcile_if_due(Gateway& gateway, std::string_view part);
 // Throws 503 if that is due. Jobs call this before they sign each batch, revocation or verdict.
 void need_reconciled(Gateway& gateway, std::string_view part);
+// What that throws. The scheduler starts the job once more.
+struct ReconciliationDue : Problem {
+    using Problem::Problem;
+};
 
 // --- For the program ---
 

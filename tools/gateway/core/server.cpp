@@ -9,6 +9,7 @@
 
 #include "api/server/credentials.h"
 #include "ledger/base/text.h"
+#include "tools/gateway/core/database_watch.h"
 #include "tools/gateway/core/registry.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/present_members.h"
@@ -240,7 +241,7 @@ void Gateway::add_routes() {
         "GET /readyz",
         anyone,
         [this](Call& call) {
-            const std::optional<Problem> problem = core_->health.unready();
+            const std::optional<Problem> problem = core_->health.unready(*this);
             if (problem) {  // not thrown, because each probe would be logged
                 call.status = problem->status;
                 call.content_type = "application/problem+json";
@@ -441,6 +442,7 @@ void Gateway::serve() {
     sigaddset(&signals, SIGINT);
     pthread_sigmask(SIG_BLOCK, &signals, nullptr);  // before any thread starts
 
+    save_write_counters(*this);
     std::vector<std::unique_ptr<Listener>> listeners;
     listeners.push_back(listen(false));
     if (core_->office) {
@@ -465,6 +467,8 @@ void Gateway::serve() {
         listener->server->stop(drain_ms);
         listener->running.clear();  // waits for their threads
     }
+    jobs.clear();
+    save_write_counters(*this);
 }
 
 }  // namespace tanji::gateway

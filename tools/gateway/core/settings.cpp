@@ -2,6 +2,8 @@
 // FieldReader validates it like a request and reports every unknown or invalid setting at once.
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/database_watch.h"
+#include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/core/registry.h"
 #include "tools/lib/base/edited_files.h"
@@ -204,6 +206,9 @@ Gateway::Gateway(const std::filesystem::path& settings_file, std::vector<Part> p
 
     core.adding = "core";
     add_recovery(*this, settings_);
+    add_database_watch(*this, settings_file);
+    add_ledger_watch(*this);
+    node_->distrusts_single_node = is_careful(*this);
     core.parts = std::move(parts);
     for (const Part& part : core.parts) {
         FieldReader in = section(part.name);

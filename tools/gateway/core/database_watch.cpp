@@ -1,0 +1,115 @@
+#include "tools/gateway/core/database_watch.h"
+
+#include "ledger/base/text.h"
+#include "tools/gateway/core/health.h"
+#include "tools/gateway/core/recovery.h"
+#include "tools/gateway/core/write_counters.h"
+#include "tools/lib/base/files.h"
+
+namespace tanji::gateway {
+namespace {
+
+constexpr std::string_view restored_copy_mark = "backup.copy";
+constexpr TimeS write_counters_kept_s = 86'400;
+
+struct CounterFile {
+    std::filesystem::path path;
+    std::string text;
+    bool accepts_empty_database = false;
+};
+
+struct RestoreEvidence {
+    TimeS data_ends = 0;
+    Message text;
+};
+
+std::optional<RestoreEvidence> find_restore(Gateway& gateway) {
+    if (const auto copied = parse_int<TimeS>(gateway.marked(restored_copy_mark).value_or(""))) {
+        return RestoreEvidence{*copied, tr("it is a restored backup")};
+    }
+    const auto loss = gateway.state<WriteCounters>().compare(gateway.db());
+    if (!loss) {
+        return std::nullopt;
+    }
+    const TimeS probed = last_probe(gateway).value_or(0);
+    return RestoreEvidence{
+        std::max(loss->kept, probed <= loss->lost ? probed : 0),
+        tr("it lacks writes that it had confirmed")
+    };
+}
+
+}  // namespace
+
+void add_database_watch(Gateway& gateway, const std::filesystem::path& settings_file) {
+    gateway.state<WriteCounters>();
+    gateway.state<CounterFile>().path = absolute(settings_file).replace_extension(".counters");
+    gateway.daily("write_counters", [&gateway] {
+        WriteCounters::delete_before(gateway.db(), now() - write_counters_kept_s);
+    });
+}
+
+void accept_empty_database(Gateway& gateway) {
+    gateway.state<CounterFile>().accepts_empty_database = true;
+}
+
+void load_write_counters(Gateway& gateway) {
+    auto& file = gateway.state<CounterFile>();
+    if (!exists(file.path)) {
+        return;
+    }
+    file.text = tools::try_read_file(file.path).value_or("");
+    if (json_of(file.text).object() == nullptr) {
+        gateway.warn(tr("{} cannot be read, so a restore may go unnoticed", file.path.string()));
+    }
+    gateway.state<WriteCounters>().load(file.text);
+    const bool is_empty = !gateway.db().has_table("marks") || !gateway.marked("member");
+    if (is_empty && is_careful(gateway) && !file.accepts_empty_database) {
+        tools::fail(
+            tools::Cause::usage,
+            tr("the database is missing or empty, but this gateway has run before. Check the "
+               "setting `database`, or restore a backup. If there is none, confirm the loss: "
+               "tanji-gateway recover --begin")
+        );
+    }
+}
+
+void start_database_watch(Gateway& gateway) {
+    WriteCounters::create_table(gateway.db());
+    gateway.db().watch(
+        std::bind_front(&WriteCounters::commit, &gateway.state<WriteCounters>()),
+        [&gateway] { detect_restore(gateway); }
+    );
+    detect_restore(gateway);
+    gateway.mark_if_absent("counted", "");  // the first counter, which an empty database lacks
+}
+
+void detect_restore(Gateway& gateway) {
+    if (!find_restore(gateway)) {
+        return;
+    }
+    gateway.db().transaction([&] {
+        gateway.db().lock("recovery");
+        if (const auto found = find_restore(gateway)) {  // unless another thread was faster
+            gateway.mark(restored_copy_mark, "");
+            database_went_back(gateway, found->data_ends, found->text);
+        }
+    });
+}
+
+void save_write_counters(Gateway& gateway) {
+    auto& file = gateway.state<CounterFile>();
+    const std::string text = gateway.state<WriteCounters>().text();
+    if (text == file.text) {
+        return;
+    }
+    try {
+        tools::write_file(file.path, text, true);
+        file.text = text;
+    } catch (const tools::Failure& error) {
+        gateway.alarm(
+            "counters_unsaved", "", tr("a restore may go unnoticed: {}", error.translatable())
+        );
+    }
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,27 @@
+// Detects that the database went back: it has the mark of a backup's copy, or a write counter fell.
+// It checks at the start, before a new connection to PostgreSQL is used, and every few seconds. A
+// running gateway keeps the counters in a file beside its settings, which subcommands only read.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+#include <filesystem>
+
+namespace tanji::gateway {
+
+// REQUIRES: before the parts are added.
+void add_database_watch(Gateway& gateway, const std::filesystem::path& settings_file);
+// Lets the start create a new database, although the gateway has run before.
+void accept_empty_database(Gateway& gateway);
+// Reads the file. Throws Failure if a careful gateway has run before, and its database is missing
+// or empty. REQUIRES: before anything creates the database.
+void load_write_counters(Gateway& gateway);
+// REQUIRES: all schemas are current.
+void start_database_watch(Gateway& gateway);
+// Calls database_went_back() if it has.
+void detect_restore(Gateway& gateway);
+// Writes the file if a counter has changed. A failure is an alarm. REQUIRES: one thread calls it.
+void save_write_counters(Gateway& gateway);
+
+}  // namespace tanji::gateway
