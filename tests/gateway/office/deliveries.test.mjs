@@ -95,7 +95,7 @@ describe('deliveries in the office', () => {
     const others = Array.from({ length: 13_000 }, (_, n) => gateRide({ cards: { metro: `55${1_000_001 + 2 * n}` } }, '09', 10));
     await choose(window, 'dialog', name, gateFile(gateRide(ann, '09', 10), gateRide(bo, '10', 30), gateRide(cy, '10', 20), others.flat()));
     const preview = await textIn(window, '[data-preview]');
-    assert.match(preview, /3 people change\. Points rise by about 934\..*added\s3.*revoked\s2/s);
+    assert.match(preview, /3 people change\. Points rise by about 934\..*added\s1.*corrected\s2.*revoked\s0.*second report/s);
     assert.match(await textIn(window, 'dialog'), /may be in UTC/);
     await look(window, 'deliveries-replace');
     await press(window, 'Request approval');
