@@ -230,9 +230,10 @@ api::Diagnostics HealthMonitor::diagnostics() const {
     }
     warn("event_keys", event_key_advice());
     warn("joining", dependencies_.joining());
-    warn(
-        "backup", backup_warning(read_last_backup(context_.directory.path), context_.clock.now_ms())
-    );
+    if (!dependencies_.is_demo) {
+        const auto last = read_last_backup(context_.directory.path);
+        warn("backup", backup_warning(last, started_, context_.clock.now_ms()));
+    }
     warn("old_records", dependencies_.old_records());
     warn("archive", dependencies_.archive());
     warn("erasure", dependencies_.erasure.warning());

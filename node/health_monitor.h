@@ -42,6 +42,7 @@ public:
         std::function<std::string()> old_records;
         std::function<std::string()> archive;
         const NodeErasure& erasure;
+        bool is_demo = false;
     };
     explicit HealthMonitor(const Dependencies& parts)
         : dependencies_(parts),

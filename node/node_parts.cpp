@@ -176,6 +176,7 @@ std::expected<void, StartError> Node::Parts::start_api() {
         .old_records = [this] { return writer->archive_warning(); },
         .archive = [this] { return archiver->warning(); },
         .erasure = *erasure,
+        .is_demo = options.demo,
     });
     node_operator = std::make_unique<NodeOperator>(NodeOperator::Dependencies{
         .cluster = *cluster,

@@ -22,7 +22,7 @@ INTERVAL_S = 60
 DAY_S = 86_400
 SAMPLES = 26 * 3600 // INTERVAL_S
 # When an alarm rings that is not there within an hour.
-HOURS = {"TanjiDiskSoonFull": 8, "TanjiBackupOld": 25}
+HOURS = {"TanjiDiskSoonFull": 8, "TanjiBackupOld": 25, "TanjiBackupMissing": 25}
 PEERS = ("wallet", "registry", "certco")
 CHECKS = ("log_store", "ledger_store", "leader_known", "lag", "joined", "executes", "clock", "disk",
           "not_recovering", "not_quarantined", "not_draining")
@@ -160,7 +160,9 @@ FAULTS: list[tuple[str, dict[str, str], set[str]]] = [
      {"TanjiErasureLate"}),
     ("the backups stopped", {series("tanji_backup_timestamp_seconds"): steady(600)},
      {"TanjiBackupOld"}),
-    ("there never was a backup", {series("tanji_backup_timestamp_seconds"): steady(0)}, set()),
+    ("there never was a backup", {series("tanji_backup_timestamp_seconds"): steady(0)},
+     {"TanjiBackupMissing"}),
+    ("a new node has no backup yet", {series("tanji_backup_timestamp_seconds"): steady(0)}, set()),
     ("the certificate ends", {series("tanji_tls_expiry_timestamp_seconds"): steady(20 * DAY_S)},
      {"TanjiCertificateEnds"}),
     ("the API has no certificate", {series("tanji_tls_expiry_timestamp_seconds"): steady(0)}, set()),

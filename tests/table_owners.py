@@ -13,6 +13,7 @@ from pathlib import Path
 
 tokens = re.compile(r'''//[^\n]*|R"(\w*)\(.*?\)\1"|'(?:\\.|[^\\'])'|(?P<text>(?:"(?:\\.|[^\\"\n])*"\s*)+)''', re.S)
 writes = re.compile(r"\b((?:INSERT|REPLACE)(?: OR \w+)? INTO|DELETE FROM|(?<!DO )(?<!FOR )UPDATE) +(\w*) *(\(?)")
+writes_to_copies = {("tools/gateway/backup/backups.cpp", "marks")}  # never to the live database
 
 
 def strings_in(source: str) -> Iterator[tuple[int, str]]:
@@ -35,7 +36,7 @@ def string_faults(text: str, file: str, owners: dict[str, str]) -> Iterator[str]
     for verb, table, columns in writes.findall(text):
         if table not in owners:
             yield f"{verb} names no listed table"
-        elif file != f"tools/gateway/{owners[table]}.cpp":
+        elif file != f"tools/gateway/{owners[table]}.cpp" and (file, table) not in writes_to_copies:
             yield f"only {owners[table]} may write `{table}`"
         if verb.endswith("INTO") and not columns:
             yield f"{verb} {table} names no columns"

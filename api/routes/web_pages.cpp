@@ -102,7 +102,7 @@ const std::map<std::string_view, std::string_view> merged_pages{
     {"start.md", "deployment.md"},
     {"status-page.md", "monitoring.md"},
     {"stopped-block.md", "recovery.md"},
-    {"successor.md", "recovery.md"},
+    {"successor.md", "backup.md"},
     {"tokens.md", "deployment.md"},
     {"what-to-do-when.md", "governance.md"},
 };

@@ -238,6 +238,12 @@ groups:
         annotations:
           summary: The last backup of {{ $labels.instance }} is older than a day.
           description: Run `systemctl status tanji-backup.timer tanji-backup.service`.
+      - alert: TanjiBackupMissing
+        expr: tanji_backup_timestamp_seconds == 0 and tanji_backup_timestamp_seconds offset 1d == 0
+        labels: {severity: ticket}
+        annotations:
+          summary: There has never been a backup of {{ $labels.instance }}.
+          description: Run `systemctl enable --now tanji-backup.timer`.
       - alert: TanjiCertificateEnds
         expr: tanji_tls_expiry_timestamp_seconds > 0 and tanji_tls_expiry_timestamp_seconds - time() < 30 * 86400
         labels: {severity: ticket}

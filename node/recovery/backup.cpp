@@ -1,6 +1,7 @@
 #include "node/recovery/backup.h"
 
 #include "ledger/base/json.h"
+#include "ledger/base/json_fields.h"
 #include "ledger/base/text.h"
 #include "ledger/governance/successor.h"
 #include "ledger/log/block.h"
@@ -260,6 +261,7 @@ Status write_last_backup(const std::string& data_dir, const LastBackup& done) {
         .member("time", static_cast<std::uint64_t>(done.time))
         .member("block", done.block)
         .member("to", done.to)
+        .member("same_disk", done.is_on_same_disk)
         .close_object();
     return write_file(
         last_backup_file(data_dir), out.take() + "\n", public_mode, Existing::replace
@@ -279,20 +281,29 @@ std::optional<LastBackup> read_last_backup(const std::string& data_dir) {
     done.time = static_cast<TimeMs>(reader.integer("time", 0, json_integer_max));
     done.block = reader.integer("block", 1, json_integer_max);
     done.to = reader.text("to", path_bytes_max);
-    reader.finish();
+    done.is_on_same_disk = flag_of(*value, "same_disk");
     return errors.any() ? std::nullopt : std::optional(std::move(done));
 }
 
-std::string backup_warning(const std::optional<LastBackup>& last, TimeMs now) {
+std::string backup_warning(const std::optional<LastBackup>& last, TimeMs started, TimeMs now) {
     constexpr TimeMs hour_ms = ms_per_day / 24;
-    if (!last || now - last->time <= ms_per_day) {
+    if (last && now - last->time > ms_per_day) {
+        return fmt::format(
+            "the last backup is {} hours old: see why `tanjid backup --to {}` does not run",
+            (now - last->time) / hour_ms,
+            last->to
+        );
+    }
+    if (now - started <= ms_per_day) {
         return {};
     }
-    return fmt::format(
-        "the last backup is {} hours old: see why `tanjid backup --to {}` does not run",
-        (now - last->time) / hour_ms,
-        last->to
-    );
+    if (!last) {
+        return "this node has never been backed up: run `systemctl enable --now "
+               "tanji-backup.timer`";
+    }
+    return last->is_on_same_disk
+               ? "the backup is on the node's own disk: mount other storage at " + last->to
+               : "";
 }
 
 std::string returned_records_folder(const std::string& path) {

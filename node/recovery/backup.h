@@ -136,6 +136,7 @@ struct LastBackup {
     TimeMs time = 0;
     BlockIndex block = 0;
     std::string to;
+    bool is_on_same_disk = false;  // as the node, and not marked as `copied-elsewhere`
 
     bool operator==(const LastBackup&) const = default;
 };
@@ -144,9 +145,9 @@ Status write_last_backup(const std::string& data_dir, const LastBackup& done);
 // Nothing if there was none, or if the file is damaged.
 std::optional<LastBackup> read_last_backup(const std::string& data_dir);
 
-// What an operator should know when the last backup is older than a day. Empty if it is newer, or
-// if there never was one.
-std::string backup_warning(const std::optional<LastBackup>& last, TimeMs now);
+// What an operator should know if there is no backup of the last day on another disk, or nothing.
+// In the first day after the node has `started`, only an old backup is reported.
+std::string backup_warning(const std::optional<LastBackup>& last, TimeMs started, TimeMs now);
 
 // Records of old batches that a node got back after it had deleted them. No block here has them,
 // and the next snapshot is the first one with them. Until then, a backup needs them as files, one

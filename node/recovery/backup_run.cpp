@@ -351,6 +351,7 @@ bool is_inside(const std::string& path, const std::string& folder) {
 Status check_is_free(const BackupFiles& files) {
     constexpr std::array own = {
         "lock",
+        "copied-elsewhere",
         "backup.json",
         "genesis.json",
         "alliance.json",
@@ -586,7 +587,11 @@ Result<BackupDone> BackupRun::run(const Progress& progress) {
     TRY(status);
     const auto noted = write_last_backup(
         request_.data_dir,
-        {.time = request_.now, .block = done_.head.block, .to = absolute_path(request_.to)}
+        {.time = request_.now,
+         .block = done_.head.block,
+         .to = absolute_path(request_.to),
+         .is_on_same_disk = are_on_one_disk(request_.to, request_.data_dir) &&
+                            !exists(request_.to + "/copied-elsewhere")}
     );
     done_.fault = noted ? "" : noted.error().detail;
     return done_;

@@ -37,7 +37,7 @@ export function launchNode(settings = 'city/node.toml') {
 
 /** Points a gateway at the stand-ins, and turns off its rate limits and its inbox's quiet time. */
 export function adaptGateway(member) {
-  const common = `chat = "${chat.url(member)}"\nchat_lines_a_minute = 1000\nrequests_a_second = 0\n`;
+  const common = `chat = "${chat.url(member)}"\nchat_lines_a_minute = 1000\nrequests_a_second = 0\nbackup.external = true\n`;
   edit(`${member}/gateway/gateway.toml`, (text) =>
     common + text.replace(/inbox_quiet_s = \d+/, 'inbox_quiet_s = 0').replace('wechat = { ', `wechat = { url = "${weChat.url}", `));
 }

@@ -214,7 +214,6 @@ describe('operation', () => {
     await restock();
     await shop.sql('SELECT pg_terminate_backend(pid, 60000) FROM pg_stat_activity WHERE datname = current_database() AND pid <> pg_backend_pid()');
     assert.deepEqual([(await restock()).status, (await restock()).status, await shop.runJobs()], [200, 200, []]);
-    assert.match(await shop.run('backup copy', { status: 2 }), /pg_dump/);
   });
 
   test('daily jobs run once at daily_at and once after downtime, and delete old answers', async () => {

@@ -23,6 +23,7 @@ unit = "m"
 export const commonSettings = (member) => ({
   ...{ key: 'gateway.key', secret: 'gateway.secret', trusted_proxies: ['127.0.0.1'], requests_a_second: 0 },
   ...{ daily_at: 'never', round_ms: 1000, retry_seconds: [0, 1, 1, 1, 1, 1, 1, 1], language: 'en' },
+  backup: { external: true },
   chat: chat.url(member),
   chat_lines_a_minute: 10_000,
   webhook: { url: hooks.url(member), secret: hooks.secret },

@@ -16,6 +16,7 @@ async function start(program, map, n = 0) {
   running[n]?.kill();
   await running[n]?.ended;
   const settings = fs.readFileSync(`${metro.folder}/gateway.toml`, 'utf8')
+    .replace(/^"backup" = .*/m, '')
     .replace(/"scopes" = \[.*?\]/g, (scopes) => scopes.replace('"deliveries", ', program === released && !storesFacts ? '' : '$&').replace('["deliveries"]', '["rides"]'))
     .replace(`:${instances[0].port}"`, `:${instances[n].port}"`).replace('"round_ms" = 1000', '"round_ms" = 3600000').replace('map.toml', map);
   fs.writeFileSync(`${metro.folder}/${n}.toml`, settings, { mode: 0o600 });

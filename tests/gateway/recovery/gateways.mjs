@@ -125,7 +125,7 @@ class FoundedGateway {
   /** Restores a `backup` by the manual's steps. */
   async restore(file) {
     await this.loseDatabase();
-    if (isPostgres) await run(`${process.env.TANJI_POSTGRESQL}/pg_restore`, ['--dbname', this.database.address, file]);
+    if (isPostgres) await run(`${process.env.TANJI_POSTGRESQL}/psql`, ['-q', this.database.address, '-f', file]);
     else this.database.restore(file);
     await this.tool('check');
     await this.start();

@@ -378,15 +378,29 @@ TEST(LastBackup, IsToldToTheNode) {
     node.grow(1);
     EXPECT_EQ(read_last_backup(node.directory().path), std::nullopt);
     ASSERT_TRUE(node.back_up(5'000));
-    const LastBackup last = {.time = 5'000, .block = 2, .to = node.backup()};
+    const LastBackup last = {
+        .time = 5'000, .block = 2, .to = node.backup(), .is_on_same_disk = true
+    };
     EXPECT_EQ(read_last_backup(node.directory().path), last);
+    ASSERT_TRUE(write_file(node.backup() + "/copied-elsewhere", "", public_mode, Existing::refuse));
+    ASSERT_TRUE(node.back_up(6'000));
+    EXPECT_FALSE(read_last_backup(node.directory().path).value().is_on_same_disk);
 }
 
 TEST(LastBackup, IsMissedAfterADay) {
     const LastBackup last = {.time = 1'000, .block = 2, .to = "/mnt/backup"};
-    EXPECT_EQ(backup_warning(std::nullopt, 30 * ms_per_day), "");
-    EXPECT_EQ(backup_warning(last, 1'000 + ms_per_day), "");
-    EXPECT_THAT(backup_warning(last, 1'000 + 2 * ms_per_day), HasSubstr("is 48 hours old"));
+    EXPECT_EQ(backup_warning(last, 0, 1'000 + ms_per_day), "");
+    EXPECT_THAT(
+        backup_warning(last, 2 * ms_per_day, 1'000 + 2 * ms_per_day), HasSubstr("is 48 hours old")
+    );
+}
+
+TEST(LastBackup, MustExistOnAnotherDiskAfterTheFirstDay) {
+    const LastBackup beside = {.time = 1'000, .block = 2, .to = "/b", .is_on_same_disk = true};
+    EXPECT_EQ(backup_warning(std::nullopt, 0, ms_per_day), "");
+    EXPECT_EQ(backup_warning(beside, 0, ms_per_day), "");
+    EXPECT_THAT(backup_warning(std::nullopt, 0, ms_per_day + 1), HasSubstr("never"));
+    EXPECT_THAT(backup_warning(beside, 0, ms_per_day + 1), HasSubstr("own disk"));
 }
 
 }  // namespace

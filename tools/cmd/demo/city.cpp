@@ -420,7 +420,8 @@ std::string DemoCity::settings(std::size_t gateway) const {
     }
     return fmt::format(
         "listen = \"{}\"\ntrusted_proxies = [\"127.0.0.1\"]\nnodes = [{}]\nkey = \"gateway.key\"\n"
-        "secret = \"gateway.secret\"\ndaily_at = \"always\"\nround_ms = 1000\npeers = {{ {} }}\n\n"
+        "secret = \"gateway.secret\"\ndaily_at = \"always\"\nround_ms = 1000\npeers = {{ {} }}\n"
+        "backup.external = true  # a demo needs none\n\n"
         "{}\n[[api_key]]\nname = \"demo\"\nsha256 = \"{}\"\nscopes = [{}]\n",
         url(own.member).substr(std::string_view("http://").size()),
         urls,

@@ -3,6 +3,8 @@
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "tools/cmd/gateway/recover.h"
+#include "tools/gateway/backup/backups.h"
+#include "tools/gateway/backup/storage.h"
 #include "tools/gateway/core/registry.h"
 #include "tools/gateway/office/staff.h"
 #include "tools/lib/base/external_key.h"
@@ -328,22 +330,51 @@ void register_staff(tools::Group& top, const std::vector<Part>& parts) {
     });
 }
 
-void back_up_database(tools::CliContext& tool, Gateway& gateway, const std::string& file) {
-    if (gateway.db().is_postgresql()) {
-        tools::fail(tools::Cause::usage, tr("back up a PostgreSQL database with pg_dump"));
+void check_gateway(tools::CliContext& tool, Gateway& gateway) {
+    check_pages(gateway.db());
+    std::vector<Message> warnings = gateway.start();
+    for (const auto& trial : gateway.trials()) {
+        if (const Message flaw = trial(); !flaw.empty()) {
+            warnings.push_back(tr("warning: {}", flaw));
+        }
     }
-    if (std::filesystem::exists(file)) {
-        tools::fail(tools::Cause::usage, tr("{} exists: choose a new name for each backup", file));
+    for (const Message& warning : warnings) {
+        tool.log_info(warning);
     }
-    std::filesystem::remove(file + ".part");
-    const std::string time = std::to_string(now());
-    gateway.db().copy_to(file + ".part");
-    // A gateway that finds this mark knows that it was restored. An older mark means that the
-    // source is itself a copy on which no gateway has run.
-    Database(file + ".part")
-        .run("INSERT INTO marks VALUES ('backup.copy', $1) ON CONFLICT DO NOTHING", {time});
-    std::filesystem::rename(file + ".part", file);
-    tool.print(file);
+    // Users do not notice these, so the gateway is ready in spite of them.
+    for (const Message& risk :
+         {durability_flaw(gateway.db()), backup_gap(gateway).value_or(BackupGap()).advice}) {
+        if (!risk.empty()) {
+            tool.log_info(tr("warning: {}", risk));
+        }
+    }
+    tool.print(
+        warnings.empty()
+            ? tr("the gateway of {} is ready to run", gateway.member())
+            : tr("the gateway of {} can start, but is not ready for users", gateway.member())
+    );
+}
+
+void register_backup(tools::Group& top, const std::vector<Part>& parts) {
+    tools::Subcommand backup = top.add("backup", "copy the database; the gateway may be running");
+    backup.examples(
+        "tanji-gateway backup --to /var/backups/tanji-gateway",
+        "tanji-gateway backup /mnt/backup/gateway-2027-01-31.sqlite"
+    );
+    const auto& file = backup.text("FILE", "the copy, a new file");
+    const auto& folder =
+        backup.text("--to", "add a dated copy to this folder, and delete old ones");
+    with_gateway(parts, backup, [&](tools::CliContext& tool, Gateway& gateway) {
+        if (file.empty() == folder.empty()) {
+            tools::fail("name either FILE or --to FOLDER");
+        }
+        if (file.empty()) {
+            tool.print(back_up_to_folder(gateway, folder));
+        } else {
+            back_up_to_file(gateway, file);
+            tool.print(file);
+        }
+    });
 }
 
 }  // namespace
@@ -379,26 +410,7 @@ void register_gateway(tools::Group& top, const std::vector<Part>& parts) {
 
     tools::Subcommand check =
         top.add("check", "check settings, key, roles and files; create or upgrade the database");
-    with_gateway(
-        parts,
-        check.examples("tanji-gateway check -c gateway.toml"),
-        [](tools::CliContext& tool, Gateway& gateway) {
-            std::vector<Message> warnings = gateway.start();
-            for (const auto& trial : gateway.trials()) {
-                if (const Message flaw = trial(); !flaw.empty()) {
-                    warnings.push_back(tr("warning: {}", flaw));
-                }
-            }
-            for (const Message& warning : warnings) {
-                tool.log_info(warning);
-            }
-            tool.print(
-                warnings.empty() ? tr("the gateway of {} is ready to run", gateway.member())
-                                 : tr("the gateway of {} can start, but is not ready for users",
-                                      gateway.member())
-            );
-        }
-    );
+    with_gateway(parts, check.examples("tanji-gateway check -c gateway.toml"), check_gateway);
 
     tools::Subcommand run = top.add("run", "answer requests and run jobs until SIGTERM");
     with_gateway(
@@ -450,14 +462,7 @@ void register_gateway(tools::Group& top, const std::vector<Part>& parts) {
         [&](tools::CliContext& tool, Gateway& gateway) { recover(tool, gateway, step); }
     );
 
-    tools::Subcommand backup =
-        top.add("backup", "copy the SQLite database; the gateway may be running");
-    const auto& file = backup.required("FILE", "the copy, a new file");
-    with_gateway(
-        parts,
-        backup.examples("tanji-gateway backup /mnt/backup/gateway-2027-01-31.sqlite"),
-        [&](tools::CliContext& tool, Gateway& gateway) { back_up_database(tool, gateway, file); }
-    );
+    register_backup(top, parts);
 }
 
 }  // namespace tanji::gateway

@@ -3,6 +3,7 @@
 
 #include "tools/cmd/gateway/commands.h"
 #include "tools/cmd/terminal/subcommand.h"
+#include "tools/gateway/backup/backups.h"
 #include "tools/lib/version/version.h"
 
 #include <csignal>
@@ -49,6 +50,7 @@ int main(int argc, char** argv) {
         gateway::rebinding_part(),
         gateway::campaigns_part(),
         gateway::coupons_part(),
+        gateway::backups_part(),
         gateway::today_part(),
     };
     gateway::register_gateway(top, parts);

@@ -2,7 +2,9 @@
 // only the database. A source that is silent keeps its last figures, and is an item itself.
 
 #include "ledger/base/text.h"
+#include "tools/gateway/backup/backups.h"
 #include "tools/gateway/core/jobs.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/today/ledger_items.h"
 
 #include <algorithm>
@@ -120,6 +122,7 @@ public:
         for (const char* const source : {"citizen", "peer", "request"}) {
             add_cases(source);
         }
+        add_database_items();
         add_members();
         add_items(member_of(ledger_, "body"));
         const JsonValue months = stored_source(gateway, "/months");
@@ -163,6 +166,19 @@ private:
         if (state == "silent" || state == "invalid" || state == "refuses") {
             const auto since = static_cast<TimeS>(number_of(source, "since"));
             add(json_of(TodayItem{kind, member}.add(since, state).json()));
+        }
+    }
+
+    // These stay also when their alarms' cases are closed. Peers learn only of the alarms, because
+    // released gateways refuse a summary with other kinds.
+    void add_database_items() {
+        if (const auto since = recovery_open_since(gateway_)) {
+            add(json_of(TodayItem{"recovery_open", gateway_.member()}.add(*since).json()));
+        }
+        if (const auto gap = backup_gap(gateway_)) {
+            add(json_of(
+                TodayItem{"backup_due", gateway_.member()}.add(gap->since, gap->cause).json()
+            ));
         }
     }
 

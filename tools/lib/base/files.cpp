@@ -1,6 +1,7 @@
 #include "tools/lib/base/files.h"
 
 #include "ledger/base/json.h"
+#include "tools/lib/base/durability.h"
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/external_key.h"
 
@@ -108,20 +109,21 @@ void write_file(const fs::path& path, std::string_view bytes, bool secret) {
     if (rename(beside.c_str(), path.c_str()) != 0) {
         cannot("write", path);
     }
-    // Makes the new name durable. Some file systems, and folders that cannot be read, refuse this.
-    const fs::path parent = path.has_parent_path() ? path.parent_path() : ".";
-    const Descriptor folder(open(parent.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-    if (folder.number() >= 0 && fsync(folder.number()) != 0 && errno == EIO) {
-        cannot("write", path);
-    }
+    sync_name(path);
 }
 
 void make_folder(const fs::path& path) {
     std::error_code error;
+    std::vector<fs::path> missing;
+    for (fs::path each = path; each.has_relative_path() && !fs::exists(each, error);
+         each = each.parent_path()) {
+        missing.push_back(each);
+    }
     fs::create_directories(path, error);
     if (error) {
         fail("cannot make {}: {}", path.string(), error.message());
     }
+    std::ranges::for_each(missing, sync_name);
 }
 
 void save_file(const fs::path& path, std::string_view bytes, bool secret) {

@@ -106,6 +106,21 @@ Postgres::Postgres(std::string address, const Options& options)
         "('idle_session_timeout', '0')) AS own (name, wanted) USING (name)");
 }
 
+// Defaults are left out, because an older libpq refuses keywords that it does not know.
+std::string Postgres::service_file(std::string_view service) const {
+    const std::shared_ptr<PQconninfoOption> options(PQconninfo(connection_.get()), PQconninfoFree);
+    std::string text = fmt::format("[{}]\n", service);
+    for (const auto* each = options.get(); each->keyword != nullptr; ++each) {
+        const std::string_view keyword = each->keyword;
+        const std::string_view value = each->val != nullptr ? each->val : "";
+        const bool is_default = each->compiled != nullptr && value == each->compiled;
+        if (!value.empty() && !is_default && !keyword.starts_with("service")) {
+            text += fmt::format("{}={}\n", keyword, value);
+        }
+    }
+    return text;
+}
+
 std::optional<Message> Postgres::flaw(const Needs& needs) {
     const int version = PQserverVersion(connection_.get()) / 10'000;
     if (version < postgres_version_min) {

@@ -53,6 +53,9 @@ public:
     // False if the connection is lost, or inside a transaction.
     bool is_idle();
 
+    // The connection's parameters as a section of pg_service.conf. It contains the password.
+    std::string service_file(std::string_view service) const;
+
     // Without parameters, `sql` may have several statements. The rows are those of the last one.
     // A COMMIT that rolls back is a failure.
     Rows run(const std::string& sql, std::initializer_list<std::string> parameters = {});

@@ -21,6 +21,10 @@ const gatewayAlarms = (): Record<string, Advice> => {
       say('数据库无法写入', 'The database cannot write'),
       forTechnician('释放磁盘空间，或恢复写入权限。', 'free its disk, or make it writable.'),
     ],
+    backup_due: [
+      say('网关近期没有异盘备份', 'The gateway has no recent backup on another disk'),
+      forTechnician('检查备份定时器和备份目录。', 'check the backup’s timer and folder.'),
+    ],
     node_missing: [
       say('连不上账本节点', 'No ledger node answers'),
       forTechnician('检查节点和网络。', 'check the nodes and the network.'),

@@ -61,6 +61,12 @@ const wordFor = (words: Words, code: string): string | null => {
   return Array.isArray(found) ? say(...found) : null;
 };
 
+const backupGaps: Words = {
+  never: ['网关尚无备份', 'The gateway has no backup'],
+  old: ['网关已超过一天没有备份', 'The gateway’s last backup is over a day old'],
+  same_disk: ['网关的备份与数据在同一块磁盘上', 'The gateway’s backup is on its own disk'],
+};
+
 const states: Words = {
   answers: ['正常', 'Answers'],
   unasked: ['尚未询问', 'Not asked yet'],
@@ -339,6 +345,22 @@ const tasks: Record<string, Describe | undefined> = {
       isUrgent: voteBefore - now < 30 * 86_400,
     };
   },
+  backup_due: ({ causes: [cause = ''] }) => ({
+    title: wordFor(backupGaps, cause) ?? cause,
+    detail: say(
+      '登录账号、绑卡关系和工单不在账本上，磁盘损坏后只能靠备份找回。请运维运行 tanji-gateway check 查看处理办法',
+      'Logins, linked cards and cases are not on the ledger, so a disk failure would lose them. Ask your IT staff to run tanji-gateway check',
+    ),
+    isUrgent: true,
+  }),
+  recovery_open: () => ({
+    title: say('数据恢复尚未完成', 'A recovery is not finished'),
+    detail: say(
+      '部分数据已丢失，相关积分可能暂缓发放。请运维运行 tanji-gateway recover，查看需要重做的事项',
+      'Data was lost, and points may wait until it is repeated. Ask your IT staff to run tanji-gateway recover, which lists what to repeat',
+    ),
+    isUrgent: true,
+  }),
   node_silent: () => ({
     title: say('网关读不到账本', 'The gateway cannot read the ledger'),
     detail: say(

@@ -11,6 +11,7 @@
 #include "tools/cmd/tanji/founding/document.h"
 #include "tools/cmd/tanji/import/import_options.h"
 #include "tools/cmd/tanji/import/map_dialog.h"
+#include "tools/lib/base/durability.h"
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/external_key.h"
 #include "tools/lib/rides/distance.h"
@@ -211,7 +212,8 @@ struct Machine {
     fs::path inbox = is_system ? "/var/spool/tanji-gateway" : etc / "inbox";
 
     static void provide_folder(const fs::path& folder, unsigned mode) {
-        if (fs::create_directories(folder)) {
+        if (!is_directory(folder)) {
+            make_folder(folder);
             fs::permissions(folder, static_cast<fs::perms>(mode));
         }
     }
@@ -416,6 +418,9 @@ struct Machine {
         values.insert(
             {{"etc", own.parent_path()}, {"data", data}, {"gateway", gateway}, {"inbox", inbox}}
         );
+        if (is_system && (self.has_gateway() || !self.node.empty())) {
+            values["if_services"] = "";
+        }
         copy_files(plan, self);
         if (self.has_gateway()) {
             provision_gateway(plan, self, values);
@@ -509,23 +514,46 @@ struct Machine {
                  data},
                 gateway / "money.part"
             );
-            fs::rename(gateway / "money.part", file);
+            rename_synced(gateway / "money.part", file);
             tool.log_info(
                 tr("the office reads costs with {}: renew it within 365 days", file.string())
             );
         }
     }
 
+    // Without --start, it only prints the command.
+    void run(const std::vector<std::string>& words) const {
+        options.starts ? run_program(words)
+                       : tool.log_info(tr("next: {}", fmt::to_string(fmt::join(words, " "))));
+    }
+
+    // The timer's service makes the folder in /var/backups that is named like `source`.
+    void start_backups(const std::string& timer, const fs::path& source, const std::string& command)
+        const {
+        if (!is_system) {
+            tool.log_info(
+                tr("after the launch, back up to another disk every hour: {} --to FOLDER", command)
+            );
+            return;
+        }
+        run({"systemctl", "enable", "--now", timer});
+        const fs::path folder = "/var/backups" / source.filename();
+        if (are_on_one_disk(source, is_present(folder) ? folder : folder.parent_path())) {
+            tool.log_info(
+                tr("warning: the backups in {} would be lost with this disk: mount other storage "
+                   "at /var/backups",
+                   folder.string())
+            );
+        }
+    }
+
     // Does not wait for them, because they become ready only with other members' nodes.
     void start_services(const PlannedMember& self) const {
-        const auto run = [&](const std::vector<std::string>& words) {
-            options.starts ? run_program(words)
-                           : tool.log_info(tr("next: {}", fmt::to_string(fmt::join(words, " "))));
-        };
         using Words = std::vector<std::string>;
         if (!self.node.empty()) {
             run(is_system ? Words{"systemctl", "enable", "--now", "--no-block", "tanjid"}
                           : Words{"tanjid", "start", "-c", etc / "node.toml"});
+            start_backups("tanji-backup.timer", data, "tanjid backup --data-dir " + data.string());
         }
         if (self.has_gateway()) {
             if (options.starts) {  // a running one reads its files only at the start
@@ -533,6 +561,11 @@ struct Machine {
             }
             run(is_system ? Words{"systemctl", "enable", "--now", "--no-block", "tanji-gateway"}
                           : Words{"tanji-gateway", "run", "-c", gateway / "gateway.toml"});
+            start_backups(
+                "tanji-gateway-backup.timer",
+                gateway,
+                "tanji-gateway backup -c " + (gateway / "gateway.toml").string()
+            );
         }
         if (!self.url.empty()) {
             if (options.starts && !(is_present(etc / "api.pem") && is_present(etc / "api.key"))) {
@@ -784,6 +817,9 @@ void approve(const CliContext& tool, const Machine& machine) {
         }
     }
     tool.log_info(tr("next: send {}.approval.json to the initiator", slug));
+    tool.log_info(
+        tr("next: copy the secrets as {}.secrets.txt says, because no backup contains them", slug)
+    );
     machine.start_services(self);
 }
 
@@ -828,7 +864,9 @@ void register_approve(Group& found) {
     command.examples("tanji found approve founding.json --start --lang zh");
     MemberOptions& options = command.run_with(on_machine<approve>);
     add_machine_options(command, options);
-    command.option("--start", &options.starts, "also start node, gateway and nginx with systemd");
+    command.option(
+        "--start", &options.starts, "also start node, gateway, backups and nginx with systemd"
+    );
 }
 
 }  // namespace tanji::tools::founding

@@ -2,7 +2,7 @@
 // them, who must act, and the commands, in an order that works. It needs no credential, and
 // verifies nothing. One complete methodology suffices: the gaps of others are then warnings.
 // It also warns of terms that cost riders points or sponsors money or that prevent an audit, and of
-// missing or late anchors. Members' private files are left to `tanji-gateway check`.
+// missing or late anchors and backups. Members' private files are left to `tanji-gateway check`.
 
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
@@ -77,6 +77,7 @@ public:
             check_retention();
             check_gateways(gateways);
             check_anchors();
+            check_node_backup(dir);
         }
         report();
     }
@@ -600,6 +601,15 @@ private:
             ask("cp FILE " + folder + "/privacy-policy.txt", who);
             ask(restart);
         }
+        const std::string check =
+            is_system_ ? "cd " + folder + " && runuser -u tanji-gateway -- tanji-gateway check"
+                       : "tanji-gateway check -c DIR/gateway/gateway.toml";
+        if (about && flag_of(*about, "backup_due")) {
+            note(
+                "gateway_backup", tr("gateway {} has no recent backup on another disk", url), false
+            );
+            ask(check, who);
+        }
         if (!about || !ready) {
             const Message cause = (about ? ready.error() : about.error()).translatable();
             note("gateway", tr("gateway {} is not ready: {}", url, cause), !is_path);
@@ -610,10 +620,29 @@ private:
         } else {
             return;
         }
-        ask(is_system_ ? "cd " + folder + " && runuser -u tanji-gateway -- tanji-gateway check"
-                       : "tanji-gateway check -c DIR/gateway/gateway.toml",
-            who);
+        ask(check, who);
         ask(restart);
+    }
+
+    // A node publishes nothing about its backups, so this sees only the one on this machine.
+    void check_node_backup(const std::string& dir) {
+        const std::string data = is_system_ ? "/var/lib/tanji" : dir + "/data";
+        if (now_ - genesis_.time <= ms_per_day || !try_read_file(data + "/identity") ||
+            try_read_file(dir + "/genesis.json").value_or("") != genesis_.file) {
+            return;
+        }
+        const JsonValue last =
+            parse_json(try_read_file(data + "/last-backup").value_or("")).value_or(JsonValue());
+        const Names who{self_.empty() ? text_of(ledger_, "member") : self_};
+        if (now_ - static_cast<TimeMs>(number_of(last, "time")) > ms_per_day) {
+            note("node_backup", tr("this machine's node has had no backup for over a day"), false);
+            ask(is_system_ ? "systemctl enable --now tanji-backup.timer"
+                           : "tanjid backup --data-dir DIR/data --to FOLDER",
+                who);
+        } else if (flag_of(last, "same_disk")) {
+            note("node_backup", tr("the node's backup is on the node's own disk"), false);
+            ask("mount DEVICE " + text_of(last, "to"), who);
+        }
     }
 
     // Only warnings, because rides and sales never wait for an anchor.

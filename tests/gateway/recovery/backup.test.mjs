@@ -1,0 +1,172 @@
+// Backups: the warnings without one, their retention, what they contain, and what `check` finds.
+import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import { basename } from 'node:path';
+import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { psql, server } from '../databases.mjs';
+import { lacks, launch } from '../machine.mjs';
+import { DAY, HOUR, advance, at, chat, city, folder, found, fresh, hire, isPostgres } from './world.mjs';
+import { ok, person, ports, read, request, run, until, wallet, write } from './world.mjs';
+
+const isFirstDay = !city.ledger;
+await found();
+
+const inProject = (file) => fileURLToPath(new URL(`../../../${file}`, import.meta.url));
+const backUpTo = async (to) => basename((await wallet.tool(`backup --to ${folder}/${to}`)).trim());
+const filesIn = (name) => fs.readdirSync(`${folder}/${name}`).sort();
+let manager;
+
+async function todays(kind) {
+  manager ??= await hire(wallet, 'manager', 'backups');
+  return ok(await manager.call('/v1/today')).items.filter((item) => item.kind === kind);
+}
+
+async function doctors(code) {
+  const { findings } = JSON.parse(await run('tanji', 'doctor --json --dir city'));
+  return findings.find((each) => each.code === code && each.who.includes('city'))?.problem ?? '';
+}
+
+/** Today, the chat, `check` and `doctor` report this cause, or none. */
+async function expectGap(cause, advice = /^$/) {
+  ok(await wallet.call('/v1/jobs', { jobs: ['backup_age', 'backup_alarm'] }, fresh(), { instance: 0 }));
+  const reported = await todays('backup_due');
+  assert.equal(reported[0]?.causes[0], cause);
+  assert.equal((await doctors('gateway_backup')) !== '', cause !== undefined);
+  assert.match(/warning: .*backup.*/.exec(await wallet.tool('check'))?.[0] ?? '', advice);
+  if (cause) await until(() => chat.of('city').some((line) => advice.test(line)));
+}
+
+async function expectOfNode(warning, finding = warning) {
+  const { warnings } = ok(await request(`http://127.0.0.1:${ports.city + 2}/admin/status`));
+  assert.match(warnings.find((line) => line.includes('backup')) ?? '', warning);
+  assert.match(await doctors('node_backup'), finding);
+}
+
+test('after the first day, a backup that is missing, old or on the same disk is reported', async () => {
+  assert.ok(isFirstDay, 'this file has to be the first on its city');
+  assert.match(wallet.approved, /tanjid backup [^]*tanji-gateway backup /);
+  const backUpBoth = () => Promise.all([backUpTo('near'), run('tanjid', `backup --data-dir ${city.data} --to node-near`)]);
+  await wallet.restart({ 'backup.external': undefined });
+  await expectGap();
+  await expectOfNode(/^$/);
+
+  await advance(27 * HOUR);
+  await expectGap('never', /no backup of the gateway is known/);
+  await expectOfNode(/never been backed up/, /no backup for over a day/);
+
+  await backUpBoth();
+  await expectGap('same_disk', /on the same disk/);
+  await expectOfNode(/own disk/);
+
+  for (const name of ['near', 'node-near']) write(`${name}/copied-elsewhere`, '');
+  await advance(2000);
+  await backUpBoth();
+  await wallet.backup();
+  await expectGap();
+  await expectOfNode(/^$/);
+
+  await advance(27 * HOUR);
+  await expectGap('old', /last backup is of/);
+  await expectOfNode(/27 hours old/, /no backup for over a day/);
+
+  await wallet.restart({ 'backup.external': true });
+  assert.deepEqual([await todays('backup_due'), await doctors('gateway_backup')], [[], '']);
+});
+
+test('a folder keeps the last two copies, one for each day of a week, and files of others', async () => {
+  await at(20);
+  const nameAt = (ago) => `gateway-${new Date(Date.now() - ago).toISOString().replace(/:|\.\d+/g, '')}.${isPostgres ? 'sql' : 'sqlite'}`;
+  const kept = [...[HOUR, DAY, 6 * DAY].map(nameAt), 'gateway-2020-01-31.sqlite'];
+  const dropped = [...[-400 * DAY, 2 * HOUR, DAY + HOUR, 8 * DAY].map(nameAt), `${nameAt(3 * HOUR)}.part`];
+  fs.mkdirSync(`${folder}/li's`);
+  for (const name of [...kept, ...dropped]) write(`li's/${name}`, '');
+  kept.push(await backUpTo("li's"));
+  assert.deepEqual(filesIn("li's"), kept.sort());
+  for (const words of ['backup', 'backup copy --to folder']) assert.match(await wallet.tool(words, { status: 2 }), /either FILE or --to/);
+});
+
+test("the timer's copy restores the logins, Today shows the recovery, and later backups spare that copy", async () => {
+  const me = await person();
+  const unit = inProject('docs/systemd/tanji-gateway-backup.service');
+  const words = ['tanji-gateway', 'backup', '-c', `${wallet.folder}/gateway.toml`, '--to', 'timer'];
+  if (!lacks('systemd-analyze', 'seccomp')) words.unshift(inProject('tests/end_to_end/under_unit.py'), unit);
+  await run('env', ['LSAN_OPTIONS=detect_leaks=0', ...words]); // the unit forbids ptrace, which that check needs
+  const [copy] = filesIn('timer');
+  assert.equal(fs.statSync(`${folder}/timer/${copy}`).mode & 0o77, 0);
+  assert.deepEqual(await wallet.sql("SELECT value FROM marks WHERE name = 'backup.copy'"), []);
+  await advance(2000);
+  await wallet.restore(`${folder}/timer/${copy}`);
+  assert.equal((await me.logIn()).account, me.account);
+  manager = await hire(wallet, 'manager', 'restorer');
+  assert.equal((await todays('recovery_open')).length, 1);
+  await wallet.finish();
+  assert.deepEqual(await todays('recovery_open'), []);
+  const later = [];
+  while (later.length < 3) {
+    await advance(2000);
+    later.push(await backUpTo('timer'));
+  }
+  assert.deepEqual(filesIn('timer'), [copy, ...later.slice(1)]);
+});
+
+/** Writes settings with another database, and returns the option that names them. */
+function withDatabase(address) {
+  write(`${wallet.folder}/other.toml`, `database = "${address}"\n${read(`${wallet.folder}/gateway.toml`).replace(/^database.*/m, '')}`);
+  return '-c other.toml';
+}
+
+async function copyWithDamagedUsers() {
+  const copy = await wallet.backup();
+  const overwrite = (file, place) => fs.writeFileSync(file, fs.readFileSync(file).fill(0xee, place, place + 4096));
+  if (!isPostgres) {
+    const select = 'import sqlite3, sys; print(*sqlite3.connect(sys.argv[1]).execute(sys.argv[2]).fetchone())';
+    const page = await run('python3', ['-c', select, copy, "SELECT rootpage FROM sqlite_master WHERE name = 'users'"]);
+    overwrite(copy, (page - 1) * 4096);
+    return copy;
+  }
+  await psql('postgres', 'CREATE DATABASE intact;');
+  await psql('intact', fs.readFileSync(copy, 'utf8'));
+  // This strategy leaves no page in the server's cache.
+  await psql('postgres', 'CREATE DATABASE damaged TEMPLATE intact STRATEGY file_copy;');
+  overwrite(`${folder}/postgresql/${(await psql('damaged', "SELECT pg_relation_filepath('users')")).trim()}`, 0);
+  return `${server}/damaged`;
+}
+
+test('a damaged database fails `check`, and its backup replaces no older one', async () => {
+  await person();
+  const settings = withDatabase(await copyWithDamagedUsers());
+  assert.match(await wallet.tool(`check ${settings}`, { status: 5 }), /the database is damaged/);
+  const older = `gateway-2020-01-31T000000Z.${isPostgres ? 'sql' : 'sqlite'}`;
+  fs.mkdirSync(`${folder}/spared`);
+  write(`spared/${older}`, '');
+  assert.match(await wallet.tool(`backup ${settings} --to ${folder}/spared`, { status: isPostgres ? 2 : 5 }), /malformed|damaged|invalid page/);
+  assert.deepEqual(filesIn('spared'), [older]);
+});
+
+test('pg_dump logs in with a password, and a truncated dump restores nothing', { skip: !isPostgres }, async () => {
+  const password = `${fresh()}@ #'$`;
+  write('postgresql/pg_hba.conf', `host all keeper 127.0.0.1/32 scram-sha-256\n${read('postgresql/pg_hba.conf')}`);
+  await psql('postgres', `CREATE USER keeper IN ROLE tanji PASSWORD $p$${password}$p$; SELECT pg_reload_conf(); CREATE DATABASE cut;`);
+  const as = (secret) => withDatabase(wallet.database.address.replace('tanji@', `keeper:${encodeURIComponent(secret)}@`));
+  await until(async () => /authentication failed/.test(await wallet.tool(`backup ${folder}/${fresh()} ${as('wrong')}`, { status: null })));
+  await wallet.tool(`backup ${folder}/keeper.sql ${as(password)}`);
+  const dump = read('keeper.sql');
+  await psql('cut', dump.slice(0, dump.indexOf('COPY public.users')));
+  assert.equal(await psql('cut', "SELECT count(*) FROM pg_tables WHERE schemaname = 'public'"), '0\n');
+});
+
+test('`check` warns of a standby until it is synchronous', { skip: !isPostgres }, async () => {
+  const standbyIs = (state) => until(async () => (await psql('postgres', 'SELECT sync_state FROM pg_stat_replication')).trim() === state);
+  const waitFor = (names) => psql('postgres', `ALTER SYSTEM SET synchronous_standby_names = '${names}'; SELECT pg_reload_conf();`);
+  assert.doesNotMatch(await wallet.tool('check'), /synchronous/);
+  fs.mkdirSync(`${folder}/wal`);
+  const standby = launch(`${process.env.TANJI_POSTGRESQL}/pg_receivewal`, ['--synchronous', '-D', 'wal', '-d', server]);
+  await standbyIs('async');
+  assert.match(await wallet.tool('check'), /standby is asynchronous/);
+  await waitFor('*');
+  await standbyIs('sync');
+  assert.doesNotMatch(await wallet.tool('check'), /synchronous/);
+  await waitFor('');
+  standby.kill();
+});

@@ -1,0 +1,193 @@
+#include "tools/gateway/backup/backups.h"
+
+#include "ledger/base/text.h"
+#include "tools/gateway/backup/storage.h"
+#include "tools/gateway/core/recovery.h"
+#include "tools/lib/base/durability.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/base/format.h"
+
+#include <ranges>
+
+#include <fnmatch.h>
+
+namespace tanji::gateway {
+namespace {
+
+// The times of the last copy on the database's disk, and of the last one elsewhere.
+constexpr std::string_view near_copy_mark = "backup.same_disk";
+constexpr std::string_view safe_copy_mark = "backup.other_disk";
+
+constexpr TimeS backup_patience_s = TimeS{26} * 3'600;  // a daily backup may take two hours
+constexpr TimeS daily_copies_kept_s = TimeS{7} * 86'400;
+// Peers list ended links for 30 days, so an older copy could revive a consent.
+constexpr TimeS any_copy_kept_s = TimeS{28} * 86'400;
+// A full disk would stop gateway and node.
+constexpr std::uintmax_t backup_reserve_mb = 2'048;
+
+struct BackupWatch {
+    bool is_external = false;
+    std::atomic<bool> has_gap = false;  // lets GET /v1/gateway answer without the database
+};
+
+// Such as gateway-2027-01-31T194500Z. These names sort by time.
+std::string copy_name(TimeS time) {
+    std::string text = date_time_text(time, 0, Precision::seconds, 'T');
+    std::erase(text, ':');
+    return "gateway-" + text + "Z";
+}
+
+// An existing `backup.copy` stays: the source is then itself a copy on which no gateway has run.
+std::string marks_of_copy(std::string_view place_mark, TimeS time) {
+    return fmt::format(
+        "INSERT INTO marks (name, value) VALUES ('backup.copy', '{1}'), ('{0}', '{1}')"
+        " ON CONFLICT (name) DO UPDATE SET value = excluded.value"
+        " WHERE marks.name <> 'backup.copy' OR marks.value = ''",
+        place_mark,
+        time
+    );
+}
+
+// The newest first.
+std::vector<std::string> copies_in(const std::filesystem::path& folder, const std::string& ending) {
+    const std::string pattern = "gateway-*-*-*T??????Z" + ending;
+    std::vector<std::string> names = tools::file_names(folder);
+    std::erase_if(names, [&](const std::string& name) {
+        return fnmatch(pattern.c_str(), name.c_str(), 0) != 0;
+    });
+    std::ranges::reverse(names);
+    return names;
+}
+
+// A copy that a wrong clock has dated after `newest` goes too, or a restore would choose it.
+void delete_old_copies(Gateway& gateway, const std::filesystem::path& newest) {
+    const auto day_in = [](const std::string& name) { return name.substr(0, name.find('T')); };
+    const std::string restored = copy_name(last_restore(gateway).value_or(LostPeriod()).until);
+    const std::string own = newest.filename();
+    std::string later = own;
+    for (const std::string& name : copies_in(newest.parent_path(), newest.extension())) {
+        const bool ends_day =
+            day_in(name) != day_in(later) && name > copy_name(now() - daily_copies_kept_s);
+        const bool precedes_restore = name < restored && restored < later;
+        const bool is_wanted = later == own || ends_day || precedes_restore;
+        if (!is_wanted || name > own || name < copy_name(now() - any_copy_kept_s)) {
+            remove(newest.parent_path() / name);
+        }
+        later = std::min(name, own);
+    }
+}
+
+void need_room_for_copy(Gateway& gateway, const std::filesystem::path& folder) {
+    const bool is_shared = tools::are_on_one_disk(folder, gateway.folder()) ||
+                           shares_disk(gateway.db(), folder, gateway.folder());
+    const std::uintmax_t needed_mb =
+        (database_bytes(gateway.db()) >> 20U) + 1 + (is_shared ? backup_reserve_mb : 0);
+    if (const std::uintmax_t free_mb = space(folder).available >> 20U; free_mb < needed_mb) {
+        tools::fail(
+            "{} has {} MB of free space, and the backup needs {}",
+            folder.string(),
+            free_mb,
+            needed_mb
+        );
+    }
+}
+
+void add_backups(Gateway& gateway, FieldReader&) {
+    BackupWatch& watch = gateway.state<BackupWatch>();
+    watch.is_external = gateway.section("backup").boolean("external", false);
+    gateway.describe("backup_due", [&watch] { return Json(watch.has_gap.load()); });
+    if (watch.is_external) {
+        return;
+    }
+    gateway.every_round("backup_age", [&] { watch.has_gap = backup_gap(gateway).has_value(); });
+    gateway.daily("backup_alarm", [&gateway] {
+        if (const auto gap = backup_gap(gateway)) {
+            gateway.alarm("backup_due", gap->cause, gap->advice);
+        }
+    });
+}
+
+}  // namespace
+
+void back_up_to_file(Gateway& gateway, const std::string& file) {
+    if (std::filesystem::exists(file)) {
+        tools::fail("{} exists: choose a new name for each backup", file);
+    }
+    const std::filesystem::path folder = std::filesystem::absolute(file).parent_path();
+    const bool is_safe =
+        !shares_disk(gateway.db(), folder, gateway.folder()) || exists(folder / "copied-elsewhere");
+    const std::string_view place_mark = is_safe ? safe_copy_mark : near_copy_mark;
+    const TimeS time = now();
+    const std::string partial = file + ".part";
+    std::filesystem::remove(partial);
+    try {
+        copy_database(gateway.db(), partial, marks_of_copy(place_mark, time));
+        tools::rename_synced(partial, file);
+    } catch (...) {
+        std::filesystem::remove(partial);
+        throw;
+    }
+    try {
+        gateway.mark(place_mark, std::to_string(time));
+    } catch (const DatabaseError& error) {  // a database that cannot write needs its copy most
+        log(fmt::format("warning: the gateway will not know of this backup: {}", error.what()));
+    }
+}
+
+std::string back_up_to_folder(Gateway& gateway, const std::filesystem::path& folder) {
+    tools::make_folder(folder);
+    std::string file;
+    gateway.db().exclusively("backup", true, [&] {
+        for (const std::string& interrupted : copies_in(folder, ".*.part*")) {
+            remove(folder / interrupted);
+        }
+        need_room_for_copy(gateway, folder);
+        file = folder / (copy_name(now()) + (gateway.db().is_postgresql() ? ".sql" : ".sqlite"));
+        back_up_to_file(gateway, file);
+        delete_old_copies(gateway, file);
+    });
+    return file;
+}
+
+std::optional<BackupGap> backup_gap(Gateway& gateway) {
+    const auto time_of = [&](std::string_view mark) {
+        return parse_int<TimeS>(gateway.marked(mark).value_or("")).value_or(0);
+    };
+    const auto is_recent = [](TimeS time) { return std::abs(now() - time) <= backup_patience_s; };
+    if (gateway.state<BackupWatch>().is_external || is_recent(gateway.since())) {
+        return std::nullopt;
+    }
+    const TimeS safe = time_of(safe_copy_mark);
+    if (is_recent(safe)) {
+        return std::nullopt;
+    }
+    const TimeS last = std::max(safe, time_of(near_copy_mark));
+    if (last == 0) {
+        return BackupGap{
+            "never",
+            gateway.since(),
+            tr("no backup of the gateway is known: run `systemctl enable --now "
+               "tanji-gateway-backup.timer`, or set backup.external = true if other tools make it")
+        };
+    }
+    if (is_recent(last)) {
+        return BackupGap{
+            "same_disk",
+            std::max(safe, gateway.since()),
+            tr("the gateway's backup is on the same disk as its database: mount other storage at "
+               "the backup's folder")
+        };
+    }
+    return BackupGap{
+        "old",
+        last,
+        tr("the gateway's last backup is of {}: see `journalctl -u tanji-gateway-backup`",
+           tools::local_time_text(last * ms_per_s))
+    };
+}
+
+Part backups_part() {
+    return {.name = "backups", .add = add_backups};
+}
+
+}  // namespace tanji::gateway

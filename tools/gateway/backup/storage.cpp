@@ -1,0 +1,166 @@
+#include "tools/gateway/backup/storage.h"
+
+#include "ledger/base/text.h"
+#include "tools/lib/base/durability.h"
+#include "tools/lib/base/external_command.h"
+#include "tools/lib/base/files.h"
+#include "tools/lib/postgres/postgres.h"
+
+#include <fstream>
+
+#include <sqlite3.h>
+
+namespace tanji::gateway {
+namespace {
+
+constexpr tools::Postgres::Options whole_database_options{
+    .application_name = "tanji-gateway", .connect_timeout_s = "10", .tcp_user_timeout_ms = "30000"
+};
+constexpr std::chrono::hours dump_timeout{12};
+
+[[noreturn]] void fail_as_damaged(const std::string& detail) {
+    tools::fail(
+        tools::Cause::unavailable,
+        tr("the database is damaged, so restore an earlier backup: {}", detail)
+    );
+}
+
+// Returns the first value that the statement selects, if any.
+std::string run_on_file(const std::string& file, const std::string& sql) {
+    sqlite3* opened = nullptr;
+    int status = sqlite3_open_v2(file.c_str(), &opened, SQLITE_OPEN_READWRITE, nullptr);
+    const std::unique_ptr<sqlite3, int (*)(sqlite3*)> closes(opened, sqlite3_close);
+    std::string selected;
+    const auto keep = [](void* to, int, char** values, char**) {
+        *static_cast<std::string*>(to) = values[0];
+        return 0;
+    };
+    if (status == SQLITE_OK) {
+        sqlite3_busy_timeout(opened, 30'000);
+        status = sqlite3_exec(opened, sql.c_str(), keep, &selected, nullptr);
+    }
+    const std::string error = file + ": " + sqlite3_errmsg(opened);
+    if (status == SQLITE_CORRUPT || status == SQLITE_NOTADB) {
+        fail_as_damaged(error);
+    }
+    if (status != SQLITE_OK) {
+        tools::fail(tools::Cause::unavailable, Message(error));
+    }
+    return selected;
+}
+
+void check_sqlite_file(const std::string& file) {
+    if (const std::string found = run_on_file(file, "PRAGMA quick_check(1)"); found != "ok") {
+        fail_as_damaged(file + ": " + found.substr(found.rfind('\n') + 1));
+    }
+}
+
+std::string ask_postgres(Database& db, const std::string& sql) {
+    return tools::Postgres(db.address(), whole_database_options).run(sql).at(0).at(0);
+}
+
+// pg_dump reads its connection from stdin, so that no list of processes shows the password.
+void dump_postgres(Database& db, const std::string& file, const std::string& sql) {
+    tools::Postgres server(db.address(), whole_database_options);
+    const std::string schema =
+        server.run("SELECT relnamespace::regnamespace FROM pg_class WHERE oid = 'marks'::regclass")
+            .at(0)
+            .at(0);
+    tools::write_file(file, "\\set ON_ERROR_STOP on\nBEGIN;\n", true);
+    std::string line =
+        "PGSERVICEFILE=/dev/stdin PGSERVICE=tanji pg_dump --no-password --no-owner --no-privileges "
+        ">> '";
+    for (const char c : file) {
+        line += c == '\'' ? "'\\''" : std::string(1, c);
+    }
+    tools::run_external(
+        {.line = line + "'", .timeout = dump_timeout}, server.service_file("tanji")
+    );
+    std::ofstream script(file, std::ios::app);
+    script << fmt::format("SET search_path = {};\n{};\nCOMMIT;\n", schema, sql);
+    script.close();
+    if (!script) {
+        tools::fail("cannot complete {}", file);
+    }
+}
+
+void read_postgres_tables(Database& db) try {
+    tools::Postgres server(db.address(), whole_database_options);
+    for (const auto& table : server.run(
+             "SELECT quote_ident(tablename) FROM pg_tables WHERE schemaname = current_schema()"
+             " AND pg_has_role(tableowner, 'USAGE')"
+         )) {
+        server.run(fmt::format("SELECT count(whole.*) FROM {} AS whole", table.at(0)));
+    }
+} catch (const tools::Failure& error) {
+    if (error.code.starts_with("XX") || error.code.starts_with("58")) {  // corruption, I/O errors
+        fail_as_damaged(error.message);
+    }
+}
+
+}  // namespace
+
+void copy_database(Database& db, const std::string& file, const std::string& sql) {
+    if (db.is_postgresql()) {
+        dump_postgres(db, file, sql);
+        return;
+    }
+    db.copy_to(file);
+    run_on_file(file, "PRAGMA journal_mode=OFF;" + sql);
+    check_sqlite_file(file);
+}
+
+void check_pages(Database& db) {
+    if (db.is_postgresql()) {
+        read_postgres_tables(db);
+    } else if (std::filesystem::exists(db.address())) {
+        check_sqlite_file(db.address());
+    }
+}
+
+// Without pg_monitor, a role sees that standbys exist, but not their sync_state.
+Message durability_flaw(Database& db) {
+    if (!db.is_postgresql()) {
+        return {};
+    }
+    const std::string commit = ask_postgres(db, "SHOW synchronous_commit");
+    if (commit == "off") {
+        return tr("PostgreSQL has synchronous_commit = off, so a crash loses its last writes");
+    }
+    const bool waits =
+        commit != "local" && !ask_postgres(db, "SHOW synchronous_standby_names").empty();
+    const std::string has_standby = ask_postgres(
+        db,
+        "SELECT EXISTS (SELECT FROM pg_stat_replication)"
+        " OR EXISTS (SELECT FROM pg_replication_slots WHERE slot_type = 'physical')"
+    );
+    if (has_standby == "t" && !waits) {
+        return tr(
+            "PostgreSQL's standby is asynchronous, so a failover loses the last writes: set "
+            "synchronous_standby_names, and synchronous_commit = on"
+        );
+    }
+    return {};
+}
+
+std::uintmax_t database_bytes(Database& db) {
+    if (!db.is_postgresql()) {
+        return std::filesystem::file_size(db.address());
+    }
+    return parse_int<std::uintmax_t>(ask_postgres(db, "SELECT pg_database_size(current_database())")
+    )
+        .value();
+}
+
+bool shares_disk(
+    Database& db, const std::filesystem::path& folder, const std::filesystem::path& settings_folder
+) {
+    if (!db.is_postgresql()) {
+        return tools::are_on_one_disk(folder, db.address());
+    }
+    return tools::are_on_one_disk(folder, settings_folder) &&
+           ask_postgres(db, "SELECT inet_server_addr() IS NOT DISTINCT FROM inet_client_addr()") ==
+               "t";
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,31 @@
+// Copies and examines a database as a whole, while gateways use it. These functions have their own
+// connections, and neither create nor change the database. They throw Failure.
+
+#pragma once
+
+#include "tools/gateway/core/database.h"
+
+#include <filesystem>
+#include <string>
+
+namespace tanji::gateway {
+
+// Writes a consistent copy, on which `sql` has run. That of SQLite is a database that has passed
+// quick_check. That of PostgreSQL is a script for psql, which restores all or nothing.
+void copy_database(Database& db, const std::string& file, const std::string& sql);
+
+// Reads all tables, and fails if a page is damaged. Other faults are left to Gateway::start().
+void check_pages(Database& db);
+
+// Why a crash or failover of PostgreSQL would lose acknowledged writes, or nothing.
+Message durability_flaw(Database& db);
+
+// A copy needs about as much.
+std::uintmax_t database_bytes(Database& db);
+// Whether the folder would be lost with the database. PostgreSQL hides where its files are, so one
+// on this machine is taken to be on the disk of `settings_folder`.
+bool shares_disk(
+    Database& db, const std::filesystem::path& folder, const std::filesystem::path& settings_folder
+);
+
+}  // namespace tanji::gateway
