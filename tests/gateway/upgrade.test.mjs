@@ -217,4 +217,11 @@ function fromFacts() {
   }
 }
 
-describe(`an upgrade from ${storesFacts ? '0.4.0' : '0.3.0'}`, storesFacts ? fromFacts : fromRides);
+describe(`an upgrade from ${storesFacts ? '0.4.0' : '0.3.0'}`, () => {
+  (storesFacts ? fromFacts : fromRides)();
+
+  test('the upgrade has opened no recovery', async () => {
+    assert.match(await metro.run('recover -c 0.toml'), /No recovery is open/);
+    assert.doesNotMatch(metro.log(), /went_back|diverged/);
+  });
+});

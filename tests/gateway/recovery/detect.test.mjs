@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { afterEach, describe, test } from 'node:test';
 import { Proxy, request, until } from '../http.mjs';
-import { folder, fresh, isPostgres, port } from '../machine.mjs';
+import { env, folder, fresh, isPostgres, port } from '../machine.mjs';
 import {
   DAY, HOUR, advance, backUpNode, batches, cafe, certco, city, found, gateways, metro, night, node, now, ok, person,
-  report, ride, startNode, stopNode, successor,
+  report, ride, startNode, stopNode, successor, tanji,
 } from './world.mjs';
 
 await found();
@@ -30,6 +30,7 @@ const untilReadyz = (gateway, status) => until(async () => (await readiness(gate
 const sell = (order) => cafe.call('/v1/redemptions/confirm', { code: order.code }, order.id);
 const stateOf = async (order) => ok(await customer.read(`/v1/redemptions/${order.id}`)).state;
 const write = async (instance) => ok(await metro.call('/v1/link-tickets', { card: `68${now()}7` }, fresh(), { instance }));
+const lostSales = (status) => status.lost.flatMap((line) => /redemption.confirm (\w+)/.exec(line)?.[1] ?? []);
 const problem = (status, code) => ({ status, body: { code, detail: code } });
 /** Each instance checks the ledger before it runs a job. */
 const checkLedger = (gateway) => Promise.all(gateway.instances.map(() => gateway.jobs('clock')));
@@ -50,7 +51,7 @@ describe('the database', () => {
     assert.equal(raised('database_went_back'), 0, '`check` has raised it');
   });
 
-  for (const instance of [0, 1]) {
+  for (const instance of metro.instances.keys()) {
     test(`one lost write of instance ${instance} opens a recovery before its next request`, async () => {
       const raised = watchAlarms(metro);
       const standby = await metro.standby();
@@ -89,7 +90,7 @@ describe('the database', () => {
     const writers = async () => (await metro.sql("SELECT writer FROM write_counters WHERE writer <> 'floor'")).map((row) => row.writer);
     await metro.kill();
     const old = await writers();
-    await advance(2 * DAY);
+    await advance(8 * DAY);
     await metro.start();
     assert.deepEqual(await metro.jobs(), []);
     assert.ok(old.length > 0);
@@ -97,6 +98,38 @@ describe('the database', () => {
     await assertNoRecovery(metro);
     assert.equal(raised('gateway_was_away'), 1);
     assert.match(metro.log(), /gateway_was_away: .*recover --begin/);
+  });
+
+  test('a machine that was paused reconciles again before it sends, and names `recover --begin`', async () => {
+    const proxy = await metro.proxy();
+    const rider = await person();
+    await report(ride(rider, 10));
+    delete env.TANJI_TEST_TIME_PASSES; // its uptime does not follow the clock
+    await metro.restart();
+    env.TANJI_TEST_TIME_PASSES = '1';
+    const raised = watchAlarms(metro);
+    proxy.intercept = async (asked, forward) => {
+      const reply = await forward();
+      if (asked.path.includes('dry_run')) {
+        proxy.reset();
+        await advance(HOUR);
+      }
+      return reply;
+    };
+    assert.deepEqual(await metro.jobs('rides_send'), []);
+    const methods = proxy.seen.filter((each) => each.path.startsWith('/v1/activities?')).map((each) => each.method);
+    assert.match(methods.join(), /^GET,.*POST/);
+    await until(() => raised('gateway_was_away'));
+    await metro.restart({ nodes: [node] });
+    await night();
+    assert.equal(await rider.points(), 467);
+  });
+
+  test('a new signing key opens no recovery', async () => {
+    await metro.tool('init --member metro --key second.key');
+    await tanji(`key add ${metro.folder}/second.request.json --key metro/member/metro.key`);
+    await metro.restart({ key: 'second.key' });
+    await assertNoRecovery(metro);
   });
 
   test('a failover without loss opens no recovery', async () => {
@@ -244,7 +277,7 @@ describe('the ledger', () => {
     const [kept, unanswered, lost, unsent] = await Promise.all([1, 2, 3, 4].map(() => customer.reserve()));
     const first = ok(await sell(kept));
     const isCommand = ({ method, path }) => method === 'POST' && !path.includes('dry_run');
-    const isOf = (order, asked) => isCommand(asked) && atob(asked.body.payload).includes(order.id);
+    const isOf = (order, asked) => isCommand(asked) && atob(JSON.parse(asked.text).payload).includes(order.id);
     proxy.intercept = async (asked, forward) => {
       const reply = isOf(unsent, asked) ? null : await forward();
       return isOf(unanswered, asked) ? null : reply;
@@ -263,7 +296,7 @@ describe('the ledger', () => {
       ok(await sell(order));
       assert.equal(await stateOf(order), 'confirmed');
     }
-    assert.equal((await cafe.recover()).lost.filter((line) => line.includes('redemption.confirm')).length, 1);
+    assert.deepEqual(lostSales(await cafe.recover()), [lost.id]);
     assert.equal(raised('ledger_went_back'), 1);
     for (const each of gateways) await each.finish();
   });
@@ -285,7 +318,7 @@ describe('the ledger', () => {
     proxy.intercept = (asked, forward) => (asked.path.startsWith('/log/') ? null : forward());
     ok(await sell(lost));
     await cafe.kill();
-    await checkLedger(certco);
+    for (const each of gateways) if (each.isUp()) await checkLedger(each);
     await stopNode();
     fs.rmSync(data, { recursive: true });
     fs.renameSync(`${data}-copy`, data);
@@ -302,10 +335,16 @@ describe('the ledger', () => {
     await untilReadyz(certco, 200);
 
     const status = await cafe.recover(`--ledger ${city.ledger}`);
-    assert.equal(status.lost.filter((line) => line.includes('redemption.confirm')).length, 1);
+    assert.deepEqual(lostSales(status), [lost.id]);
     await untilReadyz(cafe, 200);
     assert.deepEqual(ok(await sell(kept)), first);
     ok(await sell(lost));
     assert.equal(await stateOf(lost), 'confirmed');
+
+    await cafe.finish();
+    for (const each of gateways.filter((other) => other !== cafe)) {
+      await each.tool(`recover --ledger ${city.ledger} --finish --yes`);
+      await each.restart({ careful_recovery: true });
+    }
   });
 });

@@ -132,7 +132,7 @@ void recover(tools::CliContext& tool, Gateway& gateway, const RecoverOptions& op
     }
     confirm_points(tool, status.report.points_added, status.report.points_taken);
     finish_recovery(gateway, status);
-    tool.log_info(tr("The recovery is finished. The next daily run sends what has waited."));
+    tool.log_info(tr("The recovery is finished. The running gateway now sends what has waited."));
 }
 
 }  // namespace tanji::gateway

@@ -10,7 +10,7 @@ namespace tanji::gateway {
 namespace {
 
 constexpr std::string_view restored_copy_mark = "backup.copy";
-constexpr TimeS write_counters_kept_s = 86'400;
+constexpr TimeS write_counters_kept_s = 7 * TimeS{86'400};
 
 struct CounterFile {
     std::filesystem::path path;

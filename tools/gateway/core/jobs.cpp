@@ -59,6 +59,22 @@ void check_own_key(Gateway& gateway) {
     }
 }
 
+// A job that a loss or an absence has interrupted has not failed. Its second run reconciles first.
+void run_again_if_outdated(NodeClient& node, const std::function<void()>& job) {
+    const auto view = [&] { return std::pair(node.ledger().ledger, node.last_absence().until); };
+    const auto before = view();
+    try {
+        job();
+    } catch (const ReconciliationDue&) {
+        job();
+    } catch (const Problem&) {
+        if (view() == before) {
+            throw;
+        }
+        job();
+    }
+}
+
 }  // namespace
 
 void every(Gateway& gateway, TimeS interval_s, const std::string& name, void (*job)(Gateway&)) {
@@ -165,11 +181,7 @@ bool Gateway::run_job(Job& job, bool is_forced) {
     const std::string name = job.part + " " + job.name;
     const std::string day = std::to_string(job_day());
     try {
-        try {
-            job.run();
-        } catch (const ReconciliationDue&) {
-            job.run();  // which reconciles first
-        }
+        run_again_if_outdated(*node_, job.run);
         if (job.is_daily && !is_stopping_ && marked("daily " + name) != day) {
             mark("daily " + name, day);
         }

@@ -130,6 +130,16 @@ void store_checkpoint(Gateway& gateway, const LogPosition& known, const LogPosit
     return;  // Health reports a full disk, and the older checkpoint stays valid
 }
 
+// A shop knows a sale by the ID of its redemption. Other results can name an account.
+Message lost_command_text(Gateway& gateway, const ExecutedCommand& lost) {
+    std::string what = lost.type;
+    const auto row = gateway.db().one("SELECT answer FROM outbox WHERE id = $1", {lost.row});
+    if (row && what.starts_with("redemption.")) {
+        what += " " + member_of(json_of(row->text("answer")), "result").text_in("id");
+    }
+    return tr("the ledger has lost the command {} ({})", lost.id, what);
+}
+
 // `kept` are commands beyond the cut that the ledger still has.
 void rewind_to(
     Gateway& gateway,
@@ -144,10 +154,8 @@ void rewind_to(
         gateway.db().run("DELETE FROM ledger_checkpoints WHERE size > $1", {cut.size});
         for (const ExecutedCommand& lost : gateway.outbox().executed_since(cut.size, cut.time)) {
             if (!kept.contains(lost.id)) {
+                note_loss(gateway, lost_command_text(gateway, lost));
                 gateway.outbox().forget(lost.row);
-                note_loss(
-                    gateway, tr("the ledger has lost the command {} ({})", lost.id, lost.type)
-                );
             }
         }
         ledger_went_back(gateway, {cut.size, cut.time});

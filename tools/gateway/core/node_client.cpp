@@ -397,6 +397,7 @@ Answer NodeClient::ask(
         reply = send();
     }
     if (reply) {
+        is_clock_ahead();  // learns the time anew if the machine was paused during the call
         note_contact(*reply);
         check_if_doubtful(remote.url(), *reply, certified);
     }

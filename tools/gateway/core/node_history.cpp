@@ -22,12 +22,15 @@ ledger::Checkpoint checkpoint_of_note(std::string_view note) {
 }
 
 // read_genesis() accepts only a successor file with all the signatures that its terms require.
-NodeHistory read_other_ledger(tools::Remote& node, const Hash& served, const Hash& known) {
+NodeHistory read_other_ledger(tools::Remote& node, const Hash& served, const LogPosition& known) {
     const auto genesis = ledger::read_genesis(node.get_text("/v1/genesis"));
     const bool is_valid = genesis && genesis->ledger == served;
     for (auto step = is_valid ? genesis->succession : nullptr; step;
          step = step->before.succession) {
-        if (const ledger::Cut& cut = step->plan.cut; cut.ledger == known) {
+        if (const ledger::Cut& cut = step->plan.cut; cut.ledger == known.ledger) {
+            if (cut.size >= known.size && !has_checkpoint(node, known)) {
+                break;  // it continues another history of that ledger
+            }
             return {
                 NodeHistory::Kind::successor, {served, cut.size, cut.root, cut.time / ms_per_s}
             };
@@ -65,7 +68,7 @@ NodeHistory read_node_history(
 ) try {
     const Hash served = tools::fetch_ledger_info(node).ledger;
     if (served != known.ledger) {
-        return read_other_ledger(node, served, known.ledger);
+        return read_other_ledger(node, served, known);
     }
     // Read first, so that it cannot come from a history that has replaced the compared one.
     const TimeS time = now();

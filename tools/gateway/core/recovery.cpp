@@ -396,6 +396,11 @@ void finish_recovery(Gateway& gateway, const RecoveryStatus& seen) {
         gateway.mark(open_restore_mark, "");
         gateway.mark(open_rewind_mark, "");
         gateway.db().run("DELETE FROM losses");
+        // What has waited is sent now, and not with tomorrow's jobs.
+        for (const Row& job :
+             gateway.db().all("SELECT name FROM marks WHERE name LIKE 'daily % %'")) {
+            gateway.mark(job.text("name"), "");
+        }
         gateway.outbox().queue_chat(random_id(), tr("an operator has finished the recovery"));
     });
 }

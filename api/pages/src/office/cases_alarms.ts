@@ -16,6 +16,11 @@ const gatewayAlarms = (): Record<string, Advice> => {
     '排除其中的原因后，网关会自动重试。',
     'once the cause is removed, the gateway tries again.',
   );
+  const recover = forTechnician(
+    '查明需要重做的操作，然后完成恢复。',
+    'find out what has to be repeated, and then finish the recovery.',
+  );
+  const askNodes = forTechnician('联系节点的运维人员。', 'contact the operators of the nodes.');
   return {
     database_failing: [
       say('数据库无法写入', 'The database cannot write'),
@@ -31,11 +36,20 @@ const gatewayAlarms = (): Record<string, Advice> => {
     ],
     gateway_was_away: [
       say('网关停过机，或恢复了备份', 'The gateway was down, or a backup was restored'),
-      say(
-        '若是恢复了备份，请重做备份之后的操作：停用员工、停止活动、答复工单。',
-        'After a restore, repeat what staff did since the backup: disable logins, stop campaigns and answer cases.',
+      forTechnician(
+        '若还原过快照，须启动恢复流程；只是停机则无需处理。',
+        'a restored snapshot needs a recovery, but an outage needs nothing.',
       ),
     ],
+    database_went_back: [
+      say('数据库丢失了最近的数据', 'The database has lost recent data'),
+      recover,
+    ],
+    ledger_went_back: [say('账本丢失了最近的记录', 'The ledger has lost recent entries'), recover],
+    recovery_open: [say('数据恢复尚未完成', 'The recovery is not complete'), recover],
+    node_diverged: [say('一个节点的记录不一致', 'One node has different entries'), askNodes],
+    ledger_diverged: [say('节点缺少已确认的记录', 'The nodes lack confirmed entries'), askNodes],
+    counters_unsaved: [say('网关无法写入文件', 'The gateway cannot write a file'), retries],
     clock_ahead: [say('网关时钟偏快', 'The gateway’s clock is ahead'), clock],
     clock_behind: [say('网关时钟偏慢', 'The gateway’s clock is behind'), clock],
     job_failed: [say('后台任务失败', 'A background job failed'), retries],
