@@ -6,8 +6,6 @@
 #include <map>
 #include <ranges>
 
-#include <fmt/ranges.h>
-
 namespace tanji::gateway {
 namespace {
 
@@ -95,7 +93,8 @@ void each_batch_since(
 ) {
     NodeClient& node = gateway.node();
     const TimeMs from = std::max<TimeMs>(since * ms_per_s - clock_tolerance_ms, 0);
-    const std::string target = fmt::format("/v1/activities?{}&from={}", filter, from);
+    const std::string target =
+        fmt::format("/v1/activities?{}{}from={}", filter, filter.empty() ? "" : "&", from);
     if (!node.needs_agreement()) {
         list_batches_at(node.anonymous(), target, take);
         return;
@@ -114,9 +113,17 @@ void each_batch_since(
             take(batch);
         }
     };
-    list_batches_at(
-        tools::Remote({.nodes = fmt::format("{}", fmt::join(urls, ","))}), target, compare
-    );
+    const auto read_page = [&](const std::string& page) {
+        for (; !urls.empty(); urls.erase(urls.begin())) {
+            tools::Remote remote({.nodes = urls.front()});
+            remote.retry_rate_limited();
+            if (auto read = remote.try_json(page)) {
+                return std::move(*read);
+            }
+        }
+        throw nodes_disagree();
+    };
+    tools::each_element(target, read_page, compare);
     // These have changed between the two lists, or one node is wrong.
     for (const std::string& id : std::views::keys(unconfirmed)) {
         if (const auto batch = find_agreed_batch(node, id);
