@@ -351,6 +351,7 @@ bool is_inside(const std::string& path, const std::string& folder) {
 Status check_is_free(const BackupFiles& files) {
     constexpr std::array own = {
         "lock",
+        "lost+found",
         "copied-elsewhere",
         "backup.json",
         "genesis.json",

@@ -1,6 +1,7 @@
 #include "node/recovery/backup.h"
 
 #include "ledger/state/execution/parsed_command.h"
+#include "node/base/file.h"
 #include "node/recovery/restore.h"
 #include "tests/node/backup/saved_node.h"
 
@@ -369,6 +370,13 @@ TEST(Restore, RefusesTheBackupOfAnotherLedger) {
     );
     ASSERT_FALSE(restored);
     EXPECT_EQ(restored.error().code, ErrorCode::wrong_ledger);
+}
+
+TEST(NewBackup, MayBeTheRootOfAFileSystem) {
+    SavedNode node;
+    node.grow(1);
+    ASSERT_TRUE(make_directory(node.backup() + "/lost+found"));
+    EXPECT_TRUE(node.back_up(5'000));
 }
 
 // --- what the node knows of it
