@@ -31,6 +31,11 @@ async function open() {
 
 const pointsOf = async (account) => Number((await city.get(`/v1/accounts/${account}`, 'wallet')).points[0]?.available ?? 0);
 
+async function decide(batch, verdict) {
+  const body = { batch, verdict, except: [], method: 'all', draw: null, level: 'limited', statement: 'Checked', report: sha256('') };
+  await city.apply('activity.attest', body, city.key('wallet'), 3);
+}
+
 async function newDay(budget = plenty, month = plenty) {
   await setBudget(budget, month);
   await city.advance(day);
@@ -271,12 +276,60 @@ describe('grants', () => {
       const { state, batch } = (await show(each)).body;
       assert.equal(state, 'sent');
       assert.ok(chat.of('wallet').some((line) => line.includes(`tanji attest ${batch} --accept --method all`)));
-      const body = { batch, verdict, except: [], method: 'all', draw: null, level: 'limited', statement: 'Checked', report: sha256('') };
-      await city.apply('activity.attest', body, city.key('wallet'), 3);
+      await decide(batch, verdict);
     }
     await setReview(0);
     await pay();
     assert.deepEqual([await states(good, bad), await pointsOf(account)], [['issued', 'revoked'], 30]);
+  });
+
+  test('a rejection by staff survives a restore', async () => {
+    await setReview(1);
+    const bad = grant(await open(), 500);
+    await give(bad);
+    const backup = await wallet.backup();
+    await pay();
+    await decide((await show(bad)).body.batch, 'reject');
+    await setReview(0);
+    await wallet.restore(backup);
+    await pay();
+    assert.deepEqual([await states(bad), await pointsOf(bad.account)], [['revoked'], 0]);
+  });
+
+  test('a paid grant that is erased before the gateway sees the verdict is `issued`', async () => {
+    await setReview(1);
+    const [paid, unpaid] = [grant(await open(), 3), grant(await open(), 4)];
+    await close(unpaid.account);
+    await give(paid, unpaid);
+    await pay();
+    const { batch } = (await show(paid)).body;
+    await decide(batch, 'accept');
+    await city.apply('account.erase', { account: paid.account, instruction: sha256('request') }, city.key('wallet'));
+    await setReview(0);
+    assert.equal((await city.get(`/v1/activities/${batch}`, 'wallet')).erased.length, 1);
+    await pay();
+    assert.deepEqual(await states(paid, unpaid), ['issued', 'account_closed']);
+  });
+
+  test('a batch that the node lacks stops no other grant, and is not given up', async () => {
+    await setReview(1);
+    const account = await open();
+    const hidden = grant(account, 10);
+    await give(hidden);
+    await pay();
+    await setReview(0);
+    const { batch } = (await show(hidden)).body;
+    wallet.node.intercept = async ({ path }, forward) => {
+      if (path.includes(batch)) return { status: 404, body: { status: 404, code: 'not_found', detail: '' } };
+      const reply = await forward();
+      return reply.body?.data ? { ...reply, body: { ...reply.body, data: reply.body.data.filter(({ id }) => id !== batch) } } : reply;
+    };
+    await give(grant(account, 1));
+    assert.deepEqual(await wallet.runJobs('grants_reconciliation', 'grants'), []);
+    assert.deepEqual([await states(hidden), await pointsOf(account), alarms('grants_missing').length], [['sent'], 1, 1]);
+    wallet.node.intercept = null;
+    await pay();
+    assert.equal(await pointsOf(account), 11);
   });
 
   test("a thief's batch raises an alarm, and the gateway does not attest it", async () => {
@@ -323,6 +376,17 @@ describe('grants', () => {
 
   const welcome = async ({ account }) => (await give(grant(account, 100, { reason: 'welcome' })))[0];
   let returned;
+
+  test('a welcome that staff revoke a day later is free again', async () => {
+    const user = await atCounter();
+    const wrong = grant(user.account, 5000, { reason: 'welcome' });
+    await give(wrong);
+    await pay();
+    await newDay();
+    await city.tanji(`revoke ${(await show(wrong)).body.batch} --reason other`, { by: 'wallet' });
+    await wallet.runJobs('grants_reconciliation');
+    assert.deepEqual([await states(wrong), await welcome(user)], [['revoked'], 'accepted']);
+  });
 
   test('a login gets one welcome, also with a new account', async () => {
     const openid = `o${fresh()}`;

@@ -174,6 +174,28 @@ describe('verdicts', () => {
     for (const batch of [stopped, foreign]) await decide(batch, 'reject');
   });
 
+  test('a batch that it left to people counts in the daily totals once they accept it', async () => {
+    verifier.node.intercept = async ({ path }, forward) => {
+      const reply = await forward();
+      return path === '/v1/members/verifier' ? { ...reply, body: reply.text.replace('"metro-shenzhen"', '"other"') } : reply;
+    };
+    const batch = await submit(rides(1, 1000));
+    await stops([batch], 'other_verifier', /only another verifier/);
+    await decide(batch, 'accept');
+    verifier.node.intercept = null;
+    await signs(await submit(rides(1, 1000)));
+    assert.deepEqual(await sharesOf(batch), [46_700_000]);
+  });
+
+  test('a checked batch that the node lacks stops no other', async () => {
+    const id = fresh();
+    await verifier.sql(`INSERT INTO verdict_batches (id, provider, state, submitted, ug, report) VALUES ('${id}', 'metro', 'checked', ${seconds()}, 1, '{}')`);
+    await signs(await submit(rides(1, 1000)));
+    await until(() => chat.of('verifier').some((line) => line.includes(`the node lacks entries of batch ${id}`)));
+    assert.deepEqual(await verifier.sql(`SELECT state FROM verdict_batches WHERE id = '${id}'`), [{ state: 'checked' }]);
+    await verifier.sql(`DELETE FROM verdict_batches WHERE id = '${id}'`);
+  });
+
   test('it excludes impossible rides if it is strict, and otherwise only raises an alarm', async () => {
     const [fast, twin, tapper] = accounts.slice(20);
     const mixed = () => [

@@ -27,9 +27,10 @@ TEST_F(VerdictTable, BatchesMakeExactlyTheDeclaredTransitions) {
         {"hold", [&] { hold(VerdictState::checked); }, {}},
         {"leave", [&] { hold(VerdictState::left); }, {{"checked", "left"}}},
         {"stop", [&] { hold(VerdictState::stopped); }, {{"checked", "stopped"}}},
+        {"lose verdict", [&] { stop_for_lost_verdict(db, "b"); }, {{"left", "stopped"}}},
         {"issue",
          [&] { issue_verdict_batch(db, batch, "2027-06"); },
-         {{"checked", "issued"}, {"stopped", "issued"}}},
+         {{"left", "issued"}, {"checked", "issued"}, {"stopped", "issued"}}},
     };
     expect_transitions(verdict_states(), "verdict_batches", insert, transitions);
 }

@@ -1,5 +1,6 @@
 #include "tools/gateway/campaigns/campaigns.h"
 
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/office.h"
 
 namespace tanji::gateway {
@@ -7,6 +8,8 @@ namespace {
 
 constexpr std::int64_t bonuses_a_round = 1'000;
 constexpr TimeS list_kept_s = TimeS{30} * 86'400;
+// The number of the last campaign that a restored database had.
+constexpr std::string_view restored_campaigns_mark = "campaigns.restored";
 
 // `points` and `budget` are points, and days count from 1970. `ended` is `used_up` or `stopped`.
 // `outcomes` are a list's, as JSON. `campaign_accounts` has the lists that wait for approval, and
@@ -25,6 +28,23 @@ CREATE TABLE budget_nights (programme TEXT, day BIGINT, in_month BIGINT NOT NULL
     in_all BIGINT NOT NULL, rides TEXT NOT NULL, PRIMARY KEY (programme, day))
 )";
 
+Grant sign_up_grant(const std::string& account) {
+    return {.id = "campaign/sign-up", .account = account, .reason = "welcome"};
+}
+
+Grant check_in_grant(const std::string& account, Day day) {
+    return {
+        .id = fmt::format("campaign/check-in/{}", day), .account = account, .reason = "check-in"
+    };
+}
+
+// A backup's campaign waits during a recovery, because a manager may have stopped it since.
+bool is_campaign_held(Gateway& gateway, const Row& campaign) {
+    return recovery_hold(gateway) &&
+           campaign.integer("id") <=
+               parse_amount(gateway.marked(restored_campaigns_mark).value_or("")).value_or(0);
+}
+
 // Pays unless no campaign runs on the day, or the grant is a repeat. REQUIRES: inside a
 // transaction.
 void pay_from_campaign(
@@ -33,7 +53,7 @@ void pay_from_campaign(
     Database& db = gateway.db();
     db.lock("grants");
     const auto campaign = campaign_between(db, trigger, day, day);
-    if (!campaign) {
+    if (!campaign || is_campaign_held(gateway, *campaign)) {
         return;
     }
     const std::int64_t id = campaign->integer("id");
@@ -63,19 +83,23 @@ void pay_from_campaign(
     }
 }
 
-// While grants are unavailable, the bonuses wait and the job's failure is an alarm.
+// While grants are unavailable, the bonuses wait and the job's failure is an alarm. They also wait
+// during a recovery, until staff have stopped or started their campaign again.
 void pay_sign_up_bonuses(Gateway& gateway) {
     constexpr std::string_view due =
         "SELECT * FROM campaign_accounts WHERE list = 'sign-up' ORDER BY added LIMIT $1";
     Database& db = gateway.db();
-    if (!db.one(due, {1})) {
+    if (!db.one(due, {1}) || recovery_hold(gateway)) {
         return;
     }
     const GrantTermsPtr terms = need_grant_terms(gateway);
     db.transaction([&] {
+        if (recovery_hold(gateway)) {  // the reconciliation has just opened one
+            return;
+        }
         for (const Row& row : db.all(due, {bonuses_a_round})) {
             const std::string& account = row.text("account");
-            const Grant grant{.id = "campaign/sign-up", .account = account, .reason = "welcome"};
+            const Grant grant = sign_up_grant(account);
             pay_from_campaign(gateway, *terms, "sign-up", day_of(row.integer("added")), grant);
             db.run(
                 "DELETE FROM campaign_accounts WHERE list = 'sign-up' AND account = $1", {account}
@@ -89,11 +113,9 @@ Json answer_check_in(Gateway& gateway, bool pays, const Call& call) {
     const std::string account = user_of_token(gateway, call).account;
     call.fields().finish();
     const Day day = today();
-    const Grant grant{
-        .id = fmt::format("campaign/check-in/{}", day), .account = account, .reason = "check-in"
-    };
+    const Grant grant = check_in_grant(account, day);
     const bool has_grants = gateway.has("grants");
-    const auto campaign =
+    auto campaign =
         has_grants ? campaign_between(gateway.db(), "check-in", day, day) : std::nullopt;
     if (pays && campaign) {
         try {
@@ -107,6 +129,9 @@ Json answer_check_in(Gateway& gateway, bool pays, const Call& call) {
             }
             gateway.alarm("campaign_waits", "", tr("nobody can check in: {}", problem.detail));
         }
+    }
+    if (campaign && is_campaign_held(gateway, *campaign)) {
+        campaign.reset();
     }
     const auto given = has_grants ? state_of_grant(gateway, account, grant.id) : std::nullopt;
     need(
@@ -128,6 +153,84 @@ Json answer_check_in(Gateway& gateway, bool pays, const Call& call) {
     });
 }
 
+// Only its tag tells a campaign's grant from that of a program. It may have waited for some days.
+void charge_adopted_grant(Gateway& gateway, const AdoptedGrant& adopted) {
+    const Grant& grant = adopted.grant;
+    const auto charge = [&](std::string_view trigger, Day day) {
+        gateway.db().run(
+            "UPDATE campaigns SET given = given + 1 WHERE id = (SELECT MAX(id) FROM campaigns"
+            " WHERE kind = $1 AND points = $2 AND first_day <= $3 AND ended IS NULL"
+            " AND last_day >= $3)",
+            {trigger, grant.points, day}
+        );
+    };
+    const Day sent = day_of(grant.time);
+    if (adopted.tag == tag_of_grant(gateway, sign_up_grant(grant.account))) {
+        charge("sign-up", sent);
+    }
+    for (Day day = sent; grant.reason == "check-in" && day > sent - deed_days_max; --day) {
+        if (adopted.tag == tag_of_grant(gateway, check_in_grant(grant.account, day))) {
+            charge("check-in", day);
+            return;
+        }
+    }
+}
+
+void report_held_campaigns(Gateway& gateway, RecoveryReport& report) {
+    if (!recovery_hold(gateway)) {
+        return;
+    }
+    Database& db = gateway.db();
+    std::map<std::int64_t, std::int64_t> bonuses;  // by campaign
+    for (const Row& due : db.all("SELECT * FROM campaign_accounts WHERE list = 'sign-up'")) {
+        const Day day = day_of(due.integer("added"));
+        const Grant grant = sign_up_grant(due.text("account"));
+        const auto campaign = campaign_between(db, "sign-up", day, day);
+        if (campaign && !state_of_grant(gateway, grant.account, grant.id)) {
+            ++bonuses[campaign->integer("id")];
+        }
+    }
+    for (const Row& campaign : db.all("SELECT * FROM campaigns WHERE ended IS NULL ORDER BY id")) {
+        const std::int64_t id = campaign.integer("id");
+        const Amount points = campaign.integer("points");
+        const Amount grants_left =
+            std::max<Amount>(campaign.integer("budget") / points - campaign.integer("given"), 0);
+        const Amount due = std::min(bonuses[id], grants_left) * points;
+        if (due > 0 ||
+            (campaign.integer("last_day") >= today() && is_campaign_held(gateway, campaign))) {
+            report.waiting.push_back(
+                tr("campaign {} ({}), with {} points due and {} left in its budget",
+                   id,
+                   campaign.text("name"),
+                   due,
+                   grants_left * points)
+            );
+            report.points_added += due;
+        }
+    }
+}
+
+void add_campaign_recovery(Gateway& gateway) {
+    gateway.state<GrantSetup>().charge_campaign =
+        std::bind_front(charge_adopted_grant, std::ref(gateway));
+    const auto mark_restored = [&gateway](const LostPeriod&) {
+        const auto last = gateway.db().one("SELECT MAX(id) AS id FROM campaigns");
+        gateway.mark(restored_campaigns_mark, std::to_string(last.value().integer("id")));
+    };
+    RecoverySteps steps{
+        .name = "campaigns",
+        .on_restore = mark_restored,
+        .report = std::bind_front(report_held_campaigns, std::ref(gateway)),
+    };
+    if (gateway.has("office")) {
+        steps.after_restore =
+            tr("stop or start campaigns as you did then, but upload no list again that was paid");
+        steps.after_rewind =
+            tr("upload campaign lists again, but only with the accounts whose grants are lost");
+    }
+    add_recovery_steps(gateway, steps);
+}
+
 void add_campaigns(Gateway& gateway, FieldReader& /*section*/) {
     if (gateway.has("office")) {
         add_budget(gateway);
@@ -144,6 +247,7 @@ void add_campaigns(Gateway& gateway, FieldReader& /*section*/) {
                 "UPDATE campaigns SET ended = 'stopped' WHERE ended IS NULL AND last_day >= $1";
             return gateway.db().run(sql, {since}) > 0;
         };
+        add_campaign_recovery(gateway);
         gateway.every_round("sign_up_bonuses", [&gateway] { pay_sign_up_bonuses(gateway); });
         gateway.daily("campaign_retention", [&gateway] {
             gateway.db().run(
@@ -213,7 +317,8 @@ std::optional<Row> campaign_between(Database& db, std::string_view trigger, Day 
 
 void note_issued_ride(Gateway& gateway, const std::string& account, TimeS time, Amount counted) {
     if (gateway.has("grants") &&
-        campaign_between(gateway.db(), "sign-up", day_of(time), day_of(time))) {
+        (campaign_between(gateway.db(), "sign-up", day_of(time), day_of(time)) ||
+         recovery_hold(gateway))) {
         gateway.db().run(
             "INSERT INTO campaign_accounts (list, account, added) SELECT 'sign-up', account, $2"
             " FROM users WHERE account = $1 AND kept_grams = 0"

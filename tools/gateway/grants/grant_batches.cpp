@@ -2,6 +2,8 @@
 
 #include "ledger/carbon/activities/batch_records.h"
 #include "ledger/log/merkle.h"
+#include "tools/gateway/core/recovery.h"
+#include "tools/gateway/grants/grant_reconciliation.h"
 #include "tools/gateway/grants/grant_table.h"
 #include "tools/gateway/grants/grant_terms.h"
 #include "tools/lib/rides/record_maker.h"
@@ -14,29 +16,16 @@
 namespace tanji::gateway {
 namespace {
 
-constexpr TimeS grant_day_s = 86'400;
 constexpr TimeS runs_between_comparisons = 5;  // the node reads all batches to list a member's
 constexpr std::size_t probed_grants_max = 100;
-constexpr std::size_t batch_time_digits = 12;
 constexpr std::ptrdiff_t alarm_ranges_max = 100;  // the command must fit into a chat message
 
 constexpr std::string_view grant_run_mark = "grants.run";
 constexpr std::string_view grant_list_mark = "grants.list";
-constexpr std::string_view grant_comparison_mark = "grants.compared";
 
 constexpr std::string_view grant_statement =
     "赠送方的网关按其业务系统的请求发放这些积分，未经人工检查。\n"
     "The grantor's gateway gives these points as its systems requested. No person checked them.";
-
-// The time in a mark. 0 if there is no such mark, or if a clock that was ahead wrote it.
-TimeS grant_time_marked(Gateway& gateway, std::string_view mark) {
-    const TimeS time = parse_amount(gateway.marked(mark).value_or("")).value_or(0);
-    return time > now() + clock_tolerance_ms / ms_per_s ? 0 : time;
-}
-
-bool has_elapsed(Gateway& gateway, std::string_view mark, TimeS seconds) {
-    return std::abs(now() - grant_time_marked(gateway, mark)) >= seconds;
-}
 
 class GrantRun {
 public:
@@ -47,8 +36,6 @@ public:
           setup_(gateway.state<GrantSetup>()),
           terms_(std::move(terms)) {}
 
-    // Finds the member's batches of grants that the database lacks.
-    void compare();
     void run();
 
 private:
@@ -59,12 +46,8 @@ private:
     // Thrown when a grant was revoked while its batch was being prepared.
     struct Revoked {};
 
-    std::string batch_id(std::string_view time, std::string_view records_root) const;
-    void adopt(const client::Batch& batch);
-
     void follow();
     void attest(const std::string& id);
-    bool settle(const std::string& id);
     void revoke(const std::string& id);
     void ask_staff_to_revoke(const std::string& id, const tools::IndexRanges& records);
 
@@ -74,9 +57,11 @@ private:
     SignedBatch signed_batch(std::span<const Row> grants) const;
     void drop_invalid(std::vector<Row>& grants);
 
-    Answer execute(const tools::Draft& draft) { return node_.execute(draft, "?until=certified"); }
+    Answer execute(const tools::Draft& draft) {
+        need_reconciled(gateway_, "grants");
+        return node_.execute(draft, "?until=certified");
+    }
     void alarm_refusal(const Answer& answer);
-    void alarm_unpaid();
 
     Gateway& gateway_;
     Database& db_;
@@ -85,79 +70,6 @@ private:
     GrantTermsPtr terms_;
 };
 
-// --- Batches that the database lacks ---
-
-std::string GrantRun::batch_id(std::string_view time, std::string_view records_root) const {
-    const std::string text = fmt::format("{}/{}/{}", setup_.programme, time, records_root);
-    return std::string(time) + setup_.tag("gateway.batch", text).substr(0, 32 - time.size());
-}
-
-void GrantRun::adopt(const client::Batch& batch) {
-    const std::string& id = batch.id;
-    const std::string root = required_text(batch.header, "records_root");
-    const bool is_own = id == batch_id(id.substr(0, batch_time_digits), root);
-    const bool has_tags = is_own && (batch.state == "submitted" || batch.issued_at);
-    const std::vector<BatchRecord> records =
-        has_tags ? node_.read_records(id) : std::vector<BatchRecord>();
-    std::vector<AdoptedGrant> grants;
-    for (const auto& [index, record, outcome, micrograms, later] : records) {
-        if (record && outcome != "conflict") {
-            const auto& keys = terms_->pack.keys;
-            const std::size_t key = record->keys.at(0);
-            const bool has_reason = !keys.empty() && key < keys[0].values.size();
-            const Grant grant{
-                .id = {},
-                .account = record->account.hex(),
-                .points = record->inputs.at(0),
-                .reason = has_reason ? keys[0].values[key] : "",
-            };
-            grants.push_back({record->tag.hex(), index, grant});
-        }
-    }
-    db_.transaction([&] {
-        db_.lock("grants");
-        if (!adopt_grant_batch(db_, id, is_own, batch.submitted_at.value() / ms_per_s, grants)) {
-            return;
-        }
-        Message text =
-            is_own ? tr("the database lacked grants that the ledger has. Unless it was lost or "
-                        "restored, somebody else has the gateway's key and grants.secret")
-                   : tr("this gateway did not send the batch of grants {}. Unless your staff did, "
-                        "revoke the key that signed it, and then the batch",
-                        id);
-        const Day backup_day = day_of(grant_time_marked(gateway_, grant_comparison_mark));
-        if (is_own && setup_.stop_campaigns(backup_day)) {
-            text =
-                tr("{}. Campaigns were stopped, because their spending is unknown: request new "
-                   "ones under Budget and campaigns",
-                   text);
-        }
-        gateway_.alarm(is_own ? "grants_restored" : "grants_foreign", is_own ? "" : id, text);
-    });
-    settle(id);
-}
-
-void GrantRun::compare() {
-    constexpr TimeS overlap_s = 600;
-    const TimeS began = now();
-    const TimeS from = std::max(
-        grant_time_marked(gateway_, grant_comparison_mark) - overlap_s,
-        began - terms_->kept_days * grant_day_s
-    );
-    const std::string list = fmt::format(
-        "/v1/activities?provider={}&from={}", node_.member(), std::max<TimeS>(from, 0) * ms_per_s
-    );
-    tools::Remote remote = node_.anonymous();
-    for (const JsonValue& each : remote.get_list(list)) {
-        if (terms_->schemes.contains(required_text(each, "scheme")) &&
-            !db_.one("SELECT id FROM grant_batches WHERE id = $1", {text_of(each, "id")})) {
-            adopt(client::read_batch(each, node_.rules()));
-        }
-    }
-    gateway_.mark(grant_comparison_mark, std::to_string(began));
-    setup_.has_compared = true;
-}
-
 // --- Attestation and revocation ---
 
 // Applies the verdicts of submitted batches. The gateway attests its own batches, and no others.
@@ -165,9 +77,10 @@ void GrantRun::follow() {
     for (const Row& batch :
          db_.all("SELECT id, is_own FROM grant_batches WHERE state = 'submitted' ORDER BY id")) {
         const std::string& id = batch.text("id");
-        if (!gateway_.is_stopping() && !settle(id) && batch.integer("is_own") == 1) {
+        if (!gateway_.is_stopping() && settle_grant_batch(gateway_, id) == BatchState::submitted &&
+            batch.integer("is_own") == 1) {
             attest(id);
-            settle(id);
+            settle_grant_batch(gateway_, id);
         }
     }
 }
@@ -186,7 +99,7 @@ void GrantRun::attest(const std::string& id) {
         verdict.verdict = "reject";
         verdict.statement = "本批次超出额度。\nThe batch exceeds the budget.";
         answer = execute(verdict.draft(node_.rules()));
-        compare();
+        compare_recent_grants(gateway_, 0);
     }
     if (answer.code() == "review_required") {
         gateway_.alarm(
@@ -203,57 +116,12 @@ void GrantRun::attest(const std::string& id) {
     }
 }
 
-// Copies the batch's verdict and revocations into the tables. False if it has no verdict yet.
-bool GrantRun::settle(const std::string& id) {
-    const JsonValue reply = node_.read("/v1/activities/" + id);
-    const client::Batch batch = client::read_batch(reply, node_.rules());
-    const BatchState state = grant_batch_states().parse(batch.state);
-    if (state == BatchState::submitted) {
-        return false;
-    }
-    const bool uses_budget =
-        batch.programme == setup_.programme && !required_field(reply, "points").is_null();
-    const GrantVerdict verdict{
-        .state = state,
-        .points = uses_budget ? required_amount(reply, "points") : 0,
-        .issued_at = batch.issued_at.value_or(0) / ms_per_s,
-        .revocable_until = batch.correctable_until.value_or(0) / ms_per_s,
-    };
-    const bool has_uncounted = number_of(member_of(reply, "counts"), "counted") < batch.count;
-    const std::vector<BatchRecord> records =
-        batch.issued_at && has_uncounted ? node_.read_records(id) : std::vector<BatchRecord>();
-    db_.transaction([&] {
-        db_.lock("grants");
-        decide_grant_batch(db_, id, verdict);
-        if (!batch.issued_at && batch.method.value_or("program") == "program") {
-            release_grants(db_, id);  // it has lapsed, or the gateway rejected it
-            return;
-        }
-        using enum GrantState;
-        for (const BatchRecord& each : records) {
-            if (each.outcome == "conflict") {
-                settle_unpaid_grant(db_, id, each.index, duplicate);
-            } else if (each.outcome != "counted" && each.outcome != "cut") {
-                const GrantState unpaid = each.outcome == "ineligible" ? account_closed : invalid;
-                if (settle_unpaid_grant(db_, id, each.index, unpaid) > 0) {
-                    alarm_unpaid();
-                }
-            }
-        }
-        for (const std::int64_t index : batch.released.value_or(std::vector<std::int64_t>())) {
-            gateway_.count("grants_revoked", settle_unpaid_grant(db_, id, index, revoked));
-        }
-        // If staff have rejected the batch, its grants count as revoked, and are not sent again.
-        const bool is_issued = state == BatchState::issued;
-        const std::int64_t settled = settle_sent_grants(db_, id, is_issued ? issued : revoked);
-        gateway_.count(is_issued ? "grants_issued" : "grants_revoked", settled);
-    });
-    return true;
-}
-
 // A revoked record keeps its tag, so a repeat of its grant pays nothing.
 void GrantRun::revoke(const std::string& id) {
-    settle(id);  // the ledger refuses to revoke a record twice
+    // The ledger refuses to revoke a record twice.
+    if (!settle_grant_batch(gateway_, id)) {
+        return;
+    }
     std::vector<std::uint32_t> records;
     for (const Row& grant : db_.all(
              "SELECT n FROM grants WHERE batch = $1 AND revokes = 1 AND state = 'issued'", {id}
@@ -278,7 +146,7 @@ void GrantRun::revoke(const std::string& id) {
             break;
         }
     }
-    settle(id);
+    settle_grant_batch(gateway_, id);
 }
 
 void GrantRun::ask_staff_to_revoke(const std::string& id, const tools::IndexRanges& records) {
@@ -374,8 +242,7 @@ GrantRun::SignedBatch GrantRun::signed_batch(std::span<const Row> grants) const 
     header.count = static_cast<std::uint32_t>(records.size());
     header.records_root = ledger::records_root(records);
     header.evidence_root = ledger::tree_root(std::vector<Hash>());
-    const std::string id =
-        batch_id(fmt::format("{:0{}x}", clock_ms(), batch_time_digits), header.records_root.hex());
+    const std::string id = setup_.batch_id(clock_ms(), header.records_root.hex());
     std::string body = node_.command(id, client::submit_batch(header));
     for (const ledger::Record& record : records) {
         append_text(body += '\n', record);
@@ -403,7 +270,7 @@ void GrantRun::drop_invalid(std::vector<Row>& grants) {
             const GrantState state =
                 reason == "account_unknown" ? GrantState::account_unknown : GrantState::invalid;
             refuse_waiting_grant(db_, rest.front().text("tag"), state);
-            alarm_unpaid();
+            alarm_unpaid_grant(gateway_);
             rest = rest.subspan(1);
         }
     }
@@ -416,8 +283,9 @@ bool GrantRun::send(bool with_lists) try {
     const Amount left = budget_left();
     const std::vector<Row> page = db_.all(
         "SELECT tag, account, points, reason, is_listed FROM grants WHERE state = 'waiting'"
-        " AND is_listed <= $1 AND points <= $2 ORDER BY is_listed, received LIMIT $3",
-        {with_lists, left, ledger::batch_records_max}
+        " AND is_listed <= $1 AND points <= $2 AND is_restored <= $4"
+        " ORDER BY is_listed, received LIMIT $3",
+        {with_lists, left, ledger::batch_records_max, !recovery_hold(gateway_)}
     );
     std::vector<Row> grants;
     std::vector<std::string> tags;
@@ -452,6 +320,7 @@ bool GrantRun::send(bool with_lists) try {
         return false;
     }
     const auto claim = [&] {
+        need_reconciled(gateway_, "grants");
         if (!claim_grants_for_batch(db_, batch.id, tags, points)) {
             throw Revoked{};
         }
@@ -478,27 +347,11 @@ void GrantRun::alarm_refusal(const Answer& answer) {
     );
 }
 
-void GrantRun::alarm_unpaid() {
-    gateway_.count("grants_unpaid");
-    gateway_.alarm(
-        "grants_unpaid",
-        "",
-        tr("some grants cannot be paid, usually because the account is unknown or closed; GET "
-           "/v1/grants has each state")
-    );
-}
-
 void GrantRun::run() {
     for (const Row& open : db_.all("SELECT id FROM grant_batches WHERE state = 'sending'")) {
         gateway_.outbox().deliver(open.text("id"));
     }
-    if (!terms_->schemes.empty() &&
-        (!setup_.has_compared ||
-         has_elapsed(gateway_, grant_comparison_mark, runs_between_comparisons * setup_.single_s)
-        )) {
-        const std::scoped_lock lock(setup_.comparing);
-        compare();
-    }
+    compare_recent_grants(gateway_, runs_between_comparisons * setup_.single_s);
     follow();
     for (const Row& batch :
          db_.all("SELECT DISTINCT batch FROM grants WHERE revokes = 1 AND state = 'issued'")) {
@@ -539,31 +392,7 @@ void GrantRun::run() {
     }
 }
 
-void delete_old_grants(Gateway& gateway) {
-    constexpr Day welcome_days = 366;
-    Database& db = gateway.db();
-    delete_welcomes_closed_before(db, now() - welcome_days * grant_day_s);
-    // Rows stay a day longer than compare() looks back, or it would adopt deleted batches again.
-    const Day days = gateway.state<GrantSetup>().terms(gateway)->kept_days + 1;
-    const TimeS before = now() - days * grant_day_s;
-    delete_grant_batches_before(db, before);
-    while (!gateway.is_stopping() && delete_page_of_grants(db, before)) {
-    }
-}
-
 }  // namespace
-
-void restore_grants_once(Gateway& gateway) {
-    GrantSetup& setup = gateway.state<GrantSetup>();
-    if (setup.has_compared) {
-        return;
-    }
-    GrantTermsPtr terms = setup.terms(gateway);
-    const std::scoped_lock lock(setup.comparing);
-    if (!setup.has_compared && !terms->schemes.empty()) {
-        GrantRun(gateway, std::move(terms)).compare();
-    }
-}
 
 void add_grant_jobs(Gateway& gateway) {
     gateway.outbox().on(
@@ -578,13 +407,13 @@ void add_grant_jobs(Gateway& gateway) {
         }
     );
     gateway.every_round("grants", [&gateway] {
+        reconcile_if_due(gateway, "grants");
         GrantSetup& setup = gateway.state<GrantSetup>();
         if (has_elapsed(gateway, grant_run_mark, setup.single_s)) {
             GrantRun(gateway, setup.terms(gateway, 0)).run();
             gateway.mark(grant_run_mark, std::to_string(now()));
         }
     });
-    gateway.daily("grants_retention", [&gateway] { delete_old_grants(gateway); });
 }
 
 }  // namespace tanji::gateway

@@ -36,8 +36,10 @@ const BatchStates& grant_batch_states() {
 
 // A sent grant is the record `n` of `batch`. `revokes` is 1 while a requested revocation is open. A
 // batch's `issued_at` is NULL until its verdict. A welcome has `account` until that is `closed`.
+// `last_leaf` is the last one that was settled. Release 0.4.0 leaves it NULL.
 std::vector<std::string_view> grant_schema() {
-    return {R"(
+    return {
+        R"(
 CREATE TABLE grants (tag TEXT PRIMARY KEY, account TEXT, points BIGINT NOT NULL, reason TEXT,
     received BIGINT NOT NULL, is_listed BIGINT NOT NULL, state TEXT NOT NULL, batch TEXT, n BIGINT,
     revokes BIGINT NOT NULL DEFAULT 0, api_key TEXT);
@@ -53,7 +55,12 @@ CREATE INDEX grant_batches_by_issue ON grant_batches (issued_at);
 CREATE TABLE grant_welcomes (login TEXT PRIMARY KEY, tag TEXT NOT NULL, account TEXT, closed BIGINT);
 CREATE INDEX grant_welcomes_by_tag ON grant_welcomes (tag);
 CREATE INDEX grant_welcomes_by_account ON grant_welcomes (account)
-)"};
+)",
+        R"(
+ALTER TABLE grants ADD COLUMN is_restored BIGINT NOT NULL DEFAULT 0;
+ALTER TABLE grant_batches ADD COLUMN last_leaf BIGINT
+)"
+    };
 }
 
 // --- Requests ---
@@ -119,6 +126,9 @@ void resume_grants(Database& db, const std::string& api_key) {
 
 void refuse_waiting_grant(Database& db, const std::string& tag, GrantState state) {
     grant_states().check(GrantState::waiting, state);
+    if (state == GrantState::account_unknown) {
+        db.run("DELETE FROM grant_welcomes WHERE tag = $1", {tag});
+    }
     db.run(
         "UPDATE grants SET state = $2, account = NULL, reason = NULL"
         " WHERE tag = $1 AND state = 'waiting'",
@@ -166,9 +176,11 @@ void decide_grant_batch(Database& db, const std::string& batch, const GrantVerdi
     grant_batch_states().check(BatchState::submitted, verdict.state);
     const std::string_view state = grant_batch_states().name(verdict.state);
     db.run(
-        "UPDATE grant_batches SET state = $2, points = $3, issued_at = $4, revocable_until = $5"
+        "UPDATE grant_batches SET state = $2, points = $3, issued_at = $4, revocable_until = $5,"
+        " last_leaf = CASE WHEN last_leaf > $6 THEN last_leaf ELSE $6 END"
         " WHERE id = $1 AND (state IN ('submitted', $2) OR (state = 'issued' AND $2 = 'revoked'))",
-        {batch, state, verdict.points, verdict.issued_at, verdict.revocable_until}
+        {batch, state, verdict.points, verdict.issued_at, verdict.revocable_until, verdict.last_leaf
+        }
     );
 }
 
@@ -210,6 +222,8 @@ void abandon_grant_revocations(Database& db, const std::string& batch) {
     db.run("UPDATE grants SET revokes = 0 WHERE batch = $1", {batch});
 }
 
+// --- Recovery ---
+
 bool adopt_grant_batch(
     Database& db,
     const std::string& batch,
@@ -229,15 +243,62 @@ bool adopt_grant_batch(
     if (added == 0) {
         return false;
     }
-    for (const auto& [tag, index, grant] : grants) {
+    for (const auto& [tag, index, grant, is_revoked] : grants) {
         db.run(
             "INSERT INTO grants (tag, account, points, reason, received, is_listed, state, batch,"
             " n) VALUES ($1, $2, $3, $4, $5, 1, 'sent', $6, $7) ON CONFLICT (tag) DO UPDATE"
-            " SET state = 'sent', account = $2, points = $3, reason = $4, batch = $6, n = $7",
+            " SET state = 'sent', account = $2, points = $3, reason = $4, batch = $6, n = $7,"
+            " revokes = CASE WHEN grants.state = 'revoked' THEN 1 ELSE grants.revokes END",
             {tag, grant.account, grant.points, grant.reason, sent_at, batch, index}
         );
     }
     return true;
+}
+
+void mark_restored_grants(Database& db) {
+    db.lock("grants");
+    db.run("UPDATE grants SET is_restored = 1 WHERE state IN ('waiting', 'held', 'sent')");
+}
+
+GrantTotal restored_grants(Database& db) {
+    const auto sums = db.one(
+        "SELECT COUNT(*) AS n, CAST(SUM(points) AS BIGINT) AS points FROM grants"
+        " WHERE state = 'waiting' AND is_restored = 1"
+    );
+    return {sums.value().integer("n"), sums.value().integer("points")};
+}
+
+void unsettle_grant_batch(Database& db, const std::string& batch) {
+    db.lock("grants");
+    db.run(
+        "UPDATE grants SET revokes = CASE WHEN state = 'revoked' THEN 1 ELSE revokes END,"
+        " state = 'sent' WHERE batch = $1 AND state IN ('issued', 'revoked')",
+        {batch}
+    );
+    db.run("DELETE FROM grant_batches WHERE id = $1", {batch});
+}
+
+GrantTotal delete_lost_grants(Database& db, const std::string& batch) {
+    db.run(
+        "UPDATE grants SET reason = 'welcome',"
+        " account = (SELECT MAX(w.account) FROM grant_welcomes w WHERE w.tag = grants.tag)"
+        " WHERE batch = $1 AND state = 'sent' AND account IS NULL",
+        {batch}
+    );
+    GrantTotal lost;
+    for (const Row& grant : db.all(
+             "DELETE FROM grants WHERE batch = $1 AND state = 'sent' AND account IS NULL"
+             " AND revokes = 0 RETURNING points",
+             {batch}
+         )) {
+        ++lost.count;
+        lost.points += grant.integer("points");
+    }
+    return lost;
+}
+
+void delete_undeliverable_grant(Database& db, const std::string& tag) {
+    db.run("DELETE FROM grants WHERE tag = $1 AND state = 'account_unknown'", {tag});
 }
 
 // --- Welcomes ---
@@ -254,6 +315,24 @@ void store_welcome(
             " ON CONFLICT DO NOTHING",
             {login, tag, account}
         );
+    }
+}
+
+void free_revoked_welcomes(Database& db, const std::string& batch) {
+    db.run(
+        "DELETE FROM grant_welcomes"
+        " WHERE tag IN (SELECT tag FROM grants WHERE batch = $1 AND state = 'revoked')",
+        {batch}
+    );
+}
+
+void supersede_welcome(Database& db, const std::string& account) {
+    for (const Row& row :
+         db.all("DELETE FROM grant_welcomes WHERE account = $1 RETURNING tag", {account})) {
+        const std::string& tag = row.text("tag");
+        if (db.one("SELECT tag FROM grants WHERE tag = $1 AND batch IS NULL", {tag})) {
+            request_grant_revocation(db, tag);
+        }
     }
 }
 

@@ -66,7 +66,8 @@ std::string_view request_grant_revocation(Database& db, const std::string& tag);
 // Holds an API key's waiting grants, and starts their retention period anew.
 void hold_grants(Database& db, const std::string& api_key);
 void resume_grants(Database& db, const std::string& api_key);
-// Settles a waiting grant that a dry run has refused.
+// Settles a waiting grant that a dry run has refused. An unknown account keeps its right to a
+// welcome.
 void refuse_waiting_grant(Database& db, const std::string& tag, GrantState state);
 // Makes the grants the records of a new batch, in this order, and stores the batch as `sending`. If
 // one no longer waits, as after its revocation, this returns false, and the caller must roll back.
@@ -87,6 +88,7 @@ struct GrantVerdict {
     Amount points = 0;    // that count against this gateway's budget
     TimeS issued_at = 0;  // 0 unless it was issued
     TimeS revocable_until = 0;
+    std::int64_t last_leaf = 0;
 };
 void decide_grant_batch(Database& db, const std::string& batch, const GrantVerdict& verdict);
 // The grants of a batch that was not issued wait again, unless their revocation was requested
@@ -102,14 +104,18 @@ std::int64_t settle_sent_grants(Database& db, const std::string& batch, GrantSta
 // Drops the requests to revoke grants of a batch whose deadline has passed.
 void abandon_grant_revocations(Database& db, const std::string& batch);
 
+// --- Recovery ---
+
 struct AdoptedGrant {
     std::string tag;
     std::int64_t index = 0;
     Grant grant;
+    bool is_revoked = false;
 };
 // Stores a batch that only the ledger has, as after a restored backup, as `submitted`. Its grants
-// become `sent` whatever this database has for them, because the ledger may have paid them. Returns
-// false, and changes nothing, if the batch is known.
+// become `sent` whatever this database has for them, because the ledger may have paid them. For a
+// revoked one, the revocation is requested again. Returns false, and changes nothing, if the batch
+// is known.
 bool adopt_grant_batch(
     Database& db,
     const std::string& batch,
@@ -117,6 +123,25 @@ bool adopt_grant_batch(
     TimeS sent_at,
     const std::vector<AdoptedGrant>& grants
 );
+
+struct GrantTotal {
+    std::int64_t count = 0;
+    Amount points = 0;
+};
+// Marks the unsettled grants of a restored database, which may lack their revocations.
+void mark_restored_grants(Database& db);
+// Those of them that are `waiting`.
+GrantTotal restored_grants(Database& db);
+
+// The ledger has lost leaves of the batch. Deletes its row, makes its issued and revoked grants
+// `sent`, and requests the revocations again. REQUIRES: inside a transaction, which then adopts the
+// batch, or calls delete_lost_grants() and release_grants().
+void unsettle_grant_batch(Database& db, const std::string& batch);
+// Deletes the batch's sent grants that have no account any more, so that their repeats are
+// accepted. Revoked ones stay, and so do welcomes, whose account is still known.
+GrantTotal delete_lost_grants(Database& db, const std::string& batch);
+// Deletes a grant that is `account_unknown`.
+void delete_undeliverable_grant(Database& db, const std::string& tag);
 
 // --- Welcomes ---
 
@@ -127,6 +152,10 @@ void store_welcome(
     const std::string& tag,
     const std::string& account
 );
+void free_revoked_welcomes(Database& db, const std::string& batch);
+// The account has got a later welcome, so its stored one was revoked. Frees that one, and revokes
+// it unless it was sent. REQUIRES: inside a transaction.
+void supersede_welcome(Database& db, const std::string& account);
 // Removes a closed account from its welcome. The hashes stay, so that signing up again pays
 // nothing.
 void close_welcome(Database& db, const std::string& account);

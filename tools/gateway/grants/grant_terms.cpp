@@ -8,6 +8,8 @@
 namespace tanji::gateway {
 namespace {
 
+constexpr std::size_t batch_time_digits = 12;
+
 // Returns the programme's schemes.
 std::vector<std::string> load_grant_budget(NodeClient& node, GrantTerms& terms) {
     const std::string& slug = terms.header.programme.value();
@@ -148,6 +150,26 @@ GrantTermsPtr GrantSetup::terms(Gateway& gateway, TimeS life_s) {
 
 std::string GrantSetup::tag(std::string_view kind, std::string_view text) const {
     return ledger::event_tag(secret, kind, text).hex();
+}
+
+std::string GrantSetup::batch_id(TimeMs time, std::string_view records_root) const {
+    const std::string digits = fmt::format("{:0{}x}", time, batch_time_digits);
+    const std::string text = fmt::format("{}/{}/{}", programme, digits, records_root);
+    return digits + tag("gateway.batch", text).substr(0, 32 - digits.size());
+}
+
+bool GrantSetup::is_own(const client::Batch& batch) const {
+    const TimeMs time = std::stoll(batch.id.substr(0, batch_time_digits), nullptr, 16);
+    return batch.id == batch_id(time, required_text(batch.header, "records_root"));
+}
+
+TimeS grant_time_marked(Gateway& gateway, std::string_view mark) {
+    const TimeS time = parse_amount(gateway.marked(mark).value_or("")).value_or(0);
+    return time > now() + clock_tolerance_ms / ms_per_s ? 0 : time;
+}
+
+bool has_elapsed(Gateway& gateway, std::string_view mark, TimeS seconds) {
+    return std::abs(now() - grant_time_marked(gateway, mark)) >= seconds;
 }
 
 }  // namespace tanji::gateway

@@ -6,8 +6,8 @@
 #include "ledger/carbon/methodology/methodology.h"
 #include "ledger/log/batch.h"
 #include "tools/gateway/core/gateway.h"
+#include "tools/gateway/grants/grant_table.h"
 
-#include <atomic>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -51,22 +51,29 @@ public:
     Bytes secret;
     TimeS single_s = 0;  // the interval between batches of single grants
     TimeS list_s = 0;    // and of listed ones
-    // Stops the campaigns that may have paid since this day, and returns whether there were any. A
-    // restored database no longer knows what they have spent. The part `campaigns` sets it.
+    // The part `campaigns` sets these two. The first stops the campaigns that may have paid since
+    // this day, and returns whether there were any. The second charges a grant that the database
+    // had lost to its campaign, if it has one.
     std::function<bool(Day)> stop_campaigns;
-
-    std::mutex comparing;  // one thread of the process compares the tables with the ledger
-    std::atomic<bool> has_compared = false;
+    std::function<void(const AdoptedGrant&)> charge_campaign;
 
     // Loads the terms unless they are younger than `life_s`. REQUIRES: outside a transaction.
     GrantTermsPtr terms(Gateway& gateway, TimeS life_s = 10);
     // The keyed hash of the text under `secret`, in hexadecimal.
     std::string tag(std::string_view kind, std::string_view text) const;
+    // A batch's ID ends with a keyed hash of its records' root. So the gateway tells its own
+    // batches from a thief's without the database.
+    std::string batch_id(TimeMs time, std::string_view records_root) const;
+    bool is_own(const client::Batch& batch) const;
 
 private:
     std::mutex mutex_;
     GrantTermsPtr terms_;
 };
+
+// The time in a mark. 0 if there is no such mark, or if a clock that was ahead wrote it.
+TimeS grant_time_marked(Gateway& gateway, std::string_view mark);
+bool has_elapsed(Gateway& gateway, std::string_view mark, TimeS seconds);
 
 // What the gateway's key signs.
 const std::vector<std::string>& grant_command_types();

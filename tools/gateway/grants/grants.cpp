@@ -4,7 +4,9 @@
 #include "tools/gateway/grants/grants.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/await_reconciled.h"
 #include "tools/gateway/grants/grant_batches.h"
+#include "tools/gateway/grants/grant_reconciliation.h"
 #include "tools/gateway/grants/grant_terms.h"
 #include "tools/gateway/users/credentials.h"
 #include "tools/gateway/users/phones.h"
@@ -23,10 +25,6 @@ constexpr std::string_view grants_example = R"([grants]
 programme = "green-points"
 secret = "grant.secret"     # back it up, and never change it
 )";
-
-std::string tag_of_grant(Gateway& gateway, const Grant& grant) {
-    return gateway.state<GrantSetup>().tag("points.grant", grant.account + "/" + grant.id);
-}
 
 // The keyed hashes of the account, and of everything with which its user could sign up again:
 // logins, the name at a counter, and the phone number.
@@ -123,7 +121,7 @@ Json take_grants(Gateway& gateway, const Call& call) {
         named.grant.api_key = call.key->name;
     }
     body.finish();
-    restore_grants_once(gateway);
+    await_reconciled(gateway, "grants");
     std::vector<std::string_view> results;
     gateway.db().transaction([&] {
         results.clear();
@@ -149,7 +147,7 @@ Json show_grant(Gateway& gateway, const Call& call) {
     FieldReader in(query);
     NamedGrant named = read_grant_name(gateway, in);
     in.finish();
-    restore_grants_once(gateway);
+    await_reconciled(gateway, "grants");
     const auto found = named.find_account(gateway)
                            ? state_of_grant(gateway, named.grant.account, named.grant.id)
                            : std::nullopt;
@@ -199,6 +197,7 @@ void add_grants(Gateway& gateway, FieldReader& in) {
     gateway.route("GET /v1/grants?id&account&user", "grants", [&gateway](Call& call) {
         return show_grant(gateway, call);
     });
+    add_grant_reconciliation(gateway);
     add_grant_jobs(gateway);
     gateway.gauge("grants_waiting", [&gateway] {
         return gateway.db()
@@ -209,10 +208,14 @@ void add_grants(Gateway& gateway, FieldReader& in) {
 
 }  // namespace
 
+std::string tag_of_grant(Gateway& gateway, const Grant& grant) {
+    return gateway.state<GrantSetup>().tag("points.grant", grant.account + "/" + grant.id);
+}
+
 GrantTermsPtr need_grant_terms(Gateway& gateway) {
     GrantTermsPtr terms = gateway.state<GrantSetup>().terms(gateway);
     need(terms->flaws.empty(), 409, "grants_unavailable", terms->all_flaws());
-    restore_grants_once(gateway);
+    await_reconciled(gateway, "grants");
     return terms;
 }
 
@@ -250,7 +253,11 @@ std::string_view give_grant(
     Database& db = gateway.db();
     db.lock("grants");
     const std::string tag = tag_of_grant(gateway, grant);
-    if (const auto known = db.one("SELECT points FROM grants WHERE tag = $1", {tag})) {
+    const auto known = db.one("SELECT points, state FROM grants WHERE tag = $1", {tag});
+    if (known && grant_states().parse(known->text("state")) == GrantState::account_unknown &&
+        user_of_account(gateway, grant.account)) {
+        delete_undeliverable_grant(db, tag);  // a user whom the ledger had lost can sign up again
+    } else if (known) {
         if (known->integer("points") != grant.points) {
             return known->integer("points") == 0 ? "revoked" : "conflict";
         }
@@ -289,10 +296,24 @@ std::string_view give_grant(
     return "accepted";
 }
 
+void restore_welcome(Gateway& gateway, const std::string& tag, const std::string& account) {
+    if (!gateway.has("wallet")) {
+        return;
+    }
+    Database& db = gateway.db();
+    supersede_welcome(db, account);
+    if (const auto user = user_of_account(gateway, account)) {
+        store_welcome(db, welcome_names(gateway, *user), tag, account);
+    } else {  // the user was lost too, and may return
+        store_welcome(db, {gateway.mac({"welcome", "account " + account})}, tag, account);
+        close_welcome(db, account);
+    }
+}
+
 void remember_welcome(Gateway& gateway, const User& user) {
     Database& db = gateway.db();
-    if (const auto row =
-            db.one("SELECT tag FROM grant_welcomes WHERE account = $1", {user.account})) {
+    const std::string name = gateway.mac({"welcome", "account " + user.account});
+    if (const auto row = db.one("SELECT tag FROM grant_welcomes WHERE login = $1", {name})) {
         // The user may have added logins since the welcome.
         store_welcome(db, welcome_names(gateway, user), row->text("tag"), user.account);
         close_welcome(db, user.account);

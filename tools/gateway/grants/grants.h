@@ -15,8 +15,10 @@
 
 namespace tanji::gateway {
 
+std::string tag_of_grant(Gateway& gateway, const Grant& grant);
+
 // Throws 409 `grants_unavailable` unless the ledger lets this member grant. REQUIRES: the settings
-// have [grants]; outside a transaction.
+// have [grants]; outside its jobs and a transaction. It waits for a reconciliation that is due.
 std::shared_ptr<const GrantTerms> need_grant_terms(Gateway& gateway);
 
 // Returns a result of POST /v1/grants, and stores the grant only with `accepted`. REQUIRES: inside
@@ -39,6 +41,9 @@ struct GrantStatus {
 std::optional<GrantStatus> state_of_grant(
     Gateway& gateway, const std::string& account, const std::string& id
 );
+
+// Notes a welcome that the ledger has and the database had lost. REQUIRES: inside a transaction.
+void restore_welcome(Gateway& gateway, const std::string& tag, const std::string& account);
 
 // If the user had a welcome grant, keeps keyed hashes of the logins for a year. REQUIRES: inside
 // the transaction that deletes a closed account's user, before its logins are deleted.

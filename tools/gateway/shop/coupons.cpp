@@ -5,14 +5,19 @@
 #include "tools/gateway/shop/coupons.h"
 
 #include "ledger/base/crypto.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/shop/shop.h"
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 namespace tanji::gateway {
 namespace {
+
+// How long after a loss the gateway looks for its effects. The ledger keeps sales for longer.
+constexpr TimeS coupon_recovery_s = TimeS{30} * 86'400;
 
 struct CouponOffer {
     JsonValue published;  // as the node showed it before its reservations were listed
@@ -41,6 +46,20 @@ constexpr std::string_view next_coupon_query =
     "SELECT digest, code, n FROM coupons WHERE offer = $1"
     " AND n = (SELECT taken FROM coupon_offers WHERE offer = $1)";
 
+void skip_coupon(Gateway& gateway, const std::string& offer, const Row& next) {
+    gateway.db().run(
+        "UPDATE coupon_offers SET taken = taken + 1 WHERE offer = $1 AND taken = $2",
+        {offer, next.integer("n")}
+    );
+    gateway.alarm(
+        "coupons_restored",
+        offer,
+        tr("codes of {} were sold that the database lacked, as after a restore. They now count "
+           "as sent: do not void them",
+           offer)
+    );
+}
+
 // Skips codes that a restored backup shows as unsold, by dry runs that reveal none. Returns whether
 // the ledger would sell the next one to this order.
 bool skip_sold_coupons(Gateway& gateway, const JsonValue& order) {
@@ -54,19 +73,25 @@ bool skip_sold_coupons(Gateway& gateway, const JsonValue& order) {
         if (trial.code() != "voucher_reused") {
             return trial.ok();
         }
-        gateway.db().run(
-            "UPDATE coupon_offers SET taken = taken + 1 WHERE offer = $1 AND taken = $2",
-            {offer, next->integer("n")}
-        );
-        gateway.alarm(
-            "coupons_restored",
-            offer,
-            tr("codes of {} were sold that the database lacked, as after a restore. They now count "
-               "as sent: do not void them",
-               offer)
-        );
+        skip_coupon(gateway, offer, *next);
     }
     return false;
+}
+
+void queue_coupon_sale(Gateway& gateway, const JsonValue& order, const SealedCoupon& coupon) {
+    const std::string id = order.text_in("id");
+    const std::string offer = order.text_in("offer");
+    const client::RedemptionConfirm confirm{
+        .redemption = id,
+        .points = required_amount(order, "points"),
+        .voucher = coupon.commitment,
+        .sealed = coupon.sealed
+    };
+    gateway.outbox().queue(
+        "coupon confirm " + id,
+        {.body = gateway.node().command(random_id(), confirm.draft(gateway.node().rules())),
+         .completion = {"coupon_confirmed", json_object({{"redemption", id}, {"offer", offer}})}}
+    );
 }
 
 // Returns whether the order has a code that is not burned. REQUIRES: inside a transaction.
@@ -82,8 +107,8 @@ bool assign_coupon(Gateway& gateway, const JsonValue& order, bool may_sell) {
     if (!may_sell || !next || required_number(order, "quantity") != 1) {
         return false;
     }
-    const auto [commitment, sealed] = seal_coupon(gateway, *next, order.text_in("box"));
-    if (sealed.empty()) {
+    const SealedCoupon coupon = seal_coupon(gateway, *next, order.text_in("box"));
+    if (coupon.sealed.empty()) {
         return false;
     }
     const Amount points = required_amount(order, "points");
@@ -93,28 +118,18 @@ bool assign_coupon(Gateway& gateway, const JsonValue& order, bool may_sell) {
         {next->text("digest"), next_number(db, "coupon"), id, points, now()}
     );
     db.run("UPDATE coupon_offers SET taken = taken + 1 WHERE offer = $1", {offer});
-    const client::RedemptionConfirm confirm{
-        .redemption = id, .points = points, .voucher = commitment, .sealed = sealed
-    };
-    gateway.outbox().queue(
-        "coupon confirm " + id,
-        {.body = gateway.node().command(random_id(), confirm.draft(gateway.node().rules())),
-         .completion = {"coupon_confirmed", json_object({{"redemption", id}, {"offer", offer}})}}
-    );
+    queue_coupon_sale(gateway, order, coupon);
     return true;
 }
 
 // The customer may have read the code in a refused confirmation, so nobody else gets it.
-void finish_coupon(Database& db, const Answer& answer, const JsonValue& note) {
+void finish_coupon(Database& db, const std::string& offer, const std::string& order, bool is_sold) {
     db.lock(coupon_purpose);
     db.run(
-        "UPDATE coupons SET state = $2 WHERE redemption = $1",
-        {note.text_in("redemption"), answer.ok() ? "sent" : "burned"}
+        "UPDATE coupons SET state = $2 WHERE redemption = $1", {order, is_sold ? "sent" : "burned"}
     );
-    if (!answer.ok()) {
-        db.run(
-            "UPDATE coupon_offers SET burned = burned + 1 WHERE offer = $1", {note.text_in("offer")}
-        );
+    if (!is_sold) {
+        db.run("UPDATE coupon_offers SET burned = burned + 1 WHERE offer = $1", {offer});
     }
 }
 
@@ -195,12 +210,39 @@ void update_coupon_stock(Gateway& gateway, const std::string& id, const CouponOf
     }
 }
 
+// Finds a code whose sale the database lacks. Commitments are computed when first needed, a page
+// in each round.
+std::optional<Row> coupon_by_commitment(Gateway& gateway, const JsonValue& request) {
+    Database& db = gateway.db();
+    const std::string offer = request.text_in("offer");
+    const std::vector<Row> page = db.all(
+        "SELECT digest, code FROM coupons WHERE offer = $1 AND commitment IS NULL LIMIT 2000",
+        {offer}
+    );
+    if (!page.empty()) {
+        db.transaction([&] {
+            db.lock(coupon_purpose);
+            for (const Row& coupon : page) {
+                db.run(
+                    "UPDATE coupons SET commitment = $2 WHERE digest = $1",
+                    {coupon.text("digest"), seal_coupon(gateway, coupon, "").commitment.hex()}
+                );
+            }
+        });
+    }
+    return db.one(
+        "SELECT code FROM coupons WHERE offer = $1 AND commitment = $2",
+        {offer, request.text_in("commitment")}
+    );
+}
+
 // Seals a sent code again, for the holder's new phone. A voucher that a till has issued has no row
 // here, and that till resends it.
 void resend_coupon(Gateway& gateway, const JsonValue& request) {
     const std::string id = request.text_in("redemption");
-    const auto coupon =
+    const auto sent =
         gateway.db().one("SELECT code FROM coupons WHERE redemption = $1 AND state = 'sent'", {id});
+    const auto coupon = sent ? sent : coupon_by_commitment(gateway, request);
     const std::string sealed =
         coupon ? seal_coupon(gateway, *coupon, request.text_in("box")).sealed : "";
     if (sealed.empty()) {
@@ -213,14 +255,97 @@ void resend_coupon(Gateway& gateway, const JsonValue& request) {
     }
 }
 
+// --- Recovery ---
+
+// The customer has the code of a sale that the ledger has lost. So it is sold to the same order
+// again, or to nobody.
+void repeat_lost_coupon_sale(Gateway& gateway, const Row& coupon) {
+    const std::string& id = coupon.text("redemption");
+    const std::string& offer = coupon.text("offer");
+    const Answer order = gateway.node().get("/v1/redemptions/" + id);
+    if (!order.ok() && order.status != 404 && order.code() != "forbidden") {
+        throw order.problem();
+    }
+    const bool is_held = order.ok() && order.json.text_in("state") == "reserved" &&
+                         required_number(order.json, "hold_until") > clock_ms();
+    Database& db = gateway.db();
+    db.transaction([&] {
+        if (is_held) {
+            db.run("UPDATE coupons SET state = 'sending' WHERE redemption = $1", {id});
+            gateway.outbox().forget("coupon confirm " + id);
+            queue_coupon_sale(
+                gateway, order.json, seal_coupon(gateway, coupon, order.json.text_in("box"))
+            );
+        } else {
+            finish_coupon(db, offer, id, false);
+            note_loss(gateway, tr("the coupon sale {} of {}: its code is burned", id, offer));
+        }
+    });
+}
+
+bool is_coupon_sold(Gateway& gateway, const Row& coupon) {
+    const Answer voucher = gateway.node().get_agreed(
+        "/v1/vouchers/" + seal_coupon(gateway, coupon, "").commitment.hex(),
+        [](const Answer& each) { return each.code(); }
+    );
+    if (!voucher.ok() && voucher.code() != "not_found") {
+        throw voucher.problem();
+    }
+    return voucher.ok();
+}
+
+// Skips sold codes without waiting for an order, because the ledger forgets old sales.
+void reconcile_coupons(Gateway& gateway, const std::optional<LedgerCut>& cut) {
+    Database& db = gateway.db();
+    for (const Row& row : db.all("SELECT offer FROM coupon_offers WHERE taken < imported")) {
+        const std::string& offer = row.text("offer");
+        while (const auto next = db.one(next_coupon_query, {offer})) {
+            if (gateway.is_stopping() || !is_coupon_sold(gateway, *next)) {
+                break;
+            }
+            skip_coupon(gateway, offer, *next);
+        }
+    }
+    if (!cut) {
+        return;
+    }
+    db.run("UPDATE coupon_offers SET seen = -1");
+    const TimeS assigned_since = std::max(cut->time, now() - coupon_recovery_s) -
+                                 gateway.node().command_seconds - clock_tolerance_ms / ms_per_s;
+    for (const Row& coupon : db.all(
+             "SELECT * FROM coupons WHERE state = 'sent' AND assigned >= $1", {assigned_since}
+         )) {
+        if (!gateway.is_stopping() && !is_coupon_sold(gateway, coupon)) {
+            repeat_lost_coupon_sale(gateway, coupon);
+        }
+    }
+}
+
+// The order stays, because a till or a program may be serving this offer.
+void alarm_missing_coupons(Gateway& gateway, const std::string& offer) {
+    gateway.alarm(
+        "coupons_missing",
+        offer,
+        tr("an order of {} waits, but the restored database has no codes for it. If it is a coupon "
+           "offer, import its codes again: sold ones are skipped",
+           offer)
+    );
+}
+
+// --- The round ---
+
 void serve_coupons(Gateway& gateway) {
     Database& db = gateway.db();
-    if (!db.one("SELECT offer FROM coupon_offers LIMIT 1")) {
+    reconcile_if_due(gateway, "coupons");
+    const auto lost = last_restore(gateway);
+    const bool may_lack_offers = lost && now() < lost->until + coupon_recovery_s;
+    if (!may_lack_offers && !db.one("SELECT offer FROM coupon_offers LIMIT 1")) {
         return;
     }
     NodeClient& node = gateway.node();
     const std::string own = "?merchant=" + gateway.member();
     std::map<std::string, CouponOffer> offers;
+    std::set<std::string> without_codes;
     node.each("/v1/offers" + own, [&](const JsonValue& published) {
         const std::string id = published.text_in("offer");
         if (const auto counts = db.one("SELECT * FROM coupon_offers WHERE offer = $1", {id})) {
@@ -228,12 +353,18 @@ void serve_coupons(Gateway& gateway) {
                 required_amount(member_of(published, "stock"), "reserved") +
                 counts->integer("burned");
             offers[id] = {published, activity, activity != counts->integer("seen")};
+        } else if (may_lack_offers && published.text_in("state") == "open" &&
+                   suits_coupons(client::read_offer(published, node.rules()))) {
+            without_codes.insert(id);
         }
     });
-    if (std::ranges::any_of(offers, [](const auto& each) { return each.second.has_changed; })) {
+    if (!without_codes.empty() ||
+        std::ranges::any_of(offers, [](const auto& each) { return each.second.has_changed; })) {
         node.each("/v1/redemptions" + own + "&state=reserved", [&](const JsonValue& order) {
             if (const auto found = offers.find(order.text_in("offer")); found != offers.end()) {
                 serve_coupon_order(gateway, found->second, order);
+            } else if (without_codes.contains(order.text_in("offer"))) {
+                alarm_missing_coupons(gateway, order.text_in("offer"));
             }
         });
         gateway.outbox().send_due("ledger", true);
@@ -248,7 +379,8 @@ void serve_coupons(Gateway& gateway) {
 
 // CouponOffer explains `seen`, and update_coupon_stock() `surplus`. `id` numbers the assignments.
 std::vector<std::string_view> coupon_schema() {
-    return {R"(
+    return {
+        R"(
 CREATE TABLE coupon_offers (offer TEXT PRIMARY KEY, imported BIGINT NOT NULL DEFAULT 0,
     taken BIGINT NOT NULL DEFAULT 0, burned BIGINT NOT NULL DEFAULT 0,
     low_at BIGINT NOT NULL DEFAULT 0, seen BIGINT NOT NULL DEFAULT 0, surplus BIGINT);
@@ -257,7 +389,11 @@ CREATE TABLE coupons (digest TEXT PRIMARY KEY, offer TEXT NOT NULL, n BIGINT NOT
     assigned BIGINT, state TEXT);
 CREATE UNIQUE INDEX coupons_by_offer ON coupons (offer, n);
 CREATE UNIQUE INDEX coupons_by_id ON coupons (id) WHERE id IS NOT NULL;
-CREATE UNIQUE INDEX coupons_by_redemption ON coupons (redemption) WHERE redemption IS NOT NULL)"};
+CREATE UNIQUE INDEX coupons_by_redemption ON coupons (redemption) WHERE redemption IS NOT NULL)",
+        R"(
+ALTER TABLE coupons ADD COLUMN commitment TEXT;
+CREATE INDEX coupons_by_commitment ON coupons (offer, commitment))"
+    };
 }
 
 std::int64_t store_coupons(
@@ -288,9 +424,18 @@ void add_coupon_job(Gateway& gateway) {
     gateway.outbox().on(
         "coupon_confirmed",
         [&gateway](const Answer& answer, const JsonValue& note) {
-            finish_coupon(gateway.db(), answer, note);
+            finish_coupon(
+                gateway.db(), note.text_in("offer"), note.text_in("redemption"), answer.ok()
+            );
         }
     );
+    const RecoverySteps steps{
+        .name = "coupons",
+        .after_restore = tr("import that period's coupon codes again, in the same order"),
+        .reconcile = std::bind_front(reconcile_coupons, std::ref(gateway)),
+    };
+    add_recovery_steps(gateway, steps);
+    gateway.daily("coupons_reconciliation", [&gateway] { reconcile(gateway, "coupons"); });
     gateway.every_round("coupons", [&gateway] { serve_coupons(gateway); });
 }
 

@@ -3,6 +3,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/points/offer.h"
 #include "ledger/carbon/points/pickup_code.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/users/users.h"
 
 #include <algorithm>
@@ -235,22 +236,39 @@ void announce_sale(Gateway& gateway, const JsonValue& sale) {
 
 // Reads the ledger, so sales of the merchant's other tills count too.
 void follow_sales(Gateway& gateway) {
-    const std::string after = gateway.marked(sales_mark).value_or("");
+    reconcile_if_due(gateway, "shop");
+    std::string after = gateway.marked(sales_mark).value_or("");
     if (after.empty()) {
         return;
     }
     const auto read = std::bind_front(&NodeClient::read, &gateway.node());
     tools::each_page(sales_after(gateway, after, 500), read, [&](const JsonValue::Array& sales) {
-        if (!sales.empty()) {
-            gateway.db().transaction([&] {
+        if (sales.empty()) {
+            return !gateway.is_stopping();
+        }
+        const std::string last = std::to_string(number_of(sales.back(), "leaf_index"));
+        bool is_next_page = false;
+        gateway.db().transaction([&] {
+            // After a lost database session or a failover, the cursor may have moved.
+            gateway.db().lock(sales_mark);
+            is_next_page = gateway.marked(sales_mark) == after;
+            if (is_next_page) {
                 for (const JsonValue& sale : sales) {
                     announce_sale(gateway, sale);
                 }
-                gateway.mark(sales_mark, std::to_string(number_of(sales.back(), "leaf_index")));
-            });
-        }
-        return !gateway.is_stopping();
+                gateway.mark(sales_mark, last);
+            }
+        });
+        after = last;
+        return is_next_page && !gateway.is_stopping();
     });
+}
+
+// New sales get the indexes of the lost leaves.
+void rewind_sales(Gateway& gateway, const std::optional<LedgerCut>& cut) {
+    if (cut && parse_int<TreeSize>(gateway.marked(sales_mark).value_or("")) >= cut->size) {
+        gateway.mark(sales_mark, std::to_string(std::max<TreeSize>(cut->size, 1) - 1));
+    }
 }
 
 void add_shop(Gateway& gateway, FieldReader& section) {
@@ -288,6 +306,14 @@ void add_shop(Gateway& gateway, FieldReader& section) {
         }
         begin_sales(gateway);
     });
+    const RecoverySteps steps{
+        .name = "shop",
+        .after_rewind = tr(
+            "repeat that period's offers, sales and refunds at once, with the same idempotency keys"
+        ),
+        .reconcile = std::bind_front(rewind_sales, std::ref(gateway)),
+    };
+    add_recovery_steps(gateway, steps);
     gateway.every_round("sales", [&gateway] { follow_sales(gateway); });
 }
 

@@ -2,6 +2,7 @@
 // `pending` message, and gives the open case the outcome `paying`, which refuses a second answer.
 // A job then delivers the answer once the grant is paid, or reopens the case if it never will be.
 
+#include "tools/gateway/core/await_reconciled.h"
 #include "tools/gateway/grants/grant_terms.h"
 #include "tools/gateway/grants/grants.h"
 #include "tools/gateway/office/approvals.h"
@@ -15,6 +16,8 @@ namespace tanji::gateway {
 namespace {
 
 constexpr std::size_t case_answer_bytes_max = 3'000;
+// While goodwill has to be checked after a rewind: the time of the oldest lost leaf.
+constexpr std::string_view lost_goodwill_mark = "goodwill.rewound";
 
 // How much goodwill needs no approval, in the programme's currency.
 struct GoodwillLimits {
@@ -126,24 +129,91 @@ Json answer_case(Gateway& gateway, Call& call) {
     return json_object({{"state", terms ? "waiting" : "closed"}});
 }
 
+// Nothing while that is undecided. A grant that is `revoking` may still stay paid.
+std::optional<bool> is_goodwill_paid(Gateway& gateway, const Row& row) {
+    const auto grant = state_of_grant(gateway, row.text("account"), grant_id_of_case(gateway, row));
+    if (!grant) {
+        return false;
+    }
+    using enum GrantState;
+    const GrantState state = grant->state == "revoking" ? sent : grant_states().parse(grant->state);
+    if (state == waiting || state == sent || state == held) {
+        return std::nullopt;
+    }
+    return state == issued || state == duplicate;
+}
+
+// REQUIRES: inside a transaction.
+void settle_goodwill(Gateway& gateway, std::int64_t id) {
+    Database& db = gateway.db();
+    if (!lock_case(db, id)) {
+        return;
+    }
+    const auto row = db.one("SELECT * FROM cases WHERE id = $1 AND outcome = 'paying'", {id});
+    if (const auto is_paid = row ? is_goodwill_paid(gateway, *row) : std::nullopt) {
+        settle_case_goodwill(db, id, row.value().text("account"), *is_paid);
+    }
+}
+
 // The oldest 1,000 cases are enough: single grants are paid oldest first, and more wait only while
 // the budget is used up.
 void follow_goodwill(Gateway& gateway) {
     for (const Row& row :
          gateway.db().all("SELECT * FROM cases WHERE outcome = 'paying' ORDER BY id LIMIT 1000")) {
-        const auto grant =
-            state_of_grant(gateway, row.text("account"), grant_id_of_case(gateway, row));
-        // The status cannot be parsed, because `revoking` is no GrantState. It counts as unpaid.
-        const auto is = [&](GrantState state) {
-            return grant && grant->state == grant_states().name(state);
-        };
-        if (!is(GrantState::waiting) && !is(GrantState::sent) && !is(GrantState::held)) {
-            const bool is_paid = is(GrantState::issued) || is(GrantState::duplicate);
-            gateway.db().transaction([&] {
-                settle_case_goodwill(gateway.db(), row.integer("id"), row.text("account"), is_paid);
-            });
+        if (is_goodwill_paid(gateway, row).has_value()) {
+            gateway.db().transaction([&] { settle_goodwill(gateway, row.integer("id")); });
         }
     }
+}
+
+TimeS lost_goodwill_since(Gateway& gateway) {
+    return parse_int<TimeS>(gateway.marked(lost_goodwill_mark).value_or("")).value_or(time_s_max);
+}
+
+// No clerk can answer a closed case again, so the gateway repeats its grant after a rewind. One
+// that the ledger still has, or that was revoked, is `known`.
+void repeat_lost_goodwill(Gateway& gateway) {
+    if (gateway.marked(lost_goodwill_mark).value_or("").empty()) {
+        return;
+    }
+    const GrantTermsPtr terms = need_grant_terms(gateway);
+    Database& db = gateway.db();
+    db.transaction([&] {
+        db.lock(lost_goodwill_mark);
+        need_reconciled(gateway, "grants");
+        for (const Row& row : db.all(
+                 "SELECT cases.*, points FROM cases JOIN messages ON case_id = cases.id"
+                 " WHERE outcome = 'compensated' AND closed >= $1 AND messages.kind = 'answer'",
+                 {lost_goodwill_since(gateway)}
+             )) {
+            const Grant grant{
+                .id = grant_id_of_case(gateway, row),
+                .account = row.text("account"),
+                .points = row.integer("points"),
+                .reason = "goodwill",
+                .time = row.integer("closed"),
+            };
+            Amount room = grant.points;
+            give_grant(gateway, *terms, grant, room);
+        }
+        gateway.mark(lost_goodwill_mark, "");
+    });
+}
+
+void add_goodwill_job(Gateway& gateway) {
+    const auto on_rewind = [&gateway](const LedgerCut& cut) {
+        gateway.db().lock(lost_goodwill_mark);
+        const TimeS since = std::max<TimeS>(cut.time - clock_tolerance_ms / ms_per_s, 0);
+        gateway.mark(
+            lost_goodwill_mark, std::to_string(std::min(since, lost_goodwill_since(gateway)))
+        );
+    };
+    add_recovery_steps(gateway, {.name = "goodwill", .on_rewind = on_rewind});
+    gateway.every_round("goodwill", [&gateway] {
+        await_reconciled(gateway, "grants");
+        follow_goodwill(gateway);
+        repeat_lost_goodwill(gateway);
+    });
 }
 
 }  // namespace
@@ -178,7 +248,7 @@ void add_case_answers(Gateway& gateway) {
     const StaffRoles clerks = staff_role::clerk | staff_role::manager;
     gateway.office_route("POST /v1/cases/{case}/answer", clerks, answer);
     if (gateway.has("grants")) {
-        gateway.every_round("goodwill", [&gateway] { follow_goodwill(gateway); });
+        add_goodwill_job(gateway);
     }
 }
 

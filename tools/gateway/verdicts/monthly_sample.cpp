@@ -1,6 +1,7 @@
 #include "tools/gateway/verdicts/monthly_sample.h"
 
 #include "ledger/log/sample.h"
+#include "tools/gateway/core/await_reconciled.h"
 #include "tools/gateway/today/summary.h"
 #include "tools/lib/base/external_key.h"
 #include "tools/lib/base/files.h"
@@ -9,6 +10,7 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <ranges>
 #include <set>
 #include <vector>
@@ -22,6 +24,11 @@ constexpr int sample_due_day = 20;
 struct MonthlyDrawKey {
     std::optional<VrfKey> key;
 };
+
+// The results of earlier months are overdue. Until the 20th, this is the previous month.
+std::string first_month_in_time() {
+    return sample_month_of(today() - (sample_due_day - 1));
+}
 
 // Returns false for a refusal that is final, and throws for any other failure.
 bool is_readable(const Answer& answer) {
@@ -129,6 +136,7 @@ std::string month_in_path(const Call& call) {
 
 Json show_sample(Gateway& gateway, const std::string& month) {
     Database& db = gateway.db();
+    await_reconciled(gateway, "verdicts");
     draw_month(gateway, month);
     const auto sums = db.one(
         "SELECT COUNT(*) AS batches, SUM(ug / 1000000) AS grams FROM verdict_batches "
@@ -217,6 +225,7 @@ void store_result(Gateway& gateway, const std::string& month, const Row& sample,
 Json report_sample(Gateway& gateway, const Call& call) {
     const std::string month = month_in_path(call);
     need(month < sample_month_of(today()), 409, "month_open", tr("this month has not ended"));
+    await_reconciled(gateway, "verdicts");
     draw_month(gateway, month);
     const auto sample = gateway.db().one("SELECT * FROM samples WHERE month = $1", {month});
     need(
@@ -257,8 +266,21 @@ std::string sample_month_of(Day day) {
     return fmt::format("{}-{:02}", date.year, date.month);
 }
 
-void require_sample(Database& db, const std::string& month) {
+// A new sample that is overdue would stop the program at once, which only a careful recovery may.
+std::string require_sample(Gateway& gateway, Day signed_on) {
+    Database& db = gateway.db();
+    const std::string own = sample_month_of(signed_on);
+    const auto sample = db.one("SELECT proof FROM samples WHERE month = $1", {own});
+    const bool is_in_time =
+        sample ? sample->is_null("proof") : own >= first_month_in_time() || recovery_hold(gateway);
+    std::string month = is_in_time ? own : sample_month_of(today());
     db.run("INSERT INTO samples (month) VALUES ($1) ON CONFLICT DO NOTHING", {month});
+    return month;
+}
+
+Amount drawable_ug_of(Gateway& gateway, const std::string& batch) {
+    const std::vector<Amount> weights = weights_of_batch(gateway, batch);
+    return std::reduce(weights.begin(), weights.end());
 }
 
 std::optional<VerdictStop> stop_by_samples(Database& db) {
@@ -269,11 +291,9 @@ std::optional<VerdictStop> stop_by_samples(Database& db) {
                wrong->text("month"))
         };
     }
-    // Until the 20th, this day is in the previous month.
-    const Day earlier = today() - (sample_due_day - 1);
     if (const auto missing = db.one(
             "SELECT month FROM samples WHERE result IS NULL AND month < $1 ORDER BY 1 LIMIT 1",
-            {sample_month_of(earlier)}
+            {first_month_in_time()}
         )) {
         return VerdictStop{
             "sample_missing",
@@ -331,6 +351,7 @@ void add_monthly_sample(Gateway& gateway, const std::filesystem::path& draw_key)
     });
     gateway.state<SummaryParts>().sample = std::bind_front(add_due_sample, std::ref(gateway));
     gateway.daily("sample", [&gateway] {
+        reconcile_if_due(gateway, "verdicts");
         for (const Row& open :
              gateway.db().all("SELECT month FROM samples WHERE records IS NULL")) {
             draw_month(gateway, open.text("month"));

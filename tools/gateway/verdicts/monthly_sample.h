@@ -23,8 +23,11 @@ struct VerdictStop {
 // 2027-06
 std::string sample_month_of(Day day);
 
-// The program has signed a batch in this month, so people must check a sample of the month.
-void require_sample(Database& db, const std::string& month);
+// The program signed a batch on this day. Returns the month whose sample covers it: that day's, or
+// the present one if it is too late for that sample.
+std::string require_sample(Gateway& gateway, Day signed_on);
+// The batch's weight in a sample, from its records.
+Amount drawable_ug_of(Gateway& gateway, const std::string& batch);
 // The stop that the samples demand now.
 std::optional<VerdictStop> stop_by_samples(Database& db);
 // The newest result, for the public statement.

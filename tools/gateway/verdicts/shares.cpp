@@ -9,8 +9,6 @@
 namespace tanji::gateway {
 namespace {
 
-// Shares are kept for longer than the shipped methodologies accept late reports.
-constexpr Day shares_kept_days = 92;
 // If the node does not list a batch's erased records, all its shares are deleted this early,
 // because an erasure must be complete within seven days.
 constexpr Day unconfirmed_shares_kept_days = 6;
@@ -22,19 +20,6 @@ void each_share(ByteView bytes, const auto& take) {
         const std::int64_t record = std::int64_t{read_u32(bytes.substr(16))} - 1;
         take(static_cast<std::int64_t>(read_u64(bytes)), Share{ug, record});
     }
-}
-
-// If the node no longer shows the records, the stored shares stay.
-void read_shares_again(Gateway& gateway, const client::Batch& batch, const std::string& provider) {
-    Shares shares{provider};
-    const auto take = [&](const JsonValue& line) { shares.add_line(gateway, line, 1); };
-    const bool is_known = batch.state == "revoked" || each_record_line(gateway, batch.id, take);
-    gateway.db().transaction([&] {
-        store_followed_leaves(gateway.db(), batch);
-        if (is_known) {
-            shares.save(gateway.db(), batch.id);
-        }
-    });
 }
 
 // `erased` is sorted.
@@ -144,38 +129,16 @@ DayFigures issued_figures(Database& db, const SceneDay& of) {
     return sums;
 }
 
-void follow_issued(Gateway& gateway, bool is_needed) {
-    const TimeS began = now();
-    const TimeS last =
-        parse_int<TimeS>(gateway.marked("verdicts followed").value_or("")).value_or(0);
-    if (!is_needed && day_of(last) == day_of(began)) {
-        return;
-    }
-    std::map<std::string, Row> open;
-    TimeS from = began;
-    for (const Row& row : gateway.db().all(
-             "SELECT id, provider, submitted, leaves FROM verdict_batches WHERE state = 'issued' "
-             "AND submitted > $1 AND (leaves IS NULL OR correctable_until >= $2)",
-             {began - (TimeS{shares_kept_days} * 86'400), last}
-         )) {
-        open.emplace(row.text("id"), row);
-        from = std::min(from, row.integer("submitted"));
-    }
-    const auto follow = [&](const JsonValue& each) {
-        const auto known = open.find(text_of(each, "id"));
-        if (known != open.end() && !gateway.is_stopping() &&
-            known->second.integer("leaves") != std::ssize(required_list(each, "leaves"))) {
-            read_shares_again(
-                gateway,
-                client::read_batch(each, gateway.node().rules()),
-                known->second.text("provider")
-            );
+void read_shares_again(Gateway& gateway, const client::Batch& batch, const std::string& provider) {
+    Shares shares{provider};
+    const auto take = [&](const JsonValue& line) { shares.add_line(gateway, line, 1); };
+    const bool is_known = batch.state == "revoked" || each_record_line(gateway, batch.id, take);
+    gateway.db().transaction([&] {
+        store_followed_leaves(gateway.db(), batch);
+        if (is_known) {
+            shares.save(gateway.db(), batch.id);
         }
-    };
-    gateway.node().each(fmt::format("/v1/activities?from={}", from * ms_per_s), follow);
-    if (!gateway.is_stopping()) {
-        gateway.mark("verdicts followed", std::to_string(began));
-    }
+    });
 }
 
 void delete_old_shares(Gateway& gateway) {

@@ -9,6 +9,9 @@
 
 namespace tanji::gateway {
 
+// Shares are kept for longer than the shipped methodologies accept late reports.
+inline constexpr Day shares_kept_days = 92;
+
 struct Share {
     Int128 ug = 0;
     std::int64_t record = -1;  // one of the person's, for erasure; -1 if the share only subtracts
@@ -49,9 +52,8 @@ DayFigures figures_of(const DayShares& shares);
 DayFigures issued_figures(Database& db, const SceneDay& of);
 void forget_figures(Database& db, const std::string& batch);
 
-// Lists the correctable batches, and reads the records of those that have new leaves. Unless
-// `is_needed`, it does so once a day.
-void follow_issued(Gateway& gateway, bool is_needed);
+// Replaces an issued batch's shares, unless the node no longer shows its records.
+void read_shares_again(Gateway& gateway, const client::Batch& batch, const std::string& provider);
 // Deletes the shares of erased records and of old days. It reads no personal data from the node.
 void delete_old_shares(Gateway& gateway);
 

@@ -7,7 +7,7 @@ namespace tanji::gateway {
 const StateMachine<VerdictState>& verdict_states() {
     using enum VerdictState;
     static const StateMachine<VerdictState> machine{{
-        {left, "left", {checked}},
+        {left, "left", {checked, stopped, issued}},
         {checked, "checked", {issued, stopped, left}},
         {stopped, "stopped", {issued}},
         {issued, "issued", {}},
@@ -16,7 +16,7 @@ const StateMachine<VerdictState>& verdict_states() {
 }
 
 // `scene` is the methodology's slug. `leaves` and `erased` count what the shares in `verdict_parts`
-// reflect; `leaves` is NULL in rows of 0.3.0. `told` is the day of the last alarm.
+// reflect; `leaves` is NULL before that, and in rows of 0.3.0. `told` is the day of the last alarm.
 // `verdict_figures` caches sums of issued shares. Only release 0.3.0 adds rows to `verdict_shares`,
 // `verdict_people` and `verdict_days`.
 std::vector<std::string_view> verdict_schema() {
@@ -46,7 +46,8 @@ CREATE TABLE verdict_parts (batch TEXT, day BIGINT, shares BLOB NOT NULL, PRIMAR
 CREATE INDEX verdict_parts_by_day ON verdict_parts (day);
 CREATE TABLE verdict_figures (day BIGINT, provider TEXT, scene TEXT, people BIGINT NOT NULL,
     ug BIGINT NOT NULL, PRIMARY KEY (day, provider, scene))
-)"
+)",
+        "CREATE INDEX verdict_batches_by_age ON verdict_batches (submitted)"
     };
 }
 
@@ -95,16 +96,34 @@ void clear_objection_hold(Database& db, const std::string& id) {
 }
 
 // The shares already reflect the verdict's leaf only if the program signed, and the batch corrects
-// nothing. For all others `leaves` stays behind, so that follow_issued() reads their records again.
+// nothing. For all others `leaves` stays behind, so that reconciliation reads their records again.
 void issue_verdict_batch(
-    Database& db, const client::Batch& batch, const std::optional<std::string>& month
+    Database& db,
+    const client::Batch& batch,
+    const std::optional<std::string>& month,
+    std::optional<Amount> drawable_ug
 ) {
     const int reflected = month && !batch.corrects ? 1 : 0;
     db.run(
         "UPDATE verdict_batches SET state = 'issued', reason = NULL, month = $2,"
-        " leaves = leaves + $3, correctable_until = $4"
-        " WHERE id = $1 AND state IN ('checked', 'stopped')",
-        {batch.id, month, reflected, batch.correctable_until.value_or(0) / ms_per_s}
+        " leaves = leaves + $3, correctable_until = $4, ug = COALESCE($5, ug)"
+        " WHERE id = $1 AND state <> 'issued'",
+        {batch.id, month, reflected, batch.correctable_until.value_or(0) / ms_per_s, drawable_ug}
+    );
+}
+
+void exempt_from_totals(Database& db, const client::Batch& batch) {
+    db.run(
+        "UPDATE verdict_batches SET leaves = $2, correctable_until = 0 WHERE id = $1",
+        {batch.id, batch.leaves.size()}
+    );
+}
+
+void stop_for_lost_verdict(Database& db, const std::string& id) {
+    db.run(
+        "UPDATE verdict_batches SET state = 'stopped', reason = 'decision_lost'"
+        " WHERE id = $1 AND state = 'left'",
+        {id}
     );
 }
 

@@ -1,5 +1,5 @@
 // The owner of the table `verdict_batches`, which has a row for each batch that waits for a verdict
-// or was issued after the verifier's program had recomputed it. All functions join the caller's
+// or was issued, either by this member or after waiting here. All functions join the caller's
 // transaction, and skip a batch that is not in the state that they leave.
 
 #pragma once
@@ -42,11 +42,18 @@ bool claim_verdict_alarm(Database& db, const std::string& id, Day day);
 // The objections against the batch are closed. A later one then counts as a new reason.
 void clear_objection_hold(Database& db, const std::string& id);
 
-// The ledger has issued a checked or stopped batch. If this program signed it, `month` names the
-// monthly sample that covers it.
+// The ledger has issued the batch. If this program signed it, `month` names the
+// monthly sample that covers it. `drawable_ug` stands in for a lost recomputation.
 void issue_verdict_batch(
-    Database& db, const client::Batch& batch, const std::optional<std::string>& month
+    Database& db,
+    const client::Batch& batch,
+    const std::optional<std::string>& month,
+    std::optional<Amount> drawable_ug = std::nullopt
 );
+// An issued batch that people decided before the program saw it gets no shares.
+void exempt_from_totals(Database& db, const client::Batch& batch);
+// Stops a batch that is `left`, because the ledger has lost the verdict of people on it.
+void stop_for_lost_verdict(Database& db, const std::string& id);
 void delete_verdict_batch(Database& db, const std::string& id);
 
 // These two record that the batch's shares (shares.h) reflect all its leaves, or so many erasures.

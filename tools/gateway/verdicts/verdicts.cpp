@@ -13,6 +13,7 @@
 #include "tools/gateway/verdicts/monthly_sample.h"
 #include "tools/gateway/verdicts/shares.h"
 #include "tools/gateway/verdicts/verdict_batches.h"
+#include "tools/gateway/verdicts/verdict_reconciliation.h"
 #include "tools/lib/verify/objections.h"
 #include "tools/lib/verify/recheck.h"
 #include "tools/lib/verify/sampling.h"
@@ -46,10 +47,6 @@ struct VerdictSettings {
     bool is_strict = false;
 };
 
-bool is_grant(const JsonValue& batch) {
-    return batch.find("grants") != nullptr;
-}
-
 bool deviates(const DayFigures& day, const DayFigures& usual, bool is_complete) {
     const Int128 expected = usual.ug * day.people;
     const Int128 excess = day.ug * usual.people - expected;
@@ -72,13 +69,14 @@ public:
           provider_(std::move(provider)) {}
 
     // Settles the batches that have got a verdict, and sets aside those that this program may not
-    // attest. Returns whether a batch needs examining.
-    bool prepare(const std::vector<client::Batch>& waiting) {
+    // attest.
+    void prepare(const std::vector<client::Batch>& waiting) {
         for (const auto state :
              {VerdictState::checked, VerdictState::stopped, VerdictState::left}) {
             for (const std::string& id : batches_in(state)) {
                 if (std::ranges::count(waiting, id, &client::Batch::id) == 0) {
-                    settle(id);
+                    settle_verdict(gateway_, settings_.providers, id);
+                    not_waiting_.insert(id);
                 }
             }
         }
@@ -103,10 +101,8 @@ public:
         for (const auto& [reason, each] : left) {
             stop(each.second, VerdictState::left, {reason, each.first});
         }
-        return !unexamined_.empty();
     }
 
-    // REQUIRES: follow_issued() ran after prepare().
     void run() {
         for (const auto& [block, batch] : unexamined_) {
             if (gateway_.is_stopping()) {
@@ -155,7 +151,9 @@ private:
                  "ORDER BY submitted, id",
                  {verdict_states().name(state), provider_}
              )) {
-            ids.push_back(row.text("id"));
+            if (!not_waiting_.contains(row.text("id"))) {
+                ids.push_back(row.text("id"));
+            }
         }
         return ids;
     }
@@ -471,6 +469,7 @@ private:
             .method = "program",
             .statement = statement.chinese + "\n" + statement.english,
         };
+        need_reconciled(gateway_, "verdicts");
         const Answer answer = gateway_.node().execute(attest.draft(gateway_.node().rules()));
         pacer_.note_batch(number_of(json_of(report), "records"));
         return answer.ok() ? "" : answer.code();
@@ -499,7 +498,7 @@ private:
                                      : has_open_objection(id) ? "objection"
                                                               : sign(id);
             if (code.empty() || code == "batch_state") {
-                settle(id);
+                settle_verdict(gateway_, settings_.providers, id);
             } else if (code != "attestation_too_early") {
                 refused[code].push_back(id);
             } else if (!gateway_.is_stopping()) {
@@ -528,56 +527,22 @@ private:
         }
     }
 
-    // Follows the ledger's verdict, whether this program or people signed it.
-    void settle(const std::string& id) {
-        const JsonValue reply = gateway_.node().read("/v1/activities/" + id);
-        const client::Batch batch = client::read_batch(reply, gateway_.node().rules());
-        if (batch.state == "submitted") {
-            return;
-        }
-        const bool is_own = batch.method == "program" && batch.verifier == gateway_.member();
-        const bool counts = batch.issued_at && !is_grant(reply);  // 0.3.0 also stored grants
-        db_.transaction([&] {
-            // After a lost database session, another instance may be settling it too.
-            db_.lock("verdict " + id);
-            const auto row = db_.one("SELECT state FROM verdict_batches WHERE id = $1", {id});
-            const auto state =
-                row ? std::optional(verdict_states().parse(row->text("state"))) : std::nullopt;
-            if (!state || state == VerdictState::issued) {
-                return;
-            }
-            if (!counts || state == VerdictState::left) {
-                Shares().save(db_, id);
-                delete_verdict_batch(db_, id);
-                return;
-            }
-            const auto month = is_own ? std::optional(sample_month_of(today())) : std::nullopt;
-            issue_verdict_batch(db_, batch, month);
-            forget_figures(db_, id);
-            if (month) {
-                require_sample(db_, *month);
-                gateway_.count("batches_signed");
-            }
-        });
-    }
-
     Gateway& gateway_;
     Database& db_;
     const VerdictSettings& settings_;
     std::string provider_;
     Pacer pacer_{gateway_};
+    std::set<std::string> not_waiting_;  // a batch that the node lacks keeps its row
     std::map<std::string, std::string> documents_;
     std::multimap<std::uint64_t, client::Batch> unexamined_;  // by block
     std::map<Day, DayShares> totals_;                         // of issued and checked batches
 };
 
 void attest_waiting(Gateway& gateway, const VerdictSettings& settings) {
+    reconcile_if_due(gateway, "verdicts");
     std::map<std::string, std::vector<client::Batch>> waiting;  // by provider
-    for (const Row& row : gateway.db().all(
-             "SELECT provider FROM verdict_batches WHERE state IN ('checked', 'stopped', 'left')"
-         )) {
-        waiting.try_emplace(row.text("provider"));
-    }
+    const std::string size =
+        std::to_string(required_number(gateway.node().read("/v1/ledger"), "size"));
     gateway.node().each("/v1/activities?state=submitted", [&](const JsonValue& each) {
         if (!is_grant(each)) {
             waiting[required_text(each, "provider")].push_back(
@@ -585,13 +550,25 @@ void attest_waiting(Gateway& gateway, const VerdictSettings& settings) {
             );
         }
     });
-    std::vector<Attestation> runs;
-    bool has_new = false;
-    for (const auto& [provider, batches] : waiting) {
-        has_new = runs.emplace_back(gateway, settings, provider).prepare(batches) || has_new;
+    if (!waiting.empty() || day_of(verdicts_reconciled_at(gateway)) != today()) {
+        reconcile(gateway, "verdicts");
     }
-    follow_issued(gateway, has_new);
-    std::ranges::for_each(runs, &Attestation::run);
+    for (const Row& row : gateway.db().all(
+             "SELECT provider FROM verdict_batches WHERE state IN ('checked', 'stopped', 'left')"
+         )) {
+        waiting.try_emplace(row.text("provider"));
+    }
+    std::vector<Attestation> runs;
+    for (const auto& [provider, batches] : waiting) {
+        runs.emplace_back(gateway, settings, provider).prepare(batches);
+    }
+    if (gateway.marked(verdicts_listed_mark) != size) {
+        gateway.mark(verdicts_listed_mark, size);
+    }
+    // A restored database may lack a sample's stop, and the records that were wrong in it.
+    if (!recovery_hold(gateway)) {
+        std::ranges::for_each(runs, &Attestation::run);
+    }
 }
 
 Json read_stops(Database& db) {
@@ -629,6 +606,7 @@ void add_verdicts(Gateway& gateway, FieldReader& in) {
             }
         }
     });
+    add_verdict_reconciliation(gateway, settings.providers);
     gateway.daily("verdicts", [&gateway, settings] { attest_waiting(gateway, settings); });
     add_monthly_sample(gateway, in.has("draw_key") ? gateway.path(in, "draw_key") : "");
     gateway.daily("old_totals", [&gateway] { delete_old_shares(gateway); });

@@ -362,6 +362,14 @@ const pointAlarms = (): Record<string, Advice> => ({
       'Unless your staff did it, have that key and batch revoked at once.',
     ),
   ],
+  grants_missing: [
+    say('节点缺少赠送记录', 'The node lacks grants'),
+    forTechnician('确认节点是否恢复过备份。', 'find out whether the node was restored.'),
+  ],
+  verdict_missing: [
+    say('节点缺少批次或核查结论', 'The node lacks a batch or its verdict'),
+    forTechnician('确认节点是否恢复过备份。', 'find out whether the node was restored.'),
+  ],
   grants_restored: [
     say('已从账本恢复赠送记录', 'Grants were restored from the ledger'),
     say(
@@ -399,6 +407,11 @@ const pointAlarms = (): Record<string, Advice> => ({
     ),
     'coupons',
   ],
+  coupons_missing: [
+    say('订单缺少券码', 'An order waits for lost coupon codes'),
+    say('请重新导入该权益的券码。', 'Import this offer’s codes again.'),
+    'coupons',
+  ],
   coupons_failed: [
     say('券码未能上架或重发', 'Coupon codes could not be stocked or resent'),
     say('请按详情排除原因，并核对库存。', 'Remove the cause named below, and check the stock.'),
@@ -413,6 +426,7 @@ const verdictReasons = (): Record<string, string | undefined> => ({
   conflicts: say('重复记录过多', 'many records were reported before'),
   deviation: say('减排量明显偏离往常', 'its savings are unusual'),
   record_resent: say('有误的记录再次报送', 'a wrong record came again'),
+  decision_lost: say('人工核查结论已丢失', 'the ledger lost the verdict of people'),
   impossible: say('行程不可能发生', 'its rides are impossible'),
   provider: say('报送方不在名单中', 'its provider is not listed'),
   other_verifier: say('应由其他核查方核查', 'it needs another verifier'),

@@ -89,6 +89,7 @@ const stopReasons: Words = {
   recomputation: ['复算结果与账本不一致', 'the recomputation differs from the ledger'],
   unreadable: ['核查方读不到明细', 'the verifier cannot read the records'],
   record_resent: ['抽查有误的记录再次报送', 'a record that was wrong in a sample came again'],
+  decision_lost: ['人工核查结论已丢失', 'the ledger lost the verdict of people'],
   sample_wrong: ['月度抽查发现了错误', 'the monthly sample found wrong records'],
   sample_missing: ['月度抽查尚未完成', 'the monthly sample is overdue'],
   review_required: ['机制要求人工签署', 'the scheme requires signatures of people'],
