@@ -162,10 +162,13 @@ constexpr tools::Postgres::Options postgres_options{
 // all connections that share `switchovers`, including the one with the locks.
 class PostgresConnection final : public SqlConnection {
 public:
-    PostgresConnection(const std::string& url, std::atomic<int>& switchovers) try
+    PostgresConnection(
+        const std::string& url, std::atomic<int>& switchovers, const bool& has_own_session
+    ) try
         : switchovers_(switchovers),
           switchovers_before_(switchovers.load()),
-          db_(url, postgres_options) {
+          db_(url, postgres_options),
+          has_own_session_(has_own_session) {
         // A plan that is cached while a table is still empty would scan it also when it has grown.
         db_.run("SET enable_seqscan = off; SET jit = off");
     } catch (const tools::Failure& error) {
@@ -204,17 +207,25 @@ public:
         fail_with(error);
     }
 
-    // A script has no parameters, so the values become literals.
+    // A script takes no parameters, but it can execute a statement that the session has prepared.
     void commit_with(std::string_view sql, const SqlValues& values) override {
-        std::string text(sql);
-        for (std::size_t n = values.size(); n > 0; --n) {
-            const SqlValue& value = values[n - 1];
+        if (!has_own_session_) {
+            SqlConnection::commit_with(sql, values);
+            return;
+        }
+        if (last_statement_.empty()) {
+            script(fmt::format("PREPARE last_statement AS {}", sql));
+            last_statement_ = sql;
+        }
+        assert(sql == last_statement_);
+        std::string literals;
+        for (const SqlValue& value : values) {
             const bool is_text = value.kind == SqlValue::Kind::text;
             assert(!is_text || from_hex(value.bytes));
-            const auto literal = is_text ? "'" + value.bytes + "'" : std::to_string(value.integer);
-            text = sql_replaced(text, fmt::format("${}", n), literal);
+            literals += literals.empty() ? "" : ", ";
+            literals += is_text ? "'" + value.bytes + "'" : std::to_string(value.integer);
         }
-        script(text + "; COMMIT");
+        script("EXECUTE last_statement(" + literals + "); COMMIT");
     }
 
     bool is_usable() override {
@@ -257,6 +268,8 @@ private:
     std::atomic<int>& switchovers_;
     int switchovers_before_;
     tools::Postgres db_;
+    const bool& has_own_session_;
+    std::string last_statement_;  // of commit_with(), which always gets the same
     bool has_stale_plans_ = false;
 };
 
@@ -287,7 +300,7 @@ struct Database::Pool {
 
     std::unique_ptr<SqlConnection> connect() {
         if (is_postgresql) {
-            return std::make_unique<PostgresConnection>(address, switchovers);
+            return std::make_unique<PostgresConnection>(address, switchovers, is_fit);
         }
         return std::make_unique<SqliteConnection>(address);
     }
@@ -447,6 +460,7 @@ struct Database::Pool {
 
     std::string address;
     bool is_postgresql = false;
+    bool is_fit = false;  // check() has found no flaw, such as a pooler that shares sessions
     std::atomic<int> switchovers = 0;
     Commit commit_changes;
     std::function<void()> on_connect;
@@ -511,6 +525,7 @@ std::optional<Message> Database::check() {
     try {
         tools::Postgres db(pool_->address, postgres_options);
         flaw = db.flaw({.keeps_session = true});
+        pool_->is_fit = !flaw;
         if (!db.run("SELECT to_regclass('schema_steps')").at(0).at(0).empty() &&
             db.run("SELECT FROM schema_steps WHERE part = 'checked'").empty()) {
             return flaw;

@@ -12,7 +12,6 @@
 #include <chrono>
 #include <ctime>
 #include <ranges>
-#include <set>
 #include <thread>
 
 #include <fmt/ranges.h>
@@ -464,8 +463,14 @@ Answer NodeClient::get_agreed(
     if (!needs_agreement()) {
         return ask(request);
     }
+    const auto agree = [&](const Answer& one, const Answer& other) {
+        if (one.status != other.status || one.code() != other.code()) {
+            return false;
+        }
+        return !one.ok() || one.text == other.text || essentials(one) == essentials(other);
+    };
     for (int attempt = 0; attempt < agreement_attempts_max; ++attempt) {
-        std::set<std::pair<int, std::string>> said;
+        std::vector<Answer> said;
         for (const std::string& url : usable_urls()) {
             Answer answer = ask(request, url);
             if (!answer.ok() && answer.problem().is_retryable()) {
@@ -473,11 +478,10 @@ Answer NodeClient::get_agreed(
                 if (std::erase(usable_urls_, url) > 0) {
                     usable_urls_.push_back(url);
                 }
-            } else if (!said.emplace(
-                                answer.status, answer.ok() ? essentials(answer) : answer.code()
-                       )
-                            .second) {
+            } else if (std::ranges::any_of(said, std::bind_front(agree, std::cref(answer)))) {
                 return answer;
+            } else {
+                said.push_back(std::move(answer));
             }
         }
         if (said.size() < 2) {

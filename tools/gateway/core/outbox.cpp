@@ -555,7 +555,7 @@ Answer Outbox::deliver(const std::string& id) {
     }
     // An unknown outcome is stored for ever, so that its idempotency key is never signed anew.
     const TimeS answered = answer->code() == "command_too_old" ? time_s_max : now();
-    db.transaction([&] {
+    const auto store = [&] {
         const std::int64_t stored = db.run(
             "UPDATE outbox SET status = $3, answer = $4, due = $5, body = NULL, note = NULL "
             "WHERE id = $1 AND nonce = $2 AND status IS NULL",
@@ -578,7 +578,11 @@ Answer Outbox::deliver(const std::string& id) {
             );
             handlers_.at(handler)(*answer, json_of(row->text("note")));
         }
-    });
+    };
+    // If the database loses only this, the command is sent again, and the ledger repeats its
+    // answer.
+    const bool is_repeatable = is_command && answer->ok() && row->text("handler").empty();
+    is_repeatable ? db.unwatched_transaction(store) : db.transaction(store);
     return *answer;
 }
 
