@@ -277,7 +277,7 @@ describe('the ledger', () => {
     const [kept, unanswered, lost, unsent] = await Promise.all([1, 2, 3, 4].map(() => customer.reserve()));
     const first = ok(await sell(kept));
     const isCommand = ({ method, path }) => method === 'POST' && !path.includes('dry_run');
-    const isOf = (order, asked) => isCommand(asked) && atob(JSON.parse(asked.text).payload).includes(order.id);
+    const isOf = (order, asked) => isCommand(asked) && Buffer.from(JSON.parse(asked.text).payload, 'base64').includes(order.id);
     proxy.intercept = async (asked, forward) => {
       const reply = isOf(unsent, asked) ? null : await forward();
       return isOf(unanswered, asked) ? null : reply;
