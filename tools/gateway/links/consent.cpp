@@ -67,7 +67,7 @@ bool Consent::is_signed_by(const PublicKey& signer) const {
     });
 }
 
-Consent read_consent(const JsonValue& envelope, const Hash& ledger) {
+Consent read_consent(const JsonValue& envelope, const std::optional<Hash>& ledger) {
     constexpr std::size_t payload_bytes_max = 2'048;
     auto read = ledger::read_any_envelope(to_canonical_text(envelope));
     const bool fits = read && read->payload_type == consent_payload_type &&
@@ -81,7 +81,8 @@ Consent read_consent(const JsonValue& envelope, const Hash& ledger) {
     );
     FieldReader in(*payload);
     in.word("do", {"link"});
-    const bool is_of_ledger = in.hex("ledger", 64) == ledger.hex();
+    const std::string named_ledger = in.hex("ledger", 64);
+    const bool is_of_ledger = !ledger || named_ledger == ledger->hex();
     Consent consent{
         .envelope = std::move(*read),
         .provider = in.text("to"),
@@ -105,6 +106,19 @@ Consent read_consent(const JsonValue& envelope, const Hash& ledger) {
         throw link_refusal("ticket_unknown");
     }
     return consent;
+}
+
+void check_countersigned(Gateway& gateway, const Consent& consent, const std::string& member) {
+    const auto& signatures = consent.envelope.signatures;
+    const KeyId last = signatures.empty() ? KeyId() : signatures.back().keyid;
+    const Answer key = gateway.node().get("/v1/keys/" + last.hex());
+    if (!key.ok() && key.status != 404) {
+        throw key.problem();
+    }
+    const auto signer = PublicKey::from_base64(text_of(key.json, "public"));
+    if (text_of(key.json, "owner") != member || !signer || !consent.is_signed_by(*signer)) {
+        throw link_refusal("consent_not_signed");
+    }
 }
 
 Dispute read_dispute(FieldReader& in) {

@@ -43,8 +43,11 @@ struct Consent {
 };
 
 // Throws 400 `fields_invalid` for another form, and 403 `consent_not_signed` for another ledger or
-// without the signature of `key`.
-Consent read_consent(const JsonValue& envelope, const Hash& ledger);
+// without the signature of `key`. Without `ledger`, the consent may be for any, such as a
+// predecessor.
+Consent read_consent(const JsonValue& envelope, const std::optional<Hash>& ledger);
+// Throws 403 `consent_not_signed` unless a key of this operator has signed last. It asks a node.
+void check_countersigned(Gateway& gateway, const Consent& consent, const std::string& member);
 
 // A user's statement that a ride was not theirs.
 struct Dispute {

@@ -1,5 +1,7 @@
 #include "tools/gateway/links/links.h"
 
+#include "ledger/base/text.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/links/sides.h"
 #include "tools/gateway/office/cases.h"
@@ -53,15 +55,24 @@ CREATE TABLE ticket_scenes (id TEXT PRIMARY KEY, kind TEXT NOT NULL, scenes TEXT
 
 constexpr std::array link_sides = {LinkSide::provider, LinkSide::wallet};
 constexpr std::size_t endings_per_page = 1'000;
-constexpr TimeS endings_grace_s = 120;  // for a restart of the peer
+constexpr TimeS endings_grace_s = 120;       // for a restart of the peer
+constexpr TimeS endings_overlap_s = 86'400;  // for its clock
 constexpr TimeS ended_links_kept_s = TimeS{3 * 365 + 1} * 86'400;
+
+// Set once an operator has accepted that this database replaces a lost one.
+constexpr std::string_view loss_confirmed_mark = "links.loss_confirmed";
+
+// When the last complete comparison with the peer began. A restore takes this mark back too.
+std::string compared_mark(const std::string& peer) {
+    return "links.compared " + peer;
+}
 
 // `pattern` has {0} in place of the side's table.
 std::string in_table(LinkSide side, std::string_view pattern) {
     return fmt::format(fmt::runtime(pattern), side == LinkSide::provider ? "links" : "user_links");
 }
 
-// The peers that have reported their endings since this process started.
+// The peers that have reported their endings since the last start, absence or loss.
 struct PeerReports {
     std::mutex mutex;
     std::set<std::string> members;
@@ -106,24 +117,77 @@ void alarm_lost_links(Gateway& gateway, const std::string& peer) {
     );
 }
 
-// Has the peer end a live link that this side lacks. No link in the making is affected: an operator
-// stores its row before the provider does, and lists it only after the provider's answer.
-void end_if_lost(Gateway& gateway, LinkSide side, const std::string& peer, const JsonValue& live) {
+bool has_links_with(Gateway& gateway, const std::string& peer) {
+    return std::ranges::any_of(link_sides, [&](LinkSide side) {
+        return gateway.db()
+            .one(in_table(side, "SELECT id FROM {0} WHERE peer = $1 LIMIT 1"), {peer})
+            .has_value();
+    });
+}
+
+bool lacks_link(Gateway& gateway, LinkSide side, const std::string& id) {
+    return !gateway.db().one(in_table(side, "SELECT id FROM {0} WHERE id = $1"), {id});
+}
+
+// A link that is older than this database shows that the member had another one. Only a peer's
+// first report counts, so that no peer can open a recovery at will.
+void report_replaced_database(Gateway& gateway, const std::string& peer) {
+    const auto known = last_restore(gateway);
+    const bool is_first = !gateway.marked(compared_mark(peer)) && !has_links_with(gateway, peer);
+    if (is_first && !(known && known->from == 0)) {
+        database_went_back(gateway, 0, tr("it is newer than links that {} has", peer));
+    }
+}
+
+// Has the peer end a live link that this side lacks, and returns whether it did. No link in the
+// making is affected: an operator stores its row before the provider does, and lists it only after
+// the provider's answer.
+bool end_if_lost(Gateway& gateway, LinkSide side, const std::string& peer, const JsonValue& live) {
     FieldReader in(live);
     const std::string id = in.hex("link", link_id_digits);
     const TimeS changed = in.integer("changed", 0, time_s_max);
     in.finish();
-    if (gateway.db().one(in_table(side, "SELECT id FROM {0} WHERE id = $1"), {id})) {
-        return;
+    if (!lacks_link(gateway, side, id)) {
+        return false;
     }
     alarm_lost_links(gateway, peer);
-    if (changed >= gateway.since()) {  // a start with an empty database, by mistake, ends nothing
-        const std::string message = fmt::format("lost {} {}", peer, id);
-        gateway.outbox().forget(message);  // an earlier one that did not arrive
-        gateway.outbox().queue_for_peer(
-            message, peer, "end", json_object({{"link", id}, {"reason", "lost"}})
-        );
+    // A start with an empty database, by mistake, ends nothing.
+    if (changed < gateway.since() && !gateway.marked(loss_confirmed_mark)) {
+        report_replaced_database(gateway, peer);
+        return false;
     }
+    void_ticket(gateway.db(), id);  // the backup may have it as unused
+    const std::string message = fmt::format("lost {} {}", peer, id);
+    gateway.outbox().forget(message);  // an earlier one that did not arrive
+    gateway.outbox().queue_for_peer(
+        message, peer, "end", json_object({{"link", id}, {"reason", "lost"}})
+    );
+    return true;
+}
+
+// Applies one answer to `endings`. Returns the links that an operator has to take back.
+std::vector<std::string> take_endings(
+    Gateway& gateway, LinkSide side, const std::string& peer, const JsonValue& page
+) {
+    const bool is_operator = side == LinkSide::wallet;
+    std::vector<std::string> lost;
+    gateway.db().transaction([&] {
+        lost.clear();
+        for (const JsonValue& ending : list_of(page, "data")) {
+            take_ending(gateway, peer, ending);
+            const std::string id = text_of(ending, "link");
+            if (is_operator && !text_of(ending, "reason").empty() &&
+                lacks_link(gateway, side, id)) {
+                lost.push_back(id);
+            }
+        }
+        for (const JsonValue& live : list_of(page, "live")) {
+            if (end_if_lost(gateway, side, peer, live) && is_operator) {
+                lost.push_back(text_of(live, "link"));
+            }
+        }
+    });
+    return lost;
 }
 
 // One page of a side's recent endings, erasures and live links, for the peer that they concern.
@@ -166,20 +230,17 @@ Json list_endings(Gateway& gateway, const PeerCall& call) {
     return json_object({{"data", Json(endings)}, {"live", Json(live)}, {"next", next}});
 }
 
-bool has_links_with(Gateway& gateway, const std::string& peer) {
-    return std::ranges::any_of(link_sides, [&](LinkSide side) {
-        return gateway.db()
-            .one(in_table(side, "SELECT id FROM {0} WHERE peer = $1 LIMIT 1"), {peer})
-            .has_value();
-    });
-}
-
 // Fetches and applies one peer's endings and live links. Returns whether it got all.
 bool fetch_endings(Gateway& gateway, const std::string& peer) {
     constexpr int pages_max = 100'000;
+    const TimeS began = now();
+    const auto mark = gateway.marked(compared_mark(peer));
+    const TimeS compared = parse_int<TimeS>(mark.value_or("")).value_or(watched_since(gateway));
+    const TimeS from = std::clamp<TimeS>(compared - endings_overlap_s, 0, began - endings_repeat_s);
+    std::vector<std::string> lost;
     for (const LinkSide side : link_sides) {
         bool has_more = gateway.has(side == LinkSide::provider ? "rides" : "wallet");
-        Json after = nullptr;
+        Json after = json_object({{"changed", from}});
         for (int pages = 0; has_more; ++pages) {
             const char* const other = side == LinkSide::provider ? "operator" : "provider";
             const Answer page = gateway.outbox().ask_peer(
@@ -192,18 +253,22 @@ bool fetch_endings(Gateway& gateway, const std::string& peer) {
             if (!is_list || pages == pages_max || gateway.is_stopping()) {
                 return false;
             }
-            gateway.db().transaction([&] {
-                for (const JsonValue& ending : list_of(page.json, "data")) {
-                    take_ending(gateway, peer, ending);
-                }
-                for (const JsonValue& live : list_of(page.json, "live")) {
-                    end_if_lost(gateway, side, peer, live);
-                }
-            });
+            std::ranges::move(
+                take_endings(gateway, side, peer, page.json), std::back_inserter(lost)
+            );
             after = member_of(page.json, "next");
             has_more = !member_of(page.json, "next").is_null();
         }
     }
+    if (!take_back_links(gateway, peer, lost)) {
+        return false;
+    }
+    gateway.db().transaction([&] {
+        gateway.db().lock("links compared");
+        if (gateway.marked(compared_mark(peer)) == mark) {  // else a loss may have reset it
+            gateway.mark(compared_mark(peer), std::to_string(began));
+        }
+    });
     auto& reports = gateway.state<PeerReports>();
     const std::scoped_lock lock(reports.mutex);
     reports.members.insert(peer);
@@ -220,11 +285,13 @@ bool take_expired_grace(Gateway& gateway, const std::string& peer) {
            reports.silent_since.erase(peer) > 0;
 }
 
-// Asks the peers that have not answered since the start, or during their grace period.
+// Asks the peers that have yet to answer, also after their grace period.
 void fetch_missing_endings(Gateway& gateway) {
+    reconcile_if_due(gateway, "links");
     for (const std::string& peer : gateway.outbox().peers()) {
         const bool is_overdue = take_expired_grace(gateway, peer);
-        if (!is_overdue && has_reported(gateway, peer)) {
+        const bool is_reset = gateway.marked(compared_mark(peer)) == "0";
+        if (!is_overdue && !is_reset && has_reported(gateway, peer)) {
             continue;
         }
         if (!fetch_endings(gateway, peer) && is_overdue && !gateway.is_stopping()) {
@@ -235,8 +302,9 @@ void fetch_missing_endings(Gateway& gateway) {
     }
 }
 
-// Returns the first peer with links here that has never answered, or nothing.
+// Returns the first peer with links here that has yet to answer, or nothing.
 std::string fetch_all_endings(Gateway& gateway) {
+    reconcile_if_due(gateway, "links");
     std::string silent;
     for (const std::string& peer : gateway.outbox().peers()) {
         if (fetch_endings(gateway, peer) || !has_links_with(gateway, peer)) {
@@ -250,11 +318,53 @@ std::string fetch_all_endings(Gateway& gateway) {
     return silent;
 }
 
+// It changes only this instance's memory, so the jobs of any part may run it.
+void forget_peer_reports(Gateway& gateway) {
+    auto& reports = gateway.state<PeerReports>();
+    const std::scoped_lock lock(reports.mutex);
+    reports.members.clear();
+}
+
+// After the loss of a whole database, the next comparison ends all links that it had.
+void confirm_lost_database(Gateway& gateway) {
+    if (const auto lost = last_restore(gateway); !lost || lost->from > 0) {
+        return;
+    }
+    gateway.db().lock("links compared");
+    gateway.mark(loss_confirmed_mark, "1");
+    for (const std::string& peer : gateway.outbox().peers()) {
+        gateway.mark(compared_mark(peer), "0");
+    }
+}
+
+void report_lost_database(Gateway& gateway, RecoveryReport& report) {
+    const auto lost = last_restore(gateway);
+    if (lost && lost->from == 0 && !gateway.marked(loss_confirmed_mark)) {
+        report.waiting.push_back(
+            tr("this database is new. If there is a backup, restore it instead: finishing ends all "
+               "earlier card links")
+        );
+    }
+}
+
 void add_links(Gateway& gateway, FieldReader&) {
     if (!gateway.has("rides") && !gateway.has("wallet")) {
         return;
     }
     gateway.state<PeerReports>();
+    add_recovery_steps(
+        gateway,
+        {
+            .name = "links",
+            .after_restore =
+                gateway.has("rides")
+                    ? tr("end the card links that you ended then")
+                    : tr("ask holders to open their wallets and check their card links"),
+            .on_finish = [&gateway] { confirm_lost_database(gateway); },
+            .reconcile = [&gateway](const auto& /*cut*/) { forget_peer_reports(gateway); },
+            .report = std::bind_front(report_lost_database, std::ref(gateway)),
+        }
+    );
     gateway.on_start([&gateway] {
         if (gateway.outbox().peers().empty()) {
             gateway.warn(
@@ -312,6 +422,9 @@ bool end_link(
     gateway.outbox().webhook("link.ended", name, event.add("reason", reason));
     if (reason == "lost") {
         alarm_lost_links(gateway, link->text("peer"));
+    }
+    if (!is_provider && is_interruption(reason)) {
+        ask_to_link_again(gateway, id);
     }
     gateway.count("links_ended");
     return true;

@@ -1,9 +1,9 @@
 // Links a provider's card to an account at a wallet operator, with signed consent. The provider
 // issues a single-use ticket, the holder signs it together with the consent text, and the operator
 // countersigns. The operator never learns the card, and the provider stores only its keyed hash. An
-// ended link never becomes live again: for 30 days each gateway fetches its peers' endings,
-// erasures and new links, at every start and nightly. That repairs a restored backup: a link that
-// one side has lost ends at the other.
+// ended link never becomes live again: each gateway fetches its peers' endings, erasures and new
+// links nightly, and after every start, absence or loss. That repairs a restored backup of any age:
+// a link that one side has lost ends at both. With a new consent, the same account resumes it.
 
 #pragma once
 
@@ -37,8 +37,8 @@ void end_links_of_unknown_account(Gateway& gateway, std::string_view account);
 void purge_ended_links(Gateway& gateway);
 
 // Applies the peers' recent endings and erasures. A peer that does not answer is an alarm. Throws
-// if it has not answered since the start, because the database may then be an outdated backup.
-// REQUIRES: outside a transaction.
+// if it has not answered since the last start, absence or loss, because the database may then be an
+// outdated backup. REQUIRES: outside a transaction.
 void learn_endings(Gateway& gateway);
 
 // --- At an operator ---

@@ -6,8 +6,11 @@
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/links/sides.h"
+#include "tools/gateway/office/cases.h"
+#include "tools/gateway/users/user_table.h"
 #include "tools/gateway/users/users.h"
 
+#include <algorithm>
 #include <optional>
 
 namespace tanji::gateway {
@@ -83,6 +86,22 @@ Json preview_link(Gateway& gateway, const User&, const Call& call) {
     );
 }
 
+// The account's latest link of what seems to be the ticket's card. Only the provider knows cards.
+std::optional<Row> former_user_link(
+    Database& db, const Consent& consent, const JsonValue& details
+) {
+    return db.one(
+        "SELECT since, reason, erased FROM user_links WHERE account = $1 AND peer = $2 "
+        "AND hint = $3 AND kind = $4 AND since IS NOT NULL AND COALESCE(reason, '') <> 'renewed' "
+        "ORDER BY COALESCE(ended, $5) DESC, since DESC LIMIT 1",
+        {consent.account,
+         consent.provider,
+         text_of(details, "hint"),
+         kind_of_ticket(details),
+         time_s_max}
+    );
+}
+
 // Stores the link and its message, unless the ticket is already in use here.
 void queue_consent(Gateway& gateway, const Consent& consent, const std::string& message) {
     const JsonValue details = ask_about_ticket(gateway, consent.ticket);
@@ -92,16 +111,23 @@ void queue_consent(Gateway& gateway, const Consent& consent, const std::string& 
         if (consent.terms != keep_terms(gateway.db(), text_of(details, "text"))) {
             throw link_refusal("terms_changed");
         }
+        // A restored provider may know neither when the former link began, nor its erasure.
+        const auto former = former_user_link(gateway.db(), consent, details);
+        const bool resumes = former && is_interruption(former->text("reason"));
+        const bool reaches_back = resumes || (former && !consent.first_day.empty());
+        const TimeS since = resumes ? former->integer("since") : 0;
+        const TimeS erased = reaches_back ? former->integer("erased") : 0;
         const std::int64_t added = gateway.db().run(
-            "INSERT INTO user_links (id, peer, account, hint, terms, consent, kind) "
-            "VALUES ($1, $2, $3, $4, $5, $6, $7) ON CONFLICT DO NOTHING",
+            "INSERT INTO user_links (id, peer, account, hint, terms, consent, kind, erased) "
+            "VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
             {id,
              consent.provider,
              consent.account,
              text_of(details, "hint"),
              consent.terms,
              envelope,
-             kind_of_ticket(details)}
+             kind_of_ticket(details),
+             erased > 0 ? erased : SqlValue()}
         );
         if (added > 0) {
             gateway.outbox().forget(message);  // the refusal of an earlier attempt
@@ -109,7 +135,10 @@ void queue_consent(Gateway& gateway, const Consent& consent, const std::string& 
                 message,
                 consent.provider,
                 "link",
-                json_object({{"consent", Json::raw(envelope)}}),
+                json_object(
+                    {{"consent", Json::raw(envelope)},
+                     {"former", json_object({{"since", since}, {"erased", erased}})}}
+                ),
                 {.handler = "linked", .note = id}
             );
         }
@@ -123,9 +152,16 @@ void store_link_answer(Gateway& gateway, const Answer& answer, const std::string
         gateway.db().run("DELETE FROM user_links WHERE id = $1 AND since IS NULL", {id});
     } else if (const auto link = gateway.db().one(
                    "UPDATE user_links SET since = $2, changed = $3 WHERE id = $1 "
-                   "RETURNING id, peer, account",
+                   "RETURNING id, peer, account, hint, kind",
                    {id, number_of(answer.json, "since"), now()}
                )) {
+        // A provider that has lost the former link cannot report its renewal.
+        gateway.db().run(
+            "UPDATE user_links SET reason = 'renewed' WHERE account = $1 AND peer = $2 AND hint = "
+            "$3 "
+            "AND kind = $4 AND reason IN ('lost', 'account_unknown')",
+            {link->text("account"), link->text("peer"), link->text("hint"), link->text("kind")}
+        );
         gateway.outbox().webhook("link.created", "operator " + id, user_link_event(gateway, *link));
         gateway.count("links_created");
     }
@@ -307,7 +343,93 @@ Json dispute_ride(Gateway& gateway, const User& user, const Call& call) {
     return json_object({{"dispute", id}});
 }
 
+// This gateway's own signature proves whose link it was, but not that the consent still holds.
+void take_back_link(Gateway& gateway, const std::string& peer, const JsonValue& found) {
+    FieldReader in(found);
+    const Consent consent = read_consent(in.value("consent"), std::nullopt);
+    const std::string hint = in.text("hint", 16);
+    const TimeS since = in.integer("since", 0, time_s_max);
+    const std::string reason = in.text_or("reason", "lost", 32);
+    if (in.has_errors() || consent.provider != peer) {
+        throw link_refusal("consent_not_signed");
+    }
+    check_countersigned(gateway, consent, gateway.member());
+    const std::string id = link_of_ticket(consent.ticket);
+    const auto view = read_account(gateway, consent.account);
+    Database& db = gateway.db();
+    db.transaction([&] {
+        db.lock("erasure " + consent.account);
+        const std::int64_t added = db.run(
+            "INSERT INTO user_links (id, peer, account, hint, terms, consent, kind, since) "
+            "VALUES ($1, $2, $3, $4, $5, $6, $7, $8) ON CONFLICT DO NOTHING",
+            {id,
+             peer,
+             consent.account,
+             hint,
+             consent.terms,
+             to_text(consent.envelope),
+             kind_of_ticket(found),
+             since}
+        );
+        if (added == 0) {
+            return;
+        }
+        if (view && view->state != "closed") {
+            add_older_user(db, *view);
+        }
+        end_link(gateway, LinkSide::wallet, id, reason, KnownTo::both_sides);
+        if (view && view->closed_at) {
+            end_links_of(gateway, consent.account);
+        }
+        const TimeMs on_ledger = view ? view->erasure_asked_at.value_or(0) : 0;
+        const TimeS erased = std::max(on_ledger, last_user_erasure(db, consent.account)) / ms_per_s;
+        if (erased > 0 && erased + 1 >= since) {  // an erasure moves `since` to its next second
+            forget_rides_of(gateway, consent.account, erased);
+        }
+    });
+}
+
 }  // namespace
+
+bool take_back_links(Gateway& gateway, const std::string& peer, std::span<const std::string> ids) {
+    while (!ids.empty() && !gateway.is_stopping()) {
+        const auto page = ids.first(std::min(ids.size(), consents_per_message));
+        ids = ids.subspan(page.size());
+        const Json request = json_object({{"links", std::vector(page.begin(), page.end())}});
+        const Answer answer = gateway.outbox().ask_peer(peer, "consents", request);
+        if (!answer.ok()) {
+            return answer.code() == "message_unknown";  // release 0.4.0 returns no consents
+        }
+        for (const JsonValue& found : list_of(answer.json, "data")) {
+            try {
+                take_back_link(gateway, peer, found);
+            } catch (const Problem& problem) {
+                if (problem.is_retryable()) {
+                    throw;
+                }
+                const Message text =
+                    tr("{} has a link without a consent that this gateway has signed", peer);
+                gateway.alarm("links_lost", "unsigned " + peer, text);
+            }
+        }
+    }
+    return ids.empty();
+}
+
+void ask_to_link_again(Gateway& gateway, const std::string& id) {
+    const auto link = gateway.db().one(
+        "SELECT account, hint FROM user_links JOIN users USING (account) "
+        "WHERE id = $1 AND since IS NOT NULL AND closes_at IS NULL",
+        {id}
+    );
+    if (link) {
+        const Message text =
+            tr("A system fault has unlinked your card or meter ending in {}. Link it again soon, "
+               "so that its earlier records can still earn points",
+               hint_of_card(link->text("hint")));
+        add_message(gateway, {.kind = "link_lost", .account = link->text("account"), .text = text});
+    }
+}
 
 Json user_link_event(Gateway& gateway, const Row& link) {
     User unknown{};
@@ -339,7 +461,8 @@ StoredEnding store_operator_ending(Database& db, const std::string& id, std::str
     if (!was_live && reason != "provider") {
         link = db.one(
             "UPDATE user_links SET changed = $2, reason = $3"
-            " WHERE id = $1 AND reason = 'provider' RETURNING id, peer, account",
+            " WHERE id = $1 AND (reason = 'provider' OR (reason IN ('lost', 'account_unknown')"
+            " AND $3 IN ('user', 'renewed'))) RETURNING id, peer, account",
             {id, now(), reason}
         );
     }
@@ -357,6 +480,7 @@ void end_links_of(Gateway& gateway, std::string_view account) {
 }
 
 void forget_rides_of(Gateway& gateway, std::string_view account, TimeS at) {
+    gateway.db().lock(fmt::format("erasure {}", account));  // see take_back_link()
     for (const Row& link : gateway.db().all(
              "UPDATE user_links SET erased = $2, changed = $3 WHERE account = $1 "
              "AND COALESCE(erased, 0) < $2 RETURNING id, peer",

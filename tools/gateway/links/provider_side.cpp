@@ -1,6 +1,7 @@
 // The provider's side of a link: it issues tickets for cards whose holder it knows, and turns a
 // countersigned consent into the card's one live link. No request leads from a card to an account.
 
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/links/scene_terms.h"
@@ -26,6 +27,7 @@ constexpr TimeS ticket_life_s = 600;
 constexpr std::int64_t cards_per_account_max = 3;  // and as many meters
 constexpr TimeS until_tolerance_s = 60;            // for the caller's clock
 constexpr Day status_days = 31;
+constexpr TimeS relearning_s = 3'600;  // after a restore, until the peers have told their endings
 
 // The member of a request that has the number.
 std::string kind_in(const FieldReader& in) {
@@ -42,18 +44,31 @@ std::string read_card(FieldReader& in) {
     return card;
 }
 
-// When a new link of the card begins. Refuses a first day that reaches into an earlier link.
-TimeS start_of_link(Database& db, const std::string& card, const std::string& first_day) {
+// The card's links, beginning with the latest.
+std::vector<Row> links_of_card(Database& db, const std::string& card) {
+    return db.all(
+        "SELECT * FROM links WHERE card = $1 ORDER BY COALESCE(ended, $2) DESC,"
+        " CASE WHEN reason = 'renewed' THEN 1 ELSE 0 END, since DESC",
+        {card, time_s_max}
+    );
+}
+
+// Whether the link has ended without a decision to stop counting the card's rides.
+bool is_continuable(const Row& link) {
+    return is_interruption(link.text("reason")) || link.text("reason") == "renewed";
+}
+
+// When a new link of the card begins. Refuses a first day that reaches into one of `others`.
+TimeS start_of_link(const std::vector<Row>& others, const std::string& first_day) {
     const auto date = parse_date(first_day);
     if (!date) {
         return now();
     }
     const TimeS start = start_of_day(day_from_civil(*date), tools::ledger_zone());
-    if (db.one(
-            "SELECT id FROM links WHERE card = $1 AND (ended IS NULL OR ended >= $2) LIMIT 1",
-            {card, start}
-        )) {
-        throw link_refusal("first_day_taken");
+    for (const Row& link : others) {
+        if (link.is_null("ended") || link.integer("ended") >= start) {
+            throw link_refusal("first_day_taken");
+        }
     }
     return start;
 }
@@ -86,7 +101,9 @@ Json issue_ticket(Gateway& gateway, Call& call) {
         );
         audit_object(gateway, call, link);
         gateway.charge(call, "tickets");
-        start_of_link(gateway.db(), digest, text_of_day(first_day));
+        std::vector<Row> others = links_of_card(gateway.db(), digest);
+        std::erase_if(others, is_continuable);  // only the consent will name the account
+        start_of_link(others, text_of_day(first_day));
         gateway.db().run(
             "INSERT INTO tickets (id, card, hint, first_day, expires)"
             " VALUES ($1, $2, $3, NULLIF($4, ''), $5)",
@@ -129,7 +146,9 @@ Json end_links_of_card(Gateway& gateway, Call& call) {
         }
         if (ended.empty() && until == 0) {
             for (const Row& link : gateway.db().all(
-                     "SELECT id FROM links" + where + " AND covers_until > 0", {key}
+                     "SELECT id FROM links" + where +
+                         " AND (covers_until > 0 OR reason IN ('lost', 'account_unknown'))",
+                     {key}
                  )) {
                 audit_object(gateway, call, link.text("id"));
                 end_link(gateway, LinkSide::provider, link.text("id"), "user");
@@ -161,25 +180,101 @@ Json show_ticket(Gateway& gateway, const PeerCall& call) {
     );
 }
 
-// The envelope is kept as evidence, so it needs the operator's signature itself.
-void check_countersigned(Gateway& gateway, const Consent& consent, const std::string& peer) {
-    const auto& signatures = consent.envelope.signatures;
-    const KeyId last = signatures.empty() ? KeyId() : signatures.back().keyid;
-    const Answer key = gateway.node().get("/v1/keys/" + last.hex());
-    if (!key.ok() && key.status != 404) {
-        throw key.problem();
+// What the operator knows of the account's last link of this card. This database may have lost it.
+struct FormerLink {
+    TimeS since = 0;  // 0 unless it was interrupted
+    TimeS erased = 0;
+};
+
+struct LinkStart {
+    TimeS since = 0;
+    TimeS erased = 0;
+    std::optional<Row> continued = {};  // whose rides the new link takes over
+    bool resumes = false;               // an interrupted link
+};
+
+// From when none of these links had the card. An ending that was learned just after a restore
+// happened at some time in the lost period.
+TimeS card_free_since(Gateway& gateway, const std::vector<Row>& links) {
+    const auto lost = last_restore(gateway);
+    TimeS free_since = 0;
+    for (const Row& link : links) {
+        const TimeS since = link.integer("since");
+        TimeS ended = link.is_null("ended") ? time_s_max : link.integer("ended");
+        if (lost && since <= lost->from && ended <= lost->until + relearning_s) {
+            ended = std::min(ended, lost->from);
+        }
+        free_since = std::max(free_since, ended);
     }
-    const auto signer = PublicKey::from_base64(text_of(key.json, "public"));
-    if (text_of(key.json, "owner") != peer || !signer || !consent.is_signed_by(*signer)) {
-        throw link_refusal("consent_not_signed");
-    }
+    return free_since;
 }
 
-// Makes the consent the live link of the ticket's card, and returns when it begins. If the same
-// account had the card, the link continues the older one and takes over its rides, except the
-// unsent ones of scenes that it lacks.
+// A link continues the card's latest one if that is the same account's, and is live or was
+// interrupted. It never reaches back beyond an erasure. `links` are those of links_of_card().
+LinkStart plan_link_start(
+    Gateway& gateway,
+    const std::string& peer,
+    const Consent& consent,
+    const FormerLink& former,
+    std::vector<Row> links
+) {
+    const auto is_own = [&](const Row& link) {
+        return link.text("account") == consent.account && link.text("peer") == peer;
+    };
+    LinkStart start{.erased = former.erased};
+    if (!links.empty() && is_own(links.front())) {
+        const Row& latest = links.front();
+        const bool is_renewal_lost = latest.text("reason") == "renewed" && former.since > 0;
+        start.resumes = is_renewal_lost || is_interruption(latest.text("reason"));
+        start.erased = std::max(start.erased, latest.integer("erased"));
+        if (start.resumes || latest.is_null("ended")) {
+            start.continued = latest;
+        }
+    }
+    std::erase_if(links, [&](const Row& link) {
+        return start.resumes && is_own(link) && is_continuable(link);
+    });
+    start.since = start_of_link(links, consent.first_day);
+    if (start.continued) {
+        start.since = std::min(start.since, start.continued->integer("since"));
+    } else if (former.since > 0 && former.since >= card_free_since(gateway, links)) {
+        start.since = std::min(start.since, former.since);
+        start.resumes = true;
+    }
+    start.since = std::max(start.since, start.erased + 1);
+    return start;
+}
+
+// No rides were kept for an interrupted link, so the provider has to deliver them again.
+void announce_link(
+    Gateway& gateway, const std::string& id, std::string first_day, const LinkStart& start
+) {
+    if (start.resumes) {
+        first_day = text_of_day(day_of(start.since));
+        gateway.alarm(
+            "links_resumed",
+            first_day,
+            tr("holders have linked lost cards again. Tomorrow, deliver the rides since {} again, "
+               "as far as they can still be reported",
+               first_day)
+        );
+    }
+    gateway.outbox().webhook(
+        "link.created",
+        "provider " + id,
+        json_object({{"link", id}, {"first_day", or_null(first_day)}})
+    );
+    gateway.count("links_created");
+}
+
+// Makes the consent the live link of the ticket's card, and returns when it begins. If it continues
+// an older link, it takes over its rides, except the unsent ones of scenes that it lacks.
 TimeS store_link(
-    Gateway& gateway, const std::string& peer, const Consent& consent, const Row& ticket
+    Gateway& gateway,
+    const std::string& peer,
+    const Consent& consent,
+    const Row& ticket,
+    const FormerLink& former
 ) {
     Database& db = gateway.db();
     const std::string& id = ticket.text("id");
@@ -193,20 +288,16 @@ TimeS store_link(
     lock_facts(db);
     db.lock("card " + card);
     db.lock("cards of " + consent.account);
-    TimeS since = start_of_link(db, card, consent.first_day);
-    bool is_renewed = false;
-    if (const auto older =
-            db.one("SELECT * FROM links WHERE card = $1 AND ended IS NULL", {card})) {
-        is_renewed = older->text("account") == consent.account && older->text("peer") == peer;
-        if (is_renewed) {
-            since = older->integer("since");
-            delete_unsent_rides(db, older->text("id"), scenes);
-            scenes = terms.renewed_scenes(scenes, CardLink(*older));
-            move_rides(db, older->text("id"), id);
-        }
-        end_link(
-            gateway, LinkSide::provider, older->text("id"), is_renewed ? "renewed" : "replaced"
-        );
+    const std::vector<Row> links = links_of_card(db, card);
+    const LinkStart start = plan_link_start(gateway, peer, consent, former, links);
+    if (start.continued) {
+        const std::string& older = start.continued->text("id");
+        delete_unsent_rides(db, older, scenes);
+        scenes = terms.renewed_scenes(scenes, CardLink(*start.continued));
+        move_rides(db, older, id);
+        end_link(gateway, LinkSide::provider, older, "renewed");
+    } else if (!links.empty() && links.front().is_null("ended")) {
+        end_link(gateway, LinkSide::provider, links.front().text("id"), "replaced");
     }
     const auto cards = db.all(
         "SELECT id FROM links WHERE account = $1 AND ended IS NULL AND kind = $2",
@@ -217,42 +308,44 @@ TimeS store_link(
     }
     db.run(
         "INSERT INTO links (id, peer, account, card, hint, since, terms, consent, changed, kind,"
-        " scenes) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11)",
+        " scenes, erased) VALUES ($1, $2, $3, $4, $5, $6, $7, $8, $9, $10, $11, $12)",
         {id,
          peer,
          consent.account,
          card,
          ticket.text("hint"),
-         since,
+         start.since,
          consent.terms,
          to_text(consent.envelope),
          now(),
          ticket.text("kind"),
-         scenes}
+         scenes,
+         start.erased > 0 ? start.erased : SqlValue()}
     );
-    if (is_renewed) {
+    if (start.continued) {
         purge_facts_of(gateway, consent.account);
     }
-    gateway.outbox().webhook(
-        "link.created",
-        "provider " + id,
-        json_object({{"link", id}, {"first_day", or_null(consent.first_day)}})
-    );
-    gateway.count("links_created");
-    return since;
+    announce_link(gateway, id, consent.first_day, start);
+    return start.since;
 }
 
 // A refusal rolls the transaction back, so the ticket stays valid and the older link live.
 Json accept_consent(Gateway& gateway, const PeerCall& call) {
     const Consent consent =
         read_consent(member_of(call.message, "consent"), gateway.node().ledger().ledger);
+    // The envelope is kept as evidence, so it needs the operator's signature itself.
     check_countersigned(gateway, consent, call.from);
+    FieldReader in = FieldReader(call.message).object("former");
+    const FormerLink former{
+        .since = in.integer("since", 0, time_s_max, 0),
+        .erased = in.integer("erased", 0, time_s_max, 0)
+    };
     const std::string id = link_of_ticket(consent.ticket);
     TimeS since = 0;
     gateway.db().transaction([&] {
         const auto ticket = find_ticket(gateway.db(), id);
         if (ticket && void_ticket(gateway.db(), id)) {
-            since = store_link(gateway, call.from, consent, *ticket);
+            since = store_link(gateway, call.from, consent, *ticket, former);
             return;
         }
         const auto known = gateway.db().one(
@@ -350,6 +443,31 @@ Json report_link_status(Gateway& gateway, const PeerCall& call) {
     );
 }
 
+// For an operator that has lost these links.
+Json report_consents(Gateway& gateway, const PeerCall& call) {
+    FieldReader in(call.message);
+    const std::vector<std::string> ids = in.texts("links");
+    if (ids.empty() || ids.size() > consents_per_message) {
+        in.error("links", tr("must have 1 to {} elements", consents_per_message));
+    }
+    in.finish();
+    std::vector<Json> found;
+    for (const std::string& id : ids) {
+        if (const auto link = gateway.db().one(
+                "SELECT * FROM links WHERE id = $1 AND peer = $2", {id, call.from}
+            )) {
+            found.push_back(json_object({
+                {"consent", json_of(link->text("consent"))},
+                {"hint", link->text("hint")},
+                {"kind", link->text("kind")},
+                {"since", link->integer("since")},
+                {"reason", or_null(link->text("reason"))},
+            }));
+        }
+    }
+    return json_object({{"data", found}});
+}
+
 Json report_dispute(Gateway& gateway, const PeerCall& call) {
     const std::string link = link_of_peer(gateway, call).text("id");
     FieldReader in(call.message);
@@ -418,7 +536,8 @@ StoredEnding store_provider_ending(
     if (!was_live && reason != "provider") {
         link = gateway.db().one(
             "UPDATE links SET changed = $2, reason = $3, covers_until = NULL"
-            " WHERE id = $1 AND covers_until IS NOT NULL RETURNING id, peer, account",
+            " WHERE id = $1 AND (covers_until IS NOT NULL OR (reason IN ('lost', 'account_unknown')"
+            " AND $3 IN ('user', 'renewed'))) RETURNING id, peer, account",
             {id, now(), reason}
         );
     }
@@ -523,6 +642,7 @@ void add_provider_links(Gateway& gateway) {
     on("show", show_ticket);
     on("link", accept_consent);
     on("status", report_link_status);
+    on("consents", report_consents);
     on("dispute", report_dispute);
 }
 

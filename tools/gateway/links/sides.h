@@ -5,6 +5,10 @@
 // A provider may end a link and still cover its earlier rides. The holder withdraws that consent by
 // ending the link again: the reason `provider` then gives way to the new one at both sides, which
 // reaches peers of any release, and restored backups, like a first ending.
+//
+// A link is interrupted if it ended only because a gateway lost it, or the ledger its account. It
+// covers no ride, but the next link of the same card and account begins when it began. The holder's
+// withdrawal replaces such a reason too, and so prevents that.
 
 #pragma once
 
@@ -12,6 +16,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -19,8 +24,15 @@ namespace tanji::gateway {
 
 enum class LinkSide : std::uint8_t { provider, wallet };
 
-// How long endings are repeated and shown. No backup may be older.
+// How long endings are shown, and repeated in every comparison.
 inline constexpr TimeS endings_repeat_s = TimeS{30} * 86'400;
+
+inline bool is_interruption(std::string_view reason) {
+    return reason == "lost" || reason == "account_unknown";
+}
+
+// How many links one `consents` message may name.
+inline constexpr std::size_t consents_per_message = 100;
 
 // Who knows of an ending already.
 enum class KnownTo : std::uint8_t { this_side, both_sides };
@@ -46,6 +58,13 @@ StoredEnding store_provider_ending(
     Gateway& gateway, const std::string& id, std::string_view reason
 );
 StoredEnding store_operator_ending(Database& db, const std::string& id, std::string_view reason);
+
+// At an operator: stores links that only the provider still has, as ended ones, and passes on their
+// accounts' erasures. Returns false if the provider did not answer. REQUIRES: outside a
+// transaction.
+bool take_back_links(Gateway& gateway, const std::string& peer, std::span<const std::string> ids);
+// At an operator: asks the holder of an interrupted link to link again.
+void ask_to_link_again(Gateway& gateway, const std::string& id);
 
 // Deletes the ticket that would create this link. Returns whether there was one.
 bool void_ticket(Database& db, const std::string& id);

@@ -1,5 +1,7 @@
 #include "tools/gateway/office/approvals.h"
 
+#include "ledger/base/text.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/office/staff.h"
@@ -10,6 +12,30 @@ namespace {
 struct ApprovalNeeded {
     NewCase fields;
 };
+
+constexpr std::string_view restored_cases_mark = "office.restored_cases";
+
+// Requests up to this case wait, because a restore may have undone their approval or rejection.
+std::int64_t last_held_case(Gateway& gateway) {
+    const auto mark = recovery_hold(gateway) ? gateway.marked(restored_cases_mark) : std::nullopt;
+    return parse_int<std::int64_t>(mark.value_or("")).value_or(0);
+}
+
+void hold_requests(Gateway& gateway, const LostPeriod& /*lost*/) {
+    const auto last = gateway.db().one("SELECT MAX(id) AS id FROM cases");
+    gateway.mark(restored_cases_mark, std::to_string(last.value().integer("id")));
+}
+
+void report_held_requests(Gateway& gateway, RecoveryReport& report) {
+    for (const Row& row : gateway.db().all(
+             "SELECT id FROM cases WHERE source = 'request' AND closed IS NULL AND id <= $1",
+             {last_held_case(gateway)}
+         )) {
+        report.waiting.push_back(tr(
+            "the approval of case {} waits: reject it if it was already decided", row.integer("id")
+        ));
+    }
+}
 
 // The stored request as a call of its author. A retry after a crash has the same idempotency key.
 Call call_of_request(Gateway& gateway, const Row& row, const Call& approval) {
@@ -52,6 +78,13 @@ Json approve_request(Gateway& gateway, Call& call) {
     gateway.db().exclusively(fmt::format("approval {}", number_parameter(call, "case")), true, [&] {
         const Row row = case_in_path(gateway, call);
         need_open_case(state_of_case(row) != CaseState::closed);
+        need(
+            row.integer("id") > last_held_case(gateway),
+            409,
+            "recovery_open",
+            tr("this request comes from a restored backup, and may already have been decided. "
+               "Reject it and have it made again, or wait until the recovery is finished")
+        );
         need(
             row.integer("author") != manager,
             403,
@@ -134,6 +167,14 @@ Json request_json(const Row& row) {
 }
 
 void add_approval_route(Gateway& gateway) {
+    add_recovery_steps(
+        gateway,
+        {
+            .name = "approvals",
+            .on_restore = std::bind_front(hold_requests, std::ref(gateway)),
+            .report = std::bind_front(report_held_requests, std::ref(gateway)),
+        }
+    );
     gateway.office_route(
         "POST /v1/cases/{case}/approve",
         staff_role::manager,

@@ -38,6 +38,16 @@ void charge_login_attempt(Gateway& gateway, const std::string& counter, std::int
     }
 }
 
+void need_not_held(bool is_held) {
+    need(
+        !is_held,
+        409,
+        "recovery_open",
+        tr("the office was restored from a backup, so earlier logins and invitations are paused. "
+           "Ask whoever runs the gateway to finish the recovery, or to invite you again")
+    );
+}
+
 // REQUIRES: inside a transaction.
 Json begin_session(Gateway& gateway, const Call& call, std::int64_t number) {
     const std::string token = "ts1." + to_base64url(random_bytes(32));
@@ -66,12 +76,16 @@ Json log_in_staff(Gateway& gateway, const Call& call) {
     });
     const auto person = db.one("SELECT id, password, totp FROM staff WHERE login = $1", {login});
     const bool knows_password = is_password_of(person ? person->text("password") : "", password);
-    std::optional<Json> session;
+    const bool is_held = knows_password && is_staff_held(gateway, person->integer("id"));
+    bool is_authentic = false;
+    Json session = nullptr;
     db.transaction([&] {
-        session.reset();
-        if (knows_password && accept_totp_code(gateway, person.value(), code)) {
+        is_authentic = knows_password && accept_totp_code(gateway, person.value(), code);
+        if (is_authentic) {
             db.run("UPDATE login_failures SET n = n - 1 WHERE id = $1", {address_counter});
             db.run("DELETE FROM login_failures WHERE id = $1", {login_counter});
+        }
+        if (is_authentic && !is_held) {
             session = begin_session(gateway, call, person->integer("id"));
         } else {
             const std::int64_t number = person ? person->integer("id") : 0;
@@ -82,12 +96,13 @@ Json log_in_staff(Gateway& gateway, const Call& call) {
         }
     });
     need(
-        session.has_value(),
+        is_authentic,
         401,
         "login_refused",
         tr("the login, password or code is wrong, or the code was used")
     );
-    return *session;
+    need_not_held(is_held);
+    return session;
 }
 
 // The browser chooses the TOTP secret, so whoever passes the link on never sees it.
@@ -108,6 +123,7 @@ Json enrol_staff(Gateway& gateway, const Call& call) {
         {digest, credential_time()}
     );
     need_invitation(person.has_value());
+    need_not_held(is_staff_held(gateway, person->integer("id")));
     const bool is_first = person->is_null("login");
     const std::string login = is_first ? read_login(in) : person->text("login");
     const std::string name = is_first ? in.text("name", 64) : person->text("name");
@@ -164,6 +180,7 @@ Staff staff_of_session(Gateway& gateway, const Call& call) {
     std::optional<Staff> staff =
         session ? find_staff(gateway, session->integer("staff")) : std::nullopt;
     need(staff.has_value(), 401, "session_invalid", tr("the session has ended: log in again"));
+    need_not_held(is_staff_held(gateway, staff->number));
     if (session->integer("used") + session_touch_s < time) {
         gateway.db().run("UPDATE sessions SET used = $2 WHERE token = $1", {token, time});
     }

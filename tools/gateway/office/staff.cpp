@@ -1,11 +1,14 @@
 #include "tools/gateway/office/staff.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/approvals.h"
 #include "tools/gateway/office/audit.h"
 #include "tools/gateway/office/login_factors.h"
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/office/sessions.h"
+
+#include <fmt/ranges.h>
 
 namespace tanji::gateway {
 namespace {
@@ -92,6 +95,7 @@ void disable_staff(Gateway& gateway, std::int64_t number) {
         "wrong_codes = 0, is_demo = 0 WHERE id = $1",
         {number}
     );
+    gateway.db().run("DELETE FROM held_staff WHERE id = $1", {number});
     end_sessions_of(gateway.db(), number);
 }
 
@@ -231,7 +235,8 @@ void add_first_invitations(Gateway& gateway, FieldReader& in) {
     gateway.on_start([&gateway, digests] {
         gateway.db().transaction([&] {
             gateway.db().lock("staff");
-            if (gateway.db().one("SELECT id FROM staff LIMIT 1")) {
+            const bool may_be_used = is_careful(gateway) && last_restore(gateway);
+            if (may_be_used || gateway.db().one("SELECT id FROM staff LIMIT 1")) {
                 return;
             }
             for (const auto& [roles, digest] : digests) {
@@ -239,6 +244,48 @@ void add_first_invitations(Gateway& gateway, FieldReader& in) {
             }
         });
     });
+}
+
+// Sessions end for good, because their logout may be lost. So do the first invitations of a
+// database that replaces a lost one.
+void hold_staff(Gateway& gateway, const LostPeriod& lost) {
+    if (!is_careful(gateway)) {
+        return;
+    }
+    Database& db = gateway.db();
+    for (const Row& person :
+         db.all("SELECT id, login FROM staff WHERE password IS NOT NULL OR invitation IS NOT NULL"
+         )) {
+        const std::int64_t number = person.integer("id");
+        if (lost.from == 0 && person.is_null("login")) {
+            disable_staff(gateway, number);
+        } else {
+            db.run("INSERT INTO held_staff (id) VALUES ($1) ON CONFLICT DO NOTHING", {number});
+            end_sessions_of(db, number);
+        }
+    }
+}
+
+void report_held_staff(Gateway& gateway, RecoveryReport& report) {
+    std::vector<std::string> logins;
+    for (const Row& person : gateway.db().all(
+             "SELECT id, login, roles FROM held_staff JOIN staff USING (id) "
+             "WHERE password IS NOT NULL OR invited_until > $1 ORDER BY id",
+             {credential_time()}
+         )) {
+        const std::string login = person.is_null("login") ? fmt::format("#{}", person.integer("id"))
+                                                          : person.text("login");
+        logins.push_back(
+            fmt::format("{} ({})", login, fmt::join(names_of_roles(roles_of_row(person)), " "))
+        );
+    }
+    if (!logins.empty() && recovery_hold(gateway)) {
+        report.waiting.push_back(
+            tr("these staff logins and invitations work again after --finish: {}. To disable one "
+               "first, admit a manager with `tanji-gateway staff invite LOGIN`",
+               fmt::to_string(fmt::join(logins, ", ")))
+        );
+    }
 }
 
 }  // namespace
@@ -275,6 +322,11 @@ std::optional<Staff> find_staff(Gateway& gateway, std::int64_t number) {
         .limits = {{"tickets", settings.tickets_a_day}}
     };
     return Staff{.number = number, .roles = roles_of_row(*person), .key = key};
+}
+
+bool is_staff_held(Gateway& gateway, std::int64_t number) {
+    return gateway.db().one("SELECT id FROM held_staff WHERE id = $1", {number}) &&
+           recovery_hold(gateway);
 }
 
 Json staff_json(Gateway& gateway, std::int64_t number) {
@@ -405,6 +457,17 @@ void add_staff(Gateway& gateway, FieldReader& in) {
     route("POST /v1/staff/{staff}/roles", administrator, change_roles);
     route("POST /v1/staff/{staff}/disable", administrator | manager, disable_at_once);
     add_first_invitations(gateway, in);
+    add_recovery_steps(
+        gateway,
+        {
+            .name = "staff",
+            .after_restore = tr("repeat what staff did then: disable logins, change roles, reject "
+                                "requests and answer cases"),
+            .on_restore = std::bind_front(hold_staff, std::ref(gateway)),
+            .on_finish = [&gateway] { gateway.db().run("DELETE FROM held_staff"); },
+            .report = std::bind_front(report_held_staff, std::ref(gateway)),
+        }
+    );
 }
 
 }  // namespace tanji::gateway

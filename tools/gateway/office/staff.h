@@ -20,6 +20,9 @@ StaffRoles roles_named(const std::vector<std::string>& names);
 
 // The person with their current roles. Nothing unless they have enrolled and are not disabled.
 std::optional<Staff> find_staff(Gateway& gateway, std::int64_t number);
+// Whether the person's login or invitation waits for an open recovery, because the restore may
+// have undone its disabling. A new invitation ends the wait.
+bool is_staff_held(Gateway& gateway, std::int64_t number);
 // Number, login, name and roles. Null for 0, which stands for the gateway or its terminal.
 Json staff_json(Gateway& gateway, std::int64_t number);
 

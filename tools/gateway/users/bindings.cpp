@@ -170,6 +170,9 @@ bool bind_login(
 void drop_logins_of_ended_keys(
     Gateway& gateway, const User& user, const std::optional<client::AccountView>& view
 ) {
+    if (!view && is_doubtful_account(gateway.db(), user.account)) {
+        return;  // it may be opened again with the same key
+    }
     for (const Row& row : added_logins_of(gateway, user)) {
         if (!view || !view->has_valid_key(row.text("adder"))) {
             drop_added_login(gateway, user, row.text("way"));

@@ -1,5 +1,6 @@
 #include "tools/gateway/users/login_changes.h"
 
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/user_table.h"
@@ -111,6 +112,9 @@ Json request_rebinding(Gateway& gateway, const Call& call) {
 }
 
 void finish_rebindings(Gateway& gateway) {
+    if (recovery_hold(gateway)) {
+        return;
+    }
     const std::vector<Row> due = gateway.db().all(
         "SELECT account FROM rebindings WHERE state='waiting' AND at<=$1 LIMIT 100", {now()}
     );
@@ -146,6 +150,19 @@ void restart_rebinding_waits(Gateway& gateway) {
                 begin_rebinding_wait(gateway, *rebinding);
             }
         });
+    }
+}
+
+void report_held_rebindings(Gateway& gateway, RecoveryReport& report) {
+    if (!recovery_hold(gateway)) {
+        return;
+    }
+    for (const Row& row :
+         gateway.db().all("SELECT case_id FROM rebindings WHERE state='waiting'")) {
+        report.waiting.push_back(
+            tr("the rebinding of case {} waits, because its holder may have cancelled it",
+               row.integer("case_id"))
+        );
     }
 }
 
@@ -277,6 +294,14 @@ void add_login_changes(Gateway& gateway) {
             restart_rebinding_waits(gateway);
         }
     });
+    add_recovery_steps(
+        gateway,
+        {
+            .name = "rebindings",
+            .on_restore = [&gateway](const LostPeriod&) { restart_rebinding_waits(gateway); },
+            .report = std::bind_front(report_held_rebindings, std::ref(gateway)),
+        }
+    );
     gateway.every_round("rebindings", [&gateway] { finish_rebindings(gateway); });
     gateway.daily("old_rebindings", [&gateway] {
         gateway.db().run(

@@ -532,6 +532,7 @@ Json log_in(Gateway& gateway, const Call& call) {
         {"token", token_of(gateway, session)},
         {"expires_at", session.began + token_seconds},
         {"account", or_null(user ? user->account : session.account)},
+        {"account_lost", user && is_lost_account(gateway, user->account)},
         {"evidence", or_null(user ? evidence_of(gateway, session) : "")},
         {"phone", or_null(last_digits(session.phone))},
         {"rebinding", rebinding ? rebinding->json() : Json(nullptr)},
@@ -595,6 +596,12 @@ Session session_of(Gateway& gateway, std::string_view token) {
         .is_fresh = second != stale_line,
         .phone = unseal_phone(gateway, phone),
     };
+}
+
+std::vector<std::string> identity_providers(Gateway& gateway) {
+    std::vector<std::string> ways = gateway.state<LoginWays>().names;
+    std::erase_if(ways, [](const std::string& way) { return way == "key" || way == "demo"; });
+    return ways;
 }
 
 std::string evidence_of(Gateway& gateway, const Session& session) {

@@ -73,6 +73,22 @@ void finish_user_review(Database& db, const std::string& account, const UserRevi
     );
 }
 
+void doubt_accounts_since(Database& db, TimeS time) {
+    db.run(
+        "INSERT INTO doubtful_accounts (account) SELECT account FROM users WHERE joined>=$1 "
+        "ON CONFLICT DO NOTHING",
+        {time}
+    );
+}
+
+bool is_doubtful_account(Database& db, const std::string& account) {
+    return db.one("SELECT account FROM doubtful_accounts WHERE account=$1", {account}).has_value();
+}
+
+bool confirm_account(Database& db, const std::string& account) {
+    return db.run("DELETE FROM doubtful_accounts WHERE account=$1", {account}) == 1;
+}
+
 bool record_user_erasure(Database& db, const std::string& account, TimeMs requested_at) {
     const std::int64_t changed = db.run(
         "UPDATE users SET erased=$2, "
@@ -81,6 +97,11 @@ bool record_user_erasure(Database& db, const std::string& account, TimeMs reques
         {account, requested_at}
     );
     return changed == 1;
+}
+
+TimeMs last_user_erasure(Database& db, const std::string& account) {
+    const auto user = db.one("SELECT erased FROM users WHERE account=$1", {account});
+    return user ? user->integer("erased") : 0;
 }
 
 void lower_kept_grams(Database& db, const std::string& account, std::int64_t grams) {

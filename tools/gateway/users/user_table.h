@@ -1,5 +1,6 @@
-// The owner of `users`, which has a row for each account that the wallet knows, and of `openings`,
-// which has the sign-ups that the ledger has yet to answer. Their schema is in wallet/wallet.cpp.
+// The owner of `users`, which has a row for each account that the wallet knows, of `openings`,
+// which has the sign-ups that the ledger has yet to answer, and of `doubtful_accounts`. Their
+// schema is in wallet/wallet.cpp.
 //
 // Each function is one statement, which joins the caller's transaction.
 
@@ -59,12 +60,22 @@ struct UserReview {
 };
 void finish_user_review(Database& db, const std::string& account, const UserReview& review);
 
+// --- After the ledger went back ---
+
+// The accounts of users who joined since then are doubtful, until the ledger shows them.
+void doubt_accounts_since(Database& db, TimeS time);
+bool is_doubtful_account(Database& db, const std::string& account);
+// Returns whether it was doubtful.
+bool confirm_account(Database& db, const std::string& account);
+
 // --- Erasure and closure ---
 
 // Adds the user's rows of `earned` to the total that outlasts an erasure. The caller must then
 // delete them. Returns false, and changes nothing, if this erasure or a later one is recorded: both
 // a notice and a review can report it.
 bool record_user_erasure(Database& db, const std::string& account, TimeMs requested_at);
+// 0 if none is recorded.
+TimeMs last_user_erasure(Database& db, const std::string& account);
 // Lowers that total, at most to 0, after the correction of an erased month.
 void lower_kept_grams(Database& db, const std::string& account, std::int64_t grams);
 void delete_user_row(Database& db, const std::string& account);

@@ -1,6 +1,7 @@
 #include "tools/gateway/users/users.h"
 
 #include "tools/gateway/users/credentials.h"
+#include "tools/gateway/users/user_table.h"
 
 namespace tanji::gateway {
 namespace {
@@ -68,6 +69,10 @@ std::optional<client::AccountView> read_account(Gateway& gateway, const std::str
     }
     client::AccountView view = client::read_account(answer.json, gateway.node().rules());
     return view.kind == "user" ? std::optional(std::move(view)) : std::nullopt;
+}
+
+bool is_lost_account(Gateway& gateway, const std::string& account) {
+    return is_doubtful_account(gateway.db(), account) && !read_account(gateway, account);
 }
 
 }  // namespace tanji::gateway

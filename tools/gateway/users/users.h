@@ -34,6 +34,9 @@ Json user_json(const User& user);
 
 // What the node shows of an account. Nothing unless it is a user's, in this member's custody.
 std::optional<client::AccountView> read_account(Gateway& gateway, const std::string& account);
+// Whether the ledger has gone back to before this user's account was opened. Its first login or the
+// counter may then open it again, under the same ID. REQUIRES: outside a transaction.
+bool is_lost_account(Gateway& gateway, const std::string& account);
 
 // Reads the field `envelope`, which must have exactly one signature.
 ledger::Envelope read_envelope_field(FieldReader& in);
@@ -67,6 +70,8 @@ void need_no_account(Gateway& gateway, const std::string& login);
 std::vector<std::string> logins_of(Gateway& gateway, const User& user);
 // The ways of the user's logins, beginning with the first.
 std::vector<std::string> login_ways_of(Gateway& gateway, const User& user);
+// Those of `wechat` and `oidc` that the settings have.
+std::vector<std::string> identity_providers(Gateway& gateway);
 // The user of a login that has just succeeded, whose union login is then stored. An unknown login
 // replaces the WeChat login of the account that has its union login.
 std::optional<User> recognise_login(Gateway& gateway, const Session& session);

@@ -1,10 +1,13 @@
 // Follows the node's notices: adds up grams by month, passes notices on as webhooks, and carries
 // out erasures and closures. A page's effects and its cursor are one transaction, so each notice
 // counts once, also after a crash or a restored backup. Where notices are not enough (an older
-// account, a deficit, a recovery, a closure, pruned notices), a review reads the account itself.
+// account, a deficit, a recovery, a closure, pruned notices, a ledger that went back), a review
+// reads the account itself.
 
 #include "ledger/base/text.h"
 #include "tools/gateway/campaigns/campaigns.h"
+#include "tools/gateway/core/ledger_reads.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/grants/grants.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/office/cases.h"
@@ -22,8 +25,10 @@ namespace {
 
 constexpr std::int64_t reviews_a_round = 1'000;
 constexpr TimeS review_pause_seconds = 60;
+constexpr TimeS unreadable_pause_seconds = 6 * 3'600;
 
-// After pruned notices all accounts are recounted in order. This mark has the last one so far.
+// After pruned notices or a rewind, all accounts are recounted in order. This mark has the last one
+// so far.
 constexpr std::string_view recount_mark = "recounted";
 constexpr std::string_view recount_done = "z";  // beyond every account
 
@@ -176,7 +181,10 @@ void apply_notice(Gateway& gateway, const JsonValue& notice, const std::string& 
         end_links_of(gateway, user.account);
     }
     if (gateway.outbox().wants("notice." + kind)) {
-        gateway.outbox().webhook("notice." + kind, id, user_json(user).add("notice", notice));
+        // A ledger that went back uses its leaf indexes again. An expiry's ID has none.
+        const std::string event =
+            kind == "expiry" ? id : fmt::format("{} {}", id, required_number(notice, "time"));
+        gateway.outbox().webhook("notice." + kind, event, user_json(user).add("notice", notice));
     }
 }
 
@@ -192,7 +200,27 @@ void hold_notice_cursor(Gateway& gateway, const std::string& after) {
     need(is_unmoved, 503, "job_overtaken", tr("another instance has taken over the job"));
 }
 
+// Moves the cursor back to the cut, and recounts all accounts. A cursor begins with its leaf and
+// line (api/routes/notices.cpp).
+void rewind_notices(Gateway& gateway, const std::optional<LedgerCut>& cut) {
+    if (!cut) {
+        return;
+    }
+    Bytes position;
+    append_u64(position, cut->size);
+    append_u32(position, 0);
+    gateway.db().transaction([&] {
+        gateway.db().lock("notices");
+        const Bytes cursor = from_base64url(gateway.marked("notices").value_or("")).value_or("");
+        if (cursor.size() >= position.size() && read_u64(cursor) >= cut->size) {
+            gateway.mark("notices", to_base64url(position + cursor.substr(position.size())));
+        }
+        gateway.mark(recount_mark, "0");
+    });
+}
+
 void follow_notices(Gateway& gateway) {
+    reconcile_if_due(gateway, "wallet");
     for (bool is_caught_up = false; !is_caught_up && !gateway.is_stopping();) {
         const std::string after = gateway.marked("notices").value_or("now");
         const Answer page = gateway.node().get(
@@ -250,30 +278,103 @@ void keep_dispute_case(Gateway& gateway, const std::string& account, bool is_dis
     }
 }
 
+// What a recount has read from the node.
+struct Recount {
+    JsonValue earned;
+    TimeS first_issue = 0;  // of the account's rides, if it could earn a sign-up bonus
+    bool is_erasure_lost = false;
+};
+
+Recount read_recount(Gateway& gateway, const client::AccountView& view) {
+    const std::string target = "/v1/accounts/" + view.account + "/earned";
+    const auto leaf_of = [](const JsonValue& batch) {
+        return required_number(batch, "leaf_index");
+    };
+    const TimeMs erased = last_user_erasure(gateway.db(), view.account);
+    if (erased > view.erasure_asked_at.value_or(0)) {
+        // The ledger has lost the erasure. Only later batches count, so that it holds here.
+        const std::string month = to_text(civil_from_day(day_of(erased / ms_per_s))).substr(0, 7);
+        const JsonValue all = gateway.node().read(target + "?batches_from=" + month);
+        std::vector<Json> later;
+        for (const JsonValue& batch : required_list(all, "batches")) {
+            if (read_entry(gateway, leaf_of(batch)).time > erased / ms_per_s) {
+                later.emplace_back(batch);
+            }
+        }
+        const Json earned = json_object({{"months", later}, {"as_of", member_of(all, "as_of")}});
+        return {.earned = json_of(earned), .is_erasure_lost = true};
+    }
+    Recount recount{.earned = gateway.node().read(target)};
+    const JsonValue::Array& months = required_list(recount.earned, "months");
+    if (months.empty() || view.erasure_asked_at || !member_of(recount.earned, "pruned").is_null()) {
+        return recount;
+    }
+    const std::string month = required_text(months.front(), "month");
+    if (campaign_between(
+            gateway.db(), "sign-up", day_from_civil(parse_date(month + "-01").value()), today()
+        )) {
+        const JsonValue all = gateway.node().read(target + "?batches_from=" + month);
+        const JsonValue::Array& batches = required_list(all, "batches");
+        const auto first = std::ranges::min_element(batches, {}, leaf_of);
+        recount.first_issue =
+            first == batches.end() ? 0 : read_entry(gateway, leaf_of(*first)).time;
+    }
+    return recount;
+}
+
+// Only the holder's key can repeat an erasure or closure that the ledger has lost.
+void store_recount(
+    Gateway& gateway, const User& user, const client::AccountView& view, const Recount& recount
+) {
+    Database& db = gateway.db();
+    erase_user(gateway, user, view.erasure_asked_at.value_or(0));
+    if (recount.first_issue != 0) {
+        db.run("DELETE FROM earned WHERE account=$1", {user.account});  // none came before it
+        note_issued_ride(gateway, user.account, recount.first_issue, 0);
+    }
+    replace_months(gateway, user.account, recount.earned);
+    finish_user_recount(
+        db, user.account, required_number(member_of(recount.earned, "as_of"), "size")
+    );
+    confirm_account(db, user.account);
+    if (recount.is_erasure_lost) {
+        const Message text =
+            tr("A system fault has lost your request to erase your records from the ledger. Please "
+               "ask again");
+        add_message(gateway, {.kind = "request_lost", .account = user.account, .text = text});
+    }
+    if (user.is_closing && !view.closed_at) {
+        const Message text =
+            tr("Your account is no longer being closed. If you still want to close it, please ask "
+               "again");
+        add_message(gateway, {.kind = "request_lost", .account = user.account, .text = text});
+    }
+}
+
 // Updates a user from the account on the ledger. With `recounts`, it first carries out any erasure
-// whose notice was missed, and replaces the grams by month.
+// whose notice was missed, replaces the grams by month, and notes a sign-up bonus that is due. If
+// the node does not show the account, the recount stays due.
 void review_user(Gateway& gateway, const User& user, bool recounts) {
     Database& db = gateway.db();
     const std::string cursor = gateway.marked("notices").value_or("now");
+    const bool was_doubtful = is_doubtful_account(db, user.account);
     const auto view = read_account(gateway, user.account);
-    const JsonValue earned = recounts && view
-                                 ? gateway.node().read("/v1/accounts/" + user.account + "/earned")
-                                 : JsonValue{};
+    const Recount recount = recounts && view ? read_recount(gateway, *view) : Recount{};
     const auto change = view ? view->change : std::nullopt;
     const bool is_disputed = change && change->kind == "disputed";
     const TimeS recovers =
         is_disputed || (change && change->kind == "recovery") ? change->at / ms_per_s : 0;
     const TimeS closes = view ? view->closed_at.value_or(0) / ms_per_s : 0;
     const TimeS due = std::max(closes, recovers);
-    const TimeS next_review = due == 0 ? 0 : std::max(due + 1, now() + review_pause_seconds);
+    TimeS next_review = due == 0 ? 0 : std::max(due + 1, now() + review_pause_seconds);
     db.transaction([&] {
         hold_notice_cursor(gateway, cursor);
-        if (!earned.is_null()) {
-            erase_user(gateway, user, view->erasure_asked_at.value_or(0));
-            replace_months(gateway, user.account, earned);
-            finish_user_recount(
-                db, user.account, required_number(member_of(earned, "as_of"), "size")
-            );
+        if (recounts && view) {
+            store_recount(gateway, user, *view, recount);
+        } else if (recounts) {
+            request_user_recount(db, user.account);
+            const bool is_reopened = was_doubtful && !is_doubtful_account(db, user.account);
+            next_review = now() + (is_reopened ? 0 : unreadable_pause_seconds);
         }
         keep_dispute_case(gateway, user.account, is_disputed);
         finish_user_review(
@@ -335,6 +436,16 @@ void add_notice_jobs(Gateway& gateway) {
             }
         });
     });
+    add_recovery_steps(
+        gateway,
+        {
+            .name = "wallet",
+            .after_rewind = tr("freeze again the accounts that staff froze then, also for "
+                               "rebindings, and ask holders to repeat their freezes, changes of "
+                               "phone, objections, erasures and closures"),
+            .reconcile = std::bind_front(rewind_notices, std::ref(gateway)),
+        }
+    );
     gateway.every_round("notices", [&gateway] { follow_notices(gateway); });
     gateway.every_round("reviews", [&gateway] { review_users(gateway); });
     gateway.daily("leftovers", [&gateway] { delete_leftovers(gateway); });

@@ -5,6 +5,7 @@
 // the gateway can end one but cannot start one.
 
 #include "ledger/log/command.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/wallet/wallet.h"
 #include "tools/lib/base/files.h"
 
@@ -249,6 +250,13 @@ void add_pooling(Gateway& gateway, FieldReader& in) {
     route("POST /v1/me/pooling/assignments", anyone, store_assignments);
     route("GET /v1/pooling/assignments?after", "pool", list_assignments);
     route("POST /v1/pooling/outcomes", "pool", record_assignments);
+    // A restore may have lost a withdrawal, and a rewind the credits. Consenting phones sign again.
+    const auto delete_waiting = [&gateway](const auto& /*loss*/) {
+        gateway.db().run("UPDATE pool_commands SET envelope=NULL WHERE envelope IS NOT NULL");
+    };
+    add_recovery_steps(
+        gateway, {.name = "pooling", .on_restore = delete_waiting, .on_rewind = delete_waiting}
+    );
     // A row outlives its command, so that an interrupted run can still report the outcome.
     gateway.daily("old_assignments", [&gateway] {
         gateway.db().run(

@@ -2,6 +2,7 @@
 // and their groups. A request reads only the user's own rows, whatever the number of users, because
 // deciles and group sums are computed once a night. Groups exist only in this database.
 
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/users/credentials.h"
 #include "tools/gateway/users/login_changes.h"
@@ -19,6 +20,7 @@ constexpr std::int64_t ranked_people_min = 20;
 constexpr std::int64_t groups_of_user_max = 5;
 constexpr std::size_t group_name_bytes_max = 120;
 constexpr TimeS invitation_seconds = 7 * 86'400;
+constexpr TimeS restore_shown_seconds = 90 * 86'400;
 
 std::string current_wallet_month() {
     return to_text(civil_from_day(today())).substr(0, 7);
@@ -146,6 +148,15 @@ void leave_group(Gateway& gateway, const std::string& account, const std::string
     }
 }
 
+// The time of a recent restore that may have lost this user's changes, or null. A user without
+// `policy` did not sign up in this database.
+Json restore_concerning(Gateway& gateway, const Row& user) {
+    const auto lost = last_restore(gateway);
+    const bool is_concerned = lost && lost->until > now() - restore_shown_seconds &&
+                              (user.integer("joined") <= lost->until || user.is_null("policy"));
+    return is_concerned ? Json(lost->until) : Json(nullptr);
+}
+
 Json profile_of(Gateway& gateway, const User& user) {
     // One statement, so that a concurrent erasure cannot make grams count twice.
     const std::vector<Row> rows = gateway.db().all(
@@ -190,6 +201,9 @@ Json profile_of(Gateway& gateway, const User& user) {
         {"account", user.account},
         {"joined", own.integer("joined")},
         {"logins", login_ways_of(gateway, user)},
+        {"logins_wanted",
+         user.login.empty() ? identity_providers(gateway) : std::vector<std::string>()},
+        {"restored_at", restore_concerning(gateway, own)},
         {"phone", or_null(phone_hint(gateway, user.account))},
         {"rebinds_at", is_rebinding ? Json(rebinding->at) : Json(nullptr)},
         {"may_replace_login", may_replace_login(gateway, user.account)},

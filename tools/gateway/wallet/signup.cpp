@@ -5,6 +5,7 @@
 // one opening or claim at a time.
 
 #include "ledger/log/command.h"
+#include "tools/gateway/core/recovery.h"
 #include "tools/gateway/users/credentials.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/phones.h"
@@ -97,10 +98,26 @@ bool count_attempt(Gateway& gateway, std::string_view what, std::string_view own
 
 // The reservation comes first: it waits for a concurrent end_opening() of this login, so
 // need_no_account() sees the user that it has added.
-void begin_opening(Gateway& gateway, const std::string& login) {
+void begin_opening(Gateway& gateway, const std::string& login, bool reopens = false) {
     const bool is_reserved = reserve_opening(gateway.db(), login);
     need(is_reserved, 409, "opening_pending", tr("Your account is being opened. Try again soon"));
-    need_no_account(gateway, login);
+    if (!reopens) {
+        need_no_account(gateway, login);
+    }
+}
+
+// A database that replaces a lost one would give each known login a second account.
+bool are_signups_held(Gateway& gateway) {
+    const auto lost = recovery_hold(gateway);
+    return lost && lost->from == 0;
+}
+
+void report_held_signups(Gateway& gateway, RecoveryReport& report) {
+    if (are_signups_held(gateway)) {
+        report.waiting.push_back(
+            tr("sign-ups wait, because earlier users would get a second account")
+        );
+    }
 }
 
 // What the gateway stores of a person who joined. `note` has `account` and `policy`, and either
@@ -129,6 +146,9 @@ void end_opening(Gateway& gateway, const Answer& answer, const JsonValue& note) 
     }
     if (answer.ok()) {
         add_new_user(gateway.db(), account);
+        if (confirm_account(gateway.db(), account)) {
+            request_user_recount(gateway.db(), account);
+        }
         record_user(gateway, note);
         delete_claim_code(gateway.db(), account);
     } else {
@@ -159,17 +179,29 @@ Submission opening_submission(
 ) {
     const JsonValue& body = request.command.body;
     need_signable(text_of(body, "kind") == "user" && member_of(body, "owner").is_null());
-    need_no_account(gateway, request.session.login);
+    need(
+        !are_signups_held(gateway),
+        409,
+        "recovery_open",
+        tr("Sign-up is paused while the operator restores its data. Try again later")
+    );
+    const auto holder = user_of_account(gateway, request.account);
+    const bool is_lost = holder && is_lost_account(gateway, request.account);
+    if (is_lost) {
+        need_signable(holder->login == request.session.login);
+    } else {
+        need_no_account(gateway, request.session.login);
+    }
     need_age(request.is_over_14);
     Submission submission = signup_submission(gateway, request);
     const std::string from =
         "signups_of_address:" + gateway.mac({"address", address}).substr(0, 16);
     submission.completion.note.add("charges", charges_note({from, "signups"}));
-    submission.alongside = [&gateway, &request, from] {
+    submission.alongside = [&gateway, &request, from, is_lost] {
         const SignupLimits& limits = gateway.state<SignupLimits>();
-        begin_opening(gateway, request.session.login);
+        begin_opening(gateway, request.session.login, is_lost);
         if (!request.session.phone.empty()) {
-            reserve_phone(gateway, request.session.phone, "");
+            reserve_phone(gateway, request.session.phone, is_lost ? request.account : "");
         }
         count_attempt(gateway, "signups", request.session.login);
         gateway.limit(from, 1, limits.signups_of_address);
@@ -382,7 +414,10 @@ Json open_at_counter(Gateway& gateway, const Call& call) {
     in.finish();
     need_age(is_over_14 || !guardian.empty());
     need_policy(gateway, policy);
-    if (!gateway.db().one("SELECT account FROM users WHERE name=$1", {name})) {
+    const auto known = gateway.db().one("SELECT account FROM users WHERE name=$1", {name});
+    if (known && is_lost_account(gateway, known->text("account"))) {
+        open_keyless(gateway, call, name, json_object({{"policy", policy}, {"name", name}}));
+    } else if (!known) {
         gateway.db().transaction([&] {
             if (!number.empty()) {
                 need_free_phone(gateway, number, "");
@@ -459,6 +494,20 @@ void add_signup(Gateway& gateway, FieldReader& in) {
     route("POST /v1/me/claim", anyone, look_up_claim);
     route("POST /v1/users", "users", open_at_counter);
     route("POST /v1/claim-codes", "users", issue_claim_code);
+    add_recovery_steps(
+        gateway,
+        {
+            .name = "sign-ups",
+            .after_restore = tr("repeat the counter's sign-ups, and rebindings"),
+            .after_rewind = tr("ask people who signed up then to sign up again, with the same "
+                               "login or at the counter"),
+            .on_rewind =
+                [&gateway](const LedgerCut& cut) {
+                    doubt_accounts_since(gateway.db(), cut.time - clock_tolerance_ms / ms_per_s);
+                },
+            .report = std::bind_front(report_held_signups, std::ref(gateway)),
+        }
+    );
     gateway.daily("users", [&gateway] {
         gateway.db().run("DELETE FROM claims WHERE expires<$1 AND login IS NULL", {now()});
         const auto users = gateway.db().one("SELECT COUNT(*) AS n FROM users");

@@ -51,6 +51,9 @@ CREATE TABLE other_logins (login TEXT PRIMARY KEY,
     adder TEXT NOT NULL, UNIQUE (account, way))
 )";
 
+constexpr std::string_view doubtful_account_table =
+    "CREATE TABLE doubtful_accounts (account TEXT PRIMARY KEY)";
+
 constexpr std::string_view wallet_example = R"([wallet]
 policy = "privacy-policy.txt"
 # providers = { metro = "https://app.metro.example/link" }
@@ -127,7 +130,7 @@ Part wallet_part() {
         .name = "wallet",
         .role = "operator",
         .command_types = {"account.freeze", "account.open", "account.recover"},
-        .schema = {wallet_tables, pooling_tables, login_tables},
+        .schema = {wallet_tables, pooling_tables, login_tables, doubtful_account_table},
         .example = wallet_example,
         .files =
             [](const JsonValue*) {
