@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { afterEach, describe, test } from 'node:test';
 import { city, fresh, lacks, openId, shop, wallet } from './city.mjs';
+import { run } from './machine.mjs';
 import { freshCard, person, report, ride, settle, ticketFor } from './people.mjs';
 
 const skip = city.isPostgres || lacks('chromium');
@@ -77,6 +78,40 @@ describe('the wallet page', () => {
       assert.equal(await window.page.locator('[data-backup]').count(), 0);
     }
 
+    const accountOn = (page) => page.evaluate("JSON.parse(localStorage['tanji.wallet']).account");
+
+    async function bindLoginAfterRestore(window) {
+      await wallet.sql(`UPDATE users SET login = NULL WHERE account = '${await accountOn(window.page)}'`);
+      for (const option of ['--begin', '--finish --yes']) await run('tanji-gateway', `recover ${option}`, { cwd: wallet.folder });
+      await window.page.reload();
+      await shows(window.page, '[data-add-login]');
+      await lookAt(window, 'restored');
+      await window.page.click('[data-add-login]');
+      await shows(window.page, '[role=status]', 'has its login');
+      await visit(window.page, '');
+      await window.page.click('[data-check-links]');
+      await shows(window.page, '[data-card]');
+      await visit(window.page, '');
+      await shows(window.page, '[data-total]');
+      await window.page.locator('.w-requests .w-row').first().waitFor({ state: 'detached' });
+    }
+
+    /** Gives the login of `account` one that the ledger lacks. */
+    async function reopenLostAccount(account) {
+      const lost = fresh();
+      await wallet.sql(`UPDATE users SET account = '${lost}' WHERE account = '${account}'`);
+      await wallet.sql(`INSERT INTO doubtful_accounts VALUES ('${lost}')`);
+      const window = await openPhone(`#/wallet/join/${lost}`);
+      await window.page.check('[name=keep]');
+      await window.page.click('[data-open=join] button');
+      await window.page.click('[data-check-account]');
+      await shows(window.page, '.w-aside', 'opened again');
+      await lookAt(window, 'lost');
+      await acceptAndSignUp(window.page);
+      await window.page.getByRole('link', { name: 'Link', exact: true }).waitFor();
+      assert.equal(await accountOn(window.page), lost);
+    }
+
     const first = await openPhone('?error=access_denied&state=1', 'Mozilla/5.0 (iPhone; CPU iPhone OS 14_0 like Mac OS X) Version/14.0 Safari/604.1');
     const { page } = first;
     await shows(page, '[role=alert]', 'cancelled');
@@ -98,6 +133,7 @@ describe('the wallet page', () => {
     await settle();
     await shows(page, '[data-verification=verified] [data-total]', '560 g');
     await copyKeyToAnotherBrowser(first);
+    await bindLoginAfterRestore(first);
 
     await visit(page, 'me');
     await page.click('[data-pooling=off]');
@@ -130,7 +166,9 @@ describe('the wallet page', () => {
     await second.page.reload();
     await shows(second.page, '[data-total]', '560 g');
     await refundAndCorrect(second.page, trip);
+    const account = await accountOn(second.page);
     await signOutInAnotherTab(second);
+    await reopenLostAccount(account);
     assert.deepEqual(second.faults.filter((fault) => !fault.startsWith('asks http://127.0.0.1:')), []);
   });
 });

@@ -5,6 +5,7 @@ import { createRequire } from 'node:module';
 import { after, before, describe, test } from 'node:test';
 import { dataOf, hostSample, idle, picture, scan, sees, tap } from '../../api/js/test/phone/host.mjs';
 import { city, consentText, envelopeOf, fresh, lacks, policyText, shop, until, wallet, weChat } from './city.mjs';
+import { run } from './machine.mjs';
 import { freshCard, report, ride, settle, ticketFor } from './people.mjs';
 
 const chromium = ['chromium-headless-shell', 'chromium']
@@ -20,10 +21,10 @@ describe('the WeChat mini-program', { skip }, () => {
   const pullDown = (phone) => phone.evaluate(() => globalThis.pageNow().onPullDownRefresh());
 
   /** Each step builds on the last, so a failure skips the rest. */
-  const step = (name, run) =>
+  const step = (name, act) =>
     test(name, async (context) => {
       if (hasFailed) return context.skip();
-      await run().catch(async (error) => {
+      await act().catch(async (error) => {
         hasFailed = true;
         context.diagnostic(await page.textContent('#page'));
         throw error;
@@ -116,6 +117,33 @@ describe('the WeChat mini-program', { skip }, () => {
     for (const text of ['兑换成功', '仍是 1.12 公斤', '920']) await sees(page, text);
     await picture(page, 'done');
     await tap(page, '完成');
+  });
+
+  step('asks for a login and a check of the links after a restore', async () => {
+    const [{ account }] = await wallet.sql(`UPDATE users SET login = NULL WHERE login LIKE '% ${openid}' RETURNING account`);
+    for (const option of ['--begin', '--finish --yes']) await run('tanji-gateway', `recover ${option}`, { cwd: wallet.folder });
+    await page.reload();
+    await sees(page, '账户尚未绑定微信');
+    await picture(page, 'restored');
+    for (const text of ['绑定当前微信', '核对我的绑定']) await tap(page, text);
+    await sees(page, card.slice(-4));
+    await tap(page, '首页');
+    await until(() => dataOf(page).then((data) => data.needsLogin === false && !data.needsLinkCheck));
+    assert.deepEqual(await wallet.sql(`SELECT account FROM users WHERE login LIKE '% ${openid}'`), [{ account }]);
+  });
+
+  step('opens an account again that the ledger has lost', async () => {
+    const [account, holder] = [fresh(), `o${fresh()}`];
+    await wallet.sql(`INSERT INTO users (account, login, joined) VALUES ('${account}', 'wechat ${weChat.appid} ${holder}', 0)`);
+    await wallet.sql(`INSERT INTO doubtful_accounts VALUES ('${account}')`);
+    const lost = await openPhone({ loginCode: () => weChat.code(holder) });
+    await holdUp(lost, account);
+    await tap(lost, '扫原手机登录');
+    await sees(lost, '开户记录已丢失');
+    await picture(lost, 'lost');
+    for (const text of ['已满 14 周岁', '我已阅读并同意以上内容', '立即开通']) await tap(lost, text);
+    await until(async () => !(await wallet.sql(`SELECT account FROM doubtful_accounts WHERE account = '${account}'`)).length);
+    await lost.close();
   });
 
   step('adds a second phone, which unlinks the card', async () => {

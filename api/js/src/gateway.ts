@@ -27,6 +27,8 @@ export interface Rebinding {
 export interface Login {
   /** The account of this login. If it is not the wallet's, call `recover`. */
   account: string | null;
+  /** The ledger has lost that account. `signUp` opens it again. */
+  account_lost?: boolean;
   /** The last one that this login has asked for. */
   rebinding?: Rebinding;
 }
@@ -87,6 +89,10 @@ export interface Me {
   account: string;
   /** The ways of the account's logins, such as `wechat`. */
   logins?: string[];
+  /** The account has no login, and should get one of these ways through `addLogin`. */
+  logins_wanted?: string[];
+  /** The gateway was restored from a backup then, and may have lost this user's changes. */
+  restored_at?: number | null;
   /** The last digits of the verified number. */
   phone?: string | null;
   /** Another login gets the account then, unless `cancelRebinding` is called. */
@@ -153,8 +159,8 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
 
   async function login(proof: LoginProof = { login: 'key' }): Promise<Login> {
     session = await send<Session>('/v1/logins', proof.login === 'key' ? await keyProof() : proof);
-    const { account, rebinding } = session;
-    return { account, ...(rebinding && { rebinding }) };
+    const { account, account_lost, rebinding } = session;
+    return { account, ...(account_lost && { account_lost }), ...(rebinding && { rebinding }) };
   }
 
   async function bindLogin(proof: LoginProof, how: 'adds' | 'replaces'): Promise<void> {
@@ -213,7 +219,7 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
     /** With the wallet's key unless stated. */
     login,
 
-    /** Gives the wallet's account a login of another way, issuer or AppID. It cannot recover the account. */
+    /** Gives the wallet's account a login of another way, issuer or AppID. Only its first one can recover it. */
     addLogin: (proof: LoginProof): Promise<void> => bindLogin(proof, 'adds'),
 
     /** Makes this the account's only login. It needs a key that the operator has recovered. */
@@ -240,7 +246,8 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
 
     /** Opens the login's account, and returns its id. If the answer was lost, call it again. */
     async signUp(acceptance: Acceptance): Promise<string> {
-      await cosigned(acceptance, (cosigner) => wallet.create(cosigner)).catch(
+      const lost = session?.account_lost ? session.account : null;
+      await cosigned(acceptance, (cosigner) => wallet.create(cosigner, lost)).catch(
         (refusal: Refusal) => {
           const { account } = refusal.problem as { account?: string };
           if (refusal.code !== 'account_exists' || !account) throw refusal;

@@ -27,9 +27,9 @@ export function phoneCalls(inside: Inside) {
     update(() => (state.names = { ...state.names, [keyid]: name }));
 
   const calls = {
-    /** Opens an account. The operator's back end has to sign, too. */
-    async create(cosigner: Cosigner): Promise<Outcome> {
-      const account = await fresh();
+    /** Opens an account. The operator's back end has to sign, too. `lost` is the id of one that the ledger has lost. */
+    async create(cosigner: Cosigner, lost?: string | null): Promise<Outcome> {
+      const account = lost || (await fresh());
       await take(account);
       const body = { account, kind: 'user' as const, keys: [ownKey], owner: null };
       return send('/v1/accounts', 'account.open', () => body, { cosigner, account });

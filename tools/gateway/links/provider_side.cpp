@@ -193,20 +193,16 @@ struct LinkStart {
     bool resumes = false;               // an interrupted link
 };
 
-// From when none of these links had the card. An ending that was learned just after a restore
+// Whether all these links had ended by then. An ending that was learned just after a restore
 // happened at some time in the lost period.
-TimeS card_free_since(Gateway& gateway, const std::vector<Row>& links) {
+bool had_all_ended(Gateway& gateway, const std::vector<Row>& links, TimeS time) {
     const auto lost = last_restore(gateway);
-    TimeS free_since = 0;
-    for (const Row& link : links) {
-        const TimeS since = link.integer("since");
-        TimeS ended = link.is_null("ended") ? time_s_max : link.integer("ended");
-        if (lost && since <= lost->from && ended <= lost->until + relearning_s) {
-            ended = std::min(ended, lost->from);
-        }
-        free_since = std::max(free_since, ended);
-    }
-    return free_since;
+    return std::ranges::all_of(links, [&](const Row& link) {
+        const TimeS ended = link.is_null("ended") ? time_s_max : link.integer("ended");
+        const bool is_relearned = lost && ended <= lost->until + relearning_s;
+        return ended <= time ||
+               (is_relearned && std::max(link.integer("since"), lost->from) <= time);
+    });
 }
 
 // A link continues the card's latest one if that is the same account's, and is live or was
@@ -237,7 +233,7 @@ LinkStart plan_link_start(
     start.since = start_of_link(links, consent.first_day);
     if (start.continued) {
         start.since = std::min(start.since, start.continued->integer("since"));
-    } else if (former.since > 0 && former.since >= card_free_since(gateway, links)) {
+    } else if (former.since > 0 && had_all_ended(gateway, links, former.since)) {
         start.since = std::min(start.since, former.since);
         start.resumes = true;
     }

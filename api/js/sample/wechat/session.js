@@ -52,12 +52,12 @@ function openSession() {
 }
 
 /**
- * Returns the account of this WeChat user, or null.
+ * Logs in as this WeChat user.
  * @param {import('tanji-kit').Gateway} gateway
  */
 async function logIn(gateway) {
   const { code } = await wx.login();
-  return (await gateway.login({ login: 'wechat', code })).account;
+  return gateway.login({ login: 'wechat', code });
 }
 
 /** @type {import('tanji-kit').Cosigner} */

@@ -34,6 +34,8 @@ export interface Stored {
   /** Whether the gateway had a back office when it was last asked. */
   hasOffice?: boolean;
   inbox?: Inbox;
+  /** Unix seconds of the last loss after which the holder has checked their links. */
+  linksChecked?: number;
 }
 
 export interface Proof {

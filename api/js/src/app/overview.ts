@@ -80,6 +80,10 @@ export interface Overview {
   today: string;
   home: Home;
   me: Me | null;
+  /** Ask for one login in one of these ways, and pass it to `gateway.addLogin`. Usually empty. */
+  loginsWanted: string[];
+  /** A gateway has lost data. Ask the holder to check their links, and then call `confirmLinks`. */
+  needsLinkCheck: boolean;
 }
 
 const windowsOf = (grams: number): number => Math.floor(grams / windowGrams);
@@ -147,6 +151,15 @@ export const pointsOf = ({
   expiring: next && { on: dayBefore(next.on), points: Number(next.points) },
 });
 
+/** Whether a fault has ended the link. Linking the card again resumes it. */
+export const isInterrupted = ({ reason }: Link): boolean =>
+  reason === 'lost' || reason === 'account_unknown';
+
+function lastLossOf(me?: Me | null): number {
+  const endings = (me?.links || []).filter(isInterrupted).map(({ ended }) => ended || 0);
+  return Math.max(me?.restored_at || 0, ...endings);
+}
+
 export function overviewCalls(context: Context) {
   const { wallet, stored, save, fromGateway } = context;
   const total = openTotal(context);
@@ -168,6 +181,8 @@ export function overviewCalls(context: Context) {
       waitingGrams: sum(waiting.map(({ grams }) => grams)),
       verification: total.verification(),
       months: total.months(),
+      loginsWanted: me?.logins_wanted || [],
+      needsLinkCheck: lastLossOf(me) > (stored().linksChecked || 0),
     };
   }
 
@@ -226,6 +241,9 @@ export function overviewCalls(context: Context) {
 
     /** Verifies one month such as `2026-12`, by default the newest. After a failure it verifies all. */
     verifyMonth: (month = 'newest') => verify(undefined, month),
+
+    /** Ends `needsLinkCheck`, until the next loss. */
+    confirmLinks: () => save(({ me }) => ({ linksChecked: lastLossOf(me) })),
 
     /** Asks the providers of the last overview's links. */
     async unsent(): Promise<Unsent[]> {

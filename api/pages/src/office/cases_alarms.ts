@@ -94,6 +94,13 @@ const gatewayAlarms = (): Record<string, Advice> => {
         'This follows a restored backup. Ask the users concerned to link their cards again.',
       ),
     ],
+    links_resumed: [
+      say('用户已重新绑卡，行程需要补传', 'Cards were linked again, and lack rides'),
+      say(
+        '请重新提供告警所列日期以来的行程，不会重复计分。',
+        'Deliver the rides since the day that the alarm names again. None is paid twice.',
+      ),
+    ],
     key_ending: [
       say('网关密钥即将到期', 'The gateway’s key expires soon'),
       forTechnician('在到期前更换密钥。', 'rotate the key before it expires.'),

@@ -11,6 +11,7 @@ import { told } from '../parts/work.js';
 import type { Place } from '../route.js';
 import { say } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
+import { AfterLoss } from '../wallet/after_loss.js';
 import { Home } from '../wallet/home.js';
 import { Screen, Tabs, useInterval } from '../wallet/layout.js';
 import {
@@ -104,12 +105,15 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
     return after;
   };
   const shown = { ...visit, overview, loaded: value, version, refresh, verifyMonth };
+  const addLogin = async (): Promise<void> =>
+    (await loadScreens()).leaveForLogin(visit, { change: 'addLogin' });
   const isOffline = Boolean(troubleOf(answer)) || !navigator.onLine;
   return html`<${Offline.Provider} value=${isOffline}>
     ${isOffline && html`<p class="w-offline" role="status">
       ${say('暂时无法连接，余额为上次保存的数据', 'No connection. Balances are as last saved')}
     </p>`}
     <${Warnings} ...${shown} />
+    ${!screen && html`<${AfterLoss} ...${shown} addLogin=${addLogin} />`}
     <${Guarded} key=${screen === 'rewards' ? screen : [screen, ...rest].join('/')}>
       ${screen
         ? html`<${Later}

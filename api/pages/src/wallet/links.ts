@@ -1,5 +1,6 @@
 // Linking and unlinking cards and meters. The provider identifies one and hands over a ticket, as a QR code or by
 // returning to `#/wallet/link?ticket=…`. The holder then sees its last digits and signs the provider's consent text.
+import { isInterrupted } from '../../../js/src/app/overview.js';
 import { linkStatus } from '../../../js/src/app/help.js';
 import type { Link as Linked, LinkStatus, LinkTerms } from '../../../js/src/gateway.js';
 import { Camera } from '../parts/camera.js';
@@ -306,7 +307,8 @@ export function LinkedCards(shown: Shown): View {
     (link) =>
       !link.ended ||
       link.reason === 'provider' ||
-      (/^(replaced|lost)$/.test(link.reason ?? '') && isNewest(link)),
+      isInterrupted(link) ||
+      (link.reason === 'replaced' && isNewest(link)),
   );
   const row = (link: Linked): View => {
     const why =

@@ -170,6 +170,7 @@ function NumberAndLogin(shown: Shown): View {
   if (!me || !about?.logins.includes('oidc')) return null;
   const results: Record<string, string | undefined> = {
     setPhone: say('手机号已保存。', 'Your phone number is saved.'),
+    addLogin: say('登录账号已绑定。', 'Your account has its login.'),
     replaceLogin: say('登录账号已更换。', 'Your account has the new login.'),
   };
   return html`

@@ -19,9 +19,9 @@ import { Rewards } from './rewards.js';
 import { OneRide } from './rides.js';
 import type { Shown, Visit } from './session.js';
 import { ShareStreet } from './share.js';
-import { Locked, Login, SignIn, SignUp } from './sign_in.js';
+import { Locked, Login, SignIn, SignUp, leaveForLogin } from './sign_in.js';
 
-export { Locked, Login };
+export { Locked, Login, leaveForLogin };
 
 export const ofVisitor = new Map<string, (visit: Visit) => View>([
   ['join', AsSecond],

@@ -30,7 +30,7 @@ export const useAbout = ({ gateway }: Visit) =>
 /** What to do on the return. The holder of an account has a `change`. */
 interface Errand {
   answers?: Answers;
-  change?: 'setPhone' | 'replaceLogin';
+  change?: 'setPhone' | 'addLogin' | 'replaceLogin';
 }
 
 export async function leaveForLogin({ gateway }: Visit, errand: Errand = {}): Promise<void> {
@@ -106,7 +106,7 @@ function PolicyConsent({ read }: { read: () => void }): View {
   </div>`;
 }
 
-export function SignUp(visit: Visit & { isLoggedIn?: boolean }): View {
+export function SignUp(visit: Visit & { isLoggedIn?: boolean; isLost?: boolean }): View {
   const answer = useAbout(visit);
   const { isBusy, fault, run } = useWork();
   const [isChild, setChild] = useState(false);
@@ -154,6 +154,14 @@ export function SignUp(visit: Visit & { isLoggedIn?: boolean }): View {
           )
         : say('演示账户，无需手机号', 'A demo account needs no phone number')}
     </p>
+    ${visit.isLost &&
+      aside(
+        say('您的账户需要重新开通', 'Your account has to be opened again'),
+        say(
+          '因系统故障，开户记录已丢失。重新开通后账户编号不变，请再核对绑定的卡。',
+          'A system fault has lost it. It keeps its number. Check your linked cards afterwards.',
+        ),
+      )}
     ${phone && isOpenId && html`<p class="soft">
       ${say(
         '开通须验证手机号，一个手机号只能开通一个账户。如该号码已有账户，可在下一步申请换绑。',
@@ -294,7 +302,7 @@ function Recover(visit: Visit): View {
 export function Login(visit: Visit | Shown): View {
   const { gateway, wallet, query } = visit;
   const { isBusy, fault, run } = useWork();
-  const [step, setStep] = useState<'signup' | 'recover' | 'rebind' | null>(null);
+  const [step, setStep] = useState<'signup' | 'reopen' | 'recover' | 'rebind' | null>(null);
   const [asked, setAsked] = useState<Rebinding>();
   async function finish(): Promise<void> {
     const { attempt, answers, change } = JSON.parse(swapInTab('login') || '{}') as Errand & {
@@ -313,12 +321,13 @@ export function Login(visit: Visit | Shown): View {
       if ('refresh' in visit) visit.refresh();
       return go('devices', change);
     }
-    const { account, rebinding } = await gateway.login(proof);
+    const { account, account_lost, rebinding } = await gateway.login(proof);
+    if (account_lost && !answers) return setStep('reopen');
     if (!account && rebinding && rebinding.state !== 'done') {
       setAsked(rebinding);
       return setStep('rebind');
     }
-    if (!account)
+    if (!account || account_lost)
       return answers ? openAccount(visit, answers, () => setStep('rebind')) : setStep('signup');
     if (rebinding?.state !== 'done') remember('rebinding', null);
     const recovery = account === wallet.account() && (await gateway.me()).recovery;
@@ -333,6 +342,7 @@ export function Login(visit: Visit | Shown): View {
       signUp=${() => setStep('signup')}
     />`;
   }
+  if (step === 'reopen') return html`<${SignUp} ...${visit} isLoggedIn isLost />`;
   if (step) return html`<${step === 'signup' ? SignUp : Recover} ...${visit} isLoggedIn />`;
   return html`<${Screen} back="" heading=${say('登录', 'Sign in')}>
     ${isBusy && Waiting()}
@@ -389,7 +399,10 @@ function RecoveryWait(visit: Visit & NonNullable<Me['recovery']>): View {
 /** A code is valid for ten minutes, and somebody may just be scanning it. */
 const renewMs = 9 * 60_000;
 
-function Pairing({ wallet, site }: Visit): View {
+function Pairing(visit: Visit): View {
+  const { wallet, site } = visit;
+  const { value: about } = useAbout(visit);
+  const { fault, run } = useWork();
   const [version, setVersion] = useState(0);
   const answer = useAnswer('join', () => told(wallet.join(wallet.account())), version);
   useInterval(() => setVersion(version + 1), renewMs);
@@ -410,6 +423,14 @@ function Pairing({ wallet, site }: Visit): View {
           </details>
         `
       : (troubleOf(answer) ?? Waiting())}
+    ${about?.logins.includes('oidc') && html`<${Row}
+      lead=${disc('me')}
+      data-check-account
+      onClick=${() => run(() => leaveForLogin(visit))}
+      title=${say('这部手机之前能用？', 'Did this phone work before?')}
+      detail=${say('验证身份，找回账户', 'Sign in to get your account back')}
+    />`}
+    ${fault}
     ${site.isDemo &&
       aside(
         say('演示重新启动过？', 'Was the demo restarted?'),

@@ -103,6 +103,8 @@ Page({
       rank: overview.aheadOfPercent,
       waiting: overview.waiting.map(recordsView),
       isRebinding: Boolean(me && me.rebinds_at),
+      needsLogin: overview.loginsWanted.includes('wechat'),
+      needsLinkCheck: overview.needsLinkCheck,
       needsCard: Boolean(me && me.links.every(({ ended }) => ended)),
     };
     // A scroll-view can scroll only to a child that has been rendered.
@@ -115,6 +117,17 @@ Page({
       'Do not stop it if you are changing phones yourself, or if the phone that is removed was lost or stolen. Stop it?',
     );
     return act(this, async ({ wallet }) => (await ask(question)) && wallet.object());
+  },
+
+  addLogin() {
+    return act(this, async ({ gateway }) => gateway && gateway.addLogin({ login: 'wechat', code: (await wx.login()).code }));
+  },
+
+  checkLinks() {
+    return act(this, async ({ app }) => {
+      await app.confirmLinks();
+      await wx.switchTab({ url: '/pages/me/me' });
+    });
   },
 
   verifyAll() {

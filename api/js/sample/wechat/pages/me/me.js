@@ -12,7 +12,7 @@ Page({
     service.hasOffice().then((hasOffice) => this.setData({ hasOffice }));
     const [{ links }, { policy }] = await Promise.all([gateway.me(), gateway.about()]);
     const cards = links
-      .filter(({ ended, reason }) => !ended || reason !== 'user')
+      .filter(({ ended, reason }) => !ended || !/^(user|renewed)$/.test(reason || ''))
       .map(async (link) => ({ ...link, name: titleOf(await app.memberName(link.provider)) }));
     this.setData({ cards: await Promise.all(cards), policy: policy.text });
   },

@@ -44,7 +44,7 @@ Page({
     this.setData({ hasGateway: Boolean(gateway) });
     if (!wallet.account() && /start|rebinding/.test(this.data.step) && wx.getStorageSync('rebinding')) await this.findAccount(session);
     if (!wallet.account() || this.data.step === 'recover') return;
-    if (!(await isGranted(wallet.home()))) return this.showLocked(session);
+    if (!(await isGranted(wallet.home()))) return this.data.step === 'form' ? undefined : this.showLocked(session);
     // The WeChat user may have another account than the one that this phone has joined.
     if (gateway && this.data.step === 'locked') await gateway.login();
     await wx.reLaunch({ url: ticket ? '/pages/link/link' : '/pages/home/home' });
@@ -55,7 +55,11 @@ Page({
     if (Date.now() >= this.renewAt) {
       const code = await wallet.join(wallet.account());
       this.setData({ step: 'locked' }, () => showCode('joining', code));
-      if (gateway) this.setData({ canRecover: (await logIn(gateway)) === wallet.account() });
+      if (gateway) {
+        const { account, account_lost } = await logIn(gateway);
+        if (account_lost && account === wallet.account()) return this.showForm(gateway, true);
+        this.setData({ canRecover: account === wallet.account() });
+      }
       this.renewAt = Date.now() + renewMs;
     }
     const recovery = gateway && this.data.canRecover ? (await gateway.me()).recovery : null;
@@ -67,9 +71,17 @@ Page({
   begin() {
     return act(this, async ({ wallet, gateway }) => {
       if (!gateway) return void (await wallet.create(cosignAtBackend));
-      const { policy, phone = false } = await gateway.about();
-      this.setData({ step: 'form', policy, needsPhone: phone, isAccepted: false });
+      await this.showForm(gateway, false);
     });
+  },
+
+  /**
+   * @param {import('tanji-kit').Gateway} gateway
+   * @param {boolean} isLost The ledger has lost this user's account.
+   */
+  async showForm(gateway, isLost) {
+    const { policy, phone = false } = await gateway.about();
+    this.setData({ step: 'form', policy, needsPhone: phone, isAccepted: false, isLost });
   },
 
   /** @param {Tap} tap */
@@ -128,7 +140,8 @@ Page({
   async findAccount({ wallet, gateway }, phoneCode) {
     if (!gateway) return false;
     const { code } = await wx.login();
-    const { account, rebinding } = await gateway.login({ login: 'wechat', code, ...(phoneCode && { phone_code: phoneCode }) });
+    const { account, account_lost, rebinding } = await gateway.login({ login: 'wechat', code, ...(phoneCode && { phone_code: phoneCode }) });
+    if (account_lost) return false;
     if (!account && rebinding && rebinding.state !== 'done' && !phoneCode) {
       this.showRebinding(rebinding);
       return true;

@@ -1,0 +1,254 @@
+// Links, logins, consents and staff, after a gateway's database or the ledger went back.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import {
+  Citizen, DAY, HOUR, advance, alarms, backUpNode, batches, certco, dayOf, deliver, found, fresh, hire, hooks, jobs, metro,
+  night, now, ok, people, person, read, recordOf, report, ride, send, sha256, staffAt, successor, taps, until, wallet,
+} from './world.mjs';
+
+await found();
+
+const refusal = ({ status, body }) => `${status} ${body.code}`;
+const profile = async (me) => ok(await me.ask('/v1/me'));
+const reasons = async (me) => (await profile(me)).links.map(({ reason }) => reason ?? 'live').sort();
+const messages = async (me) => ok(await me.ask('/v1/me/messages')).data.map(({ kind }) => kind);
+const unlink = async (me) => ok(await me.ask(`/v1/me/links/${me.linkId}/end`, {}));
+const pointsOf = (...all) => Promise.all(all.map((me) => me.points()));
+const compare = async () => assert.deepEqual([...(await wallet.jobs('notices', 'reviews', 'endings')), ...(await metro.jobs('endings'))], []);
+
+async function restore(gateway, backup) {
+  await gateway.restore(backup);
+  await compare();
+  await gateway.finish();
+}
+
+for (const restored of [wallet, metro]) {
+  test(`after a restore of ${restored.member}, only the same account resumes a lost link, and loses no ride`, async () => {
+    const [renewer, seller] = await people(2);
+    const backup = await restored.backup();
+    await advance(HOUR);
+    const [dated, undated, leaver, robbed] = await people(4);
+    const buyer = await person({ card: seller.card, days: 0 });
+    ok(await renewer.link(renewer.card));
+    await advance(2 * HOUR);
+    const holders = [dated, undated, renewer, buyer];
+    const all = [...holders, leaver, robbed];
+    const paid = all.map((me) => ride(me, 10, now() - HOUR));
+    await report(...paid);
+    await night();
+    const [name, unsent] = [`${fresh()}.csv`, all.map((me) => taps(me, 10, now() - HOUR))];
+    await deliver(name, unsent);
+    await unlink(leaver);
+    await compare();
+
+    await restore(restored, backup);
+    assert.deepEqual([await reasons(dated), await messages(dated)], [['lost'], ['link_lost']]);
+    assert.deepEqual([await reasons(leaver), await messages(leaver)], [['user'], []]);
+    const between = all.map((me) => ride(me, 10, now() - 60_000));
+    assert.deepEqual(new Set(await report(...between)), new Set(['not_linked']));
+
+    const stranger = await person({ card: '' });
+    if (restored === wallet) assert.equal(refusal(await stranger.link(robbed.card, 5)), '409 first_day_taken');
+    ok(await stranger.link(robbed.card));
+    ok(await dated.link(dated.card, 26));
+    const { since } = (await profile(undated)).links[0];
+    const again = ok(await undated.link(undated.card));
+    for (const me of [renewer, buyer, leaver]) ok(await me.link(me.card));
+    assert.deepEqual([again.since, await reasons(undated)], [since, ['live', 'renewed']]);
+    const hook = await until(() => hooks.of('metro', 'link.created').find(({ data }) => data.link === again.id));
+    assert.equal(hook.data.first_day, dayOf(since * 1000));
+    await until(() => alarms('metro').some((line) => line.includes(`rides since ${hook.data.first_day} again`)));
+
+    await report(...paid, ...between);
+    await deliver(name, unsent);
+    assert.deepEqual(await night(), []);
+    assert.deepEqual(await pointsOf(...holders), Array(4).fill(3 * 467));
+    assert.deepEqual(await pointsOf(leaver, robbed, stranger, seller), [467, 467, 0, 0]);
+  });
+
+  test(`after a restore of ${restored.member}, resuming a link brings back no erased or withdrawn ride`, async () => {
+    const backup = await restored.backup();
+    const [shy, leaver] = await people(2);
+    const trips = [ride(shy, 10), ride(leaver, 10)];
+    await report(...trips);
+    await shy.erase();
+    await compare();
+    await restore(restored, backup);
+    await unlink(leaver);
+    await compare();
+    ok(await shy.link(shy.card, 25));
+    ok(await leaver.link(leaver.card));
+    assert.deepEqual(await report(...trips), ['not_linked', 'not_linked']);
+  });
+}
+
+test('erasures of people whom the operator no longer knows reach the provider', async () => {
+  const backup = await wallet.backup();
+  const [early, late, unlinked, other] = await people(4);
+  const trips = [early, late, unlinked, other].map((me) => ride(me, 10));
+  await report(...trips);
+  await night();
+  await unlink(unlinked);
+  await compare();
+  await wallet.kill();
+  await early.erase();
+  await unlinked.erase();
+  await restore(wallet, backup);
+  await late.erase();
+  await compare();
+  assert.deepEqual((await Promise.all(trips.map(recordOf))).map(Boolean), [false, false, false, true]);
+  const { logins, logins_wanted, restored_at, lifetime_grams } = await profile(other);
+  assert.deepEqual([logins, logins_wanted, restored_at > 0, lifetime_grams], [[], ['wechat'], true, 467]);
+  await advance(2000);
+  assert.equal((await profile(await person({ card: '' }))).restored_at, null);
+});
+
+test('a backup older than 30 days revives no withdrawn link', async () => {
+  const me = await person();
+  const backup = await metro.backup();
+  await unlink(me);
+  await compare();
+  await advance(32 * DAY);
+  await restore(metro, backup);
+  assert.deepEqual(await report(ride(me, 10)), ['not_linked']);
+});
+
+test('a running provider that went back sends nothing until the operator has reported its endings', async () => {
+  const me = await person();
+  await compare();
+  await report(ride(me, 10));
+  await wallet.kill();
+  await metro.recover('--begin');
+  await metro.finish();
+  const before = (await batches()).length;
+  assert.deepEqual([await metro.jobs('rides_send'), (await batches()).length], [['rides_send'], before]);
+  await wallet.start();
+  await night();
+  assert.equal(await me.points(), 467);
+});
+
+test('logins, invitations, approvals and rebindings of a backup wait, and its assignments are deleted', async () => {
+  const [manager, finance, dismissed] = [await hire(wallet, 'manager'), await hire(wallet, 'finance'), await hire(wallet, 'clerk')];
+  const invitation = await wallet.tool('staff invite newcomer --name Li --role clerk');
+  const today = dayOf(now());
+  const { approval } = ok(await finance.call('/v1/campaigns', { name: 'typo', trigger: 'check-in', points: 5, budget: 50, first_day: today, last_day: today }));
+  const me = await person({ card: '' });
+  const tomorrow = Math.floor((now() + DAY) / 1000);
+  await wallet.sql(`INSERT INTO rebindings VALUES ('${me.account}', 'wechat other login', 'waiting', 0, ${tomorrow})`);
+  await wallet.sql(`INSERT INTO pool_commands VALUES ('${fresh()}', '${me.account}', 5, ${tomorrow}, '{}', 0)`);
+  assert.equal(ok(await me.ask('/v1/me/pooling')).waiting_grams, 5);
+  await wallet.restore(await wallet.backup());
+
+  assert.equal(ok(await me.ask('/v1/me/pooling')).waiting_grams, 0);
+  assert.equal(refusal(await dismissed.call('/v1/session')), '401 session_invalid');
+  assert.equal(refusal(await dismissed.logIn()), '409 recovery_open');
+  assert.equal(refusal(await staffAt(wallet, dismissed.login).logIn()), '401 login_refused');
+  assert.equal(refusal(await staffAt(wallet).enrol(invitation)), '409 recovery_open');
+  const admitted = await hire(wallet, 'manager', manager.login);
+  await assert.rejects(admitted.approve({ approval }), /recovery_open/);
+  ok(await admitted.call(`/v1/staff/${dismissed.number}/disable`, {}));
+  const said = JSON.stringify(await wallet.recover());
+  assert.deepEqual([finance.login, 'newcomer', dismissed.login, manager.login].map((login) => said.includes(login)), [true, true, false, false]);
+
+  await advance(3 * DAY + HOUR);
+  await wallet.jobs('rebindings');
+  assert.equal((await me.logIn()).account, me.account);
+  await wallet.finish();
+  await wallet.jobs('rebindings');
+  assert.equal((await me.logIn()).account, null);
+  assert.deepEqual([(await finance.logIn()).status, refusal(await dismissed.logIn())], [200, '401 login_refused']);
+});
+
+test('without careful_recovery, staff keep working after a restore', async () => {
+  const clerk = await hire(wallet, 'clerk');
+  wallet.set({ careful_recovery: false });
+  await wallet.restore(await wallet.backup());
+  ok(await clerk.call('/v1/session'));
+  await wallet.finish();
+  await wallet.restart({ careful_recovery: true });
+});
+
+test('after a successor, lost accounts open again, and known erasures, closures and withdrawals stay', async () => {
+  const [shy, later, closer, leaver, rider] = await people(5);
+  const old = [ride(shy, 10), ride(later, 10)];
+  await report(...old);
+  await night();
+  await backUpNode();
+  const [quick, slow] = await people(2);
+  const atCounter = { user: fresh(), policy: sha256(read('city/gateway/privacy-policy.txt')), over_14: true };
+  const { account } = ok(await wallet.call('/v1/users', atCounter));
+  const lost = [slow, quick, rider, leaver, shy].map((me) => ride(me, 10, now() - HOUR));
+  await report(...lost);
+  await jobs(metro, certco, metro);
+  await shy.erase();
+  ok(await send(closer.key, 'account.close', { account: closer.account, forfeit: true, instruction: null }));
+  await unlink(leaver);
+  await compare();
+  await successor();
+
+  await later.erase();
+  await compare();
+  assert.deepEqual([(await slow.logIn()).account_lost, (await rider.logIn()).account_lost], [true, false]);
+  const thief = Object.assign(new Citizen(), { account: slow.account });
+  assert.equal(refusal(await thief.open()), '403 not_signed');
+  assert.equal(ok(await wallet.call('/v1/users', atCounter)).account, account);
+  ok(await wallet.call('/v1/claim-codes', { account }));
+  ok(await quick.open());
+  await night();
+  ok(await slow.open());
+  assert.equal(refusal(await slow.open()), '409 account_exists');
+  for (const me of [slow, quick]) ok(await me.link(me.card));
+  await report(...lost);
+  assert.deepEqual(await night(), []);
+
+  assert.deepEqual(await pointsOf(slow, quick, rider, leaver, shy), [467, 467, 467, 0, 467]);
+  for (const me of [slow, quick, rider]) assert.equal((await profile(me)).lifetime_grams, 467);
+  assert.deepEqual(await Promise.all(old.map(recordOf)), [undefined, undefined]);
+  assert.deepEqual([(await profile(shy)).months, await messages(shy)], [[], ['request_lost']]);
+  assert.deepEqual([await reasons(closer), await messages(closer)], [['closed'], ['request_lost']]);
+  await until(() => hooks.of('city', 'notice.erased').some(({ data }) => data.account === later.account));
+  assert.match(JSON.stringify(await wallet.recover()), /repeat their freezes/);
+  for (const gateway of [wallet, metro]) await gateway.finish();
+});
+
+test('a recount pays the sign-up bonus of a pruned notice, also if the account was unreadable at first', async () => {
+  const [first, veteran] = await people(2);
+  await report(ride(veteran, 10));
+  await night();
+  await advance(DAY);
+  const plan = { name: 'welcome', trigger: 'sign-up', points: 1000, budget: 9000, first_day: dayOf(now()), last_day: dayOf(now() + DAY) };
+  await (await hire(wallet, 'manager')).approve(ok(await (await hire(wallet, 'finance')).call('/v1/campaigns', plan)));
+  const proxy = await wallet.proxy();
+  await wallet.kill();
+  await report(ride(first, 10), ride(veteran, 10));
+  await night();
+  const [{ value: cursor }] = await wallet.sql("SELECT value FROM marks WHERE name = 'notices'");
+  proxy.intercept = ({ path }, forward) => {
+    if (path.includes(first.account)) return { status: 403, body: { code: 'forbidden' } };
+    return path.includes(`after=${cursor}`) ? { status: 410, body: { code: 'pruned' } } : forward();
+  };
+  await wallet.start();
+  await compare();
+  proxy.intercept = null;
+  assert.equal((await profile(first)).counting, true);
+  await night();
+  await night();
+  assert.deepEqual([await pointsOf(first, veteran), (await profile(first)).lifetime_grams], [[1467, 934], 467]);
+});
+
+test('a new database refuses sign-ups and first invitations, and ends no link, until the loss is confirmed', async () => {
+  const me = await person();
+  await advance(40 * DAY);
+  await wallet.loseMachine();
+  await wallet.start();
+  await compare();
+  const enrolFounder = () => staffAt(wallet).enrol(/http\S+enrol\S+/.exec(wallet.approved)[0], { login: 'founder', name: 'Li' });
+  assert.equal(refusal(await new Citizen(me.openid).open()), '409 recovery_open');
+  assert.equal(refusal(await enrolFounder()), '404 invitation_unknown');
+  assert.deepEqual(await report(ride(me, 10)), ['accepted']);
+  await wallet.finish();
+  await compare();
+  assert.deepEqual(await reasons(me), ['lost']);
+  assert.equal(refusal(await enrolFounder()), '404 invitation_unknown');
+  await person();
+});
