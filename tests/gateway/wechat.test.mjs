@@ -122,7 +122,8 @@ describe('the WeChat mini-program', { skip }, () => {
   step('asks for a login and a check of the links after a restore', async () => {
     const [{ account }] = await wallet.sql(`UPDATE users SET login = NULL WHERE login LIKE '% ${openid}' RETURNING account`);
     for (const option of ['--begin', '--finish --yes']) await run('tanji-gateway', `recover ${option}`, { cwd: wallet.folder });
-    await page.reload();
+    await tap(page, '首页');
+    await pullDown(page);
     await sees(page, '账户尚未绑定微信');
     await picture(page, 'restored');
     for (const text of ['绑定当前微信', '核对我的绑定']) await tap(page, text);

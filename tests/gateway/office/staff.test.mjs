@@ -134,7 +134,7 @@ describe('staff', () => {
     await office.kill();
     await office.sql(`UPDATE marks SET value = '${Math.floor(Date.now() / 1000) - 86_400}' WHERE name = 'probe'`);
     await office.start();
-    await until(() => chat.of('verifier').some((line) => /If it is a restored backup, .* disable logins/.test(line)));
+    await until(() => chat.of('verifier').some((line) => /backup was restored, run .*recover --begin/.test(line)));
   });
 
   test('the office needs HTTPS or loopback, refuses other origins and frames, and has no demo login', async () => {

@@ -1,8 +1,9 @@
 // Links, logins, consents and staff, after a gateway's database or the ledger went back.
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
 import { test } from 'node:test';
 import {
-  Citizen, DAY, HOUR, advance, alarms, backUpNode, batches, certco, dayOf, deliver, found, fresh, hire, hooks, jobs, metro,
+  Citizen, DAY, HOUR, advance, alarms, backUpNode, batches, certco, dayOf, deliver, folder, found, fresh, gateways, hire, hooks, jobs, metro,
   night, now, ok, people, person, read, recordOf, report, ride, send, sha256, staffAt, successor, taps, until, wallet,
 } from './world.mjs';
 
@@ -150,7 +151,8 @@ test('logins, invitations, approvals and rebindings of a backup wait, and its as
   const said = JSON.stringify(await wallet.recover());
   assert.deepEqual([finance.login, 'newcomer', dismissed.login, manager.login].map((login) => said.includes(login)), [true, true, false, false]);
 
-  await advance(3 * DAY + HOUR);
+  assert.ok((await profile(me)).rebinds_at > tomorrow + 86_400, 'the wait begins again');
+  await wallet.sql('UPDATE rebindings SET at = 1');
   await wallet.jobs('rebindings');
   assert.equal((await me.logIn()).account, me.account);
   await wallet.finish();
@@ -208,7 +210,7 @@ test('after a successor, lost accounts open again, and known erasures, closures 
   assert.deepEqual([await reasons(closer), await messages(closer)], [['closed'], ['request_lost']]);
   await until(() => hooks.of('city', 'notice.erased').some(({ data }) => data.account === later.account));
   assert.match(JSON.stringify(await wallet.recover()), /repeat their freezes/);
-  for (const gateway of [wallet, metro]) await gateway.finish();
+  for (const gateway of gateways) await gateway.finish();
 });
 
 test('a recount pays the sign-up bonus of a pruned notice, also if the account was unreadable at first', async () => {
@@ -239,7 +241,8 @@ test('a recount pays the sign-up bonus of a pruned notice, also if the account w
 test('a new database refuses sign-ups and first invitations, and ends no link, until the loss is confirmed', async () => {
   const me = await person();
   await advance(40 * DAY);
-  await wallet.loseMachine();
+  await wallet.loseDatabase();
+  for (const name of ['gateway', 'second']) fs.rmSync(`${folder}/${wallet.folder}/${name}.counters`, { force: true });
   await wallet.start();
   await compare();
   const enrolFounder = () => staffAt(wallet).enrol(/http\S+enrol\S+/.exec(wallet.approved)[0], { login: 'founder', name: 'Li' });

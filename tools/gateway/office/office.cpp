@@ -6,7 +6,6 @@
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/office/sessions.h"
 #include "tools/gateway/office/staff.h"
-#include "tools/lib/base/format.h"
 
 #include <algorithm>
 
@@ -99,18 +98,6 @@ std::string read_origin(FieldReader& in, std::string_view name, const std::strin
     return origin;
 }
 
-void alarm_after_absence(Gateway& gateway) {
-    if (const auto since = gateway.away_since()) {
-        gateway.alarm(
-            "gateway_was_away",
-            std::to_string(*since),
-            tr("the gateway's data ends at {}. If it is a restored backup, repeat what staff did "
-               "later: disable logins, stop campaigns and answer cases",
-               tools::local_time_text(*since * ms_per_s))
-        );
-    }
-}
-
 void add_office(Gateway& gateway, FieldReader& in) {
     OfficeSettings& settings = gateway.state<OfficeSettings>();
     gateway.daily("office_retention", [&gateway] {
@@ -149,7 +136,6 @@ void add_office(Gateway& gateway, FieldReader& in) {
         return json_object({{"node", node}, {"demo", settings.is_demo}});
     });
     gateway.on_alarm(std::bind_front(keep_alarm, std::ref(gateway)));
-    gateway.on_start([&gateway] { alarm_after_absence(gateway); });
     add_sessions(gateway);
     add_staff(gateway, in);
     add_audit_route(gateway);
