@@ -57,6 +57,8 @@ export interface LinkTerms {
   hint: string;
   text: string;
   first_day: string | null;
+  /** The consent resumes a lost link. Show this day instead of `first_day`. */
+  resumes_from?: string;
 }
 
 /** Times are Unix seconds. */
@@ -173,9 +175,13 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
     const attempt = () => send<Reply>(`/v1/me${rest}`, body, session?.token);
     if (!session && wallet.account()) await login();
     return attempt().catch(async (refusal: Refusal) => {
-      if (refusal.code !== 'token_invalid' || !wallet.account()) throw refusal;
+      // A restored gateway may have lost the session's login or account.
+      const isLost = refusal.code === 'account_unknown' && session?.account === wallet.account();
+      if ((refusal.code !== 'token_invalid' && !isLost) || !wallet.account()) throw refusal;
       session = undefined;
-      await login();
+      await login().catch((failure) => {
+        throw isLost ? refusal : failure;
+      });
       return attempt();
     });
   }

@@ -53,6 +53,8 @@ for (const restored of [wallet, metro]) {
     ok(await stranger.link(robbed.card));
     ok(await dated.link(dated.card, 26));
     const { since } = (await profile(undated)).links[0];
+    const { ticket } = ok(await metro.call('/v1/link-tickets', { card: undated.card }));
+    assert.equal(ok(await undated.ask('/v1/me/links/preview', { ticket })).resumes_from, dayOf(since * 1000));
     const again = ok(await undated.link(undated.card));
     for (const me of [renewer, buyer, leaver]) ok(await me.link(me.card));
     assert.deepEqual([again.since, await reasons(undated)], [since, ['live', 'renewed']]);

@@ -71,12 +71,24 @@ std::string kind_of_ticket(const JsonValue& details) {
     return text_of(details, "kind") == "meter" ? "meter" : "card";
 }
 
-Json preview_link(Gateway& gateway, const User&, const Call& call) {
+// The account's latest link of what seems to be the ticket's card. Only the provider knows cards.
+std::optional<Row> former_user_link(
+    Database& db, const std::string& account, const std::string& provider, const JsonValue& details
+) {
+    return db.one(
+        "SELECT since, reason, erased FROM user_links WHERE account = $1 AND peer = $2 "
+        "AND hint = $3 AND kind = $4 AND since IS NOT NULL AND COALESCE(reason, '') <> 'renewed' "
+        "ORDER BY COALESCE(ended, $5) DESC, since DESC LIMIT 1",
+        {account, provider, text_of(details, "hint"), kind_of_ticket(details), time_s_max}
+    );
+}
+
+Json preview_link(Gateway& gateway, const User& user, const Call& call) {
     FieldReader in = call.fields();
     const std::string ticket = in.text("ticket");
     in.finish();
     const JsonValue details = ask_about_ticket(gateway, ticket);
-    return json_object(
+    Json preview = json_object(
         {{"provider", provider_of_ticket(ticket)},
          {"kind", kind_of_ticket(details)},
          {"hint", text_of(details, "hint")},
@@ -84,22 +96,15 @@ Json preview_link(Gateway& gateway, const User&, const Call& call) {
          {"terms", sha256(text_of(details, "text")).hex()},
          {"first_day", or_null(text_of(details, "first_day"))}}
     );
-}
-
-// The account's latest link of what seems to be the ticket's card. Only the provider knows cards.
-std::optional<Row> former_user_link(
-    Database& db, const Consent& consent, const JsonValue& details
-) {
-    return db.one(
-        "SELECT since, reason, erased FROM user_links WHERE account = $1 AND peer = $2 "
-        "AND hint = $3 AND kind = $4 AND since IS NOT NULL AND COALESCE(reason, '') <> 'renewed' "
-        "ORDER BY COALESCE(ended, $5) DESC, since DESC LIMIT 1",
-        {consent.account,
-         consent.provider,
-         text_of(details, "hint"),
-         kind_of_ticket(details),
-         time_s_max}
-    );
+    const auto former =
+        former_user_link(gateway.db(), user.account, provider_of_ticket(ticket), details);
+    if (former && is_interruption(former->text("reason"))) {
+        const std::string day =
+            text_of_day(day_of(std::max(former->integer("since"), former->integer("erased"))));
+        const std::string first_day = text_of(details, "first_day");
+        preview.add("resumes_from", first_day.empty() ? day : std::min(day, first_day));
+    }
+    return preview;
 }
 
 // Stores the link and its message, unless the ticket is already in use here.
@@ -112,7 +117,8 @@ void queue_consent(Gateway& gateway, const Consent& consent, const std::string& 
             throw link_refusal("terms_changed");
         }
         // A restored provider may know neither when the former link began, nor its erasure.
-        const auto former = former_user_link(gateway.db(), consent, details);
+        const auto former =
+            former_user_link(gateway.db(), consent.account, consent.provider, details);
         const bool resumes = former && is_interruption(former->text("reason"));
         const bool reaches_back = resumes || (former && !consent.first_day.empty());
         const TimeS since = resumes ? former->integer("since") : 0;

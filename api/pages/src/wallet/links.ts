@@ -77,6 +77,7 @@ function Consent({ gateway, refresh, terms, name, close }: Asking & { terms: Lin
     refresh();
     go();
   }
+  const firstDay = terms.resumes_from ?? terms.first_day;
   return html`<${Sheet}
     title=${say(`授权${provider}同步您的${shared}`, `Let ${provider} share your ${shared}`)}
     close=${close}
@@ -84,10 +85,10 @@ function Consent({ gateway, refresh, terms, name, close }: Asking & { terms: Lin
     ${point(
       iconOf(terms, name),
       ending(terms),
-      terms.first_day
+      firstDay
         ? say(
-            `同步 ${dayName(terms.first_day)}起的${shared}`,
-            `Your ${shared} from ${dayName(terms.first_day)} on are shared`,
+            `同步 ${dayName(firstDay)}起的${shared}`,
+            `Your ${shared} from ${dayName(firstDay)} on are shared`,
           )
         : terms.kind === 'meter'
           ? say(

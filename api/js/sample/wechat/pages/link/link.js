@@ -48,7 +48,8 @@ Page({
     if (!gateway || !ticket) throw new Error(say('这不是绑卡二维码', 'This is not a code for linking a card'));
     const terms = await gateway.preview(ticket);
     const name = titleOf(await app.memberName(terms.provider));
-    this.setData({ sheet: 'card', terms, name, isMeter: terms.kind === 'meter', firstDay: terms.first_day && dayOf(terms.first_day) });
+    const firstDay = terms.resumes_from || terms.first_day;
+    this.setData({ sheet: 'card', terms, name, isMeter: terms.kind === 'meter', firstDay: firstDay && dayOf(firstDay) });
   },
 
   confirmCard() {
