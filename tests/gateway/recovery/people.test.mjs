@@ -106,16 +106,6 @@ test('erasures of people whom the operator no longer knows reach the provider', 
   assert.equal((await profile(await person({ card: '' }))).restored_at, null);
 });
 
-test('a backup older than 30 days revives no withdrawn link', async () => {
-  const me = await person();
-  const backup = await metro.backup();
-  await unlink(me);
-  await compare();
-  await advance(32 * DAY);
-  await restore(metro, backup);
-  assert.deepEqual(await report(ride(me, 10)), ['not_linked']);
-});
-
 test('a running provider that went back sends nothing until the operator has reported its endings', async () => {
   const me = await person();
   await compare();
@@ -238,6 +228,17 @@ test('a recount pays the sign-up bonus of a pruned notice, also if the account w
   await night();
   await night();
   assert.deepEqual([await pointsOf(first, veteran), (await profile(first)).lifetime_grams], [[1467, 934], 467]);
+});
+
+// From here on, the verifier waits for the result of a monthly sample.
+test('a backup older than 30 days revives no withdrawn link', async () => {
+  const me = await person();
+  const backup = await metro.backup();
+  await unlink(me);
+  await compare();
+  await advance(32 * DAY);
+  await restore(metro, backup);
+  assert.deepEqual(await report(ride(me, 10)), ['not_linked']);
 });
 
 test('a new database refuses sign-ups and first invitations, and ends no link, until the loss is confirmed', async () => {
