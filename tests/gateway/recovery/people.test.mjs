@@ -213,15 +213,15 @@ test('a recount pays the sign-up bonus of a pruned notice, also if the account w
   const plan = { name: 'welcome', trigger: 'sign-up', points: 1000, budget: 9000, first_day: dayOf(now()), last_day: dayOf(now() + DAY) };
   await (await hire(wallet, 'manager')).approve(ok(await (await hire(wallet, 'finance')).call('/v1/campaigns', plan)));
   const proxy = await wallet.proxy();
-  await wallet.kill();
+  proxy.intercept = ({ path }, forward) => (path.startsWith('/v1/notices') ? { status: 400, body: { code: 'query_invalid' } } : forward());
   await report(ride(first, 10), ride(veteran, 10));
   await night();
+  assert.equal(await first.points(), 467);
   const [{ value: cursor }] = await wallet.sql("SELECT value FROM marks WHERE name = 'notices'");
   proxy.intercept = ({ path }, forward) => {
     if (path.includes(first.account)) return { status: 403, body: { code: 'forbidden' } };
     return path.includes(`after=${cursor}`) ? { status: 410, body: { code: 'pruned' } } : forward();
   };
-  await wallet.start();
   await compare();
   proxy.intercept = null;
   assert.equal((await profile(first)).counting, true);
