@@ -151,7 +151,9 @@ void delete_old_shares(Gateway& gateway) {
             return;
         }
         const std::string& id = row.text("id");
-        const Answer batch = gateway.node().get("/v1/activities/" + id);
+        const Answer batch = gateway.node().get_agreed(
+            "/v1/activities/" + id, [](const Answer& each) { return batch_essentials(each.json); }
+        );
         if (!batch.ok() && batch.problem().is_retryable()) {
             throw batch.problem();
         }
