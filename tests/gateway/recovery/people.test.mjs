@@ -209,7 +209,6 @@ test('a recount pays the sign-up bonus of a pruned notice, also if the account w
   const [first, veteran] = await people(2);
   await report(ride(veteran, 10));
   await night();
-  await advance(DAY);
   const plan = { name: 'welcome', trigger: 'sign-up', points: 1000, budget: 9000, first_day: dayOf(now()), last_day: dayOf(now() + DAY) };
   await (await hire(wallet, 'manager')).approve(ok(await (await hire(wallet, 'finance')).call('/v1/campaigns', plan)));
   const proxy = await wallet.proxy();

@@ -18,6 +18,7 @@
 #include "tools/gateway/wallet/wallet.h"
 
 #include <algorithm>
+#include <limits>
 #include <vector>
 
 namespace tanji::gateway {
@@ -322,6 +323,15 @@ Recount read_recount(Gateway& gateway, const client::AccountView& view) {
     return recount;
 }
 
+// The bonus is due even if the ride was counted before, because the ledger may have lost its grant.
+// But a counted ride of the campaign's first day may have preceded its approval.
+void note_first_ride(Gateway& gateway, const std::string& account, TimeS issued) {
+    const Day day = day_of(issued);
+    const auto campaign = campaign_between(gateway.db(), "sign-up", day, day);
+    const bool had_begun = campaign && campaign->integer("first_day") < day;
+    note_issued_ride(gateway, account, issued, had_begun ? std::numeric_limits<Amount>::max() : 0);
+}
+
 // Only the holder's key can repeat an erasure or closure that the ledger has lost.
 void store_recount(
     Gateway& gateway, const User& user, const client::AccountView& view, const Recount& recount
@@ -329,8 +339,7 @@ void store_recount(
     Database& db = gateway.db();
     erase_user(gateway, user, view.erasure_asked_at.value_or(0));
     if (recount.first_issue != 0) {
-        db.run("DELETE FROM earned WHERE account=$1", {user.account});  // none came before it
-        note_issued_ride(gateway, user.account, recount.first_issue, 0);
+        note_first_ride(gateway, user.account, recount.first_issue);
     }
     replace_months(gateway, user.account, recount.earned);
     finish_user_recount(
