@@ -43,8 +43,8 @@ void need_not_held(bool is_held) {
         !is_held,
         409,
         "recovery_open",
-        tr("the office was restored from a backup, so earlier logins and invitations are paused. "
-           "Ask whoever runs the gateway to finish the recovery, or to invite you again")
+        tr("The office was restored from a backup, so earlier logins and invitations are paused. "
+           "Ask your IT staff to finish the recovery, or to invite you again")
     );
 }
 
