@@ -5,7 +5,7 @@ import { useMembers } from '../parts/names.js';
 import { siteLinks } from '../parts/site_links.js';
 import { routeOf } from '../route.js';
 import { languageNow, say, setLanguage, titleOf } from '../text.js';
-import { type View, html, useEffect, useLayoutEffect, useState } from '../view.js';
+import { type View, html, useLayoutEffect, useState } from '../view.js';
 import {
   type GatewayInfo,
   type Role,
