@@ -107,7 +107,7 @@ foreach(path ${stories})
         add_test(NAME end_to_end.${story} COMMAND ${yielding} ${path} ${TANJI_PROGRAMS})
         set_tests_properties(end_to_end.${story} PROPERTIES PROCESSORS 2 COST 500)
     endif()
-    if(story MATCHES "^(gateway|gateway_postgresql|office)$")  # the longest
+    if(story MATCHES "^(gateway|gateway_postgresql|gateway_recovery|office)$")  # the longest
         set_tests_properties(end_to_end.${story} PROPERTIES COST 900 TIMEOUT 3000)
     endif()
     set(labels end_to_end)

@@ -4,7 +4,8 @@
 #
 #     gateway_recovery.sh [--postgresql] FOLDER_OF_THE_PROGRAMS [NAME…]
 #
-# With --postgresql, each gateway has two instances.
+# With --postgresql, each gateway has two instances. `histories` plays TANJI_SEEDS histories from TANJI_SEED on,
+# each in its own city.
 set -eu
 tests=$(cd "$(dirname "$0")/.." && pwd)
 if [ "${1:-}" = --postgresql ]; then
@@ -22,12 +23,26 @@ run_on_one_city() {
     node --test-reporter=spec ${TANJI_ONLY:+"--test-name-pattern=$TANJI_ONLY"} "$tests/gateway/recovery/run.mjs" "$@"
 }
 
-if [ $# != 0 ]; then
-    run_on_one_city "$@"
-    exit
+failed=
+
+run_histories() {
+    first=${TANJI_SEED:-1}
+    for seed in $(seq "$first" $((first + $1 - 1))); do
+        TANJI_SEED=$seed run_on_one_city histories || failed="$failed histories(TANJI_SEED=$seed)"
+    done
+}
+
+case $* in
+    '')
+        for name in $(basename -s .test.mjs "$tests"/gateway/recovery/*.test.mjs); do
+            [ "$name" = histories ] || run_on_one_city "$name" || failed="$failed $name"
+        done
+        run_histories 3
+        ;;
+    histories) run_histories "${TANJI_SEEDS:-1}" ;;
+    *) run_on_one_city "$@" ;;
+esac
+if [ -n "$failed" ]; then
+    echo "FAILED:$failed" >&2
+    exit 1
 fi
-status=0
-for file in "$tests"/gateway/recovery/*.test.mjs; do
-    run_on_one_city "$(basename "$file" .test.mjs)" || status=1
-done
-exit "$status"

@@ -161,6 +161,9 @@ class FoundedGateway {
    */
   async failOver(standby) {
     if (!isPostgres) {
+      // The gateway saves its counters every five seconds.
+      const [{ last }] = await this.sql("SELECT MAX(n) AS last FROM write_counters WHERE writer <> 'floor'");
+      await until(() => Object.values(JSON.parse(read(`${this.folder}/gateway.counters`))).some((n) => n >= last));
       await this.stop();
       this.database.restore(standby);
       return this.start();

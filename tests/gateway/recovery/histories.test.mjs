@@ -1,0 +1,229 @@
+// A seeded random history through real gateways, against independent books (histories/books.mjs). Each episode saves a
+// gateway or the ledger, goes on for a day, and loses that day. A night passes unattended, and staff then follow the manual.
+//
+// TANJI_SEED chooses the history. To shrink a failure, TANJI_WITHOUT=shiftFile,successor,… leaves out actions and episodes.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { books, dueBalance, duePayments } from './histories/books.mjs';
+import { oneIn, pick, seed, shuffled } from './histories/chance.mjs';
+import { consentActions, consentAgain, dropUnsentRides, linkAgain, liveLinkOf, signUp } from './histories/consents.mjs';
+import { journal, ledger, note, sentGrants, story } from './histories/journal.mjs';
+import { addRelay, killDuringJobs, sometimesKilling } from './histories/kills.mjs';
+import { payments } from './histories/payments.mjs';
+import { pointActions } from './histories/points.mjs';
+import { providerActions, regulars, revokeRide } from './histories/rides.mjs';
+import { advance, alarms, at, backUpNode, batches, cafe, certco, forgetAlarms, found, gateways, jobs, metro, night, ok, successor, wallet } from './world.mjs';
+
+const without = (process.env.TANJI_WITHOUT ?? '').split(',');
+
+// --- ordinary days ---
+
+function runJobs(...some) {
+  note(`jobs of ${some.map(({ member }) => member).join(', ')}`);
+  return jobs(...some);
+}
+
+const actions = { ...providerActions, ...pointActions, ...consentActions, revokeRide, send: () => runJobs(metro, pick([certco, wallet, cafe])) };
+const ofRides = [...Object.keys(providerActions), 'shiftFile', 'withdrawOrAccept'];
+const ofPoints = [...Object.keys(pointActions), 'grant'];
+
+/** Half of the actions are among those `favoured`. */
+async function act(count, favoured = Object.keys(actions)) {
+  for (let step = 0; step < count; ++step) {
+    const name = pick(oneIn(2) ? favoured : Object.keys(actions));
+    if (without.includes(name)) continue;
+    await (name in providerActions ? sometimesKilling([metro], actions[name]) : actions[name]());
+  }
+}
+
+async function liveADay(favoured) {
+  await act(7, favoured);
+  if (!oneIn(5)) {
+    note('the daily runs');
+    await killDuringJobs(metro, () => at(4.1), pick([metro, metro, ledger]));
+    await runJobs(metro, wallet, cafe);
+    if (!oneIn(4)) await runJobs(certco);
+  }
+  await act(8, favoured);
+  if (oneIn(2)) await runJobs(metro);
+}
+
+// --- checks ---
+
+const textsOf = (paid) => paid.map(({ text }) => text);
+const countingTexts = async () => textsOf((await payments()).filter(({ isCapped }) => !isCapped));
+
+/** The ledger may only have moved from the payments `before` towards the books. */
+async function checkNothingWrongIsPaid(before) {
+  const allowed = new Set([...textsOf(before), ...duePayments()]);
+  assert.deepEqual((await countingTexts()).filter((text) => !allowed.delete(text)), [], 'paid twice, or paid although it is not due');
+}
+
+async function checkNothingDueIsTaken(before) {
+  const [due, paid] = [duePayments(), textsOf(await payments())];
+  assert.deepEqual(textsOf(before).filter((text) => due.includes(text) && !paid.includes(text)), [], 'taken back although it is due');
+}
+
+/** Runs the jobs until they send nothing more: a cap's room is refilled by one batch per run. */
+async function settle() {
+  const entryCount = async () => (await batches()).flatMap(({ leaves }) => leaves).length;
+  await advance(200_000);
+  assert.deepEqual(await jobs(wallet, cafe), []);
+  for (let round = 0, before = -1; before !== (before = await entryCount()); ++round) {
+    assert.ok(round < 20, 'the provider keeps sending');
+    assert.deepEqual(await jobs(metro, certco), []);
+  }
+  assert.deepEqual(await jobs(wallet), []);
+}
+
+async function checkAccountsEqualBooks() {
+  await settle();
+  const paid = await payments();
+  assert.deepEqual(textsOf(paid.filter(({ isIssued }) => !isIssued)), [], 'left for a person to attest');
+  await checkNothingWrongIsPaid([]);
+  assert.deepEqual(duePayments().filter((text) => !textsOf(paid).includes(text)), [], 'due, but not paid');
+  for (const me of books.people) {
+    const balance = { grams: ok(await me.ask('/v1/me')).lifetime_grams, points: await me.points() };
+    assert.deepEqual(balance, dueBalance(me), `the account of ${me.name}`);
+    if (me.hasWithdrawn) assert.equal(await liveLinkOf(me), undefined, `the consent of ${me.name} is back`);
+  }
+}
+
+// --- the manual's steps ---
+
+async function repeat(steps, ...lost) {
+  for (const { text, step } of steps.filter(({ keepers }) => lost.some((each) => keepers.includes(each)))) {
+    note(`repeat: ${text}`);
+    await step();
+    if (oneIn(8)) await runJobs(metro);
+  }
+}
+
+async function finishRecovery(gateway) {
+  const { waiting } = await gateway.finish();
+  note(`${gateway.member} finishes: ${JSON.stringify(waiting)}`);
+  if (gateway !== metro) return;
+  for (const delivery of (await metro.recover()).deliveries) {
+    note(`recover --delivery ${delivery}`);
+    await metro.recover(`--delivery ${delivery} --yes`);
+  }
+}
+
+// --- losses ---
+
+/** Each saves a gateway, and returns the function that takes it back there. */
+const ways = {
+  backup: (gateway) => gateway.backup().then((saved) => () => gateway.restore(saved)),
+  snapshot: (gateway) => gateway.snapshot().then((saved) => () => gateway.revert(saved)),
+  failover: (gateway) => gateway.standby().then((saved) => () => gateway.failOver(saved)),
+};
+
+/** The gateways go back together, each in another way. Three seeds in a row have all combinations. */
+async function loseDatabases(some, firstWay) {
+  const favoured = some.includes(metro) ? ofRides : ofPoints;
+  await act(6, favoured);
+  const losses = [];
+  for (const gateway of some) {
+    const way = Object.keys(ways)[(firstWay + losses.length) % 3];
+    note(`=== ${gateway.member} is saved for a ${way}`);
+    losses.push({ gateway, way, goBack: await ways[way](gateway), sent: (await batches(gateway.member)).length });
+  }
+  const firstStep = journal.length;
+  await liveADay(favoured);
+  // A failover that loses no write is no loss.
+  await (some.includes(metro) ? actions.request() : runJobs(losses.find(({ way }) => way === 'failover').gateway));
+  const before = await payments();
+
+  for (const loss of losses) {
+    const { gateway, way, goBack, sent } = loss;
+    loss.isDetectable = way !== 'snapshot' || (await batches(gateway.member)).length > sent;
+    note(`=== ${gateway.member} goes back${loss.isDetectable ? '' : ', and cannot tell'}`);
+    await (oneIn(3) ? goBack() : killDuringJobs(gateway, goBack));
+  }
+  await night();
+  const checkUnharmed = async () => {
+    if (losses.some(({ gateway, isDetectable }) => !isDetectable && gateway !== certco)) return;
+    await checkNothingWrongIsPaid(before);
+    await checkNothingDueIsTaken(before);
+  };
+  await checkUnharmed();
+
+  for (const { gateway, isDetectable } of losses) {
+    assert.ok((await gateway.recover(isDetectable ? '' : '--begin')).database, `${gateway.member} did not notice the loss`);
+  }
+  const relinked = await linkAgain();
+  await repeat(journal.slice(0, firstStep), ...relinked);
+  await repeat(journal.slice(firstStep), ...some, ...relinked);
+  await checkUnharmed();
+  for (const gateway of some) await finishRecovery(gateway);
+}
+
+async function loseLedger() {
+  await act(6);
+  note('=== the node is backed up');
+  await backUpNode();
+  const saved = { steps: journal.length, payments: await payments(), people: books.people.length, sales: books.sales.length };
+  await liveADay();
+  // A verifier's revocation that the provider has not seen would stay lost.
+  await runJobs(metro);
+
+  const restart = oneIn(2);
+  note(`=== a successor starts, and the gateways ${restart ? 'restart' : 'keep running'}`);
+  await killDuringJobs(pick([metro, metro, wallet]), () => successor({ restart }));
+  // What the manual says stays lost: sales without their reservations, and rides without consent.
+  books.sales.length = saved.sales;
+  for (const me of books.people.filter(({ hasWithdrawn }) => hasWithdrawn)) dropUnsentRides(me, saved.payments);
+  await night();
+  await checkNothingWrongIsPaid(saved.payments);
+
+  for (const gateway of gateways) assert.ok((await gateway.recover()).ledger, `${gateway.member} did not notice the loss`);
+  const lostPeople = books.people.slice(saved.people);
+  for (const me of lostPeople) ok(await me.open());
+  await linkAgain();
+  // A grant that was requested before the lost period may have been sent in it.
+  await repeat(journal.slice(0, saved.steps), sentGrants);
+  await repeat(journal.slice(saved.steps), ledger, ...lostPeople);
+  for (const gateway of gateways) await finishRecovery(gateway);
+}
+
+const episodes = [
+  ['provider', () => loseDatabases([metro], seed)],
+  ['provider', () => loseDatabases([metro], seed + 1)],
+  ['others', () => loseDatabases([wallet, certco, cafe], seed)],
+  ['successor', loseLedger],
+];
+
+async function playHistory() {
+  while (regulars.length < 3) regulars.push(await signUp());
+  for (const name of ['signUp', 'file', 'gateFile', 'gateFile']) await actions[name]();
+  await runJobs(metro, certco);
+  for (const [name, play] of shuffled(episodes)) {
+    if (without.includes(name)) continue;
+    forgetAlarms();
+    await consentAgain(pick(regulars));
+    await play();
+    await checkAccountsEqualBooks();
+  }
+  // What the last recovery has left must still be correctable.
+  await act(10, ofRides);
+  await checkAccountsEqualBooks();
+  for (const gateway of gateways) assert.equal((await gateway.recover()).database, null, `${gateway.member} reports a loss that it did not have`);
+}
+
+await found({
+  async before() {
+    for (const gateway of gateways) {
+      gateway.set({ webhook: undefined });
+      await addRelay(gateway);
+    }
+  },
+});
+
+test(`through restores, failovers and a successor, every account equals the books (TANJI_SEED=${seed})`, async (t) => {
+  await playHistory().catch((fault) => {
+    console.log([...story, ...alarms()].join('\n'));
+    throw fault;
+  });
+  const counts = Object.entries(books).map(([name, list]) => `${list.length} ${name}`);
+  t.diagnostic(`${counts.join(', ')}, ${(await batches()).length} batches, ${story.filter((line) => line.includes('kill of')).length} kills`);
+});

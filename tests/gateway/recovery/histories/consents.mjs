@@ -1,0 +1,69 @@
+// People sign up, consent again and withdraw. Each action changes the books and tells the city, if it has something to act on.
+import { DAY, dayOf, freshCard, jobs, metro, now, ok, person, wallet } from '../world.mjs';
+import { books, dueTrips, rideText } from './books.mjs';
+import { pick } from './chance.mjs';
+import { note } from './journal.mjs';
+import { payments } from './payments.mjs';
+import { firstDay, regulars, rideOnce } from './rides.mjs';
+
+const linkFromFirstDay = async (me) => ok(await me.link(me.card, (Date.parse(dayOf(now())) - Date.parse(firstDay)) / DAY));
+// Only these change their links in a lost period. Reporting a card's rides again would not restore the order of corrections.
+const newcomers = () => books.people.filter((me) => !regulars.includes(me) && !me.hasWithdrawn);
+export const liveLinkOf = async (me) => ok(await me.ask('/v1/me/links')).data.find(({ ended }) => !ended);
+
+export async function signUp() {
+  const me = Object.assign(await person({ card: '' }), { name: `p${books.people.length}`, card: freshCard() });
+  books.people.push(me);
+  note(`${me.name} signs up`);
+  await linkFromFirstDay(me);
+  return me;
+}
+
+/** Holders whose link was lost link their card again. Returns them. */
+export async function linkAgain() {
+  const linked = [];
+  for (const me of books.people) {
+    if (me.hasWithdrawn || (await liveLinkOf(me))) continue;
+    note(`${me.name} links again`);
+    await linkFromFirstDay(me);
+    linked.push(me);
+  }
+  return linked;
+}
+
+export async function consentAgain(me) {
+  note(`${me.name} consents again`);
+  ok(await me.link(me.card));
+}
+
+/** Without consent, a ride stays due only if it is among these payments of the ledger. */
+export function dropUnsentRides(me, sent) {
+  for (const trip of dueTrips().filter(({ due }) => due.who === me)) {
+    trip.isCancelled = !sent.some(({ text }) => text === rideText(trip.end, trip.due));
+  }
+}
+
+export const consentActions = {
+  signUp: async () => rideOnce(await signUp()),
+
+  async renewConsent() {
+    const me = pick(newcomers());
+    if (!me) return;
+    await rideOnce(me);
+    await consentAgain(me);
+  },
+
+  /** One ride is reported just before, and one just after. */
+  async withdrawConsent() {
+    const me = pick(newcomers());
+    if (!me) return;
+    await rideOnce(me);
+    note(`${me.name} withdraws`);
+    ok(await me.ask(`/v1/me/links/${(await liveLinkOf(me)).id}/end`, {}));
+    me.hasWithdrawn = true;
+    await jobs(wallet, metro);
+    const sent = await payments();
+    await rideOnce(me);
+    dropUnsentRides(me, sent);
+  },
+};
