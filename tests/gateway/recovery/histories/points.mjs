@@ -52,7 +52,7 @@ export const pointActions = {
     await postGrant(given.grantor, `revokes ${grantText(given)}`, { id: given.id, account: given.who.account, revoked: true });
     if (given.grantor !== wallet) return;
     // The operator is also the registrar, so its gateway's key may not revoke.
-    await perform([ledger], `staff revoke ${grantText(given)} if it is paid`, async () => {
+    await perform([wallet, ledger], `staff revoke ${grantText(given)} if it is paid`, async () => {
       await wallet.jobs('grants');
       const paid = await paymentOf(grantText(given));
       if (paid) await tanji(`revoke ${paid.id} --records ${paid.index} --reason other --key city/member/city.key`);
