@@ -402,7 +402,7 @@ void add_grant_reconciliation(Gateway& gateway) {
     const RecoverySteps steps{
         .name = "grants",
         .after_restore = tr("repeat that period's grants and their revocations, with the same IDs"),
-        .after_rewind = tr("repeat that period's grants, with the same IDs"),
+        .after_rewind = tr("repeat all grants of the last 31 days, with the same IDs"),
         .on_restore = [&gateway](const LostPeriod&) { mark_restored_grants(gateway.db()); },
         .reconcile = [&gateway](const auto& cut) { GrantComparison(gateway, cut).compare_all(); },
         .report = std::bind_front(report_restored_grants, std::ref(gateway)),

@@ -49,8 +49,13 @@ void each_held_group(
             std::map<HeldGroup, std::vector<Row>> groups;
             for (const Row& ride : due) {
                 const std::string& tag = ride.text("tag");
-                if (held.contains(tag) && !settled_state(ride)) {
-                    groups[{held.at(tag), delivery_of_ride(page, tag)}].push_back(ride);
+                if (!held.contains(tag) || settled_state(ride)) {
+                    continue;
+                }
+                const HeldGroup group{held.at(tag), delivery_of_ride(page, tag)};
+                // A ride whose facts were deleted stays held: missing facts revoke nothing.
+                if (group != HeldGroup(RideHold::until_restated, 0) || !ride.is_null("wanted")) {
+                    groups[group].push_back(ride);
                 }
             }
             for (const auto& [group, rides] : groups) {
