@@ -99,6 +99,20 @@ test('if nobody repeats the lost decisions, only --delivery sends undone values'
   ok(await decide(skipped, 'withdraw'));
 });
 
+test('a correction that the backup had can be withdrawn after the recovery', async () => {
+  const [me] = await people(1);
+  const trip = ride(me, 50);
+  await file(trip).then(run);
+  const correction = await file({ ...trip, distance_m: 70_000 });
+  const backup = await metro.backup();
+  await run();
+  await metro.restore(backup);
+  await metro.finish();
+  ok(await decide(correction, 'withdraw'));
+  await run();
+  assert.equal(await me.points(), 2335);
+});
+
 test('with released settings and no person, what was taken back stays so', async () => {
   await metro.restart({ careful_recovery: undefined });
   const all = await people(5);

@@ -22,7 +22,7 @@ struct StoredHold {
     }
 
     bool is_doubted = false;
-    // Undone values, concealed and concatenated. They move to `restated` when the ride wants them.
+    // Undone values, concealed and concatenated. `restated` has those that the ride has wanted.
     std::string undone;
     std::string restated;
     std::string moved_to;  // the journey_of() the last lost correction
@@ -95,7 +95,7 @@ void doubt_rides(Database& db, std::span<const LostChange> changes) {
         StoredHold& hold = holds[tag];
         hold.is_doubted = true;
         if (concealed(before) != concealed(after) && !hold.has_undone(before)) {
-            hold.undone += concealed(before);
+            (is_concealed(before) ? hold.undone : hold.restated) += concealed(before);
         }
         if (!before.empty() && !after.empty()) {
             hold.moved_to = journey_of(after);

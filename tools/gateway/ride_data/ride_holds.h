@@ -9,9 +9,9 @@
 //
 // Without `careful_recovery`, only the second holds, and only for the rides of lost entries.
 //
-// Once a ride agrees with the ledger, it is not doubted, and the undone values that it has wanted
-// meanwhile are free again. So if staff repeat the lost period in order, only the first hold
-// remains. All that writes REQUIRES a transaction, after lock_facts().
+// Once a ride agrees with the ledger, it is not doubted, and the undone values that its facts have
+// stated are free again. So if staff repeat the lost period in order, only the first hold remains.
+// All that writes REQUIRES a transaction, after lock_facts().
 
 #pragma once
 
