@@ -1,7 +1,7 @@
 // File access: bounded reads, atomic writes (temporary file, fsync, rename),
 // XDG base directories, and keys and secrets. A secret is written with mode 0600, and is not read
-// if group or others have access. The directory is not synced, so a power failure can undo a
-// rename.
+// if group or others have access. An atomic write also syncs the directory, so that it survives a
+// power failure.
 
 #pragma once
 
