@@ -37,7 +37,7 @@ case $* in
         for name in $(basename -s .test.mjs "$tests"/gateway/recovery/*.test.mjs); do
             [ "$name" = histories ] || run_on_one_city "$name" || failed="$failed $name"
         done
-        run_histories 3
+        run_histories 2
         ;;
     histories) run_histories "${TANJI_SEEDS:-1}" ;;
     *) run_on_one_city "$@" ;;

@@ -59,6 +59,11 @@ class FoundedGateway {
     const file = `${this.folder}/${offset ? 'second' : 'gateway'}.toml`;
     if (offset) write(file, read(`${this.folder}/gateway.toml`).replace(/(?<=^listen = "127.0.0.1:)\d+/gm, (at) => Number(at) + offset));
     instance.process = launch('tanji-gateway', ['run', '-c', file], { log: `${folder}/${this.member}.log` });
+    instance.process.on('exit', (_, signal) => {
+      if (!signal || ['SIGKILL', 'SIGTERM'].includes(signal)) return;
+      console.error(`FAILED, the gateway of ${this.member} crashed with ${signal}:\n${this.log().slice(-2000)}`);
+      process.exitCode = 1;
+    });
   }
 
   /** Starts the instances that do not run. Throws the output of one that exits. */
@@ -106,7 +111,15 @@ class FoundedGateway {
   }
 
   /** Runs all jobs, or those named. Returns the names of those that failed. */
-  jobs = async (...jobs) => (await this.call('/v1/jobs', jobs.length ? { jobs } : {})).body.failed ?? ['no answer'];
+  async jobs(...jobs) {
+    // If the node was down when the clock moved, the gateway runs no job until it has learnt the node's time.
+    const reply = await until(async () => {
+      const answer = await this.call('/v1/jobs', jobs.length ? { jobs } : {});
+      return answer.body.code !== 'clock_wrong' && answer;
+    });
+    return reply.body.failed ?? ['no answer'];
+  }
+
   sql = (text) => this.database.sql(text);
 
   // --- going back in time ---
@@ -161,10 +174,7 @@ class FoundedGateway {
    */
   async failOver(standby) {
     if (!isPostgres) {
-      // The gateway saves its counters every five seconds.
-      const [{ last }] = await this.sql("SELECT MAX(n) AS last FROM write_counters WHERE writer <> 'floor'");
-      await until(() => Object.values(JSON.parse(read(`${this.folder}/gateway.counters`))).some((n) => n >= last));
-      await this.stop();
+      assert.deepEqual(await this.stop(), [0], this.log().slice(-2000));
       this.database.restore(standby);
       return this.start();
     }

@@ -221,7 +221,7 @@ await found({
 
 test(`through restores, failovers and a successor, every account equals the books (TANJI_SEED=${seed})`, async (t) => {
   await playHistory().catch((fault) => {
-    console.log([...story, ...alarms()].join('\n'));
+    console.log([...story, ...alarms(), ...gateways.map((each) => `--- ${each.member}\n${each.log().slice(-1000)}`)].join('\n'));
     throw fault;
   });
   const counts = Object.entries(books).map(([name, list]) => `${list.length} ${name}`);
