@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
   DAY, HOUR, advance, alarms, backUpNode, batches, certco, deliver, forgetAlarms, found, fresh, jobs, metro, night, now, ok, people,
-  recordOf, report, revoke, ride, successor, taps,
+  recordOf, report, revoke, ride, successor, tanji, taps,
 } from './world.mjs';
 
 await found();
@@ -192,6 +192,24 @@ test('a repaired file that comes again after a restore finds its corrected recor
   assert.equal(await me.points(), 0);
 });
 
+test('a repair revives no ride that the verifier forbade, and names that of a rider who has left', async () => {
+  const all = await people(2);
+  const end = now() - DAY;
+  const wrong = await file(...all.map((each) => taps(each, 10, end - 8 * HOUR)));
+  await run();
+  const { id } = (await batches()).at(-1);
+  const { index } = ok(await metro.call(`/v1/rows/${id}`)).data.find(({ link }) => link === all[0].linkId);
+  await tanji(`revoke ${id} --records ${index} --reason false_data --key certco/member/certco.key`);
+  ok(await metro.call('/v1/links/end', { card: all[1].card }));
+  await run();
+  const right = await file(...all.map((each) => taps(each, 10, end)));
+  const { code, preview } = (await decide(right, 'accept', { replaces: wrong.delivery })).body;
+  assert.deepEqual([code, preview.rides.lost], ['rides_lost', 1]);
+  ok(await decide(right, 'accept', { replaces: wrong.delivery, digest: preview.digest }));
+  await run();
+  assert.deepEqual(await pointsOf(all), [0, 0]);
+});
+
 test('repairing times on day 40 is a correction, and the preview names the ride that it would lose', async () => {
   const all = await people(3);
   const end = now() - 20 * DAY;
@@ -201,6 +219,8 @@ test('repairing times on day 40 is a correction, and the preview names the ride 
   const count = (await batches()).length;
   await advance(20 * DAY);
 
+  const partial = await file(taps(all[0], 10, end + 2 * HOUR), ...rows(-8 * HOUR, 10).slice(1));
+  assert.equal(partial.reason, 'rides_late');
   const unpaired = await file(taps(all[0], 70, end + HOUR));
   const { digest } = ok(await decide(unpaired, 'accept?dry_run=true', { replaces: wrong.delivery })).preview;
   assert.equal((await decide(unpaired, 'accept', { replaces: wrong.delivery, digest })).body.code, 'rides_lost');

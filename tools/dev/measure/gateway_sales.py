@@ -29,6 +29,7 @@ from collections.abc import Callable, Iterator, Sequence
 from typing import Any
 
 sys.dont_write_bytecode = True
+from node_cost import cpu_seconds  # noqa: E402
 from place import Failed, Place, Word, free_ports, get, until  # noqa: E402
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
@@ -255,12 +256,17 @@ def read_options() -> argparse.Namespace:
 def main() -> int:
     options = read_options()
     rates: dict[str, list[float]] = {"gateway": [], "same work": [], "one command": []}
+    cpu_us: list[float] = []
     place = Place(options.folder)
     try:
         market = Market(place, options)
         for number in range(options.rounds):
             for way in reversed(rates) if number % 2 else rates:
-                rates[way].append(market.confirm(way, market.reserve(options.sales)))
+                purchases = market.reserve(options.sales)
+                before = cpu_seconds(market.gateway)
+                rates[way].append(market.confirm(way, purchases))
+                if way == "gateway":
+                    cpu_us.append(1e6 * (cpu_seconds(market.gateway) - before) / options.sales)
     except (Failed, OSError) as failure:
         print(f"gateway_sales: {failure}", file=sys.stderr)
         return 1
@@ -272,6 +278,7 @@ def main() -> int:
         rate = statistics.median(values)
         print(f"{way:12} {rate:7,.0f} sales a second ({min(values):,.0f} to {max(values):,.0f}); "
               f"the gateway has {gateway / rate:.0%} of it")
+    print(f"the gateway's process needs {statistics.median(cpu_us):,.0f} µs of CPU for a sale")
     return 0
 
 

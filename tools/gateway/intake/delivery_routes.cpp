@@ -291,10 +291,11 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
                 json_object({{"preview", preview}})
             );
         }
-        // If some rides pair, a person who has seen the preview may give up the others.
-        const bool accepts_loss = !pairs.empty() && (!digest.empty() || call.approval);
+        // A person who has seen the preview may give rides up, unless the file repairs none.
+        const bool repairs_none = pairs.empty() && result.is_too_late();
+        const bool accepts_loss = !repairs_none && (!digest.empty() || call.approval);
         if (replaced != 0 && result.loses_rides() && !accepts_loss && is_careful(gateway)) {
-            const Message remedy = pairs.empty()
+            const Message remedy = repairs_none
                                        ? tr("To give them up, withdraw the old delivery instead")
                                        : tr("To give them up, send the preview's digest");
             throw Problem(

@@ -115,7 +115,7 @@ public:
         const PageResult result = page.derive(valuer_);
         for (const RideChange& change : result.changes) {
             if (is_first(change.tag)) {
-                add(change, stated.contains(change.tag));
+                add(change, stated.contains(change.tag), page);
             }
         }
         for (const auto& [tag, how] : stated) {
@@ -167,7 +167,14 @@ private:
 
     bool is_first(std::string_view tag) { return seen_.insert(std::hash<std::string_view>()(tag)); }
 
-    void add(const RideChange& change, bool is_stated) {
+    bool may_report_again(const StoredRide& ride, const FactPage& page) {
+        const RideRules* const rules = valuer_.rules(ride.scene);
+        const CardLink* const link = page.link(ride.link);
+        return rules != nullptr && rules->days_left(ride.known.start, ride.known.end) >= 1 &&
+               link != nullptr && link->has_consent(ride.known.end);
+    }
+
+    void add(const RideChange& change, bool is_stated, const FactPage& page) {
         const StoredRide& after = change.after;
         const StoredRide before = change.before.value_or(StoredRide());
         if (!before.is_wanted() && !after.is_wanted()) {
@@ -175,7 +182,8 @@ private:
         }
         digest_ += read_u64(sha256(change.tag, after.known.valuation.values).view());
         if (paired_.contains(change.tag)) {
-            sums_of(after);  // its person is concerned, and keeps the points
+            const bool was_revoked = before.state == RideState::wrong && before.on_ledger.empty();
+            sums_of(after).second += was_revoked ? before.known.valuation.micrograms : 0;
             return;
         }
         if (before.correctable_until != 0 && before.correctable_until <= now()) {
@@ -185,9 +193,7 @@ private:
         ++(!before.is_wanted() ? preview_.added
            : after.is_wanted() ? preview_.changed
                                : preview_.revoked);
-        const RideRules* const rules = valuer_.rules(before.scene);
-        if (!after.is_wanted() && !before.on_ledger.empty() && rules != nullptr &&
-            rules->days_left(before.known.start, before.known.end) < 1) {
+        if (!after.is_wanted() && !before.on_ledger.empty() && !may_report_again(before, page)) {
             ++preview_.lost;
         }
         if (before.is_wanted()) {

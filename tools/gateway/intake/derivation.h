@@ -43,7 +43,7 @@ struct Preview {
     std::int64_t too_late = 0;   // past a deadline, so that the ledger keeps what it has
     std::int64_t supported = 0;  // of a withdrawn delivery, but another one states them too
     std::int64_t paired = 0;     // of `changed`: they get other times, and keep their records
-    std::int64_t lost = 0;       // of `revoked`: they are too old to be reported again
+    std::int64_t lost = 0;       // of `revoked`: too old to be reported again, or no longer linked
     std::int64_t people = 0;
     std::int64_t people_losing = 0;
     Int128 points_added = 0;  // before caps, net for each person
@@ -55,10 +55,14 @@ struct Preview {
     std::string digest;  // of all changes
 
     // Whether a replacement takes rides back while it cannot report its own.
-    bool loses_rides() const { return revoked > 0 && too_late > 0; }
+    bool is_too_late() const { return revoked > 0 && too_late > 0; }
+    bool loses_rides() const { return is_too_late() || lost > 0; }
     Message loss_text() const {
         return tr(
-            "the replacement revokes {} rides, while {} of its own are too late", revoked, too_late
+            "the replacement revokes {} rides, {} of them for good, and {} of its own are too late",
+            revoked,
+            lost,
+            too_late
         );
     }
 };

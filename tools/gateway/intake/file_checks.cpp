@@ -135,7 +135,9 @@ std::optional<Suspicion> find_reason_to_hold(
         };
     }
     const std::int64_t late = intake.totals().late.count("too_late");
-    if (delivery.replaces == 0 && 2 * late > intake.totals().tagged && is_careful(gateway)) {
+    const bool is_old = 2 * late > intake.totals().tagged ||
+                        (late > 0 && delivery.last_day <= today() - report_within_days(gateway));
+    if (delivery.replaces == 0 && is_old && is_careful(gateway)) {
         return Suspicion{
             "rides_late",
             tr("{} of its rides are past the reporting deadline. If it repairs the times of an "

@@ -39,13 +39,15 @@ public:
                 !periods_.contains(fact->scene)) {
                 continue;
             }
-            const bool is_correctable =
-                !ride->on_ledger.empty() &&
-                (ride->correctable_until == 0 || ride->correctable_until > now());
+            // A ride that the verifier has revoked pairs too. The ledger then decides by the old
+            // tag
+            // whether it may be reported again.
+            const std::string& values = ride->on_ledger.empty() ? ride->refused : ride->on_ledger;
+            const bool is_correctable = !values.empty() && (ride->correctable_until == 0 ||
+                                                            ride->correctable_until > now());
             if (is_stated(*fact, true) && ride->is_wanted() && ride->on_ledger.empty()) {
                 added_.push_back(candidate(*fact, ride->known.valuation.values));
             } else if (is_stated(*fact, false) && !ride->is_wanted() && is_correctable) {
-                const std::string& values = ride->on_ledger;
                 removed_.push_back(
                     candidate(*fact, is_concealed(values) ? wanted_before[fact->tag] : values)
                 );

@@ -44,7 +44,7 @@ std::vector<RidePair> take_ride_pairs(Database& db) {
              " WHERE r.tag = p.tag AND o.tag = old_tag AND COALESCE(r.sent, r.counted) IS NULL"
              " AND r.state NOT IN ('conflict', 'erased') AND o.state NOT IN ('conflict', 'erased')"
              " AND (is_sent = 1 OR (r.wanted IS NOT NULL AND o.wanted IS NULL"
-             " AND COALESCE(o.sent, o.counted) IS NOT NULL))",
+             " AND COALESCE(o.sent, o.counted, o.refused) IS NOT NULL))",
              page
          ))) {
         pairs.push_back({row.text("tag"), row.text("old_tag")});

@@ -54,7 +54,7 @@ export function previewView(preview: Preview): View {
     <small>${say('积分未计上限和取整。', 'Points are before caps and rounding.')}</small>
     ${!!rides.lost && html`<p class="note">
       ${say(
-        `撤销的出行中有 ${count(rides.lost)} 次已过报送期限，撤销后无法恢复。`,
+        `撤销的出行中有 ${count(rides.lost)} 次已过报送期限或已解绑，撤销后无法恢复。`,
         `Lost for good: ${count(rides.lost)} of the revoked rides cannot be reported again.`,
       )}
     </p>`}

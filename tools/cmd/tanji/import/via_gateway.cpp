@@ -229,9 +229,7 @@ private:
             ));
         }
         if (const std::uint64_t lost = number_of(rides, "lost"); lost > 0) {
-            show(tr(
-                "{} revoked rides are too old to be reported again: they are lost for good", lost
-            ));
+            show(tr("{} revoked rides cannot be reported again: they are lost for good", lost));
         }
         if (flag_of(preview, "may_pay_again")) {
             show(tr("before rules 5, spent points of a revoked ride can be paid again"));
