@@ -154,7 +154,9 @@ void rewind_to(
         gateway.db().run("DELETE FROM ledger_checkpoints WHERE size > $1", {cut.size});
         for (const ExecutedCommand& lost : gateway.outbox().executed_since(cut.size, cut.time)) {
             if (!kept.contains(lost.id)) {
-                note_loss(gateway, lost_command_text(gateway, lost));
+                if (!lost.type.starts_with("activity.")) {  // rides and grants report their own
+                    note_loss(gateway, lost_command_text(gateway, lost));
+                }
                 gateway.outbox().forget(lost.row);
             }
         }

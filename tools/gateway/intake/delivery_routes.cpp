@@ -321,6 +321,9 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
         derive_due(gateway, derived_pages_max);
         call.status = has_due_days(db) ? 202 : 200;
     });
+    if (has_ride_pairs(db)) {  // until then, the end of a link would delete the new rides
+        db.exclusively("jobs rides", false, [&] { apply_ride_pairs(gateway); });
+    }
     return json_object(
         {{"delivery", delivery_json(gateway, named_delivery(gateway, call))}, {"preview", preview}}
     );

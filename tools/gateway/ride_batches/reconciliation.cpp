@@ -22,6 +22,25 @@ TimeS submitted_s(const client::Batch& batch) {
     return batch.submitted_at.value() / ms_per_s;
 }
 
+// Reports the rides of a lost batch that cannot be sent again.
+void note_lost_rides(Gateway& gateway, const std::string& batch) {
+    const Row rides =
+        gateway.db()
+            .one(
+                "SELECT COUNT(*) AS n FROM rides LEFT JOIN links ON id = link WHERE batch = $1"
+                " AND COALESCE(sent, counted) IS NOT NULL AND (id IS NULL"
+                " OR (links.ended IS NOT NULL AND rides.ended > COALESCE(covers_until, 0)))",
+                {batch}
+            )
+            .value();
+    if (rides.integer("n") > 0) {
+        note_loss(
+            gateway,
+            tr("{} rides of batch {}, which no link covers any more", rides.integer("n"), batch)
+        );
+    }
+}
+
 // Undoes what this database has learnt from lost leaves. All rides leave their lost records first,
 // and then return to the surviving ones, in the ledger's order.
 void rewind_rides(Gateway& gateway, const LedgerCut& cut) {
@@ -37,7 +56,12 @@ void rewind_rides(Gateway& gateway, const LedgerCut& cut) {
         const bool keeps_verdict = batch && (state == "submitted" || state == batch->state ||
                                              (was_issued(state) && was_issued(batch->state)));
         if (!keeps_verdict) {
-            db.transaction([&] { rewind_ride_batch(db, row.text("id"), batch.has_value()); });
+            db.transaction([&] {
+                if (!batch) {
+                    note_lost_rides(gateway, row.text("id"));
+                }
+                rewind_ride_batch(db, row.text("id"), batch.has_value());
+            });
         }
         if (batch) {
             surviving.emplace(batch->leaves.at(0), *batch);
