@@ -395,12 +395,24 @@ void each_assumed_page(
     const std::vector<AccountDay>* days,
     const std::function<void(FactPage&, const std::set<UserId>&)>& visit
 ) {
-    const auto add = [&](const std::vector<AccountDay>& some) {
+    // A page also derives the days that are connected with its own, so later pages skip those.
+    tools::SeenTags visited;
+    const auto is_new = [&](const AccountDay& day) {
+        return visited.insert(
+            std::hash<std::string>()(fmt::format("{}{}", day.account.view(), day.day))
+        );
+    };
+    const auto add = [&](std::vector<AccountDay> some) {
+        std::erase_if(some, std::not_fn(is_new));
         need(!gateway.is_stopping(), 503, "stopping", tr("the gateway is stopping"));
         FactPage page(gateway, assumed);
-        page.load(some);
-        const auto accounts = std::views::transform(some, &AccountDay::account);
-        visit(page, {accounts.begin(), accounts.end()});
+        page.load(std::move(some));
+        std::set<UserId> accounts;
+        for (const AccountDay& day : page.load_connected()) {
+            is_new(day);
+            accounts.insert(day.account);
+        }
+        visit(page, accounts);
     };
     for (std::size_t at = 0; days != nullptr && at < days->size(); at += derive_page) {
         const auto some = std::span(*days).subspan(at, std::min(derive_page, days->size() - at));

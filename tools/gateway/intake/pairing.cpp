@@ -58,7 +58,7 @@ public:
     std::vector<RidePair> finish() {
         for (std::vector<PairCandidate>* const rides : {&added_, &removed_}) {
             std::ranges::sort(*rides);
-            rides->erase(std::unique(rides->begin(), rides->end()), rides->end());
+            rides->erase(std::ranges::unique(*rides).begin(), rides->end());
         }
         const TimeS shift = most_common_shift();
         std::vector<RidePair> pairs;

@@ -134,7 +134,7 @@ bool lacks_link(Gateway& gateway, LinkSide side, const std::string& id) {
 void report_replaced_database(Gateway& gateway, const std::string& peer) {
     const auto known = last_restore(gateway);
     const bool is_first = !gateway.marked(compared_mark(peer)) && !has_links_with(gateway, peer);
-    if (is_first && !(known && known->from == 0)) {
+    if (is_first && (!known || known->from != 0)) {
         database_went_back(gateway, 0, tr("it is newer than links that {} has", peer));
     }
 }

@@ -316,6 +316,17 @@ void FactPage::load_adjacent() {
     }
 }
 
+std::vector<AccountDay> FactPage::load_connected() {
+    load_adjacent();
+    std::vector<AccountDay> days;
+    for (const auto& [day, stored] : days_) {
+        if (stored.is_loaded && !stored.is_follower) {
+            days.push_back(day);
+        }
+    }
+    return days;
+}
+
 // --- What is loaded ---
 
 const StoredRide* FactPage::ride(const std::string& tag) const {

@@ -100,6 +100,9 @@ public:
     // Reads ahead what derive() will need for the loaded days, in a few queries.
     void prefetch();
 
+    // Loads all that derive() will need, and returns the days that it will derive completely.
+    std::vector<facts::AccountDay> load_connected();
+
     // These three see only what is loaded. The first two return null if there is none.
     const StoredRide* ride(const std::string& tag) const;
     const CardLink* link(const std::string& id) const;
