@@ -26,6 +26,8 @@ async function addLogin(page, login) {
   await shows(page, 'body', 'Your account has its login');
 }
 
+process.on('SIGTERM', () => process.exit(1)); // Playwright would only close the browser
+
 const actions = { signUp, addLogin, linkCard, buyCoffee, points };
 const phones = {};
 for await (const line of createInterface({ input: process.stdin })) {
