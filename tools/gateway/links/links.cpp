@@ -358,8 +358,10 @@ void add_links(Gateway& gateway, FieldReader&) {
             .name = "links",
             .after_restore =
                 gateway.has("rides")
-                    ? tr("end the card links that you ended then")
-                    : tr("ask holders to open their wallets and check their card links"),
+                    ? tr("end the card links that you ended then, and deliver a lost link's rides "
+                         "once its holder has linked again")
+                    : tr("ask holders to open their wallets and check their card links, and then "
+                         "ask the providers to deliver those cards' rides again"),
             .on_finish = [&gateway] { confirm_lost_database(gateway); },
             .reconcile = [&gateway](const auto& /*cut*/) { forget_peer_reports(gateway); },
             .report = std::bind_front(report_lost_database, std::ref(gateway)),
