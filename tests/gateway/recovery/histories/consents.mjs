@@ -1,5 +1,5 @@
 // People sign up, consent again and withdraw. Each action changes the books and tells the city, if it has something to act on.
-import { DAY, dayOf, freshCard, jobs, metro, now, ok, person, wallet } from '../world.mjs';
+import { DAY, dayOf, freshCard, jobs, metro, now, ok, person, until, wallet } from '../world.mjs';
 import { books, dueTrips, rideText } from './books.mjs';
 import { pick } from './chance.mjs';
 import { note } from './journal.mjs';
@@ -9,7 +9,8 @@ import { firstDay, regulars, rideOnce } from './rides.mjs';
 const linkFromFirstDay = async (me) => ok(await me.link(me.card, (Date.parse(dayOf(now())) - Date.parse(firstDay)) / DAY));
 // Only these change their links in a lost period. Reporting a card's rides again would not restore the order of corrections.
 const newcomers = () => books.people.filter((me) => !regulars.includes(me) && !me.hasWithdrawn);
-export const liveLinkOf = async (me) => ok(await me.ask('/v1/me/links')).data.find(({ ended }) => !ended);
+const liveLinksOf = async (me) => ok(await me.ask('/v1/me/links')).data.filter(({ ended }) => !ended);
+export const liveLinkOf = async (me) => (await liveLinksOf(me))[0];
 
 export async function signUp() {
   const me = Object.assign(await person({ card: '' }), { name: `p${books.people.length}`, card: freshCard() });
@@ -34,6 +35,8 @@ export async function linkAgain() {
 export async function consentAgain(me) {
   note(`${me.name} consents again`);
   ok(await me.link(me.card));
+  // Until the provider's message arrives, the wallet lists the renewed link as live too.
+  await until(async () => (await liveLinksOf(me)).length === 1);
 }
 
 /** Without consent, a ride stays due only if it is among these payments of the ledger. */
