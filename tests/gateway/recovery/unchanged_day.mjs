@@ -4,7 +4,7 @@
 //     tests/end_to_end/gateway_recovery.sh PROGRAMS unchanged_day.mjs [BATCHES]
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { DAY, HOUR, batches, cafe, certco, city, dayOf, found, metro, night, now, people, report, ride } from './world.mjs';
+import { DAY, HOUR, batches, cafe, certco, city, dayOf, found, metro, night, now, people, report, ride, wallet } from './world.mjs';
 
 const count = Number(process.argv[3] ?? 10_000);
 const [days, ridesADay] = [8, 20];
@@ -45,7 +45,8 @@ await found();
 await cafe.stop();
 await sendBatches();
 assert.equal((await batches()).filter(({ state }) => state === 'issued').length, count);
-await certco.stop();
+// The operator's notices of all those corrections would keep the node busy for minutes.
+await Promise.all([certco.stop(), wallet.kill()]);
 assert.deepEqual(await night(), []);
 
 // A restart empties the caches, and a whole night shows what any of the jobs reads.
