@@ -169,7 +169,8 @@ void report_held_rides(Gateway& gateway, RecoveryReport& report) {
     if (orphans.integer("n") > 0) {
         report.lost.push_back(
             tr("the rows of {} rides that went to the ledger from {} to {}. They stay paid, but "
-               "can be checked or withdrawn only after you deliver them again",
+               "can be checked or withdrawn only after you deliver them again. Include wrong files "
+               "and replace them, or their repairs are paid a second time",
                orphans.integer("n"),
                to_text(civil_from_day(day_of(orphans.integer("first_sent")))),
                to_text(civil_from_day(day_of(orphans.integer("last_sent")))))
