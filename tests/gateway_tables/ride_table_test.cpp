@@ -265,6 +265,18 @@ TEST_F(RideTable, AVerifiersRevocationOutlastsTheLink) {
     EXPECT_EQ(settled_state(stored()), RideState::wrong);
 }
 
+TEST_F(RideTable, AVerifiersRevocationReachesBothRidesOfAPair) {
+    issue("first", 10);
+    want(0);
+    const std::string old_tag = std::exchange(tag, "repaired");
+    want(12);
+    exchange_ride_records(db, std::array{RidePair{tag, old_tag}});
+    refuse_counted_rides(db, "first", {0}, 3);
+    tag = old_tag;
+    want(10);
+    EXPECT_TRUE(is_refused(db.one("SELECT * FROM rides WHERE tag = $1", {tag}).value()));
+}
+
 TEST_F(RideTable, AnErasedRideKeepsNoValuesAndTakesNone) {
     issue("first", 10);
     want(12);

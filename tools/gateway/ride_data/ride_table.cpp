@@ -653,13 +653,22 @@ std::int64_t refuse_counted_rides(
     run_in_bulk(db, recheck_caps_sql("counted", rides), {batch}, rows);
     const std::string sql = fmt::format(
         "UPDATE rides SET state = CASE WHEN wanted = counted THEN 'wrong' ELSE state END,"
-        " refused = counted, counted = NULL WHERE {} RETURNING state",
+        " refused = counted, counted = NULL WHERE {} RETURNING state, ledger_tag, refused",
         counted_records_sql
     );
-    const std::int64_t wrong = count_wrong(run_in_bulk(db, sql, {batch}, rows));
+    const std::vector<Row> refused = run_in_bulk(db, sql, {batch}, rows);
+    for (const Row& ride : refused) {
+        if (!ride.is_null("ledger_tag")) {  // the values may still be those of its pair's old ride
+            db.run(
+                "UPDATE rides SET refused = $2 WHERE tag = $1 AND refused IS NULL AND state <> "
+                "'erased'",
+                {ride.text("ledger_tag"), concealed(ride.text("refused"))}
+            );
+        }
+    }
     db.run("UPDATE ride_batches SET followed = $2 WHERE id = $1", {batch, leaves});
     touch_ride_batch(db, batch);
-    return wrong;
+    return count_wrong(refused);
 }
 
 void adopt_ride_batch(
