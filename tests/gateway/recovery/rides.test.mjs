@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
   DAY, HOUR, advance, alarms, backUpNode, batches, certco, deliver, forgetAlarms, found, fresh, jobs, metro, night, now, ok, people,
-  recordOf, report, revoke, ride, successor, tanji, taps,
+  recordOf, report, revoke, ride, successor, tanji, taps, wallet,
 } from './world.mjs';
 
 await found();
@@ -111,6 +111,18 @@ test('a correction that the backup had can be withdrawn after the recovery', asy
   ok(await decide(correction, 'withdraw'));
   await run();
   assert.equal(await me.points(), 2335);
+});
+
+test('a holder who links again before the operator knows of the loss keeps the old first day', async () => {
+  const backup = await metro.backup();
+  const [me] = await people(1);
+  // This hides the link from comparisons, as if the provider had not asked yet.
+  await wallet.sql(`UPDATE user_links SET changed = 0 WHERE account = '${me.account}'`);
+  await metro.restore(backup);
+  ok(await me.link(me.card));
+  await metro.finish();
+  assert.deepEqual(await report(ride(me, 10)), ['accepted']);
+  await run();
 });
 
 test('with released settings and no person, what was taken back stays so', async () => {

@@ -120,6 +120,10 @@ void queue_consent(Gateway& gateway, const Consent& consent, const std::string& 
         const auto former =
             former_user_link(gateway.db(), consent.account, consent.provider, details);
         const bool resumes = former && is_interruption(former->text("reason"));
+        const TimeS live_since =
+            former && former->is_null("reason")
+                ? std::max(former->integer("since"), former->integer("erased") + 1)
+                : 0;
         const bool reaches_back = resumes || (former && !consent.first_day.empty());
         const TimeS since = resumes ? former->integer("since") : 0;
         const TimeS erased = reaches_back ? former->integer("erased") : 0;
@@ -143,7 +147,9 @@ void queue_consent(Gateway& gateway, const Consent& consent, const std::string& 
                 "link",
                 json_object(
                     {{"consent", Json::raw(envelope)},
-                     {"former", json_object({{"since", since}, {"erased", erased}})}}
+                     {"former",
+                      json_object({{"since", since}, {"erased", erased}, {"live_since", live_since}}
+                      )}}
                 ),
                 {.handler = "linked", .note = id}
             );

@@ -332,8 +332,13 @@ Json accept_consent(Gateway& gateway, const PeerCall& call) {
     // The envelope is kept as evidence, so it needs the operator's signature itself.
     check_countersigned(gateway, consent, call.from);
     FieldReader in = FieldReader(call.message).object("former");
+    // Just after a restore, the operator may not know yet that its live link is lost.
+    const auto lost = last_restore(gateway);
+    const TimeS live_since = lost && now() <= lost->until + relearning_s
+                                 ? in.integer("live_since", 0, time_s_max, 0)
+                                 : 0;
     const FormerLink former{
-        .since = in.integer("since", 0, time_s_max, 0),
+        .since = std::max(in.integer("since", 0, time_s_max, 0), live_since),
         .erased = in.integer("erased", 0, time_s_max, 0)
     };
     const std::string id = link_of_ticket(consent.ticket);
