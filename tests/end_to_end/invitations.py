@@ -333,12 +333,12 @@ def after_the_launch():
     threading.Thread(target=starting.serve_forever, daemon=True).start()
     with subprocess.Popen(["tanji-gateway", "run"], cwd="city/gateway", stderr=subprocess.DEVNULL) as gateway:
         try:
-            while "gateway city" in (findings := doctor()):
+            while "gateway city" in (findings := doctor()) or "gateway_backup city" not in findings:
                 assert gateway.poll() is None
             assert findings.keys() >= {"draft city", "issuer city", "gateway certco"}, findings
             StartingGateway.asked.clear()
             own = doctor("--dir", ".", cwd="city")
-            assert own.keys() == findings.keys() - {"gateway metro"}, own
+            assert own.keys() == findings.keys() - {"gateway metro"} | {"node_backup city"}, own
             assert f"tanji-gateway run -c {Path.cwd()}/city/gateway/gateway.toml" in own["draft city"], own
             assert "--key DIR/member/cafe.key" in own["offer cafe"][0], own
             assert "unchecked metro" in doctor(cwd="cafe")
