@@ -155,7 +155,7 @@ describe('the wallet with a back office', { skip }, () => {
         observer.disconnect();
         // The browser's own event could come after that frame.
         globalThis.history.replaceState(null, '', '#/wallet/messages');
-        globalThis.dispatchEvent(new Event('hashchange'));
+        globalThis.dispatchEvent(new globalThis.Event('hashchange'));
       });
       observer.observe(globalThis.document, { childList: true, subtree: true });
     });
