@@ -7,7 +7,7 @@ manual, only links are checked.
 - Every docs/PAGE.md that the code names exists, and so does the chapter named after it: docs/PAGE.md, "Chapter".
   A chapter is a heading, or words in bold that begin a paragraph.
 - Every log event, setting and file that the node's code has in quotes, such as "peer.away", is on a page.
-- What the operator's page advises stands on docs/operating/alarms.md and docs/zh/alarms.md, word for word.
+- What the operator's page advises stands on docs/operating/alarms.md and docs/zh/operating/alarms.md, word for word.
 - Each line in a code block of a Chinese page also stands in one of an English page, except for words in Chinese.
 - A Chinese page links to no English page, except in its language switch and to references marked （英文）.
 - The fields of each command in docs/rules.md are those of the contract, which has the layout of format_openapi.py.
@@ -115,7 +115,7 @@ def missing_advice() -> Iterator[str]:
     def unlinked(text: str) -> str:
         return re.sub(r"\]\([^)]*\)", "]", text)
 
-    chinese = Path("docs/zh/alarms.md")
+    chinese = Path("docs/zh/operating/alarms.md")
     sentences = map(json.loads, re.findall(r'"(?:title|do)_zh": (".*")', read(advice)))
     for sentence in [*sentences, *re.findall(r"`Tanji\w+`", read(page))]:
         if unlinked(sentence) not in unlinked(read(chinese)):
