@@ -1,4 +1,4 @@
-// A city's year, played with the commands that docs/city-year.md prints: public notice, pooling, the notice board,
+// A city's year, played with the commands that docs/credits.md prints: public notice, pooling, the notice board,
 // the exchange and the report. It ends a methodology, so it runs last. Tonnes scale with the synthetic accounts, and
 // are the manual's own with:
 //
@@ -23,8 +23,9 @@ const heldBy = async (account) => sum((await city.get(`/v1/accounts/${account}`,
 const waiting = async () => (await city.get('/v1/activities?state=submitted&limit=500')).data.map(({ id }) => id);
 const declared = async (kind) => (await city.get(`/v1/declarations?kind=${kind}`)).data[0];
 
-const commandsIn = (page) => fs.readFileSync(`${city.root}/docs/${page}`, 'utf8').replaceAll('\\\n', '').match(/^tanji .*/gm);
-const commands = commandsIn('city-year.md');
+const firstChapter = (page) => fs.readFileSync(`${city.root}/docs/${page}`, 'utf8').split('\n## ')[1];
+const commandsIn = (page) => firstChapter(page).replaceAll('\\\n', '').match(/^tanji .*/gm);
+const commands = commandsIn('credits.md');
 const unplayed = new Set(commands);
 const placeholders = { 'https://gateway.example': wallet.url };
 
@@ -192,6 +193,6 @@ describe("a city's year", () => {
     assert.deepEqual([digest, state], [sha256(report), 'valid']);
     assert.match(await play('audit'), /audit: ok/);
     context.diagnostic(`${gramsFor(2000) / 1e6} t to the exchange, ${gramsFor(500) / 1e6} t back, audit: ok`);
-    assert.deepEqual([[...unplayed], commandsIn('zh/city-year.md')], [[], commands]);
+    assert.deepEqual([[...unplayed], commandsIn('zh/credits.md')], [[], commands]);
   });
 });
