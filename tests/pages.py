@@ -8,6 +8,8 @@ manual, only links are checked.
   A chapter is a heading, or words in bold that begin a paragraph.
 - Every log event, setting and file that the node's code has in quotes, such as "peer.away", is on a page.
 - What the operator's page advises stands on docs/operating/alarms.md and docs/zh/operating/alarms.md, word for word.
+- Every address of the manual that a release prints still exists (released/addresses.txt).
+- The index lists every page, both languages have the same pages, and no guide names a release or a rules version.
 - Each line in a code block of a Chinese page also stands in one of an English page, except for words in Chinese.
 - A Chinese page links to no English page, except in its language switch and to references marked （英文）.
 - The fields of each command in docs/rules.md are those of the contract, which has the layout of format_openapi.py.
@@ -22,8 +24,13 @@ from functools import cache
 from pathlib import Path
 
 code = ("api", "consensus", "ledger", "node", "packs", "tests", "tools")
-untranslated = ("docs/formats.md", "docs/rules.md", "docs/errors.md", "docs/reference/*", "docs/operating/settings.md",
-                "docs/operating/metrics.md", "docs/operating/log-events.md")
+untranslated = ("docs/formats.md", "docs/rules.md", "docs/errors.md", "docs/reference/cli.md",
+                "docs/reference/routes.md", "docs/operating/settings.md", "docs/operating/metrics.md",
+                "docs/operating/log-events.md")
+for_developers = ("docs/architecture.md", "docs/consensus.md", "docs/contributing.md", "docs/rationale.md")
+translated_readmes = ("docs/zh/wallet.md", "docs/zh/packs.md")  # of api/js and packs
+version_number = re.compile(r"(?<![\d.])0\.\d+\.(?:\d+|x)(?!\.?\d)|\b[Rr]ules (?:before )?(?:versions? )?\d"
+                            r"|第 ?\d[\d 、至]*版(?:之前的|或更新的)?规则")
 
 
 @cache
@@ -146,6 +153,43 @@ def english_links(page: Path) -> Iterator[str]:
             yield f"{page}: mark the link to {link} with （英文）"
 
 
+def lost_addresses() -> Iterator[str]:
+    for address in re.findall(r"^[^#\n].*", read(Path("tests/released/addresses.txt")), re.M):
+        name, _, anchor = address.partition("#")
+        if not Path(name).exists() or (anchor and anchor not in anchors(Path(name))):
+            yield f"{address}: a release prints this address, so keep it"
+
+
+def linked_pages(index: Path, chapter: str = "") -> set[Path]:
+    text = read(index).partition(f"\n## {chapter}\n")[2].partition("\n## ")[0] if chapter else read(index)
+    return {Path(os.path.normpath(index.parent / link)) for link in re.findall(r"\]\(([^):# ]+\.md)", text)}
+
+
+def translation(page: Path) -> Path:
+    return Path("docs/zh", page.relative_to("docs"))
+
+
+def differing_trees(english: set[Path], chinese: set[Path]) -> Iterator[str]:
+    expected = {translation(page) for page in english if str(page) not in (*untranslated, *for_developers)}
+    expected |= set(map(Path, translated_readmes))
+    yield from (f"{page}: this translation is missing" for page in sorted(expected - chinese))
+    yield from (f"{page}: no English page has this path" for page in sorted(chinese - expected))
+
+
+def unlisted_pages(index: Path, pages: set[Path]) -> Iterator[str]:
+    yield from (f"{index}: list {page}" for page in sorted(pages - linked_pages(index) - {index}))
+
+
+def faults_of_guides() -> Iterator[str]:
+    english = linked_pages(Path("docs/README.md"), "Guides")
+    chinese = linked_pages(Path("docs/zh/README.md"), "指南")
+    if not english or chinese != set(map(translation, english)):
+        yield "docs/README.md and docs/zh/README.md must list the same guides"
+    for page in sorted(filter(Path.exists, english | chinese)):
+        for words in version_number.findall(read(page)):
+            yield f"{page}: move what concerns {words} to reference/older-ledgers.md"
+
+
 def check_code(pages: list[Path]) -> Iterator[str]:
     import command_fields  # these read the contract and the code, which a manual alone does not have
     import format_openapi
@@ -161,6 +205,12 @@ def check_code(pages: list[Path]) -> Iterator[str]:
     english = {line for page in {*pages, Path("api/js/README.md")} - {*chinese} for line in code_lines(page)}
     yield from (fault for page in chinese for fault in stray_lines(page, english))
     yield from (fault for page in chinese for fault in english_links(page))
+    originals = {page for page in pages if page.parts[0] == "docs"} - {*chinese}
+    yield from differing_trees(originals, {*chinese})
+    yield from unlisted_pages(Path("docs/README.md"), originals)
+    yield from unlisted_pages(Path("docs/zh/README.md"), {*chinese})
+    yield from faults_of_guides()
+    yield from lost_addresses()
     yield from format_openapi.differences()
     yield from command_fields.differences()
     yield from refusals.differences()

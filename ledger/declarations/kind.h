@@ -1,5 +1,5 @@
-// Kinds of declarations (docs/declarations.md). A kind is a JSON pack with labels, the roles that
-// should sign, and JSON Pointers to the figures in a file. Readers apply it; the state machine
+// Kinds of declarations (docs/reference/claims.md). A kind is a JSON pack with labels, the roles
+// that should sign, and JSON Pointers to the figures in a file. Readers apply it; the state machine
 // never does, so a pack cannot change the outcome of a command.
 
 #pragma once

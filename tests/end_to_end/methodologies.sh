@@ -1,3 +1,3 @@
 #!/usr/bin/env bash
-# Replays docs/methodologies.md: tests/end_to_end/methodologies.sh BUILD_DIR
-exec "$(dirname "${BASH_SOURCE[0]}")/replay" "${1:?usage: methodologies.sh BUILD_DIR}" docs/methodologies.md
+# Replays docs/reference/methodologies.md: tests/end_to_end/methodologies.sh BUILD_DIR
+exec "$(dirname "${BASH_SOURCE[0]}")/replay" "${1:?usage: methodologies.sh BUILD_DIR}" docs/reference/methodologies.md

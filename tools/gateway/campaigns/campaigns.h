@@ -1,4 +1,4 @@
-// Campaigns (docs/office/budget.md): a trigger, days and a budget. One transaction charges the
+// Campaigns (docs/money.md): a trigger, days and a budget. One transaction charges the
 // budget and queues the grant, under the lock of all grants, so no number of instances overspends.
 // A grant's ID names its occasion, so each occasion pays once.
 

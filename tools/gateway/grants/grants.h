@@ -1,4 +1,4 @@
-// Grants: points without grams, at this member's cost (docs/gateway/grants.md). A grant is stored
+// Grants: points without grams, at this member's cost (docs/reference/grants.md). A grant is stored
 // in the caller's transaction, and a job pays it later, within the member's budgets. Its ID and
 // account make its tag, so the ledger pays it once, whatever happens to this database.
 

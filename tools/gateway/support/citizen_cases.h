@@ -1,4 +1,4 @@
-// Citizens' cases (docs/office/cases.md). Only the wallet operator knows the account and the text,
+// Citizens' cases (docs/office.md). Only the wallet operator knows the account and the text,
 // and only it answers. It may forward a case to the provider or shop, whose clerk replies once.
 // Both sides know such a case by its reference, a keyed hash that their topics end with.
 

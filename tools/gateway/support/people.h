@@ -1,4 +1,4 @@
-// Customer service (docs/office/support.md): staff find a person, read what explains their points,
+// Customer service (docs/citizens.md): staff find a person, read what explains their points,
 // and freeze their account. A search alone shows the account's state. Details need the person's
 // support code, or an open case that they made. Each read is logged first, and the person sees it.
 

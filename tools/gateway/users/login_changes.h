@@ -1,4 +1,4 @@
-// The two ways in which an account's first login is replaced (docs/office/rebinding.md).
+// The two ways in which an account's first login is replaced (docs/citizens.md).
 //
 // A rebinding is `asked` by a login that has proved the account's number, and only that request
 // names the new login, so staff cannot choose it. Once staff have approved it, it is `waiting`

@@ -1,4 +1,4 @@
-// Kinds of declarations, and what they find in a declaration and its file (docs/declarations.md). A kind is data:
+// Kinds of declarations, and what they find in a declaration and its file (docs/reference/claims.md). A kind is data:
 // labels, the roles that should sign, and JSON Pointers to the figures. Findings are warnings. Decimals are compared
 // as text, never as floats. The command line makes the same checks in tools/cmd/tanji/declarations/review.cpp.
 import algorithm from '../../../../packs/declarations/algorithm.json';

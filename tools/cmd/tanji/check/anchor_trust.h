@@ -1,5 +1,5 @@
-// The user's trust store for anchors, `anchors.toml` (docs/auditing.md): root certificates of
-// timestamp authorities, keys of witnesses and seals, contracts on EVM chains, and how many
+// The user's trust store for anchors, `anchors.toml` (docs/reference/audit.md): root certificates
+// of timestamp authorities, keys of witnesses and seals, contracts on EVM chains, and how many
 // independent anchors a receipt needs. Nothing is trusted by default. The file is parsed strictly,
 // so a misspelt key cannot silently weaken it.
 

@@ -45,7 +45,7 @@ Message gap_reason(GapCause cause) {
     std::unreachable();
 }
 
-// Estimates of what the replays keep. docs/auditing.md has the measurement for records.
+// Estimates of what the replays keep. docs/performance.md has the measurement for records.
 constexpr std::uint64_t audit_bytes_per_leaf = 250;
 constexpr std::uint64_t audit_bytes_per_record = 150;
 
