@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { after, before, describe, test } from 'node:test';
-import { chat, city, fresh, metro, sha256, verifier } from '../city.mjs';
+import { chat, city, fresh, metro, sha256, until, verifier } from '../city.mjs';
 import { dayOf, gateFile, gateRide, lastDelivery, readFile, writeStations } from '../gates.mjs';
 import { attest, havePoints, issue, riders, waitingBatches } from '../providing.mjs';
 import { look, openOffice, press, skip, textIn } from './browser.mjs';
@@ -141,6 +141,55 @@ describe('deliveries in the office', () => {
     assert.deepEqual(await data.ok('/v1/jobs', { jobs: ['rides_derive', 'rides_send'] }), { failed: [] });
     await issue();
     await havePoints(all, 0);
+  });
+
+  test('one lowered ride needs a manager, whether a file lowers it or an alias', async (test) => {
+    const all = await riders(1);
+    const [ann] = all;
+    const send = async (...rows) => (await upload(data, gateFile(...rows))).data[0];
+    const expectKm = async (km) => (await issue(), havePoints(all, km));
+    assert.equal((await send(gateRide(ann, '08', 30))).state, 'live');
+    await expectKm(30);
+
+    // The new ride hides the loss in the sum of points.
+    const lower = await send(gateRide(ann, '08', 20), gateRide(ann, '12', 20));
+    assert.equal(lower.state, 'held');
+    const accepting = await data.ok(`/v1/deliveries/${lower.delivery}/accept`, {});
+    await expectKm(30);
+    const { preview } = await manager.approve(accepting);
+    assert.deepEqual([preview.rides.lowered, preview.points_taken], [1, '0']);
+    await expectKm(40);
+
+    assert.equal((await send(gateRide(ann, '08', 10).map((row) => row.replace('国贸', '国贸站')))).state, 'live');
+    const naming = await data.ok('/v1/aliases', { name: '国贸站', station: '国贸' });
+    assert.deepEqual((await data.ok('/v1/rejects')).aliases, []);
+    if (!skip) assert.match(await textIn(await openOffice(test, manager, `#/cases/request/${naming.approval}`)), /国贸站.*Points fall by about 467/s);
+    await manager.approve(naming);
+    await expectKm(30);
+    assert.deepEqual(await metro.sql(`SELECT details FROM audit WHERE ground = 'approval ${naming.approval}'`), [{ details: 'points_added=0 points_taken=467' }]);
+    await data.ok('/v1/aliases', { name: '国贸站' });
+  });
+
+  test('a clerk needs a manager to delete rides by unlinking, and to link that card again', async () => {
+    const [clerk, [ann, bo]] = [await staffOf(metro, 'clerk'), await riders(2)];
+    const card = ann.cards.metro;
+    await readFile(gateFile(gateRide(ann, '08', 10), gateRide(ann, '12', 20)));
+    const ridesOf = async ({ approval }) => (await manager.ok(`/v1/cases/${approval}`)).request.preview.rides;
+    const backdated = await clerk.ok('/v1/links/end', { card, until: Date.parse(`${dayOf(2)}T10:00+08:00`) / 1000 });
+    assert.equal(await ridesOf(backdated), 1);
+    assert.deepEqual(await manager.approve(backdated), { ended: [ann.links.metro] });
+    await until(async () => (await ann.ask('/messages')).body.data.some(({ text }) => text.includes(`unlinked your card or meter ending in ${card.slice(-4)}`)));
+    const withdrawal = await clerk.ok('/v1/links/end', { link: ann.links.metro });
+    assert.equal(await ridesOf(withdrawal), 1);
+    await issue();
+    await havePoints([ann], 10);
+
+    await manager.approve(withdrawal); // the link's reason is now `user`
+    const { ticket } = await manager.approve(await clerk.ok('/v1/link-tickets', { card }));
+    assert.equal((await bo.ask('/links', await bo.consent(ticket))).body.hint, card.slice(-4));
+    assert.ok(!JSON.stringify(await metro.sql('SELECT request FROM cases')).includes(card));
+    await ann.ask('/links', await ann.consent((await metro.ok('/v1/link-tickets', { card })).ticket));
+    await until(async () => (await bo.ask('/messages')).body.data.some(({ text }) => text.includes('linked to another account')));
   });
 
   test('an upload that only one of two scenes wants raises no alarm, and one that neither wants does', async () => {

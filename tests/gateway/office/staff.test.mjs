@@ -100,6 +100,12 @@ describe('staff', () => {
     assert.equal(refusal(await person.get('/v1/session')), '401 session_invalid');
     const trail = (await auditor.ok(`/v1/audit?staff=${administrator.number}`)).data;
     assert.ok(trail.some(({ action, ground, status }) => `${action} ${ground} ${status}` === `POST /v1/staff approval ${asked.approval} 200`));
+    assert.equal(trail.find(({ ground }) => ground === `approval ${toData.approval}`).details, 'roles=data');
+    assert.deepEqual(await office.sql(`SELECT details FROM audit WHERE action = 'staff invite' AND object = '${auditor.number}'`), [{ details: 'roles=auditor' }]);
+    await administrator.post('/v1/staff', { roles: ['Not now'], points: 13_800_138_000 });
+    await administrator.get('/v1/audit');
+    const refused = (await auditor.ok(`/v1/audit?staff=${administrator.number}`)).data.slice(0, 2);
+    assert.deepEqual(refused.map((row) => [row.action, row.refusal, row.details]), [['GET /v1/audit', 'role_missing', null], ['POST /v1/staff', 'fields_invalid', null]]);
     assert.doesNotMatch(JSON.stringify(await office.sql('SELECT * FROM audit')), /Not now|=1\+1/);
   });
 

@@ -130,6 +130,14 @@ describe('customer service in the browser', { skip }, () => {
     assert.deepEqual(trail.map(Object.values), [['GET /v1/rows/{batch}', batch], ['POST /v1/links/end', link], ['POST /v1/links/end', me.links.metro], ['POST /v1/link-tickets', link]]);
 
     await press(later, 'Link a card');
+    await send(card, 'Make a code');
+    await look(later, 'support-relink');
+    const approving = await openOffice(test, await staffOf(metro, 'manager'), await later.page.getAttribute('[role=status] a', 'href'));
+    await press(approving, 'Approve');
+    assert.match(await approving.page.getByLabel('Or send this link').inputValue(), /ticket=metro\./);
+    await look(approving, 'support-relinked');
+
+    await press(later, 'Link a card');
     await send('6880123456781237', 'Make a code');
     const ticket = (await later.page.getByLabel('Or send this link').inputValue()).split('ticket=')[1];
     assert.equal((await me.ask('/links/preview', { ticket })).body.hint, '1237');

@@ -5,6 +5,7 @@
 #include "ledger/base/text.h"
 #include "tools/gateway/campaigns/campaigns.h"
 #include "tools/gateway/office/approvals.h"
+#include "tools/gateway/office/audit.h"
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/users/phones.h"
 #include "tools/lib/text/edited_text.h"
@@ -240,6 +241,7 @@ Json request_campaign(Gateway& gateway, Call& call) {
         need_approval(gateway, call, request);
         id = store_campaign(gateway, plan);
         if (!plan.list.empty()) {
+            audit_details(gateway, call, fmt::format("budget={}", plan.budget));
             pay_campaign_list(gateway, *terms, plan, "campaign/list/" + call.idempotency_key);
         }
     });

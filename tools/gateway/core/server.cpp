@@ -100,9 +100,13 @@ api::Route route_for(std::string_view line, bool needs_key) {
     return route;
 }
 
-// REQUIRES: `call.staff` is set.
-void admit_staff(Call& call, StaffRoles roles) {
-    need(call.staff.value().has(roles), 403, "role_missing", tr("your roles do not allow this"));
+// A refusal passes through the office, which logs it. REQUIRES: `call.staff` is set.
+void admit_staff(const Gateway::Office& office, Call& call, StaffRoles roles) {
+    if (!call.staff.value().has(roles)) {
+        office.run(call, [](Call&) -> Json {
+            throw Problem(403, "role_missing", tr("your roles do not allow this"));
+        });
+    }
     call.key = &call.staff->key;
 }
 
@@ -303,7 +307,7 @@ void Gateway::authorise_staff(Call& call, const api::Request& request, const End
     }
     if (endpoint.roles != staff_role::no_login) {
         call.staff = office.authenticate(call);
-        admit_staff(call, endpoint.roles.value());
+        admit_staff(office, call, endpoint.roles.value());
     }
 }
 
@@ -315,7 +319,7 @@ Json Gateway::run_for_staff(Call& call) {
         "not_found",
         tr("the gateway no longer has this route")
     );
-    admit_staff(call, endpoint->roles.value_or(0));
+    admit_staff(core_->office.value(), call, endpoint->roles.value_or(0));
     return core_->office.value().run(call, endpoint->handler);
 }
 

@@ -6,6 +6,7 @@
 #include "tools/gateway/intake/pairing.h"
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/office/approvals.h"
+#include "tools/gateway/office/audit.h"
 #include "tools/gateway/ride_data/ride_table.h"
 
 #include <algorithm>
@@ -176,6 +177,7 @@ Json preview_json(Gateway& gateway, const Preview& preview) {
               {"too_late", preview.too_late},
               {"supported", preview.supported},
               {"paired", preview.paired},
+              {"lowered", preview.lowered},
               {"lost", preview.lost}}
          )},
         {"people", preview.people},
@@ -189,17 +191,30 @@ Json preview_json(Gateway& gateway, const Preview& preview) {
     });
 }
 
-// Staff need approval to switch a live delivery off, or to recompute it. The stored request has no
-// digest, because the manager approves the preview of the case. REQUIRES: inside a transaction.
+void audit_preview(Gateway& gateway, const Call& call, const Preview& preview) {
+    audit_details(
+        gateway,
+        call,
+        fmt::format("points_added={} points_taken={}", preview.points_added, preview.points_taken)
+    );
+}
+
+// Staff need approval to lower any ride, to switch a live delivery off, or to recompute it. The
+// stored request has no digest, because the manager approves the preview of the case. REQUIRES:
+// inside a transaction.
 void need_delivery_approval(
-    Gateway& gateway, const Call& call, const std::vector<DeliveryRow>& changed, const Json& preview
+    Gateway& gateway,
+    const Call& call,
+    const std::vector<DeliveryRow>& changed,
+    const Json& preview,
+    bool lowers_rides
 ) {
     const bool is_newest = flag_of(call.body, "newest");
     const bool is_risky = std::ranges::any_of(changed, [&](const DeliveryRow& each) {
         return delivery_with_id(gateway.db(), each.id).state == "live" &&
                (each.state != "live" || is_newest);
     });
-    if (!is_risky) {
+    if (!is_risky && !lowers_rides) {
         return;
     }
     const auto file_json = [](const DeliveryRow& each) {
@@ -212,9 +227,10 @@ void need_delivery_approval(
     need_approval(
         gateway,
         call,
-        {.kind = changed.size() > 1 ? "delivery_replacement"
-                 : is_newest        ? "delivery_recomputation"
-                                    : "delivery_withdrawal",
+        {.kind = changed.size() > 1                ? "delivery_replacement"
+                 : is_newest                       ? "delivery_recomputation"
+                 : changed.front().state == "live" ? "delivery_correction"
+                                                   : "delivery_withdrawal",
          .preview = json_object({{"files", json_array(changed, file_json)}, {"changes", preview}}),
          .body = Json(JsonValue{std::move(body)})}
     );
@@ -307,7 +323,8 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
         }
         db.transaction([&] {
             lock_facts(db);
-            need_delivery_approval(gateway, call, changed, preview);
+            need_delivery_approval(gateway, call, changed, preview, result.lowered > 0);
+            audit_preview(gateway, call, result);
             queue_ride_pairs(db, pairs, PairCause::replacement);
             for (DeliveryRow& each : changed) {
                 each.rows = delivery_with_id(db, each.id).rows;  // requests may have added some
@@ -330,6 +347,33 @@ Json decide(Gateway& gateway, Call& call, bool accepts) {
 }
 
 }  // namespace
+
+void with_alias_approval(
+    Gateway& gateway,
+    const Call& call,
+    const std::string& name,
+    const std::string& station,
+    const std::function<void()>& store
+) {
+    if (!call.staff || station.empty()) {
+        gateway.db().transaction(store);
+        return;
+    }
+    with_deliveries_locked(gateway.db(), [&] {
+        derive_due(gateway);
+        const Preview changes = preview_alias(gateway, name, station);
+        const Json preview = json_object(
+            {{"name", name}, {"station", station}, {"changes", preview_json(gateway, changes)}}
+        );
+        gateway.db().transaction([&] {
+            store();
+            if (changes.lowered > 0) {
+                need_approval(gateway, call, {.kind = "station_alias", .preview = preview});
+            }
+            audit_preview(gateway, call, changes);
+        });
+    });
+}
 
 Json delivery_json(Gateway& gateway, const DeliveryRow& delivery) {
     Json balance = json_object({});

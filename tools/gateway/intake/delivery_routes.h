@@ -13,6 +13,16 @@ inline constexpr StaffRoles delivery_staff = staff_role::data | staff_role::mana
 void add_delivery_routes(Gateway& gateway);
 void add_reject_routes(Gateway& gateway);
 
+// Runs `store` in a transaction. A rejected row may correct an accepted ride, so staff need
+// approval for an alias that lowers one.
+void with_alias_approval(
+    Gateway& gateway,
+    const Call& call,
+    const std::string& name,
+    const std::string& station,
+    const std::function<void()>& store
+);
+
 // A delivery with its balance, as GET /v1/deliveries/{delivery} has it.
 Json delivery_json(Gateway& gateway, const DeliveryRow& delivery);
 

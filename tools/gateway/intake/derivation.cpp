@@ -130,6 +130,8 @@ public:
         }
     }
 
+    RideValuer& valuer() { return valuer_; }
+
     Preview finish() {
         constexpr std::size_t losses_listed_max = 5;
         std::map<UserId, Int128> points;
@@ -204,6 +206,7 @@ private:
         }
         const bool is_lower = !after.is_wanted() || after.account != before.account ||
                               after.expected_micrograms < before.expected_micrograms;
+        preview_.lowered += before.is_wanted() && is_lower ? 1 : 0;
         if (is_stated && before.is_wanted() && is_lower) {
             ++preview_.taken_back;
             taken_from_.insert(before.account);
@@ -384,6 +387,21 @@ Preview preview_deliveries(
 ) {
     PreviewSums sums(gateway, assumed, pairs);
     each_assumed_page(gateway, assumed, days, [&](FactPage& page, const auto& accounts) {
+        sums.add(page, accounts);
+    });
+    return sums.finish();
+}
+
+Preview preview_alias(Gateway& gateway, const std::string& name, const std::string& station) {
+    const std::vector<AccountDay> days = account_days_of(gateway.db().all(
+        "SELECT day, account FROM fact_days WHERE attention > 0 AND attention = $1 ORDER BY day, "
+        "account",
+        {std::to_underlying(Attention::rejected)}
+    ));
+    const FactPage::Deliveries as_stored;
+    PreviewSums sums(gateway, as_stored, {});
+    sums.valuer().assume_alias(name, station);
+    each_assumed_page(gateway, as_stored, &days, [&](FactPage& page, const auto& accounts) {
         sums.add(page, accounts);
     });
     return sums.finish();

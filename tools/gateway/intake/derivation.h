@@ -44,6 +44,7 @@ struct Preview {
     std::int64_t supported = 0;  // of a withdrawn delivery, but another one states them too
     std::int64_t paired = 0;     // of `changed`: they get other times, and keep their records
     std::int64_t lost = 0;       // of `revoked`: too old to be reported again, or no longer linked
+    std::int64_t lowered = 0;    // revoked, worth less, or given to another account
     std::int64_t people = 0;
     std::int64_t people_losing = 0;
     Int128 points_added = 0;  // before caps, net for each person
@@ -75,6 +76,9 @@ Preview preview_deliveries(
     const std::vector<facts::AccountDay>* days = nullptr,
     std::span<const RidePair> pairs = {}
 );
+// What would change if the rejected facts were tried again with this alias. REQUIRES: outside a
+// transaction.
+Preview preview_alias(Gateway& gateway, const std::string& name, const std::string& station);
 // Loads those account days a page at a time, and passes each page with their accounts to `visit`.
 void each_assumed_page(
     Gateway& gateway,

@@ -138,6 +138,12 @@ private:
         });
     }
 
+    bool needs_manager() {
+        return file_.is_of_staff &&
+               (delivery_.replaces != 0 ||
+                preview_deliveries(gateway_, states_if_taken(delivery_)).lowered > 0);
+    }
+
     void activate_or_hold() {
         std::optional<Suspicion> suspicion;
         std::vector<RidePair> pairs;
@@ -148,12 +154,13 @@ private:
             delivery_.last_day = stored.last_day;
             suspicion = find_reason_to_hold(gateway_, file_, intake_, delivery_, namesake_, pairs);
             const bool is_strict = gateway_.state<RideSetup>().settings.is_strict;
+            const bool is_asked = file_.is_held || needs_manager();
             const bool is_held =
-                file_.is_held || !earlier_hold_reason_.empty() || (suspicion && is_strict);
+                is_asked || !earlier_hold_reason_.empty() || (suspicion && is_strict);
             delivery_.state = is_held ? "held" : "live";
-            delivery_.reason = suspicion       ? suspicion->reason
-                               : file_.is_held ? "asked"
-                                               : earlier_hold_reason_;
+            delivery_.reason = suspicion  ? suspicion->reason
+                               : is_asked ? "asked"
+                                          : earlier_hold_reason_;
         }
         const bool is_live = delivery_.state == "live";
         db_.transaction([&] {

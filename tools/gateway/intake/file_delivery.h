@@ -26,6 +26,7 @@ struct IncomingFile {
     std::optional<TimeS> kept_at = {};  // it arrived then, and nobody has sent it again
     // Another scene wants its rows, or still may. So it is no fault if this one leaves all out.
     bool is_shared = false;
+    bool is_of_staff = false;  // so it is held if accepting it would need approval
 };
 
 struct FileResult {

@@ -121,7 +121,7 @@ Json set_alias(Gateway& gateway, Call& call) {
     }
     in.finish();
     Database& db = gateway.db();
-    db.transaction([&] {
+    with_alias_approval(gateway, call, name, station, [&] {
         lock_facts(db);
         db.run("DELETE FROM aliases WHERE name = $1", {name});
         if (!station.empty()) {

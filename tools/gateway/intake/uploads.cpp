@@ -125,7 +125,10 @@ Json finish_upload(Gateway& gateway, Call& call, const fs::path& file) {
             fs::remove(file);
             throw Problem(400, "checksum_differs", tr("the SHA-256 differs: upload it again"));
         }
-        Json read = deliver_upload(gateway, {.path = file, .name = name, .is_held = holds}, scene);
+        const IncomingFile incoming{
+            .path = file, .name = name, .is_held = holds, .is_of_staff = call.staff.has_value()
+        };
+        Json read = deliver_upload(gateway, incoming, scene);
         tools::write_file(receipt_of(file), read.add("sha256", digest).text(), true);
         fs::last_write_time(receipt_of(file), fs::file_time_type::clock::now());
         fs::remove(file);

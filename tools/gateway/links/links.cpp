@@ -53,6 +53,9 @@ CREATE INDEX links_covering ON links (ended) WHERE covers_until IS NOT NULL;
 CREATE TABLE ticket_scenes (id TEXT PRIMARY KEY, kind TEXT NOT NULL, scenes TEXT NOT NULL)
 )";
 
+// `reason` cannot tell this, because a withdrawal of consent replaces it.
+constexpr std::string_view links_schema_3 = "ALTER TABLE links ADD COLUMN ended_by_staff BIGINT";
+
 constexpr std::array link_sides = {LinkSide::provider, LinkSide::wallet};
 constexpr std::size_t endings_per_page = 1'000;
 constexpr TimeS endings_grace_s = 120;       // for a restart of the peer
@@ -425,8 +428,8 @@ bool end_link(
     if (reason == "lost") {
         alarm_lost_links(gateway, link->text("peer"));
     }
-    if (!is_provider && is_interruption(reason)) {
-        ask_to_link_again(gateway, id);
+    if (!is_provider) {
+        tell_holder_of_ending(gateway, id, reason);
     }
     gateway.count("links_ended");
     return true;
@@ -463,7 +466,11 @@ void learn_endings(Gateway& gateway) {
 }
 
 Part links_part() {
-    return {.name = "links", .schema = {links_schema_1, links_schema_2}, .add = add_links};
+    return {
+        .name = "links",
+        .schema = {links_schema_1, links_schema_2, links_schema_3},
+        .add = add_links
+    };
 }
 
 }  // namespace tanji::gateway

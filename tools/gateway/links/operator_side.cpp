@@ -428,19 +428,37 @@ bool take_back_links(Gateway& gateway, const std::string& peer, std::span<const 
     return ids.empty();
 }
 
-void ask_to_link_again(Gateway& gateway, const std::string& id) {
+void tell_holder_of_ending(Gateway& gateway, const std::string& id, std::string_view reason) {
     const auto link = gateway.db().one(
         "SELECT account, hint FROM user_links JOIN users USING (account) "
         "WHERE id = $1 AND since IS NOT NULL AND closes_at IS NULL",
         {id}
     );
-    if (link) {
-        const Message text =
+    if (!link) {
+        return;
+    }
+    const std::string hint = hint_of_card(link->text("hint"));
+    NewMessage message{.kind = "link_ended", .account = link->text("account")};
+    if (is_interruption(reason)) {
+        message.kind = "link_lost";
+        message.text =
             tr("A system fault has unlinked your card or meter ending in {}. Link it again soon, "
                "so that its earlier records can still earn points",
-               hint_of_card(link->text("hint")));
-        add_message(gateway, {.kind = "link_lost", .account = link->text("account"), .text = text});
+               hint);
+    } else if (reason == "provider") {
+        message.text =
+            tr("The provider has unlinked your card or meter ending in {}. If you did not ask for "
+               "this, contact support",
+               hint);
+    } else if (reason == "replaced") {
+        message.text =
+            tr("Your card or meter ending in {} is now linked to another account. If you did not "
+               "ask for this, contact support",
+               hint);
+    } else {
+        return;
     }
+    add_message(gateway, message);
 }
 
 Json user_link_event(Gateway& gateway, const Row& link) {

@@ -6,6 +6,7 @@
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/links/scene_terms.h"
 #include "tools/gateway/links/sides.h"
+#include "tools/gateway/office/approvals.h"
 #include "tools/gateway/office/audit.h"
 #include "tools/gateway/office/cases.h"
 #include "tools/gateway/ride_data/fact_page.h"
@@ -44,6 +45,31 @@ std::string read_card(FieldReader& in) {
     return card;
 }
 
+// No card may be stored, so a request that waits for approval has the digest in its place.
+Json body_with_digest(const Call& call, const std::string& digest) {
+    Json body = json_object({});
+    for (const auto& [name, value] : *call.body.object()) {
+        const bool is_card = (name == "card" || name == "meter") && !value.is_null();
+        body.add(name, is_card ? Json(digest) : Json(value));
+    }
+    return body;
+}
+
+struct NamedCard {
+    std::string digest;
+    std::string hint;
+};
+
+NamedCard read_named_card(Gateway& gateway, const Call& call, FieldReader& in) {
+    if (call.approval) {
+        const std::string digest = in.text(kind_in(in));
+        const auto link = gateway.db().one("SELECT hint FROM links WHERE card = $1", {digest});
+        return {digest, link ? link->text("hint") : ""};
+    }
+    const std::string card = read_card(in);
+    return {card_digest(gateway, card, in.has("meter")), hint_of_card(card)};
+}
+
 // The card's links, beginning with the latest.
 std::vector<Row> links_of_card(Database& db, const std::string& card) {
     return db.all(
@@ -74,10 +100,10 @@ TimeS start_of_link(const std::vector<Row>& others, const std::string& first_day
 }
 
 // Staff get no ticket for a linked card, because they could use it themselves, and take the card
-// from its holder.
+// from its holder. For the same reason, they need approval if the provider has unlinked it.
 Json issue_ticket(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
-    const std::string card = read_card(in);
+    const NamedCard card = read_named_card(gateway, call, in);
     const std::string kind = kind_in(in);
     const std::string scenes = gateway.state<SceneTerms>().read_scenes(in, kind);
     const auto first_day = read_day(in, "first_day");
@@ -86,7 +112,7 @@ Json issue_ticket(Gateway& gateway, Call& call) {
         in.error("first_day", tr("must be between {} and today", text_of_day(earliest)));
     }
     in.finish();
-    const std::string digest = card_digest(gateway, card, kind == "meter");
+    const std::string& digest = card.digest;
     const std::string ticket = gateway.member() + "." + random_id();
     const std::string link = link_of_ticket(ticket);
     const TimeS expires = now() + ticket_life_s;
@@ -102,12 +128,28 @@ Json issue_ticket(Gateway& gateway, Call& call) {
         audit_object(gateway, call, link);
         gateway.charge(call, "tickets");
         std::vector<Row> others = links_of_card(gateway.db(), digest);
+        const std::optional<Row> last =
+            others.empty() ? std::nullopt : std::optional(others.front());
         std::erase_if(others, is_continuable);  // only the consent will name the account
         start_of_link(others, text_of_day(first_day));
+        if (last && (last->text("reason") == "provider" || !last->is_null("ended_by_staff"))) {
+            const Json preview = json_object(
+                {{"hint", card.hint},
+                 {"ended", last->integer("ended")},
+                 {"first_day", or_null(text_of_day(first_day))}}
+            );
+            need_approval(
+                gateway,
+                call,
+                {.kind = "card_relinking",
+                 .preview = preview,
+                 .body = body_with_digest(call, digest)}
+            );
+        }
         gateway.db().run(
             "INSERT INTO tickets (id, card, hint, first_day, expires)"
             " VALUES ($1, $2, $3, NULLIF($4, ''), $5)",
-            {link, digest, hint_of_card(card), text_of_day(first_day), expires}
+            {link, digest, card.hint, text_of_day(first_day), expires}
         );
         gateway.db().run(
             "INSERT INTO ticket_scenes (id, kind, scenes) VALUES ($1, $2, $3)", {link, kind, scenes}
@@ -116,40 +158,72 @@ Json issue_ticket(Gateway& gateway, Call& call) {
     return json_object({{"ticket", ticket}, {"link", link}, {"expires_at", expires}});
 }
 
+// Staff need approval if the end of these links deletes accepted rides, which is so for the unsent
+// ones after `until`. REQUIRES: inside a transaction.
+void need_unlinking_approval(
+    Gateway& gateway,
+    const Call& call,
+    const std::string& key,
+    const std::vector<Row>& links,
+    TimeS until
+) {
+    std::int64_t rides = 0;
+    for (const Row& link : links) {
+        rides += count_unsent_rides(gateway.db(), link.text("id"), until);
+    }
+    if (rides > 0) {
+        const Json preview =
+            json_object({{"hint", links.front().text("hint")}, {"until", until}, {"rides", rides}});
+        need_approval(
+            gateway,
+            call,
+            {.kind = "card_unlinking", .preview = preview, .body = body_with_digest(call, key)}
+        );
+    }
+}
+
 // Ends a card's live link. It also voids the open tickets, which could link a lost card again. With
 // `until`, the consent still covers rides up to then. If no link is live, a request without `until`
 // is the holder's withdrawal of that remaining consent.
 Json end_links_of_card(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
     const bool is_by_id = in.has("link");
-    const std::string key = is_by_id ? in.hex("link", link_id_digits)
-                                     : card_digest(gateway, read_card(in), in.has("meter"));
+    const std::string key =
+        is_by_id ? in.hex("link", link_id_digits) : read_named_card(gateway, call, in).digest;
     const TimeS until = in.integer("until", 1, now() + until_tolerance_s, 0);
     in.finish();
+    if (until > 0) {
+        audit_details(gateway, call, fmt::format("until={}", until));
+    }
     const std::string where = is_by_id ? " WHERE id = $1" : " WHERE card = $1";
     std::vector<std::string> ended;
     gateway.db().transaction([&] {
         ended.clear();
         gateway.db().run("DELETE FROM tickets" + where, {key});
-        for (const Row& link :
-             gateway.db().all("SELECT id FROM links" + where + " AND ended IS NULL", {key})) {
-            if (until > 0) {
-                gateway.db().run(
-                    "UPDATE links SET covers_until = $2 WHERE id = $1 AND ended IS NULL",
-                    {link.text("id"), std::min(until, now())}
-                );
-            }
+        const auto live =
+            gateway.db().all("SELECT * FROM links" + where + " AND ended IS NULL", {key});
+        need_unlinking_approval(gateway, call, key, live, until);
+        for (const Row& link : live) {
+            gateway.db().run(
+                "UPDATE links SET covers_until = $2, ended_by_staff = $3"
+                " WHERE id = $1 AND ended IS NULL",
+                {link.text("id"),
+                 until > 0 ? std::min(until, now()) : SqlValue(),
+                 call.staff ? call.staff->number : SqlValue()}
+            );
             if (end_link(gateway, LinkSide::provider, link.text("id"), "provider")) {
                 ended.push_back(link.text("id"));
                 audit_object(gateway, call, link.text("id"));
             }
         }
         if (ended.empty() && until == 0) {
-            for (const Row& link : gateway.db().all(
-                     "SELECT id FROM links" + where +
-                         " AND (covers_until > 0 OR reason IN ('lost', 'account_unknown'))",
-                     {key}
-                 )) {
+            const auto covering = gateway.db().all(
+                "SELECT * FROM links" + where +
+                    " AND (covers_until > 0 OR reason IN ('lost', 'account_unknown'))",
+                {key}
+            );
+            need_unlinking_approval(gateway, call, key, covering, until);
+            for (const Row& link : covering) {
                 audit_object(gateway, call, link.text("id"));
                 end_link(gateway, LinkSide::provider, link.text("id"), "user");
             }

@@ -63,8 +63,8 @@ StoredEnding store_operator_ending(Database& db, const std::string& id, std::str
 // accounts' erasures. Returns false if the provider did not answer. REQUIRES: outside a
 // transaction.
 bool take_back_links(Gateway& gateway, const std::string& peer, std::span<const std::string> ids);
-// At an operator: asks the holder of an interrupted link to link again.
-void ask_to_link_again(Gateway& gateway, const std::string& id);
+// At an operator: sends the holder a message, unless they have ended the link themselves.
+void tell_holder_of_ending(Gateway& gateway, const std::string& id, std::string_view reason);
 
 // Deletes the ticket that would create this link. Returns whether there was one.
 bool void_ticket(Database& db, const std::string& id);

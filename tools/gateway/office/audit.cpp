@@ -4,6 +4,8 @@
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/office/staff.h"
 
+#include <fmt/ranges.h>
+
 namespace tanji::gateway {
 namespace {
 
@@ -17,6 +19,7 @@ void begin_audit_row(Gateway& gateway, Call& call) {
             {.staff = call.staff.value().number,
              .address = call.address,
              .action = call.route,
+             .details = details_of_request(call.body),
              .status = unfinished}
         );
     }
@@ -30,15 +33,18 @@ std::string object_of_call(const Call& call) {
     return begin == 0 || name == "account" ? "" : call.parameter(name);
 }
 
-void end_audit_row(Gateway& gateway, const Call& call, int status) {
+// An invalid amount is dropped, because it may be a phone number in the wrong field.
+void end_audit_row(Gateway& gateway, const Call& call, int status, const std::string& code = {}) {
     if (call.audit_row != 0) {
         gateway.db().run(
             "UPDATE audit SET status = $2, object = COALESCE(object, NULLIF($3, '')), ground = "
-            "COALESCE(NULLIF($4, ''), ground) WHERE id = $1",
+            "COALESCE(NULLIF($4, ''), ground), refusal = NULLIF($5, ''), "
+            "details = CASE WHEN $5 <> 'fields_invalid' THEN details END WHERE id = $1",
             {call.audit_row,
              status,
              status < 300 ? object_of_call(call) : "",
-             call.approval ? fmt::format("approval {}", call.approval->case_id) : ""}
+             call.approval ? fmt::format("approval {}", call.approval->case_id) : "",
+             code}
         );
     }
 }
@@ -75,22 +81,49 @@ Json audit_row_json(Gateway& gateway, const Row& row) {
         {"address", or_null(row.text("address"))},
         {"action", row.text("action")},
         {"object", or_null(row.text("object"))},
+        {"details", or_null(row.text("details"))},
         {"account", or_null(row.text("account"))},
         {"ground", or_null(row.text("ground"))},
         {"status", integer_or_null(row, "status")},
+        {"refusal", or_null(row.text("refusal"))},
     });
 }
 
 }  // namespace
+
+std::string details_of_request(const JsonValue& body) {
+    std::vector<std::string> details;
+    for (const char* const name :
+         {"points", "units", "budget", "price", "stock", "restock", "replaces"}) {
+        if (const std::uint64_t number = number_of(body, name); number > 0) {
+            details.push_back(fmt::format("{}={}", name, number));
+        }
+    }
+    std::vector<std::string> roles = staff_role_names();
+    std::erase_if(roles, [&](const auto& role) {
+        return !contains(words_of(body, "roles"), role);
+    });
+    if (!roles.empty()) {
+        details.push_back(fmt::format("roles={}", fmt::join(roles, ",")));
+    }
+    return fmt::format("{}", fmt::join(details, " "));
+}
 
 std::int64_t audit_event(Gateway& gateway, const AuditEvent& event) {
     std::int64_t id = 0;
     gateway.db().transaction([&] {
         id = next_number(gateway.db(), "audit");
         gateway.db().run(
-            "INSERT INTO audit (id, at, staff, address, action, object, status) VALUES ($1, $2, "
-            "$3, $4, $5, NULLIF($6, ''), NULLIF(CAST($7 AS BIGINT), 0))",
-            {id, now(), event.staff, event.address, event.action, event.object, event.status}
+            "INSERT INTO audit (id, at, staff, address, action, object, status, details) VALUES "
+            "($1, $2, $3, $4, $5, NULLIF($6, ''), NULLIF(CAST($7 AS BIGINT), 0), NULLIF($8, ''))",
+            {id,
+             now(),
+             event.staff,
+             event.address,
+             event.action,
+             event.object,
+             event.status,
+             event.details}
         );
     });
     return id;
@@ -114,6 +147,16 @@ void audit_object(Gateway& gateway, Call& call, std::string_view id) {
     }
 }
 
+void audit_details(Gateway& gateway, const Call& call, std::string_view details) {
+    if (call.audit_row == 0) {
+        return;
+    }
+    gateway.db().run(
+        "UPDATE audit SET details = COALESCE(details || ' ', '') || $2 WHERE id = $1",
+        {call.audit_row, details}
+    );
+}
+
 Json run_audited(Gateway& gateway, Call& call, const std::function<Json()>& handle) {
     if (call.route.starts_with("POST") && call.parameter("dry_run") != "true") {
         begin_audit_row(gateway, call);
@@ -123,7 +166,10 @@ Json run_audited(Gateway& gateway, Call& call, const std::function<Json()>& hand
         end_audit_row(gateway, call, call.status);
         return answer;
     } catch (const Problem& problem) {
-        end_audit_row(gateway, call, problem.status);
+        if (problem.status == 403) {
+            begin_audit_row(gateway, call);
+        }
+        end_audit_row(gateway, call, problem.status, problem.code);
         throw;
     }
 }

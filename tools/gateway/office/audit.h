@@ -22,7 +22,15 @@ void audit_person(Gateway& gateway, Call& call, std::string_view account, std::s
 // object is the path's parameter. REQUIRES: the ID is no free text.
 void audit_object(Gateway& gateway, Call& call, std::string_view id = {});
 
-// Logs each POST of staff, and the status of each call that has a row.
+// Words such as `points=500 roles=clerk,data`. It takes only numbers and the names of roles, so the
+// request need not be valid.
+std::string details_of_request(const JsonValue& body);
+// Adds such words to the row of a POST of staff, for what its request does not state. REQUIRES:
+// they have no free text.
+void audit_details(Gateway& gateway, const Call& call, std::string_view details);
+
+// Logs each POST of staff with its amounts and roles, each call that is refused with 403, and the
+// status of each call that has a row.
 Json run_audited(Gateway& gateway, Call& call, const std::function<Json()>& handle);
 
 // An action outside a session, such as a login attempt or a command at the terminal.
@@ -31,6 +39,7 @@ struct AuditEvent {
     std::string address = {};
     std::string action;
     std::string object = {};
+    std::string details = {};
     int status = 200;
 };
 std::int64_t audit_event(Gateway& gateway, const AuditEvent& event);

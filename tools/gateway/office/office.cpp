@@ -60,6 +60,9 @@ CREATE INDEX messages_without_case ON messages (at) WHERE case_id IS NULL
 // See is_staff_held().
 constexpr std::string_view held_staff_table = "CREATE TABLE held_staff (id BIGINT PRIMARY KEY)";
 
+constexpr std::string_view audit_details_columns =
+    "ALTER TABLE audit ADD COLUMN details TEXT; ALTER TABLE audit ADD COLUMN refusal TEXT";
+
 constexpr std::string_view office_example =
     R"([office]  # invite its first staff with: tanji-gateway staff invite
 listen = "127.0.0.1:8471"
@@ -148,7 +151,7 @@ void add_office(Gateway& gateway, FieldReader& in) {
 Part office_part() {
     return {
         .name = "office",
-        .schema = {staff_tables, case_tables, held_staff_table},
+        .schema = {staff_tables, case_tables, held_staff_table, audit_details_columns},
         .example = office_example,
         .add = add_office,
     };

@@ -162,9 +162,9 @@ Json invite_new_staff(Gateway& gateway, const Call& call) {
         const Json preview =
             json_object({{"login", login}, {"name", name}, {"roles", names_of_roles(roles)}});
         need_approval(gateway, call, {.kind = "staff_invitation", .preview = preview});
-        invitation = invite(
-            gateway, insert_staff(gateway, login, name, roles), login, new_invitation_code()
-        );
+        const std::int64_t number = insert_staff(gateway, login, name, roles);
+        audit_details(gateway, call, fmt::format("staff={}", number));
+        invitation = invite(gateway, number, login, new_invitation_code());
     });
     return invitation.json();
 }
@@ -384,7 +384,12 @@ Invitation invite_from_terminal(
             {number, valid_name, valid_roles}
         );
         invitation = invite(gateway, number, valid_login, "");
-        audit_event(gateway, {.action = "staff invite", .object = std::to_string(number)});
+        audit_event(
+            gateway,
+            {.action = "staff invite",
+             .object = std::to_string(number),
+             .details = details_of_request(fields)}
+        );
     });
     return invitation;
 }

@@ -944,6 +944,14 @@ void delete_unsent_rides(Database& db, const std::string& link, std::string_view
     );
 }
 
+std::int64_t count_unsent_rides(Database& db, const std::string& link, TimeS until) {
+    const std::string sql = for_rides_of_link(
+        "SELECT COUNT(*) AS n FROM rides",
+        "AND ended + 0 > $2 AND state IN ('new', 'sent') AND wanted <> COALESCE(sent, counted, '')"
+    );
+    return db.one(sql, {link, until}).value().integer("n");
+}
+
 void forget_rides(Database& db, const std::string& link, TimeS until) {
     db.run("DELETE FROM gate_entries WHERE link = $1 AND entered <= $2", {link, until});
     db.run(for_rides_of_link(erase_ride_sql, "AND ended + 0 <= $3"), {link, now(), until});

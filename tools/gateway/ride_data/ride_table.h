@@ -279,6 +279,8 @@ std::vector<Row> rides_of_account(Database& db, const std::string& account);
 // revoked instead. One that the verifier has revoked keeps its tag and a digest, in case the card
 // is linked again.
 void delete_unsent_rides(Database& db, const std::string& link, std::string_view kept_scenes = {});
+// How many of the link's rides that ended after `until` have values that wait to be sent.
+std::int64_t count_unsent_rides(Database& db, const std::string& link, TimeS until);
 // Erases the link's rides that ended up to `until`.
 void forget_rides(Database& db, const std::string& link, TimeS until);
 // The same account has linked the same card again, so the new link takes over the rides.

@@ -49,9 +49,9 @@ const tools::DistanceTable* RideValuer::stations_of(const std::string& scene) {
 
 const std::string& RideValuer::resolve(const tools::DistanceTable& table, const std::string& name) {
     if (!aliases_) {
-        std::map<std::string, std::string> aliases;
+        std::map<std::string, std::string> aliases = assumed_aliases_;
         for (const Row& alias : db_.all("SELECT name, station FROM aliases")) {
-            aliases[alias.text("name")] = alias.text("station");
+            aliases.try_emplace(alias.text("name"), alias.text("station"));
         }
         aliases_ = std::move(aliases);
     }

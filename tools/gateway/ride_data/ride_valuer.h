@@ -32,6 +32,10 @@ public:
     const tools::DistanceTable* stations_of(const std::string& scene);
     // The station that the table knows by this name, or else its alias, or else the name.
     const std::string& resolve(const tools::DistanceTable& table, const std::string& name);
+    // For a preview. REQUIRES: nothing was resolved yet.
+    void assume_alias(const std::string& name, const std::string& station) {
+        assumed_aliases_[name] = station;
+    }
 
 private:
     struct Scene {
@@ -52,6 +56,7 @@ private:
     std::map<std::string, Scene> scenes_;
     std::map<std::string, std::optional<tools::DistanceTable>> tables_;  // by file
     std::optional<std::map<std::string, std::string>> aliases_;
+    std::map<std::string, std::string> assumed_aliases_;
 };
 
 }  // namespace tanji::gateway

@@ -34,7 +34,15 @@ GrantTermsPtr need_goodwill_terms(Gateway& gateway) {
     return need_grant_terms(gateway);
 }
 
-// The account's goodwill points of this calendar month, including those not yet paid.
+// Of the account's goodwill in the month of `day`. It outlasts an erasure, so its name is a keyed
+// hash that changes each month.
+std::string goodwill_counter(Gateway& gateway, const std::string& account, Day day) {
+    const Day first = day - civil_from_day(day).day + 1;
+    return "goodwill_month:" + gateway.mac({"goodwill", account, std::to_string(first)});
+}
+
+// The account's goodwill points of this calendar month, including those not yet paid. Release 0.4.0
+// keeps no counter, so the answers are added up too.
 Amount goodwill_of_month(Gateway& gateway, const std::string& account) {
     const Day first = today() - civil_from_day(today()).day + 1;
     const auto given = gateway.db().one(
@@ -43,7 +51,17 @@ Amount goodwill_of_month(Gateway& gateway, const std::string& account) {
         "$2",
         {account, start_of_day(first, tools::ledger_zone())}
     );
-    return given.value().integer("n");
+    std::vector<SqlValues> days;
+    for (Day day = first; day <= today(); ++day) {
+        days.push_back({day});
+    }
+    const char* const sql = "SELECT n FROM counters WHERE name = $1 AND day IN ({})";
+    Amount counted = 0;
+    for (const Row& row :
+         run_in_bulk(gateway.db(), sql, {goodwill_counter(gateway, account, first)}, days)) {
+        counted += row.integer("n");
+    }
+    return std::max<Amount>(counted, given.value().integer("n"));
 }
 
 // The ID of a case's goodwill grant changes only after a grant has failed, so the ledger pays a
@@ -86,6 +104,7 @@ void give_goodwill(
         });
         need_approval(gateway, call, {.kind = "goodwill", .preview = preview, .account = account});
     }
+    gateway.count(goodwill_counter(gateway, account, today()), points);
     Grant grant;
     grant.id = grant_id_of_case(gateway, row);
     grant.account = account;
@@ -151,7 +170,14 @@ void settle_goodwill(Gateway& gateway, std::int64_t id) {
     }
     const auto row = db.one("SELECT * FROM cases WHERE id = $1 AND outcome = 'paying'", {id});
     if (const auto is_paid = row ? is_goodwill_paid(gateway, *row) : std::nullopt) {
-        settle_case_goodwill(db, id, row.value().text("account"), *is_paid);
+        const std::string& account = row.value().text("account");
+        const auto answer =
+            db.one("SELECT at, points FROM messages WHERE case_id = $1 AND kind = 'pending'", {id});
+        if (answer && !*is_paid) {
+            const Day day = day_of(answer->integer("at"));
+            gateway.count(goodwill_counter(gateway, account, day), -answer->integer("points"));
+        }
+        settle_case_goodwill(db, id, account, *is_paid);
     }
 }
 

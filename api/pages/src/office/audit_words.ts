@@ -1,5 +1,7 @@
-// The audit trail's actions and grounds in words.
-import { say } from '../text.js';
+// The audit trail's actions, details and grounds in words.
+import { count, say, time } from '../text.js';
+import type { Role } from './api.js';
+import { rolesText } from './parts.js';
 
 /** By route. */
 export const actionNames = (): Record<string, string | undefined> => ({
@@ -42,6 +44,30 @@ export const actionNames = (): Record<string, string | undefined> => ({
   'POST /v1/offers/{offer}/details': say('修改权益说明', 'Describe offer'),
   'POST /v1/offers/{offer}/codes': say('导入券码', 'Import codes for'),
 });
+
+/** `points=500 roles=clerk,data` and the like. */
+export function detailsText(details: string): string {
+  const names: Record<string, string | undefined> = {
+    points: say('积分', 'Points'),
+    points_added: say('补发积分', 'Points added'),
+    points_taken: say('扣回积分', 'Points taken back'),
+    units: say('件数', 'Units'),
+    budget: say('预算积分', 'Budget in points'),
+    price: say('所需积分', 'Price in points'),
+    stock: say('库存', 'Stock'),
+    restock: say('补充库存', 'Stock added'),
+    replaces: say('替换交付单', 'Replaces delivery'),
+    staff: say('员工编号', 'Staff number'),
+  };
+  const describe = (detail: string): string => {
+    const [name = '', value = ''] = detail.split('=');
+    if (name === 'roles') return rolesText(value.split(',') as Role[]);
+    if (name === 'until')
+      return `${say('计分截至', 'Rides count until')} ${time(Number(value) * 1000)}`;
+    return `${names[name] ?? name} ${count(value)}`;
+  };
+  return details.split(' ').map(describe).join(' · ');
+}
 
 /** `case 17` and the like. */
 export function groundText(ground: string | null): string {

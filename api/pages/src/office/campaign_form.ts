@@ -129,9 +129,11 @@ function periodFields(terms: Terms): View {
 interface Props {
   terms: Terms;
   hasUsers: boolean;
+  /** Sign-up needs a verified phone number. */
+  needsPhone: boolean;
 }
 
-function Steps({ terms, hasUsers, close }: Props & { close: () => void }): View {
+function Steps({ terms, hasUsers, needsPhone, close }: Props & { close: () => void }): View {
   const [trigger, setTrigger] = useState<Trigger>(hasUsers ? 'sign-up' : 'list');
   const [column, setColumn] = useState<ListColumn | null>(null);
   const [draft, setDraft] = useState<{ body: object; preview: Preview } | null>(null);
@@ -160,6 +162,12 @@ function Steps({ terms, hasUsers, close }: Props & { close: () => void }): View 
     <div hidden=${draft !== null}>
       ${hasUsers && chips(triggers, trigger, setTrigger)}
       <p class="soft">${triggerRules()[trigger]}</p>
+      ${trigger !== 'list' && !needsPhone && html`<p class="note">
+        ${say(
+          '当前注册无需验证手机号，同一人可用多个账号、同一张卡重复领取，直至预算用完。如需限制，请运维人员在 [wallet.login] 中设置 phone = true。',
+          'Sign-up needs no verified phone number, so one person with one card can collect this under several logins, until the budget is spent. To limit that, ask your IT staff to set phone = true under [wallet.login].',
+        )}
+      </p>`}
       <${Form} button=${say('预览', 'Preview')} act=${loadPreview} beside=${closeButton}>
         ${field(say('活动名称', 'Name'), 'name', { maxLength: 40 })}
         ${field(say('每次积分', 'Points each'), 'points', {

@@ -131,6 +131,7 @@ export function Campaigns({ may, about }: OfficeContext): View {
         terms=${terms}
         closed=${list.reload}
         hasUsers=${about.parts.includes('wallet')}
+        needsPhone=${about.phone === true}
       />`}
     </div>
     ${unavailable &&

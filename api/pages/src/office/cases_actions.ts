@@ -139,7 +139,7 @@ export function Request(props: CaseProps): View {
   return html`
     <div class="panel">${theCase.request && kind?.preview(theCase.request.preview, context)}</div>
     ${!theCase.closed && choices}
-    ${result && kind?.result?.(result as never)}
+    ${result && kind?.result?.(result as never, context)}
   `;
 }
 

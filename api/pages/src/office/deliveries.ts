@@ -4,7 +4,7 @@ import { type View, html, useState } from '../view.js';
 import { startOfDay } from '../zone.js';
 import { type Paged, post, useGet, usePages } from './api.js';
 import { FileDialog, type OpenedDelivery } from './delivery_file.js';
-import { requestView } from './delivery_preview.js';
+import { aliasView, requestView } from './delivery_preview.js';
 import { type Rejects, rejectsView } from './delivery_rejects.js';
 import { Sample } from './delivery_sample.js';
 import { type Receipt, Upload } from './delivery_upload.js';
@@ -13,6 +13,11 @@ import { type Column, type OfficeContext, Form, Pager, pagedTable, tag } from '.
 import type { RequestKind } from './requests.js';
 
 export const deliveryRequests = (): Record<string, RequestKind> => ({
+  station_alias: { title: say('修正站名', 'Name a station'), preview: aliasView },
+  delivery_correction: {
+    title: say('采纳调低出行的文件', 'Accept a file that lowers rides'),
+    preview: requestView,
+  },
   delivery_withdrawal: { title: say('撤回文件', 'Withdraw a file'), preview: requestView },
   delivery_replacement: { title: say('替换文件', 'Replace a file'), preview: requestView },
   delivery_recomputation: { title: say('重算文件', 'Recompute a file'), preview: requestView },

@@ -103,7 +103,9 @@ function Decision({
     ({ preview }) => html`
       ${previewView(preview)}
       <${Form}
-        button=${needsApproval ? say('提交主管复核', 'Request approval') : button}
+        button=${needsApproval || preview.rides.lowered
+          ? say('提交主管复核', 'Request approval')
+          : button}
         act=${() => decide(preview.digest)}
       />
     `,

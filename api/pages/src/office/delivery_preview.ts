@@ -6,7 +6,7 @@ import { facts } from './parts.js';
 
 export interface Preview {
   rides: Record<'added' | 'changed' | 'revoked' | 'too_late' | 'supported', number> &
-    Partial<Record<'paired' | 'lost', number>>;
+    Partial<Record<'paired' | 'lost' | 'lowered', number>>;
   people: number;
   people_losing: number;
   points_added: string;
@@ -40,6 +40,10 @@ export function previewView(preview: Preview): View {
       [say('新增的出行', 'Rides added'), count(rides.added)],
       [say('更正的出行', 'Rides corrected'), count(rides.changed)],
       [say('撤销的出行', 'Rides revoked'), count(rides.revoked)],
+      ...unlessZero(
+        say('其中调低、撤销或转给他人', 'Of these, lowered, revoked or moved'),
+        rides.lowered ?? 0,
+      ),
       ...unlessZero(say('其他文件中也有，不变', 'Kept: another file has them'), rides.supported),
       ...unlessZero(say('已过期限，无法报送', 'Cannot be sent: past the deadline'), rides.too_late),
       [say('补发积分', 'Points added'), count(preview.points_added)],
@@ -72,6 +76,14 @@ export function previewView(preview: Preview): View {
     </p>`}
   </div>`;
 }
+
+export const aliasView = (alias: { name: string; station: string; changes: Preview }): View => html`
+  ${facts([
+    [say('文件中的站名', 'Name in the files'), alias.name],
+    [say('对应车站', 'Station'), alias.station],
+  ])}
+  ${previewView(alias.changes)}
+`;
 
 /** `files` has the decided file, and then the one that it replaces. */
 export function requestView({ files, changes }: { files: FileName[]; changes: Preview }): View {

@@ -1,7 +1,7 @@
 // The rejected rides that are kept, and the aliases that let them count.
 import { count, say, time } from '../text.js';
 import { type View, html } from '../view.js';
-import { type Loaded, post } from './api.js';
+import { type Loaded, isPendingApproval, post } from './api.js';
 import { outcomeText } from './delivery_words.js';
 import { Action, Form, table, textOf, whenLoaded } from './parts.js';
 
@@ -28,10 +28,11 @@ export interface Rejects {
 type Changed = (notice: string) => void;
 
 function stationRow({ scene, name, rides, suggestion }: Station, changed: Changed): View {
-  const save = async (data: FormData): Promise<void> => {
+  const save = async (data: FormData): Promise<unknown> => {
     const station = textOf(data, 'station');
-    await post('v1/aliases', { name, station });
-    changed(
+    const answer = await post('v1/aliases', { name, station });
+    if (isPendingApproval(answer)) return answer;
+    return changed(
       say(
         `已把「${name}」记为「${station}」，相关出行已重试。`,
         `“${name}” now means “${station}”, and its rides were tried again.`,

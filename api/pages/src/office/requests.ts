@@ -7,13 +7,14 @@ import { goodwillRequests } from './goodwill.js';
 import { rebindingRequests } from './rebinding.js';
 import type { OfficeContext } from './parts.js';
 import { invitationLink, staffPreview } from './staff.js';
+import { cardRequests } from './support_cards.js';
 
 export interface RequestKind {
   title: string;
   /** Renders the preview that the gateway gives for a request of this kind. */
   preview: (preview: never, context: OfficeContext) => View;
   /** Renders the result of the approved request, if the manager needs it, such as an invitation link. */
-  result?: (result: never) => View;
+  result?: (result: never, context: OfficeContext) => View;
 }
 
 export const requestKinds = (): Record<string, RequestKind | undefined> => ({
@@ -21,6 +22,7 @@ export const requestKinds = (): Record<string, RequestKind | undefined> => ({
   ...campaignRequests(),
   ...rebindingRequests(),
   ...goodwillRequests(),
+  ...cardRequests(),
   staff_invitation: {
     title: say('邀请员工', 'Invite staff'),
     preview: staffPreview,

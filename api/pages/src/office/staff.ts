@@ -1,10 +1,10 @@
 // Staff and their roles, and the audit trail.
 import type { Page } from '../node.js';
-import { count, moment, say, time } from '../text.js';
+import { moment, say, time } from '../text.js';
 import { saveCsv } from '../parts/tables.js';
 import { type View, html, useState } from '../view.js';
 import { isoTime } from '../zone.js';
-import { actionNames, groundText } from './audit_words.js';
+import { actionNames, detailsText, groundText } from './audit_words.js';
 import { type Role, type Staff, getPages, post, usePages } from './api.js';
 import {
   type Column,
@@ -34,12 +34,15 @@ interface AuditRow {
   address: string | null;
   action: string;
   object: string | null;
+  details: string | null;
+  refusal: string | null;
   account: string | null;
   ground: string | null;
   status: number | null;
 }
 
-const exportRowsMax = 20_000;
+/** Bounds the memory of an export, and lets a spreadsheet open each of its files. */
+const rowsPerFile = 200_000;
 
 export const staffPreview = (
   person: Staff & { new_roles?: Role[]; state?: StaffRow['state'] },
@@ -191,6 +194,7 @@ function StaffList(context: OfficeContext): View {
 
 function outcomeTag({ status }: AuditRow): View {
   if (status === null) return tag(say('结果未知', 'Outcome unknown'));
+  if (status === 403) return tag(say('无权操作', 'Not allowed'), 'bad');
   if (status >= 400) return tag(say('未成功', 'Failed'), 'bad');
   return status === 202 ? tag(say('已受理', 'Submitted')) : null;
 }
@@ -198,20 +202,19 @@ function outcomeTag({ status }: AuditRow): View {
 const actionText = ({ action, object }: AuditRow): string =>
   `${actionNames()[action] ?? action} ${object ?? ''}`;
 
-async function exportAudit(path: string): Promise<void> {
-  const rows: AuditRow[] = [];
-  for await (const page of getPages<Page<AuditRow>>(path)) {
-    if (rows.push(...page.data) > exportRowsMax)
-      throw new Error(
-        say(
-          `超过 ${count(exportRowsMax)} 行，未导出。请先筛选。`,
-          `Nothing was exported, because there are over ${count(exportRowsMax)} rows. Choose a filter.`,
-        ),
-      );
-  }
-  const plain = ['address', 'action', 'object', 'account', 'ground', 'status'] as const;
+function saveAudit(name: string, rows: AuditRow[]): void {
+  const plain = [
+    'address',
+    'action',
+    'object',
+    'account',
+    'ground',
+    'status',
+    'details',
+    'refusal',
+  ] as const;
   saveCsv<AuditRow>(
-    'audit',
+    name,
     [
       { name: 'time', plain: (row) => isoTime(row.time * 1000) },
       { name: 'staff', plain: (row) => row.staff?.staff ?? null },
@@ -220,6 +223,17 @@ async function exportAudit(path: string): Promise<void> {
     ],
     rows,
   );
+}
+
+async function exportAudit(path: string): Promise<void> {
+  const rows: AuditRow[] = [];
+  let files = 0;
+  for await (const { data, next } of getPages<Page<AuditRow>>(path)) {
+    rows.push(...data);
+    if (next && rows.length < rowsPerFile) continue;
+    files += 1;
+    saveAudit(files === 1 && !next ? 'audit' : `audit-${files}`, rows.splice(0));
+  }
 }
 
 function AuditTrail(): View {
@@ -247,6 +261,7 @@ function AuditTrail(): View {
       title: say('操作', 'What'),
       cell: (row) => html`
         ${filterButton('action', row.action, actionText(row))} ${outcomeTag(row)}
+        ${row.details && html`<small>${detailsText(row.details)}</small>`}
       `,
     },
     {

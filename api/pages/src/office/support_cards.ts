@@ -1,11 +1,12 @@
 // A provider's service desk: a clerk makes the code that links a card, and ends the link of the card that it replaces.
 import type { Refused } from '../node.js';
 import { Code } from '../parts/code.js';
-import { say, time } from '../text.js';
+import { count, say, time } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { localTime, startOfDay } from '../zone.js';
-import { type GatewayInfo, post } from './api.js';
-import { type OfficeContext, Form, chips, field, textOf } from './parts.js';
+import { type GatewayInfo, type PendingApproval, isPendingApproval, post } from './api.js';
+import { type OfficeContext, Form, chips, facts, field, textOf } from './parts.js';
+import type { RequestKind } from './requests.js';
 
 type Task = 'change' | 'link' | 'unlink';
 
@@ -15,13 +16,18 @@ interface Unlinked {
   hint: string;
   wasLinked: boolean;
   untilMs: number;
+  /** The case in which a manager decides. Until then the card stays linked. */
+  approval?: number;
 }
 
 interface Ticket {
   ticket: string;
   expires_at: number;
-  hint: string;
-  /** The card that was unlinked, if the new one replaces it. */
+  hint?: string;
+}
+
+interface Result {
+  ticket?: Ticket | PendingApproval;
   old?: Unlinked;
 }
 
@@ -48,31 +54,51 @@ const errorAtField =
 const msOf = (local: string): number =>
   startOfDay(local.slice(0, 10)) + Date.parse(`1970-01-01T${local.slice(11)}Z`);
 
+// Ends the link of the card in the field `name`. Its rides up to `untilMs` still count.
+async function unlink(data: FormData, name: string, untilMs: number): Promise<Unlinked> {
+  const number = numberIn(data, name);
+  const { ended = [], approval } = await post<{ ended?: string[]; approval?: number }>(
+    'v1/links/end',
+    {
+      [textOf(data, 'kind')]: number,
+      until: Math.floor(untilMs / 1000),
+    },
+  ).catch(errorAtField(name));
+  return { hint: number.slice(-4), wasLinked: ended.length > 0, untilMs, approval };
+}
+
 // The ticket comes first, so that a refused new card leaves the old one linked.
-async function issue(data: FormData): Promise<Ticket> {
+async function issue(data: FormData): Promise<Result> {
   const kind = textOf(data, 'kind');
   const [number, old] = [numberIn(data, 'number'), numberIn(data, 'old')];
   if (number === old) {
     throw new Error(say('新旧号码相同。', 'The old and the new number are the same.'));
   }
-  const created = await post<Ticket>('v1/link-tickets', {
+  const created = await post<Ticket | PendingApproval>('v1/link-tickets', {
     [kind]: number,
     first_day: textOf(data, 'first_day') || null,
   }).catch(errorAtField('number'));
   const ticket = { ...created, hint: number.slice(-4) };
-  if (!old) return ticket;
+  if (!old) return { ticket };
   // The current time is derived from the ticket's expiry, because this computer's clock may be wrong.
-  const nowMs = (created.expires_at - ticketLifeS) * 1000;
+  const nowMs = isPendingApproval(created) ? Date.now() : (created.expires_at - ticketLifeS) * 1000;
   const lost = textOf(data, 'until');
   const untilMs = lost ? Math.min(msOf(lost), nowMs) : nowMs;
-  const { ended } = await post<{ ended: string[] }>('v1/links/end', {
-    [kind]: old,
-    until: untilMs / 1000,
-  }).catch(errorAtField('old'));
-  return { ...ticket, old: { hint: old.slice(-4), wasLinked: ended.length > 0, untilMs } };
+  return { ticket, old: await unlink(data, 'old', untilMs) };
 }
 
-function oldCardNote({ hint, wasLinked, untilMs }: Unlinked): View {
+const approvalNote = (text: string, approval: number): View => html`<p class="note">
+  ${text} <a href="#/cases/request/${approval}">${say('工单', 'case')} ${approval}</a>
+</p>`;
+
+function oldCardNote({ hint, wasLinked, untilMs, approval }: Unlinked): View {
+  if (approval) {
+    const text = say(
+      `旧卡（尾号 ${hint}）尚未解绑：${time(untilMs)} 之后的出行将被删除，需主管复核：`,
+      `The old card, ending ${hint}, is still linked. Its rides after ${time(untilMs)} would be deleted, so a manager must approve:`,
+    );
+    return approvalNote(text, approval);
+  }
   return wasLinked
     ? html`<p>
         ${say(
@@ -88,51 +114,91 @@ function oldCardNote({ hint, wasLinked, untilMs }: Unlinked): View {
       </p>`;
 }
 
-function ticketView({ ticket, expires_at, hint, old }: Ticket, page?: string): View {
+function ticketView(answer: Ticket | PendingApproval, context: OfficeContext): View {
+  if (isPendingApproval(answer)) {
+    const text = say(
+      '这张卡曾由本单位解绑，重新绑定需主管复核。主管批准后会看到绑定码：',
+      'Your organisation unlinked this card, so a manager must approve linking it again, and then sees the code:',
+    );
+    return approvalNote(text, answer.approval);
+  }
+  const { ticket, expires_at, hint } = answer;
+  const page = (context.about as GatewayInfo & { wallet_page?: string }).wallet_page;
   const text = page ? `${page}#/wallet/link?ticket=${ticket}` : ticket;
   const until = localTime(expires_at * 1000).slice(11, 16);
-  return html`<div role="status">
-    ${old && oldCardNote(old)}
-    <div class="panel">
-      <h2>${say(`请用户扫码，绑定尾号 ${hint}`, `Have the holder scan this to link ${hint}`)}</h2>
-      <${Code} text=${text} title=${say('绑定码', 'Linking code')} />
-      <p>
-        ${say(
-          `用户在钱包的绑定页选择「扫描或输入绑定码」，确认授权后才算绑定。只能用一次，${until} 前有效；过期后请用「绑定新卡」重新生成。`,
-          `In their wallet they choose “Scan or enter a linking code”, and agree; only then is it linked. It works once, until ${until}. After that, make another with “Link a card”.`,
-        )}
-      </p>
-      <label class="field">
-        <span>
-          ${page
-            ? say('也可把这个链接发给用户本人', 'Or send this link, to the holder only')
-            : say('也可把绑定码发给用户本人', 'Or send this code, to the holder only')}
-        </span>
-        <input
-          readonly
-          value=${text}
-          onFocus=${(event: Event) => (event.target as HTMLInputElement).select()}
-        />
-      </label>
-      ${!page && html`<p class="soft">
-        ${say(
-          '如需可直接点开的链接，请运维人员在 [office] 中设置 wallet_page。',
-          'For a link that opens the wallet, ask your IT staff to set wallet_page under [office].',
-        )}
-      </p>`}
-    </div>
+  return html`<div class="panel">
+    <h2>
+      ${!hint
+        ? say('请用户扫码', 'Have the holder scan this')
+        : say(`请用户扫码，绑定尾号 ${hint}`, `Have the holder scan this to link ${hint}`)}
+    </h2>
+    <${Code} text=${text} title=${say('绑定码', 'Linking code')} />
+    <p>
+      ${say(
+        `用户在钱包的绑定页选择「扫描或输入绑定码」，确认授权后才算绑定。只能用一次，${until} 前有效；过期后请用「绑定新卡」重新生成。`,
+        `In their wallet they choose “Scan or enter a linking code”, and agree; only then is it linked. It works once, until ${until}. After that, make another with “Link a card”.`,
+      )}
+    </p>
+    <label class="field">
+      <span>
+        ${page
+          ? say('也可把这个链接发给用户本人', 'Or send this link, to the holder only')
+          : say('也可把绑定码发给用户本人', 'Or send this code, to the holder only')}
+      </span>
+      <input
+        readonly
+        value=${text}
+        onFocus=${(event: Event) => (event.target as HTMLInputElement).select()}
+      />
+    </label>
+    ${!page && html`<p class="soft">
+      ${say(
+        '如需可直接点开的链接，请运维人员在 [office] 中设置 wallet_page。',
+        'For a link that opens the wallet, ask your IT staff to set wallet_page under [office].',
+      )}
+    </p>`}
   </div>`;
 }
 
-// Ends a card's link now. `until` is sent so that earlier rides that have not reached the ledger still count.
-async function unlink(data: FormData): Promise<Unlinked> {
-  const [number, untilMs] = [numberIn(data, 'number'), Date.now()];
-  const { ended } = await post<{ ended: string[] }>('v1/links/end', {
-    [textOf(data, 'kind')]: number,
-    until: Math.floor(untilMs / 1000),
-  }).catch(errorAtField('number'));
-  return { hint: number.slice(-4), wasLinked: ended.length > 0, untilMs };
-}
+const relinkingView = (card: {
+  hint: string;
+  ended: number;
+  first_day: string | null;
+}): View => html`
+  ${facts([
+    [say('尾号', 'Number ending in'), card.hint],
+    [say('解绑时间', 'Unlinked'), time(card.ended * 1000)],
+    [say('从哪天起计分', 'Counts from'), card.first_day ?? say('绑定时', 'The moment of linking')],
+  ])}
+  <p class="note">
+    ${say(
+      '扫码的人能看到这张卡的出行并获得积分。请核实持卡人身份，并在其在场时批准：绑定码十分钟内有效。',
+      "The person who scans the code sees the card's rides, and gets their points. Identify the holder, and approve while they are present: the code lasts ten minutes.",
+    )}
+  </p>
+`;
+
+const unlinkingView = (card: { hint: string; until: number; rides: number }): View =>
+  facts([
+    [say('尾号', 'Number ending in'), card.hint],
+    [
+      say('计分截至', 'Rides count until'),
+      card.until ? time(card.until * 1000) : say('已撤回授权', 'Consent withdrawn'),
+    ],
+    [say('将删除的未报送出行', 'Unsent rides to delete'), count(card.rides)],
+  ]);
+
+export const cardRequests = (): Record<string, RequestKind> => ({
+  card_relinking: {
+    title: say('重新绑卡', 'Link a card again'),
+    preview: relinkingView,
+    result: ticketView,
+  },
+  card_unlinking: {
+    title: say('解绑并删除出行', 'Unlink a card and delete rides'),
+    preview: unlinkingView,
+  },
+});
 
 function cardFields(task: Task): View {
   const plain = { autocomplete: 'off', maxlength: 64 };
@@ -167,7 +233,7 @@ function cardFields(task: Task): View {
 
 export function Cards({ context }: { context: OfficeContext }): View {
   const [task, setTask] = useState<Task>('change');
-  const [result, setResult] = useState<Ticket | Unlinked | null>(null);
+  const [result, setResult] = useState<Result | null>(null);
   const tasks: [Task, string][] = [
     ['change', say('换卡', 'Change a card')],
     ['link', say('绑定新卡', 'Link a card')],
@@ -193,19 +259,21 @@ export function Cards({ context }: { context: OfficeContext }): View {
     ${chips(tasks, task, choose)}
     ${result
       ? html`
-          ${'ticket' in result
-            ? ticketView(
-                result,
-                (context.about as GatewayInfo & { wallet_page?: string }).wallet_page,
-              )
-            : html`<div role="status">${oldCardNote(result)}</div>`}
+          <div role="status">
+            ${result.old && oldCardNote(result.old)}
+            ${result.ticket && ticketView(result.ticket, context)}
+          </div>
           <button onClick=${() => setResult(null)}>${say('办理下一位', 'Next person')}</button>
         `
       : html`<${Form}
           key=${task}
           button=${buttons[task]}
-          act=${(data: FormData) =>
-            (task === 'unlink' ? unlink(data) : issue(data)).then(setResult)}
+          act=${async (data: FormData) =>
+            setResult(
+              task === 'unlink'
+                ? { old: await unlink(data, 'number', Date.now()) }
+                : await issue(data),
+            )}
         >
           ${cardFields(task)}
         <//>`}
