@@ -185,6 +185,21 @@ describe('cases', () => {
     assert.equal(await wang.points(), points + 500);
   });
 
+  test("an erasure keeps the month's goodwill limit, and the amount in the audit trail", async () => {
+    const me = await person({ cards: [] });
+    const path = await complain(me, { kind: 'other', text: 'Slow' });
+    await clerk.ok(`${path}/answer`, { text: 'Sorry', points: 500 });
+    await settled(clerk, path);
+    await me.wallet.erase();
+    await until(async () => (await wallet.runJobs('notices', 'reviews'), (await casesAt(wallet, me.account)).length === 0));
+    assert.deepEqual(await wallet.sql(`SELECT details FROM audit WHERE account = '${me.account}' AND details IS NOT NULL`), [{ details: 'points=500' }]);
+    assert.deepEqual(await wallet.sql(`SELECT name FROM counters WHERE name LIKE '%${me.account}%'`), []);
+    await city.advance(2); // the next case must be later than the erasure
+    const { approval } = await clerk.ok(`${await complain(me, { kind: 'other', text: 'Slow' })}/answer`, { text: 'Sorry', points: 1 });
+    assert.equal((await clerk.ok(`/v1/cases/${approval}`)).request.preview.points_this_month, 500);
+    await clerk.ok(`/v1/cases/${approval}/close`, {});
+  });
+
   test('without [grants] or a gateway at the shop, the case says what to do', { skip }, async (test) => {
     const path = await complain(wang, { kind: 'code_invalid', order: await coffeeOf(wang) });
     await wallet.restart({ grants: undefined, api_key: wallet.defaults.api_key.filter(({ scopes }) => !scopes.includes('grants')), peers: { shop: undefined } });
