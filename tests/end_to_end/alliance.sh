@@ -64,6 +64,8 @@ tanji member request rail --name-en Rail --name-zh 轨道 --region 440300 --key 
 refused '--propose' tanji member admit rail.request.json --key "$keys/metro.key"
 decided tanji member admit rail.request.json --role merchant
 tanji member show rail --json | jq -e '.status == "active" and .governs' >/dev/null || fail "rail does not govern"
+tanji member show rail --json | jq -e '[.keys[].purposes | sort] | sort == [["command"], ["command", "governor"]]' >/dev/null ||
+    fail "rail has no separate command key"
 
 # A merchant without a vote changes nothing for the others.
 tanji key new --out cafe.key >keys.log

@@ -191,7 +191,11 @@ def a_priced_plan():
             (each["role"], each["scope"], each["rank"]) for each in get("members/city")["roles"]]
         withdrawn, = (each for each in get("methodologies")["data"] if "withdrawn_from" in each)
         assert withdrawn["ref"] == "metro-shenzhen@1" and withdrawn["withdrawn_from"] / 1000 < time.time() + 7 * 86_400
-        assert 'methodology = "metro-shenzhen@2"' in Path("metro/gateway/gateway.toml").read_text()
+        rides = tomllib.loads(Path("metro/gateway/gateway.toml").read_text())["rides"]
+        assert (rides["methodology"], rides["follow_versions"]) == ("metro-shenzhen@2", True)
+        purposes = sorted(sorted(key["purposes"]) for key in get("members/city")["keys"])
+        assert purposes == [["command"], ["command", "governor"], ["service"]], purposes
+        assert "city-command.key" in Path("city.secrets.txt").read_text()
         assert not findings(), findings()
         the_gateway_can_grant()
         the_printed_invitation_opens_the_office()
@@ -245,7 +249,7 @@ def an_import_takes_the_capped_version():
     Path("day.csv").write_text(f"card,number,start,end,distance_m\n880011,A1,{day} 08:00,{day} 10:30,170000\n")
     keys = " ".join(f"--event-key={key}" for key in Path("metro/gateway/event-keys").glob("*.hex"))
     words = (f"import day.csv --map metro/gateway/rides.toml --account-salt metro/member/salt.hex {keys} --yes "
-             "--key metro/member/metro.key --open-accounts --operator-key city/member/city.key")
+             "--key metro/member/metro-command.key --open-accounts --operator-key city/member/city-command.key")
     Path("old.toml").write_text(Path("metro/gateway/rides.toml").read_text().replace("shenzhen@2", "shenzhen@1"))
     older = words.replace("metro/gateway/rides.toml", "old.toml")
     tanji(older, "metro-shenzhen@1, which this ledger has withdrawn", status=2)

@@ -73,7 +73,10 @@ from_manual usual.json
 voted publish programme double.json
 has '^  rate.points: "1" → "2"$'
 has '^  earns_from: null → "2028-03-12" .*other changes apply at once'
-lacks 'validity_days|warning'
+has '^a tonne costs, from today on: 10000.00 → 10000.00 CNY$'
+has '^a tonne costs, from 2028-03-12 on: 10000.00 → 20000.00 CNY$'
+has '^warning: from 2028-03-12 on, a tonne costs over 2000 yuan'
+lacks 'validity_days|warning: (from today|[^f])'
 said 0 proposal show "$proposal" -v
 has '"validity_days": 365'
 said 0 publish programme usual.json "${governors[@]}"
@@ -106,6 +109,7 @@ said 2 publish programme today.json "${governors[@]}"
 has 'could cancel the coming ones.*show programme green-points@5 --json'
 jq '.version = 6 | .clearing.micro_per_point = "100" | del(.earns_from)' budget.json >cheap.json
 said 0 publish programme cheap.json "${governors[@]}" --dry-run
+has '^a tonne costs, from 2028-04-01 on: 2500.00 → 100.00 CNY$'
 has 'warning: micro_per_point changes the value of all saved points'
 has 'warning: .* also applies to late files and waiting batches.*earns_from'
 has 'warning: this cancels the terms that version 2 sets from 2028-03-12 on'
@@ -126,11 +130,34 @@ has '^  document.rows\[sz-metro\].value: "46700" → "40000" \(unit "ug/m"\)$'
 voted publish factors next.json
 has '^changes from public-factors-core@2, as the node shows it: 3$'
 has 'warning: .* lacks the factor'
+has '^factor from 2028-03-20 on: 46700 ug/m .* → 40000 ug/m'
 [ "$(wc -l <said)" -lt 40 ] || fail "the proposal shows unchanged rows"
 said 0 estimate --methodology metro-shenzhen@1 --input distance=10000
 has '= 467 g'
 said 0 estimate --methodology metro-shenzhen@1 --input distance=10000 --date 2028-03-20
 has '= 400 g'
+
+# A row that begins later lets an older one apply again.
+said 0 publish factors "$packs/factors-wuhan.json" "${governors[@]}"
+jq '.set |= sub("@1"; "@2") | .rows += [.rows[0] + {row: "new", year: 2028, value: "75000"}]' "$packs/factors-wuhan.json" >first.json
+said 0 publish factors first.json "${governors[@]}"
+jq '.set |= sub("@2"; "@3") | .rows[-1] += {value: "70000", valid_from: "2028-07-01"}' first.json >second.json
+said 0 publish factors second.json "${governors[@]}" --dry-run
+has '^factor from 2028-01-01 to 2028-06-30: 75000 .* → 78400 '
+has '^factor from 2028-07-01 on: 75000 .* → 70000 '
+has 'warning: new changes for days that have begun'
+
+# What stops working.
+said 0 member remove shop --reason closed "${governors[@]}" --dry-run
+has 'warning: the rewards of shop can no longer be redeemed'
+has 'warning: without a successor, nobody can confirm payments to shop'
+said 0 member remove shop --reason closed --successor metro "${governors[@]}" --dry-run
+lacks 'without a successor'
+said 0 methodology withdraw metro-shenzhen@1 --from 2028-06-01 --reason ended "${governors[@]}" --dry-run
+has 'warning: after 2028-06-01 .* no version of metro-shenzhen is in force'
+jq '.earners = ["shop"]' cheap.json >closed.json
+said 0 publish programme closed.json "${governors[@]}" --dry-run
+has 'warning: new records of metro earn no points'
 
 # One late file has rides before, on and after the double day.
 halt

@@ -174,12 +174,15 @@ describe('caps', () => {
     assert.deepEqual(await versionOf(rides[1]), ['metro-shenzhen@1']);
 
     await decide('methodology.withdraw', { methodology: 'metro-shenzhen@1', from: Math.floor(Date.now() / 1000) + 60, reason: 'no caps' });
+    await nights();
+    await until(() => chat.of('metro').some((line) => line.includes('metro-shenzhen@1') && line.includes('follow_versions')));
     await advanceTo(today() + 1);
     assert.deepEqual(await versionOf(trip(me, 10, today())), []);
     await until(() => chat.of('metro').some((line) => line.includes('methodology_not_valid')));
     await metro.sql("DELETE FROM marks WHERE name LIKE 'rides.withdrawn%'");
     await metro.restart();
     assert.deepEqual(await versionOf(rides[1]), ['metro-shenzhen@2'], 'the refused ride');
+    await metro.restart({ rides: { methodology: 'metro-shenzhen@1', follow_versions: true } });
     assert.deepEqual(await versionOf(withKm(rides[1], 30)), ['metro-shenzhen@2']);
     await haveBalances(all, 934 + 1401 + 467);
   });

@@ -24,6 +24,8 @@ export interface Methodology {
   status: string;
   note: string;
   regions: string[];
+  valid_from?: string | null;
+  valid_to?: string | null;
   utc_offset_minutes: number;
   handling: { report_within_days: number; settle_days: number; attest_within_days: number };
   sources: Source[];

@@ -52,7 +52,7 @@ try {
   const text = (await changes.innerText()).replace(/\s+/g, ' ');
   assert.match(text, /Travel savings: Shenzhen, metro 46\.7 g per km → 40 g per km/);
   assert.match(text, /\\u202e40/);
-  assert.equal(await changes.locator('dt').count(), 1);
+  assert.equal(await changes.locator(':scope > dl dt').count(), 1);
 
   const programme = await get('programmes/green-points');
   const { version } = programme;
@@ -65,7 +65,9 @@ try {
   await window.page.goto(`${url}/#/proposals/${last}`);
   await window.page.locator('[data-changes] .note, [data-failed]').first().waitFor();
   assert.deepEqual(await failures(window), []);
-  const [price, waiting, ...cancelled] = await changes.locator('.note:not([data-rest])').allInnerTexts();
+  const [highToday, highLater, price, waiting, ...cancelled] = await changes.locator('.note:not([data-rest])').allInnerTexts();
+  assert.match(await changes.locator('[data-effects]').innerText(), /A tonne costs\s+¥10,000\.00 → ¥70,000\.00\s+from today/);
+  for (const high of [highToday, highLater]) assert.match(high, /A tonne costs over ¥2000/);
   assert.match(price, /All saved points change their value at once, from [\d.]+ CNY to 0\.07 CNY/);
   assert.match(waiting, new RegExp(`Only the rate, .* wait until ${dayIn(5)}`));
   assert.deepEqual(cancelled, [`This cancels the rate that version ${version + 2} sets from ${dayIn(9)} on.`]);

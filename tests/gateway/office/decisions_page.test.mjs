@@ -221,6 +221,26 @@ describe('decisions in the browser', { skip }, () => {
     const [old, next] = await Promise.all([4, 5].map((version) => city.get(`/v1/factors/public-factors-core@${version}`)));
     const { value, valid_from: from, year: rowYear } = next.rows.pop();
     assert.deepEqual([value, from, rowYear, next.rows], ['25050', `${year + 1}-01-01`, year + 1, old.rows]);
+
+    // A second value in that year leaves the days before it as they are.
+    await refresh(office);
+    await page.fill('[name^="row sz-electric-bus"]', '24');
+    await page.fill('[name=from]', `${year + 1}-07-01`);
+    await page.getByLabel('Source (').fill('SYNTHETIC');
+    await page.getByLabel('Its number').fill('No. 2');
+    await follow(office, node);
+    assert.match(await flat(node, '[data-effects]'), /bus 26\.9 g per km .* bus 25\.05 g per km from 1 Jan \d+ until 30 Jun .* bus 25\.05 g per km → 24 g per km from 1 Jul \d+$/);
+    await sign(node, 'Sign and propose', 'metro');
+    await passAll();
+  });
+
+  test('a vote names what stops working', async (test) => {
+    const node = await openNode(test);
+    const removal = { member: 'shop', successor: null, reason: 'closed' };
+    const withdrawal = { methodology: 'bike-demo@1', from: Math.floor(Date.now() / 1000) + 86_400, reason: 'ended' };
+    await visit(node, draftOf({ type: 'member.remove', v: 1, body: removal }, { type: 'methodology.withdraw', v: 1, body: withdrawal }));
+    assert.match(await flat(node), /can no longer be redeemed.* nobody can confirm payments.* No version of bike-demo is then in force/);
+    assert.equal(await node.page.locator('[data-raw]').count(), 0);
   });
 
   test('a link cannot hide a second change, or a day without a factor', async (test) => {

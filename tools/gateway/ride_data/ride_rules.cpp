@@ -64,8 +64,8 @@ void load_ride_map(
     if (!methodology.discounts_ppm.contains(rules.import.quality)) {
         tools::fail("rides.quality must be a quality that {} has", ref);
     }
-    rules.versions = is_ref(settings.methodology) ? std::vector{methodology}
-                                                  : compatible_versions(remote, methodology);
+    rules.versions =
+        settings.is_pinned ? std::vector{methodology} : compatible_versions(remote, methodology);
     std::erase_if(rules.versions, [&](const ledger::Methodology& each) {
         return !each.covers(region) || !each.discounts_ppm.contains(rules.import.quality);
     });

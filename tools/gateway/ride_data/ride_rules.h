@@ -37,6 +37,7 @@ struct SceneSettings {
     // Of the inbox (inbox_listing.h).
     std::vector<std::string> files;  // patterns; none: every file outside sub-folders
     std::string marker;              // for which a file waits; empty: none
+    bool is_pinned = false;          // to the version that `methodology` names
 };
 
 struct RideSettings {

@@ -17,6 +17,7 @@
 #include "tools/gateway/ride_batches/reconciliation.h"
 #include "tools/gateway/ride_batches/ride_verdicts.h"
 #include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/rides/ending_versions.h"
 #include "tools/gateway/rides/held_rides.h"
 #include "tools/gateway/rides/summary.h"
 #include "tools/lib/base/files.h"
@@ -203,19 +204,21 @@ SceneSettings read_scene(Gateway& gateway, FieldReader& in, const SceneSettings*
             tr("must list patterns, each with at most one stamp such as {}", "{YYYYMMDD_hhmmss}")
         );
     }
+    const std::string methodology = in.text_or("methodology", "");
     return {
         .name = name,
         .key = first != nullptr ? name : "",
         .map = gateway.path(in, "map"),
         .programme =
             first != nullptr ? in.text_or("programme", usual.programme) : in.text("programme"),
-        .methodology = in.text_or("methodology", ""),
+        .methodology = methodology,
         .region = in.text_or("region", usual.region),
         .operator_name = in.text_or("operator", ""),
         .factors = in.text_or("factors", ""),
         .quality = in.text_or("quality", "", 1),
         .files = files,
         .marker = in.has("marker") ? in.word("marker", inbox_markers()) : "",
+        .is_pinned = !in.boolean("follow_versions", false) && is_ref(methodology),
     };
 }
 
@@ -256,7 +259,7 @@ void check_scene(Gateway& gateway, const RideRules& rules) {
     const std::string& named = rules.methodology.ref;
     gateway.node().each("/v1/methodologies", [&](const JsonValue& each) {
         const std::string ref = text_of(each, "ref");
-        if (!is_ref(rules.scene.methodology) && slug_of(ref) == slug_of(named) &&
+        if (!rules.scene.is_pinned && slug_of(ref) == slug_of(named) &&
             version_of(ref) > version_of(named) && !is_used(ref)) {
             gateway.warn(
                 tr("the scene {} cannot follow from {} to {}: name the version to use in "
@@ -267,6 +270,9 @@ void check_scene(Gateway& gateway, const RideRules& rules) {
             );
         }
     });
+    for (const Message& ending : ending_versions(gateway, rules)) {
+        gateway.warn(ending);
+    }
     const std::string& programme = rules.scene.programme;
     if (gateway.node().get("/v1/programmes/" + tools::query_value(programme)).status == 404) {
         tools::fail("rides.programme: the ledger has no programme {}", programme);
@@ -356,6 +362,7 @@ void add_rides(Gateway& gateway, FieldReader& in) {
     gateway.daily("rides_check", [&gateway] {
         remind_of_held_files(gateway);
         check_ride_supply(gateway);
+        alarm_of_ending_versions(gateway);
     });
     gateway.daily("rides_retention", [&gateway, &setup] {
         delete_old_rides(gateway);

@@ -3,6 +3,8 @@
 #include "ledger/carbon/methodology/catalogue.h"
 
 #include <algorithm>
+#include <set>
+#include <tuple>
 #include <utility>
 
 #include <fmt/format.h>
@@ -66,6 +68,42 @@ std::vector<FactorGap> factor_gaps(
         }
     }
     return gaps;
+}
+
+std::vector<FactorChange> factor_changes(
+    const ledger::FactorSet& old_set, const ledger::FactorSet& new_set
+) {
+    std::set<std::optional<Date>> starts{std::nullopt};  // the days on which a value can change
+    for (const ledger::FactorSet* set : {&old_set, &new_set}) {
+        for (const ledger::FactorRow& row : set->rows()) {
+            starts.insert({row.valid_from, row.valid_to, Date{row.year.value_or(1), 1, 1}});
+        }
+    }
+    std::vector<FactorChange> spans;
+    std::set<std::tuple<std::string, ledger::FactorDimensions, std::string, bool>> seen;
+    for (const ledger::FactorRow& row : old_set.rows()) {
+        const ledger::FactorQuery query{row.quantity, row.where, row.unit, row.year.has_value()};
+        if (!seen.emplace(row.quantity, row.where, row.unit.text(), query.latest).second) {
+            continue;
+        }
+        for (const std::optional<Date>& start : starts) {
+            const Date date = start.value_or(Date{1, 1, 1});
+            const FactorChange span{
+                start, {}, old_set.look_up(query, date), new_set.look_up(query, date)
+            };
+            if (!start) {
+                spans.push_back(span);
+            } else if (spans.back().before != span.before || spans.back().after != span.after) {
+                spans.back().end = start;
+                spans.push_back(span);
+            }
+        }
+    }
+    const auto value = [](const ledger::FactorRow* row) {
+        return row != nullptr ? row->value : -1;
+    };
+    std::erase_if(spans, [&](const auto& span) { return value(span.before) == value(span.after); });
+    return spans;
 }
 
 Message with_missing_factors(

@@ -8,6 +8,7 @@
 #include "ledger/carbon/methodology/methodology.h"
 #include "tools/lib/text/message.h"
 
+#include <optional>
 #include <span>
 #include <string>
 #include <vector>
@@ -29,6 +30,19 @@ std::vector<FactorGap> factor_gaps(
     const ledger::Methodology& methodology,
     Day first,
     Day last
+);
+
+// Days on which two sets give different values. A row is null if its set gives none.
+struct FactorChange {
+    std::optional<Date> first;
+    std::optional<Date> end;  // the day after the last
+    const ledger::FactorRow* before = nullptr;
+    const ledger::FactorRow* after = nullptr;
+};
+
+// For each factor of the old set, in the order of days. The sets own the rows.
+std::vector<FactorChange> factor_changes(
+    const ledger::FactorSet& old_set, const ledger::FactorSet& new_set
 );
 
 // `fault`, followed by the rows that the closest of these sets lacks, and the remedy.

@@ -27,6 +27,11 @@ Json new_key_json(
 // `till.request.json` for `keys/till.key`, in the present folder, unless `out` names a file.
 std::string request_file(const std::string& name, const std::string& out);
 
+// The name of the file with a member's key for routine work.
+inline std::string command_key_file(const std::string& member) {
+    return member + "-command.key";
+}
+
 // Reads a request. Fails unless it is a JSON object of this ledger's member with valid proofs.
 struct Request {
     std::string member;

@@ -1,9 +1,10 @@
-// What a points programme pays for a tonne of CO₂. `tanji found` and `tanji doctor` warn of the
+// What a points programme pays for a tonne of CO₂. Founding, votes and `tanji doctor` warn of the
 // same price.
 
 #pragma once
 
 #include "ledger/base/amount.h"
+#include "ledger/base/json_fields.h"
 
 #include <algorithm>
 
@@ -25,5 +26,19 @@ struct Price {
         return std::min(Int128{points} * micro_per_point, Int128{1} << 100) * 1'000'000 / grams;
     }
 };
+
+// `terms` has the rate: the programme itself, or one of its coming versions.
+inline Price tonne_price_of(const JsonValue& programme, const JsonValue& terms) {
+    const JsonValue* rate = terms.find("rate");
+    const JsonValue* clearing = programme.find("clearing");
+    if (rate == nullptr || clearing == nullptr) {
+        return {};
+    }
+    return {
+        amount_of(*rate, "points"),
+        std::max<Amount>(1, amount_of(*rate, "grams")),
+        amount_of(*clearing, "micro_per_point")
+    };
+}
 
 }  // namespace tanji::tools

@@ -4,6 +4,7 @@ import type { Document } from '../../../js/src/contract.js';
 import usual from '../../../../packs/inventories/usual-sources.json';
 import type { FactorRow, FactorSet } from '../formula.js';
 import { askJson, readAll } from '../node.js';
+import { isFurtherValue } from '../parts/factor_rows.js';
 import { type Bilingual, titleOf } from '../text.js';
 import type { DraftLine } from './draft.js';
 import type { Source } from './sums.js';
@@ -61,7 +62,12 @@ export async function readGrids(): Promise<GridFactor[]> {
       askJson<FactorSet>(`v1/factors/${encodeURIComponent(ref)}`),
     ),
   );
-  return sets.flatMap(({ set, rows }) => gridsIn(set, rows));
+  return sets.flatMap(({ set, rows }) =>
+    gridsIn(
+      set,
+      rows.filter((row) => !isFurtherValue(row, rows)),
+    ),
+  );
 }
 
 /** The national grid in the year of the inventory, or in the last year before that is published. */

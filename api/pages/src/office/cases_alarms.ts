@@ -284,6 +284,13 @@ const rideAlarms = (): Record<string, Advice> => {
       say('缺少行程密钥', 'A key for rides is missing'),
       forTechnician('添加该年度的密钥。', 'add that year’s event key.'),
     ],
+    version_ending: [
+      say('网关固定使用的版本到期', 'The gateway is tied to a version that ends'),
+      forTechnician(
+        '在所示时间之前修改设置，否则行程得不到积分。',
+        'change the setting by that time, or rides earn nothing.',
+      ),
+    ],
     factor_missing: [
       say('缺少排放因子', 'An emission factor is missing'),
       say(

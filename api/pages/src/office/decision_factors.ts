@@ -2,7 +2,7 @@
 import type { Action, Document } from '../../../js/src/contract.js';
 import type { FactorRow, FactorSet, Methodology } from '../formula.js';
 import { askJson, readAll } from '../node.js';
-import { graceDays, rowOn, rowsUsed, seriesOf } from '../parts/factor_rows.js';
+import { graceDays, rowOn, rowsUsed, seriesOf, withValue } from '../parts/factor_rows.js';
 import { dateText, daysAfter, factorName, slugOf, versionOf } from '../parts/proposal_words.js';
 import { say, titleOf } from '../text.js';
 import { rateText, unitOf } from '../units.js';
@@ -96,16 +96,11 @@ function nextSet(set: FactorSet, offered: FactorRow[], data: FormData, today: st
       source,
       status,
     };
-    const same = rows.find(
-      (row) => seriesOf(row) === seriesOf(old) && [null, year].includes(row.year),
-    );
     const name = unusedName(
       `${old.row.replace(/-\d{4}$/, '')}-${year}`,
       rows.map(({ row }) => row),
     );
-    rows = same
-      ? rows.map((row) => (row === same ? { ...row, ...changed } : row))
-      : [...rows, { ...old, row: name, year, ...changed }];
+    rows = withValue(rows, { ...old, ...changed, row: name });
   }
   if (rows === set.rows)
     throw new Error(say('请至少填写一个新数值。', 'Enter at least one new value.'));

@@ -1,6 +1,6 @@
 // A factor set: published emission factors with their sources.
 import type { FactorSet } from '../formula.js';
-import { Text, statusName, useDocument, usePublication } from '../parts/documents.js';
+import { Text, periodOf, statusName, useDocument, usePublication } from '../parts/documents.js';
 import { Sources } from '../parts/facts.js';
 import { Instead, Mark } from '../parts/marks.js';
 import type { Place } from '../route.js';
@@ -24,7 +24,7 @@ export default function Factors({ rest: [ref = ''] }: Place): View {
         (each) => html`<li>
           <span>
             <${Text} of=${each.published} />
-            ${each.year && say(`（${each.year} 年）`, ` (${each.year})`)}
+            ${periodOf(each)}
           </span>
           <b class="amount">${rateText(each.value, each.unit)}</b>
           <p><${Text} of=${sourceOf(each.source)} /> · ${statusName(each.status)}</p>

@@ -1,7 +1,7 @@
 // Methodologies and factor sets: exact texts whose digest stands in the log.
 import type { Document } from '../../../js/src/contract.js';
 import { sha256Hex } from '../../../js/src/hash.js';
-import { type FactorSet, type Methodology, formula, rowsFor } from '../formula.js';
+import { type FactorRow, type FactorSet, type Methodology, formula, rowsFor } from '../formula.js';
 import { askText } from '../node.js';
 import type { ProvenLeaf } from '../proof/leaf.js';
 import { fail } from '../proof/trust.js';
@@ -94,10 +94,10 @@ export function Formula({
             <dt>${namedInWords(use.factor)}</dt>
             <dd>
               ${rowsFor(use, factors, method).map(
-                ({ value, unit, year, chosen }) => html`<div>
-                  ${chosen.map((each) => `${translated(each)}${say('：', ': ')}`)}
-                  ${rateText(value, unit)}
-                  ${year && say(`（${year} 年）`, ` (${year})`)}
+                (row) => html`<div>
+                  ${row.chosen.map((each) => `${translated(each)}${say('：', ': ')}`)}
+                  ${rateText(row.value, row.unit)}
+                  ${periodOf(row)}
                 </div>`,
               )}
             </dd>
@@ -113,3 +113,9 @@ export const statusName = (status: string | null): string =>
     secondary: say('来自二手资料', 'from secondary sources'),
     'platform-rule': say('平台自定规则', 'platform rule'),
   })[status ?? ''] ?? '–';
+
+/** The first day if the row has one, because a year's second value is filed under an earlier year. */
+export function periodOf({ year, valid_from: from }: FactorRow): string {
+  if (from) return say(`（${from} 起）`, ` (from ${from})`);
+  return year ? say(`（${year} 年）`, ` (${year})`) : '';
+}

@@ -21,6 +21,72 @@ export const rowOn = (rows: FactorRow[], series: string, date: string): FactorRo
     )
     .sort((a, b) => (b.year ?? 0) - (a.year ?? 0))[0];
 
+/** Empty if the row has always applied. */
+export const firstDayOf = ({ year, valid_from: from }: FactorRow): string =>
+  [from ?? '', year ? `${year}-01-01` : ''].sort()[1] ?? '';
+
+/**
+ * Lets a value apply from its `valid_from` until the next one begins. Earlier days of a yearly factor keep theirs.
+ * A set has one row for each year, and the latest valid one applies. So a year's further value takes the latest free
+ * year, and the rows that would hide it end when it begins.
+ */
+export function withValue(
+  rows: FactorRow[],
+  added: FactorRow & { valid_from: string },
+): FactorRow[] {
+  const from = added.valid_from;
+  const series = rows.filter((row) => seriesOf(row) === seriesOf(added));
+  const same = series.find((row) => row.year === null || firstDayOf(row) === from);
+  const [next = null] = series
+    .map(firstDayOf)
+    .filter((day) => day > from)
+    .sort();
+  let year = same?.year ?? Number(from.slice(0, 4));
+  while (series.some((row) => row !== same && row.year === year)) year -= 1;
+  const hidesNext = series.some((row) => firstDayOf(row) > from && (row.year ?? year) < year);
+  const placed = { ...added, year: added.year && year, valid_to: hidesNext ? next : null };
+  const changed = rows.map((row) => {
+    if (row === same) return { ...placed, row: row.row };
+    const hides = series.includes(row) && (row.year ?? 0) > year && firstDayOf(row) < from;
+    return hides && (!row.valid_to || row.valid_to > from) ? { ...row, valid_to: from } : row;
+  });
+  return same ? changed : [...changed, placed];
+}
+
+/** Whether withValue() has filed the row under a year that it does not describe. */
+export const isFurtherValue = (row: FactorRow, rows: FactorRow[]): boolean =>
+  rows.some(
+    (other) =>
+      row.valid_from &&
+      (other.year ?? 0) > (row.year ?? 0) &&
+      firstDayOf(other).slice(0, 4) === row.valid_from.slice(0, 4) &&
+      seriesOf(other) === seriesOf(row),
+  );
+
+/** Days on which each of two sets keeps one row, or none. `first` is empty for the earliest span. */
+export interface Span {
+  first: string;
+  /** The day after the last. */
+  end?: string;
+  before?: FactorRow;
+  after?: FactorRow;
+}
+
+/** Covers all days, in their order. */
+export function spansOf(series: string, old: FactorRow[], next: FactorRow[]): Span[] {
+  const both = [old, next].map((rows) => rows.filter((row) => seriesOf(row) === series));
+  const starts = both.flat().flatMap((row) => [firstDayOf(row), row.valid_to ?? '']);
+  const spans: Span[] = [];
+  for (const first of ['', ...starts].sort()) {
+    const [before, after] = both.map((rows) => rowOn(rows, series, first));
+    const open = spans.at(-1);
+    if (open && open.before === before && open.after === after) continue;
+    if (open) open.end = first;
+    spans.push({ first, before, after });
+  }
+  return spans;
+}
+
 /** One row of each series that the methodology reads, with the largest value that it accepts. */
 export function rowsUsed(method: Methodology, set: FactorSet): (FactorRow & { max: string })[] {
   const rows = method.factors.flatMap((use) =>

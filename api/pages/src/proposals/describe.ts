@@ -21,6 +21,7 @@ import {
 import { Distrust } from '../proof/trust.js';
 import { regionName } from '../regions.js';
 import { day, say } from '../text.js';
+import { localTime } from '../zone.js';
 import {
   type Describe,
   type Description,
@@ -32,6 +33,7 @@ import {
 import { describeFactors } from './factors.js';
 import { describeProgramme } from './programme.js';
 import { type Setting, documentBefore, programmeIn, proveDocument } from './proven.js';
+import { stoppagesOf, withdrawalStoppage } from './stoppages.js';
 
 const purposeWords: Words = {
   governor: ['表决', 'votes'],
@@ -63,9 +65,24 @@ const commonLabels = (nameOf: MemberName): Labels => ({
   ...titleLabels(),
   region: [say('地区', 'Region'), regionName],
   reason: [say('理由', 'Reason'), String],
-  key: [say('密钥', 'Key'), keyText],
+  key: [
+    say('密钥', 'Key'),
+    (key: NewKey | string) => (typeof key === 'string' ? key : keyText(key)),
+  ],
   scheme: [say('碳普惠机制', 'Scheme'), String],
   people: [say('核查结论的签署人数', 'People who sign a verdict'), String],
+});
+
+const withdrawalLabels = (common: Labels): Labels => ({
+  ...common,
+  methodology: [say('方法学', 'Methodology'), String],
+  from: [
+    say('停用时间', 'It ends'),
+    (seconds: number) =>
+      localTime(seconds * 1000)
+        .slice(0, 16)
+        .replace('T', ' '),
+  ],
 });
 
 function admission(body: MemberAdmit, labels: Labels): Description {
@@ -145,13 +162,20 @@ async function inWords(action: Action, setting: Setting, earlier: Action[]): Pro
       return describeMethodology(body, setting.nameOf);
     case 'scheme.publish':
       return describeScheme(body, setting.nameOf);
+    case 'methodology.withdraw': {
+      const warning = await withdrawalStoppage(action.body);
+      return () => ({ ...fieldsOf(withdrawalLabels(labels()), {}, body), warnings: [warning()] });
+    }
     case 'member.admit':
       return () => admission(action.body, labels());
     case 'role.grant':
     case 'role.end':
-      return () => roleChange(action.body as RoleGrant, labels());
+      return () => ({
+        ...roleChange(action.body as RoleGrant, labels()),
+        warnings: stoppagesOf(action, setting),
+      });
   }
-  return () => fieldsOf(labels(), {}, body);
+  return () => ({ ...fieldsOf(labels(), {}, body), warnings: stoppagesOf(action, setting) });
 }
 
 /** Rejects with Distrust or Refused if the current values cannot be proven. */

@@ -16,6 +16,8 @@ export interface Description {
   rows: Row[];
   /** Path, old value and new value. */
   raw: string[][];
+  /** What follows from the changes: the price of a tonne or a factor, by day. */
+  effects?: Row[];
   warnings?: string[];
   /** What is in order, and whether that is proven. */
   assurances?: [Standing, string][];

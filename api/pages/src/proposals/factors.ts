@@ -4,7 +4,16 @@ import type { FactorRow, FactorSet, Methodology, Source } from '../formula.js';
 import { readAll } from '../node.js';
 import { changesOf, without } from '../parts/changes.js';
 import { statusName } from '../parts/documents.js';
-import { type Gap, gapsOf, graceDays, rowOn, seriesOf } from '../parts/factor_rows.js';
+import {
+  type Gap,
+  type Span,
+  firstDayOf,
+  gapsOf,
+  graceDays,
+  rowOn,
+  seriesOf,
+  spansOf,
+} from '../parts/factor_rows.js';
 import { colon, dateText, daysAfter, factorName, fromDay } from '../parts/proposal_words.js';
 import { say, titleOf } from '../text.js';
 import { translated } from '../translations.js';
@@ -22,8 +31,7 @@ import { type Setting, documentBefore, proveDocument } from './proven.js';
 
 const daysAhead = 366;
 
-function spanText({ year, valid_from: from, valid_to: to }: FactorRow): string {
-  const start = [from ?? '', year ? `${year}-01-01` : ''].sort()[1];
+function spanText(start: string, to?: string | null): string {
   const end = to && dateText(daysAfter(to, -1));
   return [start && fromDay(start), end && say(`至 ${end}`, `until ${end}`)]
     .filter(Boolean)
@@ -31,7 +39,9 @@ function spanText({ year, valid_from: from, valid_to: to }: FactorRow): string {
 }
 
 const valueText = (row: FactorRow): string =>
-  [rateText(row.value, row.unit), spanText(row)].filter(Boolean).join(say('，', ', '));
+  [rateText(row.value, row.unit), spanText(firstDayOf(row), row.valid_to)]
+    .filter(Boolean)
+    .join(say('，', ', '));
 
 function percentText(before: FactorRow | undefined, after: FactorRow): string {
   const [old, next] = [Number(before?.value), Number(after.value)];
@@ -51,7 +61,9 @@ const naming = ['row', 'quantity', 'where', 'year', 'unit', 'gas', 'rounded'];
 /** What the name and the value of a new row leave out. A known series vouches for the names of its dimensions. */
 function detailsOf(row: FactorRow & { rounded?: string }, isKnown: boolean): string[] {
   return [
-    row.year === null ? say('不分年份', 'not yearly') : say(`${row.year} 年`, `year ${row.year}`),
+    row.year === null
+      ? say('不分年份', 'not yearly')
+      : say(`登记年份 ${row.year}`, `filed under ${row.year}`),
     row.rounded === 'exact' ? '' : colon(say('取整', 'rounded'), `${row.rounded}`),
     isKnown ? '' : JSON.stringify(row.where),
     row.row,
@@ -127,6 +139,38 @@ function gapText(method: Methodology, { row, first, last }: Gap, today: string):
   );
 }
 
+/** Each changed factor's values from today on, and on the earlier days that change. */
+function dailyValues(
+  old: FactorSet,
+  next: FactorSet,
+  today: string,
+): { effects: Row[]; warnings: string[] } {
+  const differs = ({ before, after }: Span): boolean => before?.value !== after?.value;
+  const text = (row?: FactorRow): string =>
+    row ? rateText(row.value, row.unit) : say('无', 'none');
+  const effects: Row[] = [];
+  const warnings: string[] = [];
+  for (const [series, row] of new Map(old.rows.map((each) => [seriesOf(each), each]))) {
+    const [name, spans] = [factorName(row), spansOf(series, old.rows, next.rows)];
+    if (!spans.some(differs)) continue;
+    for (const span of spans.filter((each) => differs(each) || !each.end || each.end > today))
+      effects.push({
+        name,
+        before: differs(span) ? text(span.before) : undefined,
+        after: text(span.after),
+        below: spanText(span.first, span.end) || say('所有日期', 'on all days'),
+      });
+    if (spans.some((each) => differs(each) && each.before && each.after && each.first <= today))
+      warnings.push(
+        say(
+          `“${name}”在今天或更早日期的数值也会改变，补报和更正将按变更后的数值计算。`,
+          `“${name}” changes for days that have begun, so late files and corrections get another value.`,
+        ),
+      );
+  }
+  return { effects, warnings };
+}
+
 function setChanges(old: FactorSet | undefined, next: FactorSet): Description {
   const head = (set: object) => without(set, 'tanji', 'set', 'rows', 'sources');
   const { rows, raw } = rowChanges(old?.rows ?? [], next);
@@ -161,10 +205,12 @@ export async function describeFactors(next: FactorSet, { today }: Setting): Prom
     if (!found.rest)
       assurances.push(['checked', colon(say('不变的因子', 'Unchanged factors'), `${kept.length}`)]);
     if (!gaps.length) assurances.push(['told', covered]);
+    const { effects, warnings } = dailyValues(old, next, today);
     return {
       ...found,
       assurances,
-      warnings: gaps.map(([method, gap]) => gapText(method, gap, today)),
+      effects,
+      warnings: [...warnings, ...gaps.map(([method, gap]) => gapText(method, gap, today))],
     };
   };
 }

@@ -2,7 +2,7 @@
 // published ones, but never removes from it.
 import type { Action, ProgrammePublish2 as Terms } from '../../../js/src/contract.js';
 import { without } from '../parts/changes.js';
-import { moneyText } from '../parts/money.js';
+import { centsText, moneyText } from '../parts/money.js';
 import {
   type MemberName,
   colon,
@@ -25,6 +25,10 @@ import {
 } from './description.js';
 import { earningTerms, startOf, warningsOf } from './programme_warnings.js';
 import { type Setting, newestVersion, programmeIn, proveProgramme } from './proven.js';
+import { excludedBy } from './stoppages.js';
+
+/** As in tools/lib/client/price.h. */
+const highYuanPerTonne = 2000n;
 
 /** The versions whose earning terms apply one after another, once `next` is published. */
 function announce(schedule: Terms[], next: Terms): Terms[] {
@@ -136,6 +140,48 @@ function rateRow(next: Terms, published?: Terms, proposed?: Terms, successor?: T
   return { ...row, before: earningText(rate) + label, below: row.below + actual };
 }
 
+/** The price of a tonne from today on, and from each later day on which a rate begins. `base` is the newest version. */
+function tonnePrices(
+  next: Terms,
+  today: string,
+  published: Terms[] = [],
+  base?: Terms,
+): { effects: Row[]; warnings: string[] } {
+  const later = [...published, next].map(startOf).filter((day) => day > today);
+  const warnings: string[] = [];
+  const effects = [...new Set([today, ...later])].sort().map((day): Row => {
+    const priceIn = (schedule: Terms[], newest: Terms): bigint => {
+      const { rate } =
+        schedule.filter((each) => startOf(each) <= day).at(-1) ?? schedule[0] ?? newest;
+      return (
+        (1_000_000n * BigInt(rate.points) * BigInt(newest.clearing.micro_per_point)) /
+        BigInt(rate.grams)
+      );
+    };
+    const [old, price] = [
+      base ? priceIn(published, base) : 0n,
+      priceIn(announce(published, next), next),
+    ];
+    const when = day === today ? say('今天起', 'from today') : fromDay(day);
+    if (next.clearing.currency === 'CNY' && price > highYuanPerTonne * 1_000_000n && price > old)
+      warnings.push(
+        say(
+          `${when}每吨成本超过 ${highYuanPerTonne} 元，一次出行所得可能高于票价。`,
+          `A tonne costs over ¥${highYuanPerTonne} ${when}, so a ride can earn more than its fare.`,
+        ),
+      );
+    const before = base && centsText(old, base.clearing.currency);
+    const after = centsText(price, next.clearing.currency);
+    return {
+      name: say('每吨减排的成本', 'A tonne costs'),
+      before: before === after ? undefined : before,
+      after,
+      below: when,
+    };
+  });
+  return { effects, warnings };
+}
+
 const plain = (terms: Terms) => without(terms, 'slug', 'version', 'rate', 'earns_from', 'budgets');
 
 function everyValue(next: Terms, nameOf: MemberName): Description {
@@ -148,14 +194,15 @@ function everyValue(next: Terms, nameOf: MemberName): Description {
 /** `others` are actions that may pass before or after it. */
 export async function describeProgramme(
   next: Terms,
-  { today, nameOf }: Setting,
+  setting: Setting,
   others: Action[],
 ): Promise<Describe> {
+  const { today, nameOf } = setting;
   const ref = `${next.slug}@${next.version}`;
   const newest = Math.min(await newestVersion(next.slug), next.version - 1);
   const versions = await proveVersions(next.slug, newest, today);
   const base = versions.at(-1);
-  if (!base) return () => ({ ...everyValue(next, nameOf), ref });
+  if (!base) return () => ({ ...everyValue(next, nameOf), ...tonnePrices(next, today), ref });
   const published = versions.reduce(announce, []);
   const proposed = others
     .flatMap((action) => programmeIn(action) ?? [])
@@ -187,12 +234,16 @@ export async function describeProgramme(
     const { rows, raw } = fieldsOf(labelsOf(nameOf), before, plain(next));
     rows.push(...budgetRows(budgets, next.budgets ?? budgets, nameOf));
     const isRateAlone = rows.length + raw.length === 0;
-    const warnings = warningsOf(base, next, isRedated ? coming : null, isRateAlone);
+    const { effects, warnings } = tonnePrices(next, today, published, base);
+    warnings.push(
+      ...excludedBy(base, next, setting),
+      ...warningsOf(base, next, isRedated ? coming : null, isRateAlone),
+    );
     if (isRedated)
       rows.unshift(
         rateRow(next, replaced, followed.version > newest ? followed : undefined, successor),
       );
-    return versioned(ref, `${base.slug}@${base.version}`, { rows, raw, warnings }, () =>
+    return versioned(ref, `${base.slug}@${base.version}`, { rows, raw, effects, warnings }, () =>
       everyValue(next, nameOf),
     );
   };

@@ -27,6 +27,7 @@ export interface Setting {
   nameOf: MemberName;
   /** As the node says. */
   open: Proposal[];
+  members: Member[];
 }
 
 /** A name that the genesis file does not prove has the member's short name beside it. */
@@ -44,7 +45,7 @@ export async function readSetting(): Promise<Setting> {
     return told === proven ? `${told}` : `${told} (${slug})`;
   };
   const now = Math.max(Date.now(), Date.parse(checkpoint.time) || 0);
-  return { ledger, today: localTime(now).slice(0, 10), nameOf, open };
+  return { ledger, today: localTime(now).slice(0, 10), nameOf, open, members };
 }
 
 function mustEqual(told: unknown, proven: unknown): void {

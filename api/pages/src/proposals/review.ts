@@ -75,7 +75,7 @@ function unseenBefore({ ref = '', basis, rest }: Description): View {
 }
 
 export function Changes({ of, isOpen }: { of: Description; isOpen: boolean }): View {
-  const { rows, raw, warnings = [], assurances = [], ref, basis, rest } = of;
+  const { rows, raw, effects = [], warnings = [], assurances = [], ref, basis, rest } = of;
   const all = rows.length + raw.length;
   return html`<div data-changes>
     <p class="soft">
@@ -91,6 +91,10 @@ export function Changes({ of, isOpen }: { of: Description; isOpen: boolean }): V
     </p>
     <dl class="facts">${rows.map(rowOf)}</dl>
     ${raw.length > 0 && rawOf(raw)}
+    ${isOpen && effects.length > 0 && html`<div data-effects>
+      <p class="soft">${say('通过后的实际效果', 'If it passes')}</p>
+      <dl class="facts">${effects.map(rowOf)}</dl>
+    </div>`}
     ${isOpen && warnings.map((text) => html`<p class="note">${safe(text)}</p>`)}
     ${isOpen &&
       assurances.map(

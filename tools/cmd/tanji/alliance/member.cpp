@@ -2,12 +2,14 @@
 
 #include "ledger/base/ids.h"
 #include "tools/cmd/tanji/alliance/proposal.h"
+#include "tools/cmd/tanji/command/publication.h"
 #include "tools/cmd/tanji/command/sending.h"
 #include "tools/cmd/tanji/keys/keys.h"
 #include "tools/cmd/tanji/remote/credentials.h"
 #include "tools/cmd/tanji/remote/day_option.h"
 #include "tools/cmd/tanji/remote/print.h"
 #include "tools/cmd/terminal/subcommand.h"
+#include "tools/lib/base/external_key.h"
 #include "tools/lib/base/files.h"
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/key_request.h"
@@ -51,6 +53,27 @@ void check_member_and_reason(const std::string& member, const std::string& reaso
     }
     errors.require(reason, "--reason");
     errors.verdict();
+}
+
+// Makes it once, beside the governor key. A member whose key is in an HSM gets none in a file.
+std::optional<SigningKey> provide_command_key(
+    const CliContext& tool, const SigningKey& governor, const std::string& member
+) {
+    const auto file =
+        std::filesystem::path(tool.key_file).replace_filename(command_key_file(member));
+    const auto key = try_call([&] {
+        require_private(governor);
+        if (std::error_code unreadable; !std::filesystem::exists(file, unreadable)) {
+            write_file(file, SigningKey::generate().to_pem(), true);
+        }
+        return load_key(file);
+    });
+    if (!key || key->id() == governor.id()) {
+        tool.log_info(tr("warning: routine work will need the governor key: add --command-key"));
+        return std::nullopt;
+    }
+    tool.log_info(tr("{} is your secret key for routine work; it cannot vote", file.string()));
+    return *key;
 }
 
 void register_request_membership(Group& members) {
@@ -104,6 +127,11 @@ void register_request_membership(Group& members) {
         terms.command = true;
         for (const SigningKey& key : commanding) {
             keys.push_back(new_key_json(key, ledger, member, terms));
+        }
+        if (!no_vote && commanding.empty()) {
+            if (const auto key = provide_command_key(tool, governors.front(), member)) {
+                keys.push_back(new_key_json(*key, ledger, member, terms));
+            }
         }
         const Json name = json_object({{"en", name_en}, {"zh", name_zh}});
         const Json text =
@@ -159,7 +187,9 @@ void register_suspend_member(Group& members) {
     const auto& send = command.include(add_decision_options);
     command.run([&](CliContext& tool) {
         check_member_and_reason(member, reason);
-        decide(tool, "member.suspend", json_object({{"member", member}, {"reason", reason}}), send);
+        review_and_decide(
+            tool, "member.suspend", json_object({{"member", member}, {"reason", reason}}), send
+        );
     });
 }
 
@@ -220,7 +250,7 @@ void register_remove_member(Group& members) {
     command.run([&](CliContext& tool) {
         check_member_and_reason(member, reason);
         Json body = json_object({{"member", member}, {"successor", or_null(successor)}});
-        decide(tool, "member.remove", body.add("reason", reason), send);
+        review_and_decide(tool, "member.remove", body.add("reason", reason), send);
     });
 }
 
@@ -309,7 +339,7 @@ void register_end_role(Group& roles) {
         const auto role = read_role_option(given_role);
         const Json body =
             json_object({{"member", member}, {"role", name_of(role.role)}, {"scope", role.scope}});
-        decide(tool, "role.end", body, send);
+        review_and_decide(tool, "role.end", body, send);
     });
 }
 

@@ -414,8 +414,8 @@ void print_proposal(
         out << (tool.verbose ? "" : tool.text(tr("-v shows the full text")) + "\n");
     }
     if (is_open) {
-        for (const Message& warning : publication_warnings(remote, type, *body)) {
-            out << tool.text(tr("warning: {}", warning)) << '\n';
+        for (const Message& line : effects_of(remote, type, *body).lines()) {
+            out << tool.text(line) << '\n';
         }
     }
 }

@@ -103,7 +103,7 @@ void register_withdraw_methodology(Group& methodologies) {
         const auto from = read_coming_moment(remote, "--from", given_from);
         const Json body =
             json_object({{"methodology", methodology}, {"from", from}, {"reason", reason}});
-        decide(tool, "methodology.withdraw", body, send);
+        review_and_decide(tool, "methodology.withdraw", body, send);
     });
 }
 

@@ -2,8 +2,10 @@
 
 #include "ledger/base/rules.h"
 #include "ledger/carbon/methodology/catalogue.h"
+#include "tools/cmd/tanji/command/stoppages.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/factor_gaps.h"
+#include "tools/lib/client/price.h"
 
 #include <algorithm>
 #include <array>
@@ -248,7 +250,7 @@ std::optional<BodyVersions> versions_of_body(
     return versions;
 }
 
-// Warnings.
+// Effects.
 
 std::string text_at(const JsonValue& object, std::string_view name, std::string_view inner) {
     const JsonValue* found = object.find(name);
@@ -299,6 +301,7 @@ void warn_of_programme(Remote& remote, const JsonValue& body, std::vector<Messag
             );
         }
     }
+    warn_of_excluded(remote, before, body, warnings);
     const auto old_price = parse_amount(text_at(before, "clearing", "micro_per_point"));
     const auto new_price = parse_amount(text_at(body, "clearing", "micro_per_point"));
     if (old_price && new_price && old_price != new_price) {
@@ -341,32 +344,66 @@ void warn_of_programme(Remote& remote, const JsonValue& body, std::vector<Messag
     }
 }
 
-// When each withdrawn methodology ends, whether the governors signed or voted.
-std::map<std::string, TimeS> withdrawals(Remote& remote) {
-    std::map<std::string, TimeS> ends;
-    const auto add = [&](const JsonValue& action) {
-        const JsonValue* body = action.find("body");
-        if (body != nullptr && text_of(action, "type") == "methodology.withdraw") {
-            ends[text_of(*body, "methodology")] = static_cast<TimeS>(number_of(*body, "from"));
-        }
-    };
-    for (const JsonValue& each : remote.try_list("/v1/decisions").value_or(JsonValue::Array())) {
-        if (text_of(each, "type") == "methodology.withdraw") {
-            const auto leaf =
-                remote.get_json(fmt::format("/v1/leaves/{}", number_of(each, "leaf_index")));
-            add(parse_json(text_at(leaf, "value", "payload")).value_or(JsonValue()));
+// Lists the price of a tonne from today on, and from each later day on which a rate begins.
+void compare_prices(Remote& remote, const JsonValue& body, DecisionEffects& effects) {
+    using Schedule = std::map<std::string, JsonValue>;  // earning terms by first day; today's is ""
+    const JsonValue present = previous_programme(body).empty()
+                                  ? JsonValue()
+                                  : remote.get_json("/v1/programmes/" + text_of(body, "slug"));
+    Schedule before{{"", present}};
+    for (const JsonValue& coming : list_of(present, "coming")) {
+        before[text_of(coming, "earns_from")] = coming;
+    }
+    const std::string from = present.is_null() ? "" : text_of(body, "earns_from");
+    const bool keeps_terms =
+        from.empty() && earning_terms_in(before.rbegin()->second) == earning_terms_in(body);
+    before.emplace(from, std::prev(before.upper_bound(from))->second);
+    const std::string currency = text_at(body, "clearing", "currency");
+    for (const auto& [day, terms] : before) {
+        const Price old_price = tonne_price_of(present, terms);
+        const Price price = tonne_price_of(body, keeps_terms || day < from ? terms : body);
+        const Message when = day.empty() ? tr("from today on") : tr("from {} on", day);
+        const std::string cost = exact_money(price.micro_per_tonne());
+        const std::string old_cost =
+            present.is_null() ? "–" : exact_money(old_price.micro_per_tonne());
+        effects.values.push_back(tr("a tonne costs, {}: {} → {} {}", when, old_cost, cost, currency)
+        );
+        if (currency == "CNY" && price.exceeds(high_yuan_per_tonne) &&
+            price.micro_per_tonne() > old_price.micro_per_tonne()) {
+            effects.warnings.push_back(
+                tr("{}, a tonne costs over {} yuan, so a ride can earn more than its fare",
+                   when,
+                   high_yuan_per_tonne)
+            );
         }
     }
-    for (const JsonValue& each :
-         remote.try_list("/v1/proposals?state=executed").value_or(JsonValue::Array())) {
-        if (const JsonValue* action = each.find("action")) {
-            add(*action);
-        }
-    }
-    return ends;
 }
 
-void warn_of_factors(Remote& remote, const JsonValue& body, std::vector<Message>& warnings) {
+void list_factor_changes(const std::vector<FactorChange>& changes, DecisionEffects& effects) {
+    const auto text = [](const ledger::FactorRow* row) {
+        return row != nullptr ? fmt::format("{} {} ({})", row->value, row->unit.text(), row->row)
+                              : "–";
+    };
+    const Date today = civil_from_day(local_day(ledger_now_ms() / ms_per_s, ledger_zone()));
+    for (const FactorChange& each : changes) {
+        const std::string last =
+            each.end ? to_text(civil_from_day(day_from_civil(*each.end) - 1)) : "";
+        const Message days = !each.first ? (each.end ? tr("until {}", last) : tr("on all days"))
+                             : each.end  ? tr("from {} to {}", to_text(*each.first), last)
+                                         : tr("from {} on", to_text(*each.first));
+        effects.values.push_back(tr("factor {}: {} → {}", days, text(each.before), text(each.after))
+        );
+        if (each.before != nullptr && each.after != nullptr && each.first <= today) {
+            effects.warnings.push_back(
+                tr("{} changes for days that have begun, so late files and corrections get another "
+                   "value",
+                   each.before->row)
+            );
+        }
+    }
+}
+
+void compare_factors(Remote& remote, const JsonValue& body, DecisionEffects& effects) {
     constexpr Day days_ahead = 366;
     const auto new_set = ledger::read_factor_set(text_of(body, "document"));
     const std::string ref = new_set ? previous_ref(new_set->ref()) : "";
@@ -375,6 +412,7 @@ void warn_of_factors(Remote& remote, const JsonValue& body, std::vector<Message>
     }
     const auto old_set =
         unwrap(Exit::unavailable, ledger::read_factor_set(remote.get_text("/v1/factors/" + ref)));
+    list_factor_changes(factor_changes(old_set, *new_set), effects);
     const auto ends = withdrawals(remote);
     const TimeMs now = ledger_now_ms();
     for (const JsonValue& listed : remote.get_list("/v1/methodologies")) {
@@ -388,7 +426,7 @@ void warn_of_factors(Remote& remote, const JsonValue& body, std::vector<Message>
         const Day first = today - methodology.report_within_days;
         for (const FactorGap& gap : factor_gaps(old_set, *new_set, methodology, first, last)) {
             const std::string from = to_text(civil_from_day(gap.first));
-            warnings.push_back(tr(
+            effects.warnings.push_back(tr(
                 "{} lacks the factor {} of {} {}. Those days need {}, which is accepted only until "
                 "{} if this is published now",
                 new_set->ref(),
@@ -434,35 +472,53 @@ std::optional<std::string> publication_changes(
     return text;
 }
 
-std::vector<Message> publication_warnings(
-    Remote& remote, std::string_view type, const JsonValue& body
-) {
-    std::vector<Message> warnings;
-    const auto checked = try_call([&] {
-        if (type == "programme.publish") {
-            warn_of_programme(remote, body, warnings);
-        } else if (type == "factors.publish") {
-            warn_of_factors(remote, body, warnings);
-        }
-    });
-    // The ledger refuses a version whose predecessor is missing.
-    if (!checked && checked.error().cause != Exit::not_found) {
-        warnings.push_back(tr("its effects were not checked: {}", checked.error().translatable()));
+std::vector<Message> DecisionEffects::lines() const {
+    std::vector<Message> all = values;
+    for (const Message& warning : warnings) {
+        all.push_back(tr("warning: {}", warning));
     }
-    return warnings;
+    return all;
 }
 
-bool review_publication(const CliContext& tool, std::string_view type, const JsonValue& body) {
+DecisionEffects effects_of(Remote& remote, std::string_view type, const JsonValue& body) {
+    DecisionEffects effects;
+    const auto checked = try_call([&] {
+        if (type == "programme.publish") {
+            compare_prices(remote, body, effects);
+            warn_of_programme(remote, body, effects.warnings);
+        } else if (type == "factors.publish") {
+            compare_factors(remote, body, effects);
+        } else {
+            effects.warnings = stoppages(remote, type, body);
+        }
+    });
+    // The ledger refuses a decision whose subject or previous version is missing.
+    if (!checked && checked.error().cause != Exit::not_found) {
+        effects.warnings.push_back(
+            tr("its effects were not checked: {}", checked.error().translatable())
+        );
+    }
+    return effects;
+}
+
+bool review_decision(const CliContext& tool, std::string_view type, const JsonValue& body) {
     Remote remote(tool);
     remote.retry_rate_limited();
     if (const auto changes = publication_changes(tool, remote, type, body)) {
         tool.log_info(*changes);
     }
-    const auto warnings = publication_warnings(remote, type, body);
-    for (const Message& warning : warnings) {
-        tool.log_info(tr("warning: {}", warning));
+    const DecisionEffects effects = effects_of(remote, type, body);
+    for (const Message& line : effects.lines()) {
+        tool.log_info(line);
     }
-    return !warnings.empty();
+    return !effects.warnings.empty();
+}
+
+void review_and_decide(
+    const CliContext& tool, std::string_view type, std::string_view body, const SendOptions& send
+) {
+    review_decision(tool, type, parse_json(body).value_or(JsonValue()));
+    decide(tool, type, body, send);
 }
 
 void publish(const CliContext& tool, const Draft& draft, const SendOptions& send) {
@@ -472,7 +528,7 @@ void publish(const CliContext& tool, const Draft& draft, const SendOptions& send
         fail("earns_from, budgets and grants need rules 5: this ledger has rules {}", rules);
     }
     const bool has_warned =
-        review_publication(tool, draft.type, unwrap(Exit::usage, parse_json(draft.body)));
+        review_decision(tool, draft.type, unwrap(Exit::usage, parse_json(draft.body)));
     if (has_warned && !send.dry_run && tool.is_interactive() && !tool.confirm(tr("Sign this?"))) {
         fail("nothing was sent");
     }

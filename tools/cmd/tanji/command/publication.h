@@ -1,6 +1,6 @@
-// Reviews the publication of a factor set, methodology, programme or scheme before a governor signs
-// it: the values that differ from the previous version, and effects that are easy to overlook. The
-// previous version is the node's, and is not verified.
+// Reviews a decision before a governor signs it: the values in which a factor set, methodology,
+// programme or scheme differs from its previous version, and effects that are easy to overlook. The
+// present state is the node's, and is not verified.
 
 #pragma once
 
@@ -27,13 +27,21 @@ std::optional<std::string> publication_changes(
     const CliContext& tool, Remote& remote, std::string_view type, const JsonValue& body
 );
 
-// What would happen to waiting records and saved points if the body were published now.
-std::vector<Message> publication_warnings(
-    Remote& remote, std::string_view type, const JsonValue& body
-);
+struct DecisionEffects {
+    std::vector<Message> values;  // the price of a tonne or a factor, before and after
+    std::vector<Message> warnings;
 
-// Prints the changes and warnings to stderr. Returns whether there was a warning.
-bool review_publication(const CliContext& tool, std::string_view type, const JsonValue& body);
+    std::vector<Message> lines() const;
+};
+
+// What would happen if the decision passed now.
+DecisionEffects effects_of(Remote& remote, std::string_view type, const JsonValue& body);
+
+// Prints the changes and effects to stderr. Returns whether there was a warning.
+bool review_decision(const CliContext& tool, std::string_view type, const JsonValue& body);
+void review_and_decide(
+    const CliContext& tool, std::string_view type, std::string_view body, const SendOptions& send
+);
 
 // Reviews the draft and passes it to decide(). An interactive user confirms warnings. Fails for
 // version 2 of a body before rules 5.

@@ -345,9 +345,9 @@ Opened open_envelope(const CliContext& tool, const std::string& file) {
 }
 
 // Cosigning works without a node, and the full text has been shown.
-void review_if_publication(const CliContext& tool, const EnvelopeView& view) {
+void review_if_decision(const CliContext& tool, const EnvelopeView& view) {
     const std::string& type = view.command.type;
-    if (!type.ends_with(".publish") || !view.governors) {
+    if (!view.governors) {
         return;
     }
     CliContext brief = tool;
@@ -357,7 +357,7 @@ void review_if_publication(const CliContext& tool, const EnvelopeView& view) {
         return fetch_ledger_info(remote);
     });
     if (facts && facts->ledger == view.command.ledger) {
-        review_publication(brief, type, view.command.body);
+        review_decision(brief, type, view.command.body);
     }
 }
 
@@ -542,7 +542,7 @@ void cosign(CliContext& tool, const SubmitOptions& options) {
     auto& [envelope, view] = opened;
     if (tool.is_interactive() || (!tool.quiet && !tool.json)) {
         tool.err << to_text(view, tool.language);
-        review_if_publication(tool, view);
+        review_if_decision(tool, view);
     }
     view.check(options.file);
     const auto keys = load_keys(tool, options.send.other_keys);

@@ -440,6 +440,9 @@ std::string Document::in_words(std::string_view language) const {
     for (const auto& [name, risk] : plan.risks) {
         list("risk_list", risk);
     }
+    if (plan.has_price()) {
+        values["if_priced"] = "";
+    }
     values["costs"] = describe_costs(plan, genesis.time).in(language);
     values["city"] = region_text(values["city"]).in(language);
     values["ledger"] = genesis.ledger.hex();

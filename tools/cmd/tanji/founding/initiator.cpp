@@ -273,9 +273,12 @@ void launch(CliContext& tool, const Initiator& self) {
     }
     const auto approvals = read_approvals(self, founding, document.plan);
     const std::size_t period = document.period_at(now_ms());
-    // The service keys come last, because a waiting gateway starts as soon as its key is known.
+    // The keys come last, because a waiting gateway starts as soon as its key is known.
     std::vector<Action> actions = document.decisions;
     for (const auto& [slug, approval] : approvals) {
+        if (const JsonValue* request = approval.find("command_key")) {
+            actions.push_back({"key.add", *request, slug});
+        }
         if (const JsonValue* request = approval.find("service_key")) {
             actions.push_back({"key.add", *request, slug, service_key_version});
         }

@@ -14,6 +14,7 @@
 #include "tools/lib/base/durability.h"
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/external_key.h"
+#include "tools/lib/client/key_request.h"
 #include "tools/lib/rides/distance.h"
 #include "tools/lib/rides/table_map.h"
 
@@ -181,6 +182,7 @@ Values settings_of(const Plan& plan, const PlannedMember& self) {
     set("daily_at", issues && !is_daily ? "always" : self.is("verifier") ? "06:00" : usual_time);
     set("inbox_quiet_s", is_daily ? 60 : 5);
     set("programme", field(plan.programme, "slug"));
+    set("follow_versions", self.follows_versions);
     set("city", field(plan.json, "city"));
     values["url"] = self.node_url();
     std::tie(values["host"], values["https_port"]) = host_and_port(values["url"]);
@@ -267,6 +269,17 @@ struct Machine {
         return name == "box"        ? box_key(box_secret(key))
                : name == "sampling" ? ledger::draw_key_of(key).public_key()
                                     : key.public_key();
+    }
+
+    // The genesis file lacks this key, so that all releases derive the same ledger. The request is
+    // also saved, because an initiator with release 0.4.0 does not submit it.
+    Json request_command_key(const std::string& slug, const Hash& ledger) const {
+        ledger::KeyRow terms;
+        terms.command = true;
+        const Json key = new_key_json(load_key(own / command_key_file(slug)), ledger, slug, terms);
+        Json request = json_object({{"member", slug}, {"key", key}});
+        write_file(own / "command.request.json", request.text() + "\n");
+        return request;
     }
 
     // Makes the key once.
@@ -435,6 +448,10 @@ struct Machine {
             if (is_system && file.parent_path() == data / "keys") {  // systemd's credentials
                 save_file(etc / "keys" / file.filename(), pem, true);
             }
+        }
+        if (plan.adds_command_key(self)) {
+            values["if_command_key"] = "";
+            secret(own / command_key_file(self.slug), SigningKey::generate().to_pem());
         }
         if (!self.url.empty()) {
             values["if_url"] = "";
@@ -770,6 +787,12 @@ void approve(const CliContext& tool, const Machine& machine) {
     }
     Json approval = json_object({{"member", slug}, {"document", founding.fingerprint()}});
     std::vector<Action> actions = self.governs() ? document.decisions : std::vector<Action>();
+    if (document.plan.adds_command_key(self)) {
+        actions.push_back(
+            {"key.add", machine.request_command_key(slug, document.genesis.ledger), slug}
+        );
+        approval.add("command_key", actions.back().body);
+    }
     if (self.has_gateway()) {
         run_program(
             {"tanji-gateway",

@@ -209,8 +209,10 @@ void complete_provider(Plan& plan, PlannedMember& member) {
     Values& settings = member.settings;
     const std::string first = plan.newest(slug_of(plan.methodologies[0].ref));
     const bool has_one = std::cmp_equal(version_of(first), plan.methodologies.size());
-    std::string& named = settings.emplace("methodology", has_one ? first : "").first->second;
-    named = named.contains('@') ? named : plan.newest(named);
+    std::string& named =
+        settings.emplace("methodology", has_one ? slug_of(first) : "").first->second;
+    member.follows_versions = !named.contains('@');
+    named = member.follows_versions ? plan.newest(named) : named;
     settings.emplace("rank", "operator");
     settings.emplace("map", "rides.toml");
     const auto used =

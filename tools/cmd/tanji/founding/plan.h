@@ -26,10 +26,11 @@ struct PlannedMember {
     std::string slug;
     Message name;
     std::vector<std::string> roles;
-    std::string node;              // its peer address, or empty
-    std::string url;               // empty: reachable only on its own machine
-    std::string office_url;        // empty: likewise
-    bool may_have_office = false;  // plans of 0.3.0 found none
+    std::string node;               // its peer address, or empty
+    std::string url;                // empty: reachable only on its own machine
+    std::string office_url;         // empty: likewise
+    bool may_have_office = false;   // plans of 0.3.0 found none
+    bool follows_versions = false;  // the plan names its methodology without a version
     std::uint64_t port = 0;
     std::map<std::string, std::string> settings;  // those of its gateway that are set
     std::vector<std::string> front_proxies;       // the networks of a WAF or load balancer
@@ -75,6 +76,10 @@ struct Plan {
     // Never the newest version, because every release must derive the same ledger from a plan.
     std::uint64_t rules() const { return has_price() ? 5 : 4; }
     Price price() const { return {terms.rate_points, terms.rate_grams, terms.micro_per_point}; }
+    // Whether the member gets a second key, which cannot vote.
+    bool adds_command_key(const PlannedMember& member) const {
+        return has_price() && member.governs();
+    }
     bool has_grants() const { return std::ranges::any_of(members, &PlannedMember::grants); }
     std::string grant_scheme() const { return json.text_in("scheme") + "-grants"; }
     std::uint64_t grant_correction_days() const;

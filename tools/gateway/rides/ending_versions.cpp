@@ -1,0 +1,72 @@
+#include "tools/gateway/rides/ending_versions.h"
+
+#include "ledger/carbon/methodology/catalogue.h"
+#include "tools/lib/base/format.h"
+
+#include <algorithm>
+
+namespace tanji::gateway {
+
+std::vector<Message> ending_versions(Gateway& gateway, const RideRules& rules) {
+    constexpr TimeMs notice_ms = 30 * ms_per_day;
+    constexpr TimeMs never = INT64_MAX;
+    const SceneSettings& scene = rules.scene;
+    TimeMs used_until = 0;
+    TimeMs others_until = 0;
+    gateway.node().each("/v1/methodologies", [&](const JsonValue& each) {
+        const std::string ref = text_of(each, "ref");
+        const auto withdrawn = static_cast<TimeMs>(number_of(each, "withdrawn_from"));
+        TimeMs end = withdrawn > 0 ? withdrawn : never;
+        const auto used = std::ranges::find(rules.versions, ref, &ledger::Methodology::ref);
+        if (used != rules.versions.end()) {
+            const TimeMs expiry =
+                used->valid_to
+                    ? start_of_day(day_from_civil(*used->valid_to), used->utc_offset_minutes) *
+                          ms_per_s
+                    : never;
+            end = expiry <= clock_ms() + notice_ms ? std::min(end, expiry) : end;
+            used_until = std::max(used_until, end);
+        } else if (slug_of(ref) == slug_of(rules.methodology.ref)) {
+            others_until = std::max(others_until, end);
+        }
+    });
+    std::vector<Message> endings;
+    const auto add = [&](const std::string& ref, TimeMs end, const Message& remedy) {
+        endings.push_back(
+            tr("the scene {} is tied to {}, so its rides earn nothing after {}: {}, and restart "
+               "the gateway",
+               scene.name,
+               ref,
+               tools::local_time_text(end),
+               remedy)
+        );
+    };
+    // A pin is named even before its version has a successor.
+    if (used_until < others_until ||
+        (scene.is_pinned && clock_ms() < used_until && used_until < never)) {
+        add(rules.versions.front().ref,
+            used_until,
+            scene.is_pinned ? tr("set follow_versions = true beside `methodology`")
+                            : tr("adapt its map to another version, name that in `methodology`"));
+    }
+    gateway.node().each("/v1/factors", [&](const JsonValue& each) {
+        const auto superseded = static_cast<TimeMs>(number_of(each, "superseded"));
+        if (superseded > 0 && !scene.factors.empty() &&
+            text_of(each, "ref") == rules.factors.front().ref()) {
+            add(text_of(each, "ref"),
+                superseded + ledger::factor_grace_ms,
+                tr("remove or update its setting `factors`"));
+        }
+    });
+    return endings;
+}
+
+void alarm_of_ending_versions(Gateway& gateway) {
+    for (const RideRulesPtr& rules : gateway.state<RideSetup>().last_valid_rules(gateway)) {
+        for (const Message& ending : ending_versions(gateway, *rules)) {
+            gateway.alarm("version_ending", ending.english, ending);
+        }
+    }
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,14 @@
+// Finds settings that tie a scene to a version of a methodology or factor set that is ending.
+
+#pragma once
+
+#include "tools/gateway/ride_data/ride_rules.h"
+
+namespace tanji::gateway {
+
+// Each names the day, the setting and the remedy: from the vote on, or 30 days before a version
+// expires by itself. Only ledgers with rules 5 or later list withdrawals.
+std::vector<Message> ending_versions(Gateway& gateway, const RideRules& rules);
+void alarm_of_ending_versions(Gateway& gateway);
+
+}  // namespace tanji::gateway
