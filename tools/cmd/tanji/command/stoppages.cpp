@@ -27,9 +27,11 @@ Message lost_work(const std::string& member, const ledger::RoleGrant& grant) {
             return tr("{} can no longer open or recover accounts", member);
         case ledger::Role::acquirer:
             return tr("{} can no longer enrol shops", member);
-        default:
-            return tr("{} can no longer manage {}", member, scope);
+        case ledger::Role::programme:
+        case ledger::Role::registrar:
+            break;
     }
+    return tr("{} can no longer manage {}", member, scope);
 }
 
 std::vector<Message> member_stoppages(

@@ -573,7 +573,7 @@ void show_envelope(const CliContext& tool, const std::string& file) {
         return;
     }
     tool.out << to_text(opened.view, tool.language);
-    review_if_publication(tool, opened.view);
+    review_if_decision(tool, opened.view);
     if (try_call([&] { return opened.view.check(file); })) {
         tool.log_info(next_step(opened.view, file));
     }
