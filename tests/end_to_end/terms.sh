@@ -148,7 +148,7 @@ has '^factor from 2028-07-01 on: 75000 .* → 70000 '
 has 'warning: new changes for days that have begun'
 
 # What stops working.
-said 0 member remove shop --reason closed "${governors[@]}" --dry-run
+said 1 member remove shop --reason closed "${governors[@]}" --dry-run  # refused, since it is an operator too
 has 'warning: the rewards of shop can no longer be redeemed'
 has 'warning: without a successor, nobody can confirm payments to shop'
 said 0 member remove shop --reason closed --successor metro "${governors[@]}" --dry-run
