@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // Builds dist/ from src/: the public pages, the API reference and the operator's page, which tanjid contains, the
-// public pages as one file for a disk, the page of `tanji import --page`, which tanji contains, and the back office,
-// which tanji-gateway contains.
+// public pages as one file for a disk, the page of `tanji import --page`, which tanji contains, and the back office
+// with its verifier console, which tanji-gateway contains.
 //
 //     node build.mjs [FOLDER]
 import { createHash } from 'node:crypto';
@@ -187,6 +187,7 @@ const { text: saved } = await buildWhole('src/main.ts', 'src/style.css', 'http: 
 const importPage = await buildWhole('src/import/main.ts', 'src/import.css', "'self'", { SAVED: 'false', EARLY: '[]' });
 // It reads from a node that its gateway names, like a saved page. The gateway's own policy allows only that node.
 const office = await buildWhole('src/office/main.ts', 'src/office.css', 'http: https:', { SAVED: 'true', EARLY: '[]' });
+const verifier = await buildWhole('src/console/main.ts', 'src/style.css', 'http: https:', { SAVED: 'true', EARLY: '[]' });
 const reference = await buildReference();
 rmSync(folder, { recursive: true, force: true });
 for (const name of ['import', 'office']) mkdirSync(join(folder, name), { recursive: true });
@@ -198,6 +199,7 @@ for (const [name, text] of [
   ['tanji.html', saved],
   ['import/index.html', importPage.text],
   ['office/index.html', office.text],
+  ['office/verifier.html', verifier.text],
   ['tanji.html.sha256', `${digest(marked('tanji.html', saved), 'hex')}  tanji.html\n`],
   ['licences.txt', licences([...inputs, ...operatorPage.inputs]).join(`\n${'-'.repeat(80)}\n\n`)],
 ]) {

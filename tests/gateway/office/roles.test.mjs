@@ -7,7 +7,7 @@ import { oracle, specification } from '../specification.mjs';
 import { askOffice, refusal, staffOf } from './office.mjs';
 
 const roles = specification.components.schemas.StaffRole.enum;
-const offices = ['wallet', 'metro', 'shop'].map((member) => gateways[member]);
+const offices = ['wallet', 'metro', 'shop', 'verifier'].map((member) => gateways[member]);
 const pathOf = ({ template }) => template.replace(/\{\w+\}/g, '1');
 
 /** The body is invalid, so a refusal for another cause shows that the route read it first. */
@@ -24,7 +24,7 @@ describe('roles', () => {
       const replies = await Promise.all(offices.map((gateway) => ask(gateway, route)));
       const gateway = offices.find((_, n) => !isAbsent(replies[n]));
       assert.ok(gateway, `no office has ${route.operationId}`);
-      const elsewhere = await (await staffOf(gateways.verifier, 'manager')).session();
+      const elsewhere = await (await staffOf(gateway === wallet ? gateways.verifier : wallet, 'manager')).session();
       for (const token of [undefined, fresh(), gateway.secretOf('all'), citizen.token, elsewhere]) {
         assert.equal(refusal(await ask(gateway, route, token)), '401 session_invalid', route.operationId);
       }

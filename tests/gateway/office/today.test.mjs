@@ -145,7 +145,7 @@ describe('Today', () => {
     if (!skip) {
       const window = await openOffice(test, await staffOf(verifier, 'data'));
       assert.match(await textIn(window, '.tasks'), /sample of December 2025\s+Automatic signing stopped on 20 January/);
-      assert.equal(await window.page.getByRole('link', { name: 'Check', exact: true }).getAttribute('href'), `${city.url}/#/verifier/samples/2025-12?lang=en`);
+      assert.equal(await window.page.getByRole('link', { name: 'Check', exact: true }).getAttribute('href'), 'verifier#/verifier/samples/2025-12');
       await look(window, 'today-sample');
     }
     await verifier.sql("UPDATE samples SET result = '{}' WHERE month = '2025-12'");

@@ -28,7 +28,7 @@ const tools::DistanceTable* RideValuer::table_of(const tools::BetweenStations& s
     const auto [found, is_new] = tables_.try_emplace(source.file);
     try {
         if (is_new) {
-            found->second.emplace(source.file, source.to.empty());
+            add_stations(found->second.emplace(source.file, source.to.empty()), source.file);
         }
     } catch (const table::ReadError&) {
         return nullptr;
@@ -36,15 +36,35 @@ const tools::DistanceTable* RideValuer::table_of(const tools::BetweenStations& s
     return found->second ? &*found->second : nullptr;
 }
 
-const tools::DistanceTable* RideValuer::stations_of(const std::string& scene) {
+const tools::BetweenStations* RideValuer::source_of(const std::string& scene) const {
     const RideRules* const of_scene = rules(scene);
     for (std::size_t i = 0; of_scene != nullptr && i < of_scene->map->inputs.size(); ++i) {
         const auto* const source = std::get_if<tools::BetweenStations>(&of_scene->map->inputs[i]);
         if (source != nullptr && !source->to.empty()) {
-            return table_of(*source);
+            return source;
         }
     }
     return nullptr;
+}
+
+const tools::DistanceTable* RideValuer::stations_of(const std::string& scene) {
+    const tools::BetweenStations* const source = source_of(scene);
+    return source != nullptr ? table_of(*source) : nullptr;
+}
+
+// Scenes that share a file share its added stations.
+void RideValuer::add_stations(tools::DistanceTable& table, const std::string& file) {
+    for (const Row& row : db_.all("SELECT * FROM stations")) {
+        const tools::BetweenStations* const source = source_of(row.text("scene"));
+        if (source != nullptr && source->file == file) {
+            const JsonValue neighbours = json_of(row.text("neighbours"));
+            for (const JsonValue& each : *neighbours.array()) {
+                table.add_neighbours(
+                    row.text("name"), each.text_in("station"), required_number(each, "metres")
+                );
+            }
+        }
+    }
 }
 
 const std::string& RideValuer::resolve(const tools::DistanceTable& table, const std::string& name) {

@@ -45,6 +45,8 @@ private:
         RideEvaluator evaluator;
     };
 
+    const tools::BetweenStations* source_of(const std::string& scene) const;
+    void add_stations(tools::DistanceTable& table, const std::string& file);
     const tools::DistanceTable* table_of(const tools::BetweenStations& source);
     // Fills in the inputs that come from tables. Returns why it cannot.
     std::string_view add_distances(

@@ -1,6 +1,5 @@
 #include "tools/gateway/verdicts/monthly_sample.h"
 
-#include "ledger/log/sample.h"
 #include "tools/gateway/core/await_reconciled.h"
 #include "tools/gateway/today/summary.h"
 #include "tools/lib/base/external_key.h"
@@ -104,7 +103,7 @@ void draw_month(Gateway& gateway, const std::string& month) {
     }
     const auto batches =
         db.all("SELECT id, ug FROM verdict_batches WHERE month = $1 ORDER BY id", {month});
-    const VrfKey& key = *gateway.state<MonthlyDrawKey>().key;
+    const VrfKey& key = sampling_key(gateway);
     const Bytes text =
         fmt::format("tanji/month-draw@v1\n{}{}", gateway.node().ledger().ledger.view(), month);
     const VrfProof proof = key.prove(text);
@@ -261,6 +260,10 @@ void add_due_sample(Gateway& gateway, std::vector<Json>& items) {
 
 }  // namespace
 
+const VrfKey& sampling_key(Gateway& gateway) {
+    return *gateway.state<MonthlyDrawKey>().key;
+}
+
 std::string sample_month_of(Day day) {
     const Date date = civil_from_day(day);
     return fmt::format("{}-{:02}", date.year, date.month);
@@ -343,12 +346,10 @@ void add_monthly_sample(Gateway& gateway, const std::filesystem::path& draw_key)
                              : tools::require_private(tools::load_key(draw_key.string()))
         );
     });
-    gateway.route("GET /v1/samples/{month}", "samples", [&gateway](Call& call) {
-        return show_sample(gateway, month_in_path(call));
-    });
-    gateway.route("POST /v1/samples/{month}", "samples", [&gateway](Call& call) {
-        return report_sample(gateway, call);
-    });
+    const auto show = [&gateway](Call& call) { return show_sample(gateway, month_in_path(call)); };
+    const auto report = [&gateway](Call& call) { return report_sample(gateway, call); };
+    gateway.route("GET /v1/samples/{month}", "samples", show, verifying_staff);
+    gateway.route("POST /v1/samples/{month}", "samples", report, verifying_staff);
     gateway.state<SummaryParts>().sample = std::bind_front(add_due_sample, std::ref(gateway));
     gateway.daily("sample", [&gateway] {
         reconcile_if_due(gateway, "verdicts");

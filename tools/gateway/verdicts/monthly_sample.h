@@ -5,6 +5,7 @@
 
 #pragma once
 
+#include "ledger/log/sample.h"
 #include "tools/gateway/core/gateway.h"
 
 #include <filesystem>
@@ -13,6 +14,11 @@
 #include <string>
 
 namespace tanji::gateway {
+
+inline constexpr StaffRoles verifying_staff = staff_role::data | staff_role::manager;
+
+// REQUIRES: the gateway has started.
+const VrfKey& sampling_key(Gateway& gateway);
 
 // Why the program leaves batches to people.
 struct VerdictStop {

@@ -176,11 +176,57 @@ std::vector<std::string> DistanceTable::stations() const {
     return sorted;
 }
 
-bool DistanceTable::has(std::string_view station) const {
+bool DistanceTable::is_in_file(std::string_view station) const {
     return stations_.contains(table::ordinary(table::trimmed(station)));
 }
 
+bool DistanceTable::has(std::string_view station) const {
+    return is_in_file(station) || added_.contains(table::ordinary(table::trimmed(station)));
+}
+
+void DistanceTable::add_neighbours(
+    const std::string& one, const std::string& other, Amount metres
+) {
+    for (const auto& [from, to] : {std::pair(one, other), std::pair(other, one)}) {
+        if (!is_in_file(from)) {
+            Amount& known = added_[from].try_emplace(to, metres).first->second;
+            known = std::min(known, metres);
+        }
+    }
+}
+
+// The shortest paths that pass only added stations, so each ends at the first station of the file.
+DistanceTable::Distances DistanceTable::over_added(std::string_view origin) const {
+    Distances reached;
+    std::set<std::pair<Amount, std::string>> queue{{0, table::ordinary(table::trimmed(origin))}};
+    while (!queue.empty()) {
+        const auto [so_far, station] = queue.extract(queue.begin()).value();
+        if (reached.emplace(station, so_far).second && added_.contains(station)) {
+            for (const auto& [next, way] : added_.at(station)) {
+                queue.emplace(so_far + way, next);
+            }
+        }
+    }
+    return reached;
+}
+
 std::optional<Amount> DistanceTable::between(std::string_view from, std::string_view to) const {
+    std::optional<Amount> shortest = within_file(from, to);
+    if (shortest || added_.empty()) {
+        return shortest;
+    }
+    const Distances ends = over_added(to);
+    for (const auto& [first, before] : over_added(from)) {
+        for (const auto& [last, after] : ends) {
+            if (const auto way = first == last ? 0 : within_file(first, last)) {
+                shortest = std::min(shortest.value_or(no_path), before + *way + after);
+            }
+        }
+    }
+    return shortest == 0 ? std::nullopt : shortest;  // from a station to itself
+}
+
+std::optional<Amount> DistanceTable::within_file(std::string_view from, std::string_view to) const {
     const auto first = stations_.find(table::ordinary(table::trimmed(from)));
     const auto second = stations_.find(table::ordinary(table::trimmed(to)));
     if (first == stations_.end() || second == stations_.end()) {

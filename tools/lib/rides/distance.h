@@ -52,12 +52,21 @@ public:
 
     // In metres. Nothing if the table has no such route.
     std::optional<Amount> between(std::string_view from, std::string_view to) const;
-    // The names of the stations as the table knows them, and whether it has this one.
+    // The names of the file's stations, as the table knows them.
     std::vector<std::string> stations() const;
+    bool is_in_file(std::string_view station) const;
+    // Whether it is in the file, or was added.
     bool has(std::string_view station) const;
     std::optional<Amount> for_fare(std::string_view decimal) const;
 
+    // Connects a station that the file lacks. No distance between the file's stations changes.
+    void add_neighbours(const std::string& one, const std::string& other, Amount metres);
+
 private:
+    using Distances = std::map<std::string, Amount>;  // by station
+
+    std::optional<Amount> within_file(std::string_view from, std::string_view to) const;
+    Distances over_added(std::string_view origin) const;
     std::size_t add_station(std::string_view name);
     std::vector<Amount> paths_from(std::size_t origin) const;
 
@@ -66,6 +75,7 @@ private:
     std::unordered_map<std::string, std::size_t> stations_;
     std::vector<std::map<std::size_t, Amount>> ways_;  // from each station
     mutable std::vector<std::vector<Amount>> paths_;   // the same; empty until needed
+    std::map<std::string, Distances> added_;           // their neighbours
 };
 
 }  // namespace tanji::tools

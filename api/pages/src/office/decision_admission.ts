@@ -193,8 +193,16 @@ const stepsAfter: Record<string, Words[string][]> = {
   ],
   verifier: [
     [
-      '核查方安装网关，并登记抽样密钥：tanji key draw。',
-      'The verifier installs its gateway, and registers a sampling key: tanji key draw.',
+      '核查方安装网关和运营后台：tanji-gateway init --part verdicts --part office、tanji key add，再运行 tanji-gateway check。',
+      'The verifier installs its gateway and back office: tanji-gateway init --part verdicts --part office, tanji key add, then tanji-gateway check.',
+    ],
+    [
+      '它登记网关的抽样密钥：tanji key draw --draw-key sampling.key。该密钥只适用于此后报送的批次。',
+      "It registers the gateway's sampling key: tanji key draw --draw-key sampling.key. The key applies only to later batches.",
+    ],
+    [
+      '它邀请员工：tanji-gateway staff invite。员工每月 20 日前在运营后台完成抽查，否则自动核证暂停。',
+      'It invites its staff: tanji-gateway staff invite. They check a sample in the back office before the 20th of each month, or signing stops.',
     ],
   ],
   operator: [

@@ -4,6 +4,7 @@ import { Problems, Waiting } from '../parts/marks.js';
 import type { Place } from '../route.js';
 import { say, titleOf } from '../text.js';
 import { type View, html, useAnswer, useState } from '../view.js';
+import type { Office } from '../verifier/access.js';
 import { VerifierBatch } from '../verifier/batch.js';
 import { FindBatch } from '../verifier/find_batch.js';
 import { MonthLink, MonthlySample } from '../verifier/month.js';
@@ -13,25 +14,28 @@ import { type Verifier, closeDesk, verifierNow } from '../verifier/session.js';
 import { Signed } from '../verifier/signed.js';
 import { WaitingList } from '../verifier/waiting.js';
 
+const closeText = (office?: Office): string =>
+  office
+    ? say('从浏览器中清除密钥', 'Remove the key from this browser')
+    : say('退出并清除密钥和令牌', 'Sign out and remove the key and token');
+
 function Home({ verifier, close }: { verifier: Verifier; close: () => void }): View {
   const { version } = useLive();
   return html`<div>
     <h1>${say('核查台', 'Verifier console')} · ${titleOf(verifier.name, verifier.member)}</h1>
     <${WaitingList} verifier=${verifier} version=${version} />
-    <${MonthLink} />
+    <${MonthLink} verifier=${verifier} />
     <${OpenHanded} verifier=${verifier} />
     <${FindBatch} verifier=${verifier} />
     <${Signed} verifier=${verifier} version=${version} />
-    <button class="quiet" onClick=${close}>
-      ${say('退出并清除密钥和令牌', 'Sign out and remove the key and token')}
-    </button>
+    <button class="quiet" onClick=${close}>${closeText(verifier.office)}</button>
   </div>`;
 }
 
-export default function Page({ rest: [id, month] }: Place): View {
+export default function Page({ rest: [id, month], office }: Place & { office?: Office }): View {
   const [version, setVersion] = useState(0);
   const again = (): void => setVersion((now) => now + 1);
-  const { value, problem } = useAnswer('verifier', verifierNow, version);
+  const { value, problem } = useAnswer('verifier', () => verifierNow(office), version);
   const close = (): void => {
     closeDesk();
     again();
@@ -44,14 +48,12 @@ export default function Page({ rest: [id, month] }: Place): View {
       (id
         ? html`<${VerifierBatch} verifier=${verifier} id=${id} />`
         : html`<${Home} verifier=${verifier} close=${close} />`)}
-    ${value && !verifier && html`<${Open} opened=${again} />`}
+    ${value && !verifier && html`<${Open} opened=${again} office=${office} />`}
     ${problem && html`
       <${Problems} problem=${problem} />
       <p class="buttons">
         <button onClick=${again}>${say('重试', 'Try again')}</button>
-        <button class="quiet" onClick=${close}>
-          ${say('退出并清除密钥和令牌', 'Sign out and remove the key and token')}
-        </button>
+        <button class="quiet" onClick=${close}>${closeText(office)}</button>
       </p>
     `}
     ${!value && !problem && Waiting()}

@@ -17,9 +17,7 @@ async function readConflicts(
   verifier: Verifier,
   { batch, submission }: Review,
 ): Promise<ConflictProof[]> {
-  const { data } = await verifier.read<{ data: ConflictProof[] }>(
-    `/v1/activities/${batch.id}/conflicts`,
-  );
+  const { data } = await verifier.readBatch<{ data: ConflictProof[] }>(batch.id, 'conflicts');
   const { count: all = 0, root = '' } = submission.leaf.effects.conflicts ?? {};
   const holds = ({ conflict, siblings }: ConflictProof, n: number): boolean => {
     const path = siblings.map((hash) => fromBase64(hash) ?? new Uint8Array());

@@ -3,7 +3,7 @@
 import type { Ledger, Problem } from '../../../js/src/contract.js';
 import { sha256Hex } from '../../../js/src/hash.js';
 import { recallJson, remember } from '../memory.js';
-import { Refused, nodeAddress } from '../node.js';
+import { Refused, askJson, nodeAddress } from '../node.js';
 import { client, detailOf } from '../parts/client.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { useMembers } from '../parts/names.js';
@@ -74,8 +74,8 @@ function lastMonth(): string {
   return new Date(first - 1).toISOString().slice(0, 7);
 }
 
-export function MonthLink(): View {
-  if (!useGateway()) return null;
+export function MonthLink({ verifier }: { verifier: Verifier }): View {
+  if (!useGateway() && !verifier.office) return null;
   return html`<section>
     <h2>${say('月度抽样', 'Monthly sample')}</h2>
     <p>
@@ -285,15 +285,22 @@ function Sample({ verifier, name, ask }: { verifier: Verifier; name: string; ask
   </div>`;
 }
 
-export function MonthlySample({
-  verifier,
-  name: given,
-}: {
-  verifier: Verifier;
-  name?: string;
-}): View {
-  const name = given && /^\d{4}-(0[1-9]|1[0-2])$/.test(given) ? given : lastMonth();
-  const gateway = useGateway();
+/** The gateway that this node names, if it answers this page and is the member's own. */
+async function ownGateway(member: string): Promise<{ gateway?: string }> {
+  const gateway = (await askJson<Ledger>('v1/ledger')).gateways?.verifier;
+  if (!gateway) return {};
+  const about = await fetch(new URL(`${gateway}/v1/gateway`, nodeAddress()))
+    .then((response) => response.json() as Promise<{ member?: string }>)
+    .catch(() => null);
+  return about?.member === member ? { gateway } : {};
+}
+
+/** The sample on a node's page, which has no office login. */
+function SampleByApiKey({ verifier, name }: { verifier: Verifier; name: string }): View {
+  const { value, problem } = useAnswer(`gateway ${verifier.member}`, () =>
+    ownGateway(verifier.member),
+  );
+  const gateway = value?.gateway;
   const [key, setKey] = useState(apiKeys.get(verifier));
   const { isBusy, run, fault } = useWork();
   const url = `${gateway}/v1/samples/${name}`;
@@ -305,13 +312,12 @@ export function MonthlySample({
       setKey(typed);
     });
   };
+  if (!value) return problem ? html`<${Problems} problem=${problem} />` : Waiting();
   return html`<div>
-    <p><a href=${to('verifier')}>← ${say('核查台', 'Console')}</a></p>
-    <h1>${say('月度抽样', 'Monthly sample')} · ${monthName(name)}</h1>
     ${!gateway && html`<p class="soft">
       ${say(
-        '需要节点设置 api.gateways.verifier。',
-        'This needs the node setting api.gateways.verifier.',
+        '请从贵机构的运营后台打开核查台。本页连不上贵机构的网关：节点须在 api.gateways.verifier 中指定它，它的 origins 也须包含本页的地址。',
+        "Open the console from your back office. This page reaches your gateway only if the node's api.gateways.verifier names it, and its origins have this page's address.",
       )}
     </p>`}
     ${gateway && key && html`<${Sample}
@@ -328,5 +334,27 @@ export function MonthlySample({
       <button disabled=${isBusy}>${say('打开样本', 'Open the sample')}</button>
       ${fault}
     </form>`}
+  </div>`;
+}
+
+export function MonthlySample({
+  verifier,
+  name: given,
+}: {
+  verifier: Verifier;
+  name?: string;
+}): View {
+  const name = given && /^\d{4}-(0[1-9]|1[0-2])$/.test(given) ? given : lastMonth();
+  const { office } = verifier;
+  return html`<div>
+    <p><a href=${to('verifier')}>← ${say('核查台', 'Console')}</a></p>
+    <h1>${say('月度抽样', 'Monthly sample')} · ${monthName(name)}</h1>
+    ${office
+      ? html`<${Sample}
+          verifier=${verifier}
+          name=${name}
+          ask=${(body?: object) => office.sample(name, body)}
+        />`
+      : html`<${SampleByApiKey} verifier=${verifier} name=${name} />`}
   </div>`;
 }

@@ -1,5 +1,5 @@
 // The records of a monthly sample: what the node says about each, the provider's files, and the finding.
-import type { Activity, Record, RecordView } from '../../../js/src/contract.js';
+import type { Record } from '../../../js/src/contract.js';
 import type { FactorSet, Methodology } from '../formula.js';
 import { Refused } from '../node.js';
 import { readDocument } from '../parts/documents.js';
@@ -58,10 +58,8 @@ export async function readSampled(verifier: Verifier, drawn: Drawn[]): Promise<S
       outcome = '',
       ug = '0',
       later,
-    } = await verifier.read<RecordView>(`/v1/records/${nameOf(each)}`);
-    const batch = await once(each.batch, () =>
-      verifier.read<Activity>(`/v1/activities/${each.batch}`),
-    );
+    } = await verifier.readRecord(each.batch, each.index);
+    const batch = await once(each.batch, () => verifier.readBatch(each.batch));
     const method = await once(`method ${batch.methodology}`, () =>
       readDocument<Methodology>('methodologies', batch.methodology),
     );

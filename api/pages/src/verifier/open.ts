@@ -1,8 +1,9 @@
-// Asks for the key and the token of a verifier.
+// Asks for the key of a verifier, and outside its back office for a token.
 import type { Ledger } from '../../../js/src/contract.js';
 import { useWork } from '../parts/work.js';
 import { say } from '../text.js';
 import { type View, html, useJson } from '../view.js';
+import type { Office } from './access.js';
 import { credentialsIn, openWith } from './session.js';
 
 const fileMax = 10_000;
@@ -29,13 +30,13 @@ function DemoHint(): View {
   </p>`;
 }
 
-export function Open({ opened }: { opened: () => void }): View {
+export function Open({ opened, office }: { opened: () => void; office?: Office }): View {
   const { isBusy, run, fault } = useWork();
   const open = (event: SubmitEvent): void => {
     event.preventDefault();
     const form = new FormData(event.currentTarget as HTMLFormElement);
     run(async () => {
-      await openWith(credentialsIn(await textsIn(form)), form.has('keep'));
+      await openWith(credentialsIn(await textsIn(form)), form.has('keep'), office);
       opened();
     });
   };
@@ -43,14 +44,19 @@ export function Open({ opened }: { opened: () => void }): View {
     <h1>${say('核查台', 'Verifier console')}</h1>
     <p>
       ${say(
-        '供核查机构使用：查看等待核查的批次，对照样本，签署结论。密钥留在此浏览器中，只有签名会发送出去。请使用您信任的运营方的节点：页面是由节点提供的。',
-        'Review pending batches, check their samples and sign verdicts. Your key stays in this browser: only signatures are sent. The node serves this page, so use one whose operator you trust.',
+        '供核查机构使用：查看等待核查的批次，对照样本，签署结论。密钥留在此浏览器中，只有签名会发送出去。',
+        'Review pending batches, check their samples and sign verdicts. Your key stays in this browser: only signatures are sent.',
       )}
+      ${!office &&
+        say(
+          '请使用您信任的运营方的节点：页面是由节点提供的。',
+          ' The node serves this page, so use one whose operator you trust.',
+        )}
     </p>
     <${DemoHint} />
     <form class="fields" data-open="verifier" onSubmit=${open}>
       <label>${say('密钥文件', 'Key file')} <input name="file" type="file" /></label>
-      <label>
+      ${!office && html`<label>
         ${say('令牌文件', 'Token file')} <input name="file" type="file" />
         <small>
           ${say(
@@ -58,9 +64,11 @@ export function Open({ opened }: { opened: () => void }): View {
             'The operator of this node makes it with tanjid token add. It lets you read records.',
           )}
         </small>
-      </label>
+      </label>`}
       <label>
-        ${say('或粘贴两者的内容', 'Or paste their contents')}
+        ${office
+          ? say('或粘贴其内容', 'Or paste its content')
+          : say('或粘贴两者的内容', 'Or paste their contents')}
         <textarea
           name="text"
           rows="3"
@@ -71,10 +79,15 @@ export function Open({ opened }: { opened: () => void }): View {
       </label>
       <label class="check">
         <input name="keep" type="checkbox" />
-        ${say(
-          '在此浏览器中保存密钥和令牌。之后能打开它的人都可以签署结论。',
-          'Keep key and token in this browser. Anyone who can open it can then sign verdicts.',
-        )}
+        ${office
+          ? say(
+              '在此浏览器中保存密钥。之后能打开它的人都可以签署结论。',
+              'Keep the key in this browser. Anyone who can open it can then sign verdicts.',
+            )
+          : say(
+              '在此浏览器中保存密钥和令牌。之后能打开它的人都可以签署结论。',
+              'Keep key and token in this browser. Anyone who can open it can then sign verdicts.',
+            )}
       </label>
       <button disabled=${isBusy}>
         ${isBusy ? say('正在打开…', 'Opening…') : say('打开核查台', 'Open the console')}

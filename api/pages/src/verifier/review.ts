@@ -13,6 +13,7 @@ import { leafHash } from '../../../js/src/proof/tree.js';
 import type { FactorRow, FactorSet, Methodology } from '../formula.js';
 import { Refused } from '../node.js';
 import type { AnyVerdict } from '../parts/batch_looked.js';
+import { read } from '../parts/client.js';
 import { readDocument } from '../parts/documents.js';
 import {
   type Computed,
@@ -119,7 +120,7 @@ function proveRecords(
 }
 
 async function readRecords(verifier: Verifier, id: string): Promise<RecordEntry[]> {
-  const text = await verifier.readLines(`/v1/activities/${id}/records`);
+  const text = await verifier.readRecords(id);
   return text
     .trim()
     .split('\n')
@@ -141,7 +142,7 @@ async function recordedVerdict({
 }
 
 /**
- * The verifier's draw from the batch: its own, or the one in the verdict that a colleague has signed. With
+ * The verifier's draw from the batch: its own, its gateway's, or the one in a colleague's verdict. With
  * another key it would look at records that do not count. Without the right key it can only reject the batch.
  * Null if the log draws.
  */
@@ -169,6 +170,10 @@ async function seedOf(
     );
   }
   if (expected === seed.key) return seed;
+  const byOffice = await verifier.office?.draw(batch.id);
+  const proven =
+    byOffice && drawIn(byOffice.proof, expected, verifier.ledger, batch.id, recordsRoot);
+  if (proven) return proven;
   return refuseDraw(
     '您的密钥抽取的样本不是本批次的有效样本。请选择本批次报送之前登记的抽样密钥文件。',
     'Your key draws another sample than the one that counts. Choose the file of the sampling key that was registered before the batch came.',
@@ -180,7 +185,7 @@ const headerOf = ({ leaf, body }: ProvenLeaf): ActivitySubmit =>
   ({ ...leaf.public, ...body }) as unknown as ActivitySubmit;
 
 export async function readReview(verifier: Verifier, id: string): Promise<Review> {
-  const batch = await verifier.read<Activity>(`/v1/activities/${id}`);
+  const batch = await verifier.readBatch(id);
   if (batch.grants)
     throw new Refused({
       status: 409,
@@ -193,7 +198,7 @@ export async function readReview(verifier: Verifier, id: string): Promise<Review
   const submission = await proveLeaf(batch.leaves[0] ?? 0);
   const header = headerOf(submission);
   if (submission.leaf.id !== batch.id) fail('answer', 'the entry is not that of this batch');
-  const sample = await verifier.read<Sample>(`/v1/activities/${id}/sample`);
+  const sample = await verifier.readBatch<Sample>(id, 'sample');
   const seed = await seedOf(verifier, batch, header.records_root, sample.draw_key);
   if (!seed) await proveSample(sample, submission);
   const entries = await readRecords(verifier, id);
@@ -230,7 +235,7 @@ export async function readReview(verifier: Verifier, id: string): Promise<Review
     earlier: sample.earlier ?? [],
   };
   const people = await peopleFor(batch.scheme);
-  const { rules } = await verifier.read<Ledger>('/v1/ledger');
+  const { rules } = await read<Ledger>('/v1/ledger');
   const hasMethod = draw !== null && rules >= 4;
   return { ...waiting, ...documents, header, submission, sample, draw, hasMethod, people, records };
 }

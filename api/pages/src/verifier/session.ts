@@ -1,4 +1,4 @@
-// Who verifies: a member's key, which signs, and its token, with which this node shows records.
+// Who verifies: a member's key, which signs, and a token or an office login, which shows records.
 import { fromHex, hasLength, toHex } from '../../../js/src/bytes.js';
 import type {
   BodyOf,
@@ -11,17 +11,19 @@ import type {
 } from '../../../js/src/contract.js';
 import { type Command, compose, envelopeOf, textIn, withSignature } from '../command.js';
 import { recallJson, remember } from '../memory.js';
-import { Refused, ask } from '../node.js';
+import { Refused } from '../node.js';
 import { client, read } from '../parts/client.js';
 import { type Key, keyOf, readKeyFile } from '../parts/key.js';
 import { type Bilingual, say } from '../text.js';
+import { type Access, type Office, accessAtNode } from './access.js';
 import { type Seed, drawFrom } from './draw.js';
 
 /** What a verifier signs about a batch. */
 export type Act = 'activity.attest' | 'activity.revoke';
 type OutcomeOf<T extends Act> = Outcome & { type: T; result: Commands[T]['result'] };
 
-export interface Verifier {
+export interface Verifier extends Access {
+  office?: Office;
   ledger: string;
   member: string;
   name: Bilingual;
@@ -31,9 +33,6 @@ export interface Verifier {
   keys: MemberKey[];
   /** Short names of the methodologies that it may verify. */
   methodologies: string[];
-  read<T>(path: string): Promise<T>;
-  /** The text of an answer with one JSON object in each line. */
-  readLines(path: string): Promise<string>;
   /** The draw from a batch with these records, which only this key can make. */
   draw(batch: string, recordsRoot: string): Seed;
   /** Draws with the key in this file from now on, because a colleague added the draw key. */
@@ -62,23 +61,15 @@ const refuse = (detail: string): never => {
 
 export interface Credentials {
   secret: Uint8Array;
+  /** Empty in the back office. */
   token: string;
 }
 
 /** Finds key and token in texts that somebody has chosen or pasted, in any order. */
 export function credentialsIn(text: string): Credentials {
   const [pem = ''] = /-----BEGIN[^]+?-----END [A-Z ]+-----/.exec(text) ?? [];
-  const [token] = /\btm1\.[\w-]+\.[\w-]+/.exec(text) ?? [];
-  const secret = secretIn(pem);
-  if (!token) {
-    return refuse(
-      say(
-        '没有找到令牌。令牌以 tm1. 开头，由节点的运营方用 tanjid token add 生成。',
-        'There is no token. It begins with tm1. The operator of this node makes one with tanjid token add.',
-      ),
-    );
-  }
-  return { secret, token };
+  const [token = ''] = /\btm1\.[\w-]+\.[\w-]+/.exec(text) ?? [];
+  return { secret: secretIn(pem), token };
 }
 
 async function ownerOf(key: Key): Promise<string> {
@@ -111,7 +102,16 @@ function scopeOf({ member, roles }: Member): string[] {
 }
 
 /** The node says whose token it is only by what it refuses. */
-async function checkToken(member: string, headers: { [name: string]: string }): Promise<void> {
+async function accessByToken(member: string, token: string): Promise<Access> {
+  if (!token) {
+    return refuse(
+      say(
+        '没有找到令牌。令牌以 tm1. 开头，由节点的运营方用 tanjid token add 生成。',
+        'There is no token. It begins with tm1. The operator of this node makes one with tanjid token add.',
+      ),
+    );
+  }
+  const headers = { Authorization: `Bearer ${token}`, 'Tanji-Purpose': 'verification' };
   await read(`/v1/accounts/${member}`, headers).catch((fault: Refused) => {
     const { status } = fault.problem;
     if (status === 403)
@@ -126,15 +126,16 @@ async function checkToken(member: string, headers: { [name: string]: string }): 
     }
     throw fault;
   });
+  return accessAtNode(headers);
 }
 
-/** The route of a signed or unsigned command about a batch. */
-function pathFor(envelope: string): string {
+/** What the route of a signed or unsigned command names. */
+function targetOf(envelope: string): [batch: string, act: string] {
   const { type, body } = JSON.parse(textIn(envelope) ?? '{}') as {
     type: Act;
     body: { batch: string };
   };
-  return `/v1/activities/${body.batch}/${type === 'activity.attest' ? 'attest' : 'revoke'}`;
+  return [body.batch, type === 'activity.attest' ? 'attest' : 'revoke'];
 }
 
 function secretIn(keyFile: string): Uint8Array {
@@ -149,34 +150,33 @@ function secretIn(keyFile: string): Uint8Array {
   );
 }
 
-async function open({ secret, token }: Credentials): Promise<Verifier> {
+async function open({ secret, token }: Credentials, office?: Office): Promise<Verifier> {
   const key = keyOf(secret);
   const member = await ownerOf(key);
   const { name, keys, ...found } = await read<Member>(`/v1/members/${member}`);
   const methodologies = scopeOf({ name, keys, ...found });
-  const headers = { Authorization: `Bearer ${token}`, 'Tanji-Purpose': 'verification' };
-  await checkToken(member, headers);
+  if (office && office.member !== member)
+    refuse(say(`这个密钥不属于 ${office.member}。`, `This is not a key of ${office.member}.`));
+  const access = office?.access ?? (await accessByToken(member, token));
   const { ledger } = await read<Ledger>('/v1/ledger');
   let drawing = secret;
-  const post = <T extends Act>(
-    envelope: string,
-    query: string,
-    credential = {},
-  ): Promise<OutcomeOf<T>> =>
+  const post = <T extends Act>(envelope: string, query: string): Promise<OutcomeOf<T>> =>
     client.call(
-      `${pathFor(envelope)}?${query}`,
-      { 'Content-Type': 'application/json', ...credential },
+      `/v1/activities/${targetOf(envelope).join('/')}?${query}`,
+      { 'Content-Type': 'application/json' },
       envelope,
     );
   return {
     ...{ ledger, member, name, key: key.id, keys, methodologies, undrawn: new Set() },
-    read: (path) => read(path, headers),
-    readLines: async (path) => (await ask(path.slice(1), 'application/x-ndjson', headers)).text(),
+    ...access,
+    office,
     draw: (batch, recordsRoot) => drawFrom(drawing, ledger, batch, recordsRoot),
     drawWith: (keyFile) => (drawing = secretIn(keyFile)),
     compose: (type, body, valid = validMs) => compose(ledger, type, body, valid),
-    // Without a signature, the node asks who wants to know what single records give.
-    try: (command) => post(envelopeOf(command, null), 'dry_run=true', headers),
+    try: (command) => {
+      const envelope = envelopeOf(command, null);
+      return access.dryRun(...targetOf(envelope), envelope);
+    },
     sign: (command) => envelopeOf(command, key),
     cosign: (envelope) => withSignature(envelope, key),
     send: async (envelope) => {
@@ -195,15 +195,19 @@ function keptCredentials(): Credentials | null {
 }
 
 /** Who is at work in this window, or was when the browser was asked to remember it. */
-export async function verifierNow(): Promise<{ verifier: Verifier | null }> {
+export async function verifierNow(office?: Office): Promise<{ verifier: Verifier | null }> {
   const known = keptCredentials();
-  if (!current && known) current = open(known);
+  if (!current && known) current = open(known, office);
   current?.catch(() => (current = null)); // the next attempt may reach the node
   return { verifier: await current };
 }
 
-export async function openWith(credentials: Credentials, isKept: boolean): Promise<void> {
-  const opened = open(credentials);
+export async function openWith(
+  credentials: Credentials,
+  isKept: boolean,
+  office?: Office,
+): Promise<void> {
+  const opened = open(credentials, office);
   await opened;
   const { secret, token } = credentials;
   if (isKept) remember(kept, JSON.stringify({ secret: toHex(secret), token }));

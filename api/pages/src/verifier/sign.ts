@@ -355,7 +355,7 @@ export function Sign(signing: Signing): View {
         work.review.people > 1 ? weekMs : undefined,
       );
       const outcome = await verifier.try<'activity.attest'>(command).catch((fault: Refusal) => {
-        if (fault.code === 'batch_state') signed(); // somebody was faster: show the verdict
+        if (fault.problem.code === 'batch_state') signed(); // somebody was faster: show the verdict
         throw fault;
       });
       setTried({ command, body, outcome });

@@ -76,12 +76,7 @@ interface Found {
 }
 
 async function findWaiting(verifier: Verifier): Promise<Found> {
-  // Read with the verifier's credential, because the amounts are not public.
-  const submitted = await readAll<Activity>(
-    '/v1/activities',
-    { state: 'submitted' },
-    verifier.read,
-  );
+  const submitted = await verifier.readWaiting();
   const all = submitted.filter(({ grants }) => !grants); // their grantor attests them
   const isIts = ({ methodology }: Activity): boolean =>
     verifier.methodologies.includes(methodology.replace(/@.*/, ''));
