@@ -31,10 +31,10 @@ describe("the console in a verifier's office", () => {
   });
   after(() => city.reset());
 
-  test('init gives a new verifier a sampling key, and a run after that of the providers', async () => {
+  test('init gives a new verifier a sampling key', async () => {
     const out = `${city.folder}/new-verifier`;
     assert.match(await verifier.run(`init --member verifier --part verdicts --part office --out ${out}`), /tanji key draw --draw-key \S+sampling\.key/);
-    assert.match(fs.readFileSync(`${out}/gateway.toml`, 'utf8'), /^daily_at += "06:00".*^draw_key = "sampling.key"/ms);
+    assert.match(fs.readFileSync(`${out}/gateway.toml`, 'utf8'), /^draw_key = "sampling.key"/m);
     assert.match(fs.readFileSync(`${out}/sampling.key`, 'utf8'), /PRIVATE KEY/);
   });
 

@@ -220,6 +220,13 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
            "`tanji-gateway check`",
            request.string())
     );
+    if (present.is_null() && exists(folder / "sampling.key")) {
+        tool.log_info(
+            tr("before the first batch, register the sampling key: `tanji key draw --draw-key {} "
+               "--key MEMBER_KEY`",
+               (folder / "sampling.key").string())
+        );
+    }
     for (const JsonValue& scheme : remote.get_list("/v1/schemes")) {
         const std::uint64_t days = number_of(scheme, "recovery_days");
         if (days > 1 && std::ranges::count(parts, "wallet", &Part::name) > 0) {

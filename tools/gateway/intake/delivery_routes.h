@@ -1,6 +1,6 @@
 // The routes with which a provider's staff see what became of their files, withdraw or accept one,
-// and give unknown stations an alias. No answer has a card, link or account, and a station comes
-// only with a count.
+// and give unknown stations an alias or distances. No answer has a card, link or account, and a
+// station comes only with a count.
 
 #pragma once
 
@@ -12,6 +12,7 @@ inline constexpr StaffRoles delivery_staff = staff_role::data | staff_role::mana
 
 void add_delivery_routes(Gateway& gateway);
 void add_reject_routes(Gateway& gateway);
+void add_station_routes(Gateway& gateway);  // add_reject_routes() calls it
 
 // Runs `store` in a transaction. A rejected row may correct an accepted ride, so staff need
 // approval for an alias that lowers one.

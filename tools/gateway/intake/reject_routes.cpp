@@ -144,6 +144,7 @@ void add_reject_routes(Gateway& gateway) {
     const auto set = [&gateway](Call& call) { return set_alias(gateway, call); };
     gateway.route("GET /v1/rejects", "deliveries", list, delivery_staff);
     gateway.route("POST /v1/aliases", "deliveries", set, delivery_staff);
+    add_station_routes(gateway);
 }
 
 }  // namespace tanji::gateway

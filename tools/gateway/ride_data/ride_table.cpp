@@ -325,7 +325,9 @@ ALTER TABLE ride_batches ADD COLUMN changed BIGINT;
 CREATE TABLE ride_pairs (tag TEXT PRIMARY KEY, old_tag TEXT NOT NULL UNIQUE, is_sent BIGINT NOT NULL);
 CREATE TABLE ride_holds (tag TEXT PRIMARY KEY, is_doubted BIGINT NOT NULL, undone TEXT,
     restated TEXT, moved_to TEXT) WITHOUT ROWID;
-CREATE INDEX ride_holds_by_move ON ride_holds (moved_to) WHERE moved_to IS NOT NULL)"
+CREATE INDEX ride_holds_by_move ON ride_holds (moved_to) WHERE moved_to IS NOT NULL)",
+        R"(
+CREATE TABLE stations (scene TEXT, name TEXT, neighbours TEXT NOT NULL, PRIMARY KEY (scene, name)))"
     };
 }
 

@@ -9,6 +9,7 @@
 #include "ledger/carbon/methodology/methodology.h"
 #include "tools/gateway/core/pacer.h"
 #include "tools/gateway/today/summary.h"
+#include "tools/gateway/verdicts/console_routes.h"
 #include "tools/gateway/verdicts/impossible_rides.h"
 #include "tools/gateway/verdicts/monthly_sample.h"
 #include "tools/gateway/verdicts/shares.h"
@@ -32,7 +33,7 @@ strict = true                    # excludes impossible rides; false: only an ala
 grams_a_person_and_day = 8000
 # providers = ["metro"]          # default: all providers of the ledger
 # conflicts_percent = { metro = 2 }
-# draw_key = "draw.key"          # the key file of `tanji key draw`; default: the gateway's key
+draw_key = "sampling.key"        # back it up, and register it with `tanji key draw`
 # origins = ["https://node.example"]  # nodes whose verifier console shows the monthly sample
 )";
 
@@ -609,6 +610,7 @@ void add_verdicts(Gateway& gateway, FieldReader& in) {
     add_verdict_reconciliation(gateway, settings.providers);
     gateway.daily("verdicts", [&gateway, settings] { attest_waiting(gateway, settings); });
     add_monthly_sample(gateway, in.has("draw_key") ? gateway.path(in, "draw_key") : "");
+    add_console_routes(gateway);
     gateway.daily("old_totals", [&gateway] { delete_old_shares(gateway); });
     gateway.state<SummaryParts>().stops = [&gateway] { return read_stops(gateway.db()); };
     gateway.gauge("batches_for_people", [&gateway] {
@@ -630,6 +632,12 @@ Part verdicts_part() {
         .command_types = {"activity.attest"},
         .schema = verdict_schema(),
         .example = verdicts_example,
+        .files =
+            [](const JsonValue* section) {
+                return section != nullptr
+                           ? Part::Files()
+                           : Part::Files{{"sampling.key", SigningKey::generate().to_pem()}};
+            },
         .add = add_verdicts,
     };
 }

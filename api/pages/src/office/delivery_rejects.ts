@@ -1,9 +1,10 @@
-// The rejected rides that are kept, and the aliases that let them count.
+// The rejected rides that are kept, and the aliases and new stations that let them count.
 import { count, say, time } from '../text.js';
 import { type View, html } from '../view.js';
-import { type Loaded, isPendingApproval, post } from './api.js';
+import { type Loaded, isPendingApproval, post, useGet } from './api.js';
 import { outcomeText } from './delivery_words.js';
 import { Action, Form, table, textOf, whenLoaded } from './parts.js';
+import { type StationTable, addedStations, stationAction } from './stations.js';
 
 interface Station {
   scene: string;
@@ -27,7 +28,12 @@ export interface Rejects {
 /** Says what happened, and loads the screen again. */
 type Changed = (notice: string) => void;
 
-function stationRow({ scene, name, rides, suggestion }: Station, changed: Changed): View {
+function stationRow(
+  { scene, name, rides, suggestion }: Station,
+  tables: StationTable[],
+  changed: Changed,
+): View {
+  const known = tables.find((each) => each.scene === scene);
   const save = async (data: FormData): Promise<unknown> => {
     const station = textOf(data, 'station');
     const answer = await post('v1/aliases', { name, station });
@@ -58,7 +64,18 @@ function stationRow({ scene, name, rides, suggestion }: Station, changed: Change
         <input name="station" required defaultValue=${suggestion ?? ''} />
       </label>
     <//>`}
+    ${!isMasked && known && stationAction(say('这是新车站', 'It is a new station'), known, name)}
   </div>`;
+}
+
+function Stations({ unknown, changed }: { unknown: Station[]; changed: Changed }): View {
+  return whenLoaded(
+    useGet<{ data: StationTable[] }>('v1/stations'),
+    ({ data }) => html`
+      <div>${unknown.map((each) => stationRow(each, data, changed))}</div>
+      ${data.map(addedStations)}
+    `,
+  );
 }
 
 function reasonRows({ reasons }: Rejects): View {
@@ -121,7 +138,7 @@ export const rejectsView = (loaded: Loaded<Rejects>, changed: Changed): View => 
   ${whenLoaded(
     loaded,
     (rejects) => html`
-      <div>${rejects.stations.map((each) => stationRow(each, changed))}</div>
+      <${Stations} unknown=${rejects.stations} changed=${changed} />
       ${rejects.reasons.length
         ? reasonRows(rejects)
         : html`<p class="soft">${say('没有被拒的出行。', 'No ride is rejected.')}</p>`}

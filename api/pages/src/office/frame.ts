@@ -4,8 +4,8 @@ import { askRoot, chooseNode } from '../node.js';
 import { useMembers } from '../parts/names.js';
 import { siteLinks } from '../parts/site_links.js';
 import { routeOf } from '../route.js';
-import { languageNow, say, setLanguage, titleOf } from '../text.js';
-import { type View, html, useLayoutEffect, useState } from '../view.js';
+import { languageNow, say, titleOf } from '../text.js';
+import { type View, html } from '../view.js';
 import {
   type GatewayInfo,
   type Role,
@@ -21,6 +21,7 @@ import { Enrol, Login } from './login.js';
 import { withLanguage } from './node_link.js';
 import { type OfficeContext, rolesText, staffName, whenLoaded } from './parts.js';
 import { type Section, sections } from './sections.js';
+import { languageButton, useEvents } from './window.js';
 
 const logo = html`<svg width="30" height="30" viewBox="0 0 30 30" aria-hidden="true">
   <rect width="30" height="30" rx="7" fill="#1a2a21" />
@@ -29,31 +30,6 @@ const logo = html`<svg width="30" height="30" viewBox="0 0 30 30" aria-hidden="t
 </svg>`;
 
 const officeName = (): string => say('碳迹运营后台', 'Tanji back office');
-
-/** Renders the view again after each window event of this name, and returns how many there were. */
-function useEvents(name: string): number {
-  const [count, setCount] = useState(0);
-  // useEffect would subscribe a frame later, and miss a change until then.
-  useLayoutEffect(() => {
-    const note = (): void => setCount((last) => last + 1);
-    addEventListener(name, note);
-    return () => removeEventListener(name, note);
-  }, []);
-  return count;
-}
-
-function switchLanguage(): void {
-  setLanguage(languageNow() === 'zh' ? 'en' : 'zh');
-  dispatchEvent(new Event('languagechange'));
-}
-
-const languageButton = (): View => html`<button
-  class="plain"
-  lang=${say('en', 'zh')}
-  onClick=${switchLanguage}
->
-  ${say('English', '中文')}
-</button>`;
 
 const brand = (name: string): View => html`<div class="brand">
   ${logo}
@@ -68,23 +44,20 @@ async function logOut(): Promise<void> {
 
 /** The node's pages that this member's staff use too. */
 function nodeLinks({ about }: OfficeContext): View {
-  const links: [string, string, boolean][] = [
-    ['report', say('运行报告', 'Report'), true],
-    ['shop', say('收银台与月度结算', 'Till and payouts'), true],
-    ['verifier', say('核查工作台', 'Verifier console'), about.parts.includes('verdicts')],
+  const links: [string, string][] = [
+    ['report', say('运行报告', 'Report')],
+    ['shop', say('收银台与月度结算', 'Till and payouts')],
   ];
-  return links
-    .filter(([, , isVisible]) => isVisible)
-    .map(
-      ([page, title]) => html`<a
-        class="outside"
-        href=${withLanguage(`${about.office.node}/#/${page}`)}
-        target="_blank"
-        rel="noreferrer"
-      >
-        ${title}
-      </a>`,
-    );
+  return links.map(
+    ([page, title]) => html`<a
+      class="outside"
+      href=${withLanguage(`${about.office.node}/#/${page}`)}
+      target="_blank"
+      rel="noreferrer"
+    >
+      ${title}
+    </a>`,
+  );
 }
 
 function Menu({
@@ -108,6 +81,12 @@ function Menu({
     ${brand(context.memberName(about.member))}
     ${offered.map(entry)}
     <hr />
+    ${about.parts.includes('verdicts') && context.may('data', 'manager') && html`<a
+      class="outside"
+      href="verifier#/verifier"
+    >
+      ${say('核查工作台', 'Verifier console')}
+    </a>`}
     ${nodeLinks(context)}
     <div class="me">
       <b>${staffName(me)}</b>

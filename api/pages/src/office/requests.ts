@@ -7,6 +7,7 @@ import { goodwillRequests } from './goodwill.js';
 import { rebindingRequests } from './rebinding.js';
 import type { OfficeContext } from './parts.js';
 import { invitationLink, staffPreview } from './staff.js';
+import { stationPreview } from './stations.js';
 import { cardRequests } from './support_cards.js';
 
 export interface RequestKind {
@@ -23,6 +24,7 @@ export const requestKinds = (): Record<string, RequestKind | undefined> => ({
   ...rebindingRequests(),
   ...goodwillRequests(),
   ...cardRequests(),
+  station: { title: say('修改车站里程', "Change a station's distances"), preview: stationPreview },
   staff_invitation: {
     title: say('邀请员工', 'Invite staff'),
     preview: staffPreview,

@@ -81,8 +81,8 @@ function taskRow(item: Item, task: Task, day: Day, context: OfficeContext): View
     <div class="go">
       ${href && html`<a
         class="button small"
-        href=${href.startsWith('#') ? href : withLanguage(href)}
-        target=${href.startsWith('#') ? undefined : '_blank'}
+        href=${href.startsWith('http') ? withLanguage(href) : href}
+        target=${href.startsWith('http') ? '_blank' : undefined}
         rel="noreferrer"
       >
         ${label}

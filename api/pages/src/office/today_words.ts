@@ -5,6 +5,7 @@ import { payableText } from '../parts/money.js';
 import { count, dayName, monthName, say, time } from '../text.js';
 import { alarmAdvice } from './cases_alarms.js';
 import { outcomeText } from './delivery_words.js';
+import { consoleLink } from './node_link.js';
 import type { OfficeContext } from './parts.js';
 import { requestKinds } from './requests.js';
 
@@ -245,7 +246,7 @@ const tasks: Record<string, Describe | undefined> = {
             '已超过一天，核查方没有告知原因',
             'For over a day, and no verifier has given a reason',
           ),
-      link: [`${about.office.node}/#/verifier`, say('去核证', 'Verify')],
+      link: [consoleLink(about), say('去核证', 'Verify')],
       page: `${about.office.node}/#/batches/${item.id}`,
     };
   },
@@ -266,7 +267,7 @@ const tasks: Record<string, Describe | undefined> = {
               `自动核证已于 ${day}暂停，提交结果后恢复`,
               `Automatic signing stopped on ${day}, and resumes after its result`,
             ),
-      link: [`${about.office.node}/#/verifier/samples/${month}`, say('去抽查', 'Check')],
+      link: [`${consoleLink(about)}/samples/${month}`, say('去抽查', 'Check')],
       isUrgent: due - now < 3 * 86_400,
     };
   },
