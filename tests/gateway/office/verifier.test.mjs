@@ -54,7 +54,7 @@ describe("the console in a verifier's office", () => {
     const body = { batch, verdict: 'accept', except: [], method: 'sample', draw: proof, level: 'limited', statement: 'checked', report: sha256('') };
     const envelope = JSON.stringify({ ...city.command('activity.attest', body, city.key('verifier'), 3), signatures: [] });
     await data.ok(`${path}/dry-run`, { act: 'attest', envelope });
-    assert.equal((await data.post(`${path}/dry-run`, { act: 'revoke', envelope })).status, 400);
+    assert.equal(refusal(await data.post(`${path}/dry-run`, { act: 'revoke', envelope })), '422 path_mismatch');
     assert.equal(await stateOf(batch), 'submitted');
     await city.apply('activity.attest', body, city.key('verifier'), 3);
 
