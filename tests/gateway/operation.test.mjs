@@ -67,6 +67,7 @@ describe('operation', () => {
       const cwd = `${city.folder}/${fresh()}`;
       assert.match(await gateway(`init --member ${member} --node ${wallet.node.url} --out ${cwd}`), /slow has recovery_days = 7/);
       assert.deepEqual(fs.readFileSync(`${cwd}/gateway.toml`, 'utf8').match(/^\[\w+\]/gm).sort(), [`[${part}]`, '[wallet]']);
+      assert.match(fs.readFileSync(`${cwd}/gateway.toml`, 'utf8'), part === 'rides' ? /daily_at += "04:00"/ : /daily_at += "06:00"/);
       assert.equal(fs.existsSync(`${cwd}/event-keys/`), part === 'rides');
       assert.doesNotMatch(await gateway('check', { cwd, status: 2 }), /not valid TOML|not a known field/);
     }
@@ -101,6 +102,8 @@ describe('operation', () => {
     assert.match(await gateway('check', { cwd, status: 2 }), /peers: the ledger has no member bkie/);
     edit('bkie', 'bike');
     assert.match(await gateway('check', { cwd }), /ready to run/);
+    edit('points_a_day = 100000', 'points_a_day = 9999');
+    assert.match(await gateway('check', { cwd }), /stop at 9999 points a day.* points_a_day = 100000 /);
 
     await typesOf('third', '--part rides');
     await metro.restart({ peers: undefined, rides: { terms: `${cwd}/consent.txt` } });

@@ -93,11 +93,16 @@ describe('uploads', () => {
     assert.equal(refusal(await put(id, 0, 'a')), '409 inbox_missing');
   });
 
-  test('sixteen uploads may be unfinished, each for a week', async () => {
+  test('sixteen uploads may be unfinished, each for a week or until its place is needed', async () => {
     const ids = Array.from({ length: 16 }, fresh);
     for (const id of ids) await put(id, 0, 'a');
     assert.equal(refusal(await put(fresh(), 0, 'a')), '429 too_many_uploads');
     assert.equal((await put(ids[0], 1, 'b')).status, 200);
+    const [idle, since] = [unfinished()[5], Date.now() / 1000 - 660];
+    fs.utimesSync(`${parts}/${idle}`, since, since);
+    assert.equal((await put(fresh(), 0, 'a')).status, 200);
+    assert.deepEqual([unfinished().length, unfinished().includes(idle)], [16, false]);
+    await hears(/abandoned upload was deleted unread/);
     const old = new Date(Date.now() - 7 * dayMs - 60_000);
     fs.utimesSync(`${parts}/${unfinished()[0]}`, old / 1000, old / 1000);
     assert.deepEqual(await metro.runJobs('rides_old_uploads'), []);

@@ -282,7 +282,7 @@ describe('wallet', () => {
     refused(await from('192.0.2.3'), 429, 'daily_limit_reached');
     refused(await wallet.post('/v1/users', { user: fresh(), policy, over_14: true }), 429, 'daily_limit_reached');
     assert.deepEqual([await city.leaves(), await wallet.sql('SELECT * FROM openings')], [leaves, []]);
-    for (const name of [/signups_of_address/, /recoveries/, /signups\b/]) await until(() => chat.of('wallet').some((line) => /⚠/.test(line) && name.test(line)));
+    for (const name of [/sign-ups from one network/, /account recoveries/, /new accounts/]) await until(() => chat.of('wallet').some((line) => /⚠/.test(line) && name.test(line)));
     assert.ok(!(await wallet.dump()).includes('192.0.2.'));
   });
 

@@ -151,6 +151,16 @@ describe('cases', () => {
     await setCount(0);
   });
 
+  test('a complaint reaches the shop also when it can no longer refund the order', async () => {
+    const me = await person({ cards: [], points: 1000 });
+    const { refund_days } = await city.get('/v1/offers/shop.coffee');
+    await shop.ok('/v1/offers/coffee', { refund_days: 0 });
+    const order = await coffeeOf(me);
+    await shop.ok('/v1/offers/coffee', { refund_days });
+    assert.deepEqual(await clerk.ok(`${await complain(me, { kind: 'code_invalid', order })}/forward`, {}), { delivery: 'forwarded' });
+    assert.equal((await seller.ok(`/v1/cases/${(await casesAt(shop, order))[0].id}`)).purchase.refundable, false);
+  });
+
   test('double clicks and a kill pay goodwill once, and a failed grant reopens the case', async () => {
     const [path, points] = [await complain(wang, { kind: 'other', text: 'Slow' }), await wang.points()];
     const dead = wallet.crash('after');

@@ -60,6 +60,7 @@ describe('coupons', () => {
     await page.fill('[name=use]', '在 App「卡券」中输入');
     await page.fill('[name=price]', '300');
     await page.fill('[name=closes_at]', new Date(Date.now() + 90 * 86_400_000).toISOString().slice(0, 10));
+    await page.fill('[name=valid_until]', new Date(Date.now() + 200 * 86_400_000).toISOString().slice(0, 10));
     await press(window, 'Create');
 
     await page.fill('[name=codes]', '8.80012E+17\n8.80013E+17');
@@ -78,7 +79,8 @@ describe('coupons', () => {
     await press(window, 'Import 1,000 codes');
     await shows(page, 'tr', /单车 7 天卡.*On sale/s);
 
-    const { offer } = (await city.get('/v1/offers?merchant=shop&limit=500')).data.find(({ title }) => title.zh === '单车 7 天卡');
+    const { offer, refund_days } = (await city.get('/v1/offers?merchant=shop&limit=500')).data.find(({ title }) => title.zh === '单车 7 天卡');
+    assert.ok([200, 201].includes(refund_days), `${refund_days}`);
     const customer = await openPages(await browser(), city.url, { ...phone, locale: 'en' });
     test.after(() => customer.context.close());
     await customer.page.clock.setSystemTime(Date.now());

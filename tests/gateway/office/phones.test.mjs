@@ -37,7 +37,7 @@ describe('the phone check', () => {
   let earlier;
   before(async () => {
     earlier = await person({ cards: [] });
-    await wallet.restart({ wallet: { login: { phone: true } } });
+    await wallet.restart({ wallet: { login: { phone: true }, signups_an_address: 0 } }); // verified numbers do not count
   });
   after(() => city.reset());
 

@@ -66,6 +66,48 @@ describe('staff', () => {
     await personAt(office, person.login).enrol(link, await codeFor(person, administrator));
   });
 
+  test('a clock that is minutes off is named, and neither locks nor pauses the login', async () => {
+    const [person, address] = [await hire(office, 'clerk'), newAddress()];
+    const codeIn = (seconds) => codeOf(person.secret, Math.floor((Date.now() / 1000 + seconds) / 30));
+    for (let tries = 0; tries < 6; tries += 1) assert.match((await logIn(person, codeIn(300), address)).body.detail, /clocks .* differ by about \d+ seconds/);
+    assert.doesNotMatch((await logIn({ ...person, password: fresh() }, codeIn(300))).body.detail, /clocks/);
+    assert.equal((await logIn(person, await person.nextCode(), address)).status, 200);
+  });
+
+  test('a trivial password keeps working, but cannot be chosen, and a change ends the other sessions', async () => {
+    const person = Object.assign(personAt(office), { password: '111111111111' });
+    const { token } = await person.enrol(await invite(office, person.login, 'clerk'));
+    await office.restart({ office: { careful_staff: true } });
+    assert.match((await enrol(await invite(office, personAt(office).login, 'clerk'), person)).text, /too easy to guess/);
+    await person.logIn();
+    const change = (password, current = person.password) => person.post('/v1/session/password', { current, password });
+    for (const trivial of ['123456789012', 'Password@2027', 'qwertyuiopasdf', '密码'.repeat(6), `${person.login}123!`]) {
+      assert.match((await change(trivial)).text, /too easy to guess/, trivial);
+    }
+    assert.equal((await change('tram mango river')).status, 200);
+    assert.equal(refusal(await askOffice(office, 'GET', '/v1/session', undefined, { token })), '401 session_invalid');
+    assert.deepEqual(statuses(await Promise.all(Array.from({ length: 6 }, () => change(fresh())))), [403, 403, 403, 403, 403, 429]);
+    await Object.assign(person, { password: 'tram mango river' }).logIn();
+  });
+
+  test('the last administrator or manager goes only on purpose', async () => {
+    await office.restart({ office: { careful_staff: true } });
+    const [administrator, manager] = [await hire(office, 'administrator'), await hire(office, 'manager')];
+    const lockOthers = (codes) => office.sql(`UPDATE staff SET wrong_codes = ${codes} WHERE id < ${administrator.number}`);
+    await lockOthers(5);
+    const path = `/v1/staff/${administrator.number}`;
+    assert.equal(refusal(await manager.post(`${path}/disable`)), '409 last_of_role');
+    assert.equal(refusal(await administrator.post(`/v1/staff/${manager.number}/disable`)), '409 last_of_role');
+    for (const [verb, body] of [['reset', {}], ['roles', { roles: ['clerk'] }]]) {
+      assert.equal(refusal(await administrator.post(`${path}/${verb}`, body)), '409 last_of_role');
+      const { approval } = await administrator.ok(`${path}/${verb}`, { ...body, allow_last: true });
+      assert.equal((await manager.ok(`/v1/cases/${approval}`)).request.preview.last_administrator, true);
+      await manager.ok(`/v1/cases/${approval}/close`, {});
+    }
+    assert.equal((await manager.ok(`${path}/disable`, { allow_last: true })).state, 'disabled');
+    await lockOthers(0);
+  });
+
   test('a change of staff needs an administrator and a manager, names its preview, and executes once', async () => {
     const [administrator, manager, auditor] = await Promise.all(['administrator', 'manager', 'auditor'].map((role) => staffOf(office, role)));
     const person = personAt(office);

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { describe, test } from 'node:test';
-import { city, wallet } from '../city.mjs';
+import { city, verifier, wallet } from '../city.mjs';
 import { look, openOffice, press, skip, textIn } from './browser.mjs';
-import { codeOf, staffOf } from './office.mjs';
+import { codeOf, hire, staffOf } from './office.mjs';
 
 function fromBase32(text) {
   const bits = [...text.replaceAll(' ', '')].map((letter) => 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'.indexOf(letter).toString(2).padStart(5, '0'));
@@ -57,5 +57,26 @@ describe('staff in the browser', { skip }, () => {
     const [download] = await Promise.all([page.waitForEvent('download'), press(auditor, 'Export')]);
     const actions = fs.readFileSync(await download.path(), 'utf8').match(/POST [\w/]+/g);
     assert.deepEqual(actions, ['POST /v1/session', 'POST /v1/session/end', 'POST /v1/session/enrol']);
+
+    await press(auditor, 'Change password');
+    await page.fill('[name=current]', '十二个字的密码十二个字的');
+    for (const field of ['password', 'again']) await page.fill(`[name=${field}]`, 'tram mango river');
+    await look(auditor, 'password');
+    await press(auditor, 'Save');
+    assert.match(await textIn(auditor, 'dialog'), /password is changed/);
+  });
+
+  test('disabling the last administrator needs a confirmation', async (test) => {
+    const last = await hire(verifier, 'administrator');
+    const manager = await openOffice(test, await staffOf(verifier, 'manager'), '#/staff');
+    await verifier.sql(`UPDATE staff SET wrong_codes = 5 WHERE id <> ${last.number}`);
+    test.after(() => verifier.sql('UPDATE staff SET wrong_codes = 0'));
+    const row = `tr:has-text("${last.login}")`;
+    await press(manager, 'Disable', manager.page.locator(row));
+    await press(manager, 'Disable now');
+    assert.match(await textIn(manager, '[role=alert]'), /Invite a successor first/);
+    await manager.page.getByLabel(/^Continue although/).check();
+    await press(manager, 'Disable now');
+    assert.match(await textIn(manager, row), /Disabled/);
   });
 });

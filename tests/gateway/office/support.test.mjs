@@ -125,8 +125,12 @@ describe('customer service', () => {
 
     assert.equal(refusal(await find(guesser, '2046')), '400 fields_invalid');
     await guesser.ok('/v1/people/find', { query: me.account });
-    const guesses = await Promise.all([...Array(11).fill(null).map(fresh), '13900000000'].map((query) => find(guesser, query)));
+    const guesses = await Promise.all(Array.from({ length: 12 }, () => find(guesser, fresh())));
     assert.deepEqual(guesses.map(refusal).sort(), [...Array(10).fill('404 person_unknown'), ...Array(2).fill('429 search_paused')]);
+    for (const query of ['13900000000', replaced]) {
+      for (let n = 0; n < 10; n += 1) assert.equal(refusal(await find(guesser, query)), '404 person_unknown', 'each kind has its own count');
+      assert.equal(refusal(await find(guesser, query)), '429 search_paused');
+    }
     assert.equal(refusal(await find(guesser, slowCode)), '429 search_paused');
 
     await city.advance(25 * 60);

@@ -12,6 +12,7 @@
 #include "tools/lib/base/format.h"
 #include "tools/lib/client/key_request.h"
 #include "tools/lib/client/present_members.h"
+#include "tools/lib/client/suggested_limits.h"
 
 #include <ostream>
 #include <thread>
@@ -29,13 +30,14 @@ key          = {key}
 secret       = "gateway.secret"  # back it up, and never change it
 token_secret = "token.secret"    # replacing it ends all logins
 database     = "gateway.sqlite"  # or "postgresql://USER@HOST/DATABASE"
-daily_at     = "04:00"
+daily_at     = "{daily_at}"
+points_a_day = {points}  # that one API key or clerk may refund or reserve
 careful_recovery = true          # after a restore, outdated work waits for `tanji-gateway recover`
 trusted_proxies = ["127.0.0.1", "::1"]  # your TLS proxy, which must set X-Forwarded-For
 # chat    = "https://robot.example/send?key=…"
 # peers   = {{ wallet = "https://gateway.wallet.example" }}
 # webhook = {{ url = "https://app.example/tanji", secret = "whsec_{webhook}" }}
-# office  = {{ listen = "127.0.0.1:8471" }}
+# office  = {{ listen = "127.0.0.1:8471", careful_staff = true }}
 )";
 
 struct InitOptions {
@@ -150,11 +152,16 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
     for (const auto url : std::views::split(options.node, ',')) {
         nodes.push_back(Json(std::string_view(url.begin(), url.end())).text());
     }
+    const bool verifies = std::ranges::count(parts, "verdicts", &Part::name) > 0;
     std::string settings = fmt::format(
         first_settings,
         fmt::arg("listen", Json(options.listen).text()),
         fmt::arg("nodes", fmt::join(nodes, ", ")),
         fmt::arg("key", Json(options.key).text()),
+        fmt::arg("daily_at", verifies ? "06:00" : "04:00"),  // verifiers run after providers
+        fmt::arg(
+            "points", genesis ? tools::default_points_a_day : tools::suggested_points_a_day(remote)
+        ),
         fmt::arg("webhook", to_base64(random_bytes(32)))
     );
     const std::vector<std::string> kept =
@@ -190,6 +197,8 @@ void init_gateway(tools::CliContext& tool, const InitOptions& options) {
         }
     };
     fill("{member}", options.member);
+    const tools::DailyGrams grams = genesis ? tools::DailyGrams() : tools::daily_grams_of(remote);
+    fill("{grams}", std::to_string(grams.suggested));
     if (!genesis) {
         if (const auto programmes = remote.get_list("/v1/programmes"); programmes.size() == 1) {
             fill("\"green-points\"", Json(programmes.front().text_in("slug")).text());

@@ -1,6 +1,7 @@
 #include "tools/gateway/core/gateway.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/daily_limits.h"
 #include "tools/gateway/core/database_watch.h"
 #include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/recovery.h"
@@ -324,7 +325,7 @@ void Gateway::limit(std::string_view name, std::int64_t amount, std::int64_t max
         throw Problem(
             429,
             "daily_limit_reached",
-            tr("the daily limit for {} is reached: {}", what, max),
+            tr("the daily limit for {} is reached: {}", counted_by(what), max),
             json_object({{"limit", what}})
         );
     }

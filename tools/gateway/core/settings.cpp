@@ -2,6 +2,7 @@
 // FieldReader validates it like a request and reports every unknown or invalid setting at once.
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/daily_limits.h"
 #include "tools/gateway/core/database_watch.h"
 #include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/recovery.h"
@@ -76,7 +77,7 @@ ListenAddress read_listen_address(FieldReader& in, std::string_view usual) {
     return {address, port.value_or(0)};
 }
 
-std::map<std::string, ApiKey> read_api_keys(FieldReader& settings) {
+std::map<std::string, ApiKey> read_api_keys(FieldReader& settings, DefaultPointLimit& limit) {
     std::map<std::string, ApiKey> keys;
     for (FieldReader& in : settings.objects("api_key")) {
         ApiKey key{
@@ -85,9 +86,13 @@ std::map<std::string, ApiKey> read_api_keys(FieldReader& settings) {
         if (key.scopes.empty()) {
             in.error("scopes", tr("is required"));
         }
+        const bool moves_points = contains(key.scopes, "refund") || contains(key.scopes, "reserve");
+        limit.is_used = limit.is_used || (moves_points && !in.has("points_a_day"));
         for (const auto& [what, usual] :
-             {std::pair("points", 100'000), {"tickets", 5'000}, {"users", 1'000}, {"codes", 1'000}
-             }) {
+             {std::pair("points", limit.points),
+              {"tickets", 5'000},
+              {"users", 1'000},
+              {"codes", 1'000}}) {
             key.limits[what] =
                 in.integer(fmt::format("{}_a_day", what), 0, FieldReader::integer_max, usual);
         }
@@ -174,6 +179,7 @@ Gateway::Gateway(const std::filesystem::path& settings_file, std::vector<Part> p
       core_(std::make_unique<Core>()) {
     Core& core = *core_;
     core.folder = std::filesystem::absolute(settings_file).parent_path();
+    add_point_limit(*this, settings_);
     read_server_settings();
     language_ = settings_.word("language", {"zh", "en"}, "zh");
     core.round = std::chrono::milliseconds(settings_.integer("round_ms", 10, 3'600'000, 5'000));
@@ -308,7 +314,7 @@ void Gateway::read_server_settings() {
     }
     core.requests_a_second =
         static_cast<std::uint32_t>(settings_.integer("requests_a_second", 0, 1'000'000, 50));
-    core.api_keys = read_api_keys(settings_);
+    core.api_keys = read_api_keys(settings_, state<DefaultPointLimit>());
 }
 
 void Gateway::open_office(FieldReader& in, Office office) {

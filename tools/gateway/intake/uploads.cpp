@@ -21,6 +21,7 @@ namespace fs = std::filesystem;
 
 constexpr std::uintmax_t uploaded_bytes_max = 4ULL << 30U;
 constexpr std::ptrdiff_t open_uploads_max = 16;
+constexpr std::chrono::minutes upload_idle_max{10};
 
 fs::path upload_folder(Gateway& gateway) {
     return gateway.state<RideSetup>().settings.inbox / ".uploads";
@@ -29,6 +30,36 @@ fs::path upload_folder(Gateway& gateway) {
 // Other users write to the inbox, and could put a link there.
 bool is_real_folder(const fs::path& path) {
     return fs::is_directory(fs::symlink_status(path));
+}
+
+// Returns whether another upload may begin. At the limit, it deletes the one that has been idle
+// longest, because a sender that has lost an upload's ID cannot discard it.
+bool make_room_for_upload(Gateway& gateway) {
+    const fs::path folder = upload_folder(gateway);
+    std::vector<std::string> names = tools::file_names(folder);
+    std::erase_if(names, [](const std::string& name) { return name.contains('.'); });
+    if (std::ssize(names) < open_uploads_max) {
+        return true;
+    }
+    const auto changed_at = [&](const std::string& name) {
+        std::error_code gone;
+        return fs::last_write_time(folder / name, gone);
+    };
+    const std::string oldest = *std::ranges::min_element(names, {}, changed_at);
+    bool is_deleted = false;
+    gateway.db().exclusively("upload " + oldest, false, [&] {
+        const bool is_idle =
+            changed_at(oldest) < fs::file_time_type::clock::now() - upload_idle_max;
+        is_deleted = is_idle && is_real_folder(folder) && fs::remove(folder / oldest);
+    });
+    if (is_deleted) {
+        gateway.alarm(
+            "file_abandoned",
+            oldest,
+            tr("an abandoned upload was deleted unread, to make room for a new one")
+        );
+    }
+    return is_deleted;
 }
 
 Json append_part(Gateway& gateway, Call& call, const fs::path& file) {
@@ -44,12 +75,11 @@ Json append_part(Gateway& gateway, Call& call, const fs::path& file) {
     const bool fits = size + added.size() <= uploaded_bytes_max;
     need(fits, 413, "too_large", tr("an upload may have at most {} bytes", uploaded_bytes_max));
     const fs::path folder = upload_folder(gateway);
-    const auto is_upload = [](const std::string& name) { return !name.contains('.'); };
     need(
-        is_open || std::ranges::count_if(tools::file_names(folder), is_upload) < open_uploads_max,
+        is_open || make_room_for_upload(gateway),
         429,
         "too_many_uploads",
-        tr("{} uploads are unfinished: finish or discard one", open_uploads_max)
+        tr("{} uploads are in progress: try again in ten minutes", open_uploads_max)
     );
     ::mkdir(folder.c_str(), 0700);
     constexpr int flags = O_WRONLY | O_APPEND | O_CREAT | O_NOFOLLOW | O_CLOEXEC;

@@ -1,6 +1,7 @@
 #include "tools/gateway/office/login_factors.h"
 
 #include "ledger/base/crypto.h"
+#include "ledger/base/text.h"
 #include "tools/gateway/core/bulkhead.h"
 #include "tools/gateway/core/fields.h"
 
@@ -12,7 +13,12 @@
 namespace tanji::gateway {
 namespace {
 
-constexpr TimeS totp_step_s = 30;
+constexpr int password_parts_min = 7;
+constexpr std::string_view guessable_text =
+    "01234567890 09876543210 112233445566778899 abcdefghijklmnopqrstuvwxyz !@#$%^&*() "
+    "zyxwvutsrqponmlkjihgfedcba qwertyuiop asdfghjkl zxcvbnm 1qaz2wsx3edc4rfv qazwsxedcrfv "
+    "1q2w3e4r5t6y7u a1b2c3d4e5f6 password p@ssw0rd administrator welcome iloveyou woaini 5201314 "
+    "tanji";
 
 Bulkhead::Permit hashing_permit() {
     static Bulkhead hashes(2, 64);
@@ -74,9 +80,25 @@ bool is_password_of(const std::string& hash, std::string_view password) {
     return crypto_pwhash_argon2id_str_verify(hash.c_str(), password.data(), password.size()) == 0;
 }
 
-std::optional<std::int64_t> step_of_code(ByteView secret, std::string_view code, TimeS time) {
+bool is_trivial_password(std::string_view password, std::string_view login) {
+    const std::string text = fmt::format("{} {} {}", guessable_text, login, lowercase(password));
+    int parts = 0;
+    for (std::size_t at = text.size() - password.size(); at < text.size();) {
+        std::size_t known = 0;  // the bytes from here on that also begin earlier
+        while (at + known < text.size() && text.find(text.substr(at, known + 1)) < at) {
+            ++known;
+        }
+        parts += (text[at] & 0xC0) != 0x80 ? 1 : 0;
+        at += known >= 3 ? known : 1;
+    }
+    return parts < password_parts_min;
+}
+
+std::optional<std::int64_t> step_of_code(
+    ByteView secret, std::string_view code, TimeS time, std::int64_t reach
+) {
     const std::int64_t current = time / totp_step_s;
-    for (const std::int64_t step : {current + 1, current, current - 1}) {
+    for (std::int64_t step = current + reach; step >= current - reach; --step) {
         if (constant_time_equal(one_time_code(secret, step), code)) {
             return step;
         }

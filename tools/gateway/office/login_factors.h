@@ -18,7 +18,14 @@ std::string hash_password(std::string_view password);
 // With an empty hash this returns false, but takes as long, so that timing reveals no login.
 bool is_password_of(const std::string& hash, std::string_view password);
 
-// The time step that has this code, if it is the current one or a neighbour.
-std::optional<std::int64_t> step_of_code(ByteView secret, std::string_view code, TimeS time);
+// Whether it has fewer than seven parts, where a repetition, a sequence, a keyboard row, a common
+// word or the login is one part.
+bool is_trivial_password(std::string_view password, std::string_view login);
+
+inline constexpr TimeS totp_step_s = 30;
+// The time step that has this code, if it is at most `reach` steps from the current one.
+std::optional<std::int64_t> step_of_code(
+    ByteView secret, std::string_view code, TimeS time, std::int64_t reach = 1
+);
 
 }  // namespace tanji::gateway

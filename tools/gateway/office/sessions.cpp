@@ -74,18 +74,18 @@ Json log_in_staff(Gateway& gateway, const Call& call) {
         charge_login_attempt(gateway, address_counter, failures_of_address_max);
         charge_login_attempt(gateway, login_counter, failures_of_login_max);
     });
-    const auto person = db.one("SELECT id, password, totp FROM staff WHERE login = $1", {login});
+    const auto person = db.one("SELECT * FROM staff WHERE login = $1", {login});
     const bool knows_password = is_password_of(person ? person->text("password") : "", password);
     const bool is_held = knows_password && is_staff_held(gateway, person->integer("id"));
-    bool is_authentic = false;
+    CodeCheck check;
     Json session = nullptr;
     db.transaction([&] {
-        is_authentic = knows_password && accept_totp_code(gateway, person.value(), code);
-        if (is_authentic) {
+        check = knows_password ? accept_totp_code(gateway, person.value(), code) : CodeCheck();
+        if (check.is_accepted || check.clock_error > 0) {
             db.run("UPDATE login_failures SET n = n - 1 WHERE id = $1", {address_counter});
             db.run("DELETE FROM login_failures WHERE id = $1", {login_counter});
         }
-        if (is_authentic && !is_held) {
+        if (check.is_accepted && !is_held) {
             session = begin_session(gateway, call, person->integer("id"));
         } else {
             const std::int64_t number = person ? person->integer("id") : 0;
@@ -96,13 +96,56 @@ Json log_in_staff(Gateway& gateway, const Call& call) {
         }
     });
     need(
-        is_authentic,
+        check.is_accepted,
         401,
         "login_refused",
-        tr("the login, password or code is wrong, or the code was used")
+        check.clock_error > 0
+            ? tr("The clocks of your phone and the server differ by about {} seconds. Check the "
+                 "phone's time; if it is right, tell your IT staff",
+                 check.clock_error)
+            : tr("the login, password or code is wrong, or the code was used")
     );
     need_not_held(is_held);
     return session;
+}
+
+std::string read_new_password(FieldReader& in, const std::string& login, bool refuses_trivial) {
+    std::string password = in.text("password");
+    const auto begins_character = [](char c) { return (c & 0xC0) != 0x80; };
+    if (std::ranges::count_if(password, begins_character) < password_characters_min) {
+        in.error("password", tr("must have at least {} characters", password_characters_min));
+    } else if (refuses_trivial && is_trivial_password(password, login)) {
+        in.error(
+            "password",
+            tr("is too easy to guess: avoid repetitions, sequences, common words and your login")
+        );
+    }
+    return password;
+}
+
+// Ends the person's other sessions. Guesses are limited, because a session may be left unattended.
+Json change_password(Gateway& gateway, const Call& call) {
+    Database& db = gateway.db();
+    const std::int64_t number = call.staff.value().number;
+    const Row person = db.one("SELECT * FROM staff WHERE id = $1", {number}).value();
+    FieldReader in = call.fields();
+    const std::string current = in.text("current");
+    const std::string password = read_new_password(in, person.text("login"), true);
+    in.finish();
+    const std::string counter = fmt::format("password {}", number);
+    db.transaction([&] { charge_login_attempt(gateway, counter, failures_of_login_max); });
+    const bool knows_password = is_password_of(person.text("password"), current);
+    const std::string hash = knows_password ? hash_password(password) : "";
+    db.transaction([&] {
+        const bool is_replaced = knows_password && replace_staff_password(db, person, hash);
+        need(is_replaced, 403, "password_wrong", tr("The current password is wrong"));
+        db.run("DELETE FROM login_failures WHERE id = $1", {counter});
+        db.run(
+            "DELETE FROM sessions WHERE staff = $1 AND token <> $2",
+            {number, gateway.token_mac({"session", call.bearer})}
+        );
+    });
+    return json_object({});
 }
 
 // The browser chooses the TOTP secret, so whoever passes the link on never sees it.
@@ -127,11 +170,8 @@ Json enrol_staff(Gateway& gateway, const Call& call) {
     const bool is_first = person->is_null("login");
     const std::string login = is_first ? read_login(in) : person->text("login");
     const std::string name = is_first ? in.text("name", 64) : person->text("name");
-    const std::string password = in.text("password");
-    const auto begins_character = [](char c) { return (c & 0xC0) != 0x80; };
-    if (std::ranges::count_if(password, begins_character) < password_characters_min) {
-        in.error("password", tr("must have at least {} characters", password_characters_min));
-    }
+    const std::string password =
+        read_new_password(in, login, gateway.state<OfficeSettings>().has_careful_staff);
     const Bytes secret = from_hex(in.hex("secret", 40)).value();
     const auto step = step_of_code(secret, in.text("code", 16), now());
     if (!step) {
@@ -197,6 +237,7 @@ void add_sessions(Gateway& gateway) {
     };
     route("POST /v1/session", staff_role::no_login, log_in_staff);
     route("POST /v1/session/enrol", staff_role::no_login, enrol_staff);
+    route("POST /v1/session/password", staff_role::any, change_password);
     gateway.office_route("GET /v1/session", staff_role::any, [&gateway](const Call& call) {
         return staff_json(gateway, call.staff.value().number);
     });

@@ -1,7 +1,7 @@
-// Logins of staff. One request carries password and code, and all failures look alike. A stranger's
-// failures pause only their own address, so they cannot lock anyone out. A conditional update
-// stores a code's time step, so it works once on all instances. A session is a bearer token, stored
-// as a digest, which ends after 30 idle minutes or 12 hours.
+// Logins of staff. One request carries password and code, and all wrong ones look alike. A
+// stranger's failures pause only their own address, so they cannot lock anyone out. A conditional
+// update stores a code's time step, so it works once on all instances. A session is a bearer token,
+// stored as a digest, which ends after 30 idle minutes or 12 hours.
 
 #pragma once
 

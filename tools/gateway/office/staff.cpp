@@ -16,6 +16,7 @@ namespace {
 constexpr TimeS invitation_life_s = 86'400;
 // So many wrong codes in a row, each with the right password, lock a login until it is reset.
 constexpr std::int64_t wrong_codes_max = 5;
+constexpr TimeS clock_error_max_s = 600;
 
 std::vector<std::string> names_of_roles(StaffRoles roles) {
     std::vector<std::string> names = staff_role_names();
@@ -140,6 +141,30 @@ std::string new_invitation_code() {
     return random_id().substr(0, 12);
 }
 
+bool read_allow_last(Gateway& gateway, FieldReader& in) {
+    return in.boolean("allow_last", !gateway.state<OfficeSettings>().has_careful_staff);
+}
+
+// Returns whether only this person can log in with the role, and throws unless that is allowed.
+// REQUIRES: inside a transaction.
+bool check_last_of_role(Gateway& gateway, std::int64_t number, StaffRoles role, bool is_allowed) {
+    gateway.db().lock("staff");
+    const auto holders = gateway.db().all(
+        "SELECT id FROM staff WHERE (roles & $1) <> 0 AND password IS NOT NULL AND wrong_codes < "
+        "$2",
+        {role, wrong_codes_max}
+    );
+    const bool is_last = holders.size() == 1 && holders.front().integer("id") == number;
+    need(
+        !is_last || is_allowed,
+        409,
+        "last_of_role",
+        tr("Nobody else has this person's role, so staff could then be invited or reset only at "
+           "the server's terminal. Invite a successor first")
+    );
+    return is_last;
+}
+
 Json list_staff(Gateway& gateway, const Call& call) {
     auto rows = gateway.db().all(
         "SELECT * FROM staff WHERE id > $1 ORDER BY id LIMIT $2",
@@ -170,11 +195,19 @@ Json invite_new_staff(Gateway& gateway, const Call& call) {
 }
 
 Json reset_staff(Gateway& gateway, const Call& call) {
-    call.fields().finish();
+    FieldReader in = call.fields();
+    const bool allows_last = read_allow_last(gateway, in);
+    in.finish();
     Invitation invitation;
     gateway.db().transaction([&] {
         const Row person = staff_in_path(gateway, call);
-        const Json preview = staff_row_json(person).add("state", state_of_staff(gateway, person));
+        Json preview = staff_row_json(person).add("state", state_of_staff(gateway, person));
+        // Only an administrator could read the new invitation's code.
+        if (check_last_of_role(
+                gateway, person.integer("id"), staff_role::administrator, allows_last
+            )) {
+            preview.add("last_administrator", true);
+        }
         need_approval(gateway, call, {.kind = "staff_reset", .preview = preview});
         invitation =
             invite(gateway, person.integer("id"), person.text("login"), new_invitation_code());
@@ -185,6 +218,7 @@ Json reset_staff(Gateway& gateway, const Call& call) {
 Json change_roles(Gateway& gateway, const Call& call) {
     FieldReader in = call.fields();
     const StaffRoles roles = read_roles(in);
+    const bool allows_last = read_allow_last(gateway, in);
     in.finish();
     gateway.db().transaction([&] {
         const Row person = staff_in_path(gateway, call);
@@ -194,7 +228,11 @@ Json change_roles(Gateway& gateway, const Call& call) {
             "own_request",
             tr("another manager must approve a change of your roles")
         );
-        const Json preview = staff_row_json(person).add("new_roles", names_of_roles(roles));
+        Json preview = staff_row_json(person).add("new_roles", names_of_roles(roles));
+        const StaffRoles lost = staff_role::administrator & ~roles;
+        if (check_last_of_role(gateway, person.integer("id"), lost, allows_last)) {
+            preview.add("last_administrator", true);
+        }
         need_approval(gateway, call, {.kind = "staff_roles", .preview = preview});
         gateway.db().run(
             "UPDATE staff SET roles = $2 WHERE id = $1", {person.integer("id"), roles}
@@ -205,7 +243,9 @@ Json change_roles(Gateway& gateway, const Call& call) {
 
 // Disabling needs no approval, so that a stolen login ends at once.
 Json disable_at_once(Gateway& gateway, const Call& call) {
-    call.fields().finish();
+    FieldReader in = call.fields();
+    const bool allows_last = read_allow_last(gateway, in);
+    in.finish();
     const std::int64_t number = staff_in_path(gateway, call).integer("id");
     need(
         number != call.staff.value().number,
@@ -214,6 +254,8 @@ Json disable_at_once(Gateway& gateway, const Call& call) {
         tr("you cannot disable your own login")
     );
     gateway.db().transaction([&] {
+        check_last_of_role(gateway, number, staff_role::administrator, allows_last);
+        check_last_of_role(gateway, number, staff_role::manager, allows_last);
         disable_staff(gateway, number);
         gateway.outbox().queue_chat(
             fmt::format("disabled {}", call.audit_row),
@@ -408,16 +450,22 @@ bool accept_staff_invitation(Database& db, const std::string& digest, const Enro
     return changed == 1;
 }
 
-bool accept_totp_code(Gateway& gateway, const Row& person, const std::string& code) {
+CodeCheck accept_totp_code(Gateway& gateway, const Row& person, const std::string& code) {
     Database& db = gateway.db();
     const std::int64_t number = person.integer("id");
-    const auto step = step_of_code(gateway.decrypt("totp", person.text("totp")), code, now());
-    if (step) {
-        return db.run(
-                   "UPDATE staff SET totp_step = $2, wrong_codes = 0 WHERE id = $1 AND totp_step < "
-                   "$2 AND wrong_codes < $3 AND password = $4",
-                   {number, *step, wrong_codes_max, person.text("password")}
-               ) == 1;
+    const std::string secret = gateway.decrypt("totp", person.text("totp"));
+    if (const auto step = step_of_code(secret, code, now())) {
+        const std::int64_t changed = db.run(
+            "UPDATE staff SET totp_step = $2, wrong_codes = 0 WHERE id = $1 AND totp_step < "
+            "$2 AND wrong_codes < $3 AND password = $4",
+            {number, *step, wrong_codes_max, person.text("password")}
+        );
+        return {.is_accepted = changed == 1};
+    }
+    if (const auto step = step_of_code(secret, code, now(), clock_error_max_s / totp_step_s)) {
+        const bool is_usable =
+            *step > person.integer("totp_step") && person.integer("wrong_codes") < wrong_codes_max;
+        return {.clock_error = is_usable ? std::abs(now() / totp_step_s - *step) * totp_step_s : 0};
     }
     const auto counted = db.one(
         "UPDATE staff SET wrong_codes = wrong_codes + 1 WHERE id = $1 RETURNING wrong_codes",
@@ -432,7 +480,12 @@ bool accept_totp_code(Gateway& gateway, const Row& person, const std::string& co
                number)
         );
     }
-    return false;
+    return {};
+}
+
+bool replace_staff_password(Database& db, const Row& person, const std::string& hash) {
+    const char* const sql = "UPDATE staff SET password = $3 WHERE id = $1 AND password = $2";
+    return db.run(sql, {person.integer("id"), person.text("password"), hash}) == 1;
 }
 
 void record_staff_login(Database& db, std::int64_t number, TimeS time) {

@@ -60,9 +60,16 @@ struct Enrolment {
 // Replaces the invitation with the person's factors. Returns false if nobody has its digest any
 // more, as after a concurrent enrolment.
 bool accept_staff_invitation(Database& db, const std::string& digest, const Enrolment& person);
-// Uses up a one-time code, or counts a wrong one. Also returns false if the login is locked, or was
-// reset since `person` was read. REQUIRES: the password was right.
-bool accept_totp_code(Gateway& gateway, const Row& person, const std::string& code);
+struct CodeCheck {
+    bool is_accepted = false;
+    TimeS clock_error = 0;  // if only the difference of the clocks refuses the code
+};
+// Uses up a one-time code, or counts a wrong one. A code from within ten minutes is not counted.
+// Also refuses if the login is locked, or was reset since `person` was read. REQUIRES: the password
+// was right.
+CodeCheck accept_totp_code(Gateway& gateway, const Row& person, const std::string& code);
+// Returns false if the login was reset or disabled since `person` was read.
+bool replace_staff_password(Database& db, const Row& person, const std::string& hash);
 void record_staff_login(Database& db, std::int64_t number, TimeS time);
 // Adds or enables the demo's person with this role, and returns their number. They have no factors.
 // Their login has a blank, so no real person can have it.

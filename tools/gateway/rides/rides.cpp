@@ -21,6 +21,7 @@
 #include "tools/gateway/rides/held_rides.h"
 #include "tools/gateway/rides/summary.h"
 #include "tools/lib/base/files.h"
+#include "tools/lib/client/suggested_limits.h"
 #include "tools/lib/rides/record_maker.h"
 #include "tools/lib/rides/table_map.h"
 #include "tools/lib/table/number_column.h"
@@ -40,6 +41,7 @@ programme = "green-points"
 event_keys = "event-keys"   # a folder with the ledger's event keys
 terms = "consent.txt"
 strict = true               # holds suspect files, and refuses impossible rides
+grams_a_person_and_day = {grams}  # the verifier's value
 inbox = "inbox"             # under systemd, other users can only reach /var/spool/tanji-gateway
 files = ["*.csv", "*.tsv", "*.txt", "*.json", "*.jsonl", "*.xml", "*.xlsx", "*.gz", "*.zip"]
 )";
@@ -228,7 +230,8 @@ RideSettings read_ride_settings(Gateway& gateway, FieldReader& in) {
         .event_keys = gateway.path(in, "event_keys"),
         .inbox = in.has("inbox") ? gateway.path(in, "inbox") : "",
         .inbox_quiet_s = in.integer("inbox_quiet_s", 0, tools::day_s, 60),
-        .daily_grams = in.integer("grams_a_person_and_day", 1, 1'000'000'000, 8'000),
+        .daily_grams =
+            in.integer("grams_a_person_and_day", 1, 1'000'000'000, tools::default_grams_a_day),
         .is_strict = in.boolean("strict", false),
     };
     for (FieldReader& other : in.objects("scene")) {

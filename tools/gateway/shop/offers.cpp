@@ -147,7 +147,8 @@ Json change_own_offer(Gateway& gateway, Call& call) {
     );
     const std::string offer = offer_in_path(gateway, call);
     const bool is_basic = std::ranges::all_of(*call.body.object(), [](const JsonMember& field) {
-        return field.name == "price" || field.name == "closes_at" || field.name == "close";
+        return field.name == "price" || field.name == "closes_at" || field.name == "refund_days" ||
+               field.name == "close";
     });
     need_offer_role(call, [&] { return is_basic && suits_coupons(read_offer(gateway, offer)); });
     if (!revises) {

@@ -3,6 +3,7 @@
 #include "ledger/base/crypto.h"
 #include "ledger/carbon/points/offer.h"
 #include "ledger/carbon/points/pickup_code.h"
+#include "tools/gateway/core/daily_limits.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/users/users.h"
 
@@ -284,9 +285,11 @@ void add_shop(Gateway& gateway, FieldReader& section) {
     route("POST /v1/redemptions/confirm", "sell", confirm_by_code);
     route("POST /v1/redemptions/{id}/release", "sell", release_own_redemption);
     route("GET /v1/redemptions/{id}", "sell", show_own_redemption);
-    std::int64_t staff_points = 100'000;
+    DefaultPointLimit& limit = gateway.state<DefaultPointLimit>();
+    std::int64_t staff_points = limit.points;
     if (gateway.has("office")) {
         FieldReader office = gateway.section("office");
+        limit.is_used = limit.is_used || !office.has("refund_points_a_day");
         staff_points = office.integer("refund_points_a_day", 0, 1'000'000'000, staff_points);
     }
     const auto refund = [&gateway, staff_points](Call& call) {

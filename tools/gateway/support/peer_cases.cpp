@@ -22,11 +22,17 @@ Message read_reply_text(FieldReader& in) {
 }
 
 // A merchant cannot see an order's custodian. So the sender proves that it can read the order,
-// which the ledger shows to no other operator.
-std::string proof_of_order(const std::string& sender, const JsonValue& order) {
+// which the ledger shows to no other operator. The merchant sees the secrets only while it can
+// confirm or refund the order, and later expects a proof without them.
+std::string proof_of_order(
+    const std::string& sender, const JsonValue& order, bool has_secrets = true
+) {
     const std::string secrets =
         member_of(order, "pickup").text_in("commitment") + order.text_in("box");
-    return sha256(fmt::format("{} {} {}", sender, order.text_in("offer"), secrets)).hex();
+    return sha256(
+               fmt::format("{} {} {}", sender, order.text_in("offer"), has_secrets ? secrets : "")
+    )
+        .hex();
 }
 
 // --- At the operator ---
@@ -38,26 +44,39 @@ std::string delivery_of_case(const Answer& answer) {
     return answer.status >= 400 && answer.status < 500 ? "refused" : "no_answer";
 }
 
+// `order` is null unless the case is about one.
+Answer send_case(
+    Gateway& gateway, const std::string& peer, const Json& message, const JsonValue& order
+) {
+    const auto send = [&](bool has_secrets) {
+        Json proven = message;
+        if (!order.is_null()) {
+            proven.add("proof", proof_of_order(gateway.member(), order, has_secrets));
+        }
+        return gateway.outbox().ask_peer_for_page(peer, "case", proven);
+    };
+    const Answer answer = send(true);
+    return answer.code() == "redemption_unknown" ? send(false) : answer;
+}
+
 Json forward_case(Gateway& gateway, Call& call) {
     const Row row = workable_case(gateway, call, "citizen");
     call.fields().finish();
     Json message = json_object({{"case", reference_of_case(row)}, {"kind", row.text("kind")}});
     std::string peer;
+    JsonValue order;
     if (const auto card = card_of_case(gateway, row)) {
         peer = card->text("peer");
         message.add({{"link", row.text("link")}, {"day", row.text("day")}});
     } else if (!row.is_null("redemption")) {
-        const JsonValue order = read_case_order(gateway, row.text("redemption"));
+        order = read_case_order(gateway, row.text("redemption"));
         peer = order.text_in("merchant");
-        message.add(
-            {{"order", row.text("redemption")}, {"proof", proof_of_order(gateway.member(), order)}}
-        );
+        message.add("order", row.text("redemption"));
     }
     need(!peer.empty(), 409, "no_recipient", tr("this case names no known card or order"));
-    Outbox& outbox = gateway.outbox();
-    const std::string result =
-        outbox.has_peer(peer) ? delivery_of_case(outbox.ask_peer_for_page(peer, "case", message))
-                              : "no_gateway";
+    const std::string result = gateway.outbox().has_peer(peer)
+                                   ? delivery_of_case(send_case(gateway, peer, message, order))
+                                   : "no_gateway";
     const std::int64_t id = row.integer("id");
     const std::int64_t clerk = call.staff.value().number;
     gateway.db().transaction([&] {

@@ -48,7 +48,7 @@ std::string search_account(Gateway& gateway, const std::string& query) {
 }
 
 // After too many misses, even a search that matches is refused. Otherwise staff could go on
-// guessing phone numbers or codes.
+// guessing phone numbers or codes. Each kind of search has its own count, by the prefix of `id`.
 Json find_person(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
     const std::string query = table::name_key(table::ordinary(in.text("query", 128)));
@@ -57,6 +57,7 @@ Json find_person(Gateway& gateway, Call& call) {
     }
     in.finish();
     const bool is_code = query.size() == support_code_digits;
+    const std::string kind = is_code ? "code " : UserId::from_hex(query) ? "id " : "phone ";
     const std::int64_t staff = call.staff.value().number;
     std::string account = is_code ? "" : search_account(gateway, query);
     Database& db = gateway.db();
@@ -66,12 +67,15 @@ Json find_person(Gateway& gateway, Call& call) {
             "DELETE FROM search_misses WHERE staff = $1 AND at <= $2",
             {staff, credential_time() - search_miss_life_s}
         );
+        const auto misses = db.all(
+            "SELECT at FROM search_misses WHERE staff = $1 AND id LIKE $2", {staff, kind + "%"}
+        );
         need(
-            std::ssize(db.all("SELECT at FROM search_misses WHERE staff = $1", {staff})) <
-                search_misses_max,
+            std::ssize(misses) < search_misses_max,
             429,
             "search_paused",
-            tr("Ten searches found nobody within an hour. Ask a colleague, or try again later")
+            tr("Ten searches of this kind found nobody within an hour. Search in another way, or "
+               "ask a colleague")
         );
         if (is_code) {
             account = use_support_code(gateway, query, staff);
@@ -79,7 +83,7 @@ Json find_person(Gateway& gateway, Call& call) {
         if (account.empty()) {
             db.run(
                 "INSERT INTO search_misses (staff, id, at) VALUES ($1, $2, $3)",
-                {staff, random_id(), credential_time()}
+                {staff, kind + random_id(), credential_time()}
             );
         }
     });

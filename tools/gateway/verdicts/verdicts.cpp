@@ -15,6 +15,7 @@
 #include "tools/gateway/verdicts/shares.h"
 #include "tools/gateway/verdicts/verdict_batches.h"
 #include "tools/gateway/verdicts/verdict_reconciliation.h"
+#include "tools/lib/client/suggested_limits.h"
 #include "tools/lib/verify/objections.h"
 #include "tools/lib/verify/recheck.h"
 #include "tools/lib/verify/sampling.h"
@@ -30,7 +31,7 @@ namespace {
 
 constexpr std::string_view verdicts_example = R"([verdicts]
 strict = true                    # excludes impossible rides; false: only an alarm
-grams_a_person_and_day = 8000
+grams_a_person_and_day = {grams}
 # providers = ["metro"]          # default: all providers of the ledger
 # conflicts_percent = { metro = 2 }
 draw_key = "sampling.key"        # back it up, and register it with `tanji key draw`
@@ -590,7 +591,21 @@ void add_verdicts(Gateway& gateway, FieldReader& in) {
         (settings.providers.empty() || !std::ranges::all_of(settings.providers, is_slug))) {
         in.error("providers", tr("must list the members whose batches the program attests"));
     }
-    settings.grams_a_person_and_day = in.integer("grams_a_person_and_day", 1, 1'000'000'000, 8'000);
+    settings.grams_a_person_and_day =
+        in.integer("grams_a_person_and_day", 1, 1'000'000'000, tools::default_grams_a_day);
+    gateway.on_check([&gateway, limit = settings.grams_a_person_and_day] {
+        tools::Remote remote = gateway.node().anonymous();
+        const tools::DailyGrams grams = tools::daily_grams_of(remote);
+        if (limit >= grams.ordinary) {
+            return Message();
+        }
+        return tr(
+            "a methodology's own example of {} g would stop its batch: set grams_a_person_and_day "
+            "= {} here and at the providers",
+            grams.ordinary,
+            grams.suggested
+        );
+    });
     settings.is_strict = in.boolean("strict", false);
     FieldReader percents = in.object("conflicts_percent");
     for (const std::string& provider :

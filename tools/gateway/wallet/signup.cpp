@@ -196,15 +196,20 @@ Submission opening_submission(
     Submission submission = signup_submission(gateway, request);
     const std::string from =
         "signups_of_address:" + gateway.mac({"address", address}).substr(0, 16);
-    submission.completion.note.add("charges", charges_note({from, "signups"}));
-    submission.alongside = [&gateway, &request, from, is_lost] {
+    // Many people share an address, and a verified number already limits each to one account.
+    const bool has_phone = !request.session.phone.empty();
+    submission.completion.note.add(
+        "charges", has_phone ? charges_note({"signups"}) : charges_note({from, "signups"})
+    );
+    submission.alongside = [&gateway, &request, from, has_phone, is_lost] {
         const SignupLimits& limits = gateway.state<SignupLimits>();
         begin_opening(gateway, request.session.login, is_lost);
-        if (!request.session.phone.empty()) {
+        if (has_phone) {
             reserve_phone(gateway, request.session.phone, is_lost ? request.account : "");
+        } else {
+            gateway.limit(from, 1, limits.signups_of_address);
         }
         count_attempt(gateway, "signups", request.session.login);
-        gateway.limit(from, 1, limits.signups_of_address);
         gateway.limit("signups", 1, limits.signups);
     };
     return submission;

@@ -58,6 +58,7 @@ constexpr std::string_view wallet_example = R"([wallet]
 policy = "privacy-policy.txt"
 # providers = { metro = "https://app.metro.example/link" }
 # pooling = { terms = "pooling.txt", reward = { zh = "…", en = "…" } }
+signups_an_address = 2000  # a day, without a verified phone number
 
 [wallet.login]
 # phone = true  # sign-up needs a verified phone number

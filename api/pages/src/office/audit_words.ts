@@ -9,6 +9,7 @@ export const actionNames = (): Record<string, string | undefined> => ({
   'POST /v1/session': say('登录', 'Log in'),
   'POST /v1/session/enrol': say('开通登录', 'Set up a login'),
   'POST /v1/session/demo': say('进入演示', 'Enter the demo'),
+  'POST /v1/session/password': say('修改密码', 'Change password'),
   'POST /v1/session/end': say('退出', 'Log out'),
   'POST /v1/staff': say('邀请员工', 'Invite staff'),
   'POST /v1/staff/{staff}/reset': say('重置员工登录', 'Reset staff'),

@@ -27,12 +27,35 @@ const termFields = (offer?: Offer): View => html`
       'Choose a day before the codes expire, so that customers have time to use them.',
     )}
   </small>
+  ${field(say('券码有效期至（选填）', 'Codes are valid until (optional)'), 'valid_until', {
+    type: 'date',
+    required: false,
+    max: '2999-12-31',
+  })}
+  <small>
+    ${say(
+      '在此之前，无效的券码都可以退款。不填则按最后兑换日之后 30 天计算。',
+      'You can refund a bad code until then. Default: 30 days after the last day to redeem.',
+    )}
+  </small>
 `;
 
-const termsIn = (data: FormData): object => ({
-  price: Number(textOf(data, 'price')),
-  closes_at: (startOfDay(textOf(data, 'closes_at')) + dayMs) / 1000,
-});
+const refundDaysMax = 3650;
+
+/** Refund days count from each sale, so they must cover a code that is sold today. */
+function termsIn(data: FormData, offer?: Offer): object {
+  const endOf = (name: string): number => startOfDay(textOf(data, name)) + dayMs;
+  const daysUntil = (time: number): number => Math.ceil((time - Date.now()) / dayMs);
+  const closes = endOf('closes_at');
+  const days = textOf(data, 'valid_until')
+    ? daysUntil(Math.max(endOf('valid_until'), closes))
+    : Math.max(daysUntil(closes) + 30, offer?.refund_days ?? 0);
+  return {
+    price: Number(textOf(data, 'price')),
+    closes_at: closes / 1000,
+    refund_days: Math.min(days, refundDaysMax),
+  };
+}
 
 export function NewOffer({ created }: { created: (offer: string) => void }): View {
   // The ID changes only after a success, so that a retry after a lost response creates no second offer.
@@ -70,7 +93,8 @@ export const offerActions = (offer: Offer, changed: () => void): View => html`<d
   <${Action}
     label=${say('修改', 'Change')}
     button=${say('保存', 'Save')}
-    act=${(data: FormData) => command(`v1/offers/${offer.offer}`, termsIn(data)).then(changed)}
+    act=${(data: FormData) =>
+      command(`v1/offers/${offer.offer}`, termsIn(data, offer)).then(changed)}
   >
     ${termFields(offer)}
   <//>

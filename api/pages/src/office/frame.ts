@@ -17,7 +17,7 @@ import {
   setToken,
   useLoaded,
 } from './api.js';
-import { Enrol, Login } from './login.js';
+import { ChangePassword, Enrol, Login } from './login.js';
 import { withLanguage } from './node_link.js';
 import { type OfficeContext, rolesText, staffName, whenLoaded } from './parts.js';
 import { type Section, sections } from './sections.js';
@@ -92,6 +92,7 @@ function Menu({
       <b>${staffName(me)}</b>
       ${me.name && html`<small>${rolesText(me.roles)}</small>`}
       <div class="row">
+        ${me.name && html`<${ChangePassword} />`}
         <button class="plain" onClick=${logOut}>${say('退出', 'Log out')}</button>
         ${languageButton()}
       </div>

@@ -1,9 +1,10 @@
-// How staff enter: the login with both factors, the enrolment from an invitation, and the demo's roles.
+// How staff enter: the login with both factors, the enrolment from an invitation, the demo's roles,
+// and the change of a password.
 import { Code } from '../parts/code.js';
 import { say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { type GatewayInfo, post, randomHex, setToken } from './api.js';
-import { Failure, Form, field, roleNames, textOf } from './parts.js';
+import { Dialog, Failure, Form, field, roleNames, textOf } from './parts.js';
 
 async function enter(path: string, body: object): Promise<void> {
   const { token } = await post<{ token: string }>(path, body);
@@ -66,6 +67,56 @@ export function Login({ about }: { about: GatewayInfo }): View {
   `;
 }
 
+function newPasswordFields(label: string): View {
+  const password = { type: 'password', autocomplete: 'new-password', minlength: 12 };
+  return html`
+    ${field(label, 'password', password)}
+    ${field(say('再次输入密码', 'Password again'), 'again', password)}
+  `;
+}
+
+function newPasswordIn(data: FormData): FormDataEntryValue | null {
+  if (data.get('password') !== data.get('again'))
+    throw new Error(say('两次输入的密码不一致。', 'The two passwords differ.'));
+  return data.get('password');
+}
+
+export function ChangePassword(): View {
+  const [step, setStep] = useState<'closed' | 'form' | 'done'>('closed');
+  const title = say('修改密码', 'Change password');
+  const close = (): void => setStep('closed');
+  const closeButton = html`<button type="button" onClick=${close}>${say('关闭', 'Close')}</button>`;
+  const act = async (data: FormData): Promise<void> => {
+    await post('v1/session/password', {
+      current: data.get('current'),
+      password: newPasswordIn(data),
+    });
+    setStep('done');
+  };
+  const form = html`<${Form} button=${say('保存', 'Save')} act=${act} beside=${closeButton}>
+    ${field(say('当前密码', 'Current password'), 'current', {
+      type: 'password',
+      autocomplete: 'current-password',
+    })}
+    ${newPasswordFields(say('新密码（至少 12 个字符）', 'New password (at least 12 characters)'))}
+  <//>`;
+  const done = html`
+    <p role="status">
+      ${say(
+        '密码已修改，其他设备已退出登录。',
+        'Your password is changed, and your other sessions have ended.',
+      )}
+    </p>
+    ${closeButton}
+  `;
+  return html`
+    <button class="plain" onClick=${() => setStep('form')}>${title}</button>
+    ${step !== 'closed' && html`<${Dialog} title=${title} close=${close}>
+      ${step === 'form' ? form : done}
+    <//>`}
+  `;
+}
+
 /** Base32 (RFC 4648), which authenticator apps expect. Five hexadecimal digits give four characters. */
 const base32Of = (hex: string): string =>
   hex.replace(/.{5}/g, (digits) =>
@@ -81,19 +132,16 @@ export function Enrol({ about, query }: { about: GatewayInfo; query: URLSearchPa
   const issuer = encodeURIComponent(`Tanji ${about.member}`);
   const address = `otpauth://totp/${issuer}:${encodeURIComponent(login ?? 'office')}?secret=${base32Of(secret)}&issuer=${issuer}`;
   const act = async (data: FormData): Promise<void> => {
-    if (data.get('password') !== data.get('again'))
-      throw new Error(say('两次输入的密码不一致。', 'The two passwords differ.'));
     const person = login ? {} : { login: textOf(data, 'login'), name: textOf(data, 'name') };
     await enter('v1/session/enrol', {
       token: query.get('token'),
-      password: data.get('password'),
+      password: newPasswordIn(data),
       secret,
       code: compact(data, 'code'),
       ...person,
       ...(needsCode && { invitation_code: compact(data, 'invitation_code') }),
     });
   };
-  const password = { type: 'password', autocomplete: 'new-password', minlength: 12 };
   return html`
     <h1>${say('开通登录', 'Set up your login')}</h1>
     <${Form} button=${say('开通并登录', 'Set up and log in')} act=${act}>
@@ -108,12 +156,7 @@ export function Enrol({ about, query }: { about: GatewayInfo; query: URLSearchPa
           { autocomplete: 'off' },
         )}
       ${!login && field(say('姓名', 'Name'), 'name')}
-      ${field(
-        say('密码（至少 12 个字符）', 'Password (at least 12 characters)'),
-        'password',
-        password,
-      )}
-      ${field(say('再次输入密码', 'Password again'), 'again', password)}
+      ${newPasswordFields(say('密码（至少 12 个字符）', 'Password (at least 12 characters)'))}
       <p>
         ${say(
           '用手机上的验证器应用扫码，或手动输入密钥：',

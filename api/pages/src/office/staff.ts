@@ -1,5 +1,5 @@
 // Staff and their roles, and the audit trail.
-import type { Page } from '../node.js';
+import { type Page, Refused } from '../node.js';
 import { moment, say, time } from '../text.js';
 import { saveCsv } from '../parts/tables.js';
 import { type View, html, useState } from '../view.js';
@@ -45,7 +45,7 @@ interface AuditRow {
 const rowsPerFile = 200_000;
 
 export const staffPreview = (
-  person: Staff & { new_roles?: Role[]; state?: StaffRow['state'] },
+  person: Staff & { new_roles?: Role[]; state?: StaffRow['state']; last_administrator?: true },
 ): View =>
   facts([
     [say('姓名', 'Name'), staffName(person)],
@@ -55,9 +55,12 @@ export const staffPreview = (
     ],
     [
       say('角色', 'Roles'),
-      [person.roles, person.new_roles]
-        .flatMap((roles) => (roles ? [rolesText(roles)] : []))
-        .join(' → '),
+      html`
+        ${rolesText(person.roles)}
+        ${person.new_roles && ` → ${rolesText(person.new_roles)}`}
+        ${person.last_administrator &&
+          tag(say('批准后将没有可登录的管理员', 'No administrator will be left'), 'bad')}
+      `,
     ],
   ]);
 
@@ -126,23 +129,44 @@ const stateOfStaff = ({ state, invitation_code: code }: StaffRow): View => html`
   </small>`}
 `;
 
-function staffActions(person: StaffRow, context: OfficeContext, reload: () => void): View {
-  const path = `v1/staff/${person.staff}`;
+function StaffActions({
+  person,
+  context,
+  reload,
+}: {
+  person: StaffRow;
+  context: OfficeContext;
+  reload: () => void;
+}): View {
+  const [isLast, setLast] = useState(false);
+  const change = (verb: string, data: FormData, more = {}): Promise<unknown> =>
+    post(`v1/staff/${person.staff}/${verb}`, { ...more, allow_last: data.has('allow_last') }).catch(
+      (error: unknown) => {
+        if (error instanceof Refused && error.problem.code === 'last_of_role') setLast(true);
+        throw error;
+      },
+    );
+  const confirmation =
+    isLast &&
+    html`<label class="choice">
+      <input type="checkbox" name="allow_last" />
+      ${say('我已知晓该角色无人接任，仍要继续', 'Continue although nobody else has this role')}
+    </label>`;
   const name = staffName(person);
   const submit = say('提交复核', 'Request approval');
   const changeRoles = (data: FormData): Promise<unknown> =>
-    post(`${path}/roles`, { roles: data.getAll('roles') });
+    change('roles', data, { roles: data.getAll('roles') });
   const mayDisable = person.state !== 'disabled' && person.staff !== context.me.staff;
   return html`<div class="row">
     ${context.may('administrator') && html`
       <${Action} label=${say('角色', 'Roles')} title=${name} button=${submit} act=${changeRoles}>
-        ${roleChoice(person.roles)}
+        ${roleChoice(person.roles)} ${confirmation}
       <//>
       <${Action}
         label=${say('重置', 'Reset')}
         title=${name}
         button=${submit}
-        act=${() => post(`${path}/reset`)}
+        act=${(data: FormData) => change('reset', data)}
       >
         <p>
           ${say(
@@ -150,6 +174,7 @@ function staffActions(person: StaffRow, context: OfficeContext, reload: () => vo
             'After approval, password and authenticator stop working, and the manager gets a new invitation link.',
           )}
         </p>
+        ${confirmation}
       <//>
     `}
     ${mayDisable && html`<${Action}
@@ -157,7 +182,7 @@ function staffActions(person: StaffRow, context: OfficeContext, reload: () => vo
       title=${name}
       button=${say('立即停用', 'Disable now')}
       isDangerous
-      act=${() => post(`${path}/disable`).then(reload)}
+      act=${(data: FormData) => change('disable', data).then(reload)}
     >
       <p>
         ${say(
@@ -165,6 +190,7 @@ function staffActions(person: StaffRow, context: OfficeContext, reload: () => vo
           'The person is logged out at once. Only a reset lets them in again.',
         )}
       </p>
+      ${confirmation}
     <//>`}
   </div>`;
 }
@@ -187,7 +213,12 @@ function StaffList(context: OfficeContext): View {
   if (context.may('administrator', 'manager'))
     columns.push({
       title: say('操作', 'Actions'),
-      cell: (person) => staffActions(person, context, list.reload),
+      cell: (person) => html`<${StaffActions}
+        key=${person.staff}
+        person=${person}
+        context=${context}
+        reload=${list.reload}
+      />`,
     });
   return pagedTable(list, columns, '');
 }

@@ -1,0 +1,47 @@
+#include "tools/gateway/core/daily_limits.h"
+
+#include "tools/lib/client/suggested_limits.h"
+
+namespace tanji::gateway {
+
+void add_point_limit(Gateway& gateway, FieldReader& settings) {
+    DefaultPointLimit& limit = gateway.state<DefaultPointLimit>();
+    limit.points =
+        settings.integer("points_a_day", 0, FieldReader::integer_max, tools::default_points_a_day);
+    gateway.on_check([&gateway, &limit] {
+        tools::Remote remote = gateway.node().anonymous();
+        const Amount suggested = limit.is_used ? tools::suggested_points_a_day(remote) : 0;
+        if (limit.points >= suggested / 10) {
+            return Message();
+        }
+        return tr(
+            "refunds and counter orders stop at {} points a day, which is too little at this "
+            "price: put points_a_day = {} at the top of the settings",
+            limit.points,
+            suggested
+        );
+    });
+}
+
+Message counted_by(std::string_view counter) {
+    const std::map<std::string_view, Message> words{
+        {"codes", tr_in("limit", "claim codes")},
+        {"disputes", tr_in("limit", "disputes")},
+        {"freezes", tr_in("limit", "reports of lost phones")},
+        {"lists", tr_in("limit", "lists of recipients")},
+        {"own_freezes", tr_in("limit", "attempts to freeze one account")},
+        {"own_recoveries", tr_in("limit", "attempts to recover one account")},
+        {"own_signups", tr_in("limit", "attempts to sign up with one login")},
+        {"points", tr_in("limit", "refunded or reserved points")},
+        {"rebindings", tr_in("limit", "requests to replace a login")},
+        {"recoveries", tr_in("limit", "account recoveries")},
+        {"signups", tr_in("limit", "new accounts")},
+        {"signups_of_address", tr_in("limit", "sign-ups from one network")},
+        {"staff_freezes", tr_in("limit", "freezes by one clerk")},
+        {"tickets", tr_in("limit", "codes that link a card")},
+        {"users", tr_in("limit", "sign-ups at a counter")},
+    };
+    return words.contains(counter) ? words.at(counter) : Message(std::string(counter));
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,21 @@
+// What the daily limits of Gateway::limit() share: their words, and the setting `points_a_day`.
+
+#pragma once
+
+#include "tools/gateway/core/gateway.h"
+
+namespace tanji::gateway {
+
+// For API keys and clerks without a limit of their own.
+struct DefaultPointLimit {
+    Amount points = 0;
+    bool is_used = false;  // by someone who refunds or reserves
+};
+
+// Reads `points_a_day`. `check` warns if it is used, and worth less than ¥100.
+void add_point_limit(Gateway& gateway, FieldReader& settings);
+
+// What a counter counts, for a refusal.
+Message counted_by(std::string_view counter);
+
+}  // namespace tanji::gateway

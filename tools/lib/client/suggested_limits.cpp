@@ -1,0 +1,61 @@
+#include "tools/lib/client/suggested_limits.h"
+
+#include "ledger/base/ids.h"
+#include "ledger/base/json_fields.h"
+#include "tools/lib/client/documents.h"
+
+#include <algorithm>
+
+namespace tanji::tools {
+
+Amount suggested_points_a_day(Amount micro_per_point) {
+    constexpr Amount micro_a_day = 1'000'000'000;
+    return micro_per_point > 0 ? std::max<Amount>(micro_a_day / micro_per_point, 1)
+                               : default_points_a_day;
+}
+
+Amount suggested_points_a_day(Remote& remote) {
+    Amount points = 0;
+    for (const JsonValue& programme : remote.get_list("/v1/programmes")) {
+        if (const JsonValue* clearing = programme.find("clearing")) {
+            const Amount price = amount_of(*clearing, "micro_per_point");
+            points = std::max(points, suggested_points_a_day(price));
+        }
+    }
+    return points > 0 ? points : default_points_a_day;
+}
+
+DailyGrams daily_grams_of(const std::vector<ledger::Methodology>& methodologies) {
+    constexpr Amount setting_max = 1'000'000'000;
+    DailyGrams grams;
+    for (const ledger::Methodology& each : methodologies) {
+        const std::string next = fmt::format("{}@{}", slug_of(each.ref), version_of(each.ref) + 1);
+        if (each.vectors.empty() ||
+            std::ranges::count(methodologies, next, &ledger::Methodology::ref) > 0) {
+            continue;
+        }
+        Amount example = 0;
+        for (const auto& [account, result] : each.vectors.front().grams) {
+            example = std::clamp(result, example, setting_max);
+        }
+        Amount most = 4 * example;
+        for (const ledger::Cap& cap : each.caps) {
+            if (cap.micrograms && cap.window == ledger::CapWindow::day) {
+                most = *cap.micrograms / micrograms_per_gram;
+            }
+        }
+        grams.ordinary = std::max(grams.ordinary, std::min(example, most));
+        grams.suggested = std::clamp(most, grams.suggested, setting_max);
+    }
+    return grams;
+}
+
+DailyGrams daily_grams_of(Remote& remote) {
+    std::vector<ledger::Methodology> methodologies;
+    for (const JsonValue& each : remote.get_list("/v1/methodologies")) {
+        methodologies.push_back(load_methodology(&remote, text_of(each, "ref")));
+    }
+    return daily_grams_of(methodologies);
+}
+
+}  // namespace tanji::tools
