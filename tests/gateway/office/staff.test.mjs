@@ -147,6 +147,7 @@ describe('staff', () => {
     await administrator.post('/v1/staff', { roles: ['Not now'], points: 13_800_138_000 });
     await administrator.get('/v1/audit');
     const refused = (await auditor.ok(`/v1/audit?staff=${administrator.number}`)).data.slice(0, 2);
+    assert.equal(refused[0].address, refused[1].address);
     assert.deepEqual(refused.map((row) => [row.action, row.refusal, row.details]), [['GET /v1/audit', 'role_missing', null], ['POST /v1/staff', 'fields_invalid', null]]);
     assert.doesNotMatch(JSON.stringify(await office.sql('SELECT * FROM audit')), /Not now|=1\+1/);
   });

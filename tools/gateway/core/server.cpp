@@ -44,7 +44,6 @@ std::string header_of(const api::Request& request, std::string_view name) {
 
 void read_request(Call& call, const api::Request& request) {
     call.line = request.method + " " + request.path;
-    call.address = api::rate_limit_key(request.peer);
     for (const auto* list : {&request.query, &request.path_parameters}) {
         for (const api::Parameter& parameter : *list) {
             call.parameters[parameter.name] = parameter.value;
@@ -333,6 +332,7 @@ api::Response Gateway::answer(
     }
     Call call;
     call.route = endpoint.pattern();
+    call.address = api::rate_limit_key(request.peer);
     call.origin = header_of(request, "origin");
     call.bearer = api::bearer_token(request.field("authorization")).value_or("");
     try {
