@@ -104,6 +104,7 @@ describe('rates and factors', () => {
 
     await publishFactors(metroFrom(today() - 5));
     await metro.restart({ rides: { factors: covering } });
+    assert.match(await metro.run('check'), new RegExp(`tied to ${covering}, .* its setting .factors.`));
     await tell(trip(me, 10));
     await nights();
     await haveBalances(all, 1401);
@@ -174,7 +175,8 @@ describe('caps', () => {
     assert.deepEqual(await versionOf(rides[1]), ['metro-shenzhen@1']);
 
     await decide('methodology.withdraw', { methodology: 'metro-shenzhen@1', from: Math.floor(Date.now() / 1000) + 60, reason: 'no caps' });
-    await nights();
+    assert.match(await metro.run('check'), /warning: the scene rides is tied to metro-shenzhen@1/);
+    assert.deepEqual(await metro.runJobs('rides_check'), []);
     await until(() => chat.of('metro').some((line) => line.includes('metro-shenzhen@1') && line.includes('follow_versions')));
     await advanceTo(today() + 1);
     assert.deepEqual(await versionOf(trip(me, 10, today())), []);
