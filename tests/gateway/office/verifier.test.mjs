@@ -12,8 +12,9 @@ const stateOf = async (batch) => (await city.get(`/v1/activities/${batch}`)).sta
 
 /** The batch of one ride, after the verifier's program has seen it. It stops above 10 km. */
 async function batchOf(me, km) {
+  const earlier = (await send()).map(({ id }) => id);
   await results(me.trip(km));
-  const { id } = (await send()).at(-1);
+  const { id } = (await send()).find((batch) => !earlier.includes(batch.id));
   assert.deepEqual(await verifier.runJobs('verdicts'), []);
   return id;
 }

@@ -108,7 +108,7 @@ Change the card; both of today's rides must count. /consent?phone=${changer.phon
   await runJobs();
   yield `1. The metro says that yesterday's file had its times in UTC. The right one is ${rightFile}.
 2. Close November, so that the café is paid by metro and bicycles.
-3. Check November's sample as the verifier. Its token and API key are in ${folder}/certco/member, and its sampling key in ../gateway.`;
+3. Check November's sample in the verifier's back office. Its command key is in ${folder}/certco/member.`;
 
   await playUntil(december(17));
   yield `1. Admit a bookshop: ${await applyForMembership('books', 'Bookshop', '书店')}
