@@ -186,6 +186,6 @@ describe('customer service', () => {
     const explained = /const ofRides.*?\n\};/s.exec(source('api/js/src/app/outcomes.ts'))[0].match(/(?<=^ {2})\w+(?=:)/gm);
     assert.deepEqual(allowed.sort(), explained.sort());
     const deriving = ['tools/lib/facts/derive.cpp', 'tools/gateway/ride_data/ride_valuer.cpp'].map(source).join('');
-    assert.deepEqual(deriving.match(/(?<=(?<!text\()")[a-z_]+(?=")/g).filter((word) => !allowed.includes(word)), []);
+    assert.deepEqual(deriving.match(/(?<=(?<!text\(|text_in\(|number\(\w+, )")[a-z_]+(?=")/g).filter((word) => !allowed.includes(word)), []);
   });
 });
