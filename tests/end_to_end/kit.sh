@@ -47,6 +47,8 @@ if [ "$size" -ge 17500 ]; then
 fi
 npm run --silent lint
 node test/compact.mjs
+node test/actions.mjs
+node test/package.mjs
 
 tries=0
 for each in "$demo" "$erasing"; do

@@ -2,7 +2,6 @@
 // organisations publish text, and a shop's label shows while it is valid. PICTURES=FOLDER saves screens.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { createRequire } from 'node:module';
 import { after, before, describe, test } from 'node:test';
 import { dayOf } from './books.mjs';
 import { city, sdk, sha256, wallet } from './city.mjs';
@@ -57,10 +56,7 @@ describe('a launch in China', { skip }, () => {
   before(async () => {
     pages = await import('../../api/pages/test/browser.mjs');
     inWeChat = await import('../../api/js/test/phone/host.mjs');
-    const outdir = `${city.folder}/kit`;
-    const entryPoints = { ...Object.fromEntries(['index', 'app', 'service', 'vouchers', 'picture'].map((name) => [name, `${name}.ts`])), proof: 'proof/verify.ts' };
-    await createRequire(`${city.root}/api/js/`)('esbuild').build({ absWorkingDir: `${city.root}/api/js/src`, entryPoints, outdir, bundle: true, format: 'cjs' });
-    host = await inWeChat.hostSample(outdir, { nodes: [city.url], gateway: '', policy: city.policy, providers: [], isSynthetic: true }, chromium, city.port());
+    host = await inWeChat.hostSample(await inWeChat.buildKit(city.folder), { nodes: [city.url], gateway: '', policy: city.policy, providers: [], isSynthetic: true }, chromium, city.port());
     await city.startNode(footer, 'api.public_text=organisations', `api.cors_origins=["${host.origin}"]`);
     me = await person({ cards: [] });
     await grant([me.account], 20_000);

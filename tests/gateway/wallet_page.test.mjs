@@ -1,10 +1,10 @@
-// The wallet page in Chromium with a real OpenID provider: sign-up, the return from a provider's linking page, an
-// invitation, the key as text on an iPhone, and the recovery on a second phone.
+// The wallet page in Chromium with a real OpenID provider: sign-up, the return from a provider's linking page,
+// the key as text on an iPhone, and the recovery on a second phone.
 import assert from 'node:assert/strict';
 import { afterEach, describe, test } from 'node:test';
 import { city, fresh, lacks, openId, shop, wallet } from './city.mjs';
 import { run } from './machine.mjs';
-import { freshCard, person, report, ride, settle, ticketFor } from './people.mjs';
+import { freshCard, report, ride, settle, ticketFor } from './people.mjs';
 
 const skip = city.isPostgres || lacks('chromium');
 const redirect = `${city.url}/`;
@@ -13,7 +13,7 @@ openId.otherRedirects.push(redirect);
 describe('the wallet page', () => {
   afterEach(() => city.reset());
 
-  test('signs up by OpenID Connect, links a card, joins a group, and recovers the account after the wait', { skip }, async (context) => {
+  test('signs up by OpenID Connect, links a card, and recovers the account after the wait', { skip }, async (context) => {
     const { openBrowser, openPages } = await import('../../api/pages/test/browser.mjs');
     const { acceptAndSignUp, lookAt, phone, shows, visit } = await import('../../api/pages/test/in_wallet.mjs');
     const [user, card, linkingPage] = [fresh(), freshCard(), `${openId.origin}/link`];
@@ -115,14 +115,9 @@ describe('the wallet page', () => {
     const first = await openPhone('?error=access_denied&state=1', 'Mozilla/5.0 (iPhone; CPU iPhone OS 14_0 like Mac OS X) Version/14.0 Safari/604.1');
     const { page } = first;
     await shows(page, '[role=alert]', 'cancelled');
-    const founded = await (await person({ cards: [] })).ask('', { new_group: { name: 'Class 3', kind: 'class' }, share_grams: true });
-    await visit(page, `groups?invitation=${encodeURIComponent(founded.body.groups[0].invitation)}`);
+    await visit(page, '');
     await page.getByRole('link', { name: 'Open a carbon account' }).click();
     await acceptAndSignUp(page);
-    await page.check('[name=share]');
-    await page.click('form button');
-    await shows(page, '[data-group]', 'Class 3');
-    await visit(page, 'link');
     await page.getByRole('link', { name: 'Link', exact: true }).click();
     await shows(page, 'dialog', `ending in ${card.slice(-4)}`);
     assert.equal(page.url(), `${redirect}#/wallet/link`);
@@ -134,18 +129,6 @@ describe('the wallet page', () => {
     await shows(page, '[data-verification=verified] [data-total]', '560 g');
     await copyKeyToAnotherBrowser(first);
     await bindLoginAfterRestore(first);
-
-    await visit(page, 'me');
-    await page.click('[data-pooling=off]');
-    await shows(page, '.w-point', 'A metro ticket per 10 kg');
-    await page.click('[data-start-pooling]');
-    await shows(page, '[data-pooled]', /not yet pooled\s*\d{3}\sg/);
-    await lookAt(first, 'pooling');
-    await visit(page, 'me');
-    await shows(page, '[data-pooling=on]');
-    await page.click('[data-stop-pooling]');
-    await shows(page, '[data-pooling=off]');
-    assert.deepEqual((await wallet.ok('/v1/pooling/assignments')).data, []);
 
     const second = await openPhone('#/wallet/signin');
     await second.page.click('[data-recover]');

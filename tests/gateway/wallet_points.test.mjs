@@ -1,7 +1,6 @@
 // Bonuses, a shortfall and a coming rate, as one holder sees them in the wallet page, the mini-program and the SDK.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { createRequire } from 'node:module';
 import { after, before, describe, test } from 'node:test';
 import { city, fresh, lacks, request, sdk, sha256, shop, verifier, wallet } from './city.mjs';
 import { attest, person, submit } from './people.mjs';
@@ -156,13 +155,9 @@ describe('bonuses and shortfalls in the wallet', { skip }, () => {
   });
 
   test('the mini-program explains it too', async () => {
-    const { hostSample, picture, sees: shows } = await import('../../api/js/test/phone/host.mjs');
-    const outdir = `${city.folder}/points-kit`;
-    const entryPoints = { index: 'index.ts', app: 'app.ts', service: 'service.ts', vouchers: 'vouchers.ts', picture: 'picture.ts', proof: 'proof/verify.ts' };
-    const { build } = createRequire(`${city.root}/api/js/`)('esbuild');
-    await build({ absWorkingDir: `${city.root}/api/js/src`, entryPoints, outdir, bundle: true, format: 'cjs' });
+    const { buildKit, hostSample, picture, sees: shows } = await import('../../api/js/test/phone/host.mjs');
     const chromium = process.env.PATH.split(':').map((folder) => `${folder}/chromium`).find((path) => fs.existsSync(path));
-    const host = await hostSample(outdir, { nodes: [city.url], gateway: wallet.url, policy: city.policy, providers: [] }, chromium, city.port());
+    const host = await hostSample(await buildKit(city.folder), { nodes: [city.url], gateway: wallet.url, policy: city.policy, providers: [] }, chromium, city.port());
     try {
       await wallet.restart({ wallet: { login: { origins: [host.origin, city.url] } } });
       await city.startNode(`api.gateways.wallet=${wallet.url}`, `api.cors_origins=["${host.origin}"]`);

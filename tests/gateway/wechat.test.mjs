@@ -1,9 +1,8 @@
 // The sample mini-program in Chromium, with stand-ins for WeChat's runtime and login: one user, from sign-up to recovery.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { createRequire } from 'node:module';
 import { after, before, describe, test } from 'node:test';
-import { dataOf, hostSample, idle, picture, scan, sees, tap } from '../../api/js/test/phone/host.mjs';
+import { buildKit, dataOf, hostSample, idle, picture, scan, sees, tap } from '../../api/js/test/phone/host.mjs';
 import { city, consentText, envelopeOf, fresh, lacks, policyText, shop, until, wallet, weChat } from './city.mjs';
 import { run } from './machine.mjs';
 import { freshCard, report, ride, settle, ticketFor } from './people.mjs';
@@ -32,12 +31,8 @@ describe('the WeChat mini-program', { skip }, () => {
     });
 
   before(async () => {
-    const outdir = `${city.folder}/kit`;
-    const entryPoints = { index: 'index.ts', app: 'app.ts', service: 'service.ts', vouchers: 'vouchers.ts', picture: 'picture.ts', proof: 'proof/verify.ts' };
-    const { build } = createRequire(`${city.root}/api/js/`)('esbuild');
-    await build({ absWorkingDir: `${city.root}/api/js/src`, entryPoints, outdir, bundle: true, format: 'cjs' });
     const providers = [{ provider: 'metro', icon: 'ride', appId: 'wxmetro', path: 'link' }, { provider: 'bike', icon: 'bike' }];
-    host = await hostSample(outdir, { nodes: [city.url], gateway: wallet.url, policy: city.policy, providers, isSynthetic: true }, chromium, city.port());
+    host = await hostSample(await buildKit(city.folder), { nodes: [city.url], gateway: wallet.url, policy: city.policy, providers, isSynthetic: true }, chromium, city.port());
     await wallet.restart({ wallet: { login: { origins: [host.origin] } } }); // Chromium enforces CORS
     await city.startNode(`api.cors_origins=["${host.origin}"]`);
   });

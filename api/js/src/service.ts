@@ -1,5 +1,6 @@
-// Messages, help and the download of one's data. They are apart from `app.ts`, so that a wallet can load them after
-// its first screen. The texts are made here, so that the web wallet and the mini-program say the same.
+// Messages, help, the download of one's data, and the texts of later screens, so that the web wallet and the
+// mini-program say the same. They are apart from `app.ts`, so that a wallet can load them after its first screen.
+import { actionCalls } from './app/actions.js';
 import { openContext } from './app/context.js';
 import { downloadCalls } from './app/download.js';
 import { helpCalls } from './app/help.js';
@@ -7,17 +8,27 @@ import { messageCalls } from './app/messages.js';
 import type { Gateway } from './gateway.js';
 import type { Wallet } from './wallet.js';
 
+export type { Action } from './app/actions.js';
 export type { Download } from './app/download.js';
 export { caseTitles, textLengthMax } from './app/help.js';
 export type { Case, CheckIn, Complaint, Help, SupportCode } from './app/help.js';
+export { groupMemberReads, readsCaveat } from './app/member_reads.js';
+export type { MemberReads } from './app/member_reads.js';
 export type { Message, MessageDay, Messages } from './app/messages.js';
 export type { DayOutcome } from './app/outcomes.js';
+export { rideStatus, rideTexts } from './app/ride_texts.js';
 export type { ReadsOfDay, StaffRead } from './app/staff_reads.js';
+export { causeText, monthText, poolingStopPending, poolingTerms } from './app/texts.js';
 
 /** Shares the wallet's store with `openApp`. Without a gateway there are the ledger's messages and the download. */
 export function openService(wallet: Wallet, gateway?: Gateway | null) {
   const context = openContext(wallet, gateway || null);
-  return { ...messageCalls(context), ...helpCalls(context), ...downloadCalls(context) };
+  return {
+    ...actionCalls(context),
+    ...messageCalls(context),
+    ...helpCalls(context),
+    ...downloadCalls(context),
+  };
 }
 
 export type Service = ReturnType<typeof openService>;

@@ -121,9 +121,6 @@ export async function ownData({ page }, see) {
   await page.click('[data-proof]');
   await see('proof');
   await page.keyboard.press('Escape');
-  await page.click('[data-dispute]');
-  await page.click('[data-act=yes]');
-  await shows(page, '[data-disputed]');
   await visit(page, 'history/all');
   await shows(page, '.w-entries li', /(捐给|Gift to).*−500/);
   await see('transactions');

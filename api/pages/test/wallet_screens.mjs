@@ -32,7 +32,7 @@ async function regular({ page }, see) {
   await see('home');
   await page.click('[data-about]');
   await see('windows');
-  for (const screen of ['street', 'months', 'backup', 'history', 'orders', 'offset', 'devices']) {
+  for (const screen of ['street', 'actions', 'months', 'backup', 'history', 'orders', 'offset', 'devices']) {
     await visit(page, screen);
     await see(screen);
   }

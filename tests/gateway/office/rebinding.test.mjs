@@ -1,7 +1,6 @@
 // Rebinding: a lost login is replaced by one that proves the account's number, and by nothing that staff can do alone.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { createRequire } from 'node:module';
 import { after, before, describe, test } from 'node:test';
 import { refusal, staffOf } from './office.mjs';
 import { look, openOffice, press, skip, textIn } from './browser.mjs';
@@ -238,12 +237,9 @@ describe('rebinding', () => {
   });
 
   test("the mini-program signs up with the phone button, and follows a new login's request", { skip }, async (context) => {
-    const { hostSample, picture, sees, tap } = await import('../../../api/js/test/phone/host.mjs');
-    const outdir = `${city.folder}/phone-kit`;
-    const entryPoints = { ...Object.fromEntries(['index', 'app', 'service', 'vouchers', 'picture'].map((name) => [name, `${name}.ts`])), proof: 'proof/verify.ts' };
-    await createRequire(`${city.root}/api/js/`)('esbuild').build({ absWorkingDir: `${city.root}/api/js/src`, entryPoints, outdir, bundle: true, format: 'cjs' });
+    const { buildKit, hostSample, picture, sees, tap } = await import('../../../api/js/test/phone/host.mjs');
     const chromium = ['chromium-headless-shell', 'chromium'].flatMap((name) => process.env.PATH.split(':').map((folder) => `${folder}/${name}`)).find(fs.existsSync);
-    const host = await hostSample(outdir, { nodes: [city.url], gateway: wallet.url, policy: city.policy, providers: [] }, chromium, city.port());
+    const host = await hostSample(await buildKit(city.folder), { nodes: [city.url], gateway: wallet.url, policy: city.policy, providers: [] }, chromium, city.port());
     context.after(() => host.close());
     await wallet.restart(settings({ origins: [host.origin] }));
     await city.startNode(`api.cors_origins=["${host.origin}"]`);

@@ -2,7 +2,6 @@
 // of staff, the check-in and the download. With PICTURES=FOLDER, the page's screens are saved in both languages.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
-import { createRequire } from 'node:module';
 import { after, before, describe, test } from 'node:test';
 import { city, fresh, metro, shop, until, verifier, wallet } from '../city.mjs';
 import { dayOf, enters, gateFile, gateRide, lastDelivery, leaves, readFile, writeStations } from '../gates.mjs';
@@ -66,10 +65,7 @@ describe('the wallet with a back office', { skip }, () => {
     const { openBrowser } = await import('../../../api/pages/test/browser.mjs');
     // Pages that the test supplies from dist/ could otherwise not reach the loopback.
     browser = await openBrowser(['--disable-features=LocalNetworkAccessChecks']);
-    const outdir = `${city.folder}/kit`;
-    const entryPoints = { ...Object.fromEntries(['index', 'app', 'service', 'vouchers', 'picture'].map((name) => [name, `${name}.ts`])), proof: 'proof/verify.ts' };
-    await createRequire(`${city.root}/api/js/`)('esbuild').build({ absWorkingDir: `${city.root}/api/js/src`, entryPoints, outdir, bundle: true, format: 'cjs' });
-    host = await inWeChat.hostSample(outdir, { nodes: [city.url], gateway: wallet.url, policy: city.policy, isSynthetic: true }, chromium, city.port());
+    host = await inWeChat.hostSample(await inWeChat.buildKit(city.folder), { nodes: [city.url], gateway: wallet.url, policy: city.policy, isSynthetic: true }, chromium, city.port());
     await city.startNode(`api.gateways.wallet=${wallet.url}`, `api.cors_origins=["${host.origin}"]`);
     await wallet.restart({ wallet: { login: { origins: [city.url, host.origin] } }, office: { hotline: '12345' } });
     await verifier.stop();
@@ -217,7 +213,7 @@ describe('the wallet with a back office', { skip }, () => {
   });
 
   test('the mini-program offers the same', async () => {
-    const { dataOf, picture, sees, tap } = inWeChat;
+    const { picture, sees, tap } = inWeChat;
     const page = await host.openPhone({ stored: stateOf(other) });
     page.setDefaultTimeout(patienceMs);
     const back = () => page.evaluate(() => globalThis.phone.back());
@@ -280,8 +276,10 @@ describe('the wallet with a back office', { skip }, () => {
     await back();
     for (const text of ['我的', '我的数据', '汇总我的数据', '表格（CSV）']) await step(text);
     assert.deepEqual(gramsIn(await until(() => page.evaluate(() => globalThis.phone.shared))), [934, 467]);
-    assert.match((await dataOf(page)).reads.at(-1).text, /服务码/);
     await picture(page, 'data');
+    await back();
+    await step('谁看过我的数据');
+    await sees(page, '您提供的服务码');
   });
 
   test('a gateway without an office offers no help, and the download has no formula', async (test) => {

@@ -17,7 +17,7 @@ const { say, zh } = require('./words');
  * @property {(data: object) => void} setData
  * @property {boolean} [isPublic] It opens without an account.
  * @property {(session: Session) => void} [paint]
- * @property {(session: Session) => Promise<void>} load
+ * @property {(session: Session) => Promise<void>} [load]
  */
 
 const retryMs = 5000;
@@ -58,7 +58,7 @@ async function refresh(page) {
     if (wallet.account() && !unfollow) unfollow = wallet.follow(() => visible && refreshLater(visible, 0), { checkpoints: false });
     refreshLater(page, pollMs);
     if (page.paint) page.paint(session);
-    await page.load(session);
+    if (page.load) await page.load(session);
     if (page.paint) page.paint(session);
     page.setData({ fault: '' });
     if (wallet.unanswered()) refreshLater(page);
@@ -170,6 +170,24 @@ const common = {
   copyAddress({ currentTarget }) {
     const { url } = currentTarget.dataset;
     if (url) wx.setClipboardData({ data: url });
+  },
+
+  /**
+   * Stores an input's text under the name in `data-field`.
+   * @this {Screen}
+   * @param {WechatMiniprogram.Input} input
+   */
+  setField({ currentTarget, detail }) {
+    this.setData({ [currentTarget.dataset.field]: detail.value });
+  },
+
+  /**
+   * Stores the `data-` attributes of what was tapped.
+   * @this {Screen}
+   * @param {Tap} tap
+   */
+  setChoice({ currentTarget }) {
+    this.setData(currentTarget.dataset);
   },
 
   /**

@@ -1,5 +1,7 @@
-// Turns the SDK's houses, rewards and pickups into the data that several pages' templates show.
-const { durationOf, monthOf, numberOf, say, timeOf, titleOf } = require('./words');
+// Turns the SDK's houses, rides, rewards and pickups into the data that several pages' templates show.
+const { inChinese } = require('tanji-kit/proof');
+const { rideStatus } = require('tanji-kit/service');
+const { dayOf, durationOf, monthOf, numberOf, say, timeOf, titleOf } = require('./words');
 
 const icons = ['drink', 'food', 'bag', 'ride', 'charge', 'card', 'bike', 'meter', 'voucher'];
 const maxFloors = 10;
@@ -56,4 +58,24 @@ const pickupView = (pickup) => ({
     : say('正在提交，请勿重复兑换', 'Being sent: do not redeem it again'),
 });
 
-module.exports = { houseView, pickupView, rewardView };
+/** @param {import('tanji-kit/app').Ride} ride */
+function rideView(ride) {
+  const { batch, index, metres, energy, grams } = ride;
+  const details = [
+    energy ? dayOf(ride.day) : timeOf(ride.start),
+    metres && `${(metres / 1000).toFixed(1)} ${say('公里', 'km')}`,
+    energy && `${(energy.wh / 1000).toFixed(2)} ${say('度', 'kWh')}`,
+    titleOf(rideStatus(ride)),
+  ];
+  return {
+    title: titleOf(ride.title),
+    detail: details.filter(Boolean).join(' · '),
+    grams: (grams < 0 ? '−' : '+') + numberOf(Math.abs(grams)),
+    url: `/pages/ride/ride?batch=${batch}&index=${index}`,
+  };
+}
+
+/** @param {string | null} [reason] Why a proof failed. */
+const failureText = (reason) => say(`验真未通过：${inChinese(reason || '')}`, `The check failed: ${reason}`);
+
+module.exports = { failureText, houseView, pickupView, rewardView, rideView };

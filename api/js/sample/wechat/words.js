@@ -8,6 +8,18 @@ const say = (chinese, english) => (zh ? chinese : english);
 /** @param {{zh: string, en: string} | null | undefined} title */
 const titleOf = (title) => (title ? say(title.zh || title.en, title.en || title.zh) : '');
 
+/**
+ * Copies data for a template, with each `{ zh, en }` in the phone's language.
+ * @type {(data: object) => object}
+ */
+const translate = (data) => JSON.parse(JSON.stringify(data, (_name, value) => (value && value.zh !== undefined ? titleOf(value) : value)));
+
+/** @param {string} typed */
+function gramsFrom(typed) {
+  if (!/^[1-9]\d*$/.test(typed.trim())) throw new Error(say('请输入大于 0 的整数克数', 'Enter a whole number of grams, at least 1'));
+  return Number(typed);
+}
+
 /** @param {number | string} value */
 const numberOf = (value) => `${value}`.replace(/\B(?=(\d{3})+$)/g, ',');
 
@@ -37,6 +49,12 @@ function dayOf(day) {
 }
 
 /** @param {number} ms */
+function dateOf(ms) {
+  const time = new Date(ms);
+  return dayOf(`${time.getFullYear()}-${time.getMonth() + 1}-${time.getDate()}`);
+}
+
+/** @param {number} ms */
 function timeOf(ms) {
   const time = new Date(ms);
   const [month, date] = [monthOf(time.getMonth() + 1), time.getDate()];
@@ -52,4 +70,4 @@ function durationOf(seconds) {
 /** @param {number} seconds */
 const countdownOf = (seconds) => clockOf(seconds / 3600, (seconds / 60) % 60, seconds % 60);
 
-module.exports = { countdownOf, dayOf, durationOf, massOf, massParts, monthOf, numberOf, say, timeOf, titleOf, zh };
+module.exports = { countdownOf, dateOf, dayOf, durationOf, gramsFrom, massOf, massParts, monthOf, numberOf, say, timeOf, titleOf, translate, zh };

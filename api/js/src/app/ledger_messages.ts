@@ -14,6 +14,7 @@ import {
   shortfallChange,
   shortfallText,
 } from './points.js';
+import { massText } from './texts.js';
 import { isNews, type reminders } from './unread.js';
 
 /** The lines of one log entry, or of one day's rides. */
@@ -53,13 +54,6 @@ const modeIn = ({ methodology = '' }: Partial<LineSource> = {}): Mode => modeOf(
 const isTrip = (source?: LineSource): boolean => modeIn(source) in modeNames;
 const providerOf = ({ provider = '', provider_name: name }: Partial<LineSource> = {}): Bilingual =>
   name || untranslated(provider);
-
-function massText(grams: number): Bilingual {
-  const kg = number(Math.round(grams / 10) / 100);
-  return grams < 1000
-    ? { zh: `${grams} 克`, en: `${grams} g` }
-    : { zh: `${kg} 公斤`, en: `${kg} kg` };
-}
 
 /** What the lines did to a shortfall. */
 function noteOf(lines: HistoryLine[]): (Bilingual | false | null)[] {

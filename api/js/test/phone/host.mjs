@@ -5,11 +5,20 @@ import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { build } from 'esbuild';
 import { chromium } from 'playwright-core';
 import decodeQR from 'qr/decode.js';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
 const read = (...path) => readFileSync(join(...path), 'utf8');
+
+/** Builds the SDK for `hostSample` below this folder, because another test may be rebuilding dist/. */
+export async function buildKit(folder) {
+  const outdir = join(folder, 'kit');
+  const entryPoints = ['index.ts', 'app.ts', 'service.ts', 'vouchers.ts', 'picture.ts', { in: 'proof/verify.ts', out: 'proof' }];
+  await build({ absWorkingDir: join(here, '../../src'), entryPoints, outdir, bundle: true, format: 'cjs' });
+  return outdir;
+}
 
 /** `kit` is a folder with the SDK as CommonJS, and `config` replaces config.js. */
 export async function hostSample(kit, config, executablePath, port = 0) {

@@ -1,9 +1,9 @@
 // Computes records by a methodology, exactly as the ledger does (docs/rules.md, "What a record gives").
+import { rowOf } from '../../../js/src/factors.js';
 import {
   type Expression,
   type FactorRow,
   type FactorSet,
-  type FactorUse,
   type Methodology,
   formula,
 } from '../formula.js';
@@ -98,31 +98,6 @@ export function countedDay(start: number, end: number, method: Methodology): str
   return last < yearEnd ? last : yearEnd;
 }
 
-/** The row that gives a factor its value on that day. */
-function rowOf(
-  use: FactorUse,
-  given: Given,
-  day: string,
-  { rows }: FactorSet,
-): FactorRow | undefined {
-  const where = Object.entries(use.where).map(([name, value]): [string, string | undefined] => [
-    name,
-    typeof value === 'string' ? value : given.keys[value.key],
-  ]);
-  const year = Number(day.slice(0, 4));
-  const fitting = rows.filter(
-    (row) =>
-      row.quantity === use.quantity &&
-      row.unit === use.unit &&
-      Object.keys(row.where).length === where.length &&
-      where.every(([name, value]) => row.where[name] === value) &&
-      (!row.valid_from || row.valid_from <= day) &&
-      (!row.valid_to || day < row.valid_to) &&
-      (use.year === 'none' ? row.year === null : row.year !== null && row.year <= year),
-  );
-  return fitting.sort((a, b) => (b.year ?? 0) - (a.year ?? 0))[0];
-}
-
 /** The row behind each factor of the methodology, by the name of the factor. */
 export function factorsFor(
   method: Methodology,
@@ -132,7 +107,7 @@ export function factorsFor(
 ): { [factor: string]: FactorRow } {
   return Object.fromEntries(
     method.factors.map((use) => {
-      const row = rowOf(use, given, day, set);
+      const row = rowOf(use, given.keys, day, set.rows);
       if (!row) throw new Error(`${set.set} has no row for ${use.factor} on ${day}`);
       return [use.factor, row];
     }),

@@ -1,6 +1,7 @@
 // Giving savings towards the emissions of a place or an event: its progress, the confirmation, and a card to share.
 // `#/wallet/give/INVENTORY` opens one cause.
 import type { Cause, Gift } from '../../../js/src/app.js';
+import { causeText } from '../../../js/src/service.js';
 import { windowNote } from '../../../js/src/windows.js';
 import { nodeAddress } from '../node.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
@@ -18,14 +19,7 @@ import { gramsText } from './words.js';
 
 type Giving = Shown & { cause: Cause; thank: (gift: Gift) => void };
 
-const remainder = ({ missingGrams, isNeutral, ownSavingGrams }: Cause): string =>
-  missingGrams
-    ? say(`还差 ${massText(missingGrams)}`, `${massText(missingGrams)} to go`)
-    : ownSavingGrams
-      ? say('已全部抵消，可能含自身减排', 'Fully offset, possibly with its own saving')
-      : isNeutral
-        ? say('已实现碳中和', 'Carbon neutral')
-        : say('已全部抵消', 'Fully offset');
+const remainder = (cause: Cause): string => titleOf(causeText(cause, massText));
 
 /** With `grams` 0, the sheet asks for the amount. */
 function Confirm({

@@ -50,6 +50,11 @@ export function Me(shown: Shown): View {
       </a>
     </p>
     ${me && html`<${LinkedCards} ...${shown} />`}
+    <${Row}
+      lead=${icon('bike')}
+      href=${to('wallet', 'actions')}
+      title=${say('低碳行为能减多少', 'What each action saves')}
+    />
     ${head(say('账户', 'Account'))}
     ${me && html`<${Row}
       lead=${icon('home')}

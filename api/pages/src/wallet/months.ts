@@ -1,25 +1,16 @@
 // The total by month. Home verifies only the newest; this screen verifies each older one that is opened.
 import type { MonthCheck } from '../../../js/src/app.js';
+import { monthText } from '../../../js/src/service.js';
 import { useWork } from '../parts/work.js';
-import { massText, monthName, say } from '../text.js';
+import { massText, monthName, say, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { failedProof } from './home.js';
 import { Row, Screen, ticked } from './layout.js';
 import type { Shown } from './session.js';
 
-function stateText({ state, provenGrams }: MonthCheck): View {
-  if (state === 'verified') return ticked(say('已在本机验真', 'Checked on this phone'));
-  if (state === 'pending') return say('尚未验真，点按即可验真', 'Not checked yet: tap to check it');
-  const rest = say(
-    '超出保留期的记录无法验真',
-    'Records past the retention period cannot be checked',
-  );
-  return provenGrams
-    ? say(
-        `其中 ${massText(provenGrams)}已验真，${rest}`,
-        `${massText(provenGrams)} of it checked. ${rest}`,
-      )
-    : rest;
+function stateText(month: MonthCheck): View {
+  const text = titleOf(monthText(month, massText));
+  return month.state === 'verified' ? ticked(text) : text;
 }
 
 export function Months({ app, overview, verifyMonth }: Shown): View {

@@ -1,5 +1,6 @@
 // The standing consent to pooling: its row on the Me tab, and the screen that says what the user gives up and gets.
 import type { Pooling } from '../../../js/src/app.js';
+import { poolingStopPending, poolingTerms } from '../../../js/src/service.js';
 import { icon } from '../parts/icons.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
 import { told, useWork } from '../parts/work.js';
@@ -18,12 +19,7 @@ const canStop = ({ since, waitingGrams }: Pooling): boolean => since !== null ||
 function StopButton({ app, refresh }: Shown): View {
   const { isBusy, fault, run } = useWork();
   const unheard = (): never => {
-    throw new Error(
-      say(
-        '本机已停止签署，但暂时无法通知平台，已签署的部分仍可能被归集。请联网后重试。',
-        'This phone has stopped signing, but cannot reach the operator, who may still pool what was signed. Try again online.',
-      ),
-    );
+    throw new Error(titleOf(poolingStopPending));
   };
   return html`
     <div class="w-actions">
@@ -72,34 +68,8 @@ function Consent(shown: Shown & { pooling: Pooling }): View {
     massText(Number(overview.home.grams)),
   ];
   return html`
-    ${point(
-      'out',
-      say('您转让的', 'You give up'),
-      say(
-        `现有的 ${held}和今后的减排量归${operator}所有，可由其出售。转让后不能撤回，也不能再用于捐赠或抵消。`,
-        `Your ${held} and future savings go to ${operator}, which may sell them. You cannot take them back, give them, or offset with them.`,
-      ),
-    )}
-    ${point(
-      'gift',
-      say(`您得到的（由${operator}发放）`, `You get, from ${operator}`),
-      titleOf(offer.reward),
-    )}
-    ${point(
-      'home',
-      say('保持不变的', 'You keep'),
-      say(
-        '累计减排、已点亮的窗和全部积分。',
-        'Your lifetime total, your street and all your points.',
-      ),
-    )}
-    ${point(
-      'stop',
-      say('随时可以停止', 'Stop at any time'),
-      say(
-        '打开碳账户时，本机每月自动签署一次。停止后，平台尚未提交的部分仍归您所有。',
-        'This phone signs once a month, when you open the wallet. If you stop, you keep what the operator has not submitted.',
-      ),
+    ${poolingTerms(offer, operator, held).map((term) =>
+      point(term.icon, titleOf(term.title), titleOf(term.text)),
     )}
     <p class="w-aside w-terms">${termsText(offer.text)}</p>
     ${(canStop(pooling) || pooledGrams > 0) && html`<dl class="w-facts" data-pooled>

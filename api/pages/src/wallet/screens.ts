@@ -1,5 +1,6 @@
 // The screens that load after home, by their name in `#/wallet/NAME`.
 import type { View } from '../view.js';
+import { Actions } from './actions.js';
 import { Backup } from './backup.js';
 import { Give } from './give.js';
 import { Groups } from './groups.js';
@@ -32,6 +33,7 @@ export const ofVisitor = new Map<string, (visit: Visit) => View>([
 ]);
 
 export const ofAccount = new Map<string, (shown: Shown) => View>([
+  ['actions', Actions],
   ['backup', Backup],
   ['cases', Cases],
   ['devices', Phones],

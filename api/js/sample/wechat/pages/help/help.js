@@ -58,16 +58,6 @@ Page({
     this.showForm(currentTarget.dataset.form);
   },
 
-  /** @param {Tap} tap */
-  chooseKind({ currentTarget }) {
-    this.setData({ kind: currentTarget.dataset.kind });
-  },
-
-  /** @param {WechatMiniprogram.TextareaInput} input */
-  type({ detail }) {
-    this.setData({ text: detail.value });
-  },
-
   send() {
     const { sheet, link, day, kind, text } = this.data;
     const about = { day: { link, day }, order: { order: this.query.order } }[sheet];

@@ -1,10 +1,9 @@
 // Home: warnings, the lifetime total with its verification, the street, waiting rides and one reward.
 const { shortfallText, windowGrams } = require('tanji-kit/app');
-const { inChinese } = require('tanji-kit/proof');
 const { shareSavings } = require('../../canvas');
 const { act, ask, common, commonData, refreshLater } = require('../../page');
 const redeeming = require('../../redeeming');
-const { houseView, pickupView, rewardView } = require('../../views');
+const { failureText, houseView, pickupView, rewardView } = require('../../views');
 const { massOf, massParts, numberOf, say, titleOf, zh } = require('../../words');
 
 /** @import { Session } from '../../page' */
@@ -20,7 +19,7 @@ const verificationText = ({ verification: { state, provenGrams, reason }, months
       : say('等待本机验真', 'Not checked on this phone yet'),
     verified: say('✓ 已在本机验真', '✓ Checked on this phone'),
     partial: say(`其中 ${massOf(provenGrams)}已在本机验真`, `${massOf(provenGrams)} of it checked on this phone`),
-    failed: say(`验真未通过：${inChinese(reason || '')}`, `The check failed: ${reason}`),
+    failed: failureText(reason),
   })[state];
 
 /**
@@ -56,6 +55,7 @@ Page({
     const overview = await app.overview();
     this.paint(session);
     this.explain(session, overview.points);
+    app.signPooling().catch(() => {}); // the next refresh tries again
     app.unread(overview).then((hasUnread) => this.setData({ hasUnread }));
     app.unsent().then((unsent) => this.setData({ unsent: unsent.map(recordsView) }));
     const reward = await app.featured();
@@ -80,7 +80,7 @@ Page({
 
   /** @param {Session} session */
   paint({ app }) {
-    this.setData({ pickups: app.pickups().map(pickupView) });
+    this.setData({ pickups: app.pickups().map(pickupView), isInvited: Boolean(wx.getStorageSync('invitation')) });
     const overview = app.last();
     if (!overview) return;
     const { street, verification, me } = overview;

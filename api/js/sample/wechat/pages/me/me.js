@@ -15,6 +15,8 @@ Page({
       .filter(({ ended, reason }) => !ended || !/^(user|renewed)$/.test(reason || ''))
       .map(async (link) => ({ ...link, name: titleOf(await app.memberName(link.provider)) }));
     this.setData({ cards: await Promise.all(cards), policy: policy.text });
+    const { offer, since, waitingGrams } = await app.pooling();
+    this.setData({ hasPooling: Boolean(offer || since || waitingGrams) });
   },
 
   /** @param {import('../../page').Tap} tap */

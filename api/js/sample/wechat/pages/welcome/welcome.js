@@ -34,6 +34,7 @@ Page({
     canRecover: false,
     // The gateway reports a recovery only after the node's notice has reached it.
     isSubmitted: false,
+    claim: '',
     age: '',
     isAccepted: false,
   },
@@ -84,11 +85,6 @@ Page({
     this.setData({ step: 'form', policy, needsPhone: phone, isAccepted: false, isLost });
   },
 
-  /** @param {Tap} tap */
-  setAge({ currentTarget }) {
-    this.setData({ age: currentTarget.dataset.age });
-  },
-
   toggleAccepted() {
     this.setData({ isAccepted: !this.data.isAccepted });
   },
@@ -104,14 +100,16 @@ Page({
     return act(this, async (session) => {
       const code = this.data.needsPhone ? phoneCodeOf(tap) : undefined;
       if (!session.gateway || (await this.findAccount(session, code))) return;
+      const claim = this.data.claim.trim();
+      const acceptance = { policy: this.data.policy.digest, over_14: this.data.age === 'over' };
       try {
-        await session.gateway.signUp({ policy: this.data.policy.digest, over_14: this.data.age === 'over' });
+        await (claim ? session.gateway.claim(claim, acceptance) : session.gateway.signUp(acceptance));
       } catch (error) {
         const { problem = {} } = /** @type {{problem?: {can_rebind?: boolean}}} */ (error);
         if (problem.can_rebind) return this.setData({ step: 'taken' });
         throw error;
       }
-      await wx.reLaunch({ url: '/pages/link/link' });
+      await wx.reLaunch({ url: claim && !session.ticket ? '/pages/home/home' : '/pages/link/link' });
     });
   },
 

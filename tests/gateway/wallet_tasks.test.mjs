@@ -1,0 +1,150 @@
+// One table of a citizen's tasks, from sign-up to closure, done by taps in the web wallet and in the mini-program.
+// TANJI_PICTURES names a folder for screenshots.
+import assert from 'node:assert/strict';
+import { after, before, describe, test } from 'node:test';
+import { city, fresh, lacks, policyText, sdk, sha256, shop, until, wallet } from './city.mjs';
+import { freshCard, person, report, ride, settle, ticketFor } from './people.mjs';
+import { localTime } from './providing.mjs';
+import { openWallets } from './wallets.mjs';
+
+const accept = ['已满 14 周岁', { web: '我已阅读并同意隐私政策', mini: '我已阅读并同意以上内容' }, '立即开通'];
+const records = ['我的', { web: '明细', mini: '减排记录' }];
+const shareGrams = '我同意计入小组合计，组员可能由此推算出我的减排量';
+
+const assignmentsOf = async ({ account }) =>
+  (await wallet.ok('/v1/pooling/assignments')).data.filter(({ payload }) => atob(payload).includes(account));
+
+async function fileCause(title) {
+  const day = localTime(Date.now()).slice(0, 10);
+  const lines = [{ source: 'goods', what: 'Paper', unit: 'g', amount: '500', factor: '1000000', from: 'Invented' }];
+  const body = {
+    ...{ account: 'shop', title, kind: 'event', region: '440300', from: day, to: day, people: null, boundary: 'All' },
+    ...{ left_out: null, lines, cuts: [], verifier: null, report: null, replaces: null, instruction: null },
+  };
+  return (await city.apply('inventory.file', body, city.key('shop'))).command;
+}
+
+/** Each starts at home, and builds on those before it. wallets.mjs says what a phone does with its steps. */
+const tasks = {
+  async 'signs up on an invitation, and joins its group'(phone) {
+    const friend = await person({ cards: [] });
+    const { groups } = (await friend.ask('', { new_group: { name: '三年二班', kind: 'class' }, share_grams: true })).body;
+    await phone.follow('groups', { invitation: groups[0].invitation });
+    await phone.does('开通碳账户', ...accept, { mini: ['先逛逛，稍后再绑', '您收到一份小组邀请 ›'] });
+    await phone.does(shareGrams, '接受邀请，加入小组', /三年二班.*2 人/);
+    phone.account = await phone.storedAccount();
+  },
+
+  'learns what an action saves': (phone) => phone.does('我的', '低碳行为能减多少', /地铁出行.*每公里 46\.7 克.*每公里 95\.3 克.*平台自定规则/),
+
+  async 'links a card, and earns'(phone) {
+    const card = freshCard();
+    await phone.follow('link', { ticket: await ticketFor('metro', card) });
+    await phone.does(new RegExp(`尾号 ${card.slice(-4)}`), { mini: '是我的卡' }, '同意并绑定', { web: /已绑定/, mini: '知道了' });
+    await report('metro', [ride(card, 24_000, Date.now() + 1000)]);
+    await city.advance(2);
+    await settle();
+    await phone.does(/1\.12\s*公斤.*验真.*1,120/);
+  },
+
+  async 'checks a ride, and saves its proof'(phone) {
+    await phone.does(...records, /\+1,120/, '+1,120 克', /24.*46\.7.*1,120\.8.*2% 缓冲储备：23 克.*\+1,097/, '已验真，查看凭证', /1 家单位 签名入账/);
+    assert.ok(sdk.verifyFile(await phone.saves('保存凭证'), city.policy, sdk.verifySignature).ok);
+  },
+
+  'disputes it': (phone) => phone.does(...records, '+1,120 克', '这不是我的行程', { web: '提交反馈', mini: '确定' }, /已反馈给/),
+
+  async 'sees the months'(phone) {
+    // The web wallet links to them only while an older month is unchecked.
+    await phone.does({ web: () => phone.follow('months'), mini: [...records, '按月验真 ›'] }, /年\s*\d+\s*月.*已在本机验真.*1\.12 公斤/);
+  },
+
+  async 'redeems a coffee'(phone) {
+    await phone.does('兑好礼', () => phone.page.click('[data-buy="shop.coffee"], .goods [data-offer="shop.coffee"]'));
+    await phone.does({ web: '确认兑换 · 200 积分', mini: '确认兑换' });
+    await shop.ok('/v1/redemptions/confirm', { code: await phone.pickupCode() });
+    await phone.does(/兑换成功.*920/);
+  },
+
+  async 'gives, and finds the certificate'(phone) {
+    const cause = await fileCause('社区读书会');
+    await phone.does({ mini: '我的' }, '公益', /社区读书会.*还差 500 克/, { web: '捐 500 克', mini: '去捐赠' }, /不可撤回/, '确认捐出', /捐赠成功/);
+    assert.equal((await city.get(`/v1/inventories/${cause}`)).retired, '500');
+    await phone.does('查看证书', { mini: [/抵消 500 克/, '打开证书'] }, /社区读书会/, /500\s*克/);
+  },
+
+  async 'offsets emissions in their own name'(phone) {
+    await phone.does({ web: '公益', mini: ['我的', '我的证书'] }, '抵消排放，领取证书');
+    await phone.fills({ grams: '100', name: '<b>小林' });
+    await phone.does(/数额会公开/, '下一步', { web: '确认抵消', mini: '确定' }, /已抵消 100 克/);
+    const file = await phone.saves('保存为文件');
+    assert.ok(sdk.verifyFile(file, city.policy, sdk.verifySignature).ok);
+    assert.equal(JSON.parse(file).opening.name, '<b>小林');
+  },
+
+  async 'pools, signs again on opening the wallet, and stops'(phone) {
+    await phone.does('我的', '减排量归集', /现有的 497 克.*一张地铁票/, '同意并授权归集', /待归集\s*497 克/);
+    assert.equal((await assignmentsOf(phone)).length, 1);
+    // Without a waiting assignment, the next one is due.
+    await wallet.sql(`DELETE FROM pool_commands WHERE account = '${phone.account}'`);
+    await phone.goHome();
+    await phone.page.reload();
+    await until(async () => (await assignmentsOf(phone)).length);
+    await phone.does('我的', { mini: '减排量归集' }, '停止归集', { web: /未授权/, mini: /同意并授权归集/ });
+    assert.deepEqual(await assignmentsOf(phone), []);
+  },
+
+  async 'founds a group, invites a friend, and leaves'(phone) {
+    await phone.does('我的', '我的小组');
+    await phone.fills({ name: '<i>我们家' });
+    await phone.does(shareGrams, '创建小组', '1 人', /7 天内有效/);
+    const friend = await person({ cards: [] });
+    const { groups } = (await friend.ask('', { join_group: await phone.invitation(), share_grams: true })).body;
+    assert.deepEqual([groups[0].name, groups[0].people], ['<i>我们家', 2]);
+    await phone.does('退出小组', { mini: '确定' });
+    await until(async () => (await friend.ask()).body.groups[0].people === 1);
+  },
+
+  'sees who has read the data': (phone) => phone.does('我的', '谁看过我的数据', /账户运营方.*查看了.*清单从/),
+
+  async 'downloads the data'(phone) {
+    await phone.does('我的', { web: '下载我的数据', mini: ['我的数据', '汇总我的数据'] });
+    assert.equal(JSON.parse(await phone.saves('完整数据（JSON）')).total_grams, 1120);
+  },
+
+  async "claims a counter's account on another phone"(_phone, openPhone) {
+    const { account, user } = await wallet.ok('/v1/users', { user: fresh(), policy: sha256(policyText), over_14: true });
+    const phone = await openPhone();
+    await phone.does('开通碳账户', '我有服务网点给的认领码');
+    await phone.fills({ claim: (await wallet.ok('/v1/claim-codes', { user })).code });
+    await phone.does(/立即开通/, ...accept, /第一盏灯/);
+    assert.equal(await phone.storedAccount(), account);
+    await phone.page.close();
+  },
+};
+
+describe("a citizen's tasks", { skip: (city.isPostgres && 'runs on SQLite') || lacks('chromium') }, () => {
+  let wallets;
+  before(async () => (wallets = await openWallets()));
+  after(() => wallets.close());
+
+  for (const [kind, title] of Object.entries({ web: 'the web wallet', mini: 'the mini-program' })) {
+    describe(`in ${title}`, () => {
+      let phone, hasFailed;
+      before(async () => (phone = await wallets[kind]()));
+      after(() => phone.page.close());
+
+      for (const [name, task] of Object.entries(tasks)) {
+        test(name, async (context) => {
+          if (hasFailed) return context.skip();
+          await phone.goHome();
+          await task(phone, wallets[kind]).catch(async (error) => {
+            hasFailed = true;
+            context.diagnostic(await phone.page.innerText('body'));
+            throw error;
+          });
+        });
+      }
+    });
+  }
+});
