@@ -19,7 +19,7 @@ if (names[0]?.endsWith('.mjs')) {
 const { after, describe, test } = await import('node:test');
 // These move the clock past the deadlines of samples and tokens, change what rides earn or what the node admits, or need older rules.
 // gateway.sh and gateway_upgrade.sh give them cities of their own.
-const apart = ['daily_run', 'documents', 'filing', 'grants', 'horizon', 'points', 'retention', 'scenes', 'upgrade', 'wallet_app']
+const apart = ['daily_run', 'documents', 'filing', 'grants', 'horizon', 'points', 'retention', 'scenes', 'upgrade', 'wallet_app', 'wallet_tasks']
   .map((name) => `${name}.test.mjs`);
 const testsIn = (folder) => fs.readdirSync(new URL(folder, here)).filter((file) => file.endsWith('.test.mjs')).sort().map((file) => folder + file);
 const filesOf = (name) => (name.endsWith('/') ? testsIn(name) : `${name}.test.mjs`);

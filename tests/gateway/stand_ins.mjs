@@ -144,7 +144,7 @@ async function startProvider() {
   const { client, secret, redirect, otherRedirects } = openId;
   const seconds = Object.fromEntries(['AccessToken', 'Grant', 'IdToken', 'Interaction', 'Session'].map((name) => [name, 3600]));
   const made = new Provider(openId.issuer, {
-    clients: [{ client_id: client, client_secret: secret, redirect_uris: [redirect, ...new Set(otherRedirects)] }],
+    clients: [{ client_id: client, client_secret: secret, redirect_uris: [redirect, ...otherRedirects] }],
     findAccount: (_context, accountId) => ({ accountId, claims: () => ({ sub: accountId, ...openId.claims.get(accountId) }) }),
     claims: { openid: ['sub'], phone: ['phone_number', 'phone_number_verified'] },
     ...{ jwks: { keys: [privateKey.export({ format: 'jwk' })] }, cookies: { keys: [fresh()] }, ttl: seconds },

@@ -35,7 +35,8 @@ const tasks = {
     phone.account = await phone.storedAccount();
   },
 
-  'learns what an action saves': (phone) => phone.does('我的', '低碳行为能减多少', /地铁出行.*每公里 46\.7 克.*每公里 95\.3 克.*平台自定规则/),
+  'learns what an action saves': (phone) =>
+    phone.does('我的', '低碳行为能减多少', /地铁出行.*每公里 46\.7 克.*每公里 95\.3 克.*平台自定规则/, { web: phone.checkAccessibility }),
 
   async 'links a card, and earns'(phone) {
     const card = freshCard();
@@ -83,7 +84,7 @@ const tasks = {
   },
 
   async 'pools, signs again on opening the wallet, and stops'(phone) {
-    await phone.does('我的', '减排量归集', /现有的 497 克.*一张地铁票/, '同意并授权归集', /待归集\s*497 克/);
+    await phone.does('我的', '减排量归集', /现有的 497 克.*一张地铁票/, '同意并授权归集', /待归集\s*497 克/, { web: phone.checkAccessibility });
     assert.equal((await assignmentsOf(phone)).length, 1);
     // Without a waiting assignment, the next one is due.
     await wallet.sql(`DELETE FROM pool_commands WHERE account = '${phone.account}'`);

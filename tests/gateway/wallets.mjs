@@ -89,7 +89,7 @@ function miniPhone(page, scan) {
 /** `web` and `mini` each open the phone of a new person. `close` fails if a page has thrown. */
 export async function openWallets() {
   const { openBrowser, openPages } = await import('../../api/pages/test/browser.mjs');
-  const { phone } = await import('../../api/pages/test/in_wallet.mjs');
+  const { lookAt, phone } = await import('../../api/pages/test/in_wallet.mjs');
   const { buildKit, hostSample, scan } = await import('../../api/js/test/phone/host.mjs');
   const chromium = ['chromium-headless-shell', 'chromium']
     .flatMap((name) => process.env.PATH.split(':').map((folder) => `${folder}/${name}`))
@@ -105,7 +105,7 @@ export async function openWallets() {
     async web() {
       const window = await openPages(browser, city.url, { ...phone, locale: 'zh-CN', reducedMotion: 'reduce' });
       faults.push(window.faults);
-      return webPhone(window.page);
+      return { ...(await webPhone(window.page)), checkAccessibility: () => lookAt(window, 'task') };
     },
     async mini() {
       const openid = `o${fresh()}`;

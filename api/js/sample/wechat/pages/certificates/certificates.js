@@ -37,7 +37,8 @@ Page({
     const failed = verdict.checks.find(({ ok }) => !ok);
     if (failed) throw new Error(failureText(failed.why));
     const { id, grams, beneficiary, opening, time, first, last } = JSON.parse(file);
-    if (id !== retirement) throw new Error(say('节点返回了另一份证书', 'The node sent another certificate'));
+    const hasFigures = verdict.checks.some(({ kind }) => kind === 'figure'); // a plain receipt proves none
+    if (!hasFigures || id !== retirement) throw new Error(say('节点返回了另一份证书', 'The node sent another certificate'));
     const address = addressOf(`certificate/${id}`);
     const certificate = {
       grams: numberOf(grams),
