@@ -1,5 +1,6 @@
 #include "api/client/client.h"
 
+#include "api/client/certificate.h"
 #include "api/client/client_pool.h"
 #include "ledger/base/bytes.h"
 #include "ledger/base/text.h"
@@ -80,7 +81,10 @@ public:
     // unread.
     void peer_closed() { connected_ = false; }
 
+    Status choose_proxy();
     Status connect();
+    // Connects, and reads when the server's certificate ends.
+    std::optional<TimeMs> certificate_end();
     void close();
     Status write(std::string_view head, std::string_view body);
     // Appends new bytes to `unread`. Appends none if the peer has closed the connection.
@@ -251,6 +255,16 @@ Result<tcp::resolver::results_type> ClientConnection::prepare() {
     return endpoints;
 }
 
+Status ClientConnection::choose_proxy() {
+    if (!settings_.proxy.url.empty()) {
+        TRY_ASSIGN(auto hop, read_proxy(settings_.proxy.url));
+        if (!bypasses_proxy(endpoint_, settings_.proxy)) {
+            proxy = std::move(hop);
+        }
+    }
+    return {};
+}
+
 Status ClientConnection::connect() {
     TRY_ASSIGN(const auto endpoints, prepare());
     error_code failed;
@@ -274,6 +288,19 @@ Status ClientConnection::connect() {
     }
     connected_ = true;
     return {};
+}
+
+std::optional<TimeMs> ClientConnection::certificate_end() {
+    begin();
+    if (!endpoint_.tls || !choose_proxy() || !connect()) {
+        return std::nullopt;
+    }
+    const X509* const certificate = ::SSL_get0_peer_certificate(tls_->native_handle());
+    std::tm end{};
+    if (certificate == nullptr || ::ASN1_TIME_to_tm(::X509_get0_notAfter(certificate), &end) != 1) {
+        return std::nullopt;
+    }
+    return TimeMs{::timegm(&end)} * ms_per_s;
 }
 
 // The server is silent until the TLS handshake, so this reads nothing beyond the proxy's reply.
@@ -514,6 +541,11 @@ private:
 
 }  // namespace
 
+std::optional<TimeMs> served_certificate_end(const ClientSettings& server) {
+    const auto endpoint = read_url(server.url);
+    return endpoint ? ClientConnection(server, *endpoint).certificate_end() : std::nullopt;
+}
+
 SplitUrl split_url(std::string_view url) {
     const std::size_t scheme = url.find("://");
     const std::size_t begin = scheme == std::string_view::npos ? 0 : scheme + 3;
@@ -634,12 +666,7 @@ const ClientSettings& Client::settings() const {
 Result<Client> Client::open(ClientSettings settings) {
     TRY_ASSIGN(auto endpoint, read_url(settings.url));
     auto wire = std::make_unique<BufferedStream>(std::move(settings), std::move(endpoint));
-    if (const ProxySettings& wanted = wire->settings().proxy; !wanted.url.empty()) {
-        TRY_ASSIGN(auto proxy, read_proxy(wanted.url));
-        if (!bypasses_proxy(wire->endpoint(), wanted)) {
-            wire->proxy = std::move(proxy);
-        }
-    }
+    TRY(wire->choose_proxy());
     return Client(std::move(wire));
 }
 

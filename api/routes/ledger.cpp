@@ -8,6 +8,7 @@
 #include "api/json.h"
 #include "api/points_json.h"
 #include "api/routes/handlers.h"
+#include "api/routes/read_access.h"
 #include "ledger/base/crypto.h"
 #include "ledger/base/json.h"
 #include "ledger/carbon/activities/batch_row.h"
@@ -118,7 +119,20 @@ void write_rules_votes(JsonWriter& out, const ledger::View& view) {
     });
 }
 
-Response about(Context& context, const Request&, const ledger::View& view) {
+// A member sees its own tokens, and the member that runs this node sees all that it has issued.
+void write_tokens(JsonWriter& out, const Context& context, const std::string& reader) {
+    std::vector<MemberToken> tokens = context.service.tokens();
+    std::erase_if(tokens, [&](const MemberToken& token) {
+        return reader != token.member && reader != context.service.member();
+    });
+    write_objects(out, "tokens", tokens, [&](const MemberToken& token) {
+        out.member("id", token.id).member("member", token.member);
+        write_texts(out, "scopes", token.scopes);
+        write_time(out, "expires_at", std::min(token.expires_ms, time_ms_max));
+    });
+}
+
+Response about(Context& context, const Request& request, const ledger::View& view) {
     const ledger::Genesis& genesis = view.genesis();
     // The voters of the newest membership. During a change of members, these are the new voters.
     const std::uint64_t voters = view.membership_history().newest().membership.voters.size();
@@ -146,6 +160,10 @@ Response about(Context& context, const Request&, const ledger::View& view) {
     });
     write_rules_votes(out, view);
     write_history_horizon(out, view, context.service.archive() != nullptr);
+    if (const std::string reader = acting_member(request, view);
+        !reader.empty() && check_active(view, reader)) {
+        write_tokens(out, context, reader);
+    }
     out.name("thresholds").open_object();
     for (const auto& [action, threshold] : view.thresholds()) {
         out.member(action, name_of(threshold));

@@ -1011,6 +1011,11 @@ export interface Ledger {
   footer?: FooterLink[];
   /** Present if this node refuses a beneficiary in the retirement of a person */
   public_text?: 'organisations';
+  /**
+   * Only with an active member's token or service key: its tokens at this node. The member that
+   * runs the node gets all
+   */
+  tokens?: { id: string; member: Slug; scopes: string[]; expires_at: Time }[];
   /** The history horizon. Absent until governors decide `history.set` */
   history?: {
     /** The retention in force; 0 keeps everything */

@@ -4,6 +4,7 @@
 #include "ledger/base/text.h"
 #include "tools/gateway/core/daily_limits.h"
 #include "tools/gateway/core/database_watch.h"
+#include "tools/gateway/core/expiring_settings.h"
 #include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/core/registry.h"
@@ -315,6 +316,7 @@ void Gateway::read_server_settings() {
     core.requests_a_second =
         static_cast<std::uint32_t>(settings_.integer("requests_a_second", 0, 1'000'000, 50));
     core.api_keys = read_api_keys(settings_, state<DefaultPointLimit>());
+    state<ExpiringSettings>() = {core.api_keys, core.proxy};
 }
 
 void Gateway::open_office(FieldReader& in, Office office) {

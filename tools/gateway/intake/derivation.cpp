@@ -27,6 +27,14 @@ void count_rides(Gateway& gateway, const PageResult& result) {
     for (const RideChange& change : result.changes) {
         ++rides[result_of(change)];
     }
+    if (result.expired > 0) {
+        rides["too_late"] += result.expired;
+        gateway.alarm(
+            "rides_too_late",
+            "rejects",
+            tr("rides that were not repaired before their reporting deadline are lost")
+        );
+    }
     std::int64_t stated = 0;
     for (const auto& [key, rows] : result.new_rows) {
         const std::string& outcome = key.second;

@@ -35,6 +35,8 @@ namespace tanji::gateway {
 
 // What a fact with this outcome needs.
 Attention attention_of(std::string_view outcome);
+// Whether a rejected fact becomes a ride once staff supply what it lacks.
+bool is_repairable(std::string_view outcome);
 
 // Serialises the transactions that write facts or end links. REQUIRES: inside a transaction.
 void lock_facts(Database& db);
@@ -86,6 +88,7 @@ struct PageResult {
     // The statements that were derived for the first time, by delivery and outcome. An entry
     // counts only if it has no exit.
     std::map<std::pair<facts::DeliveryId, std::string>, Rows> new_rows;
+    std::int64_t expired = 0;  // repairable rides whose reporting deadline has now passed
 };
 
 // REQUIRES: a page that is saved lives inside one transaction, after lock_facts().

@@ -46,6 +46,11 @@ Attention attention_of(std::string_view outcome) {
                                                                      : Attention::rejected;
 }
 
+bool is_repairable(std::string_view outcome) {
+    return outcome == "distance_unknown" || outcome == "factor_missing" ||
+           outcome == "scene_unknown";
+}
+
 bool may_pair(const Fact& fact) {
     return (fact.kind == Fact::Kind::exit || fact.kind == Fact::Kind::ride) &&
            is_named_by_time(fact.number);
@@ -335,6 +340,10 @@ PageResult FactPage::derive(RideValuer& valuer, const std::set<UserId>* accounts
     PageResult result;
     for (const std::set<UserId>& group : accounts != nullptr ? std::vector{*accounts} : groups()) {
         const std::vector<Fact*> facts = facts_of(group);
+        std::vector<Fact*> repairable;
+        std::ranges::copy_if(facts, std::back_inserter(repairable), [](const Fact* fact) {
+            return fact->kind != Fact::Kind::entry && is_repairable(fact->outcome);
+        });
         facts::Derived derived = facts::derive(facts, earlier_meter_days(facts), *this);
         result.doubts.merge(derived.doubts);
         for (const Fact* const fact : facts) {
@@ -348,6 +357,9 @@ PageResult FactPage::derive(RideValuer& valuer, const std::set<UserId>* accounts
         for (Fact* const fact : facts) {
             count_new_rows(*fact, result);
         }
+        result.expired += std::ranges::count_if(repairable, [](const Fact* fact) {
+            return fact->statements.empty() || fact->outcome == "too_late";
+        });
     }
     return result;
 }

@@ -2,11 +2,13 @@
 
 #include "tools/gateway/core/jobs.h"
 #include "tools/gateway/ride_data/fact_page.h"
+#include "tools/gateway/ride_data/ride_rules.h"
 #include "tools/gateway/ride_data/ride_table.h"
 #include "tools/gateway/today/summary.h"
 #include "tools/lib/base/format.h"
 
 #include <algorithm>
+#include <ranges>
 
 namespace tanji::gateway {
 namespace {
@@ -14,7 +16,9 @@ namespace {
 constexpr std::string_view counted_mark = "rides.summary";
 // A nightly file may be two hours late.
 constexpr TimeS provider_silence_s = TimeS{26} * 3'600;
-constexpr TimeS rejects_reported_s = TimeS{30} * 86'400;
+constexpr Day losses_reported_days = 30;
+// A younger ride may only be waiting for its file and the daily run.
+constexpr Day unsent_patience_days = 3;
 
 // An entry stands for its ride only while it has no exit.
 bool is_uncounted_ride(const facts::Fact& fact) {
@@ -58,22 +62,102 @@ Json count_outcomes_of_day(Database& db, Day day) {
     return outcomes;
 }
 
-// Stores yesterday's outcomes in a mark. Today lists only the rejected rows that staff can repair.
-void count_for_summary(Gateway& gateway) {
+// Until when rides can be reported, by their scenes.
+class ReportingWindows {
+public:
+    explicit ReportingWindows(Gateway& gateway) {
+        for (const RideRulesPtr& rules : gateway.state<RideSetup>().last_valid_rules(gateway)) {
+            days_[rules->scene.key] = rules->versions.front().report_within_days;
+        }
+    }
+
+    Day longest() const { return std::ranges::max(std::views::values(days_)); }
+    // When the next of the rides of these days become too late. 0 if all are.
+    TimeS next_loss(const std::string& scene, Day first, Day last) const {
+        const Day days = days_.contains(scene) ? days_.at(scene) : longest();
+        const Day next = std::max(first + days, today() + 1);
+        return next > last + days ? 0 : start_of_day(next, tools::ledger_zone());
+    }
+    TimeS next_loss(const Row& delivery) const {
+        return next_loss(
+            delivery.text("scene"), delivery.integer("first_day"), delivery.integer("last_day")
+        );
+    }
+
+private:
+    std::map<std::string, Day> days_;
+};
+
+// Only the rows that staff can still repair.
+TodayItem rejected_rows(Gateway& gateway, const ReportingWindows& windows) {
     TodayItem rejects{"rides_rejected", gateway.member()};
     for (const Row& row : gateway.db().all(
-             "SELECT outcome, n, arrived FROM deliveries JOIN delivery_counts ON delivery = id"
-             " WHERE state = 'live' AND arrived > $1 AND n > 0"
-             " AND outcome IN ('distance_unknown', 'factor_missing', 'scene_unknown')",
-             {now() - rejects_reported_s}
+             "SELECT outcome, n, arrived, scene, first_day, last_day FROM deliveries"
+             " JOIN delivery_counts ON delivery = id"
+             " WHERE state = 'live' AND arrived > $1 AND n > 0 AND first_day IS NOT NULL",
+             {now() - windows.longest() * tools::day_s}
          )) {
-        rejects.add(row.integer("arrived"), row.text("outcome"), row.integer("n"));
+        if (const TimeS due = windows.next_loss(row);
+            due != 0 && is_repairable(row.text("outcome"))) {
+            rejects.add(row.integer("arrived"), row.text("outcome"), row.integer("n")).add_due(due);
+        }
+    }
+    return rejects;
+}
+
+TimeS held_files_due(Database& db, const ReportingWindows& windows) {
+    TodayItem held;
+    for (const Row& row :
+         db.all("SELECT * FROM deliveries WHERE state = 'held' AND first_day IS NOT NULL")) {
+        held.add_due(windows.next_loss(row));
+    }
+    return held.due;
+}
+
+void add_ride_deadlines(
+    Gateway& gateway, std::vector<tools::Deadline>& found, tools::DeadlineReader& reader
+) {
+    const ReportingWindows windows(gateway);
+    const auto add = [&](const char* kind, const std::string& subject, TimeS due) {
+        found.push_back({kind, Message(subject), due * ms_per_s, {gateway.member()}});
+    };
+    add("rejects", gateway.member(), rejected_rows(gateway, windows).due);
+    add("held_file", gateway.member(), held_files_due(gateway.db(), windows));
+    for (const RideRulesPtr& rules : gateway.state<RideSetup>().last_valid_rules(gateway)) {
+        const auto number = [](const auto& version) { return version_of(version.ref); };
+        reader.pinned.insert(
+            {std::ranges::max(rules->versions, {}, number).ref, rules->scene.factors}
+        );
+        const auto unsent = gateway.db().one(
+            "SELECT MIN(ended) AS oldest, MAX(ended) AS newest FROM rides WHERE state = 'new'"
+            " AND COALESCE(scene, '') = $1 AND counted IS NULL AND wanted <> ''",
+            {rules->scene.key}
+        );
+        const Day first = unsent->is_null("oldest") ? today() : day_of(unsent->integer("oldest"));
+        if (today() - first >= unsent_patience_days) {
+            const Day last = day_of(unsent->integer("newest"));
+            add("unsent", rules->scene.name, windows.next_loss(rules->scene.key, first, last));
+        }
+    }
+}
+
+// Stores the figures that are too costly for a request in a mark.
+void count_for_summary(Gateway& gateway) {
+    const ReportingWindows windows(gateway);
+    std::int64_t lost = 0;
+    for (Day back = 0; back < losses_reported_days; ++back) {
+        const auto row = gateway.db().one(
+            "SELECT n FROM counters WHERE day = $1 AND name = 'rides_too_late'", {today() - back}
+        );
+        lost += row ? row->integer("n") : 0;
     }
     const Day day = today() - 1;
     const Json counted = json_object({
         {"day", to_text(civil_from_day(day))},
         {"outcomes", count_outcomes_of_day(gateway.db(), day)},
-        {"rejects", rejects.json()},
+        {"rejects", rejected_rows(gateway, windows).json()},
+        {"held_due", held_files_due(gateway.db(), windows)},
+        {"lost", lost},
     });
     gateway.mark(counted_mark, counted);
 }
@@ -96,15 +180,17 @@ Json summarise_rides(Gateway& gateway, std::vector<Json>& items) {
         held.add(row.integer("arrived"), row.text("reason"));
     }
     if (held.count > 0) {
-        items.push_back(held.json());
+        items.push_back(held.add_due(static_cast<TimeS>(number_of(counted, "held_due"))).json());
     }
     return json_object({{"day", counted.text_in("day")}, {"last_delivery", last}}
-    ).add("outcomes", member_of(counted, "outcomes"));
+    ).add({{"outcomes", member_of(counted, "outcomes")}, {"lost", number_of(counted, "lost")}});
 }
 
 }  // namespace
 
 void add_ride_summary(Gateway& gateway) {
+    gateway.state<SummaryParts>().deadlines =
+        std::bind_front(add_ride_deadlines, std::ref(gateway));
     if (gateway.has("office")) {
         every(gateway, summary_interval_s, "rides_summary", count_for_summary);
         gateway.state<SummaryParts>().rides = std::bind_front(summarise_rides, std::ref(gateway));

@@ -41,19 +41,21 @@ void add_proposals(Gateway& gateway, LedgerMembers& members, std::vector<Json>& 
         const auto approvals = std::ranges::count_if(list_of(proposal, "votes"), [](auto& vote) {
             return flag_of(vote, "approve") && flag_of(vote, "governs");
         });
+        const TimeS due = ledger_seconds(proposal, "expires_at");
         TodayItem item{"proposal", proposal.text_in("opener"), words_of(proposal, "missing")};
         item.add(ledger_seconds(proposal, "opened_at"), type, approvals);
         items.push_back(item.json().add({
             {"id", id},
             {"needed", number_of(proposal, "needed")},
-            {"due", ledger_seconds(proposal, "expires_at")},
+            {"due", due},
         }));
         const JsonValue& name = member_of(members[item.member], "name");
         const Message line =
             tr("{} has opened the proposal {} ({}). Read and sign it only on your own node's page",
                Message(name.text_in("en"), name.text_in("zh")),
                id,
-               type);
+               type) +
+            tr(". Voting ends at {}", tools::local_time_text(due * ms_per_s));
         if (now() - item.since < announced_s) {
             gateway.outbox().queue_chat("proposal " + id, line);
         }
@@ -107,13 +109,29 @@ TodayItem waiting_batch(
     return item;
 }
 
+// Asks the node once for each target.
+auto cached_reader(Gateway& gateway) {
+    return [&gateway,
+            answers = std::map<std::string, JsonValue>()](const std::string& target) mutable {
+        if (!answers.contains(target)) {
+            answers.emplace(target, gateway.node().read(target));
+        }
+        return answers.at(target);
+    };
+}
+
 }  // namespace
 
 Json read_ledger_items(Gateway& gateway, const StopsByMember& stops) {
     LedgerMembers members;
     std::vector<std::string> providers;
+    std::set<std::string> removed;
+    auto read = cached_reader(gateway);
     gateway.node().each("/v1/members", [&](const JsonValue& member) {
         members[member.text_in("member")] = member;
+        if (member.text_in("status") == "removed") {
+            removed.insert(member.text_in("member"));
+        }
         if (provides_rides(member)) {
             providers.push_back(member.text_in("member"));
         }
@@ -124,10 +142,14 @@ Json read_ledger_items(Gateway& gateway, const StopsByMember& stops) {
         const TodayItem item = waiting_batch(batch, members, stops);
         const TimeS since = ledger_seconds(batch, "submitted_at");
         const bool is_late = now() - since >= verdict_patience_s;
-        if (!flag_of(batch, "grants") && (is_late || !item.causes.empty())) {
+        if (!flag_of(batch, "grants") && !removed.contains(item.member) &&
+            (is_late || !item.causes.empty())) {
             const auto found = groups.try_emplace(item.json().text(), item, batch.text_in("id"));
             const auto rides = static_cast<std::int64_t>(number_of(batch, "count"));
-            found.first->second.first.add(since, "", rides);
+            const TimeMs due = tools::verdict_deadline(
+                batch, read("/v1/methodologies/" + batch.text_in("methodology"))
+            );
+            found.first->second.first.add(since, "", rides).add_due(due / ms_per_s);
         }
     });
     std::vector<Json> items;
@@ -138,19 +160,36 @@ Json read_ledger_items(Gateway& gateway, const StopsByMember& stops) {
     const JsonValue about = gateway.node().read("/v1/ledger");
     add_anchor_gaps(gateway, about, items);
     add_history_loss(gateway, about, items);
-    return json_object({{"providers", providers}, {"items", items}});
+    return json_object({{"providers", providers}, {"removed", removed}, {"items", items}});
 }
 
 Json read_month_items(Gateway& gateway) {
     std::vector<Json> items;
     TodayItem rest{"months_more", gateway.member(), {}};
+    auto read = cached_reader(gateway);
+    // The member itself, or whoever settles for it since its removal. Empty if nobody does.
+    const auto acting_for = [&](std::string name) {
+        for (std::set<std::string> seen; !name.empty() && seen.insert(name).second;) {
+            const JsonValue member = read("/v1/members/" + name);
+            if (member.text_in("status") != "removed") {
+                return name;
+            }
+            name = member.text_in(member.text_in("successor").empty() ? "acquirer" : "successor");
+        }
+        return std::string();
+    };
     gateway.node().each("/v1/clearing/months", [&](const JsonValue& month) {
         const bool is_closed = month.text_in("state") == "closed";
         const Amount unpaid = amount_of(month, "value") - amount_of(month, "paid");
         if (unpaid <= 0 || (!is_closed && month.text_in("state") != "over")) {
             return;
         }
-        TodayItem item{"month_unpaid", month.text_in("payee"), {month.text_in("payer")}};
+        const std::string payer = acting_for(month.text_in("payer"));
+        const std::string payee = acting_for(month.text_in("payee"));
+        if (payer.empty() || payee.empty()) {
+            return;
+        }
+        TodayItem item{"month_unpaid", payee, {payer}};
         if (!is_closed) {
             item.kind = "month_unclosed";
             item.waits_for.push_back(item.member);

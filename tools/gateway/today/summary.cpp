@@ -32,9 +32,17 @@ TodayItem& TodayItem::add(TimeS time, const std::string& cause, std::int64_t amo
     return *this;
 }
 
+TodayItem& TodayItem::add_due(TimeS time) {
+    if (time != 0 && (due == 0 || time < due)) {
+        due = time;
+    }
+    return *this;
+}
+
 Json TodayItem::json() const {
-    return json_object({{"kind", kind}, {"member", member}, {"waits_for", waits_for}}
+    Json item = json_object({{"kind", kind}, {"member", member}, {"waits_for", waits_for}}
     ).add({{"since", since}, {"count", count}, {"causes", causes}});
+    return due == 0 ? item : item.add("due", due);
 }
 
 bool is_cause_code(const std::string& text) {
@@ -61,12 +69,14 @@ std::optional<Json> checked_summary(const Answer& answer, const std::string& pee
             .since = read_past_time(each, "since"),
             .count = each.integer("count", 0, summary_count_max),
             .causes = {causes.begin(), causes.end()},
+            .due = each.integer("due", 0, time_s_max, 0),
         };
         items.push_back(item.json());
         if (item.kind == "sample_due") {
             const std::string month = each.text_or("month", "", 7);
-            has_codes = has_codes && parse_date(month + "-01").has_value();
-            items.back().add("month", month).add("due", each.integer("due", 0, now() + due_max_s));
+            has_codes =
+                has_codes && parse_date(month + "-01").has_value() && item.due <= now() + due_max_s;
+            items.back().add("month", month);
         }
     }
     FieldReader rides = in.object("rides");
@@ -79,6 +89,7 @@ std::optional<Json> checked_summary(const Answer& answer, const std::string& pee
         {"day", rides.text_or("day", "", 10)},
         {"outcomes", counts},
         {"last_delivery", read_past_time(rides, "last_delivery")},
+        {"lost", rides.integer("lost", 0, summary_count_max, 0)},
     });
     if (!has_codes || !are_cause_codes(outcomes.names()) || in.has_errors()) {
         return std::nullopt;

@@ -2,12 +2,13 @@
 // Its own office shows what the peer message `summary` returns:
 //
 //     items   alarms, held deliveries, rejects, silence, and a sample that is due
-//     rides   of a provider: {day, outcomes, last_delivery}, as `TodayRides` in openapi.json
+//     rides   of a provider: {day, outcomes, last_delivery, lost}, as `TodayRides` in openapi.json
 //     stops   of a verifier: why its program does not sign, by batch
 
 #pragma once
 
 #include "tools/gateway/core/gateway.h"
+#include "tools/lib/client/deadlines.h"
 
 #include <set>
 
@@ -25,9 +26,12 @@ struct TodayItem {
     TimeS since = 0;  // 0: unknown
     std::int64_t count = 0;
     std::set<std::string> causes = {};
+    TimeS due = 0;  // 0: none
 
     // Adds to the count, and keeps the earliest time since which something has waited.
     TodayItem& add(TimeS time, const std::string& cause = {}, std::int64_t amount = 1);
+    // Keeps the earliest deadline, and ignores 0.
+    TodayItem& add_due(TimeS time);
     Json json() const;
 };
 
@@ -36,6 +40,9 @@ struct SummaryParts {
     std::function<Json(std::vector<Json>& items)> rides = [](auto&) { return Json(nullptr); };
     std::function<void(std::vector<Json>& items)> sample = [](auto&) {};
     std::function<Json()> stops = [] { return json_object({}); };
+    // Adds reporting windows and pinned versions. Only a job calls it, so it may ask a node.
+    std::function<void(std::vector<tools::Deadline>&, tools::DeadlineReader&)> deadlines =
+        [](auto&, auto&) {};
 };
 
 bool is_cause_code(const std::string& text);

@@ -5,6 +5,7 @@
 #include "tools/gateway/backup/backups.h"
 #include "tools/gateway/core/jobs.h"
 #include "tools/gateway/core/recovery.h"
+#include "tools/gateway/today/deadline_items.h"
 #include "tools/gateway/today/ledger_items.h"
 
 #include <algorithm>
@@ -14,9 +15,10 @@ namespace tanji::gateway {
 namespace {
 
 constexpr TimeS ledger_interval_s = 60;
+constexpr TimeS chat_only_interval_s = 3'600;
 
-// {state, since, reported, body} of a peer, of `/ledger` or of `/months`. Null before its first
-// job. `since` is when the state began, and `reported` when the body came.
+// {state, since, reported, body} of a peer, `/ledger`, `/months` or `/deadlines`. Null before its
+// first job. `since` is when the state began, and `reported` when the body came.
 JsonValue stored_source(Gateway& gateway, const std::string& name) {
     return json_of(gateway.marked("today " + name).value_or(""));
 }
@@ -39,6 +41,8 @@ void store_from_node(Gateway& gateway, const std::string& name, const std::funct
     try {
         store_source(gateway, name, "answers", read());
     } catch (const Problem&) {
+        store_source(gateway, name, "silent", nullptr);
+    } catch (const tools::Failure&) {
         store_source(gateway, name, "silent", nullptr);
     }
 }
@@ -81,6 +85,10 @@ void store_month_items(Gateway& gateway) {
     store_from_node(gateway, "/months", [&] { return read_month_items(gateway); });
 }
 
+void store_deadline_items(Gateway& gateway) {
+    store_from_node(gateway, "/deadlines", [&] { return read_deadline_items(gateway); });
+}
+
 // A case that has an outcome is answered, and waits only for the payment of its goodwill.
 std::vector<Row> oldest_open_cases(Database& db, std::string_view source) {
     return db.all(
@@ -115,6 +123,17 @@ StaffRoles roles_that_act(std::string_view kind) {
     return others | staff_role::manager;
 }
 
+StaffRoles roles_for_item(const JsonValue& item) {
+    if (item.text_in("kind") != "deadline") {
+        return roles_that_act(item.text_in("kind"));
+    }
+    const std::string kind = words_of(item, "causes").at(0);
+    const bool is_financial = kind == "offer" || kind == "campaign" || kind == "debt";
+    return staff_role::manager | (is_financial       ? staff_role::finance
+                                  : kind == "unsent" ? staff_role::data
+                                                     : 0);
+}
+
 // Today as one person sees it.
 class TodayView {
 public:
@@ -125,10 +144,15 @@ public:
         add_database_items();
         add_members();
         add_items(member_of(ledger_, "body"));
-        const JsonValue months = stored_source(gateway, "/months");
-        add_items(member_of(months, "body"));
-        const bool has_ledger = ledger_.text_in("state") != "silent";
-        add_silence("node_silent", gateway.member(), has_ledger ? months : ledger_);
+        JsonValue first_silent = ledger_;
+        for (const char* const name : {"/months", "/deadlines"}) {
+            const JsonValue source = stored_source(gateway, name);
+            add_items(member_of(source, "body"));
+            if (first_silent.text_in("state") != "silent") {
+                first_silent = source;
+            }
+        }
+        add_silence("node_silent", gateway.member(), first_silent);
     }
 
     Json json() const {
@@ -149,7 +173,7 @@ public:
 
 private:
     void add(JsonValue item, bool is_allowed = true) {
-        const bool is_for_you = is_allowed && staff_.has(roles_that_act(item.text_in("kind"))) &&
+        const bool is_for_you = is_allowed && staff_.has(roles_for_item(item)) &&
                                 contains(words_of(item, "waits_for"), gateway_.member());
         std::erase_if(std::get<JsonValue::Object>(item.value), [&](const JsonMember& member) {
             return member.name == "unpaid" && !staff_.has(roles_that_act("month"));
@@ -192,33 +216,31 @@ private:
             TodayItem item{is_request ? "requests" : "cases_open", gateway_.member()};
             if (!is_request && !row.is_null("due") && row.integer("due") < now()) {
                 item.kind = "cases_overdue";
-            } else if (!row.is_null("holder")) {
+            } else if (!row.is_null("holder") && !contains(removed_, row.text("holder"))) {
                 item = {"cases_forwarded", item.member, {row.text("holder")}};
             }
             const bool is_own = is_request && row.integer("author") == staff_.number;
             const auto found = groups.try_emplace({item.json().text(), is_own}, item);
             found.first->second.add(row.integer("opened"), is_request ? row.text("kind") : source);
+            found.first->second.add_due(row.is_null("due") ? 0 : row.integer("due"));
         }
         for (const auto& [key, item] : groups) {
             add(json_of(item.json().add("more", std::ssize(rows) == item_rows_max)), !key.second);
         }
     }
 
-    // Providers, shops and verifiers need not hear from every provider.
     void add_members() {
         const std::string& self = gateway_.member();
         const Json own = json_object({{"state", "answers"}, {"body", own_summary(gateway_)}});
         add_member(self, json_of(own));
         for (const std::string& peer : gateway_.outbox().peers()) {
-            if (peer != self) {
+            if (peer != self && !contains(removed_, peer)) {
                 add_member(peer, stored_source(gateway_, peer));
             }
         }
-        const bool needs_all =
-            gateway_.has("wallet") ||
-            !(gateway_.has("rides") || gateway_.has("shop") || gateway_.has("verdicts"));
         for (const std::string& provider : providers_) {
-            if (needs_all && provider != self && !gateway_.outbox().has_peer(provider)) {
+            if (oversees_city(gateway_) && provider != self &&
+                !gateway_.outbox().has_peer(provider)) {
                 add_member(provider, json_of(R"({"state":"missing"})"));
                 add(json_of(TodayItem{"peer_missing", provider, {self}}.json()));
             }
@@ -236,6 +258,10 @@ private:
             }
             issued_ += number_of(outcomes, "issued");
             waiting_ += number_of(outcomes, "new") + number_of(outcomes, "sent");
+        }
+        if (const auto lost = static_cast<std::int64_t>(number_of(rides, "lost"));
+            is_provider && lost > 0) {
+            add(json_of(TodayItem{"rides_lost", member}.add(0, "", lost).json()));
         }
         add_silence("peer_silent", member, source);
         for (const JsonValue& item : list_of(member_of(source, "body"), "items")) {
@@ -256,6 +282,7 @@ private:
     Staff staff_;
     JsonValue ledger_ = stored_source(gateway_, "/ledger");
     std::vector<std::string> providers_ = words_of(member_of(ledger_, "body"), "providers");
+    std::vector<std::string> removed_ = words_of(member_of(ledger_, "body"), "removed");
     std::string yesterday_ = to_text(civil_from_day(today() - 1));
     std::vector<Json> items_;
     std::vector<Json> members_;
@@ -279,6 +306,11 @@ void add_today(Gateway& gateway, FieldReader&) {
         need(contains(readers, call.from), 403, "summary_not_shared", refusal);
         return own_summary(gateway).add("stops", parts.stops());
     });
+    std::set<std::string>& watched = gateway.state<WatchedAddresses>().urls;
+    watched = {in.text_or("origin", ""), in.text_or("node", "")};
+    watched.insert(gateway.node().urls().begin(), gateway.node().urls().end());
+    const TimeS interval_s = gateway.has("office") ? summary_interval_s : chat_only_interval_s;
+    every(gateway, interval_s, "today_deadlines", store_deadline_items);
     if (!gateway.has("office")) {
         return;
     }

@@ -2,7 +2,7 @@
 import type { Proposal } from '../../../js/src/contract.js';
 import { readAll } from '../node.js';
 import { proposalTitle } from '../parts/proposal_words.js';
-import { clock, count, dayName, say } from '../text.js';
+import { clock, count, dayName, say, time } from '../text.js';
 import { type View, html } from '../view.js';
 import { onlyVerifies, useGet, useLoaded } from './api.js';
 import { withLanguage } from './node_link.js';
@@ -77,6 +77,9 @@ function taskRow(item: Item, task: Task, day: Day, context: OfficeContext): View
       ${item.since > 0 && html`<small class=${task.isUrgent ? 'red' : ''}>
         ${say(`已等 ${waited}`, `${waited} so far`)}
       </small>`}
+      ${item.due && html`<small class=${task.isUrgent ? 'red' : ''}>
+        ${say(`${time(item.due * 1000)} 截止`, `Due ${time(item.due * 1000)}`)}
+      </small>`}
     </div>
     <div class="go">
       ${href && html`<a
@@ -91,7 +94,7 @@ function taskRow(item: Item, task: Task, day: Day, context: OfficeContext): View
   </li>`;
 }
 
-/** The to-do list. The person's own tasks come first; within each group the urgent ones, then the oldest. */
+/** The to-do list. The person's own tasks come first; within each group the urgent ones, then the oldest, then what ends first. */
 function Tasks({ day, context }: { day: Day; context: OfficeContext }): View {
   const ids = day.items.filter(({ kind }) => kind === 'proposal').map(({ id }) => id);
   // Until the node answers, a proposal has the title of its type.
@@ -105,7 +108,10 @@ function Tasks({ day, context }: { day: Day; context: OfficeContext }): View {
       task.title = say('决议：', 'Proposal: ') + proposalTitle(action, context.memberName);
     return { item, task, rank: (item.for_you ? 0 : 2) + (task.isUrgent ? 0 : 1) };
   });
-  described.sort((a, b) => a.rank - b.rank || a.item.since - b.item.since);
+  described.sort(
+    (a, b) =>
+      a.rank - b.rank || (a.item.since || (a.item.due ?? 0)) - (b.item.since || (b.item.due ?? 0)),
+  );
   return html`<section>
     <h2>${say('待办', 'To do')} <small>${say('先列您的，再列其他人的', 'Yours first')}</small></h2>
     <ul class="tasks">${described.map(({ item, task }) => taskRow(item, task, day, context))}</ul>

@@ -24,6 +24,8 @@ export interface Item {
   month?: string;
   unpaid?: string;
   currency?: string;
+  title?: { zh: string; en: string };
+  advice?: { zh: string; en: string };
 }
 
 export interface Reporter {
@@ -182,7 +184,27 @@ function plannedAnchorTask(kind: string, member: string): Task {
   };
 }
 
+/** A sentence for the end of an item whose rides have a deadline. */
+const lossText = ({ due }: Item): string =>
+  due ? say('。逾期的出行将无法获得积分', '. Rides that miss the deadline are lost') : '';
+
 const tasks: Record<string, Describe | undefined> = {
+  deadline: ({ title, advice, due = 0 }, _, now) => ({
+    title: title ? say(title.zh, title.en) : '',
+    detail: advice ? say(advice.zh, advice.en) : '',
+    isUrgent: due - now < 7 * 86_400,
+  }),
+  rides_lost: (item, { memberName }) => ({
+    title: say(
+      `${memberName(item.member)}近 30 天有 ${count(item.count)} 次出行错过期限`,
+      `${counted(item.count, 'ride')} of ${memberName(item.member)} missed a deadline in the last 30 days`,
+    ),
+    detail: say(
+      '这些出行或更正未能及时报送、修正或核证，已无法计入。请排查原因；客服可为用户发放补偿积分',
+      'These rides or corrections were delivered, repaired or verified too late, and cannot count. Find the cause; clerks can give goodwill points',
+    ),
+    link: ['#/deliveries', say('查看', 'View')],
+  }),
   cases_overdue: (item) => ({ ...caseTask(item, '已逾期', 'overdue'), isUrgent: true }),
   cases_open: (item) => caseTask(item, '待答复', 'to answer'),
   cases_forwarded: (item) => caseTask(item, '已转出，等待回复', 'forwarded, without a reply'),
@@ -204,7 +226,9 @@ const tasks: Record<string, Describe | undefined> = {
       `${memberName(item.member)}有 ${item.count} 份文件暂缓`,
       `${memberName(item.member)} has ${counted(item.count, 'held file')}`,
     ),
-    detail: say('采纳之前，其中的出行不计积分', 'Its rides earn nothing until a person accepts it'),
+    detail:
+      say('采纳之前，其中的出行不计积分', 'Its rides earn nothing until a person accepts it') +
+      lossText(item),
     link: ['#/deliveries', say('去决定', 'Decide')],
   }),
   rides_rejected: (item, { memberName }) => ({
@@ -217,7 +241,8 @@ const tasks: Record<string, Describe | undefined> = {
       say(
         '。进站、出站各占一行时，两行是一次出行',
         '. Where each tap is a row, two rows are one ride',
-      ),
+      ) +
+      lossText(item),
     link: ['#/deliveries', say('去修正', 'Repair')],
   }),
   no_rides: (item, { memberName }) => ({
@@ -240,12 +265,13 @@ const tasks: Record<string, Describe | undefined> = {
         `${memberName(item.member)}的 ${count(item.count)} 次出行等待核证`,
         `${counted(item.count, 'ride')} of ${memberName(item.member)} not yet verified`,
       ),
-      detail: reason
-        ? say(`自动核证已暂停：${why}`, `Stopped for a person: ${why}`)
-        : say(
-            '已超过一天，核查方没有告知原因',
-            'For over a day, and no verifier has given a reason',
-          ),
+      detail:
+        (reason
+          ? say(`自动核证已暂停：${why}`, `Stopped for a person: ${why}`)
+          : say(
+              '已超过一天，核查方没有告知原因',
+              'For over a day, and no verifier has given a reason',
+            )) + lossText(item),
       link: [consoleLink(about), say('去核证', 'Verify')],
       page: `${about.office.node}/#/batches/${item.id}`,
     };
@@ -274,8 +300,8 @@ const tasks: Record<string, Describe | undefined> = {
   proposal: (item, { about, memberName }) => ({
     title: say('决议：', 'Proposal: ') + actionTitle(item.causes[0] as Action['type']),
     detail: say(
-      `${memberName(item.member)}发起，已有 ${item.count} 票赞成，需 ${item.needed} 票，${time((item.due ?? 0) * 1000)} 截止`,
-      `By ${memberName(item.member)}. ${item.count} in favour, ${item.needed} needed, open until ${time((item.due ?? 0) * 1000)}`,
+      `${memberName(item.member)}发起，已有 ${item.count} 票赞成，需 ${item.needed} 票`,
+      `By ${memberName(item.member)}. ${item.count} in favour, ${item.needed} needed`,
     ),
     link: ['#/decisions', say('去表决', 'Vote')],
     page: `${about.office.node}/#/proposals/${item.id}`,

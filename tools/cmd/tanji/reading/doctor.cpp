@@ -2,7 +2,8 @@
 // them, who must act, and the commands, in an order that works. It needs no credential, and
 // verifies nothing. One complete methodology suffices: the gaps of others are then warnings.
 // It also warns of terms that cost riders points or sponsors money or that prevent an audit, and of
-// missing or late anchors and backups. Members' private files are left to `tanji-gateway check`.
+// missing or late anchors and backups, and of all that ends within 30 days. Members' private files
+// are left to `tanji-gateway check`.
 
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
@@ -15,6 +16,7 @@
 #include "tools/lib/base/format.h"
 #include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/anchor_gaps.h"
+#include "tools/lib/client/deadlines.h"
 #include "tools/lib/client/documents.h"
 #include "tools/lib/client/factor_gaps.h"
 #include "tools/lib/client/present_members.h"
@@ -75,6 +77,7 @@ public:
             check_offers();
             check_terms();
             check_retention();
+            check_deadlines();
             check_gateways(gateways);
             check_anchors();
             check_node_backup(dir);
@@ -241,7 +244,12 @@ private:
         for (const JsonValue& each : remote_.get_list("/v1/proposals?state=open")) {
             const std::string id = text_of(each, "id");
             const std::string type = text_of(part(each, "action"), "type");
-            note("proposal", tr("the proposal {} ({}) awaits votes", id, type), false);
+            const auto end = local_time_text(static_cast<TimeMs>(number_of(each, "expires_at")));
+            note(
+                "proposal",
+                tr("the proposal {} ({}) awaits votes", id, type) + tr(". Voting ends at {}", end),
+                false
+            );
             ask("tanji proposal show " + id, words_of(each, "missing"));
             ask("tanji proposal vote " + id + " --yes --key MEMBER.key",
                 words_of(each, "must_approve"));
@@ -461,6 +469,30 @@ private:
         }
     }
 
+    void warn_of(const Deadline& deadline) {
+        findings_.push_back(
+            {deadline.kind + "_deadline", deadline.sentence(), deadline.who, {}, false}
+        );
+    }
+
+    void check_certificate(const std::string& url, const Names& who) {
+        if (const auto end = certificate_deadline(url, {who.begin(), who.end()});
+            end.is_near(now_)) {
+            warn_of(end);
+        }
+    }
+
+    void check_deadlines() {
+        const std::string host = text_of(ledger_, "member");
+        const DeadlineReader reader{.member = self_.empty() ? host : self_};
+        for (const Deadline& each : find_deadlines(remote_, ledger_, now_, reader)) {
+            if (each.kind != "event_key") {  // check_event_keys() warns earlier
+                warn_of(each);
+            }
+        }
+        check_certificate(remote_.url(), {host});
+    }
+
     void check_terms() {
         for (const JsonValue& each : programmes_) {
             const std::string slug = text_of(each, "slug");
@@ -595,6 +627,9 @@ private:
         const auto ready = is_path || !about ? "" : retry_until(deadline, [&] {
             return gateway.try_text(base + "readyz");
         });
+        if (about) {
+            check_certificate(server, who);
+        }
         checked_.insert(about ? text_of(*about, "member") : "");
         if (about && text_of(part(*about, "policy"), "text").contains("Replace this text")) {
             note("draft", tr("{} shows citizens the draft of privacy-policy.txt", url), false);

@@ -1,0 +1,114 @@
+#include "tools/gateway/today/deadline_items.h"
+
+#include "tools/gateway/core/expiring_settings.h"
+#include "tools/lib/base/format.h"
+
+#include <algorithm>
+#include <ranges>
+#include <tuple>
+
+#include <fmt/ranges.h>
+
+namespace tanji::gateway {
+namespace {
+
+using tools::Deadline;
+
+constexpr std::size_t deadline_subjects_max = 10;
+
+std::vector<Deadline> gateway_deadlines(Gateway& gateway) {
+    std::vector<Deadline> found;
+    const auto add = [&](const char* kind, const std::string& name, Day last_day) {
+        const TimeMs due = start_of_day(last_day + 1, tools::ledger_zone()) * ms_per_s;
+        found.push_back({kind, Message(name), due, {gateway.member()}});
+    };
+    const ExpiringSettings& settings = gateway.state<ExpiringSettings>();
+    for (const ApiKey& key : std::views::values(settings.api_keys)) {
+        add("api_key", key.name, key.last_day);
+    }
+    for (const Row& row : gateway.db().all(
+             "SELECT name, last_day FROM campaigns WHERE ended IS NULL AND last_day >= $1 ORDER BY "
+             "id",
+             {today()}
+         )) {
+        add("campaign", row.text("name"), row.integer("last_day"));
+    }
+    for (const std::string& url : gateway.state<WatchedAddresses>().urls) {
+        found.push_back(tools::certificate_deadline(url, {gateway.member()}, settings.proxy));
+    }
+    return found;
+}
+
+std::vector<Deadline> near_deadlines(Gateway& gateway) {
+    const JsonValue about = gateway.node().read("/v1/ledger");
+    tools::DeadlineReader reader{.member = gateway.member()};
+    std::vector<Deadline> found = gateway_deadlines(gateway);
+    gateway.state<SummaryParts>().deadlines(found, reader);
+    std::erase_if(found, [](const Deadline& each) { return !each.is_near(clock_ms()); });
+    tools::Remote remote = gateway.node().anonymous();
+    std::ranges::move(find_deadlines(remote, about, clock_ms(), reader), std::back_inserter(found));
+    return found;
+}
+
+Deadline merge_deadlines(const std::vector<Deadline>& group) {
+    Deadline merged = group.front();
+    for (const Deadline& each :
+         group | std::views::take(deadline_subjects_max) | std::views::drop(1)) {
+        merged.subject += Message(", ", "、") + each.subject;
+        merged.who.insert(each.who.begin(), each.who.end());
+    }
+    if (group.size() > deadline_subjects_max) {
+        merged.subject += tr(" and {} others", group.size() - deadline_subjects_max);
+    }
+    merged.due = std::ranges::min(group, {}, &Deadline::due).due;
+    return merged;
+}
+
+void announce_deadline(Gateway& gateway, const Deadline& deadline) {
+    const TimeMs left = deadline.due - clock_ms();
+    const char* const stage = left <= ms_per_day       ? "day"
+                              : left <= 7 * ms_per_day ? "week"
+                                                       : "month";
+    const std::string who = fmt::format("{}", fmt::join(deadline.who, ", "));
+    const Message line = tr("{}. Who acts: {}", deadline.sentence(), who);
+    gateway.outbox().queue_chat(gateway.mac({"deadline", stage, line.english}), line);
+}
+
+}  // namespace
+
+bool oversees_city(const Gateway& gateway) {
+    return gateway.has("wallet") ||
+           !(gateway.has("rides") || gateway.has("shop") || gateway.has("verdicts"));
+}
+
+Json read_deadline_items(Gateway& gateway) {
+    std::map<std::tuple<Day, std::string, bool>, std::vector<Deadline>> groups;
+    for (const Deadline& each : near_deadlines(gateway)) {
+        if (const bool is_own = each.who.contains(gateway.member());
+            is_own || oversees_city(gateway)) {
+            groups[{day_of(each.due / ms_per_s), each.kind, is_own}].push_back(each);
+        }
+    }
+    const auto both = [](const Message& text) {
+        return json_object({{"en", text.english}, {"zh", text.in("zh")}});
+    };
+    std::vector<Json> items;
+    for (const std::vector<Deadline>& group : std::views::values(groups)) {
+        const Deadline deadline = merge_deadlines(group);
+        announce_deadline(gateway, deadline);
+        if (deadline.kind == "batch" || deadline.kind == "held_file" ||
+            deadline.kind == "rejects") {
+            continue;  // each has an item of its own, with its date
+        }
+        TodayItem item{
+            "deadline", *deadline.who.begin(), {deadline.who.begin(), deadline.who.end()}
+        };
+        item.add(0, deadline.kind, std::ssize(group)).add_due(deadline.due / ms_per_s);
+        items.push_back(item.json().add(
+            {{"title", both(deadline.title())}, {"advice", both(deadline.advice())}}
+        ));
+    }
+    return json_object({{"items", items}});
+}
+
+}  // namespace tanji::gateway
