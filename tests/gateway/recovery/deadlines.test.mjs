@@ -43,7 +43,7 @@ async function publish(kind, pack, change, options = '') {
 const publishFactors = (version, valid_to) =>
   publish('factors', 'factors-4', ({ rows }) => ({
     set: `public-factors-core@${version}`,
-    rows: rows.map((row) => (row.row.startsWith('sz-metro') ? { ...row, valid_to } : row)),
+    rows: rows.map((row) => (row.row === 'sz-metro-2022' ? { ...row, valid_to } : row)),
   }));
 
 async function rideEarns() {
@@ -72,14 +72,14 @@ async function ledgerEndings() {
   const [{ expires_at }] = (await get('/v1/ledger', token)).tokens.filter(({ id }) => token.includes(id));
   await tanji('key new --out dated.key');
   await tanji(`key request dated.key --member cafe --purpose command --ends ${dayOf(month(4))} --out dated.json`);
-  await tanji(`key add dated.json --key ${keyOf('cafe')}`);
+  await decide('key add dated.json');
   const offer = (member, key) => succeeds(tanji(`offer publish ${member}.tea --title Tea --price 1 --key ${key} --dry-run`));
   await decide(`role grant metro merchant --ends ${dayOf(month(5))}`);
   const today = dayOf(now());
   const filed = { replaces: null, instruction: null, title: 'Town hall' };
   const { command: declaration } = ok(await send(memberKey('city'), 'declaration.file', {
     ...{ ...filed, owner: 'city', kind: 'algorithm', subject: 'hall', note: null, digest: sha256('plan'), media_type: 'application/pdf' },
-    ...{ figures: [], from: today, until: dayOf(month(6) - 1), about: null, signers: [], withdrawn: false, definition: null },
+    ...{ figures: [], from: today, until: dayOf(month(6) - 1), about: null, signers: [{ member: 'city', role: null }], withdrawn: false, definition: null },
   }));
   const { command: inventory } = ok(await send(memberKey('city'), 'inventory.file', {
     ...{ ...filed, account: 'city', kind: 'place', region: '440300', from: today, to: today, people: null, boundary: 'All', left_out: null },
@@ -98,7 +98,7 @@ async function ledgerEndings() {
 async function rideEndings() {
   await publishFactors(5, dayOf(month(14)));
   await publish('methodology', 'metro-shenzhen-2', () => ({ methodology: 'metro-shenzhen@3', valid_to: dayOf(month(26)) }), ' --scheme sz-ph');
-  for (const version of [1, 2]) await decide(`methodology withdraw metro-shenzhen@${version} --from ${dayOf(month(22))} --reason replaced`);
+  await decide(`methodology withdraw metro-shenzhen@2 --from ${dayOf(month(22))} --reason replaced`);
   const unpin = () => (metro.edit((text) => text.replaceAll('metro-shenzhen@2', 'metro-shenzhen')), metro.restart());
   const known = (await get('/v1/event-keys')).data.map((key) => key.year);
   const eventKeys = [year + 1, year + 2].filter((each) => !known.includes(each)).map((each) => ({

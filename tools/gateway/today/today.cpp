@@ -1,4 +1,4 @@
-// Today (docs/office/today.md). Jobs store the last replies of node and peers, so a request reads
+// Today (docs/office.md). Jobs store the last replies of node and peers, so a request reads
 // only the database. A source that is silent keeps its last figures, and is an item itself.
 
 #include "ledger/base/text.h"

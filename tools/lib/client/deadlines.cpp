@@ -2,6 +2,7 @@
 
 #include "api/client/certificate.h"
 #include "ledger/base/json_fields.h"
+#include "ledger/base/rules.h"
 #include "ledger/base/text.h"
 #include "ledger/carbon/methodology/catalogue.h"
 #include "tools/lib/base/format.h"
@@ -116,8 +117,9 @@ public:
         add_offers();
         add_debts();
         add_batches();
-        add_filings();
-        std::ranges::stable_sort(found_, {}, &Deadline::due);
+        if (have_service_keys(number_of(about, "rules"))) {  // older nodes lack these lists
+            add_filings();
+        }
         return found_;
     }
 
