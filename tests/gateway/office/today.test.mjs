@@ -152,6 +152,19 @@ describe('Today', () => {
     assert.ok(!itemsOf(await todayAt(bureau), 'sample_due').some(({ month }) => month === '2025-12'));
   });
 
+  test('an offer that ends soon shows its date and remedy, until it is closed', { skip }, async (test) => {
+    const closes_at = Math.floor(Date.now() / 1000) + 5 * 86_400;
+    await shop.ok('/v1/offers', { offer: 'mooncake', title: { en: 'Mooncake', zh: '月饼' }, price: 5, closes_at });
+    await wallet.runJobs('today_deadlines');
+    const window = await openOffice(test, await staffOf(wallet, 'manager'), '#/staff');
+    await press(window, 'Today');
+    assert.match(await textIn(window, '.tasks'), /Offer ends: .*shop\.mooncake.*\s+It then leaves the wallets.*\s+For shop\s+Due .*\d/i);
+    await look(window, 'today-deadline');
+    await city.tanji('offer close shop.mooncake', { by: 'shop' });
+    await wallet.runJobs('today_deadlines');
+    assert.doesNotMatch(JSON.stringify(await todayAt(wallet)), /mooncake/);
+  });
+
   test('a member that only grants points is no provider of rides', async (test) => {
     test.after(() => bureau.node.reset());
     bureau.node.intercept = async (asked, forward) => {

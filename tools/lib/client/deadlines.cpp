@@ -85,7 +85,7 @@ const DeadlineWords& deadline_words(const std::string& kind) {
              "role grant, for this member or another")}},
         {"token",
          {tr("Read token ends"),
-          tr("The node then refuses whoever reads with it. The node's IT staff make a new one with "
+          tr("The node then refuses all reads with it. The node's IT staff make a new one with "
              "tanjid token add, and revoke the old one")}},
         {"unsent",
          {tr("Reporting window closes for unsent rides"),
