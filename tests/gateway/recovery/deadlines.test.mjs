@@ -154,7 +154,7 @@ async function expectAnnounced(near) {
 }
 
 before(async () => {
-  await found({ before: () => metro.edit((text) => text.replace(/^methodology = .*/gm, 'methodology = "metro-shenzhen@2"')) });
+  await found({ before: () => metro.edit((text) => text.replace(/^follow_versions.*/gm, '').replace(/^methodology = .*/gm, 'methodology = "metro-shenzhen@2"')) });
   for (const gateway of [wallet, metro]) managers.set(gateway, await hire(gateway, 'manager'));
   me = await person();
   cityToken = await newToken('city', 365);
