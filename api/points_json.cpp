@@ -2,6 +2,7 @@
 
 #include "api/json.h"
 #include "ledger/base/crypto.h"
+#include "ledger/carbon/parties/member.h"
 #include "ledger/carbon/points/pickup_code.h"
 #include "ledger/carbon/points/points_book.h"
 
@@ -269,8 +270,10 @@ std::string programme_with_supply_json(
     return out.close_object().take();
 }
 
-bool is_open(const ledger::Offer& offer, TimeMs now) {
-    return !offer.closed && offer.terms.opens_at <= now && now < offer.terms.closes_at;
+bool is_open(const ledger::View& view, const ledger::Offer& offer) {
+    const TimeMs now = view.head().time;
+    return !offer.closed && offer.terms.opens_at <= now && now < offer.terms.closes_at &&
+           !is_suspended(view, offer.merchant);
 }
 
 std::string offer_json(const ledger::View& view, std::string_view id, const ledger::Offer& offer) {
@@ -282,7 +285,7 @@ std::string offer_json(const ledger::View& view, std::string_view id, const ledg
         .member("programme", offer.programme)
         .member("revision", std::uint64_t{offer.revision})
         .member("state", offer.closed ? "closed" : "open")
-        .member("open", is_open(offer, view.head().time));
+        .member("open", is_open(view, offer));
     write_bilingual(out, "title", terms.title_zh, terms.title_en);
     out.amount_member("price", terms.price);
     write_time(out, "opens_at", terms.opens_at);

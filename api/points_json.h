@@ -49,7 +49,7 @@ void write_till(
 std::string_view release_of(const ledger::View& view, const RedemptionSteps& steps);
 
 // Whether the offer can be redeemed at ledger time `now`.
-bool is_open(const ledger::Offer& offer, TimeMs now);
+bool is_open(const ledger::View& view, const ledger::Offer& offer);
 std::string offer_json(const ledger::View& view, std::string_view id, const ledger::Offer& offer);
 
 // The reader of a redemption decides what the answer contains. The holder also sees the account.

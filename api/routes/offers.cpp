@@ -24,7 +24,7 @@ Response list_offers(const Request& request, const ledger::View& view) {
     const auto wanted = [&](const std::string&, const ledger::Offer& offer) {
         return admits(request, "merchant", offer.merchant) &&
                admits(request, "programme", offer.programme) &&
-               (!open || *open == is_open(offer, view.head().time));
+               (!open || *open == is_open(view, offer));
     };
     for (const auto& [id, offer] : find_offers(view, page.after(), page.limit(), wanted)) {
         page.add(offer_json(view, id, offer), id);

@@ -1,6 +1,7 @@
 // The figures and actions of a citizen's wallet app, so that a page or mini-program only displays them.
 // Amounts here are numbers, because one person's grams and points are far below 2^53.
 import { openContext } from './app/context.js';
+import { earningCalls } from './app/earning.js';
 import { givingCalls } from './app/giving.js';
 import { orderCalls } from './app/orders.js';
 import { overviewCalls } from './app/overview.js';
@@ -33,6 +34,7 @@ export function openApp(wallet: Wallet, gateway?: Gateway | null) {
   return {
     ...overviewCalls(context),
     ...pointsCalls(context),
+    ...earningCalls(context),
     ...rewardCalls(context),
     ...orderCalls(context),
     ...rideCalls(context),

@@ -77,6 +77,7 @@ describe('customer service in the browser', { skip }, () => {
     const staff = await staffOf(wallet, 'manager');
     const disputes = async () => (await staff.get('/v1/cases?source=alarm&state=open')).body.data.filter(({ kind }) => kind === 'recovery_disputed');
     const { case: number } = (await disputes()).at(-1);
+    assert.equal((await staff.call('POST', `/v1/cases/${number}/close`, {})).body.code, 'answer_required');
     const manager = await openOffice(test, staff, `#/cases/alarm/${number}`);
     await look(manager, 'dispute-case');
     await manager.page.getByRole('link', { name: 'View the user' }).click();

@@ -92,6 +92,24 @@ describe('the wallet with a back office', { skip }, () => {
     assert.deepEqual(host.faults, []);
   });
 
+  // A withdrawal is permanent, so only this page sees one.
+  test('without a methodology in force, the wallet promises no points', async (test) => {
+    const { page, shows, visit, press } = await openWallet(test, other);
+    await shows('[data-total]');
+    const list = await city.get('/v1/methodologies');
+    const data = list.data.map((each) => ({ ...each, withdrawn_from: Date.parse(`${dayOf(0)}T00:00+08:00`) }));
+    await page.route('**/v1/methodologies?*', (route) => route.fulfill({ json: { ...list, data } }));
+    await page.reload();
+    await shows('body', /New trips earn no points/);
+    await visit('link');
+    await shows('body', /Link a card or meter\s*New trips earn no points/);
+    await visit('help');
+    await press('Yesterday');
+    await shows('[data-outcome=distance_unknown]', /Points follow automatically/);
+    await press('Today');
+    await shows('[data-outcome=not_delivered]', /no points will come/);
+  });
+
   test('a citizen learns why a ride has no points, opens a case, reads the answer, and sees every read', async (test) => {
     const { page, shows, visit, press, look } = await openWallet(test, me);
     await shows('[data-unread]');

@@ -2,6 +2,7 @@
 
 #include "ledger/base/text.h"
 #include "tools/gateway/backup/storage.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/lib/base/durability.h"
 #include "tools/lib/base/files.h"
@@ -96,13 +97,18 @@ void add_backups(Gateway& gateway, FieldReader&) {
     BackupWatch& watch = gateway.state<BackupWatch>();
     watch.is_external = gateway.section("backup").boolean("external", false);
     gateway.describe("backup_due", [&watch] { return Json(watch.has_gap.load()); });
+    gateway.every_round("backup_age", [&] {
+        watch.has_gap = backup_gap(gateway).has_value();
+        if (!watch.has_gap) {
+            end_alarm(gateway, "backup_due", "gap");
+        }
+    });
     if (watch.is_external) {
         return;
     }
-    gateway.every_round("backup_age", [&] { watch.has_gap = backup_gap(gateway).has_value(); });
     gateway.daily("backup_alarm", [&gateway] {
         if (const auto gap = backup_gap(gateway)) {
-            gateway.alarm("backup_due", gap->cause, gap->advice);
+            gateway.alarm("backup_due", "gap:" + gap->cause, gap->advice);
         }
     });
 }

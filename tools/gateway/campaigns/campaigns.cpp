@@ -1,5 +1,6 @@
 #include "tools/gateway/campaigns/campaigns.h"
 
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/office.h"
 
@@ -123,6 +124,7 @@ Json answer_check_in(Gateway& gateway, bool pays, const Call& call) {
             gateway.db().transaction([&] {
                 pay_from_campaign(gateway, *terms, "check-in", day, grant);
             });
+            end_alarm(gateway, "campaign_waits");
         } catch (const Problem& problem) {
             if (problem.is_retryable()) {
                 throw;

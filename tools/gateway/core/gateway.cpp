@@ -2,6 +2,7 @@
 
 #include "ledger/base/text.h"
 #include "tools/gateway/core/daily_limits.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/database_watch.h"
 #include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/recovery.h"
@@ -157,6 +158,7 @@ std::vector<Message> Gateway::start() {
     for (const Part& part : core_->parts) {
         db_->upgrade(part.name, part.schema);
     }
+    create_alarm_causes(*db_);
     const std::optional<TimeS> last = last_probe(*this);
     start_recovery(*this, last);
     start_database_watch(*this);
@@ -366,12 +368,13 @@ void Gateway::alarm(std::string_view kind, std::string_view subject, const Messa
     const std::string id =
         fmt::format("alarm {} {} {}", today(), kind, mac({"alarm", subject}).substr(0, 32));
     db_->transaction([&] {
-        if (outbox_->queue_chat(id, Message("⚠ ") + text)) {
+        const bool is_new_today = outbox_->queue_chat(id, Message("⚠ ") + text);
+        if (is_new_today) {
             count(fmt::format("alarm {}", kind));
             log(fmt::format("alarm {}: {}", kind, text.english));
-            if (core_->take_alarm) {
-                core_->take_alarm(kind, text);
-            }
+        }
+        if (note_alarm_cause(*this, kind, subject, is_new_today)) {
+            core_->take_alarm(kind, text);
         }
     });
 }

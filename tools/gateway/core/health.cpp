@@ -119,15 +119,13 @@ void Health::follow(
         streak = {.day = day};
     }
     streak.checks = fault ? streak.checks + 1 : 0;
-    // The pause between attempts doubles.
-    if (streak.is_raised || streak.checks < checks_before_alarm ||
-        !std::has_single_bit(streak.checks)) {
+    if (streak.checks < checks_before_alarm) {
         return;
     }
     if (can_store()) {
-        gateway.alarm(kind, "", *fault);
+        gateway.alarm(kind, "", *fault);  // each time, which keeps its case open
         streak.is_raised = true;
-    } else {
+    } else if (!streak.is_raised && std::has_single_bit(streak.checks)) {  // the pause doubles
         log(fmt::format("alarm {}: {}", kind, fault->english));
         streak.is_raised = gateway.outbox().send_chat_now(Message("⚠ ") + *fault);
     }

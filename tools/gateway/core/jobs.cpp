@@ -8,6 +8,7 @@
 
 #include "ledger/base/rules.h"
 #include "ledger/base/text.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/database_watch.h"
 #include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/recovery.h"
@@ -136,12 +137,15 @@ void Gateway::add_jobs() {
     daily("retention", [this] {
         outbox_->delete_answered_before(now() - answers_kept_days * seconds_in_day);
         delete_nonces_before(now() - seconds_in_day);
+        delete_alarm_causes_before(*db_, now() - seconds_in_day);
         delete_counters_before(today() - answers_kept_days);
         mark("checkpoint", "due");
         checkpoint_if_due(*this);
     });
     every_round("checkpoint", [this] { checkpoint_if_due(*this); });
-    daily("key", [this] { check_own_key(*this); });
+    daily("key", [this] {
+        recheck_alarms(*this, {"key_ending"}, [this] { check_own_key(*this); });
+    });
     daily("line", [this] { queue_daily_line(); });
     gauge("outbox_open", [this] {
         return db_->one("SELECT COUNT(*) AS n FROM outbox WHERE status IS NULL")
@@ -185,6 +189,7 @@ bool Gateway::run_job(Job& job, bool is_forced) {
         if (job.is_daily && !is_stopping_ && marked("daily " + name) != day) {
             mark("daily " + name, day);
         }
+        end_alarm(*this, "job_failed", name);
         job.failing_since.reset();
         return true;
     } catch (...) {

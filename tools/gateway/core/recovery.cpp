@@ -1,6 +1,7 @@
 #include "tools/gateway/core/recovery.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/write_counters.h"
 #include "tools/lib/base/format.h"
@@ -126,6 +127,7 @@ bool is_reconciled(Gateway& gateway, std::string_view part) {
 void remind_of_recovery(Gateway& gateway) {
     const RecoveryReport report = recovery_status(gateway).report;
     if (report.waiting.empty() && !recovery_hold(gateway)) {
+        end_alarm(gateway, "recovery_open");
         return;
     }
     std::vector lines{tr("the recovery is not complete: run `tanji-gateway recover`")};

@@ -2,6 +2,7 @@
 
 #include "ledger/carbon/activities/batch_records.h"
 #include "ledger/log/merkle.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/grants/grant_reconciliation.h"
 #include "tools/gateway/grants/grant_table.h"
@@ -165,6 +166,8 @@ void GrantRun::ask_staff_to_revoke(const std::string& id, const tools::IndexRang
         )) {
         abandon_grant_revocations(db_, id);
         text = tr("grants of batch {} stay paid, because nobody revoked them in time", id);
+        gateway_.alarm("grants_need_person", past_event(id), text);
+        return;
     }
     gateway_.alarm("grants_need_person", text.english, text);
 }
@@ -342,7 +345,7 @@ void GrantRun::alarm_refusal(const Answer& answer) {
     const Problem problem = answer.problem();
     gateway_.alarm(
         "grants_refused",
-        problem.code,
+        problem.code == "revocation_too_late" ? past_event(problem.code) : problem.code,
         tr("the ledger refuses a step for grants: {}: {}", problem.code, problem.detail)
     );
 }
@@ -410,7 +413,11 @@ void add_grant_jobs(Gateway& gateway) {
         reconcile_if_due(gateway, "grants");
         GrantSetup& setup = gateway.state<GrantSetup>();
         if (has_elapsed(gateway, grant_run_mark, setup.single_s)) {
-            GrantRun(gateway, setup.terms(gateway, 0)).run();
+            recheck_alarms(
+                gateway,
+                {"grants_held", "grants_need_person", "grants_over_budget", "grants_refused"},
+                [&] { GrantRun(gateway, setup.terms(gateway, 0)).run(); }
+            );
             gateway.mark(grant_run_mark, std::to_string(now()));
         }
     });

@@ -1,6 +1,7 @@
 #include "tools/gateway/intake/file_delivery.h"
 
 #include "ledger/base/crypto.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/intake/file_checks.h"
@@ -194,6 +195,7 @@ private:
             }
             if (delivery_.rows > 0) {
                 gateway_.mark(delivery_mark, std::to_string(now()));
+                end_alarm(gateway_, "no_rides");
             }
         });
     }
@@ -292,7 +294,8 @@ private:
     }
 
     void alarm(std::string_view kind, const Message& text) {
-        gateway_.alarm(kind, subject_, with_subject(redacted_file_name(file_.name), text));
+        const std::string subject = delivery_.state == "held" ? subject_ : past_event(subject_);
+        gateway_.alarm(kind, subject, with_subject(redacted_file_name(file_.name), text));
     }
 
     Gateway& gateway_;

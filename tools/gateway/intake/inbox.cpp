@@ -1,5 +1,6 @@
 #include "tools/gateway/intake/inbox.h"
 
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/intake/file_delivery.h"
 #include "tools/gateway/intake/inbox_evidence.h"
 #include "tools/lib/rides/stated_rows.h"
@@ -489,6 +490,9 @@ void RideInbox::sweep() {
             );
         }
         report_staying(entry, error);
+    }
+    if (std::ranges::none_of(watched_, [](const auto& each) { return each.second.is_read; })) {
+        end_alarms_before(gateway_, "file_stays", swept_at_);
     }
     if (waiting != before) {
         gateway_.mark(mark, waiting);

@@ -90,8 +90,14 @@ Json list_rejects(Gateway& gateway) {
              {"suggestion", suggest_station(name, valuer.stations_of(scene)->stations())}}
         );
     };
+    const auto refusal_json = [&](const Row& row) {
+        return reason_json(std::pair(Key(row.text("scene"), row.text("reason")), row.integer("n")))
+            .add("day", to_text(civil_from_day(row.integer("day"))));
+    };
+    const auto refusals = gateway.db().all("SELECT * FROM ride_refusals ORDER BY day LIMIT 10000");
     return json_object(
         {{"reasons", json_array(reasons, reason_json)},
+         {"refused", json_array(refusals, refusal_json)},
          {"stations", json_array(frequent, station_json)},
          {"aliases", list_aliases(gateway.db())}}
     );

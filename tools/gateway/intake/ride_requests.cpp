@@ -1,5 +1,6 @@
 #include "tools/gateway/intake/ride_requests.h"
 
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/intake/intake.h"
 #include "tools/gateway/links/links.h"
@@ -303,6 +304,7 @@ Json take_rides(Gateway& gateway, Call& call) try {
             count_result(gateway, result, rides_with_it);
         }
         gateway.mark(delivery_mark, std::to_string(now()));
+        end_alarm(gateway, "no_rides");
     });
     std::vector<Json> errors;
     for (std::size_t i = 0; i < rows.size(); ++i) {

@@ -1,6 +1,7 @@
 #include "tools/gateway/links/links.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/links/consent.h"
 #include "tools/gateway/links/sides.h"
@@ -272,6 +273,7 @@ bool fetch_endings(Gateway& gateway, const std::string& peer) {
             gateway.mark(compared_mark(peer), std::to_string(began));
         }
     });
+    end_alarm(gateway, "endings_unknown", peer);
     auto& reports = gateway.state<PeerReports>();
     const std::scoped_lock lock(reports.mutex);
     reports.members.insert(peer);

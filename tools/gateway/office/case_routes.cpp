@@ -1,6 +1,8 @@
 // The routes with which staff list, read, note and close cases. A case's source decides which roles
 // see it: alarms can name stations, so clerks do not.
 
+#include "tools/gateway/core/jobs.h"
+#include "tools/gateway/office/alarm_ends.h"
 #include "tools/gateway/office/approvals.h"
 #include "tools/gateway/office/audit.h"
 #include "tools/gateway/office/cases.h"
@@ -105,6 +107,12 @@ Json dismiss_case(Gateway& gateway, Call& call) {
         "answer_required",
         tr("this case closes with its answer")
     );
+    need(
+        row.text("kind") != "recovery_disputed",
+        409,
+        "answer_required",
+        tr("this case closes when the dispute ends")
+    );
     const std::int64_t closer = call.staff.value().number;
     const char* const outcome = source == "alarm"                 ? "done"
                                 : closer == row.integer("author") ? "withdrawn"
@@ -170,6 +178,7 @@ void add_case_routes(Gateway& gateway) {
     route("GET /v1/cases/{case}?after", show_case);
     route("POST /v1/cases/{case}/notes", note_case);
     route("POST /v1/cases/{case}/close", dismiss_case);
+    every(gateway, 60, "alarms", close_ended_alarms);
 }
 
 }  // namespace tanji::gateway

@@ -1,6 +1,7 @@
 #include "tools/gateway/office/staff.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/approvals.h"
 #include "tools/gateway/office/audit.h"
@@ -97,6 +98,7 @@ void disable_staff(Gateway& gateway, std::int64_t number) {
         {number}
     );
     gateway.db().run("DELETE FROM held_staff WHERE id = $1", {number});
+    end_alarm(gateway, "staff_locked", std::to_string(number));
     end_sessions_of(gateway.db(), number);
 }
 

@@ -4,12 +4,14 @@
 #include "ledger/carbon/methodology/cap.h"
 #include "ledger/carbon/parties/anonymity_set.h"
 #include "ledger/log/command.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/pacer.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/ride_batches/capped_rides.h"
 #include "tools/gateway/ride_batches/ride_verdicts.h"
+#include "tools/gateway/ride_data/reject_counts.h"
 #include "tools/gateway/ride_data/ride_holds.h"
 #include "tools/gateway/ride_data/ride_table.h"
 #include "tools/lib/client/compose.h"
@@ -133,6 +135,7 @@ private:
     EarningPeriods periods_;
     std::map<RideGroup, DueRides> planned_;  // each by account
     std::set<Day> uncovered_;
+    RideRefusals refusals_;
     std::set<std::string> unrevocable_;  // tags of records that count nothing
     bool is_complete_ = true;
 };
@@ -230,6 +233,7 @@ void RideRun::plan_page(const std::vector<Row>& page) {
             const auto documents = evaluator_->evaluate(evaluated);
             if (!documents) {
                 uncovered_.insert(day);
+                ++refusals_[{day_of(record.end - 1), "factor_missing"}];
                 continue;
             }
             ride.micrograms = evaluated.micrograms;
@@ -285,6 +289,7 @@ bool RideRun::send_all() {
     load_rules();
     periods_ = read_periods();
     uncovered_.clear();
+    refusals_.clear();
     for (auto page = due_rides(db_, scene_, ""); !page.empty() && !gateway_.is_stopping();
          page = due_rides(db_, scene_, page.back().text("person"))) {
         plan_page(page);
@@ -302,6 +307,7 @@ bool RideRun::send_all() {
         );
     }
     need(!gateway_.is_stopping(), 503, "stopping", tr("the gateway is stopping"));
+    store_ride_refusals(db_, scene_, refusals_);
     return is_complete_;
 }
 
@@ -464,6 +470,9 @@ void RideRun::submit(const RideGroup& group, const ledger::BatchHeader& header, 
                 throw RidesChanged{};
             }
             alarm_refusal(dry_run);
+            for (const tools::ImportedRecord& each : records) {
+                ++refusals_[{day_of(each.record.end - 1), dry_run.problem().code}];
+            }
             return;
         } else if (std::cmp_greater(ineligible(dry_run), unqualified) &&
                    !std::exchange(has_searched, true)) {
@@ -573,7 +582,7 @@ void RideRun::alarm_refusal(const Answer& answer) const {
     const Problem problem = answer.problem();
     gateway_.alarm(
         "rides_refused",
-        problem.code,
+        problem.code == "record_invalid" ? past_event(problem.code) : problem.code,
         tr("the ledger would refuse rides: {}: {}", problem.code, problem.detail)
     );
 }
@@ -624,6 +633,8 @@ void send_due_rides(Gateway& gateway) {
         steps.run([&] {
             if (is_due) {
                 RideRun(gateway, pacer, scene.key, resends).send_in_passes();
+            } else {
+                store_ride_refusals(db, scene.key, {});
             }
             current_scenes.push_back(setup.rules(gateway, scene.key));
         });
@@ -673,6 +684,7 @@ void delete_old_rides(Gateway& gateway) {
     steps.finish();
     // Also the rides of scenes that the settings no longer have.
     delete_rides_before(gateway, before, std::nullopt);
+    delete_ride_refusals_before(gateway.db(), day_of(before));
     delete_orphaned_holds(gateway.db());
     delete_file_digests_before(gateway.db(), before);
     delete_ride_batches_before(gateway.db(), before - report_days * tools::day_s);

@@ -40,4 +40,20 @@ void RejectCounts::save(Database& db) const {
     }
 }
 
+void store_ride_refusals(Database& db, const std::string& scene, const RideRefusals& refusals) {
+    db.transaction([&] {
+        db.run("DELETE FROM ride_refusals WHERE scene = $1", {scene});
+        for (const auto& [key, rides] : refusals) {
+            db.run(
+                "INSERT INTO ride_refusals (scene, day, reason, n) VALUES ($1, $2, $3, $4)",
+                {scene, key.first, key.second, rides}
+            );
+        }
+    });
+}
+
+void delete_ride_refusals_before(Database& db, Day day) {
+    db.run("DELETE FROM ride_refusals WHERE day < $1", {day});
+}
+
 }  // namespace tanji::gateway

@@ -28,4 +28,10 @@ private:
     std::map<std::tuple<std::string, std::string, std::string>, std::int64_t> changes_;
 };
 
+// `ride_refusals` counts the due rides that a scene's last run could not send, because the ledger
+// would refuse them. The key is their day and the ledger's error code.
+using RideRefusals = std::map<std::pair<Day, std::string>, std::int64_t>;
+void store_ride_refusals(Database& db, const std::string& scene, const RideRefusals& refusals);
+void delete_ride_refusals_before(Database& db, Day day);
+
 }  // namespace tanji::gateway

@@ -327,7 +327,10 @@ CREATE TABLE ride_holds (tag TEXT PRIMARY KEY, is_doubted BIGINT NOT NULL, undon
     restated TEXT, moved_to TEXT) WITHOUT ROWID;
 CREATE INDEX ride_holds_by_move ON ride_holds (moved_to) WHERE moved_to IS NOT NULL)",
         R"(
-CREATE TABLE stations (scene TEXT, name TEXT, neighbours TEXT NOT NULL, PRIMARY KEY (scene, name)))"
+CREATE TABLE stations (scene TEXT, name TEXT, neighbours TEXT NOT NULL, PRIMARY KEY (scene, name)))",
+        R"(
+CREATE TABLE ride_refusals (scene TEXT, day BIGINT, reason TEXT, n BIGINT NOT NULL,
+    PRIMARY KEY (scene, day, reason)))"
     };
 }
 
@@ -999,14 +1002,21 @@ std::map<std::string, std::string> verdicts_of_rides(
     std::map<std::string, std::string> verdicts;
     for (const Row& row : run_in_bulk(
              db,
-             "SELECT tag, CASE WHEN state = 'issued' AND capped IS NOT NULL THEN 'capped'"
+             "SELECT tag, scene, ended,"
+             " CASE WHEN state = 'issued' AND capped IS NOT NULL THEN 'capped'"
              " WHEN state = 'new' THEN 'unsent' WHEN state = 'sent' THEN 'unverified'"
              " WHEN state = 'wrong' THEN 'refused' WHEN state = 'revoking' THEN 'cancelled'"
              " ELSE state END AS verdict FROM rides WHERE state <> 'erased' AND tag IN ({})",
              {},
              tags
          )) {
-        verdicts[row.text("tag")] = row.text("verdict");
+        const Day day = day_of(row.integer("ended") - 1);
+        const bool is_blocked = row.text("verdict") == "unsent" &&
+                                db.one(
+                                    "SELECT n FROM ride_refusals WHERE scene = $1 AND day = $2",
+                                    {row.text("scene"), day}
+                                );
+        verdicts[row.text("tag")] = is_blocked ? "blocked" : row.text("verdict");
     }
     return verdicts;
 }

@@ -4,6 +4,7 @@
 // alarms, because no request would fail before rides are lost.
 
 #include "ledger/base/rules.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/intake/delivery_routes.h"
 #include "tools/gateway/intake/derivation.h"
 #include "tools/gateway/intake/file_delivery.h"
@@ -187,6 +188,8 @@ void check_verifier(Gateway& gateway) {
                waiting.integer("n"),
                waiting.text("id"))
         );
+    } else {
+        end_alarm(gateway, "verifier_silent");
     }
 }
 
@@ -331,8 +334,9 @@ void add_rides(Gateway& gateway, FieldReader& in) {
         gateway,
         {
             .name = "rides",
-            .after_restore = tr("deliver the files again, repeat the requests with rides, and "
-                                "repeat each acceptance, replacement, withdrawal and alias"),
+            .after_restore =
+                tr("deliver the files again, repeat the requests with rides, and "
+                   "repeat each acceptance, replacement, withdrawal, alias and new station"),
             .reconcile = std::bind_front(reconcile_rides, std::ref(gateway)),
             .report = std::bind_front(report_held_rides, std::ref(gateway)),
         }
@@ -361,11 +365,17 @@ void add_rides(Gateway& gateway, FieldReader& in) {
         retry_rejects(gateway);
         derive_due(gateway);
     });
-    gateway.daily("rides_send", [&gateway] { send_due_rides(gateway); });
+    gateway.daily("rides_send", [&gateway] {
+        recheck_alarms(gateway, {"factor_missing", "rides_refused", "scene_unknown"}, [&] {
+            send_due_rides(gateway);
+        });
+    });
     gateway.daily("rides_check", [&gateway] {
         remind_of_held_files(gateway);
-        check_ride_supply(gateway);
-        alarm_of_ending_versions(gateway);
+        recheck_alarms(gateway, {"event_key_missing", "no_rides", "version_ending"}, [&] {
+            check_ride_supply(gateway);
+            alarm_of_ending_versions(gateway);
+        });
     });
     gateway.daily("rides_retention", [&gateway, &setup] {
         delete_old_rides(gateway);

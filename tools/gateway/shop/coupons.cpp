@@ -5,6 +5,7 @@
 #include "tools/gateway/shop/coupons.h"
 
 #include "ledger/base/crypto.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/office/office.h"
 #include "tools/gateway/shop/shop.h"
@@ -181,16 +182,21 @@ void update_coupon_stock(Gateway& gateway, const std::string& id, const CouponOf
     if (offer.has_changed && offer.unserved == 0) {
         db.run("UPDATE coupon_offers SET seen = $2 WHERE offer = $1", {id, offer.activity});
     }
-    if (offer.published.text_in("state") != "open") {
+    const Row counts = db.one("SELECT * FROM coupon_offers WHERE offer = $1", {id}).value();
+    const bool is_closed = offer.published.text_in("state") != "open";
+    end_alarm(gateway, "coupons_missing", id);
+    if (is_closed || !are_coupons_low(counts)) {
+        end_alarm(gateway, "coupons_low", id);
+    }
+    if (is_closed) {
         return;
     }
-    const Row counts = db.one("SELECT * FROM coupon_offers WHERE offer = $1", {id}).value();
     const std::int64_t left = coupons_left(counts);
     if (offer.has_changed && are_coupons_low(counts)) {
         const JsonValue& title = member_of(offer.published, "title");
         gateway.alarm(
             "coupons_low",
-            fmt::format("{} {} {}", id, counts.integer("imported"), left == 0),
+            fmt::format("{}:{} {}", id, counts.integer("imported"), left == 0),
             tr("{} has {} coupon codes left: import more, or close the offer",
                Message(title.text_in("en"), title.text_in("zh")),
                left)
@@ -436,7 +442,9 @@ void add_coupon_job(Gateway& gateway) {
     };
     add_recovery_steps(gateway, steps);
     gateway.daily("coupons_reconciliation", [&gateway] { reconcile(gateway, "coupons"); });
-    gateway.every_round("coupons", [&gateway] { serve_coupons(gateway); });
+    gateway.every_round("coupons", [&gateway] {
+        recheck_alarms(gateway, {"coupons_failed"}, [&] { serve_coupons(gateway); });
+    });
 }
 
 }  // namespace tanji::gateway

@@ -4,6 +4,7 @@
 // prevents its replay.
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/users/credentials.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/phones.h"
@@ -78,7 +79,7 @@ Problem login_refused() {
 Problem login_unavailable(
     Gateway& gateway, std::string_view way, std::string_view step, const Message& cause
 ) {
-    const std::string subject = fmt::format("{} {}", way, step);
+    const std::string subject = fmt::format("{}:{}", way, step);
     gateway.alarm("login_unavailable", subject, tr("Logins by {} fail: {}", way, cause));
     return {503, "login_unavailable", tr("This login is not available now. Try again later")};
 }
@@ -90,9 +91,14 @@ Problem provider_refused(Gateway& gateway, std::string_view way, const std::stri
     if (++(way == "oidc" ? ways.oidc.refusals : ways.wechat.refusals) % refusals_for_alarm == 0) {
         const Message text =
             tr("{} logins by {} in a row were refused: {}", refusals_for_alarm, way, cause);
-        gateway.alarm("logins_refused", cause, text);
+        gateway.alarm("logins_refused", fmt::format("{}:{}", way, cause), text);
     }
     return login_refused();
+}
+
+void end_login_alarms(Gateway& gateway, std::string_view way) {
+    end_alarm(gateway, "login_unavailable", way);
+    end_alarm(gateway, "logins_refused", way);
 }
 
 // The status with the provider's error code, or why there was no response.
@@ -214,6 +220,7 @@ Session wechat_login(Gateway& gateway, FieldReader& in) {
     }
     const std::string phone = phone_code.empty() ? "" : wechat_phone(gateway, phone_code, openid);
     wechat.refusals = 0;
+    end_login_alarms(gateway, "wechat");
     const std::string unionid = text_of(answer.json, "unionid");
     return {
         .login = fmt::format("wechat {} {}", wechat.appid, openid),
@@ -405,6 +412,7 @@ Session openid_login(Gateway& gateway, FieldReader& in) {
     need_valid_claims(gateway, token);
     use_attempt(gateway, attempt);
     oidc.refusals = 0;
+    end_login_alarms(gateway, "oidc");
     Session session{
         .login = fmt::format("oidc {} {}", oidc.issuer, token.subject),
         .account = {},

@@ -266,15 +266,15 @@ void keep_dispute_case(Gateway& gateway, const std::string& account, bool is_dis
     Database& db = gateway.db();
     const std::string topic = "alarm recovery_disputed " + account;
     const auto before = db.one("SELECT is_disputed FROM users WHERE account=$1", {account});
-    if (!before || (before->integer("is_disputed") != 0) == is_disputed) {
+    if (!before || (before->integer("is_disputed") == 0 && !is_disputed)) {
         return;
     }
-    if (is_disputed) {
+    const auto row = db.one("SELECT id FROM cases WHERE topic=$1 AND closed IS NULL", {topic});
+    if (is_disputed && !row) {
         open_case(
             db, {.source = "alarm", .kind = "recovery_disputed", .topic = topic, .account = account}
         );
-    } else if (const auto row =
-                   db.one("SELECT id FROM cases WHERE topic=$1 AND closed IS NULL", {topic})) {
+    } else if (!is_disputed && row) {
         close_case(db, row->integer("id"), "done", 0);
     }
 }

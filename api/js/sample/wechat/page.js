@@ -53,6 +53,7 @@ async function refresh(page) {
     if (page !== visible) return;
     // Without a network, the page works without its footer.
     session.app.footer().then((footer) => page.setData({ footer }), () => {});
+    session.app.isEarning().then((isEarning) => page.setData({ isEarning }));
     if (!wallet.account() && !page.isPublic) return void welcome();
     // One long poll serves all pages, because WeChat allows ten concurrent requests.
     if (wallet.account() && !unfollow) unfollow = wallet.follow(() => visible && refreshLater(visible, 0), { checkpoints: false });
@@ -141,7 +142,7 @@ async function readPages(read, pages) {
   return all;
 }
 
-const commonData = { zh, isSynthetic, busy: false, fault: '', sheet: '', pages: 1, footer: [] };
+const commonData = { zh, isSynthetic, isEarning: true, busy: false, fault: '', sheet: '', pages: 1, footer: [] };
 
 const common = {
   /** @this {Screen} */

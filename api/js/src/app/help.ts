@@ -5,6 +5,7 @@ import type { About, Gateway, Link, LinkStatus } from '../gateway.js';
 import { refuse } from '../refusal.js';
 import type { Page } from '../types.js';
 import { type Context, nullIf } from './context.js';
+import { earningDaysOf } from './earning.js';
 import { type StaffMessage, pageAt, staffWording } from './messages.js';
 import { type DayOutcome, explainDay, explainedDays, linkDays } from './outcomes.js';
 import { dayText, number, pointsText } from './points.js';
@@ -188,10 +189,14 @@ export function helpCalls(context: Context) {
 
     /** Asks the provider once. The result explains any day, in the sentences that a clerk would read out. */
     async explainDays(link: string) {
-      const [status] = await Promise.all([linkStatus(operator(), link), context.loadTimeZone()]);
+      const [status, earnsOn] = await Promise.all([
+        linkStatus(operator(), link),
+        earningDaysOf(context),
+        context.loadTimeZone(),
+      ]);
       const days = linkDays(status, dayOf, wallet.now());
       return (day: string, language: keyof Bilingual): (DayOutcome & { title: string })[] =>
-        explainDay(days, day, language).map((each) => {
+        explainDay(days, day, language, earnsOn(day)).map((each) => {
           const { count, label } = each;
           const [zh, en] = status.kind === 'meter' ? ['条', 'reading'] : ['次', 'trip'];
           const found = {

@@ -58,6 +58,10 @@ const final = (zh: string, en: string): Sentence => [
 
 const faulty = repairable('记录有误，未能计入', 'The record has an error');
 const notSetUp = repairable('报送方的设置不完整', "The provider's settings are incomplete");
+const noMethodology = final(
+  '计分规则不适用于这一天',
+  'The rules for points do not apply to this day',
+);
 const corrected: Sentence = [
   'none',
   '这条记录已被更正，只按更正后的记录计分。',
@@ -69,6 +73,11 @@ const ofRides: Record<string, Sentence> = {
     'coming',
     '报送方已收到，下一次报送并通过核证后，积分自动到账。',
     'The provider has it. Its points arrive automatically once it is reported and verified.',
+  ],
+  blocked: [
+    'possible',
+    '报送方已收到，但目前无法入账。只有在报送期限内排除原因，才会发放积分。',
+    'The provider has it, but the ledger does not accept it. Points come only if that changes before the reporting deadline.',
   ],
   unverified: [
     'coming',
@@ -112,10 +121,7 @@ const ofRides: Record<string, Sentence> = {
   ],
   same_station: final('同站进出', 'It began and ended at the same station'),
   region_not_covered: final('不在本项目覆盖的地区内', 'It lies outside the area of the scheme'),
-  methodology_not_valid: final(
-    '计分规则不适用于这一天',
-    'The rules for points do not apply to this day',
-  ),
+  methodology_not_valid: noMethodology,
   crosses_year: final('这条记录跨越了年度', 'The record spans two years'),
   usual_unknown: final(
     '此前的用量数据不足，算不出节省了多少',
@@ -221,13 +227,27 @@ function whyNoRide(link: LinkDays, day: string): keyof typeof withoutRides {
   return day === first_day ? 'not_seen_since_link' : 'not_seen';
 }
 
-/** One element for each outcome of the day's rides, or one that says why it has none. */
-export function explainDay(link: LinkDays, day: string, language: keyof Bilingual): DayOutcome[] {
-  const explain = (outcome: string, count: number, [prospect, zh, en]: Sentence): DayOutcome => ({
-    ...{ outcome, count, prospect },
-    label: labels[prospect][language],
-    text: { zh, en }[language],
-  });
+/**
+ * One element for each outcome of the day's rides, or one that says why it has none. `earns` is false if no
+ * methodology is in force on that day.
+ */
+export function explainDay(
+  link: LinkDays,
+  day: string,
+  language: keyof Bilingual,
+  earns = true,
+): DayOutcome[] {
+  const explain = (outcome: string, count: number, sentence: Sentence): DayOutcome => {
+    const isDecided = ['counted', 'none'].includes(sentence[0]) || outcome === 'unverified';
+    const [prospect, zh, en] = earns || isDecided ? sentence : noMethodology;
+    return {
+      outcome,
+      count,
+      prospect,
+      label: labels[prospect][language],
+      text: { zh, en }[language],
+    };
+  };
   const found = (link.rides?.days || []).filter((each) => each.day === day);
   if (!found.length) {
     const why = whyNoRide(link, day);

@@ -155,7 +155,7 @@ export function alarmSteps(props: CaseProps): View {
       ${section && html`<a class="button small" href="#/${section.name}">
         ${say(`前往${section.title}`, `Go to ${section.title}`)}
       </a>`}
-      ${!theCase.closed && html`<${Action}
+      ${!theCase.closed && theCase.kind !== 'recovery_disputed' && html`<${Action}
         label=${done}
         button=${done}
         act=${sendText(props, 'close')}

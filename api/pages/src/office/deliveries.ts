@@ -2,10 +2,10 @@
 import { count, dayNames, say, time } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { startOfDay } from '../zone.js';
-import { type Paged, post, useGet, usePages } from './api.js';
+import { type Paged, get, post, useGet, usePages } from './api.js';
 import { FileDialog, type OpenedDelivery } from './delivery_file.js';
 import { aliasView, requestView } from './delivery_preview.js';
-import { type Rejects, rejectsView } from './delivery_rejects.js';
+import { type Rejects, refusedRides, rejectsView } from './delivery_rejects.js';
 import { Sample } from './delivery_sample.js';
 import { type Receipt, Upload } from './delivery_upload.js';
 import { type Delivery, type Group, holdText, nameOfFile, rowsIn } from './delivery_words.js';
@@ -31,11 +31,13 @@ function stateTag({ state }: Delivery): View {
 
 function fileColumns(
   hasScenes: boolean,
+  rejects: Rejects | null | undefined,
   open: (opened: OpenedDelivery) => void,
 ): Column<Delivery>[] {
   const nameCell = (file: Delivery): View => {
     const { first_day: first, last_day: last } = file;
     const days = first && last && dayNames(startOfDay(first), startOfDay(last));
+    const refused = refusedRides(file, rejects);
     const details = [
       time(file.arrived * 1000),
       days && say(`${days}的出行`, `rides of ${days}`),
@@ -44,6 +46,14 @@ function fileColumns(
     return html`
       <button class="plain" onClick=${() => open({ file })}><b>${nameOfFile(file)}</b></button>
       <small>${details.filter(Boolean).join(' · ')}</small>
+      ${refused > 0 &&
+        tag(
+          say(
+            `同期 ${count(refused)} 次出行被账本拒收`,
+            `Rides of these days that the ledger refuses: ${count(refused)}`,
+          ),
+          'lit',
+        )}
     `;
   };
   const rows = (title: string, group: Group): Column<Delivery> => ({
@@ -122,11 +132,17 @@ export function Deliveries(context: OfficeContext): View {
   };
   const send = async (): Promise<void> => {
     await sendNow();
+    const { refused } = await get<Rejects>('v1/rejects');
     show(
-      say(
-        '已报送。经核查机构核证后，积分到账。',
-        'Sent. Points arrive when the verifier has signed.',
-      ),
+      refused?.length
+        ? say(
+            '账本拒收了部分出行，原因见下。',
+            'The ledger refuses some rides. The reasons are below.',
+          )
+        : say(
+            '已报送。经核查机构核证后，积分到账。',
+            'Sent. Points arrive when the verifier has signed.',
+          ),
     );
   };
   const hasScenes = new Set(list.value?.data.map(({ scene }) => scene)).size > 1;
@@ -157,7 +173,7 @@ export function Deliveries(context: OfficeContext): View {
       </h2>
       ${pagedTable(
         list,
-        fileColumns(hasScenes, setOpened),
+        fileColumns(hasScenes, rejects.value, setOpened),
         say('还没有文件。', 'No file has arrived.'),
       )}
     </section>

@@ -2,7 +2,7 @@
 import { count, say, time } from '../text.js';
 import { type View, html } from '../view.js';
 import { type Loaded, isPendingApproval, post, useGet } from './api.js';
-import { outcomeText } from './delivery_words.js';
+import { type Delivery, outcomeText } from './delivery_words.js';
 import { Action, Form, table, textOf, whenLoaded } from './parts.js';
 import { type StationTable, addedStations, stationAction } from './stations.js';
 
@@ -21,6 +21,8 @@ interface Alias {
 
 export interface Rejects {
   reasons: { scene: string; reason: string; rides: number }[];
+  /** Absent while an older instance answers. */
+  refused?: { scene: string; day: string; reason: string; rides: number }[];
   stations: Station[];
   aliases: Alias[];
 }
@@ -78,13 +80,22 @@ function Stations({ unknown, changed }: { unknown: Station[]; changed: Changed }
   );
 }
 
-function reasonRows({ reasons }: Rejects): View {
+/** How many rides of a file's scene and days the ledger refuses. Files of one day share this number. */
+export function refusedRides(file: Delivery, rejects?: Rejects | null): number {
+  const { first_day: first, last_day: last } = file;
+  if (!first || !last || !file.balance['ride']) return 0;
+  return (rejects?.refused ?? [])
+    .filter(({ scene, day }) => scene === file.scene && first <= day && day <= last)
+    .reduce((sum, { rides }) => sum + rides, 0);
+}
+
+function reasonRows(reasons: Rejects['reasons'], prefix = ''): View {
   const sums = new Map<string, number>();
   for (const { reason, rides } of reasons) sums.set(reason, (sums.get(reason) ?? 0) + rides);
   return html`
     ${[...sums].map(
       ([reason, rides]) => html`<div class="reject">
-        <span>${outcomeText(reason)}</span>
+        <span>${prefix}${outcomeText(reason)}</span>
         <span class="soft">
           ${say(`合计 ${count(rides)} 次出行`, `Rides in all: ${count(rides)}`)}
         </span>
@@ -139,8 +150,9 @@ export const rejectsView = (loaded: Loaded<Rejects>, changed: Changed): View => 
     loaded,
     (rejects) => html`
       <${Stations} unknown=${rejects.stations} changed=${changed} />
-      ${rejects.reasons.length
-        ? reasonRows(rejects)
+      ${reasonRows(rejects.refused ?? [], say('账本拒收：', 'The ledger refuses: '))}
+      ${rejects.reasons.length || rejects.refused?.length
+        ? reasonRows(rejects.reasons)
         : html`<p class="soft">${say('没有被拒的出行。', 'No ride is rejected.')}</p>`}
       ${rejects.aliases.length > 0 && aliasTable(rejects.aliases, changed)}
     `,

@@ -63,6 +63,7 @@ const outcomes = (): Record<string, [Group, string, string] | undefined> => ({
   methodology_not_valid: ['lost', '方法学当天未生效', 'The methodology does not cover the day'],
   region_not_covered: ['lost', '不在方法学适用的地区', 'The methodology does not cover the region'],
   time_invalid: ['lost', '时间无效', 'The times are invalid'],
+  obligation_outstanding: ['lost', '本单位尚有欠缴的减排量', 'Your organisation owes credits'],
   scene_unknown: ['lost', '网关已停用该场景', 'The gateway no longer has the scene'],
   factor_missing: ['lost', '缺少当天的排放因子', 'No emission factor for the day'],
 });

@@ -6,6 +6,7 @@ import { type View, html, useState } from '../view.js';
 import { localTime, startOfDay } from '../zone.js';
 import { type GatewayInfo, type PendingApproval, isPendingApproval, post } from './api.js';
 import { type OfficeContext, Form, chips, facts, field, textOf } from './parts.js';
+import { NotEarning } from './support_earning.js';
 import type { RequestKind } from './requests.js';
 
 type Task = 'change' | 'link' | 'unlink';
@@ -256,6 +257,7 @@ export function Cards({ context }: { context: OfficeContext }): View {
         "Identify the holder first: the person who scans the code sees the card's rides, and gets their points.",
       )}
     </p>
+    <${NotEarning} />
     ${chips(tasks, task, choose)}
     ${result
       ? html`

@@ -13,6 +13,7 @@ import { type View, html, useEffect, useState } from '../view.js';
 import { startOfDay } from '../zone.js';
 import { get } from './api.js';
 import { type Column, type OfficeContext, reasonOf, table, tag } from './parts.js';
+import { NotEarning, useEarningDays } from './support_earning.js';
 
 export interface PersonLink {
   id: string;
@@ -64,6 +65,7 @@ export function Days(props: {
 }): View {
   const { account, links, cases, context } = props;
   const { answers, load } = useDays(account, links);
+  const earnsOn = useEarningDays();
   const [chosen, choose] = useState('');
   const [showsAll, setShowsAll] = useState(false);
 
@@ -73,7 +75,11 @@ export function Days(props: {
     const complaints = cases.filter((theCase) => theCase.link === link.id);
     const all = [...(days.rides?.days ?? []), ...complaints].flatMap(({ day }) => day ?? []);
     return [...new Set(chosen ? [chosen] : all)].flatMap((day) =>
-      explainDay(days, day, languageNow()).map((outcome) => ({ ...outcome, day, link })),
+      explainDay(days, day, languageNow(), earnsOn(day)).map((outcome) => ({
+        ...outcome,
+        day,
+        link,
+      })),
     );
   };
   const noteOn = (link: PersonLink): View => {
@@ -145,6 +151,7 @@ export function Days(props: {
         </button>`}
       </div>
     </div>
+    <${NotEarning} />
     ${notes}
     ${(rows.length > 0 || !notes.length) && table(columns, visibleRows, empty)}
     ${visibleRows.length < rows.length && html`<button

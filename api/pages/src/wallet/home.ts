@@ -10,6 +10,7 @@ import { to } from '../route.js';
 import { count, mass, massText, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { DemoRide, isDemoCity } from './demo.js';
+import { notEarning, useEarning } from './earning.js';
 import { Row, Screen, Sheet, brand, disc, figure, head, meter, more, ticked } from './layout.js';
 import { canExpire } from './persistence.js';
 import { ComingRate, NewestBonus, Shortfalls } from './points.js';
@@ -228,6 +229,7 @@ function FirstSteps({ me, waiting }: Overview): View {
 /** Trips that count nowhere yet: still at their provider, or waiting for a verifier. */
 export function WaitingRides({ app, overview, version, limit }: Shown & { limit?: number }): View {
   const { value: unsent } = useAnswer('unsent', () => app.unsent(), version);
+  const isEarning = useEarning({ app });
   const times = (name: string, rides: number, isMeter: boolean): string =>
     isMeter
       ? say(
@@ -244,7 +246,9 @@ export function WaitingRides({ app, overview, version, limit }: Shown & { limit?
       (each) => html`<${Row}
         lead=${disc('clock')}
         title=${times(titleOf(each.providerName), each.rides, each.kind === 'meter')}
-        detail=${say('核证后到账', 'Credited once verified')}
+        detail=${isEarning
+          ? say('核证后到账', 'Credited once verified')
+          : say('仅计分规则有效期内的记录计分', 'Only days with rules for points count')}
         end=${about(each.grams, say('待报送', 'Not sent yet'))}
       />`,
     )}
@@ -403,6 +407,7 @@ export function Home(shown: Shown): View {
   const { overview } = shown;
   const [points] = overview.points;
   const hasSaved = overview.totalGrams > 0 || overview.givableGrams > 0;
+  const isEarning = useEarning(shown);
   const isNew = !hasSaved && !points;
   // A welcome bonus gives points before the first card is linked.
   const needsCard = !hasSaved && overview.me?.links.length === 0;
@@ -413,8 +418,9 @@ export function Home(shown: Shown): View {
   >
     ${!isNew && html`<${Balances} ...${overview} />`}
     <${Shortfalls} ...${shown} />
-    ${(isNew || needsCard) && html`<${FirstSteps} ...${overview} />`}
-    ${points && html`<${ComingRate} ...${shown} programme=${points.programme} />`}
+    ${!isEarning && notEarning()}
+    ${isEarning && (isNew || needsCard) && html`<${FirstSteps} ...${overview} />`}
+    ${isEarning && points && html`<${ComingRate} ...${shown} programme=${points.programme} />`}
     <${Pickups} ...${shown} />
     <${BackupHint} ...${shown} />
     ${!isNew &&
@@ -422,11 +428,11 @@ export function Home(shown: Shown): View {
         say('最近记录', 'Recent records'),
         more(say('全部明细', 'All activity'), to('wallet', 'history')),
       )}
-    ${!isNew && html`<${Unlinked} ...${overview} />`}
+    ${isEarning && !isNew && html`<${Unlinked} ...${overview} />`}
     ${points && html`<${NewestBonus} ...${shown} />`}
     <${WaitingRides} ...${shown} limit=${2} />
     ${!isNew && !overview.waiting.length && html`<${LastRide} ...${shown} />`}
     <${DemoRide} ...${shown} />
-    <${Featured} ...${shown} isNew=${isNew} />
+    ${(isEarning || !isNew) && html`<${Featured} ...${shown} isNew=${isNew} />`}
   <//>`;
 }

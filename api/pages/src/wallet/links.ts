@@ -12,6 +12,7 @@ import { to } from '../route.js';
 import { type Bilingual, day, say, time, titleOf } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { askMetroApp, demoProvider, isDemoCity, termsText } from './demo.js';
+import { notEarning, useEarning } from './earning.js';
 import { Row, Screen, Sheet, aside, disc, fact, go, head, more, point, ticked } from './layout.js';
 import type { Shown } from './session.js';
 import { useAbout } from './sign_in.js';
@@ -43,6 +44,7 @@ function whyNoPoints(outcome: string): string {
     same_station: say('同站进出', 'entry and exit at one station'),
     same_times: say('与另一行程时间重叠', 'overlaps another trip'),
     too_fast: say('用时与里程不符', 'too fast for the distance'),
+    blocked: say('目前无法入账', 'not accepted by the ledger'),
     too_late: say('已超过报送期限', 'reported too late'),
   };
   return known[outcome] ?? say('数据有误，请联系服务方', 'faulty data: ask the provider');
@@ -68,7 +70,15 @@ function WithoutPoints({ days = [] }: NonNullable<LinkStatus['rides']>): View {
   </div>`;
 }
 
-function Consent({ gateway, refresh, terms, name, close }: Asking & { terms: LinkTerms }): View {
+function Consent({
+  app,
+  gateway,
+  refresh,
+  terms,
+  name,
+  close,
+}: Asking & { terms: LinkTerms }): View {
+  const isEarning = useEarning({ app });
   const { isBusy, fault, run } = useWork();
   const provider = titleOf(name, terms.provider);
   const shared = sharedBy(terms);
@@ -100,7 +110,9 @@ function Consent({ gateway, refresh, terms, name, close }: Asking & { terms: Lin
               `Check that it is yours. Only ${shared} that end after you link it are shared`,
             ),
     )}
-    ${terms.kind === 'meter' &&
+    ${!isEarning && notEarning()}
+    ${isEarning &&
+      terms.kind === 'meter' &&
       point(
         'clock',
         say('比平时省电，就有积分', 'Earn by using less than usual'),
@@ -180,6 +192,7 @@ export function Link(shown: Shown): View {
   const { gateway, site, query } = shown;
   const names = useMembers();
   const about = useAbout(shown);
+  const isEarning = useEarning(shown);
   const { isBusy, fault, run } = useWork();
   const [terms, setTerms] = useState<LinkTerms>();
   const preview = async (ticket: string): Promise<void> => setTerms(await gateway?.preview(ticket));
@@ -205,12 +218,18 @@ export function Link(shown: Shown): View {
     </p>`}
   >
     <small>${ticked(say('碳账户已开通', 'Your carbon account is open'))}</small>
-    <h1>${say('绑定一项，开始攒积分', 'Link a card or meter to start earning')}</h1>
+    <h1>
+      ${isEarning
+        ? say('绑定一项，开始攒积分', 'Link a card or meter to start earning')
+        : say('绑定乘车码或电表', 'Link a card or meter')}
+    </h1>
+    ${!isEarning && notEarning()}
     <p class="soft">
-      ${say(
-        '多绑多得，都记在同一个账户里',
-        'Link more to earn faster. It all goes to one account.',
-      )}
+      ${isEarning &&
+        say(
+          '多绑多得，都记在同一个账户里',
+          'Link more to earn faster. It all goes to one account.',
+        )}
     </p>
     <div class="w-roomy">
       ${isDemoCity(site) &&

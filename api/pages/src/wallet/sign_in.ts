@@ -11,6 +11,7 @@ import { to } from '../route.js';
 import { say, time } from '../text.js';
 import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { DemoRecovery, termsText } from './demo.js';
+import { notEarning, useEarning } from './earning.js';
 import { AccountForCalls, CodeAfterLogin } from './help.js';
 import { Row, Screen, Sheet, aside, disc, go, point, useInterval } from './layout.js';
 import { Rebind } from './rebinding.js';
@@ -113,6 +114,7 @@ export function SignUp(visit: Visit & { isLoggedIn?: boolean; isLost?: boolean }
   const [isReading, setReading] = useState(false);
   const [isLoggedIn, setLoggedIn] = useState(visit.isLoggedIn);
   const [isTaken, setTaken] = useState(false);
+  const isEarning = useEarning(visit);
   const { gateway } = visit;
   if (!gateway) return html`<${Welcome} ...${visit} />`;
   if (isTaken) return html`<${Rebind} ...${visit} check=${() => leaveForLogin(visit)} />`;
@@ -154,6 +156,7 @@ export function SignUp(visit: Visit & { isLoggedIn?: boolean; isLost?: boolean }
           )
         : say('演示账户，无需手机号', 'A demo account needs no phone number')}
     </p>
+    ${!isEarning && notEarning()}
     ${visit.isLost &&
       aside(
         say('您的账户需要重新开通', 'Your account has to be opened again'),

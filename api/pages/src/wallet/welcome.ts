@@ -4,6 +4,7 @@ import { recall } from '../memory.js';
 import { to } from '../route.js';
 import { say } from '../text.js';
 import { type View, html, useEffect } from '../view.js';
+import { notEarning, useEarning } from './earning.js';
 import { LanguageButton, Screen, brand, point } from './layout.js';
 import { Drawing, skyline } from './scenes.js';
 import type { Visit } from './session.js';
@@ -25,7 +26,8 @@ export function enter(reopen: () => void, screen = ''): void {
   reopen();
 }
 
-export function Welcome({ gateway, redraw }: Visit): View {
+export function Welcome({ app, gateway, redraw }: Visit): View {
+  const isEarning = useEarning({ app });
   useEffect(() => {
     if (/^#\/wallet\/(give|groups|link|rewards)/.test(location.hash))
       swapInTab('destination', location.hash);
@@ -36,7 +38,9 @@ export function Welcome({ gateway, redraw }: Visit): View {
       <br />
       ${say('攒成万家灯火', 'light up a city')}
     </h1>
-    <p class="soft">${say('绿色出行，攒积分，换好礼', 'Travel green and earn points')}</p>
+    <p class="soft">
+      ${isEarning && say('绿色出行，攒积分，换好礼', 'Travel green and earn points')}
+    </p>
     <${Drawing} scene=${skyline()} title=${say('亮着灯的城市', 'A city with lit windows')} />
   `;
   const foot = html`
@@ -65,11 +69,13 @@ export function Welcome({ gateway, redraw }: Visit): View {
     </p>
   `;
   return html`<${Screen} title=${html`<a href=${to('')}>${brand()}</a>`} sky=${sky} foot=${foot}>
-    ${point(
-      'metro',
-      say('照常出行，自动记录', 'Travel as usual'),
-      say('绑定一次乘车码或电表，不用打卡', 'Link a card or meter once; nothing to log'),
-    )}
+    ${!isEarning && notEarning()}
+    ${isEarning &&
+      point(
+        'metro',
+        say('照常出行，自动记录', 'Travel as usual'),
+        say('绑定一次乘车码或电表，不用打卡', 'Link a card or meter once; nothing to log'),
+      )}
     ${point(
       'gift',
       say('积分换好礼', 'Turn points into rewards'),

@@ -1,0 +1,98 @@
+#include "tools/gateway/core/alarms.h"
+
+namespace tanji::gateway {
+namespace {
+
+// A subject can have a file's name, and so a card.
+std::string stored_cause(const Gateway& gateway, std::string_view subject) {
+    const std::string cause(subject.substr(0, subject.find(':')));
+    return cause == "past" ? cause : gateway.mac({"alarm", cause});
+}
+
+}  // namespace
+
+// `times` counts how often the cause was found, and is 0 once it has ended. A case that is older
+// than the table gets the cause `unknown`, which ends with any other of its kind.
+void create_alarm_causes(Database& db) {
+    db.upgrade("alarms", {R"(
+CREATE TABLE alarm_causes (kind TEXT, cause TEXT, found BIGINT NOT NULL, times BIGINT NOT NULL,
+    PRIMARY KEY (kind, cause));
+INSERT INTO alarm_causes (kind, cause, found, times) SELECT kind, 'unknown', opened, 1 FROM cases
+    WHERE closed IS NULL AND topic = 'alarm ' || kind)"});
+}
+
+void delete_alarm_causes_before(Database& db, TimeS time) {
+    db.run(
+        "DELETE FROM alarm_causes WHERE found < $1 AND kind NOT IN"
+        " (SELECT kind FROM cases WHERE source = 'alarm' AND closed IS NULL)",
+        {time}
+    );
+}
+
+std::string past_event(std::string_view subject) {
+    return fmt::format("past:{}", subject);
+}
+
+bool note_alarm_cause(
+    Gateway& gateway, std::string_view kind, std::string_view subject, bool is_new_today
+) {
+    if (!gateway.has("office")) {
+        return false;
+    }
+    const std::string cause = stored_cause(gateway, subject);
+    const auto row = gateway.db().one(
+        "INSERT INTO alarm_causes (kind, cause, found, times) VALUES ($1, $2, $3, 1) ON CONFLICT"
+        " (kind, cause) DO UPDATE SET found = $3, times = alarm_causes.times + 1 RETURNING times",
+        {kind, cause, now()}
+    );
+    if (!is_new_today && row.value().integer("times") > 1) {
+        return false;
+    }
+    // The causes of a case that staff have closed must not keep the next one open.
+    gateway.db().run(
+        "DELETE FROM alarm_causes WHERE kind = $1 AND cause <> $2 AND NOT EXISTS"
+        " (SELECT id FROM cases WHERE topic = 'alarm ' || $1 AND closed IS NULL)",
+        {kind, cause}
+    );
+    return true;
+}
+
+void end_alarm(Gateway& gateway, std::string_view kind, std::string_view cause) {
+    Database& db = gateway.db();
+    const SqlValues key{kind, stored_cause(gateway, cause)};
+    if (gateway.has("office") &&
+        db.one(
+            "SELECT kind FROM alarm_causes WHERE kind = $1 AND cause IN ($2, 'unknown')"
+            " AND times > 0",
+            key
+        )) {
+        db.run(
+            "UPDATE alarm_causes SET times = 0 WHERE kind = $1 AND cause IN ($2, 'unknown')", key
+        );
+    }
+}
+
+void end_alarms_before(Gateway& gateway, std::string_view kind, TimeS time) {
+    gateway.db().run(
+        "UPDATE alarm_causes SET times = 0 WHERE kind = $1 AND cause <> 'past' AND found < $2",
+        {kind, time}
+    );
+}
+
+void recheck_alarms(
+    Gateway& gateway, const std::vector<std::string>& kinds, const std::function<void()>& check
+) {
+    Database& db = gateway.db();
+    const auto before = db.all("SELECT * FROM alarm_causes WHERE times > 0 AND cause <> 'past'");
+    check();
+    for (const Row& row : before) {
+        if (contains(kinds, row.text("kind")) && !gateway.is_stopping()) {
+            db.run(
+                "UPDATE alarm_causes SET times = 0 WHERE kind = $1 AND cause = $2 AND times = $3",
+                {row.text("kind"), row.text("cause"), row.integer("times")}
+            );
+        }
+    }
+}
+
+}  // namespace tanji::gateway
