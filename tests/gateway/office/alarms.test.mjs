@@ -38,7 +38,7 @@ describe('alarms and their causes', () => {
     const refused = async () => (await data.ok('/v1/rejects')).refused.map(({ reason, rides }) => [reason, rides]);
     await issue();
     for (const turn of [1, 2]) {
-      await report('metro', [me.trip(10)]);
+      await report('metro', [me.trip(10, turn)]);
       metro.node.intercept = (asked, forward) => (/^\/v1\/activities\?.*dry_run/.test(asked.path) ? refusal : forward());
       const alarm = await alarmAfter('rides_refused', 'rides_send');
       try {
