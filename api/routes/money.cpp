@@ -45,18 +45,27 @@ bool may_sponsor(
     return false;
 }
 
-// Reads only public state.
-MoneyReader authorize_money(Context& context, const Request& request, const ledger::View& view) {
+MemberReader money_credential(Context& context, const Request& request, const ledger::View& view) {
     if (request.grant.empty() && request.principal.token_id.empty()) {
         throw Refused(
             refuse(ErrorCode::authentication_required, "this endpoint needs a bearer credential")
         );
     }
+    if (!request.grant.empty() && !acting_member(request, view).empty()) {
+        return or_refuse(authorize_member(request, view));
+    }
     const auto token = token_with_scope(context, request, "money");
     if (!token) {
         throw Refused(refuse(ErrorCode::forbidden, "this needs a token with the scope `money`"));
     }
-    MoneyReader reader{.member = token->member, .programmes = {}};
+    return *token;
+}
+
+// Reads only public state. Every office asks with its service key, so that gets an empty answer
+// where a token is refused for lack of a programme.
+MoneyReader authorize_money(Context& context, const Request& request, const ledger::View& view) {
+    const MemberReader caller = money_credential(context, request, view);
+    MoneyReader reader{.member = caller.member, .programmes = {}};
     const auto member = find_member(view, reader.member);
     if (!member || is_suspended(view, reader.member)) {
         throw Refused(refuse(ErrorCode::forbidden, "{} is not an active member", reader.member));
@@ -72,14 +81,14 @@ MoneyReader authorize_money(Context& context, const Request& request, const ledg
             reader.programmes[programme.slug] = MoneyAccess::own;
         }
     }
-    if (reader.programmes.empty()) {
+    if (reader.programmes.empty() && request.grant.empty()) {
         throw Refused(refuse(
             ErrorCode::forbidden,
             "{} is not the owner, a registrar or a sponsor of any programme",
             reader.member
         ));
     }
-    log_read(request, *token, "money");
+    log_read(request, caller, "money");
     return reader;
 }
 

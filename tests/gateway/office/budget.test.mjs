@@ -1,8 +1,8 @@
-// What points cost: a sponsor's exact figures, the nightly totals, and what the screen says without a token.
+// What points cost: a sponsor's exact figures, the nightly totals, and the token that a node of 0.4.0 needs.
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { after, before, describe, test } from 'node:test';
-import { chat, city, metro, run, shop, verifier, wallet } from '../city.mjs';
+import { chat, city, metro, run, until, verifier, wallet } from '../city.mjs';
 import { programs } from '../machine.mjs';
 import { grant, people } from '../people.mjs';
 import { look, openOffice, press, skip, textIn } from './browser.mjs';
@@ -14,50 +14,59 @@ const awardedIn = ({ money }, month) => BigInt(money.programmes[0]?.sponsors[0].
 const microOf = (text) => BigInt(text.replace(/[¥,]/g, '').replace(/\.(\d+)/, (_, digits) => digits.padEnd(6, '0')));
 
 describe('the budget', () => {
-  const tokens = {};
-  let month, cost, price, earned;
+  let token, month, cost, price, earned;
 
   before(async () => {
-    for (const { member } of [metro, wallet]) {
-      const said = await run(`${programs}/tanjid`, `token add --member ${member} --scope money --days 365 --data-dir ledger/metro/data`);
-      tokens[member] = said.split('\n').find((line) => /^\S{32,}$/.test(line));
-    }
+    token = /^\S{32,}$/m.exec(await run(`${programs}/tanjid`, 'token add --member metro --scope money --data-dir ledger/metro/data'))[0];
     await city.startNode();
-    for (const gateway of [metro, wallet]) await gateway.restart({ office: { money_token: 'money.token' } });
   });
   after(() => city.reset());
 
-  test('without a valid token it names the remedy, and a new token needs no restart', async () => {
-    assert.equal((await budgetOf(shop)).code, 'token_missing');
+  test("the gateway's key reads what its member's token reads, and the node logs it", async () => {
+    const { money } = await budgetOf(metro);
+    const byToken = await fetch(`${city.url}/v1/money`, { headers: { authorization: `Bearer ${token}` } });
+    assert.deepEqual([money.member, money.programmes], ['metro', (await byToken.json()).programmes]);
+    assert.deepEqual((await budgetOf(verifier)).money.programmes, []);
+    const { keys } = await city.get('/v1/members/verifier');
+    const isVerifiers = (line) => line.includes('"getMoney"') && keys.some(({ key_id }) => line.includes(key_id));
+    await until(() => fs.readFileSync(`${city.folder}/ledger/metro/data/access.log`, 'utf8').split('\n').some(isVerifiers));
+  });
+
+  test('a node that refuses the key gets the token, and a new token needs no restart', async (context) => {
+    await metro.restart({ office: { money_token: 'money.token' } });
+    metro.node.intercept = ({ path, headers }, forward) =>
+      path === '/v1/money' && headers.authorization.length > 200 ? { status: 403, headers: {}, body: '{"code":"forbidden"}' } : forward();
+    context.after(() => metro.node.reset());
     assert.match((await budgetOf(metro)).detail, /tanjid token add --member metro --scope money/);
+    await metro.sql('DELETE FROM budget_nights');
+    assert.deepEqual(await metro.runJobs('budget_totals'), []);
     for (const wrong of ['no-such-token', city.token('metro')]) {
       fs.writeFileSync(`${metro.folder}/money.token`, wrong, { mode: 0o600 });
       assert.equal((await budgetOf(metro)).code, 'token_refused');
     }
     assert.deepEqual(await metro.runJobs('budget_totals'), ['budget_totals']);
     assert.match(chat.of('metro').join(), /--scope money/);
-    for (const { folder, member } of [metro, wallet]) fs.writeFileSync(`${folder}/money.token`, `\uFEFF${tokens[member]}\r\n`, { mode: 0o600 });
+    fs.writeFileSync(`${metro.folder}/money.token`, `\uFEFF${token}\r\n`, { mode: 0o600 });
     assert.equal((await budgetOf(metro)).money.member, 'metro');
   });
 
-  test('a verifier without a token sees no error', { skip }, async (test) => {
+  test('a verifier sees no error', { skip }, async (test) => {
     const office = await openOffice(test, await staffOf(verifier, 'finance'), '#/budget');
     assert.match(await textIn(office, '.budget'), /not sponsored any points/);
   });
 
-  test('only the first node gets the token, also after the gateway has failed over', async () => {
-    await metro.restart({ nodes: [metro.node.url, city.url], office: { money_token: 'money.token' } });
+  test('the figures come from another node while the first is down', async () => {
+    await metro.restart({ nodes: [metro.node.url, city.url] });
     metro.node.down = true;
-    assert.equal((await budgetOf(metro)).code, 'node_unavailable');
-    metro.node.reset();
     assert.equal((await budgetOf(metro)).money.member, 'metro');
-    assert.ok(metro.node.seen.some(({ path }) => path === '/v1/money'));
+    metro.node.reset();
   });
 
   test("the metro's cost is what its riders received, and the nights give the week and the ride", async () => {
     const riders = await people(3, { cards: [] });
     await grant([riders[0].account], 5_000);
     await city.advance(3_601);
+    for (const gateway of [metro, wallet]) await gateway.sql('DELETE FROM budget_nights');
     for (const gateway of [metro, wallet]) assert.deepEqual(await gateway.runJobs('budget_totals'), []);
     month = localMonth();
     const first = await budgetOf(metro);

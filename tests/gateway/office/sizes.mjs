@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { city, gateways, metro, run, wallet } from '../city.mjs';
+import { city, gateways, metro, wallet } from '../city.mjs';
 import { freshCard, settle } from '../people.mjs';
 import { csvOf, daysAgo, deliver, localTime, riders } from '../providing.mjs';
 import { staffOf } from './office.mjs';
@@ -15,9 +15,6 @@ const large = { users: 2_000_000, cases: 100_000, deliveries: 365, facts: 5_000_
 const small = { users: 20_000, cases: 1_000, deliveries: 4, facts: 50_000 };
 const none = { users: 0, cases: 0, deliveries: 0, facts: 0 };
 
-const token = await run('tanjid', 'token add --member wallet --scope money --data-dir ledger/metro/data');
-fs.writeFileSync(`${wallet.folder}/money.token`, /^\S{32,}$/m.exec(token)[0], { mode: 0o600 });
-await city.startNode();
 const caller = await personWithPhone();
 const crowd = await riders(22);
 deliver(csvOf(crowd.flatMap((me) => [me.trip(10), me.trip(20, 1.2)])));
@@ -108,7 +105,7 @@ const repeats = 190; // a peer takes 200 cases a day
 
 /** Milliseconds for each request. */
 async function measure() {
-  const quiet = { round_ms: 3_600_000, office: { money_token: 'money.token', goodwill_account_yuan: 0 } };
+  const quiet = { round_ms: 3_600_000, office: { goodwill_account_yuan: 0 } };
   await wallet.restart(quiet);
   await metro.restart({ ...quiet, office: { tickets_a_day: 1_000_000 } });
   // The jobs that run at a start would count too.

@@ -1,7 +1,7 @@
 // The city's only node: its process, commands and reads, its clock, and its backups.
 import assert from 'node:assert/strict';
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign } from 'node:crypto';
-import { addToken, edit, launchNode, read, write } from '../founding.mjs';
+import { edit, launchNode, read, write } from '../founding.mjs';
 import { request, until } from '../http.mjs';
 import { env, envelopeOf, fresh, isAlive, port, run, sha256, shiftClock } from '../machine.mjs';
 
@@ -115,6 +115,5 @@ export async function replaceLedger(backup = lastBackup) {
   await run('tanjid', `init --member city --genesis ${plan} --from ${backup} --data-dir ${data} --out ${home}`);
   edit(`${home}/node.toml`, (made) => read(city.settings).replace(/^(data_dir|genesis) *=.*/gm, (_, name) => RegExp(`^${name} *=.*`, 'm').exec(made)[0]));
   Object.assign(city, { settings: `${home}/node.toml`, data });
-  write('city/gateway/money.token', await addToken('city', 'money', data));
   await startNode();
 }

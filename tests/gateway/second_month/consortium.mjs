@@ -76,7 +76,6 @@ await launchCity(founders);
 await Promise.all(members().map(isReady));
 
 // The node's operator hands these to the members without a node.
-for (const member of ['bureau', 'metro', 'bike']) write(`${member}/gateway/money.token`, await addToken(member, 'money'));
 for (const member of ['certco', 'city']) write(`${member}/member/${member}.token`, await addToken(member, 'read'));
 
 /** A request of the member's own back end. */

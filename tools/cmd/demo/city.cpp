@@ -407,9 +407,6 @@ std::string DemoCity::settings(std::size_t gateway) const {
         office_ports_.at(gateway),
         own.member == "wallet" ? "" : "\"wallet\""
     );
-    if (own.member == "wallet" || !own.methodology.empty()) {
-        more += fmt::format("money_token = \"../keys/{}.token\"\n", own.member);
-    }
     if (!own.methodology.empty()) {
         more += fmt::format("wallet_page = \"{}/\"\n", nodes_.url(0));
     }

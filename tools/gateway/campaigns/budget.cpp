@@ -1,5 +1,5 @@
-// What points cost (docs/office/budget.md): the node's exact `money` view, which needs a member's
-// token, and what nightly totals add to it. All amounts are integers; quotients round down.
+// What points cost (docs/office/budget.md): the node's exact `money` view,
+// and what nightly totals add to it. All amounts are integers; quotients round down.
 
 #include "ledger/base/rules.h"
 #include "tools/gateway/campaigns/campaigns.h"
@@ -18,7 +18,8 @@ constexpr Day nights_listed_max = 93;
 constexpr TimeS counted_batches_s = TimeS{70} * 86'400;
 constexpr TimeS money_wait_s = 300;
 
-// The file is read each time, so a new token needs no restart.
+// The gateway's key suffices, unless it is a till's or the node runs 0.4.0. The token's file is
+// then read each time, so a new token needs no restart.
 JsonValue read_money_view(Gateway& gateway, const std::filesystem::path& token_file) {
     NodeClient& node = gateway.node();
     need(
@@ -27,6 +28,13 @@ JsonValue read_money_view(Gateway& gateway, const std::filesystem::path& token_f
         "rules_too_old",
         tr("Exact money needs rules 5. The governors must first vote for that upgrade")
     );
+    Answer answer = node.get("/v1/money");
+    if (answer.ok()) {
+        return std::move(answer.json);
+    }
+    if (answer.status != 403) {
+        throw answer.problem();
+    }
     const Message remedy =
         tr("Ask your IT staff to run `tanjid token add --member {} --scope money` at the node and "
            "reload it, to save the token in a file, and to name that file as `money_token` under "
@@ -34,7 +42,7 @@ JsonValue read_money_view(Gateway& gateway, const std::filesystem::path& token_f
            gateway.member());
     const auto token = tools::try_call([&] { return tools::read_token_file(token_file); });
     need(token && !token->empty(), 409, "token_missing", remedy);
-    Answer answer = node.get_with_token("/v1/money", *token);
+    answer = node.get_with_token("/v1/money", *token);
     need(answer.status != 401, 409, "token_refused", remedy);
     need(
         answer.status != 403,
@@ -100,13 +108,19 @@ Json costs_of_rides(NodeClient& node, const JsonValue& books, TimeMs until) {
     return costs;
 }
 
-// A missing token file is no failure of this job: the budget screen explains how to get a token.
 void store_nightly_totals(Gateway& gateway, const std::filesystem::path& token_file) {
-    if (!exists(token_file) ||
-        gateway.db().one("SELECT day FROM budget_nights WHERE day = $1", {today()})) {
+    if (gateway.db().one("SELECT day FROM budget_nights WHERE day = $1", {today()})) {
         return;
     }
-    JsonValue money = read_money_view(gateway, token_file);
+    JsonValue money;
+    try {
+        money = read_money_view(gateway, token_file);
+    } catch (const Problem& problem) {
+        if (problem.status == 409 && !exists(token_file)) {
+            return;  // never set up: the budget screen names the remedy
+        }
+        throw;
+    }
     const TimeS deadline = now() + money_wait_s;
     while (flag_of(money, "refreshing") && now() < deadline && !gateway.is_stopping()) {
         std::this_thread::sleep_for(std::chrono::seconds(1));
@@ -185,8 +199,8 @@ void add_budget(Gateway& gateway) {
     std::filesystem::path file;
     if (FieldReader in = gateway.section("office"); in.has("money_token")) {
         file = gateway.path(in, "money_token");
-        gateway.daily("budget_totals", [&gateway, file] { store_nightly_totals(gateway, file); });
     }
+    gateway.daily("budget_totals", [&gateway, file] { store_nightly_totals(gateway, file); });
     gateway.office_route("GET /v1/budget", budget_roles, [&gateway, file](Call&) {
         const JsonValue money = read_money_view(gateway, file);
         const auto costs = [&](const JsonValue& each) { return costs_of_programme(gateway, each); };

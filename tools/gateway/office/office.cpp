@@ -70,7 +70,6 @@ careful_staff = true  # refuses trivial passwords, and protects the last adminis
 # origin = "https://office.internal.example"  # as staff open it, behind your TLS proxy
 # node = "https://node.example"  # your node, as their browsers reach it
 # share_with = ["bureau"]  # the peers whose offices show your daily figures
-# money_token = "money.token"  # from: tanjid token add --scope money
 )";
 
 void need_valid_parameter(bool is_valid, std::string_view name) {

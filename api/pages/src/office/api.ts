@@ -22,7 +22,7 @@ export interface GatewayInfo {
   office: { node: string; demo: boolean };
 }
 
-/** Whether the gateway only signs verdicts. Its member sponsors no points, so it needs no token to read costs. */
+/** Whether the gateway only signs verdicts. Its member sponsors no points. */
 export const onlyVerifies = ({ parts }: GatewayInfo): boolean =>
   parts.includes('verdicts') && !parts.some((part) => /^(wallet|rides|grants|shop)$/.test(part));
 

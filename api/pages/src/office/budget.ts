@@ -7,7 +7,7 @@ import { moneySheets, notForPublication } from '../report/money.js';
 import { monthName, roundTo, say, sum, time, titleOf } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { localTime } from '../zone.js';
-import { onlyVerifies, useGet } from './api.js';
+import { useGet } from './api.js';
 import { Campaigns, unavailableNote } from './campaigns.js';
 import { type Column, type OfficeContext, table, tag, whenLoaded } from './parts.js';
 
@@ -320,9 +320,7 @@ export function Budget(context: OfficeContext): View {
       <h1>${say('预算与活动', 'Budget and campaigns')} ${tag(notForPublication())}</h1>
       ${loaded.value && selected && controls(loaded.value.money, selected)}
     </div>
-    ${problem?.code === 'token_missing' && onlyVerifies(context.about)
-      ? figures()
-      : problem?.status === 409
+    ${problem?.status === 409
         ? unavailableNote(say('暂时无法显示金额。', 'The amounts are unavailable. '), problem)
         : whenLoaded(loaded, figures)}
     <${Campaigns} ...${context} />

@@ -514,30 +514,6 @@ struct Machine {
         fs::remove_all(scratch);
     }
 
-    // The office reads its costs with it, from the member's own node.
-    void create_money_token(const std::string& slug) const {
-        if (const fs::path file = gateway / "money.token"; !is_present(file)) {
-            run_program(
-                {"tanjid",
-                 "token",
-                 "add",
-                 "--member",
-                 slug,
-                 "--scope",
-                 "money",
-                 "--days",
-                 "365",
-                 "--data-dir",
-                 data},
-                gateway / "money.part"
-            );
-            rename_synced(gateway / "money.part", file);
-            tool.log_info(
-                tr("the office reads costs with {}: renew it within 365 days", file.string())
-            );
-        }
-    }
-
     // Without --start, it only prints the command.
     void run(const std::vector<std::string>& words) const {
         options.starts ? run_program(words)
@@ -781,9 +757,6 @@ void approve(const CliContext& tool, const Machine& machine) {
     pin_genesis(trust_genesis(document.genesis.file, genesis), document.genesis.file);
     if (!self.node.empty()) {
         machine.create_node(slug);
-        if (self.has_office()) {
-            machine.create_money_token(slug);
-        }
     }
     Json approval = json_object({{"member", slug}, {"document", founding.fingerprint()}});
     std::vector<Action> actions = self.governs() ? document.decisions : std::vector<Action>();
