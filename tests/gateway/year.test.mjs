@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { after, before, describe, test } from 'node:test';
 import { dayOf, sum } from './books.mjs';
-import { city, fresh, gateways, hooks, launch, request, run, sdk, sha256, verifier, wallet } from './city.mjs';
+import { chat, city, fresh, gateways, hooks, launch, request, run, sdk, sha256, until, verifier, wallet } from './city.mjs';
 import { grant, groupOf, overHttp, person, submit } from './people.mjs';
 
 const accounts = Array.from({ length: Number(process.env.TANJI_ACCOUNTS ?? 520) }, fresh);
@@ -37,6 +37,13 @@ function shellWords(words, more = '') {
   return ['-c', `exec ${line.replace(/ (\d+)t /, (_, tonnes) => ` ${gramsFor(tonnes)}g `)} --yes ${more}`];
 }
 const play = (words, { more, status } = {}) => run('sh', shellWords(words, more), { cwd, status });
+
+/** Runs the command of tanji-pool.service, expanded as systemd would. */
+function runPoolingUnit() {
+  write('pool.key', fs.readFileSync(city.keyFile('wallet')));
+  const [, line] = /^ExecStart=.*'(.*)'/m.exec(fs.readFileSync(`${city.root}/docs/systemd/tanji-pool.service`, 'utf8'));
+  return run('sh', ['-c', line.replace('/usr/bin/', '').replace('${GATEWAY}', wallet.url).replace(/([$%])\1/g, '$1')], { cwd });
+}
 
 async function decide(words) {
   await play(words);
@@ -117,6 +124,21 @@ describe("a city's year", () => {
     await play('pool --gateway');
     assert.deepEqual(rowsOf('pooled.csv').map(([account]) => account), [citizen.account, citizen.account]);
     assert.deepEqual([rowsOf('skipped.csv').length, rowsOf('skipped-gateway.csv').length], [1, 0]);
+
+    await grant([citizen.account], 12_000);
+    await city.advance(31 * dayS);
+    assert.ok((await signed()) > 0);
+    const alarms = () => wallet.runJobs('old_assignments').then(() => chat.of('wallet').filter((line) => line.includes('tanji-pool.timer')).length);
+    assert.equal(await alarms(), 0);
+    await city.advance(dayS + 60);
+    assert.equal(await alarms(), 1);
+    assert.match(await runPoolingUnit(), /in 1 assignment/);
+    await city.advance(dayS);
+    assert.deepEqual([await heldBy(citizen.account), await alarms()], [0, 1]);
+    const outcomes = Array.from({ length: 5 }, () => ({ id: fresh(), applied: false }));
+    await wallet.post('/v1/pooling/outcomes', { outcomes }, { as: 'pool' });
+    await until(() => chat.of('wallet').some((line) => line.includes('journalctl -u tanji-pool')));
+
     await wallet.restart({ wallet: { pooling: { reward: { en: 'Less' } } } });
     assert.equal((await app.pooling()).since, null);
 

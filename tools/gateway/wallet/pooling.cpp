@@ -5,6 +5,7 @@
 // the gateway can end one but cannot start one.
 
 #include "ledger/log/command.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/wallet/wallet.h"
 #include "tools/lib/base/files.h"
@@ -23,6 +24,9 @@ constexpr std::size_t assignments_max = 16;
 constexpr std::int64_t assignments_kept_max = 160;  // for each account
 constexpr TimeS assignment_seconds_max = 7 * 86'400;
 constexpr TimeS assignment_margin_seconds = 600;
+constexpr TimeS assignment_wait_max_s = 86'400;
+// Fewer refusals are normal: a person can give credits away after signing.
+constexpr std::size_t refused_assignments_min = 5;
 
 struct PoolingOffer {
     std::string reward_zh;
@@ -123,7 +127,7 @@ SqlValues assignment_row(
         "not_signed",
         tr("The gateway accepts only assignments of your own credits under the current terms")
     );
-    return {command.id.hex(), text_of(body, "account"), grams, expires, to_text(envelope)};
+    return {command.id.hex(), text_of(body, "account"), grams, expires, to_text(envelope), now()};
 }
 
 // Stores nothing unless assignments are due, so a retry or a second phone changes nothing.
@@ -157,8 +161,8 @@ Json store_assignments(Gateway& gateway, const Call& call) {
         }
         for (const SqlValues& row : rows) {
             db.run(
-                "INSERT INTO pool_commands (id, account, grams, expires, envelope, is_answered) "
-                "VALUES ($1, $2, $3, $4, $5, 0) ON CONFLICT DO NOTHING",
+                "INSERT INTO pool_commands (id, account, grams, expires, envelope, received, "
+                "is_answered) VALUES ($1, $2, $3, $4, $5, $6, 0) ON CONFLICT DO NOTHING",
                 row
             );
         }
@@ -169,6 +173,12 @@ Json store_assignments(Gateway& gateway, const Call& call) {
 Json list_assignments(Gateway& gateway, const Call& call) {
     const std::string after =
         CommandId::from_hex(call.parameter("after")) ? call.parameter("after") : "";
+    if (after.empty()) {  // a run begins, so what has expired no longer shows a failure
+        gateway.db().run(
+            "UPDATE pool_commands SET envelope=NULL WHERE envelope IS NOT NULL AND expires<=$1",
+            {now() + assignment_margin_seconds}
+        );
+    }
     const std::vector<Row> rows = gateway.db().all(
         "SELECT id, envelope FROM pool_commands WHERE id>$1 AND envelope IS NOT NULL "
         "AND expires>$2 ORDER BY id LIMIT $3",
@@ -199,6 +209,24 @@ void record_assignment(Gateway& gateway, const std::string& id, bool is_applied)
     gateway.outbox().webhook("credits.pooled", id, data);
 }
 
+void watch_pooling(Gateway& gateway) {
+    const auto late = gateway.db().one(
+        "SELECT COUNT(*) AS n FROM pool_commands WHERE envelope IS NOT NULL AND received<$1",
+        {now() - assignment_wait_max_s}
+    );
+    if (late->integer("n") == 0) {
+        end_alarm(gateway, "pooling_stopped");
+        return;
+    }
+    gateway.alarm(
+        "pooling_stopped",
+        "",
+        tr("{} signed assignments of credits have waited for over a day, and each expires after a "
+           "week: see `systemctl status tanji-pool.timer tanji-pool`",
+           late->integer("n"))
+    );
+}
+
 Json record_assignments(Gateway& gateway, const Call& call) {
     FieldReader in = call.fields();
     std::map<std::string, bool> outcomes;
@@ -211,6 +239,18 @@ Json record_assignments(Gateway& gateway, const Call& call) {
             record_assignment(gateway, id, is_applied);
         }
     });
+    end_alarm(gateway, "pooling_stopped");
+    if (std::ranges::any_of(outcomes, [](const auto& outcome) { return outcome.second; })) {
+        end_alarm(gateway, "pooling_refused");
+    } else if (outcomes.size() >= refused_assignments_min) {
+        gateway.alarm(
+            "pooling_refused",
+            "",
+            tr("the ledger refused all of {} assignments of credits: `journalctl -u tanji-pool` "
+               "has the reasons",
+               outcomes.size())
+        );
+    }
     return json_object({});
 }
 
@@ -259,6 +299,7 @@ void add_pooling(Gateway& gateway, FieldReader& in) {
     );
     // A row outlives its command, so that an interrupted run can still report the outcome.
     gateway.daily("old_assignments", [&gateway] {
+        watch_pooling(gateway);
         gateway.db().run(
             "DELETE FROM pool_commands WHERE expires<$1", {now() - assignment_seconds_max}
         );

@@ -43,6 +43,8 @@ CREATE TABLE pool_commands (id TEXT PRIMARY KEY, account TEXT NOT NULL, grams BI
 CREATE INDEX pool_commands_by_account ON pool_commands (account)
 )";
 
+constexpr std::string_view pooling_times = "ALTER TABLE pool_commands ADD COLUMN received BIGINT";
+
 // See users/bindings.cpp. The cascade is for older instances on PostgreSQL, which delete only the
 // user.
 constexpr std::string_view login_tables = R"(
@@ -131,7 +133,8 @@ Part wallet_part() {
         .name = "wallet",
         .role = "operator",
         .command_types = {"account.freeze", "account.open", "account.recover"},
-        .schema = {wallet_tables, pooling_tables, login_tables, doubtful_account_table},
+        .schema =
+            {wallet_tables, pooling_tables, login_tables, doubtful_account_table, pooling_times},
         .example = wallet_example,
         .files =
             [](const JsonValue*) {

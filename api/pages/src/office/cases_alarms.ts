@@ -404,9 +404,13 @@ const pointAlarms = (): Record<string, Advice> => ({
     ),
     'budget',
   ],
-  money_token_refused: [
-    say('无法读取精确费用', 'Exact costs cannot be read'),
-    forTechnician('更换查看费用的令牌。', 'replace the token for exact money.'),
+  pooling_stopped: [
+    say('减排量归集已停止', 'Pooling has stopped'),
+    forTechnician('检查归集定时任务。', 'check the timer that pools credits.'),
+  ],
+  pooling_refused: [
+    say('减排量归集被拒绝', 'The ledger refuses pooling'),
+    forTechnician('在归集日志中查看原因。', "read the reasons in the pooling timer's log."),
   ],
   coupons_low: [
     say('券码不足', 'Coupon codes are running out'),
