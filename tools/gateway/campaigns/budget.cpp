@@ -1,4 +1,4 @@
-// What points cost (docs/office/budget.md): the node's exact `money` view,
+// What points cost (docs/money.md): the node's exact `money` view,
 // and what nightly totals add to it. All amounts are integers; quotients round down.
 
 #include "ledger/base/rules.h"
