@@ -194,20 +194,28 @@ accept_risks = ["few-voters", "no-anchor", "no-caps"]'''
         city.link("solar", meter="3100001")
         city.link("grid", meter="3100002")
         deliver("solar", "days.csv", f"""户号,发电表号,日期,发电量(千瓦时),装机容量(千瓦),其他申报
-3100001,PV1,{YEAR}-06-15,10,3,无
+3100001,PV1,{YEAR}-06-15,30,10,无
 3100001,PV1,{YEAR}-06-16,31,3,无
 3100001,PV1,{YEAR}-06-17,12,3,绿证
 3100001,PV1,{YEAR}-06-18,5,3,无
 3100001,PV1,{YEAR}-06-19,7,3,无
 3100001,PV1,{YEAR}-06-19,7,3,绿证
 """)
-        solar = (10 + 5) * 420  # no day with over ten peak hours, a certificate or contradictory rows
+        solar = (30 + 5) * 420  # no day with over ten peak hours, a certificate or contradictory rows
         city.expect_points(solar)
 
         # Two days below the city's average after a week at that level, and then two in an empty flat.
         days = [{"day": f"{YEAR}06{9 + n:02}", "dayElePq": kwh} for n, kwh in enumerate(["7"] * 9 + ["0.8"] * 2)]
         deliver("grid", "days.json", json.dumps({"userInfo": {"consNo_dst": "3100002"}, "dayList": days}))
         city.expect_points(solar + 2 * (9 - 7) * 550)  # the eastern grid in 2023
+
+        subprocess.run("tanji-gateway init --member certco --out later".split(), check=True, capture_output=True)
+        for folder in ("later", "certco/gateway"):
+            text = Path(folder, "gateway.toml").read_text()
+            assert "points_a_day = 10000000 " in text and "grams_a_person_and_day = 50400\n" in text, text
+        Path("certco/gateway/old.toml").write_text(text.replace("= 50400", "= 8000"))
+        said = subprocess.run("tanji-gateway check -c certco/gateway/old.toml".split(), capture_output=True, text=True)
+        assert "set grams_a_person_and_day = 50400" in said.stderr, said
 
 
 with tempfile.TemporaryDirectory() as work:

@@ -15,6 +15,7 @@
 #include "tools/lib/base/edited_files.h"
 #include "tools/lib/base/external_key.h"
 #include "tools/lib/client/key_request.h"
+#include "tools/lib/client/suggested_limits.h"
 #include "tools/lib/rides/distance.h"
 #include "tools/lib/rides/table_map.h"
 
@@ -180,6 +181,8 @@ Values settings_of(const Plan& plan, const PlannedMember& self) {
     // An office's daily line reports on the night's rides, so it follows the verifier's run.
     const char* const usual_time = self.has_office() && !issues ? "07:00" : "04:00";
     set("daily_at", issues && !is_daily ? "always" : self.is("verifier") ? "06:00" : usual_time);
+    set("points_a_day", suggested_points_a_day(plan.terms.micro_per_point));
+    set("daily_grams", daily_grams_of(plan.methodologies).suggested);
     set("inbox_quiet_s", is_daily ? 60 : 5);
     set("programme", field(plan.programme, "slug"));
     set("follow_versions", self.follows_versions);
