@@ -12,7 +12,7 @@ const records = ['我的', { web: '明细', mini: '减排记录' }];
 const shareGrams = '我同意计入小组合计，组员可能由此推算出我的减排量';
 
 const assignmentsOf = async ({ account }) =>
-  (await wallet.ok('/v1/pooling/assignments')).data.filter(({ payload }) => atob(payload).includes(account));
+  (await wallet.ok('/v1/pooling/assignments')).data.filter(({ payload }) => Buffer.from(payload, 'base64').includes(account));
 
 async function fileCause(title) {
   const day = localTime(Date.now()).slice(0, 10);

@@ -74,7 +74,7 @@ function miniPhone(page, scan) {
       // In one step, because each drawing replaces the inputs.
       const type = ([name, value]) => {
         const input = globalThis.document.querySelector(`[data-field=${name}]`);
-        return input && Object.assign(input, { value }).dispatchEvent(new Event('input'));
+        return input && Object.assign(input, { value }).dispatchEvent(new globalThis.Event('input'));
       };
       for (const field of Object.entries(fields)) await page.waitForFunction(type, field);
     },
