@@ -28,7 +28,7 @@ describe('the budget', () => {
     assert.deepEqual([money.member, money.programmes], ['metro', (await byToken.json()).programmes]);
     assert.deepEqual((await budgetOf(verifier)).money.programmes, []);
     const { keys } = await city.get('/v1/members/verifier');
-    const isVerifiers = (line) => line.includes('"getMoney"') && keys.some(({ key_id }) => line.includes(key_id));
+    const isVerifiers = (line) => line.includes('"getMoney"') && keys.some(({ keyid }) => line.includes(keyid));
     await until(() => fs.readFileSync(`${city.folder}/ledger/metro/data/access.log`, 'utf8').split('\n').some(isVerifiers));
   });
 

@@ -321,8 +321,8 @@ export function Budget(context: OfficeContext): View {
       ${loaded.value && selected && controls(loaded.value.money, selected)}
     </div>
     ${problem?.status === 409
-        ? unavailableNote(say('暂时无法显示金额。', 'The amounts are unavailable. '), problem)
-        : whenLoaded(loaded, figures)}
+      ? unavailableNote(say('暂时无法显示金额。', 'The amounts are unavailable. '), problem)
+      : whenLoaded(loaded, figures)}
     <${Campaigns} ...${context} />
   </div>`;
 }
