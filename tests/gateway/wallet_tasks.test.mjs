@@ -122,6 +122,9 @@ const tasks = {
     assert.equal(await phone.storedAccount(), account);
     await phone.page.close();
   },
+
+  'erases the rides': (phone) => phone.does('我的', '删除我的行为数据', '永久删除', /已删除/),
+  'closes the account': (phone) => phone.does('我的', '注销账号', '我已了解，积分和数据无法恢复', '确认注销', /注销申请已提交/),
 };
 
 describe("a citizen's tasks", { skip: (city.isPostgres && 'runs on SQLite') || lacks('chromium') }, () => {

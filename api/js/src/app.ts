@@ -1,5 +1,6 @@
 // The figures and actions of a citizen's wallet app, so that a page or mini-program only displays them.
 // Amounts here are numbers, because one person's grams and points are far below 2^53.
+import { closureCalls } from './app/closure.js';
 import { openContext } from './app/context.js';
 import { earningCalls } from './app/earning.js';
 import { givingCalls } from './app/giving.js';
@@ -31,8 +32,10 @@ export type { Bilingual, FooterLink } from './contract.js';
 /** Without a gateway there are no rank and no shop details, and an erasure resets the total. */
 export function openApp(wallet: Wallet, gateway?: Gateway | null) {
   const context = openContext(wallet, gateway || null);
+  const overview = overviewCalls(context);
   return {
-    ...overviewCalls(context),
+    ...overview,
+    ...closureCalls(context, overview.erase),
     ...pointsCalls(context),
     ...earningCalls(context),
     ...rewardCalls(context),

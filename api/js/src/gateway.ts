@@ -104,6 +104,8 @@ export interface Me {
   /** This or another new phone can use the account from `at` on, unless that is disputed. */
   recovery: { at: number; disputed: boolean } | null;
   closes_at: number | null;
+  /** Digests. `accepted` is null if this gateway has no record of the sign-up. */
+  policy?: { accepted: string | null; current: string };
   /** The gateway has not added up this account's months yet. */
   counting: boolean;
   lifetime_grams: number;
@@ -186,6 +188,19 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
     });
   }
 
+  /** For what the wallet's key alone may not do. The session stays as it is. */
+  async function postAsLogin<Reply>(rest: string, proof: LoginProof): Promise<Reply> {
+    const { token, account } = await send<Session>('/v1/logins', proof);
+    if (account !== wallet.account()) {
+      throw refuse({
+        code: 'account_unknown',
+        detail: 'Use the login with which you opened the account',
+        detail_zh: '请使用开户时的登录账号',
+      });
+    }
+    return send(`/v1/me${rest}`, {}, token);
+  }
+
   /** Runs a call of the wallet with the gateway as its cosigner, and throws the gateway's own refusal. */
   async function cosigned(
     more: object,
@@ -233,15 +248,7 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
 
     /** Adds or replaces the account's phone number. The proof is of its first login, with the number. */
     async setPhone(proof: LoginProof): Promise<void> {
-      const { token, account } = await send<Session>('/v1/logins', proof);
-      if (account !== wallet.account()) {
-        throw refuse({
-          code: 'account_unknown',
-          detail: 'Use the login with which you opened the account',
-          detail_zh: '请使用开户时的登录账号',
-        });
-      }
-      await send('/v1/me/phone', {}, token);
+      await postAsLogin('/phone', proof);
     },
 
     /** After `signUp` was refused with `phone_taken` and `can_rebind`. Later logins return the state. */
@@ -311,6 +318,10 @@ export function openGateway(wallet: Wallet, { url, request, patienceMs = 30_000 
 
     /** Withdraws the consent. Rides that the provider has not sent yet are deleted, also after it ended the link. */
     unlink: (link: string): Promise<Link> => ask(`/links/${link}/end`, {}),
+
+    /** The same after `account_frozen`, with a proof of the account's first login. */
+    unlinkByLogin: (link: string, proof: LoginProof): Promise<Link> =>
+      postAsLogin(`/links/${link}/end`, proof),
 
     /** Totals, groups and links, after these changes if there are any. */
     me: (changes?: object): Promise<Me> => ask('', changes),

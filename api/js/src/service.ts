@@ -4,6 +4,7 @@ import { actionCalls } from './app/actions.js';
 import { openContext } from './app/context.js';
 import { downloadCalls } from './app/download.js';
 import { helpCalls } from './app/help.js';
+import { leavingCalls } from './app/leaving.js';
 import { messageCalls } from './app/messages.js';
 import type { Gateway } from './gateway.js';
 import type { Wallet } from './wallet.js';
@@ -12,6 +13,7 @@ export type { Action } from './app/actions.js';
 export type { Download } from './app/download.js';
 export { caseTitles, textLengthMax } from './app/help.js';
 export type { Case, CheckIn, Complaint, Help, SupportCode } from './app/help.js';
+export type { Consequences, Effect } from './app/leaving.js';
 export { groupMemberReads, readsCaveat } from './app/member_reads.js';
 export type { MemberReads } from './app/member_reads.js';
 export type { Message, MessageDay, Messages } from './app/messages.js';
@@ -28,6 +30,7 @@ export function openService(wallet: Wallet, gateway?: Gateway | null) {
     ...messageCalls(context),
     ...helpCalls(context),
     ...downloadCalls(context),
+    ...leavingCalls(context),
   };
 }
 

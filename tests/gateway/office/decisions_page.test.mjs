@@ -4,9 +4,9 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { after, describe, test } from 'node:test';
 import { failures, openPages, openWindow } from '../../../api/pages/test/browser.mjs';
-import { city, fresh, sha256, wallet } from '../city.mjs';
+import { city, fresh, policyText, sha256, wallet } from '../city.mjs';
 import { changeProgramme } from '../granting.mjs';
-import { person } from '../people.mjs';
+import { grantPoints, person } from '../people.mjs';
 import { browser, look, openOffice, press, settled, skip, textIn } from './browser.mjs';
 import { staffOf } from './office.mjs';
 
@@ -334,5 +334,32 @@ describe('decisions in the browser', { skip }, () => {
     await sign(node, 'Sign and thaw');
     assert.match(await textIn(node, '[data-outcome]'), /thawed/);
     await city.apply('account.freeze', { account, instruction: sha256(fresh()) }, city.key('wallet')); // refused while frozen
+  });
+
+  test("staff delete a counter user's number, and the command key closes and erases the account", async (test) => {
+    const { account } = await wallet.ok('/v1/users', { user: fresh(), policy: sha256(policyText), over_14: true, phone: '15900004821' });
+    await grantPoints([account], 500);
+    const [office, node] = [await openDecisions(test), await openNode(test)];
+    async function signRequest(button) {
+      await follow(office, node);
+      await node.page.getByLabel('Evidence file').setInputFiles({ name: 'form.txt', mimeType: 'text/plain', buffer: Buffer.from(fresh()) });
+      await sign(node, button);
+      await node.page.locator('[data-outcome]').waitFor();
+      return city.get(`/v1/accounts/${account}`, 'wallet');
+    }
+    await office.page.evaluate(`location.hash = '#/support/${account}'`);
+    await press(office, 'Record a withdrawn consent');
+    await look(office, 'support-withdrawal');
+    await press(office, 'Withdraw');
+    await office.page.getByRole('heading', { name: /^Account / }).waitFor();
+    await press(office, 'Close the account');
+    assert.match(await flat(office, 'dialog'), /Points to forfeit 501/);
+    const { state, erasure } = await signRequest('Sign and close');
+    assert.equal(state, 'closed');
+    await press(office, 'Back');
+    await office.page.evaluate("location.hash = '#/decisions'");
+    await press(office, 'Erase a closed account');
+    await office.page.getByLabel('Account ID').fill(account);
+    assert.ok((await signRequest('Sign and erase')).erasure.asked_at > erasure.asked_at);
   });
 });

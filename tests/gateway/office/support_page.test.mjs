@@ -142,5 +142,11 @@ describe('customer service in the browser', { skip }, () => {
     await send('6880123456781237', 'Make a code');
     const ticket = (await later.page.getByLabel('Or send this link').inputValue()).split('ticket=')[1];
     assert.equal((await me.ask('/links/preview', { ticket })).body.hint, '1237');
+
+    await press(later, 'Unlink a card');
+    await later.page.getByLabel('The holder withdraws consent').check();
+    await send(card, 'End its link');
+    assert.match(await textIn(later, '[role=status]'), /No more records/);
+    assert.deepEqual(await metro.sql(`SELECT reason, covers_until FROM links WHERE id = '${link}'`), [{ reason: 'user', covers_until: null }]);
   });
 });

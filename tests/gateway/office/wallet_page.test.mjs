@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { after, before, describe, test } from 'node:test';
-import { city, fresh, metro, shop, until, verifier, wallet } from '../city.mjs';
+import { city, fresh, metro, shop, until, verifier, wallet, weChat } from '../city.mjs';
 import { dayOf, enters, gateFile, gateRide, lastDelivery, leaves, readFile, writeStations } from '../gates.mjs';
-import { attest, submit } from '../people.mjs';
+import { attest, people, submit } from '../people.mjs';
 import { issue, riders } from '../providing.mjs';
 import { gramsIn } from '../service.mjs';
 import { skip } from './browser.mjs';
@@ -316,5 +316,67 @@ describe('the wallet with a back office', { skip }, () => {
     assert.match(await saved('CSV'), /,"'=1\+1,2",/);
     assert.doesNotMatch(await page.innerText('main'), /Help/);
     assert.deepEqual(wallet.front.seen.filter(({ path }) => /^\/v1\/me\/(messages|reads|cases|check-in)/.test(path)), []);
+  });
+
+  test('in both wallets, a holder accepts a changed policy, and closes the account', async (test) => {
+    const [onWeb, inMini] = await people(2, { points: 1200 });
+    fs.writeFileSync(`${wallet.folder}/changed.txt`, '<b>新的隐私政策</b>');
+    await wallet.restart({ wallet: { policy: 'changed.txt', login: { origins: [city.url, host.origin] } } });
+    const { page, shows, visit, press, look } = await openWallet(test, onWeb);
+    await shows('.w-terms', '<b>新的隐私政策</b>');
+    await look('policy');
+    await press('Accept and continue');
+    await shows('[data-balance]');
+    await visit('me');
+    await press('Close my account');
+    await shows('form', /You lose 1,201 points.*g are retired/s);
+    await look('closure');
+    async function confirm() {
+      await page.getByLabel('I understand').check();
+      await press('Close for good');
+      await shows('h2', 'Your account is being closed');
+    }
+    await confirm();
+    await press('Cancel the closure');
+    await press('Close my account');
+    await confirm();
+
+    const { picture, sees, tap } = inWeChat;
+    const mini = await host.openPhone({ stored: stateOf(inMini), loginCode: () => weChat.code(inMini.openid) });
+    mini.setDefaultTimeout(patienceMs);
+    async function steps(...texts) {
+      for (const text of texts) await inWeChat.idle(mini).then(() => tap(mini, text));
+    }
+    await steps('阅读新政策');
+    await sees(mini, '<b>新的隐私政策</b>');
+    await picture(mini, 'policy');
+    await steps('同意并继续', '我的');
+    await inMini.wallet.freeze();
+    await steps('解绑');
+    await tap(mini, '确定');
+    await until(async () => (await inMini.ask()).body.links[0].ended, 'the first login unlinks a frozen account');
+    await city.apply('account.thaw', { account: inMini.account, evidence: fresh() + fresh() }, city.key('wallet'));
+    await steps('删除我的行为数据');
+    await sees(mini, '登录账号和手机号也会保留');
+    await picture(mini, 'erase');
+    await steps('永久删除');
+    await sees(mini, '已删除。');
+    await mini.evaluate(() => globalThis.phone.back());
+    await steps('注销账号', '我已了解，积分和数据无法恢复');
+    await picture(mini, 'closure');
+    await steps('确认注销');
+    await sees(mini, '注销申请已提交');
+    for (const each of [onWeb, inMini]) {
+      const { policy } = (await each.ask()).body;
+      assert.equal(policy.accepted, policy.current);
+    }
+
+    await city.advance(86_400 + 60);
+    await Promise.all([page.reload(), mini.reload()]);
+    await press("Clear this phone's data");
+    await page.waitForFunction(() => !localStorage['tanji.wallet']);
+    await tap(mini, '清除本机数据');
+    await sees(mini, '开通碳账户');
+    assert.ok(!(await mini.evaluate(() => localStorage.tanji)).includes(inMini.seed));
   });
 });

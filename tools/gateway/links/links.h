@@ -50,6 +50,8 @@ Json links_of(Gateway& gateway, std::string_view account);
 // The user's link that the path names, as GET /v1/me/links/{id}?days=true has it. A slow provider
 // counts as silent. REQUIRES: outside a transaction.
 Json link_with_days(Gateway& gateway, const User& user, const Call& call);
+// The holder has withdrawn this link's consent. REQUIRES: inside a transaction.
+void withdraw_link(Gateway& gateway, const std::string& id);
 // The account is being closed. REQUIRES: inside a transaction.
 void end_links_of(Gateway& gateway, std::string_view account);
 // Has all providers delete the account's rides up to `at`. REQUIRES: inside a transaction.

@@ -7,6 +7,7 @@
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/links/sides.h"
 #include "tools/gateway/office/cases.h"
+#include "tools/gateway/users/freezes.h"
 #include "tools/gateway/users/user_table.h"
 #include "tools/gateway/users/users.h"
 
@@ -220,6 +221,7 @@ Json link_by_phone(Gateway& gateway, const User& user, const Call& call) {
     if (!account || !account->has_valid_key(to_base64(consent.key->view()))) {
         throw link_refusal("consent_not_signed");
     }
+    need_unfrozen(account);
     return send_consent(gateway, user, consent);
 }
 
@@ -321,7 +323,8 @@ Json show_user_link(Gateway& gateway, const User& user, const Call& call) {
 Json end_user_link(Gateway& gateway, const User& user, const Call& call) {
     call.fields().finish();
     const std::string id = link_in_path(gateway, user, call).text("id");
-    gateway.db().transaction([&] { end_link(gateway, LinkSide::wallet, id, "user"); });
+    need_right_to_withdraw(gateway, call, user);
+    gateway.db().transaction([&] { withdraw_link(gateway, id); });
     return link_json(link_in_path(gateway, user, call));
 }
 
@@ -497,6 +500,10 @@ StoredEnding store_operator_ending(Database& db, const std::string& id, std::str
         );
     }
     return {link, was_live};
+}
+
+void withdraw_link(Gateway& gateway, const std::string& id) {
+    end_link(gateway, LinkSide::wallet, id, "user");
 }
 
 void end_links_of(Gateway& gateway, std::string_view account) {

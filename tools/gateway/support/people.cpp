@@ -31,8 +31,12 @@ struct PeopleSettings {
     std::int64_t freezes_a_day = 0;  // of one person
 };
 
-// Finds an account by its phone number, its ID or one of its orders. Empty if there is none.
-std::string search_account(Gateway& gateway, const std::string& query) {
+// Finds an account by its OpenID, phone number, ID or one of its orders. Empty if there is none.
+std::string search_account(Gateway& gateway, const std::string& typed) {
+    if (const auto user = user_of_openid(gateway, table::trimmed(typed))) {
+        return user->account;
+    }
+    std::string query = table::name_key(typed);
     if (!UserId::from_hex(query)) {
         return account_of_phone(gateway, query).value_or("");
     }
@@ -51,7 +55,8 @@ std::string search_account(Gateway& gateway, const std::string& query) {
 // guessing phone numbers or codes. Each kind of search has its own count, by the prefix of `id`.
 Json find_person(Gateway& gateway, Call& call) {
     FieldReader in = call.fields();
-    const std::string query = table::name_key(table::ordinary(in.text("query", 128)));
+    const std::string typed = table::ordinary(in.text("query", 128));
+    const std::string query = table::name_key(typed);
     if (query.size() < support_code_digits) {
         in.error("query", tr("is too short: the last digits of a number are not enough"));
     }
@@ -59,7 +64,7 @@ Json find_person(Gateway& gateway, Call& call) {
     const bool is_code = query.size() == support_code_digits;
     const std::string kind = is_code ? "code " : UserId::from_hex(query) ? "id " : "phone ";
     const std::int64_t staff = call.staff.value().number;
-    std::string account = is_code ? "" : search_account(gateway, query);
+    std::string account = is_code ? "" : search_account(gateway, typed);
     Database& db = gateway.db();
     db.transaction([&] {
         db.lock(fmt::format("searches {}", staff));
@@ -274,10 +279,15 @@ void add_people(Gateway& gateway, FieldReader&) {
     gateway.office_route("GET /v1/people/{account}?orders_after", roles, bound(show_person));
     gateway.office_route("GET /v1/people/{account}/links/{id}", roles, bound(show_person_link));
     gateway.office_route("POST /v1/people/{account}/freeze", roles, bound(freeze_person));
+    add_privacy_requests(gateway);
     gateway.daily("support_codes", [&gateway] { delete_old_support_codes(gateway.db()); });
 }
 
 }  // namespace
+
+User person_in_path(Gateway& gateway, Call& call) {
+    return open_person(gateway, call).user;
+}
 
 Part people_part() {
     return {.name = "people", .schema = {people_tables}, .add = add_people};

@@ -21,4 +21,9 @@ Json person_details(Gateway& gateway, const std::string& account, const std::str
 // provider is not trusted to leave out stations.
 Json person_link_days(Gateway& gateway, const User& user, const Call& call);
 
+// The user whose account the path names. Logs the access with its ground.
+User person_in_path(Gateway& gateway, Call& call);
+
+void add_privacy_requests(Gateway& gateway);
+
 }  // namespace tanji::gateway

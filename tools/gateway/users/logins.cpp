@@ -6,6 +6,7 @@
 #include "ledger/base/text.h"
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/users/credentials.h"
+#include "tools/gateway/users/freezes.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/user_table.h"
@@ -486,6 +487,9 @@ Session key_login(Gateway& gateway, FieldReader& in) {
         "change_open",
         tr("You cannot add a login while your account is frozen, or a change of it is pending")
     );
+    if (!other.login.empty() && !user_of_login(gateway, other.login)) {
+        need_unfrozen(view);  // it could become the first login
+    }
     gateway.db().transaction([&] {
         use_attempt(gateway, attempt);
         add_older_user(gateway.db(), view);
@@ -604,6 +608,11 @@ Session session_of(Gateway& gateway, std::string_view token) {
         .is_fresh = second != stale_line,
         .phone = unseal_phone(gateway, phone),
     };
+}
+
+std::optional<User> user_of_openid(Gateway& gateway, std::string_view openid) {
+    const std::string& appid = gateway.state<LoginWays>().wechat.appid;
+    return user_of_login(gateway, fmt::format("wechat {} {}", appid, openid));
 }
 
 std::vector<std::string> identity_providers(Gateway& gateway) {

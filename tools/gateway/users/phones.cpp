@@ -1,6 +1,7 @@
 #include "tools/gateway/users/phones.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/users/freezes.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/user_table.h"
 #include "tools/lib/table/encoding.h"
@@ -61,6 +62,7 @@ Json set_own_phone(Gateway& gateway, const Call& call) {
     const Session session = session_of(gateway, call.bearer);
     call.fields().finish();
     need_phone(session);
+    need_unfrozen(read_account(gateway, user_of_token(gateway, call).account));
     gateway.db().transaction([&] {
         const User user = user_of_token(gateway, call);
         need(
@@ -209,10 +211,21 @@ void record_at_counter(
     }
 }
 
-void release_phone(Gateway& gateway, const User& user) {
-    if (const std::string digest = phone_digest(gateway, user.account); !digest.empty()) {
-        hold_digest(gateway, digest);
+bool delete_phone(Gateway& gateway, const std::string& account) {
+    gateway.db().lock("phone of " + account);
+    const std::string digest = phone_digest(gateway, account);
+    if (digest.empty()) {
+        return false;
     }
+    hold_digest(gateway, digest);
+    gateway.db().run(
+        "UPDATE phones SET digest=NULL, number=NULL, is_proven=0 WHERE account=$1", {account}
+    );
+    return true;
+}
+
+void release_phone(Gateway& gateway, const User& user) {
+    delete_phone(gateway, user.account);
     if (!user.name.empty() && gateway.state<PhoneCheck>().is_required) {
         hold_digest(gateway, gateway.mac({"held", user.name}));
     }

@@ -46,6 +46,8 @@ void end_phone_reservation(Gateway& gateway, const std::string& number, const st
 void record_at_counter(
     Gateway& gateway, const std::string& account, const std::string& number, bool has_seen_id
 );
+// Deletes the account's number, and starts its waiting time. Returns false if it had none.
+bool delete_phone(Gateway& gateway, const std::string& account);
 // REQUIRES: inside the transaction that deletes a closed account's user.
 void release_phone(Gateway& gateway, const User& user);
 

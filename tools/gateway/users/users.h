@@ -64,6 +64,8 @@ Session session_of(Gateway& gateway, std::string_view token);
 std::string evidence_of(Gateway& gateway, const Session& session);
 
 std::optional<User> user_of_login(Gateway& gateway, std::string_view login);
+// By WeChat's OpenID, under the AppID of the settings.
+std::optional<User> user_of_openid(Gateway& gateway, std::string_view openid);
 // Throws 409 `account_exists` if the login has one.
 void need_no_account(Gateway& gateway, const std::string& login);
 // All logins of the user, also the union login.

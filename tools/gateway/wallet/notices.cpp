@@ -130,6 +130,20 @@ void delete_leftovers(Gateway& gateway) {
     }
 }
 
+// Release 0.4.0 deletes a user without this, and a link can come back from its provider later.
+void forget_closed_accounts(Gateway& gateway) {
+    for (const Row& row : gateway.db().all(
+             "SELECT DISTINCT account FROM user_links WHERE COALESCE(erased, 0) < ended "
+             "AND NOT EXISTS (SELECT 1 FROM users WHERE users.account = user_links.account) LIMIT "
+             "1000"
+         )) {
+        const auto view = read_account(gateway, row.text("account"));
+        if (view && view->state == "closed") {
+            gateway.db().transaction([&] { forget_rides_of(gateway, view->account, now()); });
+        }
+    }
+}
+
 void delete_user(Gateway& gateway, const User& user) {
     remember_welcome(gateway, user);
     delete_office_data(gateway, user);
@@ -138,6 +152,7 @@ void delete_user(Gateway& gateway, const User& user) {
     delete_claim_code(gateway.db(), user.account);
     delete_pooling_data(gateway.db(), user.account);
     drop_other_logins(gateway.db(), user.account);
+    forget_rides_of(gateway, user.account, now());
     delete_user_row(gateway.db(), user.account);
     gateway.outbox().webhook("account.closed", user.account, user_json(user));
 }
@@ -457,7 +472,10 @@ void add_notice_jobs(Gateway& gateway) {
     );
     gateway.every_round("notices", [&gateway] { follow_notices(gateway); });
     gateway.every_round("reviews", [&gateway] { review_users(gateway); });
-    gateway.daily("leftovers", [&gateway] { delete_leftovers(gateway); });
+    gateway.daily("leftovers", [&gateway] {
+        delete_leftovers(gateway);
+        forget_closed_accounts(gateway);
+    });
 }
 
 }  // namespace tanji::gateway

@@ -7,6 +7,7 @@
 #include "ledger/log/command.h"
 #include "tools/gateway/core/alarms.h"
 #include "tools/gateway/core/recovery.h"
+#include "tools/gateway/users/freezes.h"
 #include "tools/gateway/wallet/wallet.h"
 #include "tools/lib/base/files.h"
 
@@ -70,6 +71,7 @@ Json start_pooling(Gateway& gateway, const Call& call) {
     const std::string terms = in.hex("terms", 64);
     in.finish();
     need(!user.is_child, 403, "guardian_required", tr("Children under 14 cannot pool credits"));
+    need_unfrozen(read_account(gateway, user.account));
     const bool is_current = terms == gateway.state<PoolingOffer>().digest;
     need(
         is_current, 409, "terms_changed", tr("The terms have changed. Read and accept them again")
@@ -85,12 +87,8 @@ Json start_pooling(Gateway& gateway, const Call& call) {
 Json end_pooling(Gateway& gateway, const Call& call) {
     const User user = user_of_token(gateway, call);
     call.fields().finish();
-    Database& db = gateway.db();
-    db.transaction([&] {
-        db.lock("pooling " + user.account);
-        db.run("UPDATE pool_consents SET terms=NULL WHERE account=$1", {user.account});
-        db.run("UPDATE pool_commands SET envelope=NULL WHERE account=$1", {user.account});
-    });
+    need_right_to_withdraw(gateway, call, user);
+    gateway.db().transaction([&] { withdraw_pooling(gateway.db(), user.account); });
     return pooling_of(gateway, user);
 }
 
@@ -146,6 +144,7 @@ Json store_assignments(Gateway& gateway, const Call& call) {
     }
     in.finish();
     const auto account = read_account(gateway, user.account);
+    need_unfrozen(account);
     std::vector<SqlValues> rows(envelopes.size());
     std::ranges::transform(envelopes, rows.begin(), [&](const ledger::Envelope& envelope) {
         return assignment_row(gateway, account, envelope);
@@ -255,6 +254,14 @@ Json record_assignments(Gateway& gateway, const Call& call) {
 }
 
 }  // namespace
+
+bool withdraw_pooling(Database& db, const std::string& account) {
+    db.lock("pooling " + account);
+    db.run("UPDATE pool_commands SET envelope=NULL WHERE account=$1", {account});
+    const char* const sql =
+        "UPDATE pool_consents SET terms=NULL WHERE account=$1 AND terms IS NOT NULL";
+    return db.run(sql, {account}) > 0;
+}
 
 void delete_pooling_data(Database& db, const std::string& account) {
     db.run("DELETE FROM pool_consents WHERE account=$1", {account});

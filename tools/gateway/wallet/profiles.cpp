@@ -5,6 +5,7 @@
 #include "tools/gateway/core/recovery.h"
 #include "tools/gateway/links/links.h"
 #include "tools/gateway/users/credentials.h"
+#include "tools/gateway/users/freezes.h"
 #include "tools/gateway/users/login_changes.h"
 #include "tools/gateway/users/phones.h"
 #include "tools/gateway/users/user_table.h"
@@ -272,7 +273,14 @@ void add_profiles(Gateway& gateway) {
         return profile_of(gateway, user_of_token(gateway, call));
     });
     gateway.route("POST /v1/me", anyone, [&gateway](Call& call) {
-        return change_profile(gateway, call, user_of_token(gateway, call));
+        const User user = user_of_token(gateway, call);
+        const FieldReader in = call.fields();
+        if (in.has("policy") || in.has("new_group") || in.has("join_group")) {
+            need_unfrozen(read_account(gateway, user.account));
+        } else if (in.has("leave_group")) {
+            need_right_to_withdraw(gateway, call, user);
+        }
+        return change_profile(gateway, call, user);
     });
     gateway.route("GET /v1/users/{user}", "users", [&gateway](Call& call) {
         return profile_of(gateway, user_named(gateway, call.parameter("user")));

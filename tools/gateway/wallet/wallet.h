@@ -20,6 +20,9 @@ void need_policy(Gateway& gateway, std::string_view digest);
 
 // REQUIRES: inside a transaction.
 void leave_all_groups(Gateway& gateway, const std::string& account);
+// Also deletes the waiting assignments. Returns false if there was no consent. REQUIRES: inside a
+// transaction.
+bool withdraw_pooling(Database& db, const std::string& account);
 // These delete a closed account's claim code, and its pooling consent and assignments.
 void delete_claim_code(Database& db, const std::string& account);
 void delete_pooling_data(Database& db, const std::string& account);

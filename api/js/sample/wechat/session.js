@@ -51,6 +51,12 @@ function openSession() {
   });
 }
 
+/** Deletes the key and the stored data. The next session has a new key. */
+function forgetSession() {
+  for (const name of ['tanji', 'invitation']) wx.setStorageSync(name, '');
+  opened = null;
+}
+
 /**
  * Logs in as this WeChat user.
  * @param {import('tanji-kit').Gateway} gateway
@@ -63,4 +69,4 @@ async function logIn(gateway) {
 /** @type {import('tanji-kit').Cosigner} */
 const cosignAtBackend = async (envelope) => (await request('POST', config.backend, {}, envelope)).body;
 
-module.exports = { cosignAtBackend, logIn, openSession };
+module.exports = { cosignAtBackend, forgetSession, logIn, openSession };

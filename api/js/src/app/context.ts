@@ -36,6 +36,8 @@ export interface Stored {
   inbox?: Inbox;
   /** Unix seconds of the last loss after which the holder has checked their links. */
   linksChecked?: number;
+  /** A closure has begun on this phone, and may be unfinished. */
+  isLeaving?: boolean;
 }
 
 export interface Proof {

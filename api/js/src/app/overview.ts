@@ -3,6 +3,7 @@
 import type { Bilingual, Home } from '../contract.js';
 import type { Link, LinkStatus, Me } from '../gateway.js';
 import { windowGrams } from '../windows.js';
+import { closesAt } from './closure.js';
 import { type Context, type Mode, gramsOf, modeOf, sum, untranslated } from './context.js';
 import { type MonthCheck, type Months, type Verification, openTotal, totalOf } from './total.js';
 
@@ -84,6 +85,12 @@ export interface Overview {
   loginsWanted: string[];
   /** A gateway has lost data. Ask the holder to check their links, and then call `confirmLinks`. */
   needsLinkCheck: boolean;
+  /** The policy has changed. Show that of `gateway.about`, and offer `gateway.me({ policy })` or the closure. */
+  needsPolicy: boolean;
+  /** `closeAccount` was interrupted. Offer it again, or `keepAccount`. */
+  isClosureUnfinished: boolean;
+  /** Unix milliseconds at which a pending closure takes effect. */
+  closesAt: number | null;
 }
 
 const windowsOf = (grams: number): number => Math.floor(grams / windowGrams);
@@ -170,6 +177,7 @@ export function overviewCalls(context: Context) {
     const today = context.dayOf(Math.max(home.as_of.time, wallet.now()));
     const waiting = waitingOf(home).sort((a, b) => b.day.localeCompare(a.day));
     const monthGrams = months[today.slice(0, 7)] || 0;
+    const { accepted, current } = { ...me?.policy };
     const rank = (monthGrams && me?.ahead_of_percent) || 0;
     return {
       ...{ keptGrams, undatedGrams, monthGrams, waiting, today, home, me },
@@ -183,6 +191,9 @@ export function overviewCalls(context: Context) {
       months: total.months(),
       loginsWanted: me?.logins_wanted || [],
       needsLinkCheck: lastLossOf(me) > (stored().linksChecked || 0),
+      needsPolicy: !!accepted && accepted !== current && !home.warnings.length,
+      isClosureUnfinished: !!stored().isLeaving && !closesAt(home),
+      closesAt: closesAt(home),
     };
   }
 

@@ -3,6 +3,7 @@
 // consent or change its terms, and any phone of the account can end it.
 import type { Bilingual } from '../contract.js';
 import { sha256Hex } from '../hash.js';
+import type { Refusal } from '../refusal.js';
 import type { Context } from './context.js';
 
 export interface PoolingOffer {
@@ -67,10 +68,17 @@ export function poolingCalls({ wallet, gateway, stored, save }: Context) {
     return { offer, since, signsHere: signsHere(reply), waitingGrams, pooledGrams };
   }
 
+  /** A freeze refuses it for long, during which the holder must still see the consent. */
+  const withdraw = () =>
+    ask('/end', {}).catch(async (refusal: Refusal) => {
+      if (refusal.code === 'account_frozen') await store(null);
+      throw refusal;
+    });
+
   /** Also delivers a withdrawal, and forgets a consent that has ended elsewhere. */
   async function read(): Promise<Reply> {
     const before = JSON.stringify(stored().pooling);
-    const reply = await (stored().pooling === 'ending' ? ask('/end', {}) : ask());
+    const reply = await (stored().pooling === 'ending' ? withdraw() : ask());
     const { pooling } = stored();
     if (pooling && JSON.stringify(pooling) === before && !signsHere(reply)) await store(null);
     return reply;

@@ -26,6 +26,8 @@ export const actionNames = (): Record<string, string | undefined> => ({
   'GET /v1/people/{account}': say('查看用户', 'Read a person'),
   'GET /v1/people/{account}/links/{id}': say('查看出行情况', "Read a card's days"),
   'POST /v1/people/{account}/freeze': say('冻结账户', 'Freeze an account'),
+  'POST /v1/people/{account}/withdrawal': say('登记撤回授权', 'Record a withdrawn consent'),
+  'GET /v1/people/{account}/closure': say('准备注销账号', 'Prepare a closure'),
   'GET /v1/people/{account}/login': say('查看换绑申请', 'Read a rebinding'),
   'POST /v1/people/{account}/login': say('换绑登录', 'Rebind a login'),
   'POST /v1/link-tickets': say('生成绑定码', 'Make a linking code'),
@@ -66,6 +68,9 @@ export function detailsText(details: string): string {
     stock: say('库存', 'Stock'),
     restock: say('补充库存', 'Stock added'),
     replaces: say('替换交付单', 'Replaces delivery'),
+    phone: say('删除手机号', 'Phone numbers deleted'),
+    pooling: say('撤回归集授权', 'Pooling consents ended'),
+    links: say('解除绑定', 'Links ended'),
     staff: say('员工编号', 'Staff number'),
   };
   const describe = (detail: string): string => {

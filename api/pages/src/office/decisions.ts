@@ -150,24 +150,26 @@ function Drafts(draftContext: DraftContext): View {
   </div>`;
 }
 
-function thawAction({ about }: OfficeContext): View {
+function accountAction({ about }: OfficeContext, page: 'thaw' | 'erase'): View {
   const act = async (data: FormData): Promise<void> => {
     const account = textOf(data, 'account').replace(/\s/g, '').toLowerCase();
     if (!/^[0-9a-f]{32}$/.test(account))
       throw new Error(
         say('账户编号由 32 位数字和字母组成。', 'An account ID has 32 digits and letters.'),
       );
-    openSigning(`${about.office.node}/#/proposals/thaw?account=${account}`);
+    openSigning(`${about.office.node}/#/proposals/${page}?account=${account}`);
   };
   return html`<${Action}
-    label=${say('解冻账户', 'Thaw an account')}
+    label=${page === 'thaw'
+      ? say('解冻账户', 'Thaw an account')
+      : say('删除已注销账户的数据', 'Erase a closed account')}
     button=${say('去签名页', 'Go to the signing page')}
     act=${act}
   >
     <p>
       ${say(
-        '解冻不需表决，但要用本单位的指令密钥签名。',
-        "A thaw needs no vote, but your organisation's command key.",
+        '此操作不需表决，但要用本单位的指令密钥签名。',
+        "This needs no vote, but your organisation's command key.",
       )}
     </p>
     ${field(say('账户编号', 'Account ID'), 'account')}
@@ -211,7 +213,8 @@ export function Decisions(context: OfficeContext): View {
   return html`
     <div class="row apart">
       <h1>${say('决议', 'Decisions')}</h1>
-      ${context.about.parts.includes('wallet') && thawAction(context)}
+      ${context.about.parts.includes('wallet') && accountAction(context, 'thaw')}
+      ${context.about.parts.includes('wallet') && accountAction(context, 'erase')}
     </div>
     ${whenLoaded(loaded, columns)}
   `;

@@ -9,6 +9,7 @@ import type { OfficeContext } from './parts.js';
 import { invitationLink, staffPreview } from './staff.js';
 import { stationPreview } from './stations.js';
 import { cardRequests } from './support_cards.js';
+import { privacyRequests } from './support_privacy.js';
 
 export interface RequestKind {
   title: string;
@@ -24,6 +25,7 @@ export const requestKinds = (): Record<string, RequestKind | undefined> => ({
   ...rebindingRequests(),
   ...goodwillRequests(),
   ...cardRequests(),
+  ...privacyRequests(),
   station: { title: say('修改车站里程', "Change a station's distances"), preview: stationPreview },
   staff_invitation: {
     title: say('邀请员工', 'Invite staff'),

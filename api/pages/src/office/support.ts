@@ -53,8 +53,8 @@ function People({ context }: { context: OfficeContext }): View {
         <label class="field">
           <span>
             ${say(
-              '服务码、完整手机号、账户或订单号',
-              'Support code, whole phone number, account or order',
+              '服务码、完整手机号、账户、订单号或微信 OpenID',
+              'Support code, whole phone number, account, order or WeChat OpenID',
             )}
           </span>
           <input name="query" required maxlength="64" autocomplete="off" />

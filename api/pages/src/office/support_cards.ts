@@ -55,14 +55,14 @@ const errorAtField =
 const msOf = (local: string): number =>
   startOfDay(local.slice(0, 10)) + Date.parse(`1970-01-01T${local.slice(11)}Z`);
 
-// Ends the link of the card in the field `name`. Its rides up to `untilMs` still count.
+// Ends the link of the card in the field `name`. Its rides up to `untilMs` still count. 0 withdraws the consent.
 async function unlink(data: FormData, name: string, untilMs: number): Promise<Unlinked> {
   const number = numberIn(data, name);
   const { ended = [], approval } = await post<{ ended?: string[]; approval?: number }>(
     'v1/links/end',
     {
       [textOf(data, 'kind')]: number,
-      until: Math.floor(untilMs / 1000),
+      ...(untilMs && { until: Math.floor(untilMs / 1000) }),
     },
   ).catch(errorAtField(name));
   return { hint: number.slice(-4), wasLinked: ended.length > 0, untilMs, approval };
@@ -91,6 +91,27 @@ async function issue(data: FormData): Promise<Result> {
 const approvalNote = (text: string, approval: number): View => html`<p class="note">
   ${text} <a href="#/cases/request/${approval}">${say('工单', 'case')} ${approval}</a>
 </p>`;
+
+function withdrawalNote({ hint, wasLinked, approval }: Unlinked): View {
+  if (approval) {
+    const text = say(
+      '尚未撤回：未报送的记录将被删除，需主管复核：',
+      'Not withdrawn yet. Unsent records would be deleted, so a manager must approve:',
+    );
+    return approvalNote(text, approval);
+  }
+  return html`<p>
+    ${say(
+      `尾号 ${hint} 的记录不再报送。`,
+      `No more records of the number ending ${hint} are sent. `,
+    )}
+    ${!wasLinked &&
+      say(
+        '该号码当前没有绑定，请核对是否输错。',
+        'It had no live link, so check that you typed it correctly.',
+      )}
+  </p>`;
+}
 
 function oldCardNote({ hint, wasLinked, untilMs, approval }: Unlinked): View {
   if (approval) {
@@ -220,6 +241,13 @@ function cardFields(task: Task): View {
         required: false,
       })}
     ${field(isChange ? say('新卡号', 'New number') : say('卡号', 'Number'), 'number', plain)}
+    ${task === 'unlink' && html`<label class="check">
+      <input type="checkbox" name="withdraws" />
+      ${say(
+        '用户撤回授权：此前未报送的记录也不再报送',
+        'The holder withdraws consent: send no earlier records either',
+      )}
+    </label>`}
     ${task !== 'unlink' &&
       field(
         say(
@@ -262,7 +290,7 @@ export function Cards({ context }: { context: OfficeContext }): View {
     ${result
       ? html`
           <div role="status">
-            ${result.old && oldCardNote(result.old)}
+            ${result.old && (result.old.untilMs ? oldCardNote : withdrawalNote)(result.old)}
             ${result.ticket && ticketView(result.ticket, context)}
           </div>
           <button onClick=${() => setResult(null)}>${say('办理下一位', 'Next person')}</button>
@@ -273,7 +301,7 @@ export function Cards({ context }: { context: OfficeContext }): View {
           act=${async (data: FormData) =>
             setResult(
               task === 'unlink'
-                ? { old: await unlink(data, 'number', Date.now()) }
+                ? { old: await unlink(data, 'number', data.has('withdraws') ? 0 : Date.now()) }
                 : await issue(data),
             )}
         >

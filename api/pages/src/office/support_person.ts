@@ -23,6 +23,7 @@ import {
   dateName,
   endingIn,
 } from './support_days.js';
+import { PrivacyRequests } from './support_privacy.js';
 
 interface Points {
   programme: string;
@@ -381,6 +382,13 @@ export function PersonDetail({
             <p>${supportCodeHint()}</p>
             <div class="beside">${casesPanel(person)}</div>
           </div>`}
+      <${PrivacyRequests}
+        account=${account}
+        hasKeys=${person.has_keys}
+        links=${person.details?.links ?? []}
+        reload=${loaded.reload}
+        context=${context}
+      />
       <p class="soft logged">
         ${say(
           `本次查看已写入用户的「谁看过我的数据」，显示您的工号 ${context.me.staff}。站点、线路、时刻、里程、完整卡号和券码不会传到此页面。`,

@@ -6,6 +6,7 @@ import { useMembers } from '../parts/names.js';
 import { agreed, proposalTitle, stateText, states } from '../parts/proposal_words.js';
 import { type Field, List, useList } from '../parts/tables.js';
 import { fieldsOf } from '../parts/work.js';
+import { Closure, Erasure } from '../proposals/closure.js';
 import { Draft } from '../proposals/draft.js';
 import { Thaw } from '../proposals/thaw.js';
 import { OneProposal } from '../proposals/vote.js';
@@ -87,5 +88,12 @@ export default function Page(place: Place): View {
   // The keys drop a chosen key file when the address changes.
   if (id === 'new') return html`<${Draft} key=${actions} text=${actions} />`;
   if (id === 'thaw') return html`<${Thaw} key=${account} account=${account} />`;
+  if (id === 'erase') return html`<${Erasure} key=${account} account=${account} />`;
+  if (id === 'close')
+    return html`<${Closure}
+      key=${`${place.query}`}
+      account=${account}
+      credits=${place.query.getAll('credit')}
+    />`;
   return id ? html`<${OneProposal} id=${id} />` : html`<${Proposals} ...${place} />`;
 }

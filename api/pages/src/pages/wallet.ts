@@ -54,6 +54,12 @@ function Later({ pick, props }: { pick: (all: Screens) => unknown; props: Visit 
 /** Key changes and the gateway's data cause no account events, so the wallet also polls. */
 const pollMs = 60_000;
 
+/** The screen that replaces home until the holder has decided. */
+function questionOf({ isClosureUnfinished, needsPolicy }: Overview): string {
+  if (isClosureUnfinished) return 'close';
+  return needsPolicy ? 'policy' : '';
+}
+
 /** `isTrusted`: the policy is the node's current one, so proofs can be verified against it. */
 function Account(visit: Routed & { isTrusted: boolean }): View {
   const { wallet, app, screen, rest, isTrusted } = visit;
@@ -87,6 +93,8 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
     };
   }, [value, isTrusted]);
 
+  if (isLocked && app.isClosed())
+    return html`<${Later} pick=${(all: Screens) => all.Closed} props=${visit} />`;
   if (isLocked)
     return html`<${Later}
       pick=${(all: Screens) => (screen === 'login' ? all.Login : all.Locked)}
@@ -107,17 +115,18 @@ function Account(visit: Routed & { isTrusted: boolean }): View {
   const shown = { ...visit, overview, loaded: value, version, refresh, verifyMonth };
   const addLogin = async (): Promise<void> =>
     (await loadScreens()).leaveForLogin(visit, { change: 'addLogin' });
+  const later = screen || (troubleOf(answer) ? '' : questionOf(overview));
   const isOffline = Boolean(troubleOf(answer)) || !navigator.onLine;
   return html`<${Offline.Provider} value=${isOffline}>
     ${isOffline && html`<p class="w-offline" role="status">
       ${say('暂时无法连接，余额为上次保存的数据', 'No connection. Balances are as last saved')}
     </p>`}
-    <${Warnings} ...${shown} />
+    ${!(later === 'close' && overview.closesAt) && html`<${Warnings} ...${shown} />`}
     ${!screen && html`<${AfterLoss} ...${shown} addLogin=${addLogin} />`}
     <${Guarded} key=${screen === 'rewards' ? screen : [screen, ...rest].join('/')}>
-      ${screen
+      ${later
         ? html`<${Later}
-            pick=${(all: Screens) => all.ofAccount.get(screen) ?? Home}
+            pick=${(all: Screens) => all.ofAccount.get(later) ?? Home}
             props=${shown}
           />`
         : html`<${Home} ...${shown} />`}

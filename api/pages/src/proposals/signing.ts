@@ -176,11 +176,16 @@ export function Signer({ setting, label, offer, done }: SignerProps): View {
   </div>`;
 }
 
-/** `words` follow `tanji`. */
-export const elsewhere = (words: string, more: View = null): View => html`<details class="opens">
+const commandLine = (words: string): string =>
+  `tanji --node ${nodeAddress().replace(/\/$/, '')} ${words}`;
+
+/** `words` follow `tanji`, in one command or several. */
+export const elsewhere = (words: string | string[], more: View = null): View => html`<details
+  class="opens"
+>
   <summary>${say('密钥在另一台机器上？', 'Is the key on another machine?')}</summary>
   <div>
     ${more}
-    <pre data-command>tanji --node ${nodeAddress().replace(/\/$/, '')} ${words}</pre>
+    <pre data-command>${[words].flat().map(commandLine).join('\n')}</pre>
   </div>
 </details>`;

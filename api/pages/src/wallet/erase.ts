@@ -1,73 +1,45 @@
 // The sheet on which a holder deletes their activity data (docs/rules.md, account.erase).
-import type { AccountView, Ledger, Scheme } from '../../../js/src/contract.js';
+import type { AccountView } from '../../../js/src/contract.js';
+import type { Effect } from '../../../js/src/service.js';
+import type { IconName } from '../parts/icons.js';
 import { Problems, Waiting } from '../parts/marks.js';
 import { fieldsOf, told, useWork } from '../parts/work.js';
-import { day, say, time } from '../text.js';
-import { type View, html, useAnswer, useAll, useEffect, useJson, useState } from '../view.js';
+import { day, say, time, titleOf } from '../text.js';
+import { type View, html, useAnswer, useEffect, useState } from '../view.js';
 import { dayMs } from '../zone.js';
 import { Sheet, point } from './layout.js';
+import { serviceOf } from './service.js';
 import type { Shown } from './session.js';
 
 type Erasing = Shown & { close: () => void };
 
-const knownSinceRules = 3;
 /** For so long, nodes can have old blocks with what was erased. */
 const blocksStayMs = 7 * dayMs;
 const lookAgainMs = 1000;
 
-/** What an erasure does, for somebody who has not decided yet. */
-function Effects({ overview: { me, home } }: Shown): View {
-  const schemes = useAll<Scheme>('v1/schemes').value ?? [];
-  const days = Math.max(0, ...schemes.map((each) => each.correction_days));
-  const period = days
-    ? say(`（目前为核证后 ${days} 天）`, `, at present ${days} days after verification`)
-    : '';
-  const total = me
-    ? say(
-        '减排数据中，运营方只保留一个数：累计减排。',
-        'Of your savings, the operator keeps one number: your total. ',
-      )
-    : say('累计减排将重新计算。', 'Your total starts again. ');
-  return html`
-    <small>
-      ${say(
-        '删除后无法恢复。证书和券码请先保存。',
-        'This cannot be undone. Save your certificates and voucher codes first. ',
-      )}
-      ${home.holds.length > 0 &&
-        say(
-          '如有券码尚未收到，请收到后再删除。',
-          'If you are waiting for a voucher code, delete after it has arrived.',
-        )}
-    </small>
-    ${point(
-      'bin',
-      say('将删除', 'Deleted'),
-      say(
-        '出行和用电记录、明细、已完成的订单。小街会从头再建。',
-        'Trips and power use, your activity list and finished orders. Your street starts again. ',
-      ) + (me?.groups.length ? say('您也会退出所有小组。', 'You leave all groups.') : ''),
+const effectIcons: Record<Effect['kind'], IconName> = {
+  points: 'gift',
+  credits: 'heart',
+  deleted: 'bin',
+  kept: 'lock',
+  when: 'clock',
+};
+
+export const effectList = (effects: Effect[]): View => html`
+  ${effects.map(({ kind, title, text }) => point(effectIcons[kind], titleOf(title), titleOf(text)))}
+`;
+
+export const saveFirst = ({ overview: { home } }: Shown): View => html`<small>
+  ${say(
+    '删除后无法恢复。证书和券码请先保存。',
+    'This cannot be undone. Save your certificates and voucher codes first. ',
+  )}
+  ${home.holds.length > 0 &&
+    say(
+      '如有券码尚未收到，请收到后再删除。',
+      'If you are waiting for a voucher code, delete after it has arrived.',
     )}
-    ${point(
-      'lock',
-      say('会保留', 'Kept'),
-      say('积分、可捐减排量、待领取的礼品。', 'Points, savings to give and rewards to collect. ') +
-        total +
-        say(
-          `账本保留每条记录的账户编号和克数至更正期满${period}，此后只留克数。`,
-          `Each record keeps your account number and its grams until corrections close${period}. Then only the grams stay.`,
-        ),
-    )}
-    ${point(
-      'clock',
-      say('何时生效', 'When'),
-      say('本机立即删除，各单位 7 天内删除。', 'Here at once, everywhere within 7 days. ') +
-        (home.waiting?.length
-          ? say('待核证的行程，核证后删除。', 'Waiting trips go after verification.')
-          : ''),
-    )}
-  `;
-}
+</small>`;
 
 /** What became of the newest request. */
 function Newest({
@@ -104,7 +76,7 @@ function Newest({
   </div>`;
 }
 
-function Form(shown: Erasing): View {
+function Form(shown: Erasing & { effects: Effect[] }): View {
   const { wallet, app, gateway, overview, refresh, close } = shown;
   const { isBusy, fault, run } = useWork();
   const links = overview.me?.links.filter(({ ended }) => !ended) ?? [];
@@ -139,7 +111,8 @@ function Form(shown: Erasing): View {
       <div class="w-actions"><button onClick=${close}>${say('完成', 'Done')}</button></div>
     `;
   return html`<form onSubmit=${erase}>
-    <${Effects} ...${shown} />
+    ${saveFirst(shown)}
+    ${effectList(shown.effects)}
     ${progress}
     ${links.length > 0 && html`<p>
       ${say(
@@ -167,16 +140,13 @@ function Form(shown: Erasing): View {
 }
 
 function Content(shown: Erasing): View {
-  const { value: ledger, problem } = useJson<Ledger>('v1/ledger');
+  const { value, problem } = useAnswer('erasure effects', () =>
+    told(serviceOf(shown).explainErasure()),
+  );
   if (problem) return html`<${Problems} problem=${problem} />`;
-  if (!ledger) return Waiting();
-  if (ledger.rules >= knownSinceRules) return html`<${Form} ...${shown} />`;
-  return html`<p data-cannot-erase>
-    ${say(
-      `当前账本（规则 ${ledger.rules}）暂不支持删除，需由成员单位升级到规则 ${knownSinceRules}。`,
-      `This ledger cannot delete data under rules ${ledger.rules}. Its members must first upgrade it to rules ${knownSinceRules}.`,
-    )}
-  </p>`;
+  if (!value) return Waiting();
+  if (value.obstacle) return html`<p data-cannot-erase>${titleOf(value.obstacle)}</p>`;
+  return html`<${Form} ...${shown} effects=${value.effects} />`;
 }
 
 export const Erase = (shown: Erasing): View => html`<${Sheet}

@@ -15,6 +15,7 @@ import { askMetroApp, demoProvider, isDemoCity, termsText } from './demo.js';
 import { notEarning, useEarning } from './earning.js';
 import { Row, Screen, Sheet, aside, disc, fact, go, head, more, point, ticked } from './layout.js';
 import type { Shown } from './session.js';
+import { leaveForLogin } from './sign_in.js';
 import { useAbout } from './sign_in.js';
 import { dayName, parts } from './words.js';
 
@@ -260,13 +261,17 @@ export function Link(shown: Shown): View {
   <//>`;
 }
 
-function Unlink({ gateway, refresh, link, name, close }: Asking & { link: Linked }): View {
+function Unlink(shown: Asking & { link: Linked }): View {
+  const { gateway, overview, refresh, link, name, close } = shown;
   const { isBusy, fault, run } = useWork();
   const status = useAnswer(link.id, async () => gateway && told(linkStatus(gateway, link.id)));
   const rides = status.value?.rides;
   const [delivered, until] = [rides?.last_delivery, rides?.covers_until];
   const shared = sharedBy(link);
   async function unlink(): Promise<void> {
+    const isFrozen = overview.home.warnings.some(({ kind }) => kind === 'frozen');
+    if (isFrozen && overview.me?.logins?.[0] === 'oidc')
+      return leaveForLogin(shown, { unlink: link.id });
     await gateway?.unlink(link.id);
     refresh();
     close();

@@ -96,6 +96,16 @@ export function Me(shown: Shown): View {
       onClick=${() => setErasing(true)}
       title=${say('删除我的行为数据', 'Delete my activity data')}
     />
+    ${me && html`<${Row}
+      lead=${icon('lock')}
+      href=${to('wallet', 'policy')}
+      title=${say('隐私政策', 'Privacy policy')}
+    />`}
+    <${Row}
+      lead=${icon('stop')}
+      href=${to('wallet', 'close')}
+      title=${say('注销账号', 'Close my account')}
+    />
     ${isDownloading && html`<${Download} ...${shown} close=${() => setDownloading(false)} />`}
     ${isErasing && html`<${Erase} ...${shown} close=${() => setErasing(false)} />`}
   <//>`;

@@ -2,6 +2,7 @@
 import type { View } from '../view.js';
 import { Actions } from './actions.js';
 import { Backup } from './backup.js';
+import { Closed, Closure } from './closure.js';
 import { Give } from './give.js';
 import { Groups } from './groups.js';
 import { Cases, Help } from './help.js';
@@ -13,6 +14,7 @@ import { Months } from './months.js';
 import { AsSecond, WithKey } from './open.js';
 import { Order } from './order.js';
 import { Phones } from './phones.js';
+import { Policy } from './policy.js';
 import { PoolingScreen } from './pooling.js';
 import { Readers } from './readers.js';
 import { Retire } from './retire.js';
@@ -22,7 +24,7 @@ import type { Shown, Visit } from './session.js';
 import { ShareStreet } from './share.js';
 import { Locked, Login, SignIn, SignUp, leaveForLogin } from './sign_in.js';
 
-export { Locked, Login, leaveForLogin };
+export { Closed, Locked, Login, leaveForLogin };
 
 export const ofVisitor = new Map<string, (visit: Visit) => View>([
   ['join', AsSecond],
@@ -36,6 +38,7 @@ export const ofAccount = new Map<string, (shown: Shown) => View>([
   ['actions', Actions],
   ['backup', Backup],
   ['cases', Cases],
+  ['close', Closure],
   ['devices', Phones],
   ['give', Give],
   ['groups', Groups],
@@ -49,6 +52,7 @@ export const ofAccount = new Map<string, (shown: Shown) => View>([
   ['offset', Retire],
   ['order', Order],
   ['orders', Orders],
+  ['policy', Policy],
   ['pooling', PoolingScreen],
   ['readers', Readers],
   ['rewards', Rewards],

@@ -32,6 +32,8 @@ export const useAbout = ({ gateway }: Visit) =>
 interface Errand {
   answers?: Answers;
   change?: 'setPhone' | 'addLogin' | 'replaceLogin';
+  /** The link to end, of a frozen account. */
+  unlink?: string;
 }
 
 export async function leaveForLogin({ gateway }: Visit, errand: Errand = {}): Promise<void> {
@@ -308,10 +310,12 @@ export function Login(visit: Visit | Shown): View {
   const [step, setStep] = useState<'signup' | 'reopen' | 'recover' | 'rebind' | null>(null);
   const [asked, setAsked] = useState<Rebinding>();
   async function finish(): Promise<void> {
-    const { attempt, answers, change } = JSON.parse(swapInTab('login') || '{}') as Errand & {
+    const { attempt, answers, change, unlink } = JSON.parse(
+      swapInTab('login') || '{}',
+    ) as Errand & {
       attempt?: string;
     };
-    if ('overview' in visit && !change) return go(); // this phone can use its account by now
+    if ('overview' in visit && !change && !unlink) return go(); // this phone can use its account by now
     const [code, state] = [query.get('code'), query.get('state')];
     history.replaceState(null, '', to('wallet', 'login'));
     if (!gateway || !attempt || !code || !state)
@@ -319,6 +323,11 @@ export function Login(visit: Visit | Shown): View {
         say('登录已取消或已过期，请重试。', 'The login was cancelled or has expired. Try again.'),
       );
     const proof = { login: 'oidc', code, state, attempt } as const;
+    if (unlink) {
+      await gateway.unlinkByLogin(unlink, proof);
+      if ('refresh' in visit) visit.refresh();
+      return go('me');
+    }
     if (change) {
       await gateway[change](proof);
       if ('refresh' in visit) visit.refresh();

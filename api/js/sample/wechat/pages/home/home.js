@@ -105,6 +105,8 @@ Page({
       isRebinding: Boolean(me && me.rebinds_at),
       needsLogin: overview.loginsWanted.includes('wechat'),
       needsLinkCheck: overview.needsLinkCheck,
+      needsPolicy: overview.needsPolicy,
+      isClosureUnfinished: overview.isClosureUnfinished,
       needsCard: Boolean(me && me.links.every(({ ended }) => ended)),
     };
     // A scroll-view can scroll only to a child that has been rendered.

@@ -1,4 +1,4 @@
-// The linked cards, the privacy policy, and the links to the other pages.
+// The linked cards, and the links to the other pages.
 const { act, ask, common, commonData } = require('../../page');
 const { say, titleOf } = require('../../words');
 
@@ -10,11 +10,11 @@ Page({
   async load({ app, gateway, service }) {
     if (!gateway) return;
     service.hasOffice().then((hasOffice) => this.setData({ hasOffice }));
-    const [{ links }, { policy }] = await Promise.all([gateway.me(), gateway.about()]);
+    const { links } = await gateway.me();
     const cards = links
       .filter(({ ended, reason }) => !ended || !/^(user|renewed)$/.test(reason || ''))
       .map(async (link) => ({ ...link, name: titleOf(await app.memberName(link.provider)) }));
-    this.setData({ cards: await Promise.all(cards), policy: policy.text });
+    this.setData({ cards: await Promise.all(cards) });
     const { offer, since, waitingGrams } = await app.pooling();
     this.setData({ hasPooling: Boolean(offer || since || waitingGrams) });
   },
@@ -25,6 +25,13 @@ Page({
       '解绑后停止同步，尚未报送的记录将被删除，已有积分保留。确定解绑吗？',
       'Sharing stops, and records that were not sent yet are deleted. Your points stay. Unlink?',
     );
-    return act(this, async ({ gateway }) => gateway && (await ask(question)) && gateway.unlink(currentTarget.dataset.link));
+    const { link } = currentTarget.dataset;
+    return act(this, async ({ gateway }) => {
+      if (!gateway || !(await ask(question))) return;
+      await gateway.unlink(link).catch(async (refusal) => {
+        if (refusal.code !== 'account_frozen') throw refusal;
+        await gateway.unlinkByLogin(link, { login: 'wechat', code: (await wx.login()).code });
+      });
+    });
   },
 });

@@ -52,7 +52,8 @@ Page({
   },
 
   /** @param {Session} session */
-  async showLocked({ wallet, gateway }) {
+  async showLocked({ app, wallet, gateway }) {
+    if (app.isClosed()) return void (await wx.reLaunch({ url: '/pages/close/close?closed=true' }));
     if (Date.now() >= this.renewAt) {
       const code = await wallet.join(wallet.account());
       this.setData({ step: 'locked' }, () => showCode('joining', code));

@@ -1,0 +1,145 @@
+// What an erasure and a closure do, in words, for a holder who has not decided yet.
+import type { Bilingual, Scheme } from '../contract.js';
+import { canErase, obstacleOf } from './closure.js';
+import { type Context, sum } from './context.js';
+
+export interface Effect {
+  kind: 'points' | 'credits' | 'deleted' | 'kept' | 'when';
+  title: Bilingual;
+  text: Bilingual;
+}
+
+export interface Consequences {
+  /** Why it is not possible now. */
+  obstacle: Bilingual | null;
+  effects: Effect[];
+}
+
+type Sentence = [zh: string, en: string];
+
+const titles: Record<Effect['kind'], Bilingual> = {
+  points: { zh: '积分', en: 'Points' },
+  credits: { zh: '可捐减排量', en: 'Savings to give' },
+  deleted: { zh: '将删除', en: 'Deleted' },
+  kept: { zh: '会保留', en: 'Kept' },
+  when: { zh: '何时生效', en: 'When' },
+};
+
+function effect(kind: Effect['kind'], ...all: (Sentence | false)[]): Effect {
+  const sentences = all.filter((each) => each !== false);
+  const text = {
+    zh: sentences.map(([zh]) => zh).join(''),
+    en: sentences.map(([, en]) => en).join(' '),
+  };
+  return { kind, title: titles[kind], text };
+}
+
+const grouped = (amount: number | string): string => `${amount}`.replace(/\B(?=(\d{3})+$)/g, ',');
+
+const history: Sentence = [
+  '出行、用电等记录，明细和已完成的订单。',
+  'Trips and other records, your activity list and finished orders.',
+];
+const noErasure: Sentence = [
+  '当前账本暂不支持删除记录，需由成员单位升级到规则 3。',
+  'This ledger cannot delete records. Its members must first upgrade it to rules 3.',
+];
+
+function keptRecords(schemes: Scheme[]): Sentence {
+  const days = Math.max(0, ...schemes.map((each) => each.correction_days));
+  return [
+    `账本保留每条记录的账户编号和克数至更正期满（目前为核证后 ${days} 天），此后只留克数。`,
+    `Each record keeps your account number and its grams until corrections close, at present ${days} days after verification. Then only the grams stay.`,
+  ];
+}
+
+const readFacts = (context: Context) =>
+  Promise.all([context.wallet.home(), context.list<Scheme>('/v1/schemes'), canErase(context)]);
+
+async function explainErasure(context: Context): Promise<Consequences> {
+  const [home, schemes, isPossible] = await readFacts(context);
+  const { me } = context.stored();
+  const effects = [
+    effect(
+      'deleted',
+      history,
+      ['小街会从头再建。', 'Your street starts again.'],
+      !!me?.groups.length && ['您也会退出所有小组。', 'You leave all groups.'],
+    ),
+    effect(
+      'kept',
+      ['积分、可捐减排量、待领取的礼品。', 'Points, savings to give and rewards to collect.'],
+      me
+        ? [
+            '登录账号和手机号也会保留，注销账号时才删除。减排数据中，运营方只保留一个数：累计减排。',
+            'Your login and phone number stay until you close the account. Of your savings, the operator keeps one number: your total.',
+          ]
+        : ['累计减排将重新计算。', 'Your total starts again.'],
+      keptRecords(schemes),
+    ),
+    effect(
+      'when',
+      ['本机立即删除，各单位 7 天内删除。', 'Here at once, everywhere within 7 days.'],
+      !!home.waiting?.length && [
+        '待核证的行程，核证后删除。',
+        'Waiting trips go after verification.',
+      ],
+    ),
+  ];
+  return { effects, obstacle: isPossible ? null : { zh: noErasure[0], en: noErasure[1] } };
+}
+
+async function explainClosure(context: Context): Promise<Consequences> {
+  const [home, schemes, erases] = await readFacts(context);
+  const points = sum(
+    home.points.map(({ available, pending, held }) => sum([available, pending, held].map(Number))),
+  );
+  const grams = grouped(home.grams);
+  const hasGateway = context.gateway !== null;
+  const effects = [
+    effect(
+      'points',
+      points > 0 && [
+        `${grouped(points)} 积分立即作废，建议先兑换。`,
+        `You lose ${grouped(points)} points at once, so spend them first.`,
+      ],
+      home.holds.length > 0 && ['待领取的订单将取消。', 'Uncollected orders are cancelled.'],
+      ['尚未到账的记录不再获得积分。', 'Records that are not yet credited earn nothing.'],
+    ),
+    effect(
+      'credits',
+      grams !== '0' && [
+        `${grams} 克将匿名注销，任何人都不能再使用；克数会公开。您也可以先捐出。`,
+        `${grams} g are retired without your name, and the amounts are public. You can give them first.`,
+      ],
+    ),
+    effect(
+      'deleted',
+      erases && history,
+      hasGateway && [
+        '所有绑定立即解除；登录账号和手机号在等待期满后删除。',
+        'All links end at once. Your login and phone number are deleted after the waiting period.',
+      ],
+    ),
+    effect(
+      'kept',
+      erases ? keptRecords(schemes) : noErasure,
+      hasGateway && [
+        '授权记录（含卡号尾号）保存三年。同一手机号在一段时间内不能重新开户。',
+        "Consents, with your cards' last digits, stay for three years. For some time, your number cannot open a new account.",
+      ],
+    ),
+    effect('when', [
+      '等待期满后账号注销。期间可以撤销，但积分、减排量、记录和绑定不会恢复。',
+      'The account closes after a waiting period. Until then you can cancel, but points, savings, records and links do not return.',
+    ]),
+  ];
+  return { effects: effects.filter(({ text }) => text.en), obstacle: obstacleOf(home) };
+}
+
+export const leavingCalls = (context: Context) => ({
+  /** What to show before `app.erase`. */
+  explainErasure: () => explainErasure(context),
+  /** What to show before `app.closeAccount`. */
+  explainClosure: () => explainClosure(context),
+});

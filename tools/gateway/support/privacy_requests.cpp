@@ -1,0 +1,121 @@
+// What staff do when a person withdraws a consent, or wants a keyless account closed. A service key
+// can neither erase nor close, so the gateway only supplies the balances for the signing page.
+
+#include "tools/gateway/links/consent.h"
+#include "tools/gateway/links/links.h"
+#include "tools/gateway/office/approvals.h"
+#include "tools/gateway/office/audit.h"
+#include "tools/gateway/office/cases.h"
+#include "tools/gateway/support/people.h"
+#include "tools/gateway/users/login_changes.h"
+#include "tools/gateway/users/phones.h"
+#include "tools/gateway/wallet/wallet.h"
+
+#include <functional>
+#include <vector>
+
+namespace tanji::gateway {
+namespace {
+
+// Withdraws one link, or all if `only` is empty, and returns how many. It needs approval, because
+// providers then delete the unsent rides.
+std::size_t withdraw_links_of(
+    Gateway& gateway, const Call& call, const std::string& account, const std::string& only
+) {
+    std::vector<std::string> ids;
+    for (const Row& link : gateway.db().all(
+             "SELECT id FROM user_links WHERE account = $1 AND $2 IN ('', id) "
+             "AND COALESCE(reason, '') NOT IN ('user', 'renewed', 'closed') ORDER BY id",
+             {account, only}
+         )) {
+        ids.push_back(link.text("id"));
+    }
+    if (!ids.empty()) {
+        const Json preview = json_object({{"links", ids}});
+        need_approval(
+            gateway, call, {.kind = "consent_withdrawal", .preview = preview, .account = account}
+        );
+    }
+    for (const std::string& id : ids) {
+        withdraw_link(gateway, id);
+    }
+    return ids.size();
+}
+
+Json record_withdrawal(Gateway& gateway, Call& call) {
+    const std::string account = person_in_path(gateway, call).account;
+    FieldReader in = call.fields();
+    const std::string consent = in.word("consent", {"phone", "pooling", "links"});
+    const std::string link =
+        consent == "links" && in.has("link") ? in.hex("link", link_id_digits) : "";
+    in.finish();
+    std::size_t ended = 0;
+    gateway.db().transaction([&] {
+        NewMessage message{
+            .kind = "withdrawn", .account = account, .author = call.staff.value().number
+        };
+        if (consent == "phone") {
+            cancel_rebinding(gateway, account);  // it rests on the number
+            ended = delete_phone(gateway, account) ? 1 : 0;
+            message.text =
+                tr("Customer service has deleted your phone number. If you did not ask for this, "
+                   "contact us");
+        } else if (consent == "pooling") {
+            ended = withdraw_pooling(gateway.db(), account) ? 1 : 0;
+            message.text =
+                tr("Customer service has ended the pooling of your credits. If you did not ask for "
+                   "this, contact us");
+        } else {
+            ended = withdraw_links_of(gateway, call, account, link);
+            message.text =
+                tr("Customer service has unlinked your card or meter. If you did not ask for this, "
+                   "contact us");
+        }
+        audit_details(gateway, call, fmt::format("{}={}", consent, ended));
+        if (ended > 0) {
+            add_message(gateway, message);
+        }
+    });
+    return json_object({});
+}
+
+Json show_closure_balances(Gateway& gateway, Call& call) {
+    const JsonValue view =
+        gateway.node().read("/v1/accounts/" + person_in_path(gateway, call).account);
+    need(
+        list_of(view, "keys").empty(),
+        409,
+        "account_has_keys",
+        tr("This account already has a phone. Its holder recovers it by logging in")
+    );
+    Amount points = 0;
+    for (const JsonValue& each : list_of(view, "points")) {
+        points += amount_of(each, "available") + amount_of(each, "pending");
+    }
+    std::vector<Json> credits;
+    for (const JsonValue& each : list_of(view, "credits")) {
+        if (const Amount grams = amount_of(each, "held"); grams > 0) {
+            credits.push_back(json_object({{"class", text_of(each, "class")}, {"grams", grams}}));
+        }
+    }
+    return json_object(
+        {{"points", points}, {"credits", credits}, {"has_orders", !list_of(view, "holds").empty()}}
+    );
+}
+
+}  // namespace
+
+void add_privacy_requests(Gateway& gateway) {
+    gateway.office_route(
+        "POST /v1/people/{account}/withdrawal",
+        staff_role::clerk | staff_role::manager,
+        std::bind_front(record_withdrawal, std::ref(gateway))
+    );
+    gateway.office_route(
+        "GET /v1/people/{account}/closure",
+        staff_role::manager,
+        std::bind_front(show_closure_balances, std::ref(gateway))
+    );
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,24 @@
+#include "tools/gateway/users/freezes.h"
+
+namespace tanji::gateway {
+
+void need_unfrozen(const std::optional<client::AccountView>& account) {
+    need(
+        !account || account->state != "frozen",
+        409,
+        "account_frozen",
+        tr("You cannot change this while your account is frozen. Customer service can help")
+    );
+}
+
+void need_right_to_withdraw(Gateway& gateway, const Call& call, const User& user) {
+    if (call.key != nullptr) {
+        return;
+    }
+    const std::string login = session_of(gateway, call.bearer).login;
+    if (login.empty() || login != user.login) {
+        need_unfrozen(read_account(gateway, user.account));
+    }
+}
+
+}  // namespace tanji::gateway

@@ -1,0 +1,18 @@
+// What a frozen account may not do at the gateway. A freeze means that a thief may have its key.
+// Each check reads the ledger, so it covers every freeze, and sessions that began before it.
+// Reading, recovery, help and cancelling a rebinding need no check.
+
+#pragma once
+
+#include "tools/gateway/users/users.h"
+
+namespace tanji::gateway {
+
+// Throws 409 `account_frozen`. The argument is what read_account() has returned.
+void need_unfrozen(const std::optional<client::AccountView>& account);
+
+// The same for the withdrawal of a consent, which the first login and the counter may always make.
+// REQUIRES: outside a transaction.
+void need_right_to_withdraw(Gateway& gateway, const Call& call, const User& user);
+
+}  // namespace tanji::gateway
