@@ -1,8 +1,8 @@
 #include "tools/gateway/core/gateway.h"
 
 #include "ledger/base/text.h"
-#include "tools/gateway/core/daily_limits.h"
 #include "tools/gateway/core/alarms.h"
+#include "tools/gateway/core/daily_limits.h"
 #include "tools/gateway/core/database_watch.h"
 #include "tools/gateway/core/ledger_watch.h"
 #include "tools/gateway/core/recovery.h"
