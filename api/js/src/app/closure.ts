@@ -26,8 +26,7 @@ export function closureCalls(context: Context, erase: () => Promise<number>) {
 
   async function emptyAndClose(home: Home): Promise<void> {
     const obstacle = obstacleOf(home);
-    if (obstacle)
-      throw refuse({ code: 'forbidden', detail: obstacle.en, detail_zh: obstacle.zh });
+    if (obstacle) throw refuse({ code: 'forbidden', detail: obstacle.en, detail_zh: obstacle.zh });
     await save(() => ({ isLeaving: true }));
     for (const { redemption } of home.holds) {
       await wallet.cancel(redemption).catch(nullIf('redemption_state', 'reservation_expired'));
