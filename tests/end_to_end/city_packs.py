@@ -2,17 +2,22 @@
 """The packs of Wuhan and Shanghai, from a plan to points: tests/end_to_end/city_packs.py PROGRAMS
 
 The expected points are computed here from the published figures, without the packs.
+The cities also play the recipes of docs/reference/grants.md and claims.md.
 """
 import contextlib
 import datetime
 import hashlib
 import json
 import os
+import re
+import shutil
+import sqlite3
 import struct
 import subprocess
 import sys
 import tempfile
 import time
+import tomllib
 import urllib.error
 import urllib.request
 import uuid
@@ -21,12 +26,13 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 PACKS = HERE / "../../packs"
-PORT = int(subprocess.check_output([sys.executable, HERE / "ports.py", "30"]))
+PORT = int(subprocess.check_output([sys.executable, HERE / "ports.py", "70"]))
 PATIENCE_S = 600
 # The programs' clock is in June, so that no ride meets the end of a month or year.
 YEAR = (datetime.date.today() + datetime.timedelta(days=240)).year
 NOW = datetime.datetime.fromisoformat(f"{YEAR}-06-20T10:00:00+08:00")
 FIRST_DAY, DAY = f"{YEAR}-06-01", f"{YEAR}-06-18"
+SOLAR = f"sh-ph:solar-shanghai@1:310000:{YEAR}"
 
 
 def tanji(words, *says, status=0):
@@ -48,33 +54,59 @@ def digest(file):
     return hashlib.sha256(Path(file).read_bytes()).hexdigest()
 
 
-class Consortium:
-    """One node, a verifier, and providers whose plan settings are given by member."""
+def recipe(page: str, heading: str, values: dict[str, str]) -> list[str]:
+    """The code blocks of a section, which the Chinese page must have too, with their placeholders filled."""
+    english, chinese = ((HERE / "../../docs" / each / "reference" / page).read_text() for each in ("", "zh"))
+    blocks = re.findall(r"```\w+\n(.*?)```", english.split(f"# {heading}\n")[1].split("\n#")[0], re.S)
+    assert blocks and all(block in chinese for block in blocks), heading
+    return [re.sub("|".join(values), lambda found: values[found[0]], block) for block in blocks]
 
-    def __init__(self, terms, providers):
-        self.ports = {member: PORT + 3 * n for n, member in enumerate(["city", "certco", *providers])}
-        roles = {"city": f'roles = ["registrar", "programme", "operator"], node = "127.0.0.1:{PORT + 1}"',
+
+def play(block: str, **keys: str) -> str:
+    """Runs commands, and confirms them. `keys` names the member behind each key file."""
+    for name, member in keys.items():
+        block = block.replace(f"{name}.pem", f"{member}/member/{member}.key")
+    block = re.sub(r"(?m)^tanji (?!key|grant|verify).*", r"\g<0> --yes", block.replace("\\\n", ""))
+    done = subprocess.run(["sh", "-exc", block], stdin=subprocess.DEVNULL, capture_output=True, text=True)
+    assert done.returncode == 0, done.stdout + done.stderr
+    return done.stdout
+
+
+class Consortium:
+    """One node, a verifier, and providers whose plan settings are given by member. `others` add their roles."""
+
+    def __init__(self, terms, providers, others, first_port=PORT):
+        self.ports = {member: first_port + 3 * n for n, member in enumerate(["city", "certco", *providers, *others])}
+        self.node = f"http://127.0.0.1:{first_port}"
+        roles = {"city": f'roles = ["registrar", "programme", "operator"], node = "127.0.0.1:{first_port + 1}", '
+                         'grant_yuan_day = 50, grant_yuan_month = 500',
+                 **others,
                  "certco": 'roles = ["verifier"]',
                  **{member: f'roles = ["provider"], {more}' for member, more in providers.items()}}
         members = "".join(f'{slug} = {{ name_en = "{slug}", name_zh = "{slug}", port = {port}, {roles[slug]} }}\n'
                           for slug, port in self.ports.items())
-        Path("plan.toml").write_text('name_en = "Trial"\nname_zh = "试点"\norigin = "log.example/trial"\n'
+        Path("plan.toml").write_text('name_en = "Trial"\nname_zh = "试点"\n'
+                                     f'origin = "log.example/{first_port}"\n'
                                      f'yuan_per_tonne = 100\nissuance = "immediate"\n{terms}\n[members]\n{members}')
 
     @contextlib.contextmanager
     def launched(self):
+        os.environ["TANJI_NODE"] = self.node
         for member in self.ports:
             tanji(f"found join {member}.invitation.json --member {member} --dir {member}")
         tanji("found assemble " + " ".join(f"{member}.reply.json" for member in self.ports))
         for member in self.ports:
             tanji(f"found approve founding.json --yes --dir {member}")
+        settings = Path("city/gateway/gateway.toml")
+        settings.write_text(settings.read_text().replace("[grants]", "[grants]\nsingle_seconds = 0\nlist_seconds = 0"))
+        gateways = [member for member in self.ports if Path(member, "gateway").exists()]
         commands = ["tanjid start -c city/node.toml --set rate.ip=[0,0]"]
-        commands += [f"tanji-gateway run -c {member}/gateway/gateway.toml" for member in self.ports]
+        commands += [f"tanji-gateway run -c {member}/gateway/gateway.toml" for member in gateways]
         with open("programs.log", "w") as log:
             programs = [subprocess.Popen(each.split(), stdout=log, stderr=log) for each in commands]
         try:
             tanji(f"found launch --timeout {PATIENCE_S} " + " ".join(f"{each}.approval.json" for each in self.ports))
-            for member in self.ports:
+            for member in gateways:
                 until(lambda: self.is_ready(member), f"the gateway of {member} is ready")
             person = {"user": "rider", "over_14": True, "policy": digest("city/gateway/privacy-policy.txt")}
             self.account = self.call("city", "/v1/users", person)["account"]
@@ -128,16 +160,99 @@ def deliver(provider, name, text):
     Path(name).rename(f"{provider}/inbox/{name}")
 
 
+def purchases(city: Consortium) -> int:
+    city.link("meals", card="5510004471")
+    assert "rides" not in Path("meals/gateway/consent.txt").read_text()
+    deliver("meals", "orders.csv", "会员号,订单编号,付款时间,订单状态,餐具份数\n" + "".join(
+        f"5510004471,N{hour},{DAY} {hour}:05:11,交易成功,0\n" for hour in (10, 12, 14, 16)))
+    return int(3 * Fraction("15.9"))
+
+
+def grants(city: Consortium, grams: int) -> None:
+    values = {"ACCOUNT": city.account, "TIME": f"{DAY}T09:00:00+08:00", "2027": str(YEAR)}
+    [bills] = recipe("grants.md", "Reward online bills and quizzes", values)
+    query, prize = recipe("grants.md", "A monthly prize for the top savers", values)
+    until(lambda: city.call("city", "/v1/users/rider")["lifetime_grams"] == grams, "the operator has counted")
+    with contextlib.closing(sqlite3.connect("file:city/gateway/gateway.sqlite?mode=ro", uri=True)) as database:
+        assert database.execute(query).fetchall() == [(city.account,)]
+    for result in ("accepted", "known"):
+        for body in (bills, prize):
+            assert set(city.call("city", "/v1/grants", json.loads(body))["results"]) == {result}
+    city.expect_points(grams + 100 + 20 + 5000)
+    assert city.call("city", "/v1/users/rider")["lifetime_grams"] == grams
+
+
+def two_apps(city: Consortium) -> None:
+    def settings(member: str) -> dict:
+        return tomllib.loads(Path(member, "gateway/gateway.toml").read_text())
+    for own, other in (("city", "beta"), ("beta", "city")):
+        assert settings(own)["wallet"]["providers"] == {"solar": f"https://solar.example/?a=1&wallet={own}#link"}
+        assert settings(own)["wallet"]["others"] == {other: f"http://127.0.0.1:{city.ports[other] + 10}"}
+
+
+def firm_earns_and_sells(city: Consortium) -> None:
+    venue = uuid.uuid4().hex
+    values = {"VENUE": venue, "CLASS": SOLAR, " 1t": " 2t", "--to shop": "--to grid",
+              "EVENT_KEY": str(next(Path("solar/gateway/event-keys").glob(f"*{YEAR}*")))}
+    [earn] = recipe("claims.md", "Earn from a firm's meter", values)
+    Path("salt.hex").write_text(os.urandom(32).hex())
+    Path("days.csv").write_text("户号,发电表号,日期,发电量(千瓦时),装机容量(千瓦),其他申报\n" + "".join(
+        f"3100003,PV3,{YEAR}-06-{day},900,300,无\n" for day in range(10, 16)))
+    Path("firms.csv").write_text(f"card,account\n3100003,{venue}\n")
+    Path("verifier.token").write_text(tanji("grant certco --key certco/gateway/gateway.key"))
+    play(earn, wallet="beta", utility="solar", verifier="certco")
+    words = re.search("import .*--key", earn.replace("\\\n", ""))[0] + " solar/member/solar.key --yes"
+    tanji(words.replace("--only-cards", "--cards"), "gateway_strict", status=2)
+    for other in (city.account, uuid.uuid4().hex):
+        Path("firms.csv").write_text(f"card,account\n3100003,{venue}\n3100001,{other}\n")
+        tanji(words, "gateway_strict", status=2)
+    play(recipe("claims.md", "A firm's own savings", values)[0], shop="grid", registry="city")
+    Path("venue.grant").write_text(tanji(f"grant {venue} --key firm.pem"))
+    [credits] = json.loads(tanji(f"show account {venue} --token-file venue.grant --json"))["credits"]
+    assert int(credits["held"]) == 6 * 900 * 420 - 2_000_000, credits
+
+
+def file_inventory() -> str:
+    Path("inventory.json").write_text(json.dumps({
+        "account": "metro", "title": "Office", "kind": "company", "region": "420100", "from": f"{YEAR}-01-01",
+        "to": f"{YEAR}-05-31", "people": None, "boundary": "office", "left_out": None, "cuts": [],
+        "verifier": "certco", "report": digest("plan.toml"), "replaces": None, "instruction": None,
+        "lines": [{"source": "power", "what": "Meter", "unit": "Wh", "amount": "20000000", "factor": "530600",
+                   "from": "national average, 2023"}]}))
+    filed = play("tanji inventory file inventory.json --key owner.pem --also-key verifier.pem",
+                 owner="metro", verifier="certco")
+    return re.search(r"([0-9a-f]{32})\s.*inventory\.file", filed)[1]
+
+
+def use_shanghai_credits(city: Consortium) -> None:
+    inventory = file_inventory()
+    retire, claim = recipe("claims.md", "Credits for another city's ledger",
+                           {"INVENTORY": inventory, "CLASS": SOLAR, "shop ": "grid "})
+    os.mkdir("shanghai")
+    with contextlib.chdir("shanghai"), shanghai():
+        retirement = re.search(r"([0-9a-f]{32})\s.*credit\.retire", play(retire, shop="grid"))[1]
+        shutil.copy("retired.json", "..")
+        shutil.copy("city/genesis.json", "../first-genesis.json")
+    os.environ["TANJI_NODE"] = city.node
+    said = play(claim.replace("RETIREMENT", retirement), owner="metro", verifier="certco")
+    print(said, tanji("verify retired.json --policy first-genesis.json"))
+    again = f"inventory credits {inventory} --registry SHPH --proof retired.json --key metro/member/metro.key --yes"
+    tanji(f"{again} --serials {retirement}-T3..{retirement}-T9", "signatures_insufficient", status=1)
+    tanji(f"{again} --serials {retirement}-T1..{retirement}-T2 --also-key certco/member/certco.key",
+          "code_claimed", status=1)
+
+
 def wuhan():
     city = Consortium('''city = "武汉市"
 scheme = "wh-ph"
-factors = ["factors-wuhan", "factors", "factors-grids"]
-methodologies = ["metro-wuhan", "bus-wuhan", "shared-bike-wuhan"]
+factors = ["factors-wuhan", "factors", "factors-grids", "factors-purchases"]
+methodologies = ["metro-wuhan", "bus-wuhan", "shared-bike-wuhan", "no-cutlery"]
 accept_risks = ["few-voters", "no-anchor"]''', {
         "metro": 'carrier = "WHM", methodology = "metro-wuhan", map = "metro-trips"',
         "bus": 'carrier = "WHB", methodology = "bus-wuhan"',  # with the map that its gateway proposes
         "bike": 'carrier = "BIKE", methodology = "shared-bike-wuhan", map = "shared-bikes"',
-    })
+        "meals": 'carrier = "MEALS", methodology = "no-cutlery", map = "takeaway-orders"',
+    }, {})
     tanji("found invite", "metro-wuhan@1: a typical ride of 12 km saves 940 g, and costs 0.094.",
           "bus-wuhan@1: its first example saves 212 g", "if each reaches every cap")
     with city.launched():
@@ -165,19 +280,25 @@ accept_risks = ["few-voters", "no-anchor"]''', {
 8027110001,K2,{DAY} 18:10:02,{DAY} 18:19:30,1480
 """)
         bus, bicycle = int(3 * Fraction("212.5")), int(Fraction(2350 + 1480, 1000) * Fraction("93.3"))
-        city.expect_points(metro + bus + bicycle)
+        grams = metro + bus + bicycle + purchases(city)
+        city.expect_points(grams)
+        grants(city, grams)
+        use_shanghai_credits(city)
 
 
+@contextlib.contextmanager
 def shanghai():
+    """Runs until the caller has used the firm's credits."""
     terms = '''city = "上海市"
 scheme = "sh-ph"
 factors = ["factors-shanghai", "factors", "factors-2", "factors-3", "factors-4"OWN]
 methodologies = ["solar-shanghai", "household-electricity", "household-electricity-2", "household-electricity-3",
                  "household-electricity-4"]
 accept_risks = ["few-voters", "no-anchor", "no-caps"]'''
-    providers = {"solar": 'carrier = "SGCC", methodology = "solar-shanghai", map = "solar-daily"',
+    providers = {"solar": 'carrier = "SGCC", methodology = "solar-shanghai", map = "solar-daily", '
+                          'link_page = "https://solar.example/?a=1#link"',
                  "grid": 'methodology = "household-electricity", map = "state-grid-daily"'}
-    Consortium(terms.replace("OWN", ""), providers)
+    Consortium(terms.replace("OWN", ""), providers, {})
     tanji("found invite", "household-electricity@4", "city_average", "Supply a factor", status=2)
 
     own = json.loads((PACKS / "factors-4.json").read_text())
@@ -188,7 +309,7 @@ accept_risks = ["few-voters", "no-anchor", "no-caps"]'''
         "unit": "Wh", "value": "9000", "rounded": "exact", "gas": "CO2", "published": "9 kWh a day",
         "valid_from": None, "valid_to": None, "source": "own", "status": "platform-rule"})
     Path("own.json").write_text(json.dumps(own))
-    city = Consortium(terms.replace("OWN", ', "own.json"'), providers)
+    city = Consortium(terms.replace("OWN", ', "own.json"'), providers, {"beta": 'roles = ["operator"]'}, PORT + 35)
     tanji("found invite")
     with city.launched():
         city.link("solar", meter="3100001")
@@ -208,6 +329,9 @@ accept_risks = ["few-voters", "no-anchor", "no-caps"]'''
         days = [{"day": f"{YEAR}06{9 + n:02}", "dayElePq": kwh} for n, kwh in enumerate(["7"] * 9 + ["0.8"] * 2)]
         deliver("grid", "days.json", json.dumps({"userInfo": {"consNo_dst": "3100002"}, "dayList": days}))
         city.expect_points(solar + 2 * (9 - 7) * 550)  # the eastern grid in 2023
+        two_apps(city)
+        firm_earns_and_sells(city)
+        yield
 
         subprocess.run("tanji-gateway init --member certco --out later".split(), check=True, capture_output=True)
         for folder in ("later", "certco/gateway"):
@@ -222,13 +346,9 @@ with tempfile.TemporaryDirectory() as work:
     os.environ["PATH"] = f"{Path(sys.argv[1]).resolve()}:{os.environ['PATH']}"
     subprocess.run(["cc", "-shared", "-fPIC", "-o", f"{work}/clock.so", HERE / "chaos_clock.c", "-ldl"], check=True)
     Path(work, "clock").write_bytes(struct.pack("<q", int(NOW.timestamp() - time.time()) * 10**9))
-    os.environ.update(TANJI_NODE=f"http://127.0.0.1:{PORT}", LD_PRELOAD=f"{work}/clock.so",
-                      TANJI_TEST_CLOCK=f"{work}/clock")
+    os.environ.update(LD_PRELOAD=f"{work}/clock.so", TANJI_TEST_CLOCK=f"{work}/clock")
     os.umask(0o077)
-    for story in (wuhan, shanghai):
-        home = f"{work}/{story.__name__}"
-        os.mkdir(home)
-        os.environ.update(HOME=home, XDG_CONFIG_HOME=home, XDG_STATE_HOME=home)
-        with contextlib.chdir(home):
-            story()
+    os.environ.update(HOME=work, XDG_CONFIG_HOME=work, XDG_STATE_HOME=work)
+    with contextlib.chdir(work):
+        wuhan()
 print("city packs: ok")

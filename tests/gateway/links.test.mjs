@@ -54,7 +54,9 @@ describe('links', () => {
     assert.match(ticket, /^metro\.[0-9a-f]{32}$/);
     assert.ok(Math.abs(expires_at - seconds() - 600) < 120);
     const shown = { provider: 'metro', kind: 'card', hint: card.slice(-4), text: consentText, terms: sha256(consentText), first_day: null };
-    assert.deepEqual((await li.ask('/links/preview', { ticket })).body, shown);
+    const { activity, ...preview } = (await li.ask('/links/preview', { ticket })).body;
+    assert.deepEqual(preview, shown);
+    assert.match(activity.zh, /地铁/);
     assert.deepEqual(await results(ride(card, 3000)), ['not_linked']);
 
     const consent = await li.consent(ticket);
@@ -118,7 +120,7 @@ describe('links', () => {
     }
   });
 
-  test("a card's next holder ends the older link, and earns only later rides", async () => {
+  test("a card's next holder ends the older link, which keeps the earlier rides", async () => {
     await li.link('metro');
     const [card, older] = [li.cards.metro, li.links.metro];
     const [issued, before] = [ride(card, 12_000), await li.points()];
@@ -129,14 +131,23 @@ describe('links', () => {
     assert.deepEqual(await results(unsent), ['accepted']);
     await city.advance(60);
 
+    const ticket = await ticketFor('metro', card);
+    const movesFor = async (me) => (await me.ask('/links/preview', { ticket })).body.moves;
+    assert.deepEqual([await movesFor(li), await movesFor(wang)], [undefined, true]);
     await wang.link('metro', card);
     assert.equal((await hookOf('wallet', 'link.ended', older)).reason, 'replaced');
     assert.deepEqual(await hookOf('metro', 'link.ended', older), { link: older, reason: 'replaced' });
     assert.equal((await li.ask()).body.links.find(({ id }) => id === older).reason, 'replaced');
-    assert.deepEqual(await results(unsent, late, ride(card, 6000)), ['not_linked', 'not_linked', 'accepted']);
+    assert.deepEqual(await results(unsent, late, ride(card, 6000)), ['known', 'accepted', 'accepted']);
     await results(issued);
     await settle();
-    assert.deepEqual([(await li.points()) - before, await wang.points()], [560, 280]);
+    assert.deepEqual([(await li.points()) - before, await wang.points()], [1120, 280]);
+
+    const cover = async () => (await metro.sql(`SELECT covers_until FROM links WHERE id = '${older}'`))[0].covers_until;
+    assert.equal((await li.ask(`/links/${older}`)).body.rides.covers_until, Number(await cover()));
+    await li.ask(`/links/${older}/end`, {});
+    await until(async () => (await cover()) === null);
+    assert.deepEqual(await results(ride(card, 1000, Date.now() - 1_200_000)), ['not_linked']);
     const earlier = await metro.post('/v1/link-tickets', { card, first_day: dayText(Date.now()) });
     assert.equal(refusal(earlier), '409 first_day_taken');
   });

@@ -36,6 +36,8 @@ const std::vector<std::string> shipped = {
     "metro-wuhan",
     "shared-bike-wuhan",
     "solar-shanghai",
+    "no-cutlery",
+    "own-bag-wuhan",
     "household-electricity-4",
 };
 const std::vector<std::string> shipped_programmes = {"city-points", "green-points", "ride-points"};
@@ -45,6 +47,9 @@ FactorSet factors_for(const std::string& methodology) {
     const std::string place = methodology.substr(methodology.rfind('-') + 1);
     const bool has_own = place == "gb" || place == "wuhan" || place == "shanghai";
     std::string text = read_file(packs() / ("factors-" + (has_own ? place : "4") + ".json"));
+    if (methodology == "no-cutlery" || methodology == "own-bag-wuhan") {
+        text = read_file(packs() / "factors-purchases.json");
+    }
     if (methodology == "household-electricity-4") {
         text.insert(
             text.find(R"({"row":"sz-metro")"),
@@ -76,7 +81,7 @@ TEST(Packs, EveryShippedDocumentIsListedHere) {
     expected.insert(shipped_programmes.begin(), shipped_programmes.end());
     expected.insert({"factors", "factors-2", "factors-3", "factors-4", "factors-gb", "factors-gb-2"}
     );
-    expected.insert({"factors-grids", "factors-shanghai", "factors-wuhan"});
+    expected.insert({"factors-grids", "factors-purchases", "factors-shanghai", "factors-wuhan"});
     EXPECT_EQ(found, expected);
 }
 

@@ -59,6 +59,10 @@ export interface LinkTerms {
   first_day: string | null;
   /** The consent resumes a lost link. Show this day instead of `first_day`. */
   resumes_from?: string;
+  /** The titles of the methodologies that the consent covers. */
+  activity?: Bilingual;
+  /** The consent ends another account's link. That account keeps its points and the earlier records. */
+  moves?: boolean;
 }
 
 /** Times are Unix seconds. */

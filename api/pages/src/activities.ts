@@ -61,6 +61,18 @@ const activities: Activity[] = [
     counted: ['次电动车充电', 'charge of an electric car', 'charges of electric cars'],
   },
   {
+    in: /own-bag/,
+    way: ['自备购物袋', 'Own bag'],
+    by: ['自备购物袋', 'with their own bags'],
+    counted: ['次自备购物袋', 'purchase without a new bag', 'purchases without a new bag'],
+  },
+  {
+    in: /no-cutlery/,
+    way: ['无需餐具', 'No cutlery'],
+    by: ['点外卖不要餐具', 'by declining cutlery'],
+    counted: ['笔无需餐具订单', 'order without cutlery', 'orders without cutlery'],
+  },
+  {
     in: /invoice/,
     way: ['电子发票', 'Electronic invoices'],
     by: ['用电子发票', 'with electronic invoices'],

@@ -105,6 +105,14 @@ Json preview_link(Gateway& gateway, const User& user, const Call& call) {
         const std::string first_day = text_of(details, "first_day");
         preview.add("resumes_from", first_day.empty() ? day : std::min(day, first_day));
     }
+    if (flag_of(details, "linked") && !(former && former->is_null("reason"))) {
+        preview.add("moves", true);
+    }
+    if (const JsonValue& title = member_of(details, "activity"); !title.is_null()) {
+        preview.add(
+            "activity", json_object({{"zh", text_of(title, "zh")}, {"en", text_of(title, "en")}})
+        );
+    }
     return preview;
 }
 
@@ -287,7 +295,7 @@ Json user_link_status(Gateway& gateway, const User& user, const Call& call, bool
     Row link = link_in_path(gateway, user, call);
     const std::string id = link.text("id");
     Json rides = nullptr;
-    if (link.is_null("ended") || link.text("reason") == "provider") {
+    if (link.is_null("ended") || may_keep_cover(link.text("reason"))) {
         const std::string& peer = link.text("peer");
         const Json request = json_object({{"link", id}, {"days", wants_days}});
         const Answer status = wants_days
@@ -455,8 +463,8 @@ void tell_holder_of_ending(Gateway& gateway, const std::string& id, std::string_
                hint);
     } else if (reason == "replaced") {
         message.text =
-            tr("Your card or meter ending in {} is now linked to another account. If you did not "
-               "ask for this, contact support",
+            tr("Your card or meter ending in {} is now linked to another account. Its earlier "
+               "records still earn points here. If you did not ask for this, contact support",
                hint);
     } else {
         return;
@@ -491,10 +499,11 @@ StoredEnding store_operator_ending(Database& db, const std::string& id, std::str
         {id, now(), reason}
     );
     const bool was_live = link.has_value();
-    if (!was_live && reason != "provider") {
+    if (!was_live && !may_keep_cover(reason)) {
         link = db.one(
             "UPDATE user_links SET changed = $2, reason = $3"
-            " WHERE id = $1 AND (reason = 'provider' OR (reason IN ('lost', 'account_unknown')"
+            " WHERE id = $1 AND (reason IN ('provider', 'replaced')"
+            " OR (reason IN ('lost', 'account_unknown')"
             " AND $3 IN ('user', 'renewed'))) RETURNING id, peer, account",
             {id, now(), reason}
         );
@@ -508,8 +517,8 @@ void withdraw_link(Gateway& gateway, const std::string& id) {
 
 void end_links_of(Gateway& gateway, std::string_view account) {
     for (const Row& link : gateway.db().all(
-             "SELECT id FROM user_links WHERE account = $1 AND (ended IS NULL OR reason = "
-             "'provider')",
+             "SELECT id FROM user_links WHERE account = $1 AND (ended IS NULL OR reason IN "
+             "('provider', 'replaced'))",
              {account}
          )) {
         end_link(gateway, LinkSide::wallet, link.text("id"), "closed");

@@ -79,6 +79,10 @@ std::vector<Row> links_of_card(Database& db, const std::string& card) {
     );
 }
 
+bool has_live_link(Database& db, const std::string& card) {
+    return db.one("SELECT id FROM links WHERE card = $1 AND ended IS NULL", {card}).has_value();
+}
+
 // Whether the link has ended without a decision to stop counting the card's rides.
 bool is_continuable(const Row& link) {
     return is_interruption(link.text("reason")) || link.text("reason") == "renewed";
@@ -117,9 +121,8 @@ Json issue_ticket(Gateway& gateway, Call& call) {
     const std::string link = link_of_ticket(ticket);
     const TimeS expires = now() + ticket_life_s;
     gateway.db().transaction([&] {
-        const char* const live_link = "SELECT id FROM links WHERE card = $1 AND ended IS NULL";
         need(
-            !call.staff || !gateway.db().one(live_link, {digest}),
+            !call.staff || !has_live_link(gateway.db(), digest),
             409,
             "card_linked",
             tr("This number is already linked. Its holder can unlink it in their wallet. If they "
@@ -250,6 +253,8 @@ Json show_ticket(Gateway& gateway, const PeerCall& call) {
         {{"hint", ticket->text("hint")},
          {"first_day", or_null(ticket->text("first_day"))},
          {"kind", ticket->text("kind")},
+         {"linked", has_live_link(gateway.db(), ticket->text("card"))},
+         {"activity", gateway.state<SceneTerms>().title_of_scenes(ticket->text("scenes"))},
          {"text", gateway.state<SceneTerms>().text_of_scenes(ticket->text("scenes"))}}
     );
 }
@@ -339,6 +344,7 @@ void announce_link(
 
 // Makes the consent the live link of the ticket's card, and returns when it begins. If it continues
 // an older link, it takes over its rides, except the unsent ones of scenes that it lacks.
+// Another account keeps the rides that ended before.
 TimeS store_link(
     Gateway& gateway,
     const std::string& peer,
@@ -367,7 +373,12 @@ TimeS store_link(
         move_rides(db, older, id);
         end_link(gateway, LinkSide::provider, older, "renewed");
     } else if (!links.empty() && links.front().is_null("ended")) {
-        end_link(gateway, LinkSide::provider, links.front().text("id"), "replaced");
+        const std::string& older = links.front().text("id");
+        const TimeS until = std::min(start.since, now()) - 1;
+        db.run(
+            "UPDATE links SET covers_until = $2 WHERE id = $1 AND ended IS NULL", {older, until}
+        );
+        end_link(gateway, LinkSide::provider, older, "replaced");
     }
     const auto cards = db.all(
         "SELECT id FROM links WHERE account = $1 AND ended IS NULL AND kind = $2",
@@ -608,7 +619,7 @@ StoredEnding store_provider_ending(
         {id, now(), reason}
     );
     const bool was_live = link.has_value();
-    if (!was_live && reason != "provider") {
+    if (!was_live && !may_keep_cover(reason)) {
         link = gateway.db().one(
             "UPDATE links SET changed = $2, reason = $3, covers_until = NULL"
             " WHERE id = $1 AND (covers_until IS NOT NULL OR (reason IN ('lost', 'account_unknown')"

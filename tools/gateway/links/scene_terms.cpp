@@ -43,9 +43,10 @@ void SceneTerms::configure(Gateway& gateway) {
             std::string text = i > 0 && files[i] == files.front()
                                    ? scenes_.front().text
                                    : load_consent_text(gateway, files[i]);
-            const char* const kind =
-                setup.rules(gateway, scene.key)->is_of_meters() ? "meter" : "card";
-            scenes_.push_back({scene.name, scene.key, kind, std::move(text)});
+            const RideRulesPtr rules = setup.rules(gateway, scene.key);
+            const auto& title = rules->methodology.title;
+            const char* const kind = rules->is_of_meters() ? "meter" : "card";
+            scenes_.push_back({scene.name, scene.key, kind, std::move(text), {title.en, title.zh}});
             all += scene.key + ',';
         }
         if (text_of_scenes(all).size() > consent_text_bytes_max) {
@@ -82,6 +83,18 @@ std::string SceneTerms::text_of_scenes(const std::string& scenes) const {
         }
     }
     return text;
+}
+
+Json SceneTerms::title_of_scenes(const std::string& scenes) const {
+    std::string zh;
+    std::string en;
+    for (const Scene& scene : scenes_) {
+        if (scene.is_in(scenes) && !en.contains(scene.title.english)) {
+            zh += (zh.empty() ? "" : "、") + scene.title.chinese;
+            en += (en.empty() ? "" : "; ") + scene.title.english;
+        }
+    }
+    return json_object({{"zh", zh}, {"en", en}});
 }
 
 std::string SceneTerms::renewed_scenes(const std::string& scenes, const CardLink& older) const {

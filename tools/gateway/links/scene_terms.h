@@ -22,6 +22,8 @@ public:
     // kind, `card` or `meter`, and all others of the kind with the same text.
     std::string read_scenes(FieldReader& in, const std::string& kind) const;
     std::string text_of_scenes(const std::string& scenes) const;
+    // The titles of their methodologies, as `zh` and `en`.
+    Json title_of_scenes(const std::string& scenes) const;
     // The scenes of a link that renews `older`. Those that it adds begin now.
     std::string renewed_scenes(const std::string& scenes, const CardLink& older) const;
 
@@ -31,6 +33,7 @@ private:
         std::string key;
         std::string kind;
         std::string text;
+        Message title;
 
         bool is_in(const std::string& scenes) const { return scenes.contains(',' + key + ','); }
     };

@@ -31,6 +31,11 @@ inline bool is_interruption(std::string_view reason) {
     return reason == "lost" || reason == "account_unknown";
 }
 
+// Whether the holder's consent may still cover the rides before such an ending.
+inline bool may_keep_cover(std::string_view reason) {
+    return reason == "provider" || reason == "replaced";
+}
+
 // How many links one `consents` message may name.
 inline constexpr std::size_t consents_per_message = 100;
 

@@ -90,7 +90,13 @@ Part::Files first_ride_files(const JsonValue* section) {
     const tools::BuiltinMap* const map =
         section != nullptr ? tools::find_builtin_map(section->text_in("map")) : nullptr;
     const bool is_of_meters = map != nullptr && std::string_view(map->text).contains("\n[meter]");
-    Part::Files files{{"consent.txt", std::string(example_consent(is_of_meters))}};
+    const std::string methodology = section != nullptr ? section->text_in("methodology") : "";
+    const bool is_of_purchases =
+        methodology.starts_with("own-bag") || methodology.starts_with("no-cutlery");
+    const std::string consent(
+        is_of_purchases ? example_purchase_consent() : example_consent(is_of_meters)
+    );
+    Part::Files files{{"consent.txt", consent}};
     if (map == nullptr) {
         files.emplace_back("rides.toml", example_ride_map(section));
     }

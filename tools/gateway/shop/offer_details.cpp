@@ -95,9 +95,42 @@ bool is_signed_by_merchant(
            std::ranges::any_of(list_of(member.json, "keys"), has_signed);
 }
 
-Json take_signed_details(Gateway& gateway, const Call& call) {
+using WalletUrls = std::map<std::string, std::string>;  // by operator
+
+WalletUrls read_wallet_urls(Gateway& gateway, FieldReader in) {
+    WalletUrls wallets;
+    for (const std::string& name : in.names()) {
+        const std::string url = gateway.url(in, name);
+        wallets.emplace(name, url.substr(0, url.find_last_not_of('/') + 1));
+    }
+    return wallets;
+}
+
+void post_to_wallets(Gateway& gateway, const WalletUrls& wallets, const Json& body) {
+    api::ClientRequest request;
+    request.method = "POST";
+    request.fields = {{"Content-Type", "application/json"}};
+    request.body = body.text();
+    std::string failed;
+    for (const auto& [name, url] : wallets) {
+        if (const Answer answer = gateway.fetch(url + "/v1/offer-details", request); !answer.ok()) {
+            failed += (failed.empty() ? "" : ", ") + name;
+            failed += answer.code().empty() ? "" : " (" + answer.code() + ")";
+        }
+    }
+    need(
+        failed.empty(),
+        503,
+        "wallet_unavailable",
+        tr("these wallet gateways did not store the details: {}", failed)
+    );
+}
+
+// A till reaches only one operator, which forwards the details to the others.
+Json take_signed_details(Gateway& gateway, const Call& call, const WalletUrls& others) {
     FieldReader request = call.fields();
     const ledger::Envelope envelope = read_envelope_field(request);
+    const bool is_forwarded = request.boolean("forwarded", false);
     request.finish();
     const JsonValue payload = json_of(envelope.payload);
     FieldReader in(payload);
@@ -114,13 +147,17 @@ Json take_signed_details(Gateway& gateway, const Call& call) {
     if (std::abs(time - clock_ms()) > details_clock_skew_ms) {
         in.error("time", tr("is more than ten minutes off: check the device's clock"));
     }
-    return store_details(gateway, in, offer, time);
+    Json details = store_details(gateway, in, offer, time);
+    if (!is_forwarded) {
+        const Json body =
+            json_object({{"envelope", Json::raw(to_text(envelope))}, {"forwarded", true}});
+        post_to_wallets(gateway, others, body);
+    }
+    return details;
 }
 
 // Setting details is idempotent, so the caller's retry replaces the outbox.
-Json set_own_details(
-    Gateway& gateway, const Call& call, const std::map<std::string, std::string>& wallets
-) {
+Json set_own_details(Gateway& gateway, const Call& call, const WalletUrls& wallets) {
     need_command_type(gateway, "offer.revise");
     const std::string offer = offer_in_path(gateway, call);
     need_offer_role(call, [&] { return suits_coupons(read_offer(gateway, offer)); });
@@ -131,23 +168,7 @@ Json set_own_details(
     const std::string envelope = gateway.node().sign(
         {.payload_type = std::string(details_payload_type), .payload = payload.text()}
     );
-    api::ClientRequest request;
-    request.method = "POST";
-    request.fields = {{"Content-Type", "application/json"}};
-    request.body = json_object({{"envelope", Json::raw(envelope)}}).text();
-    std::string failed;
-    for (const auto& [name, url] : wallets) {
-        if (const Answer answer = gateway.fetch(url + "/v1/offer-details", request); !answer.ok()) {
-            failed += (failed.empty() ? "" : ", ") + name;
-            failed += answer.code().empty() ? "" : " (" + answer.code() + ")";
-        }
-    }
-    need(
-        failed.empty(),
-        503,
-        "wallet_unavailable",
-        tr("these wallet gateways did not store the details: {}", failed)
-    );
+    post_to_wallets(gateway, wallets, json_object({{"envelope", Json::raw(envelope)}}));
     return details;
 }
 
@@ -181,17 +202,15 @@ void add_offer_details(Gateway& gateway, FieldReader&) {
         });
     }
     if (gateway.has("wallet")) {
-        gateway.route("POST /v1/offer-details", anyone, [&gateway](const Call& call) {
-            return take_signed_details(gateway, call);
+        const WalletUrls others =
+            read_wallet_urls(gateway, gateway.section("wallet").object("others"));
+        gateway.route("POST /v1/offer-details", anyone, [&gateway, others](const Call& call) {
+            return take_signed_details(gateway, call, others);
         });
     }
     if (gateway.has("shop")) {
-        FieldReader in = gateway.section("shop").object("wallets");
-        std::map<std::string, std::string> wallets;
-        for (const std::string& name : in.names()) {
-            const std::string url = gateway.url(in, name);
-            wallets.emplace(name, url.substr(0, url.find_last_not_of('/') + 1));
-        }
+        const WalletUrls wallets =
+            read_wallet_urls(gateway, gateway.section("shop").object("wallets"));
         gateway.route(
             "POST /v1/offers/{offer}/details",
             "offers",

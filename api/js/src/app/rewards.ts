@@ -26,6 +26,8 @@ export interface Reward extends Shop {
   missingPoints: number;
   pointsAfter: number;
   stock: number | null;
+  /** Show this before a purchase. If the offer has terms that this wallet lacks, it says so. */
+  terms: Bilingual | null;
 }
 
 export interface Pickup {
@@ -44,6 +46,7 @@ export interface Pickup {
 }
 
 const offersPerRequest = 25;
+const termsMissing = { zh: '暂无法显示，请向商户咨询', en: 'Not available here: ask the shop' };
 
 const inBoth = (text: Partial<Bilingual> | null): Bilingual | null =>
   text && { zh: text.zh || text.en || '', en: text.en || text.zh || '' };
@@ -86,13 +89,15 @@ export function rewardCalls({ wallet, stored, save, fromGateway, memberName, lis
       const price = Number(offer.price);
       const { available = 0, shortfall = 0 } = { ...purseFor(offer) };
       const left = Number(available) - Number(shortfall) - price;
+      const details = found ? detailsOf(offer, found) : null;
       return {
         ...{ offer, title: offer.title, merchantName, price },
         missingPoints: Math.max(0, -left),
         pointsAfter: Math.max(0, left),
         stock: offer.stock && Number(offer.stock.remaining),
         holdSeconds: offer.hold_s_max,
-        details: found ? detailsOf(offer, found) : null,
+        details,
+        terms: details?.terms || (offer.terms === sha256Hex('') ? null : termsMissing),
       };
     };
     return Promise.all(offers.map(rewardOf));

@@ -1,6 +1,6 @@
 // Linking and unlinking cards and meters. The provider identifies one and hands over a ticket, as a QR code or by
 // returning to `#/wallet/link?ticket=…`. The holder then sees its last digits and signs the provider's consent text.
-import { isInterrupted } from '../../../js/src/app/overview.js';
+import { isInterrupted, mayShare } from '../../../js/src/app/overview.js';
 import { linkStatus } from '../../../js/src/app/help.js';
 import type { Link as Linked, LinkStatus, LinkTerms } from '../../../js/src/gateway.js';
 import { Camera } from '../parts/camera.js';
@@ -31,9 +31,12 @@ const ending = ({ kind, hint }: Kind & { hint: string }): string =>
 const iconOf = ({ kind }: Kind, name: Bilingual | undefined): IconName =>
   kind === 'meter' ? 'meter' : iconFor(name);
 
+const whyEnded = ({ reason }: Linked): string =>
+  reason === 'replaced' ? say('已被其他账户绑定', 'Now linked to another account') : say('服务方已解绑', 'Ended by the provider');
+
 /** What a link shares. */
 const sharedBy = ({ kind }: Kind): string =>
-  kind === 'meter' ? say('用电量', 'meter readings') : say('行程', 'trips');
+  kind === 'meter' ? say('用电量', 'meter readings') : say('记录', 'records');
 
 /** Why a ride or a meter's day earns nothing. Empty for outcomes that need no explanation. */
 function whyNoPoints(outcome: string): string {
@@ -43,7 +46,7 @@ function whyNoPoints(outcome: string): string {
     entry_missing: say('缺少进站记录', 'the entry is missing'),
     exit_missing: say('缺少出站记录', 'the exit is missing'),
     same_station: say('同站进出', 'entry and exit at one station'),
-    same_times: say('与另一行程时间重叠', 'overlaps another trip'),
+    same_times: say('与另一条记录时间重叠', 'overlaps another record'),
     too_fast: say('用时与里程不符', 'too fast for the distance'),
     blocked: say('目前无法入账', 'not accepted by the ledger'),
     too_late: say('已超过报送期限', 'reported too late'),
@@ -95,7 +98,7 @@ function Consent({
   >
     ${point(
       iconOf(terms, name),
-      ending(terms),
+      parts(titleOf(terms.activity), ending(terms)),
       firstDay
         ? say(
             `同步 ${dayName(firstDay)}起的${shared}`,
@@ -107,10 +110,13 @@ function Consent({
               `Check that it is yours. Only future ${shared} are shared`,
             )
           : say(
-              `请确认是您本人的卡，只同步绑定后结束的${shared}`,
+              `请确认是您本人的卡，只同步绑定后完成的${shared}`,
               `Check that it is yours. Only ${shared} that end after you link it are shared`,
             ),
     )}
+    ${terms.moves &&
+      point('phone', say('目前绑定在其他账户', 'Now linked to another account'),
+        say('同意后改绑到这里。此前的记录和积分留在原账户，不能合并', 'Agreeing moves it here. Earlier records and points stay there, and cannot be merged'))}
     ${!isEarning && notEarning()}
     ${isEarning &&
       terms.kind === 'meter' &&
@@ -290,7 +296,7 @@ function Unlink(shown: Asking & { link: Linked }): View {
     <dl class="w-facts">
       ${until &&
         fact(
-          say('服务方已解绑', 'The provider ended it'),
+          whyEnded(link),
           say(
             `${time(until * 1000)} 之前的${shared}仍会同步`,
             `Your ${shared} up to ${time(until * 1000)} are still shared`,
@@ -319,34 +325,21 @@ function Unlink(shown: Asking & { link: Linked }): View {
 }
 
 /**
- * Live links, and those that ended without the holder's wish and were not made again. One that its provider ended
- * may still cover earlier rides, so it stays until the holder withdraws the consent.
+ * Live links, and those that ended without the holder's wish and were not made again. One that its provider or
+ * another account ended may still cover earlier rides, so it stays until the holder withdraws the consent.
  */
 export function LinkedCards(shown: Shown): View {
   const names = useMembers();
   const [chosen, choose] = useState<Linked | null>(null);
   const all = shown.overview.me?.links ?? [];
-  const isNewest = (link: Linked): boolean =>
-    !all.some(({ provider, since }) => provider === link.provider && since > link.since);
-  const links = all.filter(
-    (link) =>
-      !link.ended ||
-      link.reason === 'provider' ||
-      isInterrupted(link) ||
-      (link.reason === 'replaced' && isNewest(link)),
-  );
+  const links = all.filter((link) => mayShare(link) || isInterrupted(link));
   const row = (link: Linked): View => {
-    const why =
-      link.reason === 'replaced'
-        ? say('已被其他账户绑定', 'Now linked to another account')
-        : say('已失效，请重新绑定', 'Ended: link it again');
-    const target =
-      link.ended && link.reason !== 'provider'
-        ? { href: to('wallet', 'link'), detail: why }
+    const target = isInterrupted(link)
+        ? { href: to('wallet', 'link'), detail: say('已失效，请重新绑定', 'Ended: link it again') }
         : {
             onClick: () => choose(link),
             'data-card': link.provider,
-            detail: link.ended && say('服务方已解绑', 'Ended by the provider'),
+            detail: link.ended && whyEnded(link),
           };
     const name = names.get(link.provider);
     return html`<${Row}

@@ -1,6 +1,5 @@
 // The rewards that points buy. `#/wallet/rewards/OFFER` opens an offer's terms, which come before any reservation.
 import type { Points, Reward } from '../../../js/src/app.js';
-import { sha256Hex } from '../../../js/src/hash.js';
 import { type PictureName, icon, picture, pictureFor } from '../parts/icons.js';
 import { Waiting, troubleOf } from '../parts/marks.js';
 import { told, useWork } from '../parts/work.js';
@@ -38,7 +37,7 @@ const lowCarbonTag = (): View => html`<span class="tag" data-low-carbon>
 </span>`;
 
 function Conditions({
-  reward: { offer, details, merchantName, holdSeconds },
+  reward: { offer, details, merchantName, holdSeconds, terms },
   now,
   isLowCarbon,
 }: {
@@ -55,10 +54,6 @@ function Conditions({
       day: say('每人每天', 'a day'),
       month: say('每人每月', 'a month'),
     }[limit.window];
-  const terms =
-    titleOf(details?.terms) ||
-    (offer.terms !== sha256Hex('') &&
-      say('暂无法显示，请向商户咨询', 'Not available here: ask the shop'));
   return html`<dl class="w-facts">
     ${fact(
       say('领取门店', 'Where'),
@@ -80,7 +75,7 @@ function Conditions({
     )}
     ${limit &&
       fact(say('限兑', 'Limit'), say(`${period} ${limit.units} 份`, `${limit.units} ${period}`))}
-    ${terms && fact(say('使用须知', 'Terms'), html`<span class="w-terms">${terms}</span>`)}
+    ${terms && fact(say('使用须知', 'Terms'), html`<span class="w-terms">${titleOf(terms)}</span>`)}
   </dl>`;
 }
 

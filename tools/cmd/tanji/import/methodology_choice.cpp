@@ -44,6 +44,8 @@ constexpr auto later_packs = std::to_array<std::string_view>({
     "household-electricity@4",
     "metro-shenzhen@2",
     "metro-wuhan@1",
+    "no-cutlery@1",
+    "own-bag-wuhan@1",
     "public-factors-core@4",
     "second-hand@2",
     "shared-bike-jjj@2",

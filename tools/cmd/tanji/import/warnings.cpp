@@ -2,9 +2,11 @@
 
 #include "ledger/base/rules.h"
 #include "tools/cmd/tanji/activities/row_list.h"
+#include "tools/cmd/tanji/command/delivery.h"
 #include "tools/cmd/tanji/import/queued_records.h"
 #include "tools/cmd/tanji/import/via_gateway.h"
 #include "tools/cmd/tanji/remote/credentials.h"
+#include "tools/lib/base/json_builder.h"
 #include "tools/lib/client/present_members.h"
 
 #include <ranges>
@@ -30,6 +32,18 @@ bool reports_through_gateway(Remote& remote, const std::string& provider) {
                return key.valid_at(ledger_now_ms()) &&
                       std::ranges::count(key.types, "activity.submit") > 0;
            });
+}
+
+// Venues cannot link a meter, so no gateway reports for them. Only its custodian may read an
+// account, but an unsigned dry run of an erasure answers `account_unknown` only for a venue.
+bool is_for_venues(Remote& remote, const ImportOptions& options, const ImportSetup& setup) {
+    const auto is_venue = [&](const UserId& account) {
+        const Json body = json_object({{"account", account.hex()}, {"instruction", nullptr}});
+        const auto unsigned_erasure = sign(compose("account.erase", *setup.facts, body.text()), {});
+        return simulate(remote, unsigned_erasure).code == "account_unknown";
+    };
+    return !options.only_cards.empty() && !is_released_format(options.format) &&
+           std::ranges::all_of(std::views::values(setup.rules.cards), is_venue);
 }
 
 }  // namespace
@@ -81,7 +95,8 @@ void ImportWarnings::look_around(
         return;
     }
     const bool has_gateway = have_service_keys(setup.facts->rules) && !options.demo &&
-                             reports_through_gateway(remote, provider);
+                             reports_through_gateway(remote, provider) &&
+                             !is_for_venues(remote, options, setup);
     // Only the importer can correct what it has sent.
     if (has_gateway && options.corrects.empty()) {
         stop_beside_strict_gateway(tool_, setup.facts->ledger, provider, setup.methodology->ref);
