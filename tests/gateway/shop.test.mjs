@@ -291,6 +291,17 @@ describe('shop', () => {
     }
   });
 
+  test("the operator forwards a till's details once, and reports a failure", async () => {
+    const details = { ledger: city.ledger, offer: await publish(), time: Date.now(), terms: { en: 'One' } };
+    const envelope = envelopeOf(city.key('shop'), 'application/vnd.tanji.offer-details+json', details);
+    const sendWith = async (other) => {
+      await wallet.restart({ wallet: { others: { other: other.url } } });
+      return wallet.post('/v1/offer-details', { envelope }, { as: null });
+    };
+    assert.equal(refusal(await sendWith(shop)), '503 wallet_unavailable');
+    assert.equal((await sendWith(wallet)).status, 200, 'a forwarded request is not forwarded again');
+  });
+
   test('the operator stores only the newest details, signed by a key that may revise the offer', async () => {
     const offer = await publish();
     const cashier = await city.addServiceKey('shop', `${shop.folder}/cashier.key`, ['redemption.confirm']);

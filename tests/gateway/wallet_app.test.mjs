@@ -313,6 +313,7 @@ describe('wallet app', () => {
     assert.deepEqual(await until(async () => (await coffeeOf(me)).details), details);
     me.line.alter = (url, { data }) => url.includes('offer-details') && data.forEach((each) => (each.terms = { en: 'Two cups' }));
     assert.deepEqual((await coffeeOf(me)).details, { ...details, terms: null });
+    assert.match((await coffeeOf(me)).terms.en, /ask the shop/);
   });
 
   test('on 2 January a gift takes round amounts of both years, and a double tap gives once', async () => {

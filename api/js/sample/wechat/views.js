@@ -19,13 +19,12 @@ function houseView({ month, lit, hollow }) {
 
 /** @param {import('tanji-kit/app').Reward | import('tanji-kit/app').Pickup} item */
 function shopView({ title, merchantName, details }) {
-  const { icon, address, hours, terms } = { ...details };
+  const { icon, address, hours } = { ...details };
   return {
     name: titleOf(title),
     merchant: titleOf(merchantName),
     icon: icon && icons.includes(icon) ? icon : 'gift',
     place: [address, hours].map(titleOf).filter(Boolean).join(' · '),
-    terms: titleOf(terms),
   };
 }
 
@@ -39,6 +38,7 @@ function rewardView(reward) {
     ...shopView(reward),
     offer,
     refundDays,
+    terms: titleOf(reward.terms),
     price: numberOf(reward.price),
     after: numberOf(reward.pointsAfter),
     hold: durationOf(reward.holdSeconds),

@@ -1,6 +1,6 @@
 // Linking and unlinking cards and meters. The provider identifies one and hands over a ticket, as a QR code or by
 // returning to `#/wallet/link?ticket=…`. The holder then sees its last digits and signs the provider's consent text.
-import { isInterrupted, mayShare } from '../../../js/src/app/overview.js';
+import { isInterrupted } from '../../../js/src/app/overview.js';
 import { linkStatus } from '../../../js/src/app/help.js';
 import type { Link as Linked, LinkStatus, LinkTerms } from '../../../js/src/gateway.js';
 import { Camera } from '../parts/camera.js';
@@ -32,7 +32,9 @@ const iconOf = ({ kind }: Kind, name: Bilingual | undefined): IconName =>
   kind === 'meter' ? 'meter' : iconFor(name);
 
 const whyEnded = ({ reason }: Linked): string =>
-  reason === 'replaced' ? say('已被其他账户绑定', 'Now linked to another account') : say('服务方已解绑', 'Ended by the provider');
+  reason === 'replaced'
+    ? say('已被其他账户绑定', 'Now linked to another account')
+    : say('服务方已解绑', 'Ended by the provider');
 
 /** What a link shares. */
 const sharedBy = ({ kind }: Kind): string =>
@@ -332,15 +334,21 @@ export function LinkedCards(shown: Shown): View {
   const names = useMembers();
   const [chosen, choose] = useState<Linked | null>(null);
   const all = shown.overview.me?.links ?? [];
-  const links = all.filter((link) => mayShare(link) || isInterrupted(link));
+  const links = all.filter(
+    (link) =>
+      !link.ended ||
+      link.reason === 'provider' ||
+      link.reason === 'replaced' ||
+      isInterrupted(link),
+  );
   const row = (link: Linked): View => {
     const target = isInterrupted(link)
-        ? { href: to('wallet', 'link'), detail: say('已失效，请重新绑定', 'Ended: link it again') }
-        : {
-            onClick: () => choose(link),
-            'data-card': link.provider,
-            detail: link.ended && whyEnded(link),
-          };
+      ? { href: to('wallet', 'link'), detail: say('已失效，请重新绑定', 'Ended: link it again') }
+      : {
+          onClick: () => choose(link),
+          'data-card': link.provider,
+          detail: link.ended && whyEnded(link),
+        };
     const name = names.get(link.provider);
     return html`<${Row}
       lead=${icon(iconOf(link, name))}
