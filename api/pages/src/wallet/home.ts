@@ -198,7 +198,7 @@ function FirstSteps({ me, waiting }: Overview): View {
   const linked = isHousehold
     ? say('已绑定电表', 'Meter linked')
     : me
-      ? say('已绑定乘车码', 'Card linked')
+      ? say('已完成绑定', 'Card linked')
       : say('碳账户已开通', 'Your account is open');
   return html`
     ${head(say('新手三步', 'Three steps to begin'), html`<small>${done} / 3</small>`)}
@@ -212,10 +212,10 @@ function FirstSteps({ me, waiting }: Overview): View {
       lead=${disc(done > 1 ? 'tick' : isHousehold ? 'meter' : 'metro', done === 1)}
       title=${isHousehold
         ? say('比平时少用一点电', 'Use less electricity than usual')
-        : say('完成一次低碳出行', 'Take your first trip')}
+        : say('完成一次低碳行为', 'Make your first green choice')}
       detail=${me
         ? say(
-            `不用打卡，${isHousehold ? '用电量' : '行程'}同步后会出现在这里`,
+            `不用打卡，${isHousehold ? '用电量' : '记录'}同步后会出现在这里`,
             'It shows here once it is reported',
           )
         : say(
@@ -308,7 +308,7 @@ function Unlinked({ me }: Overview): View {
     title=${html`<b>
       ${hasOnlyMeters(me)
         ? say('重新绑定电表', 'Link a meter again')
-        : say('重新绑定乘车码', 'Link a card again')}
+        : say('重新绑定', 'Link a card again')}
     </b>`}
     detail=${say('绑定已解除，新记录不再同步', 'Nothing is linked, so no new records are shared')}
   />`;

@@ -117,8 +117,14 @@ function Consent({
             ),
     )}
     ${terms.moves &&
-      point('phone', say('目前绑定在其他账户', 'Now linked to another account'),
-        say('同意后改绑到这里。此前的记录和积分留在原账户，不能合并', 'Agreeing moves it here. Earlier records and points stay there, and cannot be merged'))}
+      point(
+        'phone',
+        say('目前绑定在其他账户', 'Now linked to another account'),
+        say(
+          '同意后改绑到这里。此前的记录和积分留在原账户，不能合并',
+          'Agreeing moves it here. Earlier records and points stay there, and cannot be merged',
+        ),
+      )}
     ${!isEarning && notEarning()}
     ${isEarning &&
       terms.kind === 'meter' &&

@@ -109,13 +109,28 @@ void add_office_values(Values& values, const Plan& plan, const PlannedMember& se
          {"office_listen", self.local(11)},
          {"office_origin", self.office_origin()},
          {"office_node", node},
-         {"wallet_page", plan.member(plan.with_role("operator").front()).node_url()},
          {"share_with", Json(readers).text()}}
     );
+    // With several apps, a clerk hands out the bare code, which each of them reads.
+    if (const auto operators = plan.with_role("operator"); operators.size() == 1) {
+        values["wallet_page"] = plan.member(operators.front()).node_url();
+    }
     if (!self.office_url.empty()) {
         values["if_office_url"] = "";
         std::tie(values["office_host"], values["office_port"]) = host_and_port(self.office_url);
     }
+}
+
+// With several apps, the provider's page has to know to which one it returns.
+std::string link_page_for(
+    const Plan& plan, const PlannedMember& provider, const PlannedMember& wallet
+) {
+    std::string url = provider.settings.at("link_page");
+    if (plan.with_role("operator").size() > 1) {
+        const std::size_t end = std::min(url.find('#'), url.size());
+        url.insert(end, (url.find('?') < end ? "&wallet=" : "?wallet=") + wallet.slug);
+    }
+    return url;
 }
 
 // The values of the templates that follow from the plan. Texts are quoted for TOML.
@@ -161,9 +176,12 @@ Values settings_of(const Plan& plan, const PlannedMember& self) {
         }
         if (other.is("operator")) {
             link("wallets", other, other.gateway_url());
+            if (&other != &self) {
+                link("other_wallets", other, other.gateway_url());
+            }
         }
         if (other.settings.contains("link_page")) {
-            link("link_pages", other, other.settings.at("link_page"));
+            link("link_pages", other, link_page_for(plan, other, self));
         }
         const bool is_reachable = !other.url.empty() || self.url.empty();
         if (other.is("verifier") && is_reachable &&
