@@ -76,7 +76,7 @@ class Consortium:
     """One node, a verifier, and providers whose plan settings are given by member. `others` add their roles."""
 
     def __init__(self, terms, providers, others, first_port=PORT):
-        self.ports = {member: first_port + 3 * n for n, member in enumerate(["city", "certco", *providers, *others])}
+        self.ports = {member: first_port + 3 * n for n, member in enumerate(["city", "certco", *others, *providers])}
         self.node = f"http://127.0.0.1:{first_port}"
         roles = {"city": f'roles = ["registrar", "programme", "operator"], node = "127.0.0.1:{first_port + 1}", '
                          'grant_yuan_day = 50, grant_yuan_month = 500',
@@ -89,24 +89,26 @@ class Consortium:
                                      f'origin = "log.example/{first_port}"\n'
                                      f'yuan_per_tonne = 100\nissuance = "immediate"\n{terms}\n[members]\n{members}')
 
-    @contextlib.contextmanager
-    def launched(self):
-        os.environ["TANJI_NODE"] = self.node
+    def approve(self) -> None:
         for member in self.ports:
             tanji(f"found join {member}.invitation.json --member {member} --dir {member}")
         tanji("found assemble " + " ".join(f"{member}.reply.json" for member in self.ports))
         for member in self.ports:
             tanji(f"found approve founding.json --yes --dir {member}")
+
+    @contextlib.contextmanager
+    def launched(self):
+        os.environ["TANJI_NODE"] = self.node
+        self.approve()
         settings = Path("city/gateway/gateway.toml")
         settings.write_text(settings.read_text().replace("[grants]", "[grants]\nsingle_seconds = 0\nlist_seconds = 0"))
-        gateways = [member for member in self.ports if Path(member, "gateway").exists()]
         commands = ["tanjid start -c city/node.toml --set rate.ip=[0,0]"]
-        commands += [f"tanji-gateway run -c {member}/gateway/gateway.toml" for member in gateways]
+        commands += [f"tanji-gateway run -c {member}/gateway/gateway.toml" for member in self.ports]
         with open("programs.log", "w") as log:
             programs = [subprocess.Popen(each.split(), stdout=log, stderr=log) for each in commands]
         try:
             tanji(f"found launch --timeout {PATIENCE_S} " + " ".join(f"{each}.approval.json" for each in self.ports))
-            for member in gateways:
+            for member in self.ports:
                 until(lambda: self.is_ready(member), f"the gateway of {member} is ready")
             person = {"user": "rider", "over_14": True, "policy": digest("city/gateway/privacy-policy.txt")}
             self.account = self.call("city", "/v1/users", person)["account"]
@@ -125,6 +127,10 @@ class Consortium:
         url = f"http://127.0.0.1:{self.ports[member] + 10}{path}"
         with urllib.request.urlopen(urllib.request.Request(url, body and json.dumps(body).encode(), headers)) as reply:
             return json.load(reply)
+
+    def grant_role(self, member: str, role: str) -> None:
+        governors = " --also-key ".join(f"{each}/member/{each}.key" for each in self.ports)
+        tanji(f"role grant {member} {role} --key {governors} --yes")
 
     def is_ready(self, member):
         with contextlib.suppress(urllib.error.URLError, ConnectionError):
@@ -182,11 +188,22 @@ def grants(city: Consortium, grams: int) -> None:
     assert city.call("city", "/v1/users/rider")["lifetime_grams"] == grams
 
 
-def two_apps(city: Consortium) -> None:
+def two_apps() -> None:
+    city = Consortium('''city = "武汉市"
+scheme = "wh-ph"
+factors = ["factors-purchases"]
+methodologies = ["own-bag-wuhan"]
+accept_risks = ["few-voters", "no-anchor"]''', {
+        "store": 'carrier = "STORE", map = "shop-receipts", link_page = "https://store.example/?a=1#link"',
+    }, {"beta": f'roles = ["operator"], node = "127.0.0.1:{PORT + 7}"'})
+    tanji("found invite", "its first example saves 5 g")
+    city.approve()
+
     def settings(member: str) -> dict:
         return tomllib.loads(Path(member, "gateway/gateway.toml").read_text())
+    assert "wallet_page" not in settings("store")["office"]
     for own, other in (("city", "beta"), ("beta", "city")):
-        assert settings(own)["wallet"]["providers"] == {"solar": f"https://solar.example/?a=1&wallet={own}#link"}
+        assert settings(own)["wallet"]["providers"] == {"store": f"https://store.example/?a=1&wallet={own}#link"}
         assert settings(own)["wallet"]["others"] == {other: f"http://127.0.0.1:{city.ports[other] + 10}"}
 
 
@@ -200,16 +217,17 @@ def firm_earns_and_sells(city: Consortium) -> None:
         f"3100003,PV3,{YEAR}-06-{day},900,300,无\n" for day in range(10, 16)))
     Path("firms.csv").write_text(f"card,account\n3100003,{venue}\n")
     Path("verifier.token").write_text(tanji("grant certco --key certco/gateway/gateway.key"))
-    play(earn, wallet="beta", utility="solar", verifier="certco")
+    play(earn, wallet="city", utility="solar", verifier="certco")
     words = re.search("import .*--key", earn.replace("\\\n", ""))[0] + " solar/member/solar.key --yes"
     tanji(words.replace("--only-cards", "--cards"), "gateway_strict", status=2)
     for other in (city.account, uuid.uuid4().hex):
         Path("firms.csv").write_text(f"card,account\n3100003,{venue}\n3100001,{other}\n")
         tanji(words, "gateway_strict", status=2)
-    play(recipe("claims.md", "A firm's own savings", values)[0], shop="grid", registry="city")
+    city.grant_role("solar", "registrar:sh-ph")  # the city is the custodian, and so not independent
+    play(recipe("claims.md", "A firm's own savings", values)[0], shop="grid", registry="solar")
     Path("venue.grant").write_text(tanji(f"grant {venue} --key firm.pem"))
     [credits] = json.loads(tanji(f"show account {venue} --token-file venue.grant --json"))["credits"]
-    assert int(credits["held"]) == 6 * 900 * 420 - 2_000_000, credits
+    assert int(credits["held"]) == 6 * 900 * 420 * 98 // 100 - 2_000_000, credits  # 2 % are reserved
 
 
 def file_inventory() -> str:
@@ -225,17 +243,18 @@ def file_inventory() -> str:
 
 
 def use_shanghai_credits(city: Consortium) -> None:
+    city.grant_role("certco", "verifier:inventory")
     inventory = file_inventory()
     retire, claim = recipe("claims.md", "Credits for another city's ledger",
                            {"INVENTORY": inventory, "CLASS": SOLAR, "shop ": "grid "})
     os.mkdir("shanghai")
     with contextlib.chdir("shanghai"), shanghai():
         retirement = re.search(r"([0-9a-f]{32})\s.*credit\.retire", play(retire, shop="grid"))[1]
+        tanji(f"show retirement {retirement} --json", inventory)
         shutil.copy("retired.json", "..")
         shutil.copy("city/genesis.json", "../first-genesis.json")
     os.environ["TANJI_NODE"] = city.node
-    said = play(claim.replace("RETIREMENT", retirement), owner="metro", verifier="certco")
-    print(said, tanji("verify retired.json --policy first-genesis.json"))
+    play(claim.replace("RETIREMENT", retirement), owner="metro", verifier="certco")
     again = f"inventory credits {inventory} --registry SHPH --proof retired.json --key metro/member/metro.key --yes"
     tanji(f"{again} --serials {retirement}-T3..{retirement}-T9", "signatures_insufficient", status=1)
     tanji(f"{again} --serials {retirement}-T1..{retirement}-T2 --also-key certco/member/certco.key",
@@ -295,8 +314,7 @@ factors = ["factors-shanghai", "factors", "factors-2", "factors-3", "factors-4"O
 methodologies = ["solar-shanghai", "household-electricity", "household-electricity-2", "household-electricity-3",
                  "household-electricity-4"]
 accept_risks = ["few-voters", "no-anchor", "no-caps"]'''
-    providers = {"solar": 'carrier = "SGCC", methodology = "solar-shanghai", map = "solar-daily", '
-                          'link_page = "https://solar.example/?a=1#link"',
+    providers = {"solar": 'carrier = "SGCC", methodology = "solar-shanghai", map = "solar-daily"',
                  "grid": 'methodology = "household-electricity", map = "state-grid-daily"'}
     Consortium(terms.replace("OWN", ""), providers, {})
     tanji("found invite", "household-electricity@4", "city_average", "Supply a factor", status=2)
@@ -309,7 +327,7 @@ accept_risks = ["few-voters", "no-anchor", "no-caps"]'''
         "unit": "Wh", "value": "9000", "rounded": "exact", "gas": "CO2", "published": "9 kWh a day",
         "valid_from": None, "valid_to": None, "source": "own", "status": "platform-rule"})
     Path("own.json").write_text(json.dumps(own))
-    city = Consortium(terms.replace("OWN", ', "own.json"'), providers, {"beta": 'roles = ["operator"]'}, PORT + 35)
+    city = Consortium(terms.replace("OWN", ', "own.json"'), providers, {}, PORT + 35)
     tanji("found invite")
     with city.launched():
         city.link("solar", meter="3100001")
@@ -329,7 +347,6 @@ accept_risks = ["few-voters", "no-anchor", "no-caps"]'''
         days = [{"day": f"{YEAR}06{9 + n:02}", "dayElePq": kwh} for n, kwh in enumerate(["7"] * 9 + ["0.8"] * 2)]
         deliver("grid", "days.json", json.dumps({"userInfo": {"consNo_dst": "3100002"}, "dayList": days}))
         city.expect_points(solar + 2 * (9 - 7) * 550)  # the eastern grid in 2023
-        two_apps(city)
         firm_earns_and_sells(city)
         yield
 
@@ -348,7 +365,10 @@ with tempfile.TemporaryDirectory() as work:
     Path(work, "clock").write_bytes(struct.pack("<q", int(NOW.timestamp() - time.time()) * 10**9))
     os.environ.update(LD_PRELOAD=f"{work}/clock.so", TANJI_TEST_CLOCK=f"{work}/clock")
     os.umask(0o077)
-    os.environ.update(HOME=work, XDG_CONFIG_HOME=work, XDG_STATE_HOME=work)
-    with contextlib.chdir(work):
-        wuhan()
+    for story in (two_apps, wuhan):
+        home = f"{work}/{story.__name__}"
+        os.mkdir(home)
+        os.environ.update(HOME=home, XDG_CONFIG_HOME=home, XDG_STATE_HOME=home)
+        with contextlib.chdir(home):
+            story()
 print("city packs: ok")
