@@ -259,7 +259,7 @@ export function overviewCalls(context: Context) {
     /** Asks the providers of the last overview's links. */
     async unsent(): Promise<Unsent[]> {
       const links = (stored().me?.links || []).filter(
-        ({ ended, reason }) => !ended || reason === 'provider',
+        ({ ended, reason }) => !ended || reason === 'provider' || reason === 'replaced',
       );
       return (await Promise.all(links.map(unsentOf))).filter(({ rides }) => rides);
     },
