@@ -89,6 +89,15 @@ describe('rebinding', () => {
     assert.ok(toldOf(holder).every(({ login }) => login.subject === holder.openid));
   });
 
+  test('one clerk cannot cancel it by deleting the number', async () => {
+    const holder = await personWithPhone({ cards: [] });
+    const applicant = await applyFor(holder);
+    const request = await clerk.ok(`/v1/people/${holder.account}/withdrawal`, { consent: 'phone' });
+    assert.equal(await stateOf(applicant), 'asked');
+    await manager.approve(request);
+    assert.deepEqual([await stateOf(applicant), (await holder.ask()).body.phone], ['cancelled', null]);
+  });
+
   test('a restored backup, which may lack a cancellation, begins the wait again', async () => {
     const holder = await personWithPhone({ cards: [] });
     await manager.approve(await clerk.ok(pathOf(holder), (await applyFor(holder)).asked));

@@ -98,6 +98,15 @@ describe('withdrawing and leaving', () => {
     assert.deepEqual(await manager.ok(`/v1/people/${account}/closure`), { points: 0, credits: [], has_orders: false });
   });
 
+  test("a clerk's spare ticket ends when the card is linked", async () => {
+    const [clerk, card] = [await hire(metro, 'clerk'), freshCard()];
+    const [handed, spare] = [await clerk.ok('/v1/link-tickets', { card }), await clerk.ok('/v1/link-tickets', { card })];
+    const { gateway } = sessionOf(await personWithPhone({ cards: [] }));
+    await gateway.preview(spare.ticket);
+    await gateway.consent(await gateway.preview(handed.ticket));
+    await assert.rejects(gateway.preview(spare.ticket), { code: 'ticket_unknown' });
+  });
+
   test('an interrupted closure resumes, and leaves no planted text in any file', async () => {
     const [me, byCommand] = [await personWithPhone({ cards: [] }), await personWithPhone({ cards: [] })];
     const trips = [];
@@ -128,6 +137,7 @@ describe('withdrawing and leaving', () => {
       await assert.rejects(failing.closeAccount(), /offline/);
       assert.equal((await app.overview()).isClosureUnfinished, true);
     }
+    await assert.rejects(sdk.openApp({ ...me.wallet, unanswered: () => 1 }, gateway).keepAccount(), ({ problem }) => problem.retryable);
     await app.closeAccount();
     await app.closeAccount();
     const { isClosureUnfinished, closesAt, givableGrams } = await app.overview();

@@ -54,8 +54,10 @@ CREATE INDEX links_covering ON links (ended) WHERE covers_until IS NOT NULL;
 CREATE TABLE ticket_scenes (id TEXT PRIMARY KEY, kind TEXT NOT NULL, scenes TEXT NOT NULL)
 )";
 
-// `reason` cannot tell this, because a withdrawal of consent replaces it.
-constexpr std::string_view links_schema_3 = "ALTER TABLE links ADD COLUMN ended_by_staff BIGINT";
+// `reason` cannot tell `ended_by_staff`, because a withdrawal of consent replaces it.
+constexpr std::string_view links_schema_3 = R"(
+ALTER TABLE links ADD COLUMN ended_by_staff BIGINT;
+ALTER TABLE tickets ADD COLUMN by_staff BIGINT)";
 
 constexpr std::array link_sides = {LinkSide::provider, LinkSide::wallet};
 constexpr std::size_t endings_per_page = 1'000;

@@ -150,9 +150,9 @@ Json issue_ticket(Gateway& gateway, Call& call) {
             );
         }
         gateway.db().run(
-            "INSERT INTO tickets (id, card, hint, first_day, expires)"
-            " VALUES ($1, $2, $3, NULLIF($4, ''), $5)",
-            {link, digest, card.hint, text_of_day(first_day), expires}
+            "INSERT INTO tickets (id, card, hint, first_day, expires, by_staff)"
+            " VALUES ($1, $2, $3, NULLIF($4, ''), $5, $6)",
+            {link, digest, card.hint, text_of_day(first_day), expires, call.staff ? 1 : 0}
         );
         gateway.db().run(
             "INSERT INTO ticket_scenes (id, kind, scenes) VALUES ($1, $2, $3)", {link, kind, scenes}
@@ -364,6 +364,8 @@ TimeS store_link(
     lock_facts(db);
     db.lock("card " + card);
     db.lock("cards of " + consent.account);
+    // With a spare ticket, a clerk could take the card from its new holder.
+    db.run("DELETE FROM tickets WHERE card = $1 AND by_staff = 1", {card});
     const std::vector<Row> links = links_of_card(db, card);
     const LinkStart start = plan_link_start(gateway, peer, consent, former, links);
     if (start.continued) {

@@ -55,7 +55,15 @@ Json record_withdrawal(Gateway& gateway, Call& call) {
             .kind = "withdrawn", .account = account, .author = call.staff.value().number
         };
         if (consent == "phone") {
-            cancel_rebinding(gateway, account);  // it rests on the number
+            // A rebinding rests on the number, and nobody can ask for one without it.
+            if (is_pending_rebinding(lock_rebinding(gateway, account))) {
+                need_approval(
+                    gateway,
+                    call,
+                    {.kind = "phone_deletion", .preview = json_object({}), .account = account}
+                );
+                cancel_rebinding(gateway, account);
+            }
             ended = delete_phone(gateway, account) ? 1 : 0;
             message.text =
                 tr("Customer service has deleted your phone number. If you did not ask for this, "

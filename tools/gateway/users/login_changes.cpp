@@ -15,10 +15,6 @@ constexpr std::int64_t rebinding_requests_a_day = 3;
 // the key could take the account.
 constexpr TimeS recovered_key_seconds = 30 * 86'400;
 
-bool is_pending_rebinding(const std::optional<Rebinding>& rebinding) {
-    return rebinding && (rebinding->state == "asked" || rebinding->state == "waiting");
-}
-
 void set_rebinding_state(Gateway& gateway, Rebinding& rebinding, std::string state) {
     rebinding.at = now() + (state == "waiting" ? rebinding_wait_seconds : 0);
     rebinding.state = std::move(state);
@@ -210,6 +206,10 @@ void begin_rebinding_wait(Gateway& gateway, Rebinding& rebinding) {
     );
 }
 
+bool is_pending_rebinding(const std::optional<Rebinding>& rebinding) {
+    return rebinding && (rebinding->state == "asked" || rebinding->state == "waiting");
+}
+
 bool cancel_rebinding(Gateway& gateway, const std::string& account) {
     auto rebinding = lock_rebinding(gateway, account);
     if (!is_pending_rebinding(rebinding)) {
@@ -220,7 +220,7 @@ bool cancel_rebinding(Gateway& gateway, const std::string& account) {
         set_rebinding_state(gateway, *rebinding, "cancelled");
     } else {
         const Message text =
-            tr("You have cancelled the change of login. The operator was asked to end the freeze");
+            tr("The change of login was cancelled. The operator was asked to end the freeze");
         stop_waiting_rebinding(gateway, *rebinding, "cancelled", text);
     }
     return true;

@@ -24,6 +24,7 @@ struct Rebinding {
 
     Json json() const;
 };
+bool is_pending_rebinding(const std::optional<Rebinding>& rebinding);
 // The last rebinding of an account, or the one that a login has asked for.
 std::optional<Rebinding> find_rebinding(Gateway& gateway, std::string_view account_or_login);
 // Reads the rebinding after concurrent changes of this account's login have ended. REQUIRES: inside

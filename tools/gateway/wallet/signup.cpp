@@ -503,7 +503,8 @@ void add_signup(Gateway& gateway, FieldReader& in) {
         gateway,
         {
             .name = "sign-ups",
-            .after_restore = tr("repeat the counter's sign-ups, and rebindings"),
+            .after_restore = tr("repeat the counter's sign-ups, rebindings, withdrawn consents and "
+                                "deletions of phone numbers"),
             .after_rewind = tr("ask people who signed up then to sign up again, with the same "
                                "login or at the counter"),
             .on_rewind =

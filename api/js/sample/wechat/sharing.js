@@ -25,9 +25,9 @@ const shareFile = async (name, type, text) => {
   }
 };
 
-/** Empties the copies that `shareFile` leaves on the phone. */
+/** Overwrites the copies that `shareFile` leaves on the phone. WeChat may refuse an empty write. */
 function clearFiles() {
-  for (const type of ['json', 'csv']) wx.getFileSystemManager().writeFileSync(pathOf(type), '', 'utf8');
+  for (const type of ['json', 'csv']) wx.getFileSystemManager().writeFileSync(pathOf(type), ' ', 'utf8');
 }
 
 module.exports = { addressOf, clearFiles, shareFile };

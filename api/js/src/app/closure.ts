@@ -1,6 +1,7 @@
 // Closes an account (注销账号). The ledger closes only an empty account, and erases none that is being closed, which
 // fixes the order of the steps. Each attempt starts from the account's state, so a repeat finishes an interrupted one.
 import type { Bilingual, Home, Ledger } from '../contract.js';
+import { refuseAgain } from '../outbox.js';
 import { refuse } from '../refusal.js';
 import { type Context, nullIf } from './context.js';
 
@@ -49,7 +50,11 @@ export function closureCalls(context: Context, erase: () => Promise<number>) {
 
     /** Abandons an interrupted closure, or cancels a pending one. What it has deleted does not return. */
     async keepAccount(): Promise<void> {
-      if (closesAt(await wallet.home())) await wallet.object();
+      // A read resends an unanswered step, which could close the account after this call.
+      const isSending = wallet.unanswered();
+      const home = await wallet.home();
+      if (isSending) refuseAgain();
+      if (closesAt(home)) await wallet.object();
       await wallet.home();
       await save(() => ({ isLeaving: false }));
     },

@@ -95,6 +95,7 @@ async function explainClosure(context: Context): Promise<Consequences> {
     home.points.map(({ available, pending, held }) => sum([available, pending, held].map(Number))),
   );
   const grams = grouped(home.grams);
+  const days = Math.max(1, ...schemes.map((each) => each.recovery_days));
   const hasGateway = context.gateway !== null;
   const effects = [
     effect(
@@ -112,6 +113,11 @@ async function explainClosure(context: Context): Promise<Consequences> {
         `${grams} 克将匿名注销，任何人都不能再使用；克数会公开。您也可以先捐出。`,
         `${grams} g are retired without your name, and the amounts are public. You can give them first.`,
       ],
+      grams !== '0' &&
+        !!context.stored().pooling && [
+          '尚未归集的部分不再获得归集权益。',
+          'What has not been pooled yet earns no pooling reward.',
+        ],
     ),
     effect(
       'deleted',
@@ -130,8 +136,8 @@ async function explainClosure(context: Context): Promise<Consequences> {
       ],
     ),
     effect('when', [
-      '等待期满后账号注销。期间可以撤销，但积分、减排量、记录和绑定不会恢复。',
-      'The account closes after a waiting period. Until then you can cancel, but points, savings, records and links do not return.',
+      `等待 ${days} 天后账号注销。期间可以撤销，但积分、减排量、记录和绑定不会恢复。`,
+      `The account closes after ${days === 1 ? 'one day' : `${days} days`}. Until then you can cancel, but points, savings, records and links do not return.`,
     ]),
   ];
   return { effects: effects.filter(({ text }) => text.en), obstacle: obstacleOf(home) };

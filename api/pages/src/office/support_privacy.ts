@@ -23,6 +23,15 @@ interface Balances {
 }
 
 export const privacyRequests = (): Record<string, RequestKind> => ({
+  phone_deletion: {
+    title: say('删除手机号', 'Delete a phone number'),
+    preview: () => html`<p>
+      ${say(
+        '该账户正在换绑。删除手机号会取消换绑，且无法再次申请。',
+        "This cancels the account's pending change of login, and nobody can ask for it again.",
+      )}
+    </p>`,
+  },
   consent_withdrawal: {
     title: say('撤回绑卡授权', 'Withdraw consent for cards'),
     preview: ({ links }: { links: string[] }) =>
@@ -97,7 +106,7 @@ export function PrivacyRequests(props: Props): View {
     const [consent, link] = textOf(data, 'consent').split(' ');
     const answer = await post(`v1/people/${account}/withdrawal`, { consent, link });
     setRecorded(!isPendingApproval(answer));
-    if (consent === 'phone') reload();
+    if (consent === 'phone' && !isPendingApproval(answer)) reload();
     return answer;
   }
   const linkOption = (link: PersonLink): View => html`<option value="links ${link.id}">

@@ -1,4 +1,5 @@
 // The standing consent to pooling: its row on the Me tab, and the screen that says what the user gives up and gets.
+import type { Refusal } from '../../../js/src/refusal.js';
 import type { Pooling } from '../../../js/src/app.js';
 import { poolingStopPending, poolingTerms } from '../../../js/src/service.js';
 import { icon } from '../parts/icons.js';
@@ -18,7 +19,8 @@ const canStop = ({ since, waitingGrams }: Pooling): boolean => since !== null ||
 
 function StopButton({ app, refresh }: Shown): View {
   const { isBusy, fault, run } = useWork();
-  const unheard = (): never => {
+  const unheard = (refusal: Refusal): never => {
+    if (refusal.code === 'account_frozen') throw refusal;
     throw new Error(titleOf(poolingStopPending));
   };
   return html`

@@ -107,7 +107,7 @@ Page({
       needsLinkCheck: overview.needsLinkCheck,
       needsPolicy: overview.needsPolicy,
       isClosureUnfinished: overview.isClosureUnfinished,
-      needsCard: Boolean(me && me.links.every(({ ended }) => ended)),
+      needsCard: Boolean(me && !overview.closesAt && me.links.every(({ ended }) => ended)),
     };
     // A scroll-view can scroll only to a child that has been rendered.
     this.setData(shown, () => this.setData({ newestHouse: `house-${overview.today.slice(0, 7)}` }));

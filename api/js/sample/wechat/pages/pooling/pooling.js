@@ -27,6 +27,8 @@ Page({
   },
 
   stop() {
-    return act(this, ({ app }) => app.stopPooling().catch(() => tell(titleOf(poolingStopPending))));
+    return act(this, ({ app }) =>
+      app.stopPooling().catch((refusal) => (refusal.code === 'account_frozen' ? Promise.reject(refusal) : tell(titleOf(poolingStopPending)))),
+    );
   },
 });

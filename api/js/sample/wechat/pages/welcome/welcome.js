@@ -1,7 +1,8 @@
 // For a phone that cannot use an account yet: sign-up, rebinding, recovery and its waiting time, or approval by another phone.
 const { showCode } = require('../../canvas');
-const { act, ask, common, commonData, phoneCodeOf, refreshLater, tell } = require('../../page');
-const { cosignAtBackend, logIn } = require('../../session');
+const { act, ask, common, commonData, phoneCodeOf, refreshLater, stopFollowing, tell } = require('../../page');
+const { cosignAtBackend, forgetSession, logIn } = require('../../session');
+const { clearFiles } = require('../../sharing');
 const { houseView } = require('../../views');
 const { say, timeOf } = require('../../words');
 
@@ -68,6 +69,18 @@ Page({
     if (recovery) this.setData({ isSubmitted: false });
     this.setData({ recovery: recovery && { ...recovery, at: timeOf(recovery.at * 1000) } });
     refreshLater(this, pollMs);
+  },
+
+  /** For a phone whose account was closed elsewhere, or that should not join after all. */
+  restart() {
+    const question = say('本机的密钥和数据将被删除。确定吗？', 'This deletes the key and the data on this phone. Continue?');
+    return act(this, async ({ wallet }) => {
+      if (!(await ask(question)) || (await isGranted(wallet.home()))) return;
+      stopFollowing();
+      forgetSession();
+      clearFiles();
+      await wx.reLaunch({ url: '/pages/home/home' });
+    });
   },
 
   begin() {
