@@ -120,6 +120,15 @@ describe('links', () => {
     }
   });
 
+  test('unlinking a card that has moved back also withdraws its first link', async () => {
+    const [ann, bo] = [await person(), await person({ cards: [] })];
+    const [card, first] = [ann.cards.metro, ann.links.metro];
+    for (const holder of [bo, ann]) await holder.link('metro', card);
+    await ann.ask(`/links/${ann.links.metro}/end`, {});
+    await until(async () => (await ann.ask()).body.links.find(({ id }) => id === first).reason === 'user');
+    assert.deepEqual(await metro.sql(`SELECT id FROM links WHERE account = '${ann.account}' AND covers_until IS NOT NULL`), []);
+  });
+
   test("a card's next holder ends the older link, which keeps the earlier rides", async () => {
     await li.link('metro');
     const [card, older] = [li.cards.metro, li.links.metro];

@@ -617,7 +617,7 @@ StoredEnding store_provider_ending(
 ) {
     auto link = gateway.db().one(
         "UPDATE links SET ended = $2, changed = $2, reason = $3"
-        " WHERE id = $1 AND ended IS NULL RETURNING id, peer, account",
+        " WHERE id = $1 AND ended IS NULL RETURNING id, peer, account, card",
         {id, now(), reason}
     );
     const bool was_live = link.has_value();
@@ -631,6 +631,16 @@ StoredEnding store_provider_ending(
     }
     if (link && reason != "renewed") {
         delete_uncovered_rides(gateway, *link);
+    }
+    // The withdrawal covers the account's earlier links of this card too.
+    if (was_live && reason == "user") {
+        for (const Row& earlier : gateway.db().all(
+                 "SELECT id FROM links WHERE card = $1 AND account = $2 AND covers_until IS NOT "
+                 "NULL",
+                 {link->text("card"), link->text("account")}
+             )) {
+            end_link(gateway, LinkSide::provider, earlier.text("id"), reason);
+        }
     }
     return {link, was_live};
 }

@@ -33,7 +33,7 @@ const iconOf = ({ kind }: Kind, name: Bilingual | undefined): IconName =>
 
 const whyEnded = ({ reason }: Linked): string =>
   reason === 'replaced'
-    ? say('已被其他账户绑定', 'Now linked to another account')
+    ? say('已改绑，此前记录仍计入', 'Moved; earlier records still count')
     : say('服务方已解绑', 'Ended by the provider');
 
 /** What a link shares. */
