@@ -320,9 +320,10 @@ std::string clearing_month_json(
     write_net(out, pair, month);
     out.member("state", clearing_state(month, now >= end));
     write_time(out, "ends_at", end);
-    out.member(
-        "signatures_needed", std::uint64_t{now >= end + ledger::one_sided_after_ms ? 1U : 2U}
-    );
+    const bool is_one_enough =
+        now >= end + ledger::one_sided_after_ms ||
+        present_member(view, pair.first) == present_member(view, pair.second);
+    out.member("signatures_needed", std::uint64_t{is_one_enough ? 1U : 2U});
     write_text_or_null(out, "closing", month.is_closed() ? month.closing.hex() : std::string());
     write_time_or_null(out, "closed_at", month.closed_at);
     out.member("one_sided", month.one_sided);

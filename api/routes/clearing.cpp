@@ -86,7 +86,7 @@ Response show_clearing(const Request& request, const ledger::View& view) {
 }
 
 // Clearing months with their rows, and the debts behind a leaf. Those who may read them are the two
-// members that settle, and the owner of the programme.
+// members that settle, their successors, and the owner of the programme.
 
 constexpr std::size_t debts_per_read = 2'000;
 
@@ -97,6 +97,14 @@ TimeMs now_of(const Request& request, const ledger::View& view) {
 bool owns(const ledger::View& view, std::string_view member, std::string_view programme) {
     const auto found = find_programme(view, programme);
     return found && found->owner == member;
+}
+
+bool settles_month(
+    const ledger::View& view, std::string_view member, const ledger::ClearingPair& pair
+) {
+    return member == pair.first || member == pair.second ||
+           member == present_member(view, pair.first) ||
+           member == present_member(view, pair.second);
 }
 
 // The sort key of a month in the list, which is also its cursor.
@@ -132,13 +140,12 @@ public:
         }
     }
 
-    bool has(const ledger::ClearingPair& pair) const {
-        const auto concerns = [&](const std::string& member) {
-            return pair.first == member || pair.second == member;
-        };
-        return (concerns(reader_) || std::ranges::count(owned_, pair.programme) > 0) &&
-               (programme_.empty() || programme_ == pair.programme) &&
-               (member_.empty() || concerns(member_)) && (!month_ || *month_ == pair.month);
+    bool has(const ledger::View& view, const ledger::ClearingPair& pair) const {
+        return (programme_.empty() || programme_ == pair.programme) &&
+               (member_.empty() || member_ == pair.first || member_ == pair.second) &&
+               (!month_ || *month_ == pair.month) &&
+               (std::ranges::count(owned_, pair.programme) > 0 || settles_month(view, reader_, pair)
+               );
     }
 
 private:
@@ -155,7 +162,7 @@ Response list_months(const Request& request, const ledger::View& view) {
     Page page(request, view);
     log_read(request, reader, "clearing months");
     for (const auto& [pair, month] : find_clearing_months(view)) {
-        if (wanted.has(pair) && page.wants(place_of(pair))) {
+        if (wanted.has(view, pair) && page.wants(place_of(pair))) {
             page.add(clearing_month_json(view, pair, month, now_of(request, view)));
         }
     }
@@ -186,8 +193,7 @@ ledger::ClearingPair pair_of_query(const Request& request) {
 Response list_rows(const Request& request, const ledger::View& view) {
     const MemberReader reader = or_refuse(authorize_member(request, view));
     const ledger::ClearingPair pair = pair_of_query(request);
-    if (reader.member != pair.first && reader.member != pair.second &&
-        !owns(view, reader.member, pair.programme)) {
+    if (!settles_month(view, reader.member, pair) && !owns(view, reader.member, pair.programme)) {
         throw Refused(refuse(
             ErrorCode::forbidden,
             "only {}, {} and the owner of {} may read this",

@@ -276,3 +276,16 @@ has 'warning: this drops the scheme sz-ph-grants at once'
 has 'warning: no grants can be paid'
 tanji doctor >said 2>&1 || true
 has 'warning: no grants can be paid: green-points has budgets'
+
+# A year's second value continues the first, and a methodology that ended long ago lacks no factor.
+said 0 methodology withdraw metro-shenzhen@1 --from 2028-06-01 --reason ended "${governors[@]}"
+halt
+set_clock 2028-12-05
+start city
+jq '.set |= sub("@2"; "@3") | .rows += [.rows[-1] + {row: "later", year: 2027, valid_from: "2028-12-20"}]
+    | .rows[-2].valid_to = "2028-12-20"' first.json >second.json
+said 0 publish factors second.json "${governors[@]}"
+lacks 'lacks the factor'
+tanji doctor >said 2>&1 || true
+has 'no grants can be paid'
+lacks 'Emission factor ends: .* new'

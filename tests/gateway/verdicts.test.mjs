@@ -187,6 +187,19 @@ describe('verdicts', () => {
     assert.deepEqual(await sharesOf(batch), [46_700_000]);
   });
 
+  test('without any verifier role, it leaves batches to others and raises no alarm', async () => {
+    verifier.node.intercept = async ({ path }, forward) => {
+      const reply = await forward();
+      return path === '/v1/members/verifier' ? { ...reply, body: JSON.stringify({ ...reply.body, roles: [] }) } : reply;
+    };
+    const batch = await submit(rides(1, 1000));
+    await run();
+    assert.equal((await city.get(`/v1/activities/${batch}`)).state, 'submitted');
+    verifier.node.intercept = null;
+    await signs(batch);
+    assert.doesNotMatch(verifier.log(), new RegExp(`alarm .*${batch}`));
+  });
+
   test('a checked batch that the node lacks stops no other', async () => {
     const id = fresh();
     await verifier.sql(`INSERT INTO verdict_batches (id, provider, state, submitted, ug, report) VALUES ('${id}', 'metro', 'checked', ${seconds()}, 1, '{}')`);

@@ -472,7 +472,7 @@ export interface ClearingMonth {
   paid: Amount;
   state: 'open' | 'over' | 'closed' | 'paid';
   ends_at: Time;
-  /** 1 from 30 days after the month on */
+  /** 1 from 30 days after the month on, or if a successor signs for both sides */
   signatures_needed: number;
   /** The `clearing.close` that closed it */
   closing: Id | null;

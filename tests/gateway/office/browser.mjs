@@ -57,6 +57,21 @@ async function check(window, name) {
   assert.deepEqual(violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`), [], name);
 }
 
+/** On a phone, no column is off the screen. */
+export async function lookOnPhone(window, name) {
+  const { page } = window;
+  const size = page.viewportSize();
+  await page.setViewportSize({ width: 390, height: 880 });
+  for (let turn = 0; turn < 2; turn += 1) {
+    await page.locator('button[lang]').dispatchEvent('click');
+    await settled(window);
+    const whole = `${name}-${await page.getAttribute('html', 'lang')}-390`;
+    if (process.env.PICTURES) await page.screenshot({ path: `${process.env.PICTURES}/${whole}.png`, fullPage: true });
+    assert.ok(await page.locator('main').evaluate((main) => main.scrollWidth <= main.clientWidth), `${whole} is too wide`);
+  }
+  await page.setViewportSize(size);
+}
+
 /** The screen fits its window, and axe-core finds nothing. */
 export async function look(window, name) {
   const { page } = window;

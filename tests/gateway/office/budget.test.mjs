@@ -5,7 +5,7 @@ import { after, before, describe, test } from 'node:test';
 import { chat, city, metro, run, until, verifier, wallet } from '../city.mjs';
 import { programs } from '../machine.mjs';
 import { grant, people } from '../people.mjs';
-import { look, openOffice, press, skip, textIn } from './browser.mjs';
+import { look, lookOnPhone, openOffice, press, skip, textIn } from './browser.mjs';
 import { staffOf } from './office.mjs';
 
 const localMonth = () => new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 7);
@@ -102,5 +102,6 @@ describe('the budget', () => {
     const owner = await openOffice(test, await staffOf(wallet, 'finance'), '#/budget');
     assert.match(await textIn(owner, '[data-sponsors]'), /Total/);
     await look(owner, 'budget-owner');
+    await lookOnPhone(owner, 'budget-owner');
   });
 });

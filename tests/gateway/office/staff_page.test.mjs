@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fs from 'node:fs';
 import { describe, test } from 'node:test';
 import { city, verifier, wallet } from '../city.mjs';
-import { look, openOffice, press, skip, textIn } from './browser.mjs';
+import { look, lookOnPhone, openOffice, press, skip, textIn } from './browser.mjs';
 import { codeOf, hire, staffOf } from './office.mjs';
 
 function fromBase32(text) {
@@ -51,6 +51,7 @@ describe('staff in the browser', { skip }, () => {
     await press(auditor, 'Log in');
     assert.match(await textIn(auditor), /Invite staff.*Approved in case \d+/);
     await look(auditor, 'staff');
+    await lookOnPhone(auditor, 'staff');
 
     await page.getByRole('button', { name, exact: true }).first().click();
     assert.doesNotMatch(await textIn(auditor, 'section >> nth=0'), /Invite staff/);

@@ -8,7 +8,7 @@ import { Gateway } from '../gateway.mjs';
 import { attest, report } from '../people.mjs';
 import { csvOf, daysAgo, riders, waitingBatches } from '../providing.mjs';
 import { checkAnswer } from '../specification.mjs';
-import { look, openOffice, press, skip, textIn } from './browser.mjs';
+import { look, lookOnPhone, openOffice, press, skip, textIn } from './browser.mjs';
 import { staffOf } from './office.mjs';
 
 const jobs = ['today_peers', 'today_ledger', 'today_months'];
@@ -224,7 +224,9 @@ describe('Today', () => {
     const row = await window.page.locator('.rides tr', { hasText: /metro/i }).locator('td').allInnerTexts();
     const [received, lost, waiting, credited] = [1, 2, 4, 6].map((n) => Number(row[n].replaceAll(',', '')));
     assert.ok(lost && waiting && credited && received === lost + waiting + credited, `${row}`);
+    assert.match(await textIn(window), /Issued this month[^]*As of .*\d\d:\d\d; updated at most once an hour/);
     await look(window, 'today');
+    await lookOnPhone(window, 'today');
     await press(window, 'Vote', window.page.locator('.tasks li').filter({ hasText: 'Set how many votes' }).last());
     assert.match(window.page.url(), /#\/decisions$/);
   });

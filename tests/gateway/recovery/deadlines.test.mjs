@@ -153,6 +153,12 @@ async function expectAnnounced(near) {
   assert.deepEqual(findings.flatMap(({ code }) => /^event_key$|.*(?=_deadline)/.exec(code) ?? []).filter((kind) => kind !== 'event_key' || known.includes(kind)).sort(), known.sort());
 }
 
+/** From the 2nd to the 19th, with last month's sample open. */
+async function expectSampleReminders() {
+  for (const days of [0, 13, 4]) await advance(days * DAY).then(() => certco.jobs('today_deadlines'));
+  await until(() => said('certco', 'Monthly sample is due', dayOf(now() + DAY), 'stops signing').length === 3, 'three reminders');
+}
+
 before(async () => {
   await found({ before: () => metro.edit((text) => text.replace(/^follow_versions.*/gm, '').replace(/^methodology = .*/gm, 'methodology = "metro-shenzhen@2"')) });
   for (const gateway of [wallet, metro]) managers.set(gateway, await hire(gateway, 'manager'));
@@ -192,6 +198,7 @@ test('rejected, held and unverified rides show their deadlines, and are counted 
   assert.deepEqual(await lost(), []);
   await advance(3 * DAY);
   assert.deepEqual([await lost(), await todayAt(wallet, 'rides_rejected')], [[1], []]);
+  await heard('metro', `are lost: 1, from ${dayOf(due * 1000 - 31 * DAY)} on`);
 
   const lapse = (await batches())[0].submitted_at + 60 * DAY;
   assert.equal((await todayAt(metro, 'batches_waiting'))[0].due, Math.floor(lapse / 1000));
@@ -209,9 +216,14 @@ test('nothing stops without its announcement in 26 months', async () => {
     assert.ok(await rideEarns(), `a ride on ${dayOf(now())}`);
     const near = pending.filter(({ due }) => due - now() <= 30 * DAY);
     await expectAnnounced(near);
+    for (const { due } of near.filter(({ kind }) => kind === 'event_key')) {
+      const own = (await todayAt(metro, 'deadline')).find(({ causes }) => causes[0] === 'event_key_file');
+      assert.equal(own.due * 1000, due);
+    }
     for (const { kind, works } of near) assert.notEqual(await works?.(), false, `${kind} still works`);
 
     await advance(month(n) + 38 * HOUR - now());
+    if (n === 3) await expectSampleReminders();
     await reportSamples();
     for (const ended of pending.filter(({ due }) => due <= now())) {
       assert.ok(near.includes(ended), `${ended.kind} was announced`);
@@ -236,9 +248,10 @@ test('a debt appears 30 days before it blocks, and stays while it does', async (
   }
 });
 
-test('removed members leave Today with their months, offers and alarms', async () => {
+test('a successor closes a month, and removed members leave Today with their months, offers and alarms', async () => {
   await tanji(`offer publish cafe.tea --title Tea --price 467 --until ${dayOf(now() + 50 * DAY)} --key ${keyOf('cafe')}`);
   await tanji(`confirm ${(await me.reserve(1, { offer: 'cafe.tea' })).code} --key ${keyOf('cafe')}`);
+  const sold = dayOf(now()).slice(0, 7);
   await certco.stop();
   await advance(40 * DAY);
   const theirs = async () => {
@@ -248,6 +261,17 @@ test('removed members leave Today with their months, offers and alarms', async (
   };
   const kinds = await theirs();
   for (const kind of ['month_unclosed', 'deadline', 'peer_silent']) assert.ok(kinds.includes(kind), `${kind} in ${kinds}`);
-  for (const member of ['cafe', 'certco']) await decide(`member remove ${member} --reason left`);
+  await cafe.jobs('today_deadlines');
+  await Promise.all([heard('cafe', 'Offer ends: Tea.'), heard(wallet.member, 'Offer ends: cafe.tea.')]);
+
+  const asSuccessor = (words) => tanji(`clearing ${words} --with metro --key ${keyOf('certco')}`);
+  await assert.rejects(asSuccessor(`--month ${sold}`), /nothing was owed/);
+  await decide('member remove cafe --successor certco --reason left');
+  await assert.rejects(asSuccessor(`close ${sold}`), /add --member cafe/);
+  await advance(30 * DAY);
+  await asSuccessor(`close ${sold} --member cafe`);
+  await wallet.jobs();
+  assert.deepEqual((await todayAt(wallet, 'month_unpaid')).map(({ member, payer, payee }) => [member, payer, payee]), [['certco', 'metro', 'cafe']]);
+  await decide('member remove certco --reason left');
   assert.deepEqual(await theirs(), []);
 });

@@ -22,7 +22,7 @@ constexpr std::size_t derive_page = 4'000;
 
 // Adds a page's rides to the day's counters. POST /v1/rides does not come here: it counts the
 // results that it returns.
-void count_rides(Gateway& gateway, const PageResult& result) {
+void count_rides(Gateway& gateway, const PageResult& result, Day first_day) {
     std::map<std::string_view, std::int64_t> rides;
     for (const RideChange& change : result.changes) {
         ++rides[result_of(change)];
@@ -31,8 +31,11 @@ void count_rides(Gateway& gateway, const PageResult& result) {
         rides["too_late"] += result.expired;
         gateway.alarm(
             "rides_too_late",
-            "rejects",
-            tr("rides that were not repaired before their reporting deadline are lost")
+            "rejects:" + random_id(),  // each page reports its own count
+            tr("rides that were not repaired before their reporting deadline are lost: {}, from {} "
+               "on",
+               result.expired,
+               to_text(civil_from_day(first_day)))
         );
     }
     std::int64_t stated = 0;
@@ -336,7 +339,7 @@ NewRows derive_due(Gateway& gateway, std::size_t pages_max) {
             if (!has_due_days(db)) {
                 finish_restatements(db);
             }
-            count_rides(gateway, result);
+            count_rides(gateway, result, std::ranges::min(days, {}, &AccountDay::day).day);
             raise_ride_alarms(gateway, result, subject);
         });
         for (const auto& [key, rows] : result.new_rows) {

@@ -123,7 +123,13 @@ void add_ride_deadlines(
     };
     add("rejects", gateway.member(), rejected_rows(gateway, windows).due);
     add("held_file", gateway.member(), held_files_due(gateway.db(), windows));
-    for (const RideRulesPtr& rules : gateway.state<RideSetup>().last_valid_rules(gateway)) {
+    const auto scenes = gateway.state<RideSetup>().last_valid_rules(gateway);
+    const int year = civil_from_day(today()).year;
+    if (!scenes.empty() && scenes.front()->import.event_key(year + 1, time_s_max) == nullptr) {
+        const Day new_year = day_from_civil({.year = year + 1});
+        add("event_key_file", std::to_string(year), start_of_day(new_year, tools::ledger_zone()));
+    }
+    for (const RideRulesPtr& rules : scenes) {
         const auto number = [](const auto& version) { return version_of(version.ref); };
         reader.pinned.insert(
             {std::ranges::max(rules->versions, {}, number).ref, rules->scene.factors}

@@ -33,6 +33,12 @@ std::vector<Deadline> gateway_deadlines(Gateway& gateway) {
          )) {
         add("campaign", row.text("name"), row.integer("last_day"));
     }
+    std::vector<Json> samples;
+    gateway.state<SummaryParts>().sample(samples);
+    for (const Json& each : samples) {
+        const JsonValue sample = json_of(each.text());
+        add("sample", sample.text_in("month"), day_of(required_number(sample, "due") - 1));
+    }
     for (const std::string& url : gateway.state<WatchedAddresses>().urls) {
         found.push_back(tools::certificate_deadline(url, {gateway.member()}, settings.proxy));
     }
@@ -97,7 +103,7 @@ Json read_deadline_items(Gateway& gateway) {
         const Deadline deadline = merge_deadlines(group);
         announce_deadline(gateway, deadline);
         if (deadline.kind == "batch" || deadline.kind == "held_file" ||
-            deadline.kind == "rejects") {
+            deadline.kind == "rejects" || deadline.kind == "sample") {
             continue;  // each has an item of its own, with its date
         }
         TodayItem item{

@@ -201,6 +201,8 @@ Json read_month_items(Gateway& gateway) {
         }
         items.push_back(item.json().add({
             {"month", month.text_in("month")},
+            {"payer", month.text_in("payer")},
+            {"payee", month.text_in("payee")},
             {"unpaid", tools::json_amount(unpaid)},
             {"currency", month.text_in("currency")},
         }));

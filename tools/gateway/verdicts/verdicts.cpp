@@ -93,7 +93,12 @@ public:
             if (state != VerdictState::left && state != VerdictState::checked) {
                 continue;
             }
-            if (const auto why = why_left(batch, own, provider)) {
+            if (!has_role(own, "verifier")) {
+                // Its people cannot decide either, so they get no alarm.
+                db_.transaction([&] {
+                    hold_verdict(db_, batch.id, VerdictState::left, "other_verifier");
+                });
+            } else if (const auto why = why_left(batch, own, provider)) {
                 left[why->reason].first = why->text;
                 left[why->reason].second.push_back(batch.id);
             } else if (state == VerdictState::left || row.is_null("leaves")) {

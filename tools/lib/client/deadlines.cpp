@@ -49,6 +49,10 @@ const DeadlineWords& deadline_words(const std::string& kind) {
          {tr("Last event key ends"),
           tr("Later rides cannot be reported. Governors vote for tanji event-key add, and give its "
              "file to every provider")}},
+        {"event_key_file",
+         {tr("This gateway's last event key ends"),
+          tr("Later rides earn nothing until it has the next one. IT staff get next year's key "
+             "file from the governors, and put it into rides.event_keys")}},
         {"factor",
          {tr("Emission factor ends"),
           tr("Later rides that need it earn nothing, or get an older year's value. Governors vote "
@@ -83,6 +87,10 @@ const DeadlineWords& deadline_words(const std::string& kind) {
          {tr("Role ends"),
           tr("The ledger then refuses the member's work in this role. Governors vote for tanji "
              "role grant, for this member or another")}},
+        {"sample",
+         {tr("Monthly sample is due"),
+          tr("The gateway then stops signing, so no rides earn points. The verifier's staff check "
+             "the sample in the verifier console")}},
         {"token",
          {tr("Read token ends"),
           tr("The node then refuses all reads with it. The node's IT staff make a new one with "
@@ -137,7 +145,10 @@ private:
     }
 
     void add(const char* kind, const std::string& subject, TimeMs due, Names who) {
-        Deadline deadline{kind, Message(subject), due, std::move(who)};
+        add(kind, Message(subject), due, std::move(who));
+    }
+    void add(const char* kind, const Message& subject, TimeMs due, Names who) {
+        Deadline deadline{kind, subject, due, std::move(who)};
         std::erase_if(deadline.who, [&](const auto& name) { return !members_.contains(name); });
         if (deadline.is_near(now_) && !deadline.who.empty()) {
             found_.push_back(std::move(deadline));
@@ -256,10 +267,15 @@ private:
                 row.quantity, row.where, row.unit, row.year.has_value()
             };
             Date day = civil_from_day(local_day(end / ms_per_s, ledger_zone()));
-            day = std::max({day, row.valid_from.value_or(day), Date{.year = row.year.value_or(0)}});
+            const Date first = std::max(
+                row.valid_from.value_or(Date{.year = 0}), Date{.year = row.year.value_or(0)}
+            );
+            day = std::max(day, first);
             return std::ranges::any_of(sets, [&](const auto& other) {
                 const ledger::FactorRow* next = other.first.look_up(query, day);
-                return other.second > end && next != nullptr && next->year >= row.year;
+                // A year's second value is filed under an earlier year, but begins later.
+                return other.second > end && next != nullptr &&
+                       (next->year >= row.year || next->valid_from > first);
             });
         };
         for (const auto& [set, set_end] : sets) {
@@ -276,13 +292,15 @@ private:
         }
     }
 
-    // It names offers by their ids, because a shop's own words do not belong in others' chats.
+    // Only the reader's offers have titles, because a shop's words do not belong in others' chats.
     void add_offers() {
         for (const JsonValue& offer : remote_.get_list("/v1/offers?open=true")) {
-            add("offer",
-                text_of(offer, "offer"),
-                time_in(offer, "closes_at"),
-                {text_of(offer, "merchant")});
+            const std::string merchant = text_of(offer, "merchant");
+            const JsonValue* title = merchant == reader_.member ? offer.find("title") : nullptr;
+            const Message name = title != nullptr
+                                     ? Message(text_of(*title, "en"), text_of(*title, "zh"))
+                                     : Message(text_of(offer, "offer"));
+            add("offer", name, time_in(offer, "closes_at"), {merchant});
         }
     }
 

@@ -63,7 +63,7 @@ std::vector<FactorGap> factor_gaps(
                 }
             }
         }
-        if (gap.first <= gap.last) {
+        if (first <= last && gap.first <= gap.last) {
             gaps.push_back(std::move(gap));
         }
     }

@@ -97,8 +97,8 @@ function Headline({ programme, costs, month }: BudgetMonth): View {
     <div class="budget-total" data-issued>${text(issued)}</div>
     <small>
       ${say(
-        '未减去扣回的积分：出行撤销后重新报送的（如替换文件），会计入两次。',
-        'Before take-backs: a ride that was revoked and sent again, as in a replaced file, is included twice.',
+        '未减去扣回的积分：出行撤销后重新报送的（如撤回文件后再次采纳），会计入两次。',
+        'Before take-backs: a ride that was revoked and sent again, as when a withdrawn file is accepted again, is included twice.',
       )}
     </small>
     <dl class="budget-stats">

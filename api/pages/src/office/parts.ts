@@ -99,14 +99,18 @@ export interface Column<T> {
 export function table<T>(columns: Column<T>[], rows: T[], empty: string): View {
   if (!rows.length) return html`<p class="soft">${empty}</p>`;
   const classOf = ({ isNumber }: Column<T>): string => (isNumber ? 'number' : '');
-  return html`<table>
+  return html`<table class=${columns.length > 3 ? 'stacks' : ''}>
     <thead>
       <tr>${columns.map((each) => html`<th class=${classOf(each)}>${each.title}</th>`)}</tr>
     </thead>
     <tbody>
       ${rows.map(
         (row) => html`<tr>
-          ${columns.map((each) => html`<td class=${classOf(each)}>${each.cell(row)}</td>`)}
+          ${columns.map(
+            (each) => html`<td class=${classOf(each)} data-title=${each.title || null}>
+              ${each.cell(row)}
+            </td>`,
+          )}
         </tr>`,
       )}
     </tbody>

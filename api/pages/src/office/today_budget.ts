@@ -1,7 +1,7 @@
 // This month's cost of points, for those who may open the budget.
 import type { Money, MoneyProgramme } from '../../../js/src/contract.js';
 import { centsText } from '../parts/money.js';
-import { monthName, say, sum, titleOf } from '../text.js';
+import { clock, monthName, say, sum, titleOf } from '../text.js';
 import { type View, html } from '../view.js';
 import { useGet } from './api.js';
 import { whenLoaded } from './parts.js';
@@ -39,7 +39,18 @@ function cost(programme: MoneyProgramme, { costs }: Budget): View {
 
 function costs(budget: Budget): View {
   const { money } = budget;
-  if (money?.programmes.length) return html`${money.programmes.map((each) => cost(each, budget))}`;
+  if (money?.programmes.length)
+    return html`
+      ${money.programmes.map((each) => cost(each, budget))}
+      <p>
+        <small>
+          ${say(
+            `统计于 ${clock(money.counted_at)}，每小时至多更新一次`,
+            `As of ${clock(money.counted_at)}; updated at most once an hour`,
+          )}
+        </small>
+      </p>
+    `;
   return html`<small>
     ${say('本单位没有出资的积分计划。', 'This member pays for no points.')}
   </small>`;

@@ -22,6 +22,8 @@ export interface Item {
   id?: string;
   needed?: number;
   month?: string;
+  payer?: string;
+  payee?: string;
   unpaid?: string;
   currency?: string;
   title?: { zh: string; en: string };
@@ -140,7 +142,7 @@ const caseTask = (item: Item, zh: string, en: string): Task => ({
 
 const monthTask = (item: Item, { about, memberName }: OfficeContext, state: string): Task => ({
   title: say(`${monthName(item.month ?? '')}${state}`, `${monthName(item.month ?? '')} ${state}`),
-  detail: `${memberName(item.waits_for[0] ?? '')} → ${memberName(item.member)} ${unpaidText(item)}`,
+  detail: `${memberName(item.payer ?? item.waits_for[0] ?? '')} → ${memberName(item.payee ?? item.member)} ${unpaidText(item)}`,
   link: [`${about.office.node}/#/shop/month`, say('去结算', 'Settle')],
 });
 

@@ -6,7 +6,7 @@ import { type Place, to } from '../route.js';
 import { Counter } from '../shop/counter.js';
 import { Join } from '../shop/join.js';
 import { Months } from '../shop/months.js';
-import { Offers } from '../shop/offers.js';
+import { EndingOffers, Offers } from '../shop/offers.js';
 import { OnTrust, Unsold, useSettling } from '../shop/on_trust.js';
 import { AskForKey } from '../shop/open.js';
 import { type Sent, answersSoFar, useKept } from '../shop/outbox.js';
@@ -94,6 +94,7 @@ function Desk({ till, kept, room, close }: Open): View {
     ${room === 'month' && html`<${Months} ...${shown} />`}
     ${room === '' && html`<${Counter} till=${till} kept=${kept}>
       ${(sent: (id: string) => void) => html`<div>
+        ${till.mayManage && html`<${EndingOffers} till=${till} version=${acts} />`}
         <${Sums} till=${till} version=${version} />
         <${Today} till=${till} version=${version} sent=${sent} />
         <${OnTrust} till=${till} />

@@ -27,7 +27,7 @@ function lostWork(name: string, { role, scope }: Pick<MemberRole, 'role' | 'scop
     case 'verifier':
       return say(
         `${name}将停止核查 ${what}：如无其他核查方，相应积分无法发放。`,
-        `${name} stops attesting ${what}: without another verifier, nobody gets those points.`,
+        `${name} stops attesting ${what}: unless another verifier does, nobody gets those points.`,
       );
     case 'merchant':
       return say(`${name}的权益将无法兑换。`, `The rewards of ${name} can no longer be redeemed.`);

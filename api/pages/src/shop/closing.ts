@@ -44,7 +44,7 @@ export function signedHere(till: Till, month: ClearingMonth): Signed | null {
 const otherIn = ({ till, month, names }: Closing): string =>
   companyName(names, month.members.find((member) => member !== till.shop) ?? '');
 
-/** One signature is enough after 30 days. Before that, the other company gets a file and signs it, too. */
+/** One signature is enough after 30 days, or if it counts for both sides. Otherwise the other company signs a file. */
 export function Close(closing: Closing): View {
   const { till, month, names, done } = closing;
   const [command] = useState(() => compose(till.ledger, 'clearing.close', bodyOf(month), weekMs));
@@ -60,10 +60,7 @@ export function Close(closing: Closing): View {
   const says = [
     ...closingText(bodyOf(month), month.currency, names),
     isAlone
-      ? say(
-          '该月已结束 30 天以上，您一方签署即可。',
-          'The month ended more than 30 days ago, so your signature is enough.',
-        )
+      ? say('该月由您一方签署即可关账。', 'For this month, your signature is enough.')
       : say(
           `签署后将生成关账文件，请发给${other}会签。`,
           `Signing creates a file for ${other} to countersign.`,
@@ -110,8 +107,16 @@ interface Proposed {
   says: string[];
 }
 
+interface Cosigning extends Omit<Closing, 'month'> {
+  /** The members for which the till signs. */
+  sides: string[];
+}
+
 /** What another company has signed, if this node has the same sums. */
-async function openProposal(envelope: string, till: Till, names: Names): Promise<Proposed> {
+async function openProposal(
+  envelope: string,
+  { till, names, sides }: Cosigning,
+): Promise<Proposed> {
   const text = textIn(envelope);
   const {
     type,
@@ -124,7 +129,8 @@ async function openProposal(envelope: string, till: Till, names: Names): Promise
     throw new Error(
       say('文件已过期，请对方重新签署。', 'The file has expired. Ask for a new one.'),
     );
-  const path = `/v1/clearing/months?member=${till.shop}&month=${body.month}&programme=${body.programme}`;
+  const side = sides.find((each) => body.members.includes(each)) ?? till.shop;
+  const path = `/v1/clearing/months?member=${side}&month=${body.month}&programme=${body.programme}`;
   const months = await readList<ClearingMonth>(till, path);
   const own = months.find(({ members }) => members.join() === body.members.join());
   if (!own || JSON.stringify(bodyOf(own)) !== JSON.stringify(bodyOf({ ...own, ...body }))) {
@@ -140,13 +146,14 @@ async function openProposal(envelope: string, till: Till, names: Names): Promise
   return { envelope, text, says: [...closingText(body, own.currency, names), right] };
 }
 
-export function Cosign({ till, names, done }: Omit<Closing, 'month'>): View {
+export function Cosign(cosigning: Cosigning): View {
+  const { till, done } = cosigning;
   const [proposed, setProposed] = useState<Proposed | null>(null);
   const { run, fault } = useWork();
   const choose = (event: Event): void => {
     const input = event.currentTarget as HTMLInputElement;
     const [file] = input.files ?? [];
-    if (file) run(async () => setProposed(await openProposal(await file.text(), till, names)));
+    if (file) run(async () => setProposed(await openProposal(await file.text(), cosigning)));
     input.value = '';
   };
   if (proposed) {

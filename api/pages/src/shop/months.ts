@@ -94,28 +94,26 @@ function Period({ till, period, names }: { till: Till; period: string; names: Na
   </div>`;
 }
 
-export function Months({
-  till,
-  version,
-  done,
-}: {
+interface Payouts {
   till: Till;
   version: number;
   done: () => void;
-}): View {
+}
+
+function Statements({ till, version, done }: Payouts): View {
   const names = useMembers();
   const { value: listed } = useAll<ProgrammeView>('v1/programmes');
   const programmes = new Map(listed?.map(({ slug, title }) => [slug, title]));
   const [open, setOpen] = useState('');
   const { value: newest, problem } = useAnswer(
-    'months',
+    `months ${till.shop}`,
     async () => ({
       months: await readList<ClearingMonth>(till, `/v1/clearing/months?member=${till.shop}`),
       member: await read<Member>(`/v1/members/${till.shop}`),
     }),
     version,
   );
-  const value = useLast('months', newest); // or what is about to be signed would be gone
+  const value = useLast(`months ${till.shop}`, newest); // or what is about to be signed would be gone
   if (!value) return problem ? html`<${Problems} problem=${problem} />` : Waiting();
   const { acquirer } = value.member;
   const { months } = value;
@@ -151,8 +149,7 @@ export function Months({
       />`}
     </li>`;
   };
-  return html`<section>
-    <h2 class="unseen">${say('对账结算', 'Payouts')}</h2>
+  return html`<div>
     ${months.length > 0 && html`<${Balance} shop=${till.shop} months=${months} />`}
     ${problem && html`<${Problems} problem=${problem} />`}
     ${acquirer && html`<p class="note">
@@ -170,6 +167,33 @@ export function Months({
         <ul class="rows">${months.filter(({ month }) => month === period).map(line)}</ul>
       </div>`,
     )}
-    ${till.mayManage && html`<${Cosign} till=${till} names=${names} done=${done} />`}
+  </div>`;
+}
+
+/** The member, and the removed members for which it signs, also through a removed successor. */
+function sidesOf(shop: string, members: Member[]): string[] {
+  const sides = new Set([shop]);
+  for (const side of sides)
+    for (const { member, successor } of members) if (successor === side) sides.add(member);
+  return [...sides];
+}
+
+export function Months(payouts: Payouts): View {
+  const { till, done } = payouts;
+  const names = useMembers();
+  const sides = sidesOf(till.shop, useAll<Member>('v1/members').value ?? []);
+  const inherited = (shop: string): View => html`<section key=${shop} data-inherited=${shop}>
+    <h2>
+      ${say(`代${companyName(names, shop)}结算`, `As the successor of ${companyName(names, shop)}`)}
+    </h2>
+    <${Statements} ...${payouts} till=${{ ...till, shop }} />
+  </section>`;
+  return html`<section>
+    <h2 class=${sides.length > 1 ? '' : 'unseen'}>
+      ${sides.length > 1 ? companyName(names, till.shop) : say('对账结算', 'Payouts')}
+    </h2>
+    <${Statements} ...${payouts} />
+    ${sides.slice(1).map(inherited)}
+    ${till.mayManage && html`<${Cosign} till=${till} sides=${sides} names=${names} done=${done} />`}
   </section>`;
 }

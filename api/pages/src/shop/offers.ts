@@ -5,10 +5,11 @@ import { Problems } from '../parts/marks.js';
 import { fieldsOf, useWork } from '../parts/work.js';
 import { count, say, titleOf } from '../text.js';
 import { type View, html, useAll, useJson, useLast, useState } from '../view.js';
+import { dayMs } from '../zone.js';
 import { type Act, Sign } from './act.js';
 import { OfferDetails } from './offer_details.js';
 import { OfferFields, newTerms, offerId, termsIn, termsOf } from './offer_form.js';
-import { type Terms, bothTitles, changesText, nameOf, termsText } from './offer_words.js';
+import { type Terms, bothTitles, changesText, lastDay, nameOf, termsText } from './offer_words.js';
 import type { Till } from './till.js';
 import { pointsText } from './words.js';
 
@@ -197,6 +198,25 @@ interface Stocked {
   done: (() => void) | null;
 }
 
+/** A shop without a gateway has no Today and no chat, so its till announces the last 30 days of an offer. */
+function endings(offers: Offer[]): View {
+  const ending = offers.filter(
+    ({ open, closes_at }) => open && closes_at - client.now() <= 30 * dayMs,
+  );
+  return ending.map(
+    (offer) => html`<p class="note" data-ending>
+      ${say(
+        `${nameOf(offer)}可兑换至 ${lastDay(offer.closes_at)}，之后将从钱包下架。店主可在“权益”中延期。`,
+        `${nameOf(offer)} leaves the wallets after ${lastDay(offer.closes_at)}. The owner can set a later day under “Offers”.`,
+      )}
+    </p>`,
+  );
+}
+
+export function EndingOffers({ till, version }: Omit<Stocked, 'done'>): View {
+  return endings(useAll<Offer>(`v1/offers?merchant=${till.shop}`, version).value ?? []);
+}
+
 export function Offers({ till, version, done }: Stocked): View {
   // Closed offers are read too, because a new offer needs an ID that none of them has.
   const path = `v1/offers?merchant=${till.shop}`;
@@ -217,6 +237,7 @@ export function Offers({ till, version, done }: Stocked): View {
     ${value && !offers.length && html`<p class="empty">
       ${say('暂无权益。', 'There are no offers yet.')}
     </p>`}
+    ${endings(offers)}
     <ul class="rows">
       ${offers.map(
         (offer) => html`<li key=${offer.offer} data-offer=${offer.offer}>

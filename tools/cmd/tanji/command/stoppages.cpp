@@ -17,7 +17,7 @@ Message lost_work(const std::string& member, const ledger::RoleGrant& grant) {
             return tr("new records of {} earn no points ({})", member, scope);
         case ledger::Role::verifier:
             return tr(
-                "{} stops attesting {}: without another verifier, nobody gets those points",
+                "{} stops attesting {}: unless another verifier does, nobody gets those points",
                 member,
                 scope
             );

@@ -177,6 +177,7 @@ void add_month_options(Subcommand& command, ClearingOptions& options) {
 void add_partner_options(Subcommand& command, ClearingOptions& options) {
     add_month_options(command, options);
     command.option("--with", &options.with, "the other member").required();
+    command.option("--member", &options.member, "a removed member whose successor you are");
 }
 
 void add_payment_options(Subcommand& command, PaymentOptions& options) {
@@ -291,10 +292,12 @@ void close_clearing(CliContext& tool, const ClearingOptions& options) {
     }
     SendOptions sending = options.send;
     if (month.one_signature && sending.envelope.empty()) {
-        tool.log_info("the month ended more than 30 days ago, so one signature is enough");
+        tool.log_info("one signature is enough for this month");
     } else if (sending.envelope.empty() && !options.send.dry_run) {
+        const std::string sides =
+            options.with + (options.member.empty() ? "" : "-") + options.member;
         sending.envelope =
-            fmt::format("clearing-{}-{}-{}.json", month.month, month.programme, options.with);
+            fmt::format("clearing-{}-{}-{}.json", month.month, month.programme, sides);
     }
     if (options.send.valid.empty()) {
         sending.valid = "7d";  // the other side needs time to look at it

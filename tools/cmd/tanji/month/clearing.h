@@ -38,8 +38,9 @@ void statement(CliContext& tool, const StatementOptions& options);
 struct ClearingOptions {
     std::string month;
     std::string programme;
-    std::string with;  // the other member
-    std::string file;  // check: the user's own list
+    std::string with;    // the other member
+    std::string member;  // empty: the member that owns --key
+    std::string file;    // check: the user's own list
     SendOptions send;
 };
 void list_clearing(CliContext& tool, const ClearingOptions& options);

@@ -194,12 +194,20 @@ SettledMonth month_with(AuthorisedReader& reader, const ClearingOptions& options
     const MonthFilter filter{
         .month = options.month, .programme = options.programme, .member = options.with
     };
-    auto months = read_months(reader, filter);
-    // The owner of a programme also sees the months of others.
+    const auto visible = read_months(reader, filter);
+    // A successor and the owner of a programme also see the months of others.
+    const std::string own = options.member.empty() ? reader.member() : options.member;
+    auto months = visible;
     std::erase_if(months, [&](const SettledMonth& month) {
-        return !reader.member().empty() && !month.concerns(reader.member());
+        return !own.empty() && !month.concerns(own);
     });
     if (months.empty()) {
+        for (const SettledMonth& month : visible) {
+            const std::string& other = month.partner_of(options.with);
+            if (text_of(reader.get("/v1/members/" + other), "successor") == own) {
+                fail(Exit::not_found, "to settle as the successor of {0}, add --member {0}", other);
+            }
+        }
         no_months(reader, filter);
     }
     if (months.size() == 1) {
