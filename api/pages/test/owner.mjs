@@ -7,7 +7,8 @@
 // over, shop and metro close it, the shop confirms the payment, and the statement is printed. Its XLSX must equal
 // that of the command line.
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { violationsOf } from './accessibility.mjs';
 import { Alliance, startProgram, stopProgram } from '../../../tests/contract/alliance.mjs';
 import { keepPictures, openBrowser, openPages, settled } from './browser.mjs';
@@ -110,6 +111,16 @@ async function publish(owner) {
   await change(() => row.getByRole('button', { name: 'Resume' }).click());
   await sign(owner, ['is available again']);
   await row.getByText('15 left').waitFor();
+  await change(async () => {
+    await row.locator('[name=last]').fill(new Date(Date.now() + 9 * dayMs).toISOString().slice(0, 10));
+    await row.getByRole('button', { name: 'Review changes' }).click();
+  });
+  await sign(owner, ['End date']);
+  for (const room of ['shop', 'offers']) {
+    await go(owner, room);
+    await settled(owner);
+    await page.getByText('Latte leaves the wallets after').waitFor();
+  }
   await look(owner, 'offers');
 }
 
@@ -270,6 +281,20 @@ async function closeMonth(browser) {
   return [owner, metro];
 }
 
+/** The shop has left with the month open. Its successor signs for both sides, so at once. */
+async function settleAsSuccessor(browser) {
+  const metro = await open(browser, 'month', 'metro', { locale: 'zh-CN' });
+  const row = metro.page.locator('[data-inherited=shop] [data-month]').filter({ hasText: '演示地铁' }).first();
+  await row.getByRole('button').first().click();
+  await row.locator('[data-close]').click();
+  await sign(metro, ['演示地铁应付演示商户', '一方签署即可'], 'successor');
+  await row.locator('[name=reference]').fill('ICBC 0104-18');
+  await row.locator('[data-pay] > button').click();
+  await sign(metro, ['已收到演示地铁']);
+  await row.getByText('已结清', { exact: true }).first().waitFor();
+  assert.deepEqual(metro.faults, []);
+}
+
 let browser;
 let node;
 try {
@@ -282,10 +307,22 @@ try {
   await report(owner, 'en');
   await report(chinese, 'zh');
   await alliance.stop();
+  execFileSync('cp', ['-a', place.folder, `${folder}/unclosed`]);
   node = await later(daysToNextMonth);
   const others = await closeMonth(browser);
   const faults = [owner, phone, chinese, ...others].flatMap((window) => window.faults);
   must(!faults.length, faults.join('\n'));
+
+  for (const { context } of [owner, phone, chinese, ...others]) await context.close();
+  await stopProgram(node);
+  rmSync(place.folder, { recursive: true });
+  renameSync(`${folder}/unclosed`, place.folder);
+  node = await later(0);
+  const governors = ['ev', 'wallet'].flatMap((name) => ['--also-key', shop.keyFile(name)]);
+  await shop.tanji(shop.keyFile('metro'), ...'member remove shop --successor metro --reason left --yes'.split(' '), ...governors);
+  await stopProgram(node);
+  node = await later(daysToNextMonth);
+  await settleAsSuccessor(browser);
   console.log('owner: an offer, a till, its end, and a month that was closed and paid, all on the page');
 } catch (fault) {
   if (pictures) await keepPictures(browser, pictures);
