@@ -153,6 +153,7 @@ has 'warning: the rewards of shop can no longer be redeemed'
 has 'warning: without a successor, nobody can confirm payments to shop'
 said 0 member remove shop --reason closed --successor metro "${governors[@]}" --dry-run
 lacks 'without a successor'
+has 'warning: any points that shop has sponsored stay valid'
 said 0 methodology withdraw metro-shenzhen@1 --from 2028-06-01 --reason ended "${governors[@]}" --dry-run
 has 'warning: after 2028-06-01 .* no version of metro-shenzhen is in force'
 jq '.earners = ["shop"]' cheap.json >closed.json

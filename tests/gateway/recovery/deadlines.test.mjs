@@ -235,6 +235,15 @@ test('nothing stops without its announcement in 26 months', async () => {
   assert.ok(now() > month(26));
 });
 
+test('after the last methodology, nobody is asked for rides', async () => {
+  await advance(4 * DAY);
+  const alarms = () => metro.log().split('alarm no_rides').length;
+  const earlier = alarms();
+  await advance(DAY);
+  assert.deepEqual(await metro.jobs('rides_check'), []);
+  assert.deepEqual([await todayAt(metro, 'no_rides'), await todayAt(metro, 'deadline'), alarms()], [[], [], earlier]);
+});
+
 // A real debt needs a tonne of rides, so the node's answer is replaced.
 test('a debt appears 30 days before it blocks, and stays while it does', async () => {
   const proxy = await metro.proxy();
@@ -272,6 +281,17 @@ test('a successor closes a month, and removed members leave Today with their mon
   await asSuccessor(`close ${sold} --member cafe`);
   await wallet.jobs();
   assert.deepEqual((await todayAt(wallet, 'month_unpaid')).map(({ member, payer, payee }) => [member, payer, payee]), [['certco', 'metro', 'cafe']]);
-  await decide('member remove certco --reason left');
+
+  // The provider stops early and leaves no successor: its alarm ends, and its debt stays.
+  const isAlarmed = async () => (await wallet.jobs(), JSON.stringify(await todayAt(wallet, 'alarms')).includes('endings_unknown'));
+  await metro.stop();
+  await wallet.jobs();
+  await advance(HOUR);
+  await until(isAlarmed, 'the alarm');
+  await decide('member remove metro --reason left');
+  await advance(HOUR);
+  await until(async () => !(await isAlarmed()), 'the end of the alarm');
+  assert.deepEqual((await todayAt(wallet, 'month_unpaid')).map(({ payer, waits_for }) => [payer, waits_for]), [['metro', ['certco']]]);
+  await tanji(`member remove certco --reason left --key ${keyOf('city')} --also-key ${keyOf('certco')}`);
   assert.deepEqual(await theirs(), []);
 });

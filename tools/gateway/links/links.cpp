@@ -301,7 +301,8 @@ void fetch_missing_endings(Gateway& gateway) {
         if (!is_overdue && !is_reset && has_reported(gateway, peer)) {
             continue;
         }
-        if (!fetch_endings(gateway, peer) && is_overdue && !gateway.is_stopping()) {
+        if (!fetch_endings(gateway, peer) && is_overdue && !gateway.is_stopping() &&
+            gateway.node().get("/v1/members/" + peer).json.text_in("status") != "removed") {
             gateway.alarm(
                 "endings_unknown", peer, tr("the gateway of {} does not report ended links", peer)
             );

@@ -69,4 +69,24 @@ void alarm_of_ending_versions(Gateway& gateway) {
     }
 }
 
+bool has_scene_ended(Gateway& gateway, const RideRules& rules, Day day) {
+    const auto continues = [&](const JsonValue& version) {
+        const auto withdrawn = static_cast<TimeMs>(number_of(version, "withdrawn_from"));
+        const auto expiry = parse_date(text_of(version, "valid_to"));
+        return slug_of(text_of(version, "ref")) == slug_of(rules.methodology.ref) &&
+               (withdrawn == 0 || day <= day_of(withdrawn / ms_per_s - 1)) &&
+               (!expiry || day < day_from_civil(*expiry));
+    };
+    const auto versions =
+        tools::try_call([&] { return gateway.node().anonymous().get_list("/v1/methodologies"); });
+    return versions && std::ranges::none_of(*versions, continues);
+}
+
+bool have_all_scenes_ended(Gateway& gateway) {
+    return std::ranges::all_of(
+        gateway.state<RideSetup>().last_valid_rules(gateway),
+        [&](const RideRulesPtr& rules) { return has_scene_ended(gateway, *rules, today()); }
+    );
+}
+
 }  // namespace tanji::gateway

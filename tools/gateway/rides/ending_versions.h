@@ -11,4 +11,8 @@ namespace tanji::gateway {
 std::vector<Message> ending_versions(Gateway& gateway, const RideRules& rules);
 void alarm_of_ending_versions(Gateway& gateway);
 
+// Whether every version of the scene's methodology has ended by this day. False if no node answers.
+bool has_scene_ended(Gateway& gateway, const RideRules& rules, Day day);
+bool have_all_scenes_ended(Gateway& gateway);
+
 }  // namespace tanji::gateway

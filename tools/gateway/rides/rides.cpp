@@ -139,13 +139,17 @@ Message missing_key_message(int year) {
 }
 
 void check_ride_supply(Gateway& gateway) {
+    if (have_all_scenes_ended(gateway)) {
+        return;
+    }
     const TimeS last = parse_amount(gateway.marked(delivery_mark).value_or("")).value_or(0);
     const bool is_future = last > now() + clock_tolerance_ms / ms_per_s;
     if (now() - std::max(is_future ? 0 : last, gateway.since()) > tools::day_s) {
         gateway.alarm("no_rides", "", tr("no rides have arrived for more than 24 hours"));
     }
-    const std::vector<SceneSettings>& scenes = gateway.state<RideSetup>().settings.scenes;
-    for (const SceneSettings& scene : scenes) {
+    const auto scenes = gateway.state<RideSetup>().last_valid_rules(gateway);
+    for (const RideRulesPtr& rules : scenes) {
+        const SceneSettings& scene = rules->scene;
         const auto newest = find_delivery(
             gateway.db(), "WHERE scene = $1 AND first_day IS NOT NULL ORDER BY id DESC", {scene.key}
         );
@@ -153,7 +157,8 @@ void check_ride_supply(Gateway& gateway) {
         const TimeS silence_max_s =
             newest && newest->name.empty() ? 2 * tools::day_s : tools::day_s;
         if (scenes.size() > 1 &&
-            now() - (newest ? newest->arrived : gateway.since()) > silence_max_s) {
+            now() - (newest ? newest->arrived : gateway.since()) > silence_max_s &&
+            !has_scene_ended(gateway, *rules, today())) {
             gateway.alarm(
                 "no_rides",
                 scene.name,

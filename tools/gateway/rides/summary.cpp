@@ -4,6 +4,7 @@
 #include "tools/gateway/ride_data/fact_page.h"
 #include "tools/gateway/ride_data/ride_rules.h"
 #include "tools/gateway/ride_data/ride_table.h"
+#include "tools/gateway/rides/ending_versions.h"
 #include "tools/gateway/today/summary.h"
 #include "tools/lib/base/format.h"
 
@@ -125,7 +126,8 @@ void add_ride_deadlines(
     add("held_file", gateway.member(), held_files_due(gateway.db(), windows));
     const auto scenes = gateway.state<RideSetup>().last_valid_rules(gateway);
     const int year = civil_from_day(today()).year;
-    if (!scenes.empty() && scenes.front()->import.event_key(year + 1, time_s_max) == nullptr) {
+    if (!scenes.empty() && scenes.front()->import.event_key(year + 1, time_s_max) == nullptr &&
+        !have_all_scenes_ended(gateway)) {
         const Day new_year = day_from_civil({.year = year + 1});
         add("event_key_file", std::to_string(year), start_of_day(new_year, tools::ledger_zone()));
     }
@@ -140,7 +142,7 @@ void add_ride_deadlines(
             {rules->scene.key}
         );
         const Day first = unsent->is_null("oldest") ? today() : day_of(unsent->integer("oldest"));
-        if (today() - first >= unsent_patience_days) {
+        if (today() - first >= unsent_patience_days && !has_scene_ended(gateway, *rules, first)) {
             const Day last = day_of(unsent->integer("newest"));
             add("unsent", rules->scene.name, windows.next_loss(rules->scene.key, first, last));
         }
@@ -164,6 +166,7 @@ void count_for_summary(Gateway& gateway) {
         {"rejects", rejected_rows(gateway, windows).json()},
         {"held_due", held_files_due(gateway.db(), windows)},
         {"lost", lost},
+        {"ended", have_all_scenes_ended(gateway)},
     });
     gateway.mark(counted_mark, counted);
 }
@@ -174,7 +177,8 @@ Json summarise_rides(Gateway& gateway, std::vector<Json>& items) {
         items.emplace_back(rejects);
     }
     const TimeS last = parse_amount(gateway.marked(delivery_mark).value_or("")).value_or(0);
-    if (now() - std::max(last, gateway.since()) > provider_silence_s) {
+    if (now() - std::max(last, gateway.since()) > provider_silence_s &&
+        !flag_of(counted, "ended")) {
         items.push_back(TodayItem{"no_rides", gateway.member()}.add(last).json());
     }
     TodayItem held{"deliveries_held", gateway.member()};

@@ -1,6 +1,7 @@
 #include "tools/gateway/today/ledger_items.h"
 
 #include "ledger/base/text.h"
+#include "tools/gateway/core/alarms.h"
 #include "tools/lib/client/anchor_gaps.h"
 #include "tools/lib/client/retention.h"
 
@@ -131,6 +132,7 @@ Json read_ledger_items(Gateway& gateway, const StopsByMember& stops) {
         members[member.text_in("member")] = member;
         if (member.text_in("status") == "removed") {
             removed.insert(member.text_in("member"));
+            end_alarm(gateway, "endings_unknown", member.text_in("member"));
         }
         if (provides_rides(member)) {
             providers.push_back(member.text_in("member"));
@@ -186,12 +188,13 @@ Json read_month_items(Gateway& gateway) {
         }
         const std::string payer = acting_for(month.text_in("payer"));
         const std::string payee = acting_for(month.text_in("payee"));
-        if (payer.empty() || payee.empty()) {
+        if (payee.empty()) {
             return;
         }
-        TodayItem item{"month_unpaid", payee, {payer}};
-        if (!is_closed) {
-            item.kind = "month_unclosed";
+        TodayItem item{
+            is_closed ? "month_unpaid" : "month_unclosed", payee, {payer.empty() ? payee : payer}
+        };
+        if (!is_closed && item.waits_for.front() != payee) {
             item.waits_for.push_back(item.member);
         }
         item.add(ledger_seconds(month, is_closed ? "closed_at" : "ends_at"));

@@ -19,7 +19,7 @@ struct ExpectedAnchors {
 Json read_ledger_items(Gateway& gateway, const StopsByMember& stops);
 
 // {items}: the months that are over and not paid, as far as the ledger shows them to this member.
-// A month is left out if one side was removed without a successor, because nobody can settle it.
+// A month is left out if its payee was removed without a successor, because nobody can settle it.
 Json read_month_items(Gateway& gateway);
 
 }  // namespace tanji::gateway

@@ -70,6 +70,13 @@ export function stoppagesOf({ type, body }: Action, { members, nameOf }: Setting
   // The list lacks the shops of acquirers.
   if (!listed) return [lostWork(name, { role: 'merchant', scope: [] })];
   const warnings = listed.roles.filter(isInForce).map((role) => lostWork(name, role));
+  if (type === 'member.remove')
+    warnings.push(
+      say(
+        `${name}出资的积分仍然有效，用户每次兑换都会增加其欠款。这些欠款和未结清的月份由承接方承担；没有承接方，商户可能收不到款。`,
+        `Any points that ${name} has sponsored stay valid, and each one that is spent adds to its debts. A successor takes over these debts and its unsettled months; otherwise shops may never be paid.`,
+      ),
+    );
   // Clearing months are private, so a voter cannot learn whether one is open.
   if (type === 'member.remove' && !body.successor)
     warnings.push(

@@ -47,6 +47,14 @@ std::vector<Message> member_stoppages(
             warnings.push_back(lost_work(member.member, grant));
         }
     }
+    if (type == "member.remove" && text_of(listed, "acquirer").empty()) {
+        warnings.push_back(
+            tr("any points that {} has sponsored stay valid, and each one that is spent adds to "
+               "its debts. A successor takes over these debts and its unsettled months; otherwise "
+               "shops may never be paid",
+               member.member)
+        );
+    }
     // Clearing months are private, so a voter cannot learn whether one is open.
     if (type == "member.remove" && text_of(body, "successor").empty() &&
         text_of(listed, "acquirer").empty()) {
