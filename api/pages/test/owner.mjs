@@ -318,7 +318,7 @@ try {
   rmSync(place.folder, { recursive: true });
   renameSync(`${folder}/unclosed`, place.folder);
   node = await later(0);
-  const governors = ['ev', 'wallet'].flatMap((name) => ['--also-key', shop.keyFile(name)]);
+  const governors = ['ev', 'wallet', 'registry', 'verico'].flatMap((name) => ['--also-key', shop.keyFile(name)]);
   await shop.tanji(shop.keyFile('metro'), ...'member remove shop --successor metro --reason left --yes'.split(' '), ...governors);
   await stopProgram(node);
   node = await later(daysToNextMonth);
