@@ -49,7 +49,7 @@ describe('staff in the browser', { skip }, () => {
     await page.fill('[name=code]', codeOf(secret).replace(/.../, '$& '));
     await look(auditor, 'login');
     await press(auditor, 'Log in');
-    assert.match(await textIn(auditor), /Invite staff.*Approved in case \d+/);
+    assert.match(await textIn(auditor), /Invite staff\s+Auditor.*\s+–\s+Approved in case \d+/);
     await look(auditor, 'staff');
     await lookOnPhone(auditor, 'staff');
 

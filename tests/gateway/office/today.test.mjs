@@ -218,7 +218,7 @@ describe('Today', () => {
     await press(window, 'Today');
     const tasks = await textIn(window, '.tasks');
     assert.match(tasks, /bike has not delivered\s+Last delivery: .*\s+For bike\s+3 days so far/i);
-    assert.match(tasks, /1 ride of metro not yet verified\s+Stopped for a person: one person exceeds the daily limit of grams\s+For verifier/i);
+    assert.match(tasks, /1 ride of metro not yet verified\s+Stopped for a person: one person exceeds the daily limit of grams\. Rides that miss the deadline are lost\s+For verifier/i);
     assert.match(tasks, /January 2026 is closed and unpaid\s+metro → shop ¥\d+\.\d\d\s+For metro\s+24 days so far/i);
     assert.match(await textIn(window, '.sources'), /shop\s+Does not know our gateway/i);
     const row = await window.page.locator('.rides tr', { hasText: /metro/i }).locator('td').allInnerTexts();
