@@ -41,7 +41,7 @@ const tasks = {
   async 'links a card, and earns'(phone) {
     const card = freshCard();
     await phone.follow('link', { ticket: await ticketFor('metro', card) });
-    await phone.does(new RegExp(`尾号 ${card.slice(-4)}`), { mini: '是我的卡' }, '同意并绑定', { web: /已绑定/, mini: '知道了' });
+    await phone.does(new RegExp(`尾号 ${card.slice(-4)}`), { mini: '是我的卡' }, '同意并绑定', { web: /已完成绑定/, mini: '知道了' });
     await report('metro', [ride(card, 24_000, Date.now() + 1000)]);
     await city.advance(2);
     await settle();

@@ -137,7 +137,7 @@ describe('withdrawing and leaving', () => {
       await assert.rejects(failing.closeAccount(), /offline/);
       assert.equal((await app.overview()).isClosureUnfinished, true);
     }
-    await assert.rejects(sdk.openApp({ ...me.wallet, unanswered: () => 1 }, gateway).keepAccount(), ({ problem }) => problem.retryable);
+    await assert.rejects(sdk.openApp({ ...me.wallet, unanswered: () => 1 }, gateway).keepAccount(), /Being sent/);
     await app.closeAccount();
     await app.closeAccount();
     const { isClosureUnfinished, closesAt, givableGrams } = await app.overview();
