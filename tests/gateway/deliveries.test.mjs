@@ -120,7 +120,7 @@ describe('deliveries', () => {
     const replace = { replaces: wrong.delivery };
     const { digest, ...preview } = await previewOf(right.delivery, 'accept', replace);
     assert.deepEqual(preview, {
-      rides: { added: 0, changed: 2, paired: 2, revoked: 1, lost: 0, too_late: 0, supported: 0 },
+      rides: { added: 0, changed: 2, paired: 2, lowered: 1, revoked: 1, lost: 0, too_late: 0, supported: 0 },
       ...{ people: 2, people_losing: 1, points_added: '0', points_taken: '934', largest_losses: ['934'], may_pay_again: false },
     });
     assert.equal((await read(right.delivery)).state, 'held');
@@ -142,7 +142,7 @@ describe('deliveries', () => {
     await issue();
     await havePoints(all, 50);
     const { preview } = await decide(second.delivery, 'withdraw');
-    assert.deepEqual([preview.rides, preview.points_taken], [{ added: 0, changed: 1, paired: 0, revoked: 1, lost: 0, too_late: 0, supported: 1 }, '1401']);
+    assert.deepEqual([preview.rides, preview.points_taken], [{ added: 0, changed: 1, paired: 0, lowered: 2, revoked: 1, lost: 0, too_late: 0, supported: 1 }, '1401']);
     await take(text);
     await issue();
     await havePoints(all, 20);

@@ -128,7 +128,7 @@ test('logins, invitations, approvals and rebindings of a backup wait, and its as
   const me = await person({ card: '' });
   const tomorrow = Math.floor((now() + DAY) / 1000);
   await wallet.sql(`INSERT INTO rebindings VALUES ('${me.account}', 'wechat other login', 'waiting', 0, ${tomorrow})`);
-  await wallet.sql(`INSERT INTO pool_commands VALUES ('${fresh()}', '${me.account}', 5, ${tomorrow}, '{}', 0)`);
+  await wallet.sql(`INSERT INTO pool_commands (id, account, grams, expires, envelope, is_answered) VALUES ('${fresh()}', '${me.account}', 5, ${tomorrow}, '{}', 0)`);
   assert.equal(ok(await me.ask('/v1/me/pooling')).waiting_grams, 5);
   await wallet.restore(await wallet.backup());
 

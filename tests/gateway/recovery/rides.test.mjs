@@ -240,7 +240,7 @@ test('repairing times on day 40 is a correction, and the preview names the ride 
   assert.deepEqual([right.state, right.reason], ['held', 'rides_late']);
   const { code, preview } = (await decide(right, 'accept', { replaces: wrong.delivery })).body;
   assert.deepEqual([code, preview.points_taken], ['rides_lost', '467']);
-  assert.deepEqual(preview.rides, { added: 0, changed: 2, paired: 2, revoked: 1, lost: 1, too_late: 1, supported: 0 });
+  assert.deepEqual(preview.rides, { added: 0, changed: 2, paired: 2, lowered: 1, revoked: 1, lost: 1, too_late: 1, supported: 0 });
   ok(await decide(right, 'accept', { replaces: wrong.delivery, digest: preview.digest }));
   await run();
   assert.deepEqual(await pointsOf(all), [467, 467, 0]);
