@@ -1,7 +1,7 @@
 // The city's only node: its process, commands and reads, its clock, and its backups.
 import assert from 'node:assert/strict';
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign } from 'node:crypto';
-import { edit, launchNode, read, write } from '../founding.mjs';
+import { edit, launchNode, read } from '../founding.mjs';
 import { request, until } from '../http.mjs';
 import { env, envelopeOf, fresh, isAlive, port, run, sha256, shiftClock } from '../machine.mjs';
 
