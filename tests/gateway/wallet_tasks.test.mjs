@@ -102,7 +102,7 @@ const tasks = {
     const friend = await person({ cards: [] });
     const { groups } = (await friend.ask('', { join_group: await phone.invitation(), share_grams: true })).body;
     assert.deepEqual([groups[0].name, groups[0].people], ['<i>我们家', 2]);
-    await phone.does('退出小组', { mini: '确定' });
+    await phone.does('退出小组', { mini: '确定' }, /^(?!.*我们家).*三年二班/);
     await until(async () => (await friend.ask()).body.groups[0].people === 1);
   },
 
