@@ -15,7 +15,7 @@ FUNCTIONS = {"Initialize": 0, "Finalize": 1, "GetSlotList": 4, "GetTokenInfo": 6
              "SignInit": 42, "Sign": 43}
 ERRORS = {0x70: "the token cannot sign with Ed25519", 0x63: "this is not an Ed25519 key",
           0xA0: "the PIN is wrong", 0xA4: "the PIN is locked"}
-CKA_CLASS, CKA_LABEL, CKA_EC_POINT, CKM_EDDSA = 0, 3, 0x181, 0x1057
+CKA_CLASS, CKA_LABEL, CKA_ID, CKA_EC_POINT, CKM_EDDSA = 0, 3, 0x102, 0x181, 0x1057
 CKO_PUBLIC_KEY, CKO_PRIVATE_KEY, CKF_SERIAL_SESSION, CKU_USER = 2, 3, 4, 1
 
 
@@ -44,24 +44,34 @@ class Token:
         if error := function(*(c_ulong(each) if isinstance(each, int) else each for each in arguments)):
             sys.exit(ERRORS.get(error, f"C_{name} failed with the PKCS#11 error {error:#x}"))
 
-    def find(self, kind: int, label: str) -> int:
-        wanted = ((CKA_CLASS, bytes(c_ulong(kind))), (CKA_LABEL, label.encode()))
+    def search(self, kind: int, attribute: int, content: bytes) -> list[int]:
+        wanted = ((CKA_CLASS, bytes(c_ulong(kind))), (attribute, content))
         template = (Field * 2)(*(Field(name, value, len(value)) for name, value in wanted))
         found, count = (c_ulong * 2)(), c_ulong()
         self.call("FindObjectsInit", self.session, template, 2)
         self.call("FindObjects", self.session, found, 2, byref(count))
         self.call("FindObjectsFinal", self.session)
-        if count.value != 1:
+        return list(found[:count.value])
+
+    def read(self, key: int, attribute: int) -> bytes:
+        content = create_string_buffer(256)
+        field = Field(attribute, cast(content, c_char_p), len(content))
+        self.call("GetAttributeValue", self.session, key, byref(field), 1)
+        return content.raw[:field.length]
+
+    def find(self, kind: int, label: str) -> int:
+        found = self.search(kind, CKA_LABEL, label.encode())
+        if not found and kind == CKO_PRIVATE_KEY:  # a YubiKey gives the halves of a pair different labels
+            found = self.search(kind, CKA_ID, self.read(self.find(CKO_PUBLIC_KEY, label), CKA_ID))
+        if len(found) != 1:
             sys.exit(f"exactly one key pair must have the label {label}: see pkcs11-tool --list-objects")
-        return int(found[0])
+        return found[0]
 
     def public_key(self, label: str) -> bytes:
-        point = create_string_buffer(256)
-        field = Field(CKA_EC_POINT, cast(point, c_char_p), len(point))
-        self.call("GetAttributeValue", self.session, self.find(CKO_PUBLIC_KEY, label), byref(field), 1)
-        if field.length not in (32, 34):  # with or without the header of an OCTET STRING
+        point = self.read(self.find(CKO_PUBLIC_KEY, label), CKA_EC_POINT)
+        if len(point) not in (32, 34):  # with or without the header of an OCTET STRING
             sys.exit("this is not an Ed25519 key")
-        return point.raw[field.length - 32:field.length]
+        return point[-32:]
 
     def sign(self, label: str, pin: bytes, message: bytes) -> bytes:
         self.call("Login", self.session, CKU_USER, pin, len(pin))
@@ -88,7 +98,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("module", help="the token's PKCS#11 library")
     parser.add_argument("token", help="the token's label")
-    parser.add_argument("key", help="the key pair's label")
+    parser.add_argument("key", help="the public key's label")
     parser.add_argument("--pin-file", help="default: ask on the terminal")
     given = parser.parse_args()
     message = sys.stdin.buffer.read()

@@ -128,7 +128,8 @@ Status RpcContract::fetch_blocks(ContractState& look, ledger::ChainBlock& newest
     TRY_ASSIGN(auto last, parts_.chain.final_block(parts_.final_blocks, latest.number));
     newest = latest;
     look.block = newest.number;
-    look.final_block = last.number;
+    // Where blocks are final at once, a newer one can arrive between the two requests.
+    look.final_block = std::min(last.number, newest.number);
     if (last.number > 0) {  // the first block of a chain may have any time
         // On Ethereum this grows and falls with each epoch, so a long time is forgotten slowly.
         const TimeMs behind = std::clamp<TimeMs>(newest.time - last.time, 0, an_hour);
@@ -253,13 +254,13 @@ Status RpcContract::fetch_account(ContractState& look, const ledger::ChainBlock&
 
 Status RpcContract::check_contract_state(const ContractState& look) const {
     const std::string& host = parts_.chain.host();
-    if (look.final_block > look.block || look.final_block < last_.final_block) {
+    if (look.final_block < last_.final_block) {
         return refuse(
             ErrorCode::outcome_unknown,
             "{} calls block {} final, after block {}",
             host,
             look.final_block,
-            std::min(look.block, last_.final_block)
+            last_.final_block
         );
     }
     if (look.newest.threshold == 0 || look.newest.chain != parts_.place.chain) {

@@ -54,6 +54,7 @@ struct LoginWays {
         std::string appid;
         std::string secret;
         std::atomic<unsigned> refusals = 0;  // since this instance's last success
+        std::atomic<unsigned> phone_failures = 0;
     } wechat;
     struct {
         std::string issuer;
@@ -64,6 +65,7 @@ struct LoginWays {
         std::vector<std::string> audiences;
         std::string auth_time;  // required, optional or assumed
         std::atomic<unsigned> refusals = 0;
+        std::atomic<unsigned> phone_failures = 0;
     } oidc;
     std::mutex mutex;  // guards what follows
     std::string wechat_token;
@@ -100,6 +102,31 @@ Problem provider_refused(Gateway& gateway, std::string_view way, const std::stri
 void end_login_alarms(Gateway& gateway, std::string_view way) {
     end_alarm(gateway, "login_unavailable", way);
     end_alarm(gateway, "logins_refused", way);
+}
+
+std::atomic<unsigned>& phone_failures_of(Gateway& gateway, std::string_view way) {
+    LoginWays& ways = gateway.state<LoginWays>();
+    return way == "oidc" ? ways.oidc.phone_failures : ways.wechat.phone_failures;
+}
+
+// These have their own series, because logins that need no number succeed in between.
+// REQUIRES: `cause` is one of a few fixed texts.
+void count_failed_phone_check(Gateway& gateway, std::string_view way, const std::string& cause) {
+    if (++phone_failures_of(gateway, way) % refusals_for_alarm == 0) {
+        const Message text =
+            tr("{} phone checks by {} in a row gave no verified number: {}",
+               refusals_for_alarm,
+               way,
+               cause);
+        gateway.alarm("logins_refused", fmt::format("{} phone:{}", way, cause), text);
+    }
+}
+
+void end_phone_alarm_if_passed(Gateway& gateway, std::string_view way, std::string_view phone) {
+    if (!phone.empty() || !gateway.state<PhoneCheck>().is_required) {
+        phone_failures_of(gateway, way) = 0;
+        end_alarm(gateway, "logins_refused", fmt::format("{} phone", way));
+    }
 }
 
 // The status with the provider's error code, or why there was no response.
@@ -172,14 +199,25 @@ std::string wechat_token(Gateway& gateway) {
 
 // With the openid, WeChat refuses the code of another user.
 std::string wechat_phone(Gateway& gateway, const std::string& code, const std::string& openid) {
-    const Answer answer = post_to_wechat(
-        gateway,
-        "/wxa/business/getuserphonenumber?access_token=" + query_value(wechat_token(gateway)),
-        json_object({{"code", code}, {"openid", openid}})
-    );
+    const auto ask = [&] {
+        return post_to_wechat(
+            gateway,
+            "/wxa/business/getuserphonenumber?access_token=" + query_value(wechat_token(gateway)),
+            json_object({{"code", code}, {"openid", openid}})
+        );
+    };
+    Answer answer = ask();
+    // The token was replaced, is invalid or has expired. The caller cannot repeat the login,
+    // because its login code is spent.
+    if (const std::uint64_t first = number_of(answer.json, "errcode");
+        first == 40'001 || first == 40'014 || first == 42'001) {
+        gateway.state<LoginWays>().wechat_token_until = 0;
+        answer = ask();
+    }
     const std::uint64_t fault = number_of(answer.json, "errcode");
     if (fault == 40'029 || fault == 40'163) {
-        throw provider_refused(gateway, "wechat", fmt::format("phone, errcode {}", fault));
+        count_failed_phone_check(gateway, "wechat", fmt::format("errcode {}", fault));
+        throw login_refused();
     }
     // The documentation has the country code both as a text and as a number.
     const JsonValue& info = member_of(answer.json, "phone_info");
@@ -188,7 +226,6 @@ std::string wechat_phone(Gateway& gateway, const std::string& code, const std::s
     std::string number =
         normal_phone(fmt::format("+{}{}", country, text_of(info, "purePhoneNumber")));
     if (number.empty()) {
-        gateway.state<LoginWays>().wechat_token_until = 0;  // another server may have ended it
         const Message cause("getuserphonenumber, " + login_failure(answer, "errcode"));
         throw login_unavailable(gateway, "wechat", fmt::format("phone {}", fault), cause);
     }
@@ -222,6 +259,7 @@ Session wechat_login(Gateway& gateway, FieldReader& in) {
     const std::string phone = phone_code.empty() ? "" : wechat_phone(gateway, phone_code, openid);
     wechat.refusals = 0;
     end_login_alarms(gateway, "wechat");
+    end_phone_alarm_if_passed(gateway, "wechat", phone);
     const std::string unionid = text_of(answer.json, "unionid");
     return {
         .login = fmt::format("wechat {} {}", wechat.appid, openid),
@@ -422,7 +460,11 @@ Session openid_login(Gateway& gateway, FieldReader& in) {
     if (gateway.state<PhoneCheck>().is_required) {
         const std::string access_token = text_of(answer.json, "access_token");
         session.phone = normal_phone(openid_phone(gateway, token, access_token, session.login));
+        if (session.phone.empty() && !user_of_login(gateway, session.login)) {
+            count_failed_phone_check(gateway, "oidc", "phone_number, phone_number_verified");
+        }
     }
+    end_phone_alarm_if_passed(gateway, "oidc", session.phone);
     return session;
 }
 

@@ -221,6 +221,22 @@ Json profile_of(Gateway& gateway, const User& user) {
     });
 }
 
+// By programme. Null if no node gives the account, because the rest of a profile needs no node.
+Json counter_balance_of(Gateway& gateway, const User& user) {
+    try {
+        if (const auto view = read_account(gateway, user.account)) {
+            Json points = json_object({});
+            for (const auto& [programme, amount] : view->available_points) {
+                points.add({{programme, amount}});
+            }
+            return points;
+        }
+    } catch (const Problem& problem) {
+        log("a counter could not read a balance: " + problem.code);
+    }
+    return nullptr;
+}
+
 Json change_profile(Gateway& gateway, const Call& call, const User& user) {
     FieldReader in = call.fields();
     const std::string policy = in.has("policy") ? in.hex("policy", 64) : "";
@@ -283,7 +299,9 @@ void add_profiles(Gateway& gateway) {
         return change_profile(gateway, call, user);
     });
     gateway.route("GET /v1/users/{user}", "users", [&gateway](Call& call) {
-        return profile_of(gateway, user_named(gateway, call.parameter("user")));
+        const User user = user_named(gateway, call.parameter("user"));
+        return profile_of(gateway, user)
+            .add({{"available_points", counter_balance_of(gateway, user)}});
     });
     gateway.route("POST /v1/users/{user}", "users", [&gateway](Call& call) {
         return change_profile(gateway, call, user_named(gateway, call.parameter("user")));
