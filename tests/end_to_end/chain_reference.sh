@@ -36,7 +36,7 @@ settings=(-c out/node.toml --set "chain.url=$url" --set chain.id=20200 --set cha
 account=$(tanjid chain key "${settings[@]}" 2>key.log)
 contract=$(tanjid chain deploy "$account" "${settings[@]}" 2>deploy.log | grep -o '0x[0-9a-f]\{40\}')
 settings+=(--set "chain.contract=$contract")
-tanjid start "${settings[@]}" >node.log 2>&1 &
+tanjid start "${settings[@]}" --set "chain.url=$url/busy" >node.log 2>&1 &
 pid_of[metro]=$!
 await_while_running curl -sf "$TANJI_NODE/readyz"
 tanji trust add out/genesis.json >/dev/null

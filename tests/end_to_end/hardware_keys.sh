@@ -81,6 +81,13 @@ said 2 attest "$(printf '%032x' 1)" --accept --key governor.key
 [ "$(grep -c 'the PIN is wrong' said)" = 1 ]
 echo 2468 >pin
 
+echo "== halves with different labels, as in a YubiKey"
+pkcs11-tool --module $module --token-label shop --login --pin 2468 --keypairgen --key-type EC:edwards25519 \
+    --usage-sign --id 02 --label secret-half >said
+LC_ALL=C sed -i 's/secret-half/public-half/' tokens/*/*.object  # the private half's label is encrypted
+said 0 key new --out halves.key --signer "python3 signers/pkcs11.py $module shop public-half --pin-file pin"
+said 0 key request halves.key --member shop --purpose command
+
 echo "== a command key in ssh-agent"
 await test -S "$SSH_AUTH_SOCK"
 for name in command other; do

@@ -301,6 +301,9 @@ def behind_nginx():
         large = ask(2, "activities", bytes(4_500_000))
         assert json.load(large)["code"] == "too_large"
         assert [each.getheader("Access-Control-Allow-Origin") for each in (large, streams[-1])] == ["*", "*"]
+        stopped = ask(2, "../gateway/v1/redemptions/confirm", b"{}")  # no gateway runs
+        problem = json.load(stopped)
+        assert (stopped.status, problem["code"], problem["retryable"]) == (503, "outcome_unknown", True)
         assert "/v1/" not in Path("proxy/log").read_text()
     finally:
         subprocess.run([*nginx, "-s", "stop"], check=True)

@@ -5,7 +5,8 @@
 
 It differs from Ethereum as the source of FISCO BCOS 3.16 does (bcos-rpc/web3jsonrpc): there is no eth_getProof,
 state is always the newest, `finalized` is `latest`, gas is free, and a block's hash is not that of its fields.
-The first request for the latest block at the path /late gets block 1, as if later ones came just after it."""
+The first request for the latest block at the path /late gets block 1, as if later ones came just after it.
+At the path /busy, a new block arrives before each request for the final one."""
 
 import hashlib
 import http.server
@@ -41,6 +42,8 @@ class Handler(http.server.BaseHTTPRequestHandler):
         asked = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         if self.path == "/late" and asked["params"] == ["latest", False] and not Handler.was_late:
             Handler.was_late, asked["params"][0] = True, "0x1"
+        if self.path == "/busy" and asked["params"] == ["finalized", False]:
+            answer({**asked, "method": "evm_mine", "params": []})
         body = json.dumps(answer(asked)).encode()
         self.send_response(200)
         self.send_header("Content-Length", str(len(body)))

@@ -91,6 +91,7 @@ export const weChat = {
   },
   /** Replace it as another server's `force_refresh` does. */
   accessToken: fresh(),
+  refusesTokens: false,
 };
 
 function stableToken({ grant_type, appid, secret, force_refresh }) {
@@ -100,7 +101,7 @@ function stableToken({ grant_type, appid, secret, force_refresh }) {
 }
 
 function codeToPhone(query, { code, openid }) {
-  if (query.get('access_token') !== weChat.accessToken) return json({ errcode: 40001, errmsg: 'invalid credential' });
+  if (weChat.refusesTokens || query.get('access_token') !== weChat.accessToken) return json({ errcode: 40001, errmsg: 'invalid credential' });
   const given = phoneCodes.get(code);
   phoneCodes.delete(code);
   if (!given || given.end <= Date.now() || (openid && openid !== given.openid)) return json({ errcode: 40029, errmsg: 'invalid code' });
@@ -184,5 +185,6 @@ export const openId = {
 export function resetStandIns() {
   hooks.answer = null;
   chat.errcode = weChat.errcode = 0;
+  weChat.refusesTokens = false;
   proxy.reset();
 }

@@ -85,12 +85,25 @@ describe('the phone check', () => {
     const ask = (openid, owner = openid) => logIn({ login: 'wechat', code: weChat.code(openid), phone_code: weChat.phoneCode(owner, freshNumber()) });
     assert.equal(refusal(await ask('first', 'second')), '401 login_refused');
     weChat.accessToken = fresh();
+    assert.equal((await ask('first')).status, 200);
+    weChat.refusesTokens = true;
     assert.equal(refusal(await ask('first')), '503 login_unavailable');
-    await until(async () => (await ask('first')).status === 200);
+    weChat.refusesTokens = false;
     await until(() => chat.of('wallet').some((line) => /getuserphonenumber.*40001/.test(line)));
     openId.proxy.intercept = (asked, forward) => (asked.path === '/me' ? { status: 500 } : forward());
     assert.equal(refusal((await byOpenId({})).answer), '503 login_unavailable');
     openId.proxy.reset();
+  });
+
+  test('phone checks that keep failing raise an alarm, although other logins succeed', async () => {
+    for (let n = 0; n < 10 * wallet.instances.length; n++) {
+      await byOpenId({ phone_number: `+86${freshNumber()}` });
+      await logIn({ login: 'wechat', code: weChat.code('first'), phone_code: fresh() });
+      assert.equal((await earlier.logIn()).status, 200);
+    }
+    for (const cause of [/10 phone checks by oidc.*phone_number_verified/, /10 phone checks by wechat.*40029/]) {
+      await until(() => chat.of('wallet').some((line) => cause.test(line)));
+    }
   });
 
   test('a person adds and replaces their number, and a number that was given up opens no account for 62 days', async () => {

@@ -127,8 +127,8 @@ const gatewayAlarms = (): Record<string, Advice> => {
     logins_refused: [
       say('用户登录连续被拒', 'Logins were refused many times in a row'),
       say(
-        '请自己试登录一次。如果失败，请联系技术人员；否则可能是他人在试探。',
-        'Try to log in yourself. If that fails, call your technician; otherwise a stranger may have tried.',
+        '请自己试登录一次，如需验证手机号也请一并尝试。如果失败，请联系技术人员；否则可能是他人在试探。',
+        'Try to log in yourself, with the phone check if there is one. If that fails, call your technician; otherwise a stranger may have tried.',
       ),
     ],
     notices_pruned: [
