@@ -1,4 +1,4 @@
-// The routes that import coupon codes and count them.
+// The routes that import, withdraw and count coupon codes.
 
 #include "ledger/carbon/points/offer.h"
 #include "tools/gateway/office/office.h"
@@ -76,6 +76,13 @@ Json import_coupons(Gateway& gateway, Call& call) {
     );
 }
 
+Json withdraw_coupons(Gateway& gateway, Call& call) {
+    call.fields().finish();
+    const std::string offer = offer_in_path(gateway, call);
+    read_offer(gateway, offer);  // refuses an unknown offer
+    return json_object({{"withdrawn", delete_unsold_coupons(gateway, offer)}});
+}
+
 Json list_coupon_stock(Gateway& gateway, const Call& call) {
     const std::string after = call.parameter("after");
     need(
@@ -133,6 +140,9 @@ void add_coupons(Gateway& gateway, FieldReader&) {
     const auto handler = [&](auto* handle) { return std::bind_front(handle, std::ref(gateway)); };
     gateway.route(
         "POST /v1/offers/{offer}/codes?dry_run", "offers", handler(import_coupons), offer_staff
+    );
+    gateway.route(
+        "POST /v1/offers/{offer}/codes/withdraw", "offers", handler(withdraw_coupons), offer_staff
     );
     gateway.office_route("GET /v1/coupons?after", offer_staff, handler(list_coupon_stock));
     gateway.office_route("GET /v1/coupons/sent?after", offer_staff, handler(list_sent_coupons));

@@ -44,13 +44,14 @@ SealedCoupon seal_coupon(const Gateway& gateway, const Row& coupon, const std::s
 }
 
 constexpr std::string_view next_coupon_query =
-    "SELECT digest, code, n FROM coupons WHERE offer = $1"
+    "SELECT digest, code FROM coupons WHERE offer = $1"
     " AND n = (SELECT taken FROM coupon_offers WHERE offer = $1)";
 
 void skip_coupon(Gateway& gateway, const std::string& offer, const Row& next) {
     gateway.db().run(
-        "UPDATE coupon_offers SET taken = taken + 1 WHERE offer = $1 AND taken = $2",
-        {offer, next.integer("n")}
+        "UPDATE coupon_offers SET taken = taken + 1 WHERE offer = $1 AND taken < imported"
+        " AND taken = (SELECT n FROM coupons WHERE offer = $1 AND digest = $2)",
+        {offer, next.text("digest")}
     );
     gateway.alarm(
         "coupons_restored",
@@ -301,16 +302,19 @@ bool is_coupon_sold(Gateway& gateway, const Row& coupon) {
 }
 
 // Skips sold codes without waiting for an order, because the ledger forgets old sales.
+void skip_coupons_on_ledger(Gateway& gateway, const std::string& offer) {
+    while (const auto next = gateway.db().one(next_coupon_query, {offer})) {
+        if (gateway.is_stopping() || !is_coupon_sold(gateway, *next)) {
+            break;
+        }
+        skip_coupon(gateway, offer, *next);
+    }
+}
+
 void reconcile_coupons(Gateway& gateway, const std::optional<LedgerCut>& cut) {
     Database& db = gateway.db();
     for (const Row& row : db.all("SELECT offer FROM coupon_offers WHERE taken < imported")) {
-        const std::string& offer = row.text("offer");
-        while (const auto next = db.one(next_coupon_query, {offer})) {
-            if (gateway.is_stopping() || !is_coupon_sold(gateway, *next)) {
-                break;
-            }
-            skip_coupon(gateway, offer, *next);
-        }
+        skip_coupons_on_ledger(gateway, row.text("offer"));
     }
     if (!cut) {
         return;
@@ -426,6 +430,22 @@ std::int64_t store_coupons(
     return added;
 }
 
+std::int64_t delete_unsold_coupons(Gateway& gateway, const std::string& offer) {
+    skip_coupons_on_ledger(gateway, offer);
+    Database& db = gateway.db();
+    std::int64_t deleted = 0;
+    db.transaction([&] {
+        db.lock(coupon_purpose);
+        db.run("UPDATE coupon_offers SET imported = taken WHERE offer = $1", {offer});
+        deleted = db.run(
+            "DELETE FROM coupons WHERE offer = $1"
+            " AND n >= (SELECT taken FROM coupon_offers WHERE offer = $1)",
+            {offer}
+        );
+    });
+    return deleted;
+}
+
 void add_coupon_job(Gateway& gateway) {
     gateway.outbox().on(
         "coupon_confirmed",
@@ -437,7 +457,8 @@ void add_coupon_job(Gateway& gateway) {
     );
     const RecoverySteps steps{
         .name = "coupons",
-        .after_restore = tr("import that period's coupon codes again, in the same order"),
+        .after_restore =
+            tr("import and withdraw that period's coupon codes again, in the same order"),
         .reconcile = std::bind_front(reconcile_coupons, std::ref(gateway)),
     };
     add_recovery_steps(gateway, steps);

@@ -4,7 +4,7 @@
 //     coupons         each code, encrypted. With an order it is sending, then sent or burned
 //
 // One transaction assigns a code and queues its confirmation, so an order has one code, and a code
-// one order. Rows are never deleted, so a code that comes again is recognised.
+// one order. Only unsold codes are ever deleted, so a used code that comes again is recognised.
 
 #pragma once
 
@@ -36,6 +36,10 @@ struct NewCoupon {
 std::int64_t store_coupons(
     Database& db, const std::string& offer, const std::vector<NewCoupon>& coupons
 );
+
+// Deletes the offer's codes that no order has had, and returns how many. They can be imported
+// again. The ledger's stock cannot fall, so the round releases the orders that find no code.
+std::int64_t delete_unsold_coupons(Gateway& gateway, const std::string& offer);
 
 void add_coupon_job(Gateway& gateway);
 

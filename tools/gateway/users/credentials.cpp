@@ -2,6 +2,7 @@
 
 #include "ledger/base/json_fields.h"
 #include "ledger/base/text.h"
+#include "tools/lib/table/encoding.h"
 
 #include <algorithm>
 #include <array>
@@ -105,7 +106,7 @@ std::string claim_code_of(ByteView random) {
 
 std::string normal_claim_code(std::string_view typed) {
     std::string code;
-    for (const char each : typed) {
+    for (const char each : table::ordinary(typed)) {
         if (!is_alphanumeric(each)) {
             continue;
         }

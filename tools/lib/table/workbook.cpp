@@ -8,6 +8,7 @@
 #include <charconv>
 #include <cmath>
 #include <cstring>
+#include <map>
 
 #include <zip.h>
 
@@ -139,21 +140,17 @@ std::vector<CellStyle> read_styles(const Archive& archive) {
     }
     const pugi::xml_document part = read_part(archive, "xl/styles.xml");
     const pugi::xml_node styles = part.document_element();
-    const auto style_of = [&](int id) -> CellStyle {
-        if (const Shown shown = shown_by_built_in(id); shown != Shown::number) {
-            return {.shown = shown};
-        }
-        for (const pugi::xml_node& format : child(styles, "numFmts").children()) {
-            if (format.attribute("numFmtId").as_int() == id) {
-                const char* const code = format.attribute("formatCode").value();
-                return {.shown = shown_by(code), .digits = digits_shown(code)};
-            }
-        }
-        return {};
-    };
+    std::map<int, CellStyle> custom;
+    for (const pugi::xml_node& format : child(styles, "numFmts").children()) {
+        const char* const code = format.attribute("formatCode").value();
+        const CellStyle style{.shown = shown_by(code), .digits = digits_shown(code)};
+        custom.emplace(format.attribute("numFmtId").as_int(), style);
+    }
     std::vector<CellStyle> found;
     for (const pugi::xml_node& format : child(styles, "cellXfs").children()) {
-        found.push_back(style_of(format.attribute("numFmtId").as_int()));
+        const int id = format.attribute("numFmtId").as_int();
+        const Shown shown = shown_by_built_in(id);
+        found.push_back(shown == Shown::number ? custom[id] : CellStyle{.shown = shown});
     }
     return found;
 }

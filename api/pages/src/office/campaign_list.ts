@@ -1,5 +1,5 @@
 // A list of phone numbers or accounts, from a spreadsheet or a text file. Only the chosen column leaves the browser.
-import { sheetsOf } from '../parts/table_file.js';
+import { hiddenRowsText, sheetsOf } from '../parts/table_file.js';
 import type { TableRow } from '../parts/workbook.js';
 import { count, say } from '../text.js';
 import { type View, html, useState } from '../view.js';
@@ -17,23 +17,34 @@ export interface ListColumn {
   entries: string[];
   /** The line numbers of the `?` entries. */
   unreadable: number[];
+  hiddenRows: number;
 }
+
+/** The rule of the gateway's `normal_phone`. */
+const phonePattern = /^(((\+|00)?86)?1\d{10}|(\+|00)(?!86)[1-9]\d{6,14})$/;
 
 function entryOf(cell = ''): string {
-  const text = cell.normalize('NFKC').replace(/^'|\.0+$|[\s\p{Cf}]/gu, '');
-  return /^([0-9a-f]{32}|[+(]*\d[\d()-]{6,20})$/i.test(text) ? text : '?';
+  const text = cell
+    .normalize('NFKC')
+    .replace(/[\s\p{Cf}]/gu, '')
+    .replace(/^['`]|\.0+$/g, '');
+  return /^[0-9a-f]{32}$/i.test(text) || phonePattern.test(text.replace(/[()-]/g, '')) ? text : '?';
 }
 
-function columnOf(sheet: string, rows: TableRow[], index: number): ListColumn {
-  const first = rows[0]?.cells[index] ?? '';
-  const heading = /\d{3}/.test(first.normalize('NFKC')) ? '' : first;
-  const body = heading ? rows.slice(1) : rows;
+function columnOf(sheet: string, all: TableRow[], index: number): ListColumn {
+  const rows = all.filter(({ isHidden }) => !isHidden);
+  const top = rows.slice(0, 5).map(({ cells }) => cells[index] ?? '');
+  const firstText = top.findIndex(Boolean); // a title above the heading leaves this column empty
+  const first = top[firstText] ?? '';
+  const heading = /\d{3}|^\d/.test(first.normalize('NFKC')) ? '' : first;
+  const body = heading ? rows.slice(firstText + 1) : rows;
   const entries = body.map(({ cells }) => entryOf(cells[index]));
   return {
     title: [sheet, heading || say(`第 ${index + 1} 列`, `Column ${index + 1}`)]
       .filter(Boolean)
       .join(' · '),
     entries,
+    hiddenRows: all.length - rows.length,
     unreadable: body.filter((_, n) => entries[n] === '?').map(({ line }) => line),
   };
 }
@@ -65,9 +76,16 @@ async function columnsOf(file: Blob): Promise<ListColumn[]> {
   );
 }
 
+/** Ascending line numbers, with consecutive ones joined: `3`, `7–9`. */
+function rangesOf(lines: number[]): string[] {
+  const starts = lines.filter((line, n) => lines[n - 1] !== line - 1);
+  const ends = lines.filter((line, n) => lines[n + 1] !== line + 1);
+  return starts.map((start, n) => (start === ends[n] ? `${start}` : `${start}–${ends[n]}`));
+}
+
 function summary({ entries, unreadable }: ListColumn): string {
   const read = say(`共 ${count(entries.length)} 条。`, `Entries: ${count(entries.length)}. `);
-  const lines = unreadable.slice(0, 20).join(say('、', ', ')) + (unreadable.length > 20 ? '…' : '');
+  const lines = rangesOf(unreadable).join(say('、', ', '));
   return (
     read +
     (lines &&
@@ -119,6 +137,9 @@ export function ListField({
     </label>`}
     ${error && html`<${Failure} error=${error} />`}
     ${chosen && html`<p data-list>${summary(chosen)}</p>`}
+    ${chosen && chosen.hiddenRows > 0 && html`<p class="note">
+      ${hiddenRowsText(chosen.hiddenRows)}
+    </p>`}
     <p>
       <small>
         ${say(

@@ -16,10 +16,28 @@ export interface CodeColumn {
   codes: Cell[];
   /** Cells that look unlike the others: titles, totals, or codes without their leading zeros. */
   unusual: Cell[];
+  hiddenRows: number;
+  /** The columns that say whether a code is still valid. */
+  statuses: SideColumn[];
+  /** The other half of a card number and its PIN. */
+  partner?: SideColumn & { isPin: boolean };
+}
+
+interface SideColumn {
+  heading: string;
+  byLine: Map<number, string>;
 }
 
 const codeHeading =
   /^(.{0,4}(券码|兑换码|优惠码|激活码|卡密)|((coupon|voucher|promo|redeem)[ _-]?)?codes?|coupons?|vouchers?)$/i;
+const pinHeading =
+  /^.{0,4}(密码|卡密|验证码|校验码)([(（].*)?$|^(card[ _-]?)?(pin([ _-]?code)?|password)$/i;
+const cardHeading = /^.{0,4}(卡号|券号)$|^card[ _-]?(number|no\.?)?$/i;
+const statusHeading =
+  /^.{0,6}状态$|^是否.{1,4}$|^(使用|核销)情况$|^(\w+[ _-])?(status|state|used|redeemed)$/i;
+const spentStatus = /^已(使用|核销|兑换|过期|作废|失效)$|^(expired|void)$/i;
+export const unusedStatus =
+  /^([未待](使用|核销|兑换|领取)|可用|有效|正常|unused|available|active|valid)$/i;
 const mayBeCode = ({ text }: Cell): boolean => /^[ -~]{4,}$/.test(text);
 
 /** The length that most cells share, or null. Issuers often fix the length, so other cells are probably no codes. */
@@ -29,8 +47,62 @@ function usualLength(cells: Cell[]): number | null {
   return lengths.filter((each) => each === median).length > 0.6 * lengths.length ? median : null;
 }
 
-function columnOf(place: string, all: Cell[]): CodeColumn {
-  const at = all.slice(0, 10).findIndex(({ text }) => codeHeading.test(text));
+/**
+ * A column's filled cells. Exports guard numbers against rounding with an apostrophe or a backtick, or append `.0`.
+ * These marks are removed if most cells with digits have them.
+ */
+function cellsOf(rows: TableRow[], index: number): Cell[] {
+  const mark = /^['`](.*)$|^(\d+)\.0+$/;
+  const all = rows.map(({ line, cells }) => ({ line, text: (cells[index] ?? '').trim() }));
+  const countOf = (pattern: RegExp): number => all.filter(({ text }) => pattern.test(text)).length;
+  if (countOf(mark) > countOf(/\d/) / 2)
+    for (const cell of all) cell.text = cell.text.replace(mark, '$1$2');
+  return all.filter(({ text }) => text);
+}
+
+const headingAt = (cells: Cell[], ...patterns: RegExp[]): number =>
+  cells.slice(0, 10).findIndex(({ text }) => patterns.some((pattern) => pattern.test(text)));
+
+const sideColumn = (cells: Cell[], pattern: RegExp): SideColumn => ({
+  heading: (cells[headingAt(cells, pattern)] ?? cells[0])?.text ?? '',
+  byLine: new Map(cells.map(({ line, text }) => [line, text])),
+});
+
+function partnerOf(own: Cell[], others: Cell[][]): CodeColumn['partner'] {
+  const isPin = headingAt(own, pinHeading) < 0;
+  const pattern = isPin ? pinHeading : cardHeading;
+  const cells = others.find((each) => headingAt(each, pattern) >= 0);
+  return cells && { ...sideColumn(cells, pattern), isPin };
+}
+
+const isStatusColumn = (cells: Cell[]): boolean =>
+  headingAt(cells, statusHeading) >= 0 || cells.some(({ text }) => spentStatus.test(text));
+
+export const statusOf = ({ statuses }: CodeColumn, { line }: Cell): string =>
+  statuses.map(({ byLine }) => byLine.get(line) ?? say('（空）', '(empty)')).join(' / ');
+
+/** Each card number with its PIN, as one code. */
+export function withPartner(
+  chosen: Cell[],
+  { heading, byLine, isPin }: NonNullable<CodeColumn['partner']>,
+): { cells: Cell[]; fault: string | null } {
+  const halves = chosen.map(({ line }) => ({ line, text: byLine.get(line) ?? '' }));
+  const cells = chosen.map(({ line, text }) => ({
+    line,
+    text: isPin ? `${text} / ${byLine.get(line)}` : `${byLine.get(line)} / ${text}`,
+  }));
+  const missing = halves
+    .filter(({ text }) => !text)
+    .map(({ line }) => line)
+    .join(say('、', ', '));
+  const fault = missing
+    ? say(`第 ${missing} 行缺少「${heading}」。`, `“${heading}” is missing in line ${missing}.`)
+    : faultOf(cells, halves);
+  return { cells, fault };
+}
+
+function columnOf(place: string, all: Cell[], others: Cell[][], hiddenRows: number): CodeColumn {
+  const at = headingAt(all, codeHeading, cardHeading);
   const cells = all.slice(at + 1);
   const length = usualLength(cells.filter(mayBeCode));
   const hasDigit = ({ text }: Cell): boolean => /\d/.test(text);
@@ -44,6 +116,9 @@ function columnOf(place: string, all: Cell[]): CodeColumn {
     heading: all[at]?.text ?? null,
     codes: cells.filter(isUsual),
     unusual: cells.filter((cell, n) => !isUsual(cell, n)),
+    hiddenRows,
+    statuses: others.filter(isStatusColumn).map((each) => sideColumn(each, statusHeading)),
+    partner: partnerOf(all, others),
   };
 }
 
@@ -54,17 +129,20 @@ export async function columnsIn(file: Blob): Promise<CodeColumn[]> {
   for (const sheet of sheets) {
     const rows: TableRow[] = [];
     for await (const row of sheet.rows(() => true)) rows.push(row);
-    for (const [n, letter] of [...'ABCDEFGHIJKLMNOPQRSTUVWXYZ'].entries()) {
-      const cells = rows
-        .map(({ line, cells }) => ({ line, text: (cells[n] ?? '').trim() }))
-        .filter(({ text }) => text);
+    const shown = rows.filter(({ isHidden }) => !isHidden);
+    const table = Array.from({ length: 26 }, (_, n) => cellsOf(shown, n));
+    for (const [n, cells] of table.entries()) {
+      const letter = String.fromCharCode(65 + n);
+      const others = table.filter((each) => each !== cells);
       const place = sheets.length > 1 ? `${sheet.name} ${letter}` : letter;
-      if (cells.length) columns.push(columnOf(place, cells));
+      if (cells.length) columns.push(columnOf(place, cells, others, rows.length - shown.length));
     }
   }
   const distinct = ({ codes }: CodeColumn): number => new Set(codes.map(({ text }) => text)).size;
   const weight = (column: CodeColumn): number =>
-    column.heading ? 1e12 : distinct(column) * (column.codes[0]?.text.length ?? 0);
+    codeHeading.test(column.heading ?? '')
+      ? 1e12
+      : distinct(column) * (column.codes[0]?.text.length ?? 0);
   return columns.sort((a, b) => weight(b) - weight(a));
 }
 
@@ -89,5 +167,5 @@ export function faultOf(chosen: Cell[], all: Cell[]): string | null {
       `第 ${overlong.line} 行过长：券码至多 161 字节。`,
       `Line ${overlong.line} is too long: a code has at most 161 bytes.`,
     );
-  return chosen.length ? null : say('这一列中没有券码。', 'This column has no codes.');
+  return chosen.length ? null : say('没有可导入的券码。', 'There are no codes to import.');
 }

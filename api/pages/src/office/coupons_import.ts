@@ -1,8 +1,17 @@
 // Imports codes for one offer: choose a file and its column, see the counts, and confirm.
+import { hiddenRowsText } from '../parts/table_file.js';
 import { count, say } from '../text.js';
 import { type View, html, useState } from '../view.js';
 import { post, useLoaded } from './api.js';
-import { type Cell, type CodeColumn, columnsIn, faultOf } from './coupons_file.js';
+import {
+  type Cell,
+  type CodeColumn,
+  columnsIn,
+  faultOf,
+  statusOf,
+  unusedStatus,
+  withPartner,
+} from './coupons_file.js';
 import { FileDrop } from './delivery_upload.js';
 import { Form, textOf, whenLoaded } from './parts.js';
 
@@ -51,8 +60,8 @@ function Counts({ offer, left, done, cells }: ImportProps & { cells: Cell[] }): 
         act=${() => sendCodes(offer, codes, false).then(done)}
         beside=${html`<small>
           ${say(
-            '导入后不能删除，后台只显示券码的末两位',
-            'Codes cannot be removed, and the office shows only their last two characters',
+            '导入后，后台只显示券码的末两位',
+            'Afterwards the office shows only the last two characters of a code',
           )}
         </small>`}
       />`}
@@ -60,12 +69,65 @@ function Counts({ offer, left, done, cells }: ImportProps & { cells: Cell[] }): 
   );
 }
 
+function statusQuestion(
+  column: CodeColumn,
+  cells: Cell[],
+  accepted: string[],
+  accept: (statuses: string[]) => void,
+): View {
+  const heading = column.statuses.map((each) => each.heading).join(' / ');
+  const totals = new Map<string, number>();
+  for (const status of cells.map((cell) => statusOf(column, cell)))
+    totals.set(status, (totals.get(status) ?? 0) + 1);
+  const choice = ([status, total]: [string, number]): View => {
+    const isChecked = accepted.includes(status);
+    const toggle = (): void =>
+      accept(isChecked ? accepted.filter((each) => each !== status) : [...accepted, status]);
+    return html`
+      <br />
+      <label class="choice">
+        <input type="checkbox" checked=${isChecked} onChange=${toggle} />
+        ${` ${status} (${count(total)})`}
+      </label>
+    `;
+  };
+  return html`<div class="note">
+    ${say(
+      `请按「${heading}」勾选仍可使用的券码：`,
+      `Which values of “${heading}” mean that a code can still be used?`,
+    )}
+    ${[...totals].map(choice)}
+  </div>`;
+}
+
+const partnerQuestion = (heading: string, joins: boolean, toggle: () => void): View => html`<div
+  class="note"
+>
+  <label class="choice">
+    <input type="checkbox" checked=${joins} onChange=${toggle} />
+    ${say(
+      ` 用户还需要「${heading}」：按“卡号 / 密码”一并发放`,
+      ` Customers also need “${heading}”: send both, as “number / PIN”`,
+    )}
+  </label>
+</div>`;
+
 function Column({ column, ...props }: ImportProps & { column: CodeColumn }): View {
-  const { codes, unusual } = column;
-  const [takesAll, setTakesAll] = useState(false);
+  const { codes, unusual, hiddenRows, statuses, partner } = column;
   const all = [...codes, ...unusual];
-  const cells = takesAll ? all : codes;
-  const fault = faultOf(cells, all);
+  const [takesAll, setTakesAll] = useState(false);
+  const [joins, setJoins] = useState(!column.heading || Boolean(partner?.isPin));
+  const [accepted, accept] = useState(
+    [...new Set(all.map((cell) => statusOf(column, cell)))].filter((each) =>
+      unusedStatus.test(each),
+    ),
+  );
+  const candidates = takesAll ? all : codes;
+  const chosen = candidates.filter(
+    (cell) => !statuses.length || accepted.includes(statusOf(column, cell)),
+  );
+  const joined = partner && joins ? withPartner(chosen, partner) : null;
+  const fault = faultOf(chosen, all) ?? joined?.fault;
   const examples = unusual.slice(0, examplesMax).map(cellText).join(say('；', '; '));
   return html`
     ${unusual.length > 0 && html`<div class="note">
@@ -81,9 +143,16 @@ function Column({ column, ...props }: ImportProps & { column: CodeColumn }): Vie
         ${say(' 它们也是券码，一并导入', ' They are codes: import them too')}
       </label>
     </div>`}
+    ${hiddenRows > 0 && html`<p class="note">${hiddenRowsText(hiddenRows)}</p>`}
+    ${statuses.length > 0 && statusQuestion(column, candidates, accepted, accept)}
+    ${partner && partnerQuestion(partner.heading, joins, () => setJoins(!joins))}
     ${fault
       ? html`<p class="failure" role="alert">${fault}</p>`
-      : html`<${Counts} ...${props} cells=${cells} />`}
+      : html`<${Counts}
+          key=${`${joins} ${accepted}`}
+          ...${props}
+          cells=${joined?.cells ?? chosen}
+        />`}
   `;
 }
 

@@ -99,6 +99,19 @@ export const offerActions = (offer: Offer, changed: () => void): View => html`<d
     ${termFields(offer)}
   <//>
   <${Action}
+    label=${say('撤回券码', 'Withdraw codes')}
+    button=${say('撤回全部未售券码', 'Withdraw all unsold codes')}
+    isDangerous
+    act=${() => post(`v1/offers/${offer.offer}/codes/withdraw`, {}).then(changed)}
+  >
+    <p>
+      ${say(
+        '撤回后，可重新导入其中有效的券码。补充券码或下架之前，用户仍可下单，但订单会自动取消并退回积分。',
+        'You can then import the good ones again. Until you add codes or close the offer, customers can still order: their orders are cancelled, and their points return.',
+      )}
+    </p>
+  <//>
+  <${Action}
     label=${say('下架', 'Close the offer')}
     button=${say('永久下架', 'Close it for good')}
     isDangerous
@@ -106,8 +119,8 @@ export const offerActions = (offer: Offer, changed: () => void): View => html`<d
   >
     <p>
       ${say(
-        '下架后不能恢复，剩余的券码也不能再导入其他权益。已发出的券码不受影响。',
-        'This cannot be undone, and the codes that are left cannot be imported for another offer. Customers keep theirs.',
+        '下架后不能恢复。剩余的券码如需用于其他权益，请先撤回。已发出的券码不受影响。',
+        'This cannot be undone. To use the remaining codes for another offer, withdraw them first. Customers keep theirs.',
       )}
     </p>
   <//>

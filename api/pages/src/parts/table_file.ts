@@ -1,5 +1,6 @@
 // Reads tables that people have as files, line by line, because they can be larger than the memory.
 import Papa from 'papaparse';
+import { count, say } from '../text.js';
 import { type Sheet, type TableRow, countIn, linesOf, workbookSheets } from './workbook.js';
 
 /** UTF-16, UTF-8, or the usual encoding of Chinese spreadsheets. */
@@ -77,10 +78,36 @@ export async function* rowsOf(
   yield* release(held);
 }
 
+/** Many systems export HTML or XML under the name `.xls`. */
+function refuseOtherFormats(start: Uint8Array, encoding: string): void {
+  if ([0xd0, 0xcf, 0x11, 0xe0].every((byte, at) => start[at] === byte))
+    throw new Error(
+      say(
+        '这是旧版 .xls 文件或加密的工作簿。请另存为不带密码的 .xlsx 文件。',
+        'This is a workbook of the old format .xls, or one with a password; save it as .xlsx.',
+      ),
+    );
+  if (/^\s*<[!?a-z]/i.test(new TextDecoder(encoding).decode(start)))
+    throw new Error(
+      say(
+        '这是网页或 XML 文件。请用 Excel 或 WPS 打开，另存为 .xlsx 文件。',
+        'This is a web page or XML; open it in a spreadsheet and save it as .xlsx.',
+      ),
+    );
+}
+
+export const hiddenRowsText = (rows: number): string =>
+  say(
+    `已略去 ${count(rows)} 个被隐藏或筛选掉的行。如需包含，请取消隐藏或筛选后重新上传。`,
+    `Hidden or filtered rows are left out (${count(rows)}). To include them, show them and upload the file again.`,
+  );
+
 /** The visible sheets of a workbook. A text table is one sheet without a name. */
 export async function sheetsOf(file: Blob, unpackedMax = Infinity): Promise<Sheet[]> {
   if ((await file.slice(0, 4).text()) === 'PK\x03\x04') return workbookSheets(file, unpackedMax);
-  const encoding = encodingOf(new Uint8Array(await file.slice(0, 1 << 16).arrayBuffer()));
+  const start = new Uint8Array(await file.slice(0, 1 << 16).arrayBuffer());
+  const encoding = encodingOf(start);
+  refuseOtherFormats(start, encoding);
   return [
     {
       name: '',

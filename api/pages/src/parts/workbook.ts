@@ -6,6 +6,8 @@ export interface TableRow {
   /** In the file, from 1. */
   line: number;
   cells: string[];
+  /** By a filter, or by hand. */
+  isHidden?: boolean;
 }
 
 export interface Sheet {
@@ -98,34 +100,65 @@ const columnOf = (place: string): number =>
     0,
   ) - 1;
 
-/** Which styles of cells show dates. The built-in formats from 27 and from 50 are Chinese dates. */
-async function dateStyles(archive: Archive): Promise<boolean[]> {
-  const own = new Map<number, boolean>();
-  let styles: boolean[] = [];
+interface CellStyle {
+  isDate: boolean;
+  /** Of a format for identifiers, such as `00000000` or `"NO"0000-0000`: the text around its digits. */
+  mask?: string[];
+}
+
+function customStyle(format: string): CellStyle {
+  const signs = format.replace(/".*?"|\[.*?\]|[\\_]./g, '');
+  const isDate = /[ymdhs]/i.test(signs);
+  if (!/^[ -]*(0[ -]*){2,}(;|$)/.test(signs) || /0["\\]\./.test(format)) return { isDate };
+  const mask = [''];
+  for (const token of format.match(/".*?"|\[.*?\]|[\\_]?./g) ?? []) {
+    if (token === ';') break;
+    if (token === '0') mask.push('');
+    else mask[mask.length - 1] += token.replace(/^[[_].*|^\\|"/g, '');
+  }
+  return { isDate, mask };
+}
+
+/** The built-in formats from 27 and from 50 are Chinese dates. */
+const isBuiltInDate = (id: number): boolean =>
+  (id >= 14 && id <= 22) ||
+  (id >= 27 && id <= 36) ||
+  (id >= 45 && id <= 47) ||
+  (id >= 50 && id <= 58);
+
+async function cellStyles(archive: Archive): Promise<CellStyle[]> {
+  const custom = new Map<number, CellStyle>();
+  let styles: CellStyle[] = [];
   for await (const xml of elementsOf(archive, 'xl/styles.xml', 'numFmt|cellXfs|xf|dxf')) {
     const id = Number(attribute(xml, 'numFmtId'));
     if (xml.startsWith('numFmt'))
-      own.set(
-        id,
-        /[ymdhs]/i.test(
-          attribute(xml, 'formatCode')
-            .slice(0, 255)
-            .replace(/".*?"|\[.*?\]|[\\_]./g, ''),
-        ),
-      );
+      custom.set(id, customStyle(attribute(xml, 'formatCode').slice(0, 255)));
     if (xml.startsWith('cellXfs')) styles = [];
-    if (xml.startsWith('xf'))
-      styles.push(
-        own.get(id) ??
-          [
-            [14, 22],
-            [27, 36],
-            [45, 47],
-            [50, 58],
-          ].some(([from = 0, to = 0]) => id >= from && id <= to),
-      );
+    if (xml.startsWith('xf')) styles.push(custom.get(id) ?? { isDate: isBuiltInDate(id) });
   }
   return styles;
+}
+
+/**
+ * A stored number in digits. Spreadsheets keep 15 of them, so a longer number that may have been rounded gets an
+ * exponent, as in `tanji import`, and cannot pass for a code.
+ */
+function numberText(written: string, mask?: string[]): string {
+  const number = Number(written);
+  if (!Number.isFinite(number)) return plain(written);
+  const isExact = Math.abs(number) < 1e15 || (Number.isSafeInteger(number) && number % 10 !== 0);
+  if (!isExact) return number.toExponential(14).toUpperCase();
+  const text = String(number);
+  if (text.includes('e')) return number.toLocaleString('en', { maximumSignificantDigits: 17 });
+  if (!mask || /\D/.test(text)) return text;
+  const [prefix, ...suffixes] = mask;
+  const digits = text.padStart(suffixes.length, '0');
+  const extra = digits.length - suffixes.length;
+  return (
+    prefix +
+    digits.slice(0, extra) +
+    suffixes.map((suffix, n) => digits[extra + n] + suffix).join('')
+  );
 }
 
 /** Days since 1899-12-30, rounded to the second, as people write them. */
@@ -143,17 +176,24 @@ async function* sheetRows(
   dayZero: number,
   isWanted: (line: number, text: string) => boolean,
 ): AsyncGenerator<TableRow> {
-  const isDate = await dateStyles(archive);
+  const styles = await cellStyles(archive);
   /** A number stands for a shared string. */
-  const rows: { line: number; cells: [column: number, value: string | number][] }[] = [];
+  const rows: {
+    line: number;
+    isHidden: boolean;
+    cells: [column: number, value: string | number][];
+  }[] = [];
   const shared = new Map<number, string>();
   const valueOf = (xml: string): string | number => {
     const [type, written] = [attribute(xml, 't') || 'n', /<v\b[^<>]*>([^<]+)/.exec(xml)?.[1]];
     if (!written) return wordsIn(xml);
     if (type === 's') return shared.set(Number(written), '') && Number(written);
-    return type === 'n' && isDate[Number(attribute(xml, 's'))]
+    if (type === 'b') return written === '1' ? 'TRUE' : 'FALSE';
+    if (type !== 'n') return plain(written);
+    const style = styles[Number(attribute(xml, 's'))];
+    return style?.isDate
       ? dateText(Number(written) + (Number(written) < 1 ? 0 : dayZero))
-      : plain(written);
+      : numberText(written, style?.mask);
   };
   let [line, seen] = [0, 0];
   for await (const row of elementsOf(archive, part, 'row|mergeCell')) {
@@ -162,6 +202,7 @@ async function* sheetRows(
     if (!/<(v|is)\b/.test(row) || !isWanted(line, row)) continue;
     rows.push({
       line,
+      isHidden: /1|true/.test(attribute(row, 'hidden')),
       cells: row
         .split(/<c(?=[\s/>])/)
         .slice(1)
@@ -175,7 +216,7 @@ async function* sheetRows(
     const cells: string[] = [];
     for (const [column, value] of row.cells)
       cells[column] = typeof value === 'number' ? (shared.get(value) ?? '') : value;
-    yield { line: row.line, cells: Array.from(cells, (text) => text ?? '') };
+    yield { ...row, cells: Array.from(cells, (text) => text ?? '') };
   }
 }
 
